@@ -82,7 +82,7 @@ def drawn(part: str, count: int, seed: int) -> list[Fault]:
 def _changes(tree: ast.Module) -> Iterator[tuple[str, int, Change]]:
     """Every change that can be made to a file: its kind, its line, and how it is made."""
     for node in _evaluated(tree):
-        line = getattr(node, "lineno", 0)
+        line = getattr(node.target if isinstance(node, ast.comprehension) else node, "lineno", 0)
         for kind, change in _of(node):
             yield kind, line, change
 

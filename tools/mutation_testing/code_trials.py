@@ -4,8 +4,9 @@
     python -m tools.mutation_testing.code_trials --part report --count 5
 
 Faults are small: a comparison swapped, a condition skipped, an element dropped, a wrong key, a
-number off by one. Each gets the tests that import its file, the nearest first, until one fails or
-the time is used up. Tests that fail without any fault are left out: run the quick tests before.
+number off by one. One run of all tests tells which of them reach each place. Each fault then gets
+those, and the tests that import its file, until one fails or the time is used up: so the number
+noticed is a lower bound. Tests that fail without any fault are left out.
 """
 
 from __future__ import annotations
@@ -16,59 +17,96 @@ import os
 import subprocess
 import sys
 import tempfile
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import asdict, dataclass, field
 from functools import partial
 from pathlib import Path
+from typing import Any
 
 from tools.mutation_testing.code_faults import PARTS, ROOT, Fault, drawn
 from tools.mutation_testing.concerned_tests import concerned
 
 SEED = 20261219
-_LAST_FAILED = ROOT / ".pytest_cache" / "v" / "cache" / "lastfailed"
 _NEAREST = 4
 """So many test files are tried first: reading all of them takes longer than most faults live."""
 _ENDLESS = 20
 """So many times the time of a fault, by the clock: what has not ended by then never does."""
 
 
-def noticed_by(fault: Fault, seconds: int) -> str:
+@dataclass
+class Coverage:
+    """The tests that reach each place (``file:line``), the quickest first, and those that fail."""
+
+    reaching: dict[str, list[str]] = field(default_factory=dict)
+    failing: list[str] = field(default_factory=list)
+
+
+def coverage(faults: Sequence[Fault], *arguments: str) -> Coverage:
+    """Run the tests once, without any fault; ``arguments`` go to pytest."""
+    lines: dict[str, list[int]] = {}
+    for one in faults:
+        lines.setdefault(one.file, []).append(one.line)
+    with tempfile.TemporaryDirectory() as folder:
+        _pytest("probe_plugin", "ADVISOR_PROBES", folder, lines, arguments)
+        texts = [one.read_text(encoding="utf-8") for one in Path(folder).glob("*.jsonl")]
+    notes = [json.loads(line) for text in texts for line in text.splitlines()]
+    found = Coverage()
+    for test, _, failed, places in sorted(notes, key=lambda note: note[1]):
+        if failed:
+            found.failing.append(test)
+        for place in places:
+            found.reaching.setdefault(place, []).append(test)
+    return found
+
+
+def noticed_by(fault: Fault, covered: Coverage, seconds: int) -> str:
     """The first test that fails with a fault; empty where none does in that processor time."""
-    tests = concerned(fault.file)
-    return _noticed(fault, seconds, tests[:_NEAREST]) or _noticed(fault, seconds, tests[_NEAREST:])
+    first = covered.reaching.get(f"{fault.file}:{fault.line}", [])
+    reaching = dict.fromkeys(test.partition("::")[0] for test in first)
+    importing = concerned(fault.file)
+    # what is computed once is reached by one test, and read by others too
+    likely = [one for one in importing if one in reaching or one in importing[:2] or not first]
+    files = [*dict.fromkeys((*likely, *reaching))]
+    given = {**asdict(fault), "seconds": seconds, "first": first, "failing": covered.failing}
+    return _noticed(given, files[:_NEAREST]) or _noticed(given, files[_NEAREST:])
 
 
-def _noticed(fault: Fault, seconds: int, tests: Sequence[str]) -> str:
-    if not tests:
+def _noticed(given: Mapping[str, Any], files: Sequence[str]) -> str:
+    if not files:
         return ""
     with tempfile.TemporaryDirectory() as folder:
-        told = Path(folder) / "told.json"
-        given = {"file": fault.file, "number": fault.number, "seconds": seconds, "told": str(told)}
-        plugins = ("tools.mutation_testing.fault_plugin", "no:cacheprovider", "no:xdist")
-        command = [sys.executable, "-m", "pytest", "-x", *(f"-p{one}" for one in plugins)]
         try:
-            subprocess.run(
-                [*command, *_left_out(), *tests],
-                cwd=ROOT,
-                env={**os.environ, "ADVISOR_FAULT": json.dumps(given)},
-                stdout=subprocess.DEVNULL,
-                stderr=subprocess.DEVNULL,
-                timeout=_ENDLESS * seconds,
-                check=False,
-            )
+            patience = _ENDLESS * given["seconds"]
+            _pytest("fault_plugin", "ADVISOR_FAULT", folder, given, ["-x", *files], patience)
         except subprocess.TimeoutExpired:
             return "never ends"
+        told = Path(folder) / "noticed.json"
         if not told.exists():
             return "the tests cannot start"
         names: list[str] = json.loads(told.read_text(encoding="utf-8"))
         return names[0] if names else ""
 
 
-def _left_out() -> list[str]:
-    """Arguments that leave out the tests that failed last."""
-    if not _LAST_FAILED.exists():
-        return []
-    return [f"--deselect={one}" for one in json.loads(_LAST_FAILED.read_text(encoding="utf-8"))]
+def _pytest(
+    plugin: str,
+    variable: str,
+    folder: str,
+    given: object,
+    arguments: Sequence[str],
+    timeout: int | None = None,
+) -> None:
+    """Run pytest with a plugin, which finds what it is given in the folder of that variable."""
+    (Path(folder) / "given.json").write_text(json.dumps(given), encoding="utf-8", newline="\n")
+    plugins = (f"-ptools.mutation_testing.{plugin}", "-pno:cacheprovider")
+    subprocess.run(
+        [sys.executable, "-m", "pytest", "--tb=no", *plugins, *arguments],
+        cwd=ROOT,
+        env={**os.environ, variable: folder},
+        capture_output=True,
+        timeout=timeout,
+        check=False,
+    )
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -81,10 +119,14 @@ def main(arguments: Sequence[str] | None = None) -> int:
     parser.add_argument("--processes", type=int, default=2)
     given = parser.parse_args(arguments)
     outcomes: dict[str, dict[Fault, str]] = {}
+    parts = [given.part] if given.part else PARTS
+    planted = {part: drawn(part, given.count, given.seed) for part in parts}
+    every = [fault for faults in planted.values() for fault in faults]
+    covered = coverage(every, f"-n{given.processes}", "--dist=worksteal")
+    trial = partial(noticed_by, covered=covered, seconds=given.seconds)
     with ThreadPoolExecutor(given.processes) as side_by_side:
-        for part in [given.part] if given.part else PARTS:
-            faults = drawn(part, given.count, given.seed)
-            found = side_by_side.map(partial(noticed_by, seconds=given.seconds), faults)
+        for part, faults in planted.items():
+            found = side_by_side.map(trial, faults)
             outcomes[part] = {}
             for fault, by in zip(faults, found, strict=True):
                 outcomes[part][fault] = by

@@ -8,42 +8,27 @@ from __future__ import annotations
 
 import json
 import os
-import sys
 import time
-from collections.abc import Sequence
-from importlib.machinery import ModuleSpec, SourceFileLoader
-from importlib.util import spec_from_loader
 from pathlib import Path
-from types import CodeType, ModuleType
 
 import pytest
 
-from tools.mutation_testing.code_faults import ROOT, faulty
+from tools.mutation_testing.code_faults import faulty
+from tools.mutation_testing.import_hook import import_instead
 
-_GIVEN = json.loads(os.environ.get("ADVISOR_FAULT", "{}"))
+_FOLDER = Path(os.environ["ADVISOR_FAULT"])
+_GIVEN = json.loads((_FOLDER / "given.json").read_text(encoding="utf-8"))
 _NOTICED: list[str] = []
 
-
-class _Loader(SourceFileLoader):
-    def get_code(self, fullname: str) -> CodeType:
-        tree = faulty(_GIVEN["file"], _GIVEN["number"])
-        return compile(tree, self.path, "exec", dont_inherit=True)
+import_instead({_GIVEN["file"]: faulty(_GIVEN["file"], _GIVEN["number"])})
 
 
-class _Finder:
-    """Finds the one module that is to be faulty."""
-
-    @staticmethod
-    def find_spec(
-        name: str, path: Sequence[str] | None = None, target: ModuleType | None = None
-    ) -> ModuleSpec | None:
-        if name.replace(".", "/") + ".py" != _GIVEN["file"]:
-            return None
-        return spec_from_loader(name, _Loader(name, str(ROOT / _GIVEN["file"])))
-
-
-if _GIVEN:
-    sys.meta_path.insert(0, _Finder)
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Begin with the tests that are known to reach the fault; leave out those that fail anyway."""
+    places = {test: place for place, test in enumerate(_GIVEN["first"])}
+    sound = (one for one in items if one.nodeid not in _GIVEN["failing"])
+    items[:] = sorted(sound, key=lambda one: places.get(one.nodeid, len(places)))
 
 
 def pytest_runtest_logreport(report: pytest.TestReport) -> None:
@@ -67,4 +52,4 @@ def pytest_runtest_teardown(item: pytest.Item) -> None:
 
 def pytest_sessionfinish() -> None:
     """Hand over what was noticed."""
-    Path(_GIVEN["told"]).write_text(json.dumps(_NOTICED), encoding="utf-8", newline="\n")
+    (_FOLDER / "noticed.json").write_text(json.dumps(_NOTICED), encoding="utf-8", newline="\n")

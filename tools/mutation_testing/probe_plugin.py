@@ -1,0 +1,44 @@
+"""A plugin of pytest that notes which tests reach the places where faults are to be planted.
+
+A probe at these few places costs no time; tracing every line would double that of the tests.
+"""
+
+from __future__ import annotations
+
+import ast
+import json
+import os
+from collections.abc import Iterable
+from pathlib import Path
+
+import pytest
+
+from tools.mutation_testing.code_faults import ROOT
+from tools.mutation_testing.import_hook import import_instead
+
+_FOLDER = Path(os.environ["ADVISOR_PROBES"])
+_LINES = json.loads((_FOLDER / "given.json").read_text(encoding="utf-8"))
+REACHED: set[str] = set()
+
+
+def _probed(file: str, lines: Iterable[int]) -> ast.Module:
+    """The file with a probe at the head of each function that holds one of the lines."""
+    tree = ast.parse((ROOT / file).read_text(encoding="utf-8"))
+    functions = [one for one in ast.walk(tree) if isinstance(one, ast.FunctionDef)]
+    for line in lines:
+        probe = f"__import__('sys').modules[{__name__!r}].REACHED.add('{file}:{line}')"
+        for one in functions:
+            if one.lineno <= line <= (one.end_lineno or 0):
+                one.body.insert(bool(ast.get_docstring(one)), ast.parse(probe).body[0])
+    return tree
+
+
+import_instead({file: _probed(file, lines) for file, lines in _LINES.items()})
+
+
+def pytest_runtest_logreport(report: pytest.TestReport) -> None:
+    """Note what a test has reached, in a file of this process."""
+    if report.failed or (REACHED and report.when == "call"):
+        with (_FOLDER / f"{os.getpid()}.jsonl").open("a", encoding="utf-8", newline="\n") as file:
+            print(json.dumps([report.nodeid, report.duration, report.failed, [*REACHED]]), file=file)
+        REACHED.clear()
