@@ -19,7 +19,7 @@ _SAID_BY_SILENCE = ("standing", "upgrade_to")
 def is_shown(subject: Findings, decision: Decision) -> bool:
     """Whether the reader is told of a decision: it is or may be in force, or a wish asks for it.
 
-    A wish may be its own, or that for the option it depends on where that fails by it.
+    A wish may be its own, or that for the option it depends on where that may fail by it.
     """
     if in_force(subject, decision) != "no" or decision.parent is None:
         return True
@@ -30,7 +30,7 @@ def is_shown(subject: Findings, decision: Decision) -> bool:
         return False
     if wish_for(fact, decision.topic) or may_wish(fact, decision.topic):
         return True
-    barring = all(workable(one) == "no" for one in subject.all_weights(decision.topic).values())
+    barring = all(workable(one) != "yes" for one in subject.all_weights(decision.topic).values())
     return barring and (wish_for(fact, over) in options or may_wish(fact, over))
 
 
