@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from itertools import count, filterfalse
 
 _AHEAD = 2
 """Machines by which a drawn host may be ahead of one that is not."""
@@ -70,9 +71,8 @@ class _Grid:
 
         first = min(range(len(loads) - width + 1), key=cost)
         span = range(first, first + width)
-        row = 0
-        while any(row in self.columns[host] for host in span):
-            row += 1
+        taken = set[int]().union(*[self.columns[host] for host in span])
+        row = next(filterfalse(taken.__contains__, count()))
         each, left = divmod(group.count, width)
         fuller = sorted(span, key=lambda host: (loads[host], host))[:left]
         number = 0
@@ -88,7 +88,7 @@ class _Grid:
         host = min(others or [0], key=lambda one: (self._load(one), self._rank(group, one)))
         column = self.columns[host]
         own = (row for row, (key, _) in column.items() if key == group.key)
-        free = (row for row in range(len(column) + 1) if row not in column)
+        free = filterfalse(column.__contains__, count())
         self._put(host, next(own, next(free)), group.key, number)
 
     @staticmethod

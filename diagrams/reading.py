@@ -4,21 +4,22 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, partial
 
 from diagrams.model import FIRM, NONE, OPEN, Phrase, Text, both, phrase
 from facts.answers import Answer
 from facts.question_bank import UNKNOWN
 from knowledge.advice import Advice, DecisionTaken, decision_id
+from knowledge.advisor import once_about
 from knowledge.decisions import DECISIONS, RESTARTING
 from knowledge.guidance import guidance
 from knowledge.inference.subject_builder import answers_of, machines
 
 REPLICA = "hyper-v-replica"
 _PROTECTED = ("guest-cluster", "guest-nlb", "load-balancer", "application")
+"""Guest layers that need several machines, on different hosts."""
 _KEPT_BY_OTHERS = ("log-shipping", "dfs-replication", "storage-replica", "array-replication")
 """Second copies that are drawn like those of the application itself."""
-"""Guest layers that need several machines, on different hosts."""
 _BY_REPLICA = ("replica_interval", "replica_authentication")
 _ASSUMED_HOSTS = 2
 """Hosts drawn while their number is unknown: enough to show machines kept apart."""
@@ -83,7 +84,7 @@ class WorkloadRead:
         """Ids of the decisions on these topics for the workload."""
         return frozenset(decision_id(topic, "workload", self.name) for topic in topics)
 
-    @property
+    @cached_property
     def on_machines(self) -> frozenset[str]:
         """Decisions that the boxes of its machines show."""
         topics = ["pair", "guest_layer", "host_layer", "second_copy"]
@@ -95,22 +96,22 @@ class WorkloadRead:
             topics += _BY_REPLICA
         return self.about(*topics)
 
-    @property
+    @cached_property
     def on_copies(self) -> frozenset[str]:
         """Decisions that whatever carries or holds its second copy shows."""
         return self.about("second_copy", *(_BY_REPLICA if self.copy.option == REPLICA else ()))
 
-    @property
+    @cached_property
     def kept_apart(self) -> bool:
         """Whether its machines stand in for each other and so belong on different hosts."""
         return self.guest.is_taken(*_PROTECTED)
 
-    @property
+    @cached_property
     def replicated(self) -> bool:
         """Whether Hyper-V Replica copies its machines."""
         return self.copy.is_taken(REPLICA)
 
-    @property
+    @cached_property
     def copied_by_itself(self) -> bool:
         """Whether the application keeps a copy that is no member of its own protection."""
         if self.copy.is_taken(*_KEPT_BY_OTHERS):
@@ -122,18 +123,18 @@ class WorkloadRead:
         """Whether copies of the application are members of its protection at its own site."""
         return self.guest.is_taken("application") and self.target == self.site
 
-    @property
+    @cached_property
     def copied(self) -> bool:
         """Whether a second copy is drawn."""
         return self.replicated or self.copied_by_itself
 
-    @property
+    @cached_property
     def status(self) -> str:
         """Settled, open, or without an acceptable option, for the machines as a whole."""
         choices = (self.pair, self.guest, self.host, self.copy)
         return worst(one.status for one in choices if one is not self.pair or one.status == NONE)
 
-    @property
+    @cached_property
     def look(self) -> str:
         """How its machines are drawn: by the protection nearest to the application."""
         if self.kept_apart:
@@ -185,12 +186,12 @@ class WorkloadRead:
             return [phrase("stretched")]
         return [phrase("copied")] if self.copied_by_itself else []
 
-    @property
+    @cached_property
     def transport(self) -> Text:
         """How Hyper-V Replica carries the changes: frequency, authentication, port."""
         return both(*self.transports)
 
-    @property
+    @cached_property
     def transports(self) -> tuple[Text, ...]:
         """The same in two parts: frequency, then authentication with its port."""
         return self._frequency(), self._authentication()
@@ -244,7 +245,10 @@ class Reading:
     @cached_property
     def workloads(self) -> tuple[WorkloadRead, ...]:
         """All workloads by name."""
-        return tuple(self._workload(name) for name in sorted(self._answers.workloads))
+        return tuple(
+            once_about(self.advice, name, "drawn", partial(self._workload, name))
+            for name in sorted(self._answers.workloads)
+        )
 
     def site_answers(self, name: str) -> Mapping[str, Answer]:
         """The answers about a site by the ids of their questions."""

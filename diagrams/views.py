@@ -22,12 +22,14 @@ from knowledge.advice import Advice
 class View:
     """How a view is drawn and told, in a language and with the id of a decision to highlight.
 
-    ``shown`` gives the ids of all decisions that something in the view shows.
+    ``shown`` gives the ids of all decisions that something in the view shows. Advices with an
+    equal ``model`` are drawn alike.
     """
 
     drawn: Callable[[Advice, str, str], str]
     told: Callable[[Advice, str, str], str]
     shown: Callable[[Advice], frozenset[str]]
+    model: Callable[[Advice], object]
 
     def dot(self, advice: Advice, language: str, highlight: str = "") -> str:
         """The view as DOT text; what shows the decision stands out, all else steps back.
@@ -71,16 +73,19 @@ VIEWS: Mapping[str, View] = {
         _physical,
         lambda advice, *how: physical_text(_topology(advice), *how),
         lambda advice: _shown(_topology(advice)),
+        _topology,
     ),
     "network": View(
         lambda advice, *how: network_dot(_networks(advice), *how),
         lambda advice, *how: network_text(_networks(advice), *how),
         lambda advice: _networks(advice).decisions(),
+        _networks,
     ),
     "replication": View(
         lambda advice, *how: replication_dot(_replication(advice), *how),
         lambda advice, *how: replication_text(_replication(advice), *how),
         lambda advice: _replication(advice).decisions(),
+        _replication,
     ),
 }
 """Every view by the name its files carry, in the order in which they are shown."""

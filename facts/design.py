@@ -73,8 +73,15 @@ class Design:
 
     def link(self, one: str, other: str) -> Link:
         """The link between two sites; an unanswered one when the design says nothing about it."""
-        known = self._links.get(frozenset((same_name(one), same_name(other))))
-        return known or Link(between=(one, other) if one <= other else (other, one))
+        ends = (one, other) if one <= other else (other, one)
+        if ends not in self._looked_up:
+            self._looked_up[ends] = self._links.get(frozenset(map(same_name, ends))) or Link(ends)
+        return self._looked_up[ends]
+
+    @cached_property
+    def _looked_up(self) -> dict[tuple[str, str], Link]:
+        """Each workload asks for its link, and comparing names as a reader does takes time."""
+        return {}
 
     @cached_property
     def _sites(self) -> Mapping[str, Entity]:

@@ -25,7 +25,7 @@ from facts.scalars import write_scalar
 from facts.signatures import Signature
 from facts.strict_yaml import MOST_BYTES, StrictReader
 
-__all__ = ["Loaded", "Problem", "load", "parse", "with_signature", "write"]
+__all__ = ["IncrementalWriter", "Loaded", "Problem", "load", "parse", "with_signature", "write"]
 
 _FAST_DUMPER: type[Any] = getattr(yaml, "CBaseDumper", yaml.BaseDumper)
 _WRITTEN_OTHERWISE = re.compile("[\x85\U00010000-\U0010ffff]")
@@ -92,6 +92,30 @@ def write(design: Design) -> str:
     if design.signed:
         top.append(("signed", _list([_signature(one) for one in design.signed])))
     return _serialized(top, design)
+
+
+class IncrementalWriter:
+    """Writes one state of a design after the other, each workload only when it has changed."""
+
+    def __init__(self) -> None:
+        self._written: dict[str, tuple[Entity, str]] = {}
+
+    def write(self, design: Design) -> str:
+        """The same text as ``write`` gives."""
+        written = [(one, self._text(one)) for one in design.workloads]
+        self._written = {one.name: (one, text) for one, text in written}
+        parts = [write(replace(design, workloads=(), signed=()))]
+        if written:
+            parts += ["workloads:\n", *(text for _, text in written)]
+        if design.signed:
+            parts.append(write(Design(signed=design.signed)).partition("\n")[2])
+        return "".join(parts)
+
+    def _text(self, workload: Entity) -> str:
+        was, text = self._written.get(workload.name, (None, ""))
+        if was != workload:
+            text = write(Design(workloads=(workload,))).partition("\nworkloads:\n")[2]
+        return text
 
 
 def with_signature(content: bytes, design: Design) -> bytes:

@@ -228,6 +228,10 @@ class Advice:
         found: _T = self._derived[what]
         return found
 
+    def worked_out(self, what: str) -> Any:
+        """What ``once`` has kept under a name; None where nobody has asked for it yet."""
+        return self._derived.get(what)
+
     def decision(self, topic: str, name: str) -> DecisionTaken:
         """The decision on a topic for the site or workload of that name; raises KeyError."""
         return self._decisions[topic, name]

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Hashable, Mapping
+from typing import TypeVar
 
 from facts.design import Design
 from facts.once import Once
@@ -17,6 +18,8 @@ from knowledge.inference.subject_builder import Answers, resolve_all, site_fact
 from knowledge.inference.workload_groups import profiles
 from knowledge.rule_base import knowledge_version, reasoners
 from knowledge.rules import Stage
+
+_T = TypeVar("_T")
 
 
 def advise(design: Design, as_of: str, before: Advice | None = None) -> Advice:
@@ -78,6 +81,22 @@ def facts_of(advice: Advice, kind: str, name: str) -> Mapping[str, Fact]:
         raise KeyError(name)
     origins: Mapping[str, Fact] = found.fact.origins
     return origins
+
+
+def once_about(advice: Advice, workload: str, what: Hashable, work: Callable[[], _T]) -> _T:
+    """What ``work`` gives, kept from click to click while the findings about a workload stay.
+
+    For what follows from its facts and verdicts alone.
+    """
+    first = advice.alike("workload", workload)[0]
+    findings = advice.recall.kept(name_of_findings("workload", first))
+    if findings is None:
+        return work()
+    key = (workload, what)
+    if key not in findings.derived:
+        findings.derived[key] = work()
+    found: _T = findings.derived[key]
+    return found
 
 
 def _begun(site: str, answers: Answers, recall: Recall, begin: type[Findings]) -> Findings:

@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, fields, is_dataclass
 from enum import Enum
+from functools import cached_property
 from typing import Any
 
 from facts.question_bank import UNKNOWN, Value, field_of
@@ -180,6 +181,9 @@ class Rule:
     phase: int = 0
     host_of: str = "own"
 
+    def __hash__(self) -> int:
+        return hash(self.name)  # whole rule bases are keys of caches
+
     @property
     def given(self) -> Mapping[str, Predicate]:
         """Fields of the wide fact that the rule itself reads."""
@@ -190,7 +194,7 @@ class Rule:
             for name, test in part.fields
         }
 
-    @property
+    @cached_property
     def records(self) -> tuple[str, ...]:
         """Ids of the records cited by name."""
         return tuple(one for one in self.cites if isinstance(one, str))

@@ -250,10 +250,11 @@ def is_taken(judgement: Judgement, *options: str) -> str:
 
     What is fallen back on is taken as well: the rest of the design has to go by something.
     """
-    race = set(judgement.racing)
+    race = {judgement.chosen, judgement.provisional, *judgement.contenders, *judgement.reserve}
+    race.discard("")
     if race.isdisjoint(options):
         return "no"
-    return "yes" if race <= set(options) else "unknown"
+    return "yes" if race.issubset(options) else "unknown"
 
 
 def any_of(answers: Sequence[str]) -> str:

@@ -78,8 +78,12 @@ def machine_count(instances: Value, alone: str) -> tuple[int, int]:
     return (_FEWEST_TOGETHER if alone == "no" else 1), (1 if alone == "yes" else _FEWEST_TOGETHER)
 
 
-def loads_at(advice: Advice, site: str) -> Iterator[Load]:
+def loads_at(advice: Advice, site: str) -> tuple[Load, ...]:
     """What runs at a site, and what is started there when another site is lost."""
+    return advice.once(f"loads at {site}", lambda: tuple(_loads_at(advice, site)))
+
+
+def _loads_at(advice: Advice, site: str) -> Iterator[Load]:
     answers = answers_of(advice)
     for names in advice.profiles:
         for name in names:

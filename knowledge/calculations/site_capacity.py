@@ -167,7 +167,7 @@ def host_size_needed(
     """What each of some hosts takes to carry all machines of a site however they are spread."""
     growth = number(answers_of(advice).sites[site]["growth_percent"].value) or 0
     hosting = _Hosting(hosts, None, None, Fraction(_PERCENT + growth, _PERCENT))
-    every = advice.once(f"loads at {site}", lambda: tuple(loads_at(advice, site)))
+    every = loads_at(advice, site)
     loads = [one for one in every if with_copies or not one.copied]
     case = hosting.case(loads, 0)
     processors = case.processors

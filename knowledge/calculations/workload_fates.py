@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
+from functools import partial
 
 from facts.question_bank import Value
 from knowledge.advice import Advice
-from knowledge.advisor import facts_of
+from knowledge.advisor import facts_of, once_about
 from knowledge.calculations.estate import taken
 from knowledge.calculations.failures import (
     BY_HAND,
@@ -41,11 +42,17 @@ class WorkloadFates:
 
     def with_hosts_left(self) -> tuple[Fate, ...]:
         """Some hosts are lost and others are left to take over."""
-        return self._told(self._taken_over(names[0]) for names in self.groups)
+        return self._of_each("with hosts left", self._taken_over)
 
     def with_no_host_left(self) -> tuple[Fate, ...]:
         """Nothing of the site runs."""
-        return self._told(self._by_copy(names[0], on_another_host=False) for names in self.groups)
+        return self._of_each("with no host left", partial(self._by_copy, on_another_host=False))
+
+    def _of_each(self, case: str, outcome: Callable[[str], _Outcome]) -> tuple[Fate, ...]:
+        return self._told(
+            once_about(self.advice, first, case, partial(outcome, first))
+            for first, *_ in self.groups
+        )
 
     def all_alike(self, what: str, *, controllers: str = "") -> tuple[Fate, ...]:
         """The same becomes of all, or of all but the domain controllers."""

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from itertools import islice
 from operator import itemgetter
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from facts.question_bank import Value
 from knowledge.advice import Fact, Reason
@@ -80,6 +80,8 @@ class Findings:
     steps: list[Step] = field(default_factory=list)
     weighed: dict[str, tuple[str, ...]] = field(default_factory=dict)
     """Fields that are unknown, by the reasons that disagreeing records leave open for that."""
+    derived: dict[Hashable, Any] = field(default_factory=dict)
+    """What readers of an advice have made of the complete findings (``advisor.once_about``)."""
     _standing: dict[str, list[Reason]] = field(default_factory=dict)
     _opinions: list[Reason] = field(default_factory=list)
     _places: dict[tuple[str, str], list[int]] = field(default_factory=dict)
@@ -134,7 +136,8 @@ class Findings:
         levels: dict[str, list[str]] = {FIRM: [], OPEN: [], OVERRULED: []}
         missed: dict[str, set[str]] = {FIRM: set(), OPEN: set(), OVERRULED: set()}
         merits: dict[str, set[tuple[str, ...]]] = {FIRM: set(), OPEN: set(), OVERRULED: set()}
-        for one in self.opinions([(topic, option)]):
+        for place in self._places[topic, option]:
+            one = self._opinions[place]
             if one.kind == "Objection":
                 levels[one.status].append(one.slots["level"])
                 missed[one.status] |= missed_by(one)
@@ -216,6 +219,7 @@ class StageRunner:
     def __init__(self, stage: Stage, reasoner: Reasoner, guidance: Mapping[str, Guidance]) -> None:
         """Prepare what does not depend on the subjects."""
         self.stage = stage
+        self._stage_id = stage.name.lower()
         self.reasoner = reasoner
         self._scales = Scales(guidance)
         self._rules = {
@@ -243,7 +247,7 @@ class StageRunner:
         self._scales.forget()
 
     def _add(self, findings: Findings, derivations: Iterable[Derivation]) -> None:
-        prefix = f"{self.stage.name.lower()}/{findings.fact.kind}:{findings.fact.name}"
+        prefix = f"{self._stage_id}/{findings.fact.kind}:{findings.fact.name}"
         for derivation in _firmest(derivations):
             self._add_reason(findings, derivation, self._rules[derivation.rule], prefix)
 
@@ -258,18 +262,19 @@ class StageRunner:
             id=prefix + read.suffix[conclusion],
             subject=fact.kind,
             name=fact.name,
-            stage=self.stage.name.lower(),
+            stage=self._stage_id,
             rule=derivation.rule,
             status=combined(derivation.held == SURE, status),
             kind=conclusion.kind,
             slots=read.slots[conclusion],
             guidance=read.cited(alternatives),
             facts=read.picked(fact.origins),
-            premises=tuple([_label(one) for one in derivation.premises]),
+            premises=tuple(map(_label, derivation.premises)),
             absent=read.absent,
         )
         findings.add(reason)
-        findings.met += [(one, reason.id) for one in met]
+        for one in met:
+            findings.met.append((one, reason.id))
         if status == OPEN:
             findings.weighed[reason.id] = self._scales.unknown_fields(*weighed)
 
@@ -279,7 +284,7 @@ def _firmest(derivations: Iterable[Derivation]) -> Iterable[Derivation]:
     found: dict[tuple[str, Conclusion], Derivation] = {}
     for one in derivations:
         key = (one.rule, one.conclusion)
-        if key not in found or (one.held == SURE and found[key].held != SURE):
+        if found.setdefault(key, one).held != SURE and one.held == SURE:
             found[key] = one
     return found.values()
 

@@ -126,8 +126,8 @@ def compare(before: Advice, after: Advice) -> Changes:
     return Changes(
         decisions=tuple(turns),
         verdicts=tuple(verdicts),
-        findings=_shifts(_noted(before.findings), _noted(after.findings), names),
-        tasks=_shifts(_noted(before.tasks), _noted(after.tasks), names),
+        findings=_shifts_of_notes(before.findings, after.findings, names),
+        tasks=_shifts_of_notes(before.tasks, after.tasks, names),
         conflicts=_shifts(_disputed(before), _disputed(after), names),
         open_questions=_shifts(_asked(before), _asked(after), names),
         added=names.added,
@@ -221,7 +221,7 @@ def _decisions(before: Advice, after: Advice, names: Names) -> tuple[list[Turn],
     known: dict[tuple[int, int], list[tuple[str, str, str]]] = {}
     for one in after.decisions:
         old = were.get(one.id)
-        if old is None:
+        if old is None or old is one:
             continue
         turn = _turn(old, one)
         if turn is not None:
@@ -254,6 +254,15 @@ def _reappraised(
 
 _Key = tuple[str, str, str]
 """What is said, of which kind of subject, of whom."""
+
+
+def _shifts_of_notes(
+    before: tuple[Noted, ...], after: tuple[Noted, ...], names: Names
+) -> tuple[Shift, ...]:
+    # after a click most notes are the very same, taken over with all others about their subject
+    shared = {*map(id, before)} & {*map(id, after)}
+    were, are = (_noted(one for one in notes if id(one) not in shared) for notes in (before, after))
+    return _shifts(were, are, names)
 
 
 def _noted(notes: Iterable[Noted]) -> dict[_Key, str]:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from functools import partial
-from itertools import repeat
 from typing import TypeVar
 
 from facts.design import Design
@@ -16,15 +15,14 @@ from knowledge.advice import (
     DecisionTaken,
     Noted,
     Option,
-    Reason,
     decision_id,
 )
 from knowledge.decisions import DECISIONS, decisions_of
 from knowledge.engine.stage_runner import Findings, missed_by
-from knowledge.inference.assumptions import assumptions, open_points
+from knowledge.inference.assumptions import unsaid
 from knowledge.inference.dependencies import (
-    Asked,
-    Bearing,
+    Bearings,
+    ByQuestion,
     Grounds,
     OwnGrounds,
     decisions_by_question,
@@ -33,11 +31,13 @@ from knowledge.inference.incremental_cache import Recall
 from knowledge.inference.layer_verdicts import PARTNER, accounted_for, best_pair, layer_of
 from knowledge.inference.notes import conflicts, is_shown, noted
 from knowledge.inference.overrides import Told, with_ground
+from knowledge.inference.reason_index import ReasonIndex
 from knowledge.inference.subject_builder import Answers, wish_for
 from knowledge.rule_base import knowledge_version
 from knowledge.verdicts import FIRM, NO_REQUIREMENT, OVERRULED
 
 _SEVERITIES = ("critical", "warning", "info", "")
+_Taken = tuple[tuple[DecisionTaken, ...], Mapping[str, ByQuestion]]
 _Said = TypeVar("_Said", Noted, Conflict)
 
 
@@ -139,9 +139,14 @@ class _About:
             cited |= {one for one in (conflict.winner, *conflict.loser.split(",")) if one}
         return frozenset(cited)
 
-    def decisions(self, above: Mapping[str, tuple[str, ...]]) -> tuple[DecisionTaken, ...]:
-        """The decisions about the subject, given what each rests on."""
-        return tuple(self._decision(key, topic, above[key]) for key, topic in self.topics.items())
+    def taken(self, grounds: Grounds) -> _Taken:
+        """The decisions about the subject, and the same by the questions that they rest on."""
+        of = {key: grounds.of_decision(key) for key in self.topics}
+        decisions = tuple(
+            self._decision(key, topic, tuple(sorted(of[key].above)))
+            for key, topic in self.topics.items()
+        )
+        return decisions, decisions_by_question(self.subject, decisions, of)
 
     def _decision(self, key: str, topic: str, above: tuple[str, ...]) -> DecisionTaken:
         judgement, over = self.subject.judgements[topic], DECISIONS[topic].parent
@@ -192,11 +197,12 @@ class _Assembly:
             key=lambda one: (_SEVERITIES.index(one.severity), one.id, one.name),
         )
         subjects = [one.subject for one in self.about]
-        grounds = Grounds(one.grounds for one in self.about)
+        reasons = ReasonIndex(one.reasons for one in subjects)
+        grounds = Grounds((one.grounds for one in self.about), reasons)
         taken = [self._taken(one, grounds) for one in self.about]
-        decisions = tuple(self._decisions_of_all(taken))
-        waiting = frozenset(one.id for one in decisions if one.is_open)
-        bearing = Bearing(map(self._bearing, self.about, taken, repeat(grounds)))
+        decisions = tuple(self._decisions_of_all(one for one, _ in taken))
+        bearings = Bearings(zip(subjects, (one for _, one in taken), strict=True))
+        unknown, assumed = unsaid(self.design, self.answers, bearings, self.recall)
         return Advice(
             design=self.design,
             as_of=as_of,
@@ -205,11 +211,11 @@ class _Assembly:
             decisions=decisions,
             findings=tuple(one for one in told if one.severity),
             tasks=tuple(one for one in told if not one.severity),
-            open_questions=tuple(open_points(self.design, self.answers, bearing, waiting)),
-            assumptions=tuple(assumptions(self.design, self.answers, bearing)),
+            open_questions=unknown,
+            assumptions=assumed,
             conflicts=tuple(self._said(lambda one: one.disputed)),
             guidance=tuple(sorted(frozenset().union(*[one.cited for one in self.about]))),
-            reasons=self._reasons(),
+            reasons=reasons,
             profiles=tuple(one.members for one in subjects if one.fact.kind == "workload"),
             recall=self.recall,
         )
@@ -220,22 +226,9 @@ class _Assembly:
             for one in of(about):
                 yield one if name == one.name else replace(one, name=name)
 
-    def _taken(self, about: _About, grounds: Grounds) -> tuple[DecisionTaken, ...]:
-        above = {key: grounds.resting_on(key) for key in about.topics}
-        return self.recall.of(
-            about.named("decisions"), (about, above), partial(about.decisions, above)
-        )
-
-    def _bearing(
-        self, about: _About, decisions: tuple[DecisionTaken, ...], grounds: Grounds
-    ) -> tuple[Findings, Mapping[Asked, list[str]]]:
-        asked = {one.id: grounds.of_decision(one.id).asked for one in decisions if one.shown}
-        found = self.recall.of(
-            about.named("bearing"),
-            (about, decisions, asked),
-            partial(decisions_by_question, about.subject, decisions, asked),
-        )
-        return about.subject, found
+    def _taken(self, about: _About, grounds: Grounds) -> _Taken:
+        given = (about, *map(grounds.followed, about.grounds.beyond))
+        return self.recall.of(about.named("decisions"), given, partial(about.taken, grounds))
 
     def _decisions_of_all(
         self, taken: Iterable[tuple[DecisionTaken, ...]]
@@ -248,12 +241,6 @@ class _Assembly:
                     ("renamed", name), (decisions,), partial(_renamed, decisions, name)
                 )
             yield from decisions
-
-    def _reasons(self) -> dict[str, Reason]:
-        found: dict[str, Reason] = {}
-        for one in self.about:
-            found |= one.subject.reasons
-        return {key: found[key] for key in sorted(found)}
 
 
 def _behind(

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
+from functools import partial
 
 from facts.answers import ASSUMED, Answer, resolve
 from facts.design import Design, Link, same_name
 from facts.question_bank import UNKNOWN, Value
 from knowledge.advice import Assumption, OpenPoint
 from knowledge.decisions import DECISIONS
-from knowledge.inference.dependencies import Bearing
+from knowledge.inference.dependencies import Bearing, Bearings
+from knowledge.inference.incremental_cache import Recall
 from knowledge.inference.subject_builder import Answers, other_site
 
 _UNLISTED = frozenset(one.wish for one in DECISIONS.values())
@@ -27,37 +29,52 @@ class _Asked:
     given: Mapping[str, Value]
 
 
-def open_points(
-    design: Design, answers: Answers, bearing: Bearing, still_open: Collection[str]
-) -> Iterator[OpenPoint]:
-    """Each question that was asked and answered with ``unknown``, and the open decisions on it."""
+def unsaid(
+    design: Design, answers: Answers, bearings: Bearings, recall: Recall
+) -> tuple[tuple[OpenPoint, ...], tuple[Assumption, ...]]:
+    """What is unknown and what is assumed, entity by entity."""
+    unknown: list[OpenPoint] = []
+    assumed: list[Assumption] = []
     for entity in _entities(design, answers):
-        for question, answer in entity.answers.items():
-            if entity.given.get(question) == UNKNOWN == answer.status:
-                read = bearing.on(entity.kind, entity.name, question)
-                decisions = tuple(one for one in read if one in still_open)
-                yield OpenPoint(question, entity.kind, entity.name, decisions)
+        who = (entity.kind, entity.name)
+        given = (entity, bearings.of(*who))
+        unknown += recall.of(("unknown", *who), given, partial(_open_points, *given))
+        assumed += recall.of(("assumed", *who), given, partial(_assumptions, *given))
+    return tuple(unknown), tuple(assumed)
 
 
-def assumptions(design: Design, answers: Answers, bearing: Bearing) -> Iterator[Assumption]:
+def _open_points(entity: _Asked, bearing: Bearing) -> list[OpenPoint]:
+    """Each question that was asked and answered with ``unknown``, and the open decisions on it."""
+    return [
+        OpenPoint(
+            question,
+            entity.kind,
+            entity.name,
+            tuple([one.id for one in bearing.on(question) if one.is_open]),
+        )
+        for question, answer in entity.answers.items()
+        if entity.given.get(question) == UNKNOWN == answer.status
+    ]
+
+
+def _assumptions(entity: _Asked, bearing: Bearing) -> list[Assumption]:
     """Each default that was taken, with the shown decisions whose reasons rest on it.
 
     One that no reason rests on matters too: another value might have given a reason.
     """
-    for entity in _entities(design, answers):
-        for question, answer in entity.answers.items():
-            if answer.status != ASSUMED or answer.question.kind in ("text", "date"):
-                continue
-            if question in _UNLISTED or answer.question.may_be_left_out:
-                continue
-            yield Assumption(
-                question,
-                entity.kind,
-                entity.name,
-                answer.value,
-                answer.set_aside,
-                bearing.on(entity.kind, entity.name, question),
-            )
+    return [
+        Assumption(
+            question,
+            entity.kind,
+            entity.name,
+            answer.value,
+            answer.set_aside,
+            tuple([one.id for one in bearing.on(question)]),
+        )
+        for question, answer in entity.answers.items()
+        if answer.status == ASSUMED and answer.question.kind not in ("text", "date")
+        if question not in _UNLISTED and not answer.question.may_be_left_out
+    ]
 
 
 def _entities(design: Design, answers: Answers) -> Iterator[_Asked]:

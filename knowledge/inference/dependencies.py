@@ -8,18 +8,30 @@ A decision is therefore followed down to the answers and to decisions about site
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, cached_property
+from typing import NamedTuple
 
 from facts.question_bank import UNKNOWN, by_id
-from knowledge.advice import DecisionTaken, Fact, Option, decision_id
+from knowledge.advice import DecisionTaken, Fact, Option, Reason, decision_id
 from knowledge.decisions import DECISIONS
 from knowledge.engine.stage_runner import Findings
 from knowledge.inference.subject_builder import may_wish
 
 Asked = tuple[str, str]
 """An entity such as ``site:Main``, and the id of a question asked about it."""
+
+
+class Dependent(NamedTuple):
+    """A decision that rests on a question, and whether some unknown answer may still turn it."""
+
+    id: str
+    is_open: bool
+
+
+ByQuestion = Mapping[str, Sequence[Dependent]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,6 +94,11 @@ class OwnGrounds:
             self._decisions[judged] = _all([self._of_reasons(reasons), wishes])
         return self._decisions[judged]
 
+    @cached_property
+    def beyond(self) -> tuple[frozenset[str], ...]:
+        """The references to other subjects that decisions rest on, each set of them once."""
+        return tuple(dict.fromkeys(self.of_decision(one).beyond for one in self.decisions))
+
     def _unknown_wishes(self, topic: str) -> Iterator[Asked]:
         """Wishes that may turn a choice; one that is known needs no reason to be followed."""
         fact = self.subject.fact
@@ -143,35 +160,40 @@ class OwnGrounds:
 class Grounds:
     """The reasons and decisions about some subjects, followed from one to the other."""
 
-    def __init__(self, subjects: Iterable[OwnGrounds]) -> None:
-        """Take what each of the subjects says by itself."""
-        self._of: dict[str, OwnGrounds] = {}
-        for one in subjects:
-            self._of |= dict.fromkeys(one.decisions, one)
-            self._of |= dict.fromkeys(one.subject.reasons, one)
+    def __init__(self, subjects: Iterable[OwnGrounds], reasons: Mapping[str, Reason]) -> None:
+        """Take what each of the subjects says by itself, and the reasons of them all."""
+        self._subjects = {
+            f"{one.subject.fact.kind}:{one.subject.fact.name}": one for one in subjects
+        }
+        self._reasons = reasons
         self._followed: dict[frozenset[str], Ground] = {frozenset(): _NOTHING}
         self._references: dict[str, Ground] = {}
 
     def of_decision(self, decision: str) -> Ground:
         """What the reasons for and against the options of a decision rest on in the end."""
-        return self._to_the_end(self._of[decision].of_decision(decision))
+        return self._to_the_end(self._owner(decision).of_decision(decision))
 
-    def resting_on(self, decision: str) -> tuple[str, ...]:
-        """Ids of the decisions about sites that the reasons of a decision rest on, in order."""
-        return tuple(sorted(self.of_decision(decision).above))
+    def followed(self, references: frozenset[str]) -> Ground:
+        """What references to other subjects rest on in the end."""
+        if references not in self._followed:
+            self._followed[references] = _all(map(self._of_reference, references))
+        return self._followed[references]
+
+    def _owner(self, reference: str) -> OwnGrounds:
+        if reference in self._reasons:
+            reason = self._reasons[reference]
+            return self._subjects[f"{reason.subject}:{reason.name}"]
+        return self._subjects[reference.partition("/")[2]]
 
     def _to_the_end(self, ground: Ground) -> Ground:
         if not ground.beyond:
             return ground
-        if ground.beyond not in self._followed:
-            found = [self._of_reference(one) for one in ground.beyond]
-            self._followed[ground.beyond] = _all(found)
-        further = self._followed[ground.beyond]
+        further = self.followed(ground.beyond)
         return Ground(ground.asked | further.asked, ground.above | further.above)
 
     def _of_reference(self, reference: str) -> Ground:
         if reference not in self._references:
-            own = self._of[reference].of_reference(reference)
+            own = self._owner(reference).of_reference(reference)
             self._references[reference] = self._to_the_end(own)
         return self._references[reference]
 
@@ -190,41 +212,45 @@ def _with_conditions(entity: str, question: str) -> frozenset[str]:
     return frozenset({question}).union(*above)
 
 
+@dataclass(frozen=True, slots=True)
 class Bearing:
-    """For each question of each entity the shown decisions that rest on it.
+    """For each question about one entity the shown decisions that rest on it.
 
-    What rests on it through a decision about a site is not among them.
+    What rests on it through a decision about a site is not among them. ``shares`` has those of
+    each subject; they are told of the ``first`` of workloads described alike.
     """
 
-    def __init__(self, subjects: Iterable[tuple[Findings, Mapping[Asked, list[str]]]]) -> None:
+    name: str
+    first: str
+    shares: Sequence[ByQuestion]
+
+    def on(self, question: str) -> list[Dependent]:
+        """The decisions that rest on a question, in order."""
+        found = [one for share in self.shares for one in share.get(question, ())]
+        if self.name != self.first:
+            found = [
+                Dependent(_of_member(id_, self.first, self.name), open_) for id_, open_ in found
+            ]
+        return sorted(found)
+
+
+class Bearings:
+    """The bearing of the questions about each entity."""
+
+    def __init__(self, subjects: Iterable[tuple[Findings, Mapping[str, ByQuestion]]]) -> None:
         """Take each subject with what its decisions rest on (``decisions_by_question``)."""
         self._first: dict[tuple[str, str], str] = {}
-        found: dict[Asked, list[str]] = {}
-        for subject, by_question in subjects:
+        self._shares: dict[str, list[ByQuestion]] = {}
+        for subject, by_entity in subjects:
             for name in subject.members:
                 self._first[subject.fact.kind, name] = subject.fact.name
-            for asked, decisions in by_question.items():
-                if asked in found:
-                    found[asked] += decisions
-                else:
-                    found[asked] = [*decisions]
-        known: dict[tuple[str, ...], tuple[str, ...]] = {}
-        self._found: dict[Asked, tuple[str, ...]] = {}
-        for asked, ids in found.items():
-            key = tuple(sorted(ids))
-            self._found[asked] = known.setdefault(key, key)
-        self._of_member: dict[tuple[str, tuple[str, ...]], tuple[str, ...]] = {}
+            for entity, share in by_entity.items():
+                self._shares.setdefault(entity, []).append(share)
 
-    def on(self, kind: str, name: str, question: str) -> tuple[str, ...]:
-        """Ids of the decisions that rest on a question about an entity, in order."""
+    def of(self, kind: str, name: str) -> Bearing:
+        """That of one entity."""
         first = self._first.get((kind, name), name)
-        found = self._found.get((f"{kind}:{first}", question), ())
-        if name == first or not found:
-            return found
-        key = (name, found)
-        if key not in self._of_member:
-            self._of_member[key] = tuple(sorted(_of_member(one, first, name) for one in found))
-        return self._of_member[key]
+        return Bearing(name, first, self._shares.get(f"{kind}:{first}", ()))
 
 
 def _of_member(decision: str, first: str, name: str) -> str:
@@ -233,19 +259,20 @@ def _of_member(decision: str, first: str, name: str) -> str:
 
 
 def decisions_by_question(
-    subject: Findings, decisions: Iterable[DecisionTaken], asked: Mapping[str, frozenset[Asked]]
-) -> dict[Asked, list[str]]:
-    """The decisions shown about a subject and its members, by the questions they rest on.
+    subject: Findings, decisions: Iterable[DecisionTaken], grounds: Mapping[str, Ground]
+) -> Mapping[str, ByQuestion]:
+    """The decisions shown about a subject and its members, by entity and question they rest on.
 
-    ``asked`` are those of each decision by its id. A question about the first of several members
+    ``grounds`` are those of each decision by its id. A question about the first of several members
     stands for the same question about each of them, and so counts for the first alone.
     """
     own = f"{subject.fact.kind}:{subject.fact.name}"
-    found: dict[Asked, list[str]] = {}
+    found: dict[str, dict[str, list[Dependent]]] = defaultdict(dict)
     for one in decisions:
         if one.shown:
-            everyone = [decision_id(one.topic, one.subject, name) for name in subject.members]
-            for question in asked[one.id]:
-                ids = everyone[:1] if question[0] == own else everyone
-                found.setdefault(question, []).extend(ids)
+            ids = (decision_id(one.topic, one.subject, name) for name in subject.members)
+            everyone = [Dependent(id_, one.is_open) for id_ in ids]
+            for entity, question in grounds[one.id].asked:
+                dependents = everyone[:1] if entity == own else everyone
+                found[entity].setdefault(question, []).extend(dependents)
     return found

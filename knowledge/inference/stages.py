@@ -53,6 +53,15 @@ class Inference:
     workloads: Mapping[str, Course]
     runners: Mapping[Stage, StageRunner]
 
+    def __post_init__(self) -> None:
+        self._targets: dict[str, tuple[str, ...]] = {}
+        self._running: dict[str, list[Course]] = {name: [] for name in self.sites}
+        self._handed: dict[tuple[str, tuple[str, ...]], Fact] = {}
+        for name, workload in self.workloads.items():
+            own = self.site_of(workload.findings)
+            self._running[own].append(workload)
+            self._targets[name] = tuple(one or own for one in target_sites(self.answers, name))
+
     def run(self, asked: Asked | None = None) -> None:
         """Run every stage in its order, and what is worked out between them.
 
@@ -139,8 +148,7 @@ class Inference:
 
     def targets_of(self, workload: Findings) -> tuple[str, ...]:
         """Name of the site where its second copy would be; several where that is not known."""
-        own = self.site_of(workload)
-        return tuple(one or own for one in target_sites(self.answers, workload.fact.name))
+        return self._targets[workload.fact.name]
 
     def _handed_down(self, workload: Course, field: str) -> Iterator[Fact]:
         """A conclusion about the site of a workload, and about that of its target."""
@@ -148,12 +156,18 @@ class Inference:
             (field, (self.site_of(workload.findings),)),
             (f"target_{field}", self.targets_of(workload.findings)),
         ):
-            above = [self.sites[site].findings.fact.origins[field] for site in sites]
-            value = above[0].value if len({one.value for one in above}) == 1 else UNKNOWN
-            reference = [reference for one in above for reference in one.reference]
-            if len(sites) > 1:
-                reference.append("second_copy_site")
-            yield Fact(name, value, above[0].origin, reference=tuple(reference))
+            if (name, sites) not in self._handed:
+                self._handed[name, sites] = self._common(name, field, sites)
+            yield self._handed[name, sites]
+
+    def _common(self, name: str, field: str, sites: tuple[str, ...]) -> Fact:
+        """What a field is at some sites, under another name; unknown where they differ."""
+        above = [self.sites[site].findings.fact.origins[field] for site in sites]
+        value = above[0].value if len({one.value for one in above}) == 1 else UNKNOWN
+        reference = [reference for one in above for reference in one.reference]
+        if len(sites) > 1:
+            reference.append("second_copy_site")
+        return Fact(name, value, above[0].origin, reference=tuple(reference))
 
     def _storage_above(self, workload: Course) -> Fact:
         """The storage of the host cluster of a workload's site; open while there may be none."""
@@ -223,8 +237,7 @@ class Inference:
         yield Fact("guests_reach_iscsi", outcome, "decision", reference=behind)
 
     def _workloads_at(self, site: str) -> list[Findings]:
-        found = (one.findings for one in self.workloads.values())
-        return [one for one in found if self.site_of(one) == site]
+        return [one.findings for one in self._running[site]]
 
 
 def _decide_options(workload: Findings) -> None:

@@ -26,18 +26,30 @@ def completed(advice: Advice, design: Design, fewest: int) -> Proposed:
     ``advice`` may be one on another pattern of the same design, to begin with. ``fewest`` hosts
     are what the pattern takes at least.
     """
+    sizes = {one.name: hosts_to_buy.fitted(advice, design, one, fewest) for one in design.sites}
+    return _proposed(advice, design, sizes)
+
+
+def unsized(advice: Advice | None, design: Design) -> Proposed:
+    """All that is proposed but the sizes of hosts; without any advice no disks either."""
+    return _proposed(advice, design, {})
+
+
+def _proposed(
+    advice: Advice | None, design: Design, sizes: Mapping[str, Mapping[str, Value]]
+) -> Proposed:
     proposed: Proposed = {name: dict(one) for name, one in design.proposed.items()}
     for site in design.sites:
         name = f"site:{site.name}"
-        answers = dict(proposed.get(name, {}))
-        answers.update(hosts_to_buy.fitted(advice, design, site, fewest))
+        answers = {**proposed.get(name, {}), **sizes.get(site.name, {})}
         answers.update(_place_of_share(design, site, {**site.answers, **answers}))
         answers.update(_network_of_storage(site, {**site.answers, **answers}))
         if answers:
             proposed[name] = answers
-    for workload, disks in shared_disks(advice):
+    disks = advice.once("shared disks", lambda: [*shared_disks(advice)]) if advice else []
+    for workload, kinds in disks:
         name = f"workload:{workload}"
-        proposed[name] = {**proposed.get(name, {}), **disks}
+        proposed[name] = {**proposed.get(name, {}), **kinds}
     return proposed
 
 

@@ -10,13 +10,14 @@ from knowledge.advice import Advice
 from knowledge.advisor import advise
 from knowledge.guidance import guidance
 from knowledge.proposals.candidates import candidates
-from knowledge.proposals.completion import completed
+from knowledge.proposals.completion import completed, unsized
 from knowledge.proposals.open_points import STORAGE
 from knowledge.proposals.ranking import Measures, at_best, measured, ranked, stands_before
 from knowledge.tables.design_patterns import DesignPattern
 
 MOST_SHOWN = 3
 _CLUSTER = "host-cluster-restarts-machines"
+_CHOICE, _TRIAL = "choice of variants", "advice that the hosts were sized by"
 _REFUSED = ("not-applicable", "not-supported")
 
 
@@ -44,18 +45,27 @@ def variants(design: Design, as_of: str, before: Advice | None = None) -> tuple[
     """
     possible: dict[str, list[Variant]] = {}
     refused: list[Variant] = []
+    earlier = _by_pattern(before)
+    last = None
     for pattern, candidate in candidates(design, as_of):
         name, family = (pattern.id, pattern.family) if pattern else ("", "")
         if pattern and _is_beaten(pattern, candidate, possible):
             continue
-        before = _judged(candidate, pattern, as_of, before)
-        one = Variant(name, before, measured(before, name))
-        if pattern is None or _can_be_built(before, pattern):
+        last = _judged(candidate, pattern, as_of, earlier.get(name) or last or before, last)
+        one = Variant(name, last, measured(last, name))
+        if pattern is None or _can_be_built(last, pattern):
             possible.setdefault(family, []).append(one)
         else:
             refused.append(one)
     best = [ranked(one)[0] for one in possible.values()]
     return tuple(ranked(best or refused[:1]))[:MOST_SHOWN]
+
+
+def _by_pattern(advice: Advice | None) -> dict[str, Advice]:
+    """After a click, each variant has most in common with what it was before."""
+    if advice is None or advice.worked_out(_CHOICE) is None:
+        return {}
+    return {one.pattern: one.advice for one in variants_of(advice)}
 
 
 def _is_beaten(
@@ -73,15 +83,19 @@ def _is_beaten(
 
 def recommended(design: Design, as_of: str, before: Advice | None = None) -> Advice:
     """The advice on the best variant of a design; the design itself where nothing is open."""
-    found = variants(design, as_of, before)
-    best = found[0].advice
-    best.once("variants", lambda: found)
-    return best
+    best, *others = variants(design, as_of, before)
+    # without the advice itself: in a cycle it would outlive the next click
+    best.advice.once(_CHOICE, lambda: (best.pattern, best.measures, others))
+    return best.advice
 
 
 def variants_of(advice: Advice) -> tuple[Variant, ...]:
     """The variants that an advice was chosen from, itself the first."""
-    return advice.once("variants", lambda: _again(advice))
+    choice = advice.worked_out(_CHOICE)
+    if choice is None:
+        return advice.once("variants", lambda: _again(advice))
+    pattern, measures, others = choice
+    return (Variant(pattern, advice, measures), *others)
 
 
 def _again(advice: Advice) -> tuple[Variant, ...]:
@@ -105,22 +119,42 @@ def taken(design: Design) -> Design:
 
 
 def _judged(
-    design: Design, pattern: DesignPattern | None, as_of: str, before: Advice | None
+    design: Design,
+    pattern: DesignPattern | None,
+    as_of: str,
+    before: Advice | None,
+    other: Advice | None,
 ) -> Advice:
     """The advice on a design of one pattern, with what only an advice can tell.
 
     That is the size of hosts which carry the load, and the disks that guest clusters share. What
-    the advice on another pattern tells is mostly true of this one, too.
+    the advice on the ``other`` pattern tells is mostly true of this one, too. ``before`` only saves
+    work.
     """
     fewest = pattern.host_count if pattern else int(guidance()[_CLUSTER].values["hosts"])
-    begun = design
-    if before is not None and _alike(before.design, design):
-        begun = replace(design, proposed=completed(before, design, fewest))
-    advice = advise(begun, as_of, before)
-    proposed = completed(advice, design, fewest)
-    if proposed == begun.proposed:
-        return advice
-    return advise(replace(design, proposed=proposed), as_of, advice)
+    tried = before if before is None or before is other else before.worked_out(_TRIAL) or before
+    if other is None or not _alike(other.design, design):
+        trial = _with_disks(design, as_of, tried)
+    else:
+        trial = advise(replace(design, proposed=completed(other, design, fewest)), as_of, tried)
+    proposed = completed(trial, design, fewest)
+    if proposed == trial.design.proposed:
+        return trial
+    as_before = before is not None and before.design.proposed == proposed
+    advice = advise(replace(design, proposed=proposed), as_of, before if as_before else trial)
+    advice.once(_TRIAL, lambda: trial)
+    return advice
+
+
+def _with_disks(design: Design, as_of: str, before: Advice | None) -> Advice:
+    """The advice once guest clusters have their disks: hosts are sized for all their nodes.
+
+    Who needs disks does not rest on who has some, so those of the advice before are tried first.
+    """
+    guessed = unsized(before, design)
+    advice = advise(replace(design, proposed=guessed), as_of, before)
+    needed = unsized(advice, design)
+    return advice if needed == guessed else advise(replace(design, proposed=needed), as_of, advice)
 
 
 def _alike(one: Design, other: Design) -> bool:

@@ -63,8 +63,7 @@ class Trials:
         if key in self._known:
             self._known.move_to_end(key)
             return self._known[key]
-        if self.progress is not None:
-            self.progress(self._judged)
+        self._tell()
         self._judged += 1
         recall = Recall(self._present)
         design = changed(self.design, varied)
@@ -75,6 +74,10 @@ class Trials:
             self._known.popitem(last=False)
         return found
 
+    def _tell(self) -> None:
+        if self.progress is not None:
+            self.progress(self._judged)
+
     def relevant(self, points: Collection[Point], decision: DecisionTaken) -> list[Point]:
         """Those points that a decision can rest on at all, whatever all of them are changed to.
 
@@ -83,6 +86,7 @@ class Trials:
         """
         key = frozenset(points)
         if key not in self._resting:
+            self._tell()
             unknown = changed(self.design, [(one, UNKNOWN) for one in points])
             advice = advise(unknown, self.as_of)
             # without all that it takes to say why

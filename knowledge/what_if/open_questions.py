@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import reduce
-from itertools import combinations
+from itertools import combinations, compress
 from operator import or_
 
 from facts.answers import NOT_ASKED, Answer, is_asked, resolve
@@ -25,6 +25,7 @@ from knowledge.inference.subject_builder import Answers, answers_of
 from knowledge.what_if.variables import Point, names_of
 
 _KINDS = ("word", "count", "duration", "site")
+_KEPT = "open questions"
 LATER = "later"
 """Status of a question that comes up only with other answers than those assumed."""
 
@@ -89,7 +90,12 @@ def open_questions(advice: Advice, before: OpenQuestions | None = None) -> OpenQ
         earlier = before.opened if before is not None else None
         return _Sorting(bare, advise(bare.opened, advice.as_of, earlier)).sorted()
 
-    return advice.once("open questions", work)
+    return advice.once(_KEPT, work)
+
+
+def are_sorted(advice: Advice) -> bool:
+    """Whether the open questions of an advice can be had without any work."""
+    return advice.worked_out(_KEPT) is not None
 
 
 def counts(question: Question) -> bool:
@@ -203,8 +209,8 @@ class _Sorting:
             for above in decision.rests_on:
                 self._next.setdefault(above, []).append(decision.id)
         # sets of decisions as bits: an answer about a site bears on each workload there
-        self._firsts = firsts
-        self._bits = {one.id: 1 << place for place, one in enumerate(firsts)}
+        self._firsts = [one for one in firsts if one.is_open]
+        self._bits = {one.id: 1 << place for place, one in enumerate(self._firsts)}
         self._beneath: dict[str, int] = {}
         self._named: dict[int, tuple[tuple[str, ...], tuple[str, ...]]] = {}
 
@@ -266,10 +272,10 @@ class _Sorting:
     def _split(self, decisions: int) -> tuple[tuple[str, ...], tuple[str, ...]]:
         """Ids of decisions whose choice is undetermined, and of those with a verdict that is."""
         if decisions not in self._named:
-            found = [one for one in self._firsts if decisions & self._bits[one.id]]
+            found = [*compress(self._firsts, map(int, reversed(f"{decisions:b}")))]
             self._named[decisions] = (
                 tuple(one.id for one in found if one.provisional),
-                tuple(one.id for one in found if one.is_open and not one.provisional),
+                tuple(one.id for one in found if not one.provisional),
             )
         return self._named[decisions]
 

@@ -11,7 +11,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from facts.design import Design, Entity, Link, same_name
-from facts.design_file import load, parse, with_signature, write
+from facts.design_file import IncrementalWriter, load, parse, with_signature, write
 from facts.machines import HEADING, Machine
 from facts.overrides import Override
 from facts.question_bank import NO_LIMIT, UNKNOWN, Question, Value, questions
@@ -145,6 +145,14 @@ def test_written_and_read_back_it_is_the_same_design(design: Design) -> None:
     assert parse(text.encode("utf-8")).design == design
     assert loaded.design is not None
     assert write(loaded.design) == text
+    writer = IncrementalWriter()
+    writer.write(
+        replace(
+            design,
+            workloads=(*design.workloads[1:], *(Entity(one.name) for one in design.workloads[:1])),
+        )
+    )
+    assert writer.write(design) == text
 
 
 @pytest.mark.parametrize("name", AWKWARD_NAMES)

@@ -5,6 +5,7 @@ inquiry.likewise: {en: "the same applies to {names}", ja: "{names} も同様"}
 inquiry.earlier: {en: "Earlier decision: {decision} ({name}) – {option}", ja: "先行する決定事項: {decision} ({name}) – {option}"}
 inquiry.goes-with: {en: "Related decision: {decision} ({name}) – {option}", ja: "関連する決定事項: {decision} ({name}) – {option}"}
 inquiry.change: {en: "How to make this possible", ja: "採用に必要な変更"}
+inquiry.begun: {en: Searching. Any click stops the search., ja: 確認中です。ほかの操作を行うと中止します。}
 inquiry.searching: {en: "Searching ({count} combinations checked). Any click stops the search.", ja: "確認中です ({count} 通りを確認済み)。ほかの操作を行うと中止します。"}
 inquiry.apply: {en: Apply, ja: 適用}
 inquiry.and-also: {en: "and {change}", ja: "かつ {change}"}

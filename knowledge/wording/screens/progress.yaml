@@ -5,6 +5,8 @@ progress.rest: {en: "Given: {given}. Assumed: {assumed}. Unknown: {unknown}.", j
 progress.next.required: {en: "Next open question: {question}", ja: "次の未回答項目: {question}"}
 progress.next.unknown: {en: "Next question to answer: {question}", ja: "次に回答する質問: {question}"}
 progress.next.assumed: {en: "Next assumption to check: {question}", ja: "次に確認する仮定: {question}"}
+progress.seek: {en: Go to the next question that matters, ja: 推奨内容に影響する次の質問へ}
+progress.seeking: {en: Looking for questions that can change the recommendation, ja: 推奨内容に影響する質問を探しています}
 progress.question: {en: "{title} ({place})", ja: "{title} ({place})"}
 progress.over: {en: No further answers are needed., ja: これ以上の回答は不要です。}
 progress.needless:

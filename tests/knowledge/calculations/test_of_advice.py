@@ -224,7 +224,7 @@ def test_what_is_not_stated_is_named_and_never_a_verdict():
     assert found.left_out == ("App",)
     assert found.case(1).memory.worst == found.case(1).processors.suffice == "not-stated"
     assert found.space.suffices == "not-stated"
-    assert next(loads_at(advice, "Main")).size == Size()
+    assert loads_at(advice, "Main")[0].size == Size()
 
 
 @pytest.mark.parametrize(
