@@ -6,7 +6,6 @@ the screen when it is opened.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
@@ -14,25 +13,22 @@ from functools import partial
 import streamlit as st
 
 from documents.bundle import bundle
-from documents.handover.files import FILES, HEARING
+from documents.handover.files import HEARING
 from documents.handover.files import made as handed_over
-from documents.handover.hearing_workbook import hearing_workbook
 from documents.json_text import json_text
 from documents.report import report
 from facts.design import Design
 from facts.design_file import write
 from knowledge.advice import Advice
-from knowledge.text.catalogue import word
 from screens import filled_parameters
+from screens.file_buttons import file_button, file_stem
 from screens.results.sensitivity import show_all_checks
 from screens.session import state as session
-from screens.session.design_edits import completed, is_blank, missing
+from screens.session.design_edits import completed, missing
 from screens.streamlit_support.escape_markdown import small
 from screens.streamlit_support.language import current, say
 from screens.streamlit_support.lazy_expander import details
 
-_DEVICE = re.compile(r"con|prn|aux|nul|(com|lpt)[0-9¹²³]", re.IGNORECASE)
-"""Names that Windows keeps for devices, whatever follows after a full stop."""
 _FOR_PEOPLE = ("word", "parameters", "build", "tests", "drawio")
 _FOR_TOOLS = ("decisions", "sarif")
 _MADE = "hand-over"
@@ -91,41 +87,9 @@ def show() -> None:
             st.code(made.report(), language=None, wrap_lines=True)
 
 
-def hearing_sheet_button() -> None:
-    """Show the download of the questions as a workbook, with the answers given so far."""
-    design = session.design()
-    answered = None if is_blank(design) else design
-    _button(HEARING, partial(hearing_workbook, current(), answered))
-    st.markdown(small(say("sheet-explained")))
-
-
 def _hand_over(verb: str, advice: Advice, *, primary: bool = False) -> None:
     make = partial(handed_over, verb, advice, current(), parameters=filled_parameters.taken())
-    _button(verb, make, primary=primary)
-
-
-def _button(verb: str, make: Callable[[], bytes], *, primary: bool = False) -> None:
-    """A button for one of the files that a project is handed."""
-    name = word(f"handover.file.{verb}", current())
-    st.download_button(
-        name[:1].upper() + name[1:],
-        make,
-        file_name=f"{file_stem(session.design())}.{FILES[verb].name}",
-        mime=FILES[verb].media_type,
-        key=f"download-{verb}",
-        on_click="ignore",
-        type="primary" if primary else "secondary",
-        width="stretch",
-    )
-
-
-def file_stem(design: Design) -> str:
-    """The project's name as a file name; letters of any script stay, all else becomes a hyphen."""
-    project = str(design.answers.get("project", ""))
-    stem = re.sub(r"[^\w]+", "-", project).strip("-_")[:60].strip("-_")
-    if _DEVICE.fullmatch(stem):
-        stem = f"{stem}-{say('file-stem')}"
-    return stem or say("file-stem")
+    file_button(verb, make, primary=primary)
 
 
 def _made(advice: Advice, language: str) -> Made:

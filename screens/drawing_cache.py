@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from functools import cached_property
+from operator import attrgetter
 
 import streamlit as st
 
@@ -17,7 +18,8 @@ from knowledge.explanation import decision_label, option_label
 from screens.session import state as session
 from screens.streamlit_support.language import say
 
-_KEY = "pictures"
+_KEY, _LAST = "pictures", "picture-last"
+_HOW = attrgetter("view", "language", "highlight")
 
 
 @dataclass
@@ -96,10 +98,22 @@ def picture(view: str, language: str, highlight: str = "") -> Picture:
     made = _made()
     key = (view, language, highlight)
     if key not in made:
-        made[key] = Picture(session.advice(), *key)
+        made[key] = st.session_state[_LAST] = _as_before(Picture(session.advice(), *key))
     found = made[key]
     assert isinstance(found, Picture)
     return found
+
+
+def _as_before(new: Picture) -> Picture:
+    """The picture made last in place of one that would look the same, as after most answers."""
+    last: Picture | None = st.session_state.get(_LAST)
+    if last is None or _HOW(last) != _HOW(new):
+        return new
+    model = VIEWS[new.view].model
+    if model(last.advice) != model(new.advice):
+        return new
+    last.advice = new.advice
+    return last
 
 
 def failure_picture(failure: Failure, language: str) -> Picture:

@@ -8,24 +8,19 @@ from pathlib import Path
 import streamlit as st
 from streamlit.delta_generator import DeltaGenerator
 
-from screens import downloads as hand_over
-from screens import drawings, glossary, opening, welcome
+from screens import glossary, opening, welcome
 from screens.inventory import columns, intake, products
 from screens.inventory import summary as inventory_summary
 from screens.questionnaire import progress, questionnaire
-from screens.results import decisions as advice
-from screens.results import failures, first_screen, next_steps, summary
-from screens.results import findings_and_tasks as notes
-from screens.session import draft, open_design, open_tab
+from screens.results import summary
+from screens.session import draft, open_design
 from screens.session import state as session
 from screens.session import undo as history
 from screens.session.design_edits import is_blank
 from screens.streamlit_support import finish_callbacks as undisturbed
-from screens.streamlit_support import language, page_script
+from screens.streamlit_support import language, page_script, scheduler, warm_up
 from screens.streamlit_support import language_switch as switching
 from screens.streamlit_support.language import say
-from screens.versions import tab as versions
-from screens.workloads import tab as workloads
 
 _WIDTH_OF_QUESTIONS = 440
 """Pixels; leaves more than 900 for the advice on a screen of 1366."""
@@ -33,16 +28,6 @@ _LOOK = "".join(
     (Path(__file__).parent / "streamlit_support" / name).read_text(encoding="utf-8")
     for name in ("page.css", "print.css")
 )
-
-_SCREENS = {
-    "failures": failures,
-    "advice": advice,
-    "workloads": workloads,
-    "notes": notes,
-    "drawings": drawings,
-    "hand-over": hand_over,
-    "versions": versions,
-}
 
 
 def show() -> None:
@@ -58,6 +43,14 @@ def show() -> None:
     st.html(f"<style>{_LOOK}\n:root {{ --being-written: {written}; }}</style>")
     # before all that takes time, so that an answer is kept by the browser at once
     draft.exchange(intake.pending())
+    with scheduler.RUNS.turn(), language.looked_up_once():
+        _body()
+    undisturbed.end()
+    if not draft.awaited():
+        warm_up.first_page_shown.set()
+
+
+def _body() -> None:
     intake.take_up()
     blank = is_blank(session.design())
     listed = intake.under_way()
@@ -88,14 +81,15 @@ def show() -> None:
         with beginning:
             welcome.show()
     else:
+        from screens import tabs  # with all documents and drawings, which the start page can spare
+
         with st.container(key="summary", gap="xsmall"):
             summary.show()
-        later = _tabs()
+        later = tabs.show()
     if following is not None:
         waiting = progress.show_next(following)
         if later is not None:
             later.fill(waiting)
-    undisturbed.end()
 
 
 def _box(key: str, *, used: bool) -> DeltaGenerator:
@@ -130,25 +124,3 @@ def _header() -> None:
             glossary.show()
             history.show()
             language.switch(switching.carry_over)
-
-
-def _tabs() -> next_steps.Later | None:
-    """The screens; only the open one is worked out.
-
-    Returns what the first one has to fill in when all else is there.
-    """
-    labels = {name: say(f"tab.{name}") for name in (open_tab.FIRST, *_SCREENS)}
-    key = open_tab.key()
-    if key not in st.session_state:
-        st.session_state[key] = labels[open_tab.name()]
-    tabs = st.tabs(list(labels.values()), key=key, on_change="rerun")
-    later = None
-    for name, tab in zip(labels, tabs, strict=True):
-        if tab.open:
-            open_tab.keep(name)
-            with tab:
-                if name == open_tab.FIRST:
-                    later = first_screen.show()
-                else:
-                    _SCREENS[name].show()
-    return later

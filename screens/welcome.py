@@ -5,7 +5,7 @@ from __future__ import annotations
 import streamlit as st
 
 from facts.inventory import collector
-from screens import downloads as hand_over
+from screens.file_buttons import hearing_sheet_button
 from screens.inventory import upload
 from screens.session import open_design as opening
 from screens.streamlit_support.escape_markdown import small
@@ -37,7 +37,7 @@ def show() -> None:
             st.markdown(say("start-answering-how"))
             with st.container(key="narrow-hint"):
                 st.markdown(say("start-answering-narrow"))
-            hand_over.hearing_sheet_button()
+            hearing_sheet_button()
             st.markdown(small(say("start-vsphere")))
         with open_one.container(gap="xsmall"):
             _heading("start-example")

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from functools import partial
 
 import streamlit as st
 from streamlit.delta_generator import DeltaGenerator
@@ -12,7 +13,7 @@ from facts.answers import GIVEN, Answer, resolve
 from facts.design import Design
 from facts.question_bank import Question
 from knowledge.inference.subject_builder import Answers
-from knowledge.what_if.open_questions import OpenQuestions, Unanswered, open_questions
+from knowledge.what_if.open_questions import OpenQuestions, Unanswered, are_sorted, open_questions
 from knowledge.what_if.question_ranking import Worth, as_last_ranked, ranked
 from screens.questionnaire import not_asked
 from screens.questionnaire.goto_question import jump_to
@@ -25,8 +26,9 @@ _LAST = "jumped-to"
 _OPEN, _RANKED, _STALE = "open-questions", "open-questions-ranked", "open-questions-to-rank"
 _BUDGET = 100
 """Sites and workloads judged to find out what answers are worth; a few tenths of a second."""
-_MOST_WORKLOADS = 300
-"""Of more workloads it takes too long to find out at each answer what is worth asking."""
+_SOUGHT = "next-question-sought"
+_MOST_WORKLOADS = 50
+"""With more, what is worth asking is found out on demand: it would double the time of a click."""
 
 
 @dataclass(frozen=True)
@@ -60,28 +62,53 @@ def show(answers: Answers) -> DeltaGenerator:
         return st.container(gap="xsmall")
 
 
+def is_deferred() -> bool:
+    """Whether nobody knows yet what is worth asking about the present design."""
+    design = session.design()
+    many = len(design.workloads) > _MOST_WORKLOADS
+    return many and not missing(design) and not are_sorted(session.advice())
+
+
+def seek() -> None:
+    """Have the next question found and gone to; to be called by a callback."""
+    st.session_state[_SOUGHT] = True
+
+
+def go_to_sought(where: DeltaGenerator) -> None:
+    """Do what ``seek`` has asked for; to be called before any question is shown."""
+    if st.session_state.pop(_SOUGHT, False):
+        with where.spinner(say("progress.seeking")):
+            following = _following(_open_questions())
+        if following is not None:
+            go(following)
+
+
 def show_next(where: DeltaGenerator) -> Waiting | None:
     """Show the way to the next question, which is returned, and what needs no answer.
 
     To be called when all else is there, which need not wait for what is worked out here.
     """
-    design = session.design()
-    many = len(design.workloads) > _MOST_WORKLOADS
-    found = None if many or missing(design) else _open_questions()
-    following = next_open(design, _in_order(found), st.session_state.get(_LAST))
-    with where:
-        if following is not None:
-            st.button(
-                say(f"progress.next.{following.kind}", question=titled(following)),
-                key="next-open",
-                on_click=go,
-                args=(following,),
-                icon=":material/arrow_forward:",
-                width="stretch",
-            )
-        if found is not None:
+    if is_deferred():
+        _next_button(where, say("progress.seek"), seek)
+        return None
+    found = None if missing(session.design()) else _open_questions()
+    following = _following(found)
+    if following is not None:
+        label = say(f"progress.next.{following.kind}", question=titled(following))
+        _next_button(where, label, partial(go, following))
+    if found is not None:
+        with where:
             not_asked.show_needless(found)
     return following
+
+
+def _next_button(where: DeltaGenerator, label: str, lead: Callable[[], None]) -> None:
+    arrow = ":material/arrow_forward:"
+    where.button(label, key="next-open", on_click=lead, icon=arrow, width="stretch")
+
+
+def _following(found: OpenQuestions | None) -> Waiting | None:
+    return next_open(session.design(), _in_order(found), st.session_state.get(_LAST))
 
 
 def _open_questions() -> OpenQuestions:
@@ -132,25 +159,20 @@ def next_open(
     The one after ``last`` is taken, so that a question can be left as it is; None if no answer
     would change what is recommended.
     """
-    waiting = [Waiting("required", place, question) for place, question in missing(design)]
-    if not waiting:
-        waiting = [
-            Waiting(
-                one.status,
-                named_place(design, one.point.entity, one.point.label),
-                one.point.asks,
-                tuple(dict.fromkeys(decision.partition("/")[0] for decision in one.decisions)),
-            )
-            for one in worth_asking
-        ]
-    if not waiting:
+    required = missing(design)
+    asked = required or [
+        (named_place(design, one.point.entity, one.point.label), one.point.asks)
+        for one in worth_asking
+    ]
+    if not asked:
         return None
-    behind = -1
-    if last is not None:
-        places = [(one.place, one.question.id) for one in waiting]
-        wanted = (last.place, last.question.id)
-        behind = places.index(wanted) if wanted in places else -1
-    return waiting[(behind + 1) % len(waiting)]
+    places = [(place, question.id) for place, question in asked]
+    left = last and (last.place, last.question.id)
+    turn = (places.index(left) + 1) % len(asked) if left in places else 0
+    if required:
+        return Waiting("required", *asked[turn])
+    topics = dict.fromkeys(one.partition("/")[0] for one in worth_asking[turn].decisions)
+    return Waiting(worth_asking[turn].status, *asked[turn], tuple(topics))
 
 
 def _given(design: Design, answers: Answers) -> int:

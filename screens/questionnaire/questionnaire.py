@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from itertools import groupby
 
 import streamlit as st
 from streamlit.delta_generator import DeltaGenerator
@@ -30,6 +31,7 @@ from screens.session.design_edits import (
     without,
     workloads_at,
 )
+from screens.streamlit_support import batch_messages
 from screens.streamlit_support.escape_markdown import escaped, small
 from screens.streamlit_support.language import current, say
 
@@ -62,6 +64,7 @@ def show() -> DeltaGenerator:
     design = session.design()
     answers = session.answers()
     top = st.container()
+    progress.go_to_sought(top)
     _heading("site", _add_site)
     site = _chosen(design, "site")
     if site is not None:
@@ -79,6 +82,7 @@ def show() -> DeltaGenerator:
             with details:
                 _questions(design, WHOLE, answers.design, chosen)
     # last, so that the questions are there while the advice is still being worked out
+    batch_messages.flush()
     with top:
         following = progress.show(answers)
     jump.arrive()
@@ -217,14 +221,18 @@ def _questions(
     headings: bool = True,
 ) -> None:
     choices = _choices(design, answers, asked)
+    parts_asked = {part_of(one.question) for one in asked}
+    possible = [one for one in answers.values() if part_of(one.question) in parts_asked]
     heading = ""
-    for answer in _by_heading(asked):
-        group = _heading_of(answer)
-        if headings and group != heading:
-            named = group or "other"
-            st.markdown(f"**{say(f'group.{named}')}**")
-        heading = group
-        question_widget(place, answer, choices[answer.question.id])
+    for group, members in groupby(_by_heading(possible), _heading_of):
+        # Each group keeps its place, even when empty: the browser builds anew whatever has moved.
+        with st.container():
+            for answer in (one for one in members if one.question.id in choices):
+                if headings and group != heading:
+                    named = group or "other"
+                    st.markdown(f"**{say(f'group.{named}')}**")
+                heading = group
+                question_widget(place, answer, choices[answer.question.id])
 
 
 def _by_heading(asked: list[Answer]) -> list[Answer]:

@@ -9,14 +9,14 @@ from functools import partial
 import streamlit as st
 from streamlit.delta_generator import DeltaGenerator
 
-from knowledge.advice import DecisionTaken, Noted
+from knowledge.advice import Advice, DecisionTaken, Noted
 from knowledge.explain.obstacles import Obstacle, obstacles
 from knowledge.explanation import areas, decision_label, noted_name, noted_texts, option_label
 from knowledge.text.refusals import wanted_most, way_out_text, why_not
 from knowledge.what_if.analysis import outcome_after, ways_out
 from knowledge.what_if.search import ANY_OPTION
 from screens.questionnaire import goto_question as jump
-from screens.questionnaire.progress import Waiting, go, titled
+from screens.questionnaire.progress import Waiting, go, is_deferred, seek, titled
 from screens.results.advice_index import Index
 from screens.results.apply_changes import apply
 from screens.results.search_progress import teller
@@ -44,6 +44,10 @@ class Step:
     refused: tuple[DecisionTaken, str] | None = None
 
 
+Unworded = Callable[[], Step]
+"""A step that is put into words only if it is shown; most are just counted."""
+
+
 @dataclass(frozen=True)
 class Later:
     """Places on the page for what takes longer; it is filled in when all else is there.
@@ -67,12 +71,12 @@ class Later:
 def show(found: Index) -> Later:
     """Show what stands in the way, then the next question, then warnings."""
     steps, warnings = _steps(found)
-    shown = steps[:MOST]
+    shown = [step() for step in steps[:MOST]]
     refusals = [(step, place) for step in shown for place in _show(step)]
     room = MOST - len(shown)
     question = st.container(key="settle-question", gap=None) if room else None
     for step in warnings[: max(0, room - 1)]:
-        _show(step)
+        _show(step())
     more = len(steps) - len(shown) + len(warnings[max(0, room - 1) :])
     if more:
         st.button(
@@ -86,7 +90,9 @@ def show(found: Index) -> Later:
 
 
 def _question(following: Waiting | None) -> None:
-    if following is None:
+    if is_deferred():
+        _tell(Step("question", f"**{say('progress.seek')}**", "", seek))
+    elif following is None:
         st.markdown(small(say("settle.nothing")))
     elif following.kind != "required":
         mark = badge(say(f"settle.question.{following.kind}"), "gray")
@@ -116,7 +122,7 @@ def _way_out(found: Index, step: Step, where: DeltaGenerator) -> None:
             )
 
 
-def _steps(found: Index) -> tuple[list[Step], list[Step]]:
+def _steps(found: Index) -> tuple[list[Unworded], list[Unworded]]:
     """What stands in the way, and warnings; worked out once for each language."""
     key = f"steps-{current()}"
     kept = found.kept.get(key)
@@ -142,7 +148,7 @@ def _tell(step: Step) -> None:
         st.markdown(f"{step.said}  \n{small(step.why)}")
 
 
-def _waiting(found: Index) -> Iterator[Step]:
+def _waiting(found: Index) -> Iterator[Unworded]:
     """Required answers that are missing, for each place that a recommendation waits for."""
     alike: dict[tuple[str, ...], list[Place]] = {}
     for place, questions in found.waiting.items():
@@ -151,14 +157,15 @@ def _waiting(found: Index) -> Iterator[Step]:
         questions = found.waiting[places[0]]
         labels = say("list-comma").join(escaped(one.label[current()]) for one in questions)
         names = folded([one.names[0] for one in places])
-        yield Step(
+        yield partial(
+            Step,
             f"waiting\n{places[0].key}",
             f"{badge(say('waiting'), 'gray')} **{names}**",
             say("still-needed", questions=labels),
         )
 
 
-def _in_the_way(found: Index) -> Iterator[Step]:
+def _in_the_way(found: Index) -> Iterator[Unworded]:
     """What cannot be had as it was stated, told once for all that it concerns."""
     alike: dict[tuple[str, str, str], list[Obstacle]] = {}
     for one in obstacles(found.advice):
@@ -168,7 +175,7 @@ def _in_the_way(found: Index) -> Iterator[Step]:
     for (kind, topic, option), some in alike.items():
         if kind != "required":
             told.add((topic, option))
-            yield _refusal(found, kind, topic, some)
+            yield partial(_refusal, found.advice, kind, topic, some)
     critical = [one for one in found.advice.findings if one.severity == "critical"]
     yield from _noted(
         found,
@@ -180,9 +187,9 @@ def _in_the_way(found: Index) -> Iterator[Step]:
     )
 
 
-def _refusal(found: Index, kind: str, topic: str, some: Sequence[Obstacle]) -> Step:
+def _refusal(advice: Advice, kind: str, topic: str, some: Sequence[Obstacle]) -> Step:
     names = folded([one.name for one in some])
-    decision = found.advice.decision(topic, some[0].name)
+    decision = advice.decision(topic, some[0].name)
     if kind == "none":
         option, sought = wanted_most(decision), ANY_OPTION
         title, mark = decision_label(topic, current()), chip("none")
@@ -190,30 +197,34 @@ def _refusal(found: Index, kind: str, topic: str, some: Sequence[Obstacle]) -> S
         option = decision.option(some[0].option)
         sought = option.id
         title, mark = option_label(topic, option.id, current()), chip(option.verdict)
-    why = with_code(why_not(found.advice, decision, option, current()))
+    why = with_code(why_not(advice, decision, option, current()))
     said = f"{mark} **{escaped(title)}** ({names})"
     return Step(f"{kind}\n{decision.id}\n{option.id}", said, why, refused=(decision, sought))
 
 
-def _warnings(found: Index) -> Iterator[Step]:
+def _warnings(found: Index) -> Iterator[Unworded]:
     yield from _noted(found, [one for one in found.advice.findings if one.severity == "warning"])
 
 
-def _noted(found: Index, notes: Sequence[Noted]) -> Iterator[Step]:
+def _noted(found: Index, notes: Sequence[Noted]) -> Iterator[Unworded]:
     alike: dict[tuple[str, str], list[Noted]] = {}
     for one in notes:
         if (one.subject, one.name) not in found.silent:
             alike.setdefault((one.id, one.subject), []).append(one)
-    for (name, subject), some in alike.items():
-        title = with_code(noted_name(some[0], current()))
-        text = next(iter(noted_texts(some, current(), found.advice.reasons)))
-        key = "\n".join(("finding", name, some[0].severity, subject))
-        yield Step(
-            key,
-            f"{severity_chip(some[0].severity)} **{title}** ({folded([one.name for one in some])})",
-            with_code(text) if len(text) <= _LONGEST[current()] else "",
-            partial(_open_finding, key),
-        )
+    return (partial(_finding, found.advice, some) for some in alike.values())
+
+
+def _finding(advice: Advice, some: Sequence[Noted]) -> Step:
+    first = some[0]
+    title = with_code(noted_name(first, current()))
+    text = next(iter(noted_texts(some, current(), advice.reasons)))
+    key = "\n".join(("finding", first.id, first.severity, first.subject))
+    return Step(
+        key,
+        f"{severity_chip(first.severity)} **{title}** ({folded([one.name for one in some])})",
+        with_code(text) if len(text) <= _LONGEST[current()] else "",
+        partial(_open_finding, key),
+    )
 
 
 def _open_finding(key: str) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -10,29 +11,42 @@ import streamlit as st
 from streamlit.delta_generator import DeltaGenerator
 
 from knowledge.what_if.evaluation import Progress
+from screens.streamlit_support import batch_messages, scheduler
 from screens.streamlit_support.escape_markdown import small
 from screens.streamlit_support.language import say
 
 _EVERY_S = 0.3
+_SHORT = 200
+"""After each so many variations a search lets the shorter ones of others go first."""
 
 
 def teller(where: DeltaGenerator) -> Progress:
-    """What a search is to call: it writes to a place, where Streamlit ends a run after a click."""
-    last = time.monotonic()
+    """What a search is to call: the page is shown meanwhile, and any click goes before it."""
+    last = -math.inf
 
     def tell(count: int) -> None:
         nonlocal last
         now = time.monotonic()
         if now - last > _EVERY_S:
             last = now
-            where.markdown(small(say("inquiry.searching", count=f"{count:,}")))
+            said = say("inquiry.searching", count=f"{count:,}") if count else say("inquiry.begun")
+            where.markdown(small(said))
+            batch_messages.flush()
+        _end_if_clicked()
+        scheduler.RUNS.give_way(1 + count // _SHORT, _end_if_clicked)
 
     return tell
+
+
+def _end_if_clicked() -> None:
+    """Streamlit ends a run after a click wherever the state of the session is touched."""
+    st.session_state.get("anything")
 
 
 @contextmanager
 def told() -> Iterator[Progress]:
     """The same in a place of its own, which is empty again when the search is over."""
     where = st.empty()
-    yield teller(where)
+    with scheduler.RUNS.turn():  # a fragment that runs alone has none yet
+        yield teller(where)
     where.empty()

@@ -254,12 +254,17 @@ def workloads_at(design: Design, site: str) -> tuple[str, ...]:
 
 def missing(design: Design) -> tuple[tuple[Place, Question], ...]:
     """The required questions that are not answered yet, and where."""
-    return tuple(
-        (place, question)
-        for place in entity_places(design)
-        for question in questions(place.entity)
-        if question.required and question.id not in answers_at(design, place)
-    )
+    return (*_missing("site", design.sites), *_missing("workload", design.workloads))
+
+
+def _missing(entity: str, entities: tuple[Entity, ...]) -> list[tuple[Place, Question]]:
+    required = [question for question in questions(entity) if question.required]
+    return [
+        (Place(entity, (one.name,)), question)
+        for one in entities
+        for question in required
+        if question.id not in one.answers
+    ]
 
 
 def entity_places(design: Design) -> tuple[Place, ...]:

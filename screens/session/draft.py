@@ -17,6 +17,7 @@ from typing import Any
 import streamlit as st
 
 from facts.design import Design
+from facts.design_file import IncrementalWriter
 from screens.session import state as session
 from screens.session.design_edits import is_blank
 from screens.session.draft_format import Draft, as_text, name_of, pasted_as_text, read
@@ -150,10 +151,10 @@ def _present(pending: Pending | None = None) -> dict[str, Any]:
 
 def _text(design: Design) -> str:
     """The draft of the design on the screen, written anew only when that has changed."""
-    of, text = st.session_state.get(_TEXT, (None, ""))
+    of, text, writer = st.session_state.get(_TEXT, (None, "", IncrementalWriter()))
     if of is not design:
-        text = as_text(design)
-        st.session_state[_TEXT] = (design, text)
+        text = as_text(design, writer.write)
+        st.session_state[_TEXT] = (design, text, writer)
     return str(text)
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Any
 
@@ -27,7 +27,7 @@ class Draft:
     pasted: str = ""
 
 
-def as_text(design: Design) -> str:
+def as_text(design: Design, write_file: Callable[[Design], str] = write) -> str:
     """The draft of a design, empty for a blank one.
 
     It is a design file and the list of required answers that are still missing: a design file
@@ -36,7 +36,7 @@ def as_text(design: Design) -> str:
     if is_blank(design):
         return ""
     unanswered = [[place.entity, *place.names, question.id] for place, question in missing(design)]
-    return json.dumps({"file": write(completed(design)), "unanswered": unanswered})
+    return json.dumps({"file": write_file(completed(design)), "unanswered": unanswered})
 
 
 def pasted_as_text(rows: str) -> str:

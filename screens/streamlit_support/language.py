@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 
 import streamlit as st
 
@@ -10,14 +12,25 @@ from knowledge.text.catalogue import LANGUAGE_NAMES, LANGUAGES, word
 
 _KEY = "lang"
 _LAST = "lang-last"
+_of_this_run: ContextVar[str | None] = ContextVar("language", default=None)
 
 
 def current() -> str:
     """The language chosen, or the browser's: Japanese where it asks for that, else English."""
-    chosen = st.session_state.get(_KEY)
+    chosen = _of_this_run.get() or st.session_state.get(_KEY)
     if chosen in LANGUAGES:
         return str(chosen)
     return "ja" if (st.context.locale or "").lower().startswith("ja") else "en"
+
+
+@contextmanager
+def looked_up_once() -> Iterator[None]:
+    """Spare the hundreds of texts of a page a look into the session each."""
+    token = _of_this_run.set(st.session_state.get(_KEY))
+    try:
+        yield
+    finally:
+        _of_this_run.reset(token)
 
 
 def switch(carry_over: Callable[[str, str], None]) -> None:

@@ -15,7 +15,12 @@ from contextlib import asynccontextmanager
 from importlib import import_module
 
 _EVERY_S = 0.0005
-"""How often the server gets its turn meanwhile: it is handing out the files of the page."""
+"""How often the server gets its turn beside a busy thread: it needs one for each thing it sends."""
+_COLLECT_AFTER = (30_000, 4, 10)
+"""Thresholds for collecting garbage: an advice is made of many objects, and of few cycles."""
+_PATIENCE_S = 5
+"""So long the rest waits for a first page, with which it would compete for the processor."""
+first_page_shown = threading.Event()
 
 
 @asynccontextmanager
@@ -27,17 +32,16 @@ async def while_serving(_app: object) -> AsyncIterator[None]:
 
 def make_ready() -> None:
     """Import every screen, read what they say, compile the rules, draw once."""
-    usual = sys.getswitchinterval()
     sys.setswitchinterval(_EVERY_S)
-    try:
-        import_module("screens.page")
-        import_module("knowledge.text.catalogue").catalogue()
-        import_module("facts.question_bank").questions("site")
-        import_module("knowledge.advisor").warm_up()
-        import_module("diagrams.rendering").render("digraph {}", "svg")
-    finally:
-        sys.setswitchinterval(usual)
-    # Streamlit looks for garbage after every click. All of this stays for good, and looking at it
-    # would take longer than the advice.
+    gc.set_threshold(*_COLLECT_AFTER)
+    import_module("screens.page")
+    import_module("knowledge.text.catalogue").catalogue()
+    import_module("facts.question_bank").questions("site")
+    import_module("knowledge.explain.question_effects").reason("site", "host_release", "en")
+    first_page_shown.wait(_PATIENCE_S)
+    import_module("screens.tabs")
+    import_module("knowledge.advisor").warm_up()
+    import_module("diagrams.rendering").render("digraph {}", "svg")
+    # All of this stays for good: looking for garbage in it would take longer than an advice.
     gc.collect()
     gc.freeze()

@@ -32,26 +32,27 @@ JAPANESE_FIRST = ("ja", pytest.param("en", marks=pytest.mark.slow))
 """Both languages, the second in the long form only: for what hardly depends on the language."""
 _QUIET_MS = 400
 _QUIET = """(long_enough) => {
-  const now = performance.now(), { askedAt, heardAt } = window;
+  const now = performance.now(), { askedAt, answered } = window;
   const app = document.querySelector("[data-testid=stApp]");
   const quiet = app?.dataset.testScriptState === "notRunning"
     && app.dataset.testConnectionState === "CONNECTED"
     && document.querySelector(".st-key-questions input, .st-key-questions button")
     && !document.querySelector("[data-testid=stSkeleton]")
-    && (askedAt === undefined || heardAt > askedAt || now - askedAt > 5000);
+    && (askedAt === undefined || answered || now - askedAt > 5000);
   if (!quiet) delete window.quietSince;
   else window.quietSince ??= now;
   return quiet && now - window.quietSince > long_enough;
 }"""
 # A busy server begins a run late: until then the page looks as if nothing were under way.
-LISTENING = """(() => {
+LISTENING = (ROOT / "benchmarks" / "run_ended.js").read_text(encoding="utf-8")
+LISTENING += """(() => {
   const Plain = window.WebSocket;
   window.WebSocket = class extends Plain {
     constructor(...all) {
       super(...all);
-      this.addEventListener("message", () => { window.heardAt = performance.now(); });
+      this.addEventListener("message", ({ data }) => { window.answered ||= endsRun(data); });
     }
-    send(data) { window.askedAt = performance.now(); super.send(data); }
+    send(data) { window.askedAt = performance.now(); window.answered = false; super.send(data); }
   };
 })();"""
 

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 from streamlit import config
+from streamlit.runtime.app_session import AppSession
 from streamlit.runtime.scriptrunner.script_runner import ScriptRunner
 from streamlit.runtime.state.session_state import SessionState
 from streamlit.web.server.starlette.starlette_websocket import is_host_allowed
@@ -19,6 +20,8 @@ from screens.streamlit_support.allowed_hosts import admitted
     [
         (ScriptRunner, "_maybe_handle_execution_control_request"),
         (SessionState, "filtered_state"),
+        (AppSession, "_on_scriptrunner_event"),
+        (AppSession, "flush_browser_queue"),
     ],
 )
 def test_a_name_that_streamlit_has_given_up_stops_nothing_and_is_told(
@@ -27,6 +30,7 @@ def test_a_name_that_streamlit_has_given_up_stops_nothing_and_is_told(
     for one, attribute in (
         (ScriptRunner, "_maybe_handle_execution_control_request"),
         (SessionState, "filtered_state"),
+        (AppSession, "_on_scriptrunner_event"),
     ):
         monkeypatch.setattr(one, attribute, one.__dict__[attribute])
     monkeypatch.delattr(owner, name)

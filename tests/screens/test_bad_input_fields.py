@@ -15,7 +15,7 @@ from facts.question_bank import ENTITIES, Question, by_id, questions
 from facts.visible_text import LONGEST_EXCERPT
 from knowledge.explanation import problem_text
 from knowledge.text.catalogue import LANGUAGES
-from screens.downloads import file_stem
+from screens.file_buttons import file_stem
 from screens.questionnaire import widgets
 from screens.session.design_edits import (
     WHOLE,

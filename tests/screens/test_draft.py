@@ -345,7 +345,7 @@ def test_a_draft_is_written_anew_only_when_the_design_has_changed(
     state["draft-ask"] = ""
     session.keep(design_in(small()))
     first = draft._present()["text"]
-    monkeypatch.setattr(draft, "as_text", lambda design: "written anew")
+    monkeypatch.setattr(draft, "as_text", lambda *_: "written anew")
     assert draft._present()["text"] == first
     session.keep(design_in(WHOLE_FILE))
     assert draft._present()["text"] == "written anew"

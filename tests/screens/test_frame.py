@@ -19,10 +19,10 @@ from knowledge.advisor import advise
 from knowledge.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES, catalogue, word
 from screens import downloads as hand_over
-from screens.page import _SCREENS
 from screens.session import undo as history
 from screens.session.design_edits import WHOLE, Place, answered, blank, renamed
 from screens.session.open_design import EXAMPLES
+from screens.tabs import _SCREENS
 from tests.support.screen_driver import (
     answer,
     asking,
@@ -149,7 +149,7 @@ def test_no_report_is_written_before_somebody_asks(monkeypatch: pytest.MonkeyPat
     def never(*_: object, **__: object) -> str:
         raise AssertionError("nobody has asked for this")
 
-    for name in ("report", "bundle", "hearing_workbook", "json_text", "write", "handed_over"):
+    for name in ("report", "bundle", "json_text", "write", "handed_over"):
         monkeypatch.setattr(f"screens.downloads.{name}", never)
     at = opened("en", example("reference-design-2022"), "hand-over")
     assert not at.code

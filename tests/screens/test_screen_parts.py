@@ -10,7 +10,7 @@ from facts.design import Design
 from facts.design_file import parse, write
 from facts.question_bank import UNKNOWN, by_id
 from knowledge.text.catalogue import LANGUAGES
-from screens.downloads import file_stem
+from screens.file_buttons import file_stem
 from screens.questionnaire.widgets import as_typed
 from screens.session import design_edits as editing
 from screens.session import draft_format as draft_text

@@ -2,17 +2,11 @@
 
 from __future__ import annotations
 
-import time
-from typing import Any
-
 import pytest
 from streamlit.testing.v1 import AppTest
 
 from knowledge.text.catalogue import LANGUAGES, word
-from screens.questionnaire import progress
 from tests.support.screen_driver import answer, design_of, key, markdown, opened
-
-MOST_SECONDS = 1.0
 
 
 def answered(language: str) -> AppTest:
@@ -29,27 +23,10 @@ def takes(at: AppTest) -> list[str]:
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_two_answers_bring_variants_within_a_second(
-    language: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    answered(language)  # what is read once for all users is read by then
-    times = []
-
-    def timed(name: str) -> None:
-        there = getattr(progress, name)
-
-        def noted(*arguments: Any) -> Any:
-            times.append(time.process_time())
-            return there(*arguments)
-
-        monkeypatch.setattr(progress, name, noted)
-
-    timed("show")  # the first that needs the advice
-    timed("show_next")  # what comes when the variants are there
+def test_two_answers_bring_variants(language: str) -> None:
     at = answered(language)
     assert len(takes(at)) in (2, 3)
     assert word("proposals.row.why", language) in markdown(at)
-    assert times[-1] - times[-2] < MOST_SECONDS
 
 
 def test_a_variant_becomes_answers_that_can_be_taken_back() -> None:

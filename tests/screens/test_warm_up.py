@@ -1,4 +1,4 @@
-"""The warm-up makes ready what the first page needs, and leaves everything else as it was."""
+"""The warm-up makes ready what the first page needs, and then the rest."""
 
 import subprocess
 import sys
@@ -12,15 +12,18 @@ usual = sys.getswitchinterval()
 from screens.streamlit_support import warm_up
 assert "knowledge.advisor" not in sys.modules  # the server is to be up before anything is read
 assert "screens.session.state" not in sys.modules
+import screens.page
+assert not {"documents.report", "diagrams.views"} & sys.modules.keys()  # not for the start page
 
 async def serve():
     async with warm_up.while_serving(None):
         (thread,) = [one for one in threading.enumerate() if one.name == "warm-up"]
         assert thread.daemon  # Ctrl+C does not wait for it
+        warm_up.first_page_shown.set()
         thread.join()
 asyncio.run(serve())
 
-assert sys.getswitchinterval() == usual
+assert sys.getswitchinterval() < usual
 assert gc.get_freeze_count() > 10 * len(gc.get_objects())
 assert {"screens.page", "screens.drawings", "documents.report"} <= sys.modules.keys()
 

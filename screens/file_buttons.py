@@ -1,0 +1,60 @@
+"""Buttons for the files that a project is handed, and what those files are called."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from functools import partial
+
+import streamlit as st
+
+from documents.handover.files import FILES, HEARING
+from facts.design import Design
+from knowledge.text.catalogue import word
+from screens.session import state as session
+from screens.session.design_edits import is_blank
+from screens.streamlit_support.escape_markdown import small
+from screens.streamlit_support.language import current, say
+
+_DEVICE = re.compile(r"con|prn|aux|nul|(com|lpt)[0-9¹²³]", re.IGNORECASE)
+"""Names that Windows keeps for devices, whatever follows after a full stop."""
+
+
+def hearing_sheet_button() -> None:
+    """Show the download of the questions as a workbook, with the answers given so far."""
+    design = session.design()
+    answered = None if is_blank(design) else design
+    file_button(HEARING, partial(_hearing_sheet, current(), answered))
+    st.markdown(small(say("sheet-explained")))
+
+
+def _hearing_sheet(language: str, design: Design | None) -> bytes:
+    from documents.handover.hearing_workbook import (
+        hearing_workbook,  # not for the start to wait for
+    )
+
+    return hearing_workbook(language, design)
+
+
+def file_button(verb: str, make: Callable[[], bytes], *, primary: bool = False) -> None:
+    """A button for one of the files that a project is handed."""
+    name = word(f"handover.file.{verb}", current())
+    st.download_button(
+        name[:1].upper() + name[1:],
+        make,
+        file_name=f"{file_stem(session.design())}.{FILES[verb].name}",
+        mime=FILES[verb].media_type,
+        key=f"download-{verb}",
+        on_click="ignore",
+        type="primary" if primary else "secondary",
+        width="stretch",
+    )
+
+
+def file_stem(design: Design) -> str:
+    """The project's name as a file name; letters of any script stay, all else becomes a hyphen."""
+    project = str(design.answers.get("project", ""))
+    stem = re.sub(r"[^\w]+", "-", project).strip("-_")[:60].strip("-_")
+    if _DEVICE.fullmatch(stem):
+        stem = f"{stem}-{say('file-stem')}"
+    return stem or say("file-stem")

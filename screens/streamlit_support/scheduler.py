@@ -1,0 +1,66 @@
+"""Runs of all users take turns: clicks in the order of their arrival, searches when none waits.
+
+Python runs one thread at a time anyway. Side by side, each of five clicks would take as long as
+all five, and longer still beside the searches of others.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+
+_POLL_S = 0.05
+
+
+class Scheduler:
+    """One thread after the other, by rank and arrival.
+
+    A turn is no lock: after ``longest`` seconds the next one begins beside it.
+    """
+
+    def __init__(self, longest: float) -> None:
+        self._longest = longest
+        self._changed = threading.Condition()
+        self._queue: dict[int, int] = {}
+        """The rank of each thread, in the order of arrival."""
+        self._holder: int | None = None
+        self._since = 0.0
+
+    @contextmanager
+    def turn(self) -> Iterator[None]:
+        """Wait for a turn of the first rank, 0; it ends with the block."""
+        try:
+            self.give_way(0, lambda: None)
+            yield
+        finally:
+            with self._changed:
+                self._queue.pop(threading.get_ident(), None)
+                self._changed.notify_all()
+
+    def give_way(self, rank: int, meanwhile: Callable[[], object]) -> None:
+        """In a turn, go on after all of a lower rank; ``meanwhile`` may raise to end the wait."""
+        me = threading.get_ident()
+        with self._changed:
+            self._queue[me] = rank
+            if self._holder == me:
+                self._holder = None
+                if self._next() != me:
+                    self._changed.notify_all()
+            while self._next() != me:
+                self._changed.wait(_POLL_S)
+                meanwhile()
+            self._holder, self._since = me, time.monotonic()
+
+    def _next(self) -> int:
+        """Whose turn it is."""
+        if self._holder in self._queue:
+            if time.monotonic() - self._since < self._longest:
+                return self._holder
+            del self._queue[self._holder]
+        self._holder = None
+        return min(self._queue, key=self._queue.__getitem__)
+
+
+RUNS = Scheduler(longest=0.5)

@@ -1,0 +1,77 @@
+"""What a click takes over from the one before changes nothing that is shown."""
+
+import random
+
+import pytest
+
+from diagrams.views import VIEWS
+from facts.design import Design, Entity
+from facts.question_bank import by_id
+from knowledge.calculations.of_advice import drill
+from knowledge.explain.advice_diff import compare
+from knowledge.proposals.variants import recommended, variants_of
+from knowledge.text.catalogue import word
+from knowledge.what_if.open_questions import are_sorted
+from screens.session.design_edits import Place, answered, with_copies
+from tests.support.long_proofs import groups
+from tests.support.screen_driver import answer, asking, example, key, markdown, opened
+
+AS_OF = "2026-11-22"
+CLICKS = {
+    "survive.site": ("yes", "no"),
+    "survive.host": ("yes", "no"),
+    "memory": (8, 900),
+    "instances": (1, 2, 6),
+}
+
+
+def to_be_proposed():
+    database = example("fci-on-vhd-set-2019").workloads[0]
+    given = {one: database.answers[one] for one in ("site", "product", "deployment")}
+    workloads = (
+        Entity("SQL", {**given, "memory": 200}),
+        Entity("APP", {"site": "Main", "product": "other"}),
+    )
+    return Design(sites=(Entity("Main", {"host_release": "2022"}),), workloads=workloads)
+
+
+def shown(advice):
+    return variants_of(advice), drill(advice), VIEWS["physical"].model(advice)
+
+
+@pytest.mark.parametrize("group", groups(6))
+def test_variants_drill_drawing_and_changes_are_those_of_a_fresh_start(group):
+    chance = random.Random(group)
+    for design in (to_be_proposed(), with_copies(example("reference-design-2022"), "PRINT", 1)):
+        before, changed = recommended(design, AS_OF), design
+        shown(before)
+        for question, values in CLICKS.items():
+            place = Place("workload", (chance.choice(design.workloads).name,))
+            changed = answered(changed, place, by_id("workload")[question], chance.choice(values))
+            after, fresh = recommended(changed, AS_OF, before), recommended(changed, AS_OF)
+            assert shown(after) == shown(fresh), (place, question)
+            assert compare(before, after) == compare(before, fresh)
+            before = after
+
+
+def test_a_picture_stays_only_while_it_would_look_the_same():
+    at = opened("en", example("fci-on-vhd-set-2019"), "overview", unfold=True)
+    first = at.session_state["picture-last"]
+    answer(at, key("en", "host_cores", "site", "Main"), "32")
+    assert at.session_state["picture-last"] is first
+    answer(at, key("en", "host_count", "site", "Main"), "8")
+    now = VIEWS["physical"].dot(at.session_state["advice"], "en")
+    assert at.session_state["picture-last"].dot == now != first.dot
+
+
+def test_of_many_workloads_the_next_question_is_found_on_demand():
+    design = with_copies(example("two-workgroup-hosts-2022"), "LOGISTICS", 310)
+    at = opened("en", design, "overview")
+    assert not are_sorted(at.session_state["advice"])
+    assert word("screens.settle.nothing", "en") not in markdown(at)
+    at.button(key="next-open").click().run()
+    assert not at.exception
+    found = at.session_state["jumped-to"]
+    assert found.topics
+    assert asking(at, key("en", found.question.id, found.place.key))
+    assert at.button(key="next-open").label != word("screens.progress.seek", "en")
