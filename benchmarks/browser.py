@@ -16,6 +16,8 @@ Chromium and are clicked in turn, so that whatever else the machine does falls o
 from __future__ import annotations
 
 import datetime
+import math
+import statistics
 import sys
 import tempfile
 import time
@@ -42,8 +44,8 @@ class Extent:
     """How much is measured: designs, clicks of each kind, starts, users and how long they click."""
 
     designs: tuple[str, ...] = ("reference", "200 workloads")
-    clicks: int = 10
-    starts: int = 3
+    clicks: int = 20
+    starts: int = 7
     users: int = 20
     seconds: int = 60
 
@@ -73,7 +75,7 @@ class Results:
         ours, bare = self.starts["advisor"].medians(), self.starts["bare"].medians()
         return [
             *found,
-            _verdict("Start to first content", ours[0] / bare[0], _MOST_OF_BARE_START),
+            _verdict("Start to first content", ours[0] / bare[0], _MOST_OF_BARE),
             _verdict("Start to complete page", ours[1] / bare[1], _MOST_OF_BARE_START),
         ]
 
@@ -95,7 +97,7 @@ def all_measured(extent: Extent) -> Results:
             browser.version,
             compared,
             starts.compared(browser, folder, extent.starts),
-            crowd.at_once(browser, folder, extent.users, extent.seconds),
+            crowd.at_once(folder, extent.users, extent.seconds),
         )
 
 
@@ -105,7 +107,7 @@ def figures() -> list[Figure]:
     ours, bare = found.starts["advisor"].medians(), found.starts["bare"].medians()
     clicked = [
         Figure(
-            f"click, {one.design} design, {one.tab}, of a bare page's",
+            f"click, {one.design}, tab {one.tab}, of a bare page's",
             max(one.known.median, one.fresh.median) / one.bare.median,
             " times",
             _MOST_OF_BARE if one.design != "200 workloads" else _MOST_OF_BARE_LARGE,
@@ -118,6 +120,12 @@ def figures() -> list[Figure]:
         Figure("complete page, of a bare app's", ours[1] / bare[1], " times", _MOST_OF_BARE_START),
         Figure("20 users clicking every 5 s, half of the clicks", found.crowd.median, " ms", 500),
         Figure("20 users clicking every 5 s, 95 % of the clicks", found.crowd.most, " ms", 1000),
+        Figure(
+            "20 users, refusals whose way out is there before the next click",
+            100 * statistics.mean(map(math.isfinite, found.crowd.ways_out)),
+            " %",
+        ),
+        Figure("20 users, errors of the server", len(found.crowd.problems), "", 0),
         Figure("memory of the server for each user", found.crowd.for_each, " MB"),
     ]
 
@@ -204,7 +212,7 @@ def _about_crowd(crowd: Crowd) -> list[str]:
         *lines,
         f"Memory of the server: {crowd.before:.0f} MB with one user, {crowd.during:.0f} MB with "
         f"{crowd.users} more ({crowd.for_each:.1f} MB each), {crowd.again:.0f} MB after they have "
-        f"left and {crowd.users} others have come.",
+        f"left and as many others have come.",
     ]
 
 

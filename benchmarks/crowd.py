@@ -3,20 +3,19 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from playwright.sync_api import Browser, Page
-
-from benchmarks import clicked_designs, pages, servers
+from benchmarks import clicked_designs, servers
 from benchmarks.clicks import percentile
+from benchmarks.remote_user import RemoteUser, Wait
 from screens.questionnaire.sections import MORE
-from tests.browser import driver
 
 EVERY_S = 5
 _EXAMPLE = "reference-design-2022"
-_PATIENCE_MS = 60_000
 _FORGETTING_S = 5
 """How long the server keeps what somebody has left; Streamlit's own setting is two minutes."""
 
@@ -33,6 +32,8 @@ class Crowd:
     during: float | None
     again: float | None
     """When as many new ones are there, after the first ones have left."""
+    ways_out: Sequence[float] = ()
+    """Of the clicks that end in a refusal: until the way out stands beside it."""
 
     @property
     def median(self) -> float:
@@ -52,13 +53,14 @@ class Crowd:
         return (self.during - self.before) / self.users
 
 
-def at_once(browser: Browser, folder: Path, users: int, seconds: int) -> Crowd:
+def at_once(folder: Path, users: int, seconds: int) -> Crowd:
     """Let so many users click every five seconds, each on a reference design of his own.
 
-    They are pages of one Chromium, which together ask little of it: four clicks a second. Each
-    clicks by himself, in the page, from one question with buttons to another, so that most of the
-    answers together have never been given before. Afterwards all leave, and as many come again,
-    for whom the memory of the first ones has to do.
+    They speak to the server as a page does, and paint
+    nothing: users bring their own laptops, and twenty pages would take both cores from the server.
+    Each goes from one question with buttons to another, so that most of the answers together have
+    never been given before. Afterwards they leave, and as many come again, for whom the memory of
+    the first ones has to do.
     """
     log = folder / "server.log"
     forgetting = ("--server.disconnectedSessionTTL", str(_FORGETTING_S))
@@ -66,55 +68,44 @@ def at_once(browser: Browser, folder: Path, users: int, seconds: int) -> Crowd:
         log.open("wb") as written,
         servers.running(servers.ADVISOR, *forgetting, log=written) as server,
     ):
-        alone = _arrive(browser, server, 1)
-        _use(alone, 2 * EVERY_S)
+        with _users(server, range(1)) as alone:
+            _use(alone, 2 * EVERY_S)
         before = server.megabytes()
-        everybody = _arrive(browser, server, users)
-        times, problems = _use(everybody, seconds)
-        during = server.megabytes()
-        _leave(everybody)
+        with _users(server, range(users)) as everybody:
+            waits = _use(everybody, seconds)
+            during = server.megabytes()
+        time.sleep(_FORGETTING_S + 1)
         # Streamlit throws away what was left too long ago when the next one leaves
-        _leave(_arrive(browser, server, 1))
-        everybody = _arrive(browser, server, users)
-        problems += _use(everybody, min(seconds, 4 * EVERY_S))[1]
-        again = server.megabytes()
-        _leave([*alone, *everybody])
-    problems += [
+        RemoteUser(server.address, 0).close()
+        with _users(server, range(users, 2 * users)) as everybody:
+            _use(everybody, min(seconds, 4 * EVERY_S))
+            again = server.megabytes()
+    times = [one.advice for one in waits]
+    ways_out = [one.way_out for one in waits if one.way_out is not None]
+    problems = [
         line
         for line in log.read_text(encoding="utf-8", errors="replace").splitlines()
         if "Traceback" in line or "Error" in line
     ]
-    return Crowd(users, seconds, times, problems, before, during, again)
+    return Crowd(users, seconds, times, problems, before, during, again, ways_out)
 
 
-def _arrive(browser: Browser, server: servers.Server, users: int) -> list[Page]:
-    """Let so many come and open the reference design, with all questions on a workload."""
-    found = [pages.opened(browser, server.address) for _ in range(users)]
-    for page in found:
-        driver.settle(page)
-        pages.widget(page, f"example-{_EXAMPLE}-welcome").get_by_role("button").click()
-    workload = clicked_designs.reference().workloads[0].name
-    for page in found:
-        driver.settle(page)
-        driver.unfold(page, "\n".join(("workload", workload, MORE)))
-    return found
+def _all_questions() -> str:
+    return "\n".join(("workload", clicked_designs.reference().workloads[0].name, MORE))
 
 
-def _leave(users: Sequence[Page]) -> None:
-    for page in users:
-        page.context.close()
-    time.sleep(_FORGETTING_S + 1)
+@contextmanager
+def _users(server: servers.Server, seeds: range) -> Iterator[list[RemoteUser]]:
+    """Users with all questions on a workload of the reference design; they leave at the end."""
+    with ExitStack() as stack:
+        users = [stack.enter_context(closing(RemoteUser(server.address, seed))) for seed in seeds]
+        for user in users:
+            user.press(f"example-{_EXAMPLE}-welcome")
+            user.unfold(_all_questions())
+        yield users
 
 
-def _use(users: Sequence[Page], seconds: int) -> tuple[list[float], list[str]]:
-    until = (time.time() + seconds) * 1000
-    for place, page in enumerate(users):
-        page.evaluate(f"watched.use({place + 1}, {EVERY_S * 1000}, {until}, {_PATIENCE_MS})")
-    times: list[float] = []
-    problems: list[str] = []
-    for page in users:
-        found = page.evaluate("watched.used")
-        times += [one["whole"] for one in found["times"]]
-        problems += [found["problem"]] if found["problem"] else []
-        problems += ["an error is shown"] * pages.problems(page)
-    return times, problems
+def _use(users: Sequence[RemoteUser], seconds: int) -> list[Wait]:
+    with ThreadPoolExecutor(len(users)) as threads:
+        waits = threads.map(lambda user: user.keep_answering(EVERY_S, seconds), users)
+        return [one for of_user in waits for one in of_user]

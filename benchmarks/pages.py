@@ -16,6 +16,8 @@ from benchmarks.bare_app import ANSWER, KINDS
 
 _WATCHED = Path(__file__).resolve().parent / "watched.js"
 _PATIENCE_MS = 60_000
+_REST_MS = 200
+"""Before a click: painting what was scrolled to is no part of it."""
 _SCREEN = ViewportSize(width=1366, height=768)
 _SWITCHES = (
     *("--no-sandbox", "--disable-gpu", "--disable-background-networking"),
@@ -55,6 +57,7 @@ def chromium() -> Iterator[Browser]:
 def opened(browser: Browser, address: str) -> Page:
     """A page of an English reader with nothing in its cache, on its way to an address."""
     page = browser.new_context(locale="en-US", viewport=_SCREEN).new_page()
+    page.add_init_script(path=_WATCHED.with_name("run_ended.js"))
     page.add_init_script(path=_WATCHED)
     page.goto(address, wait_until="commit")
     return page
@@ -70,6 +73,7 @@ def clicked(page: Page, where: Locator, *, key: str = "") -> Click:
     """Click, or press a key there, and wait for the answer; the time begins with the event."""
     where.scroll_into_view_if_needed()
     before = page.evaluate("watched.text()")
+    page.wait_for_timeout(_REST_MS)
     page.evaluate("watched.arm()")
     if key:
         where.press(key)
@@ -98,8 +102,3 @@ def widgets(page: Page) -> dict[str, int]:
 def nodes(page: Page) -> int:
     """Elements of the page."""
     return int(page.evaluate("watched.nodes()"))
-
-
-def problems(page: Page) -> int:
-    """How many errors the page shows that Streamlit reports itself."""
-    return int(page.evaluate("watched.problems()"))

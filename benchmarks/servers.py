@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import socket
 import subprocess
 import sys
@@ -13,6 +14,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import IO
+
+from start import child_environment
 
 ROOT = Path(__file__).resolve().parent.parent
 ADVISOR, BARE = "app.py", "benchmarks/bare_app.py"
@@ -50,7 +53,8 @@ def running(script: str, *arguments: str, log: IO[bytes] | None = None) -> Itera
     command += ["--server.port", str(port), "--logger.hideWelcomeMessage", "true", *arguments]
     started = time.time()
     output = log or subprocess.DEVNULL
-    with subprocess.Popen(command, cwd=ROOT, stdout=output, stderr=output) as process:
+    environ = child_environment(dict(os.environ))
+    with subprocess.Popen(command, cwd=ROOT, env=environ, stdout=output, stderr=output) as process:
         try:
             wait_for(f"http://127.0.0.1:{port}/_stcore/health")
             yield Server(f"http://127.0.0.1:{port}/", process, started)

@@ -15,12 +15,14 @@
       super(...given);
       this.addEventListener("message", (event) => {
         noted.received = performance.now();
+        noted.ended = window.endsRun(event.data) || noted.ended;
         noted.messages += 1;
         noted.bytes += event.data.byteLength ?? event.data.size ?? event.data.length;
       });
     }
     send(data) {
       noted.sent ||= performance.now();
+      noted.ended = false;
       super.send(data);
     }
   };
@@ -36,7 +38,7 @@
   }
   function begin(time) {
     armed = false;
-    Object.assign(noted, { clicked: time, sent: 0, received: 0, messages: 0, bytes: 0 });
+    Object.assign(noted, { clicked: time, sent: 0, received: 0, messages: 0, bytes: 0, ended: false });
     rest = changed = 0;
   }
   window.addEventListener("pointerup", start, true); // some buttons act on it, before the click
@@ -73,8 +75,8 @@
     for (;;) {
       const now = performance.now();
       const last = Math.max(rest, changed);
-      const ran = noted.sent && noted.received > noted.sent && state() === "notRunning";
-      if (ran && drawn() && now - Math.max(last, noted.received) > QUIET_MS) return last;
+      const ran = noted.ended && state() === "notRunning";
+      if (ran && drawn() && painted >= last && now - Math.max(last, noted.received) > QUIET_MS) return last;
       if (now > end) throw new Error("the page does not come to rest");
       await new Promise((done) => setTimeout(done, 20));
     }
@@ -89,43 +91,10 @@
     };
   }
 
-  // One of many users: now and then another answer to one of the questions with buttons, each user
-  // in an order of his own, which the seed tells.
-  async function use(seed, every_ms, until, patience_ms) {
-    const times = [];
-    let chance = seed;
-    const draw = (count) => {
-      chance = (chance * 1103515245 + 12345) % 2147483648;
-      return Math.floor((chance / 2147483648) * count);
-    };
-    const wait = (time) => new Promise((done) => setTimeout(done, Math.max(0, time)));
-    let turn = Date.now() + draw(every_ms);
-    for (; turn < until; turn += every_ms) {
-      await wait(turn - Date.now());
-      const groups = [...document.querySelectorAll("[data-testid=stSidebar] [role=radiogroup]")];
-      const group = groups[draw(groups.length)];
-      const others = [...group.querySelectorAll("[role=radio]")].filter(
-        (one) => one.getAttribute("aria-checked") !== "true"
-      );
-      window.watched.arm();
-      begin(performance.now());
-      others[draw(others.length)].click();
-      times.push(await answered(patience_ms));
-    }
-    return times;
-  }
-
   window.watched = {
     arm() { armed = true; },
     // Milliseconds from the click to the frame that shows the last change it brought about.
     answered,
-    // What many users were given, one after the other; fetched when all is over.
-    use(...given) {
-      window.watched.used = use(...given).then(
-        (times) => ({ times, problem: "" }),
-        (problem) => ({ times: [], problem: String(problem) })
-      );
-    },
     // Seconds since 1970 of the first content, and of the page complete.
     async opened(patience_ms) {
       const last = await calm(patience_ms);
@@ -134,6 +103,5 @@
     },
     text: () => document.querySelector("[data-testid=stMain]").innerText,
     nodes: () => document.querySelectorAll("*").length,
-    problems: () => document.querySelectorAll("[data-testid=stException]").length,
   };
 })();

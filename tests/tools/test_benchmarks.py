@@ -161,9 +161,9 @@ def test_the_page_on_the_browser_says_which_goals_are_met() -> None:
         crowd = Crowd(20, 60, [200.0, 300.0], [], 100.0, 140.0, 150.0)
         return browser.Results(browser.Extent(), "1.2", [compared], begun, crowd)
 
-    good = measured(120, 1.3).verdicts()
+    good = measured(120, 1.2).verdicts()
     assert [one.endswith(": met.") for one in good] == [True] * 4
-    bad = measured(121, 1.31).verdicts()
+    bad = measured(121, 1.21).verdicts()
     assert [one.endswith(": met.") for one in bad] == [False, True, False, True]
     text = browser.page(measured(120, 1.3), 90.0)
     assert "| reference | advice | known | 120 | 120 | 1.20 | 60 | 1 | 10 | 0 |" in text
@@ -177,7 +177,7 @@ def test_the_browser_is_measured() -> None:
     # a thread of its own: Playwright has one loop to a thread, and other tests run one here
     with ThreadPoolExecutor(1) as other:
         found = other.submit(browser.all_measured, extent).result()
-    assert [one.tab for one in found.clicks] == ["advice", "drawings"]
+    assert [one.tab for one in found.clicks] == ["overview", "advice", "drawings"]
     for one in found.clicks:
         for series in (one.bare, one.known, one.fresh):
             assert len(series.clicks) == 2

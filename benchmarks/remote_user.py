@@ -1,0 +1,137 @@
+"""A user as the server sees one: the messages of a page, without a browser to paint them."""
+
+from __future__ import annotations
+
+import json
+import math
+import random
+import time
+from typing import NamedTuple
+
+from streamlit.components.v2.bidi_component.main import _make_trigger_id
+from streamlit.proto.BackMsg_pb2 import BackMsg
+from streamlit.proto.ForwardMsg_pb2 import ForwardMsg
+from streamlit.proto.WidgetStates_pb2 import WidgetState
+from websockets.sync.client import connect
+
+from knowledge.text.catalogue import word
+
+_PATIENCE_S = 60
+_SIDEBAR = 1
+
+
+class Wait(NamedTuple):
+    """Milliseconds from when a click was due: to the whole advice, and to the ways out.
+
+    Those are searched only where something is refused; infinite where the next click came first.
+    """
+
+    advice: float
+    way_out: float | None
+
+
+class RemoteUser:
+    """One session, begun on the start page; the seed tells what is clicked, and when."""
+
+    def __init__(self, address: str, seed: int) -> None:
+        stream = f"ws{address.removeprefix('http')}_stcore/stream"
+        self._socket = connect(stream, max_size=None, proxy=None)
+        self._chance = random.Random(seed)
+        self._shown: list[ForwardMsg] = []
+        self._states: dict[str, WidgetState] = {}
+        self._searching = False
+        self._run()
+        nothing = json.dumps([{"event": "found", "value": {"wake": True, "text": ""}}])
+        draft = _make_trigger_id(self._id("draft"), "events")
+        self._run(WidgetState(id=draft, json_trigger_value=nothing))
+
+    def close(self) -> None:
+        self._socket.close()
+
+    def press(self, key: str) -> None:
+        self._run(WidgetState(id=self._id(key), trigger_value=True))
+
+    def unfold(self, key: str) -> None:
+        self._set(WidgetState(id=self._id(key), bool_value=True))
+
+    def keep_answering(self, every_s: int, seconds: int) -> list[Wait]:
+        """Click again and again; a search that is not over by then is left."""
+        first = time.monotonic() + self._chance.uniform(0, every_s)
+        waits = []
+        for turn in range(seconds // every_s):
+            due = first + turn * every_s
+            time.sleep(max(0, due - time.monotonic()))
+            self._answer()
+            advice, way_out = (time.monotonic() - due) * 1000, None
+            if self._searching:
+                way_out = (self._end_of_search(due + every_s) - due) * 1000
+            waits.append(Wait(advice, way_out))
+        return waits
+
+    def _end_of_search(self, latest: float) -> float:
+        try:
+            while not self._received(max(0, latest - time.monotonic())).HasField("script_finished"):
+                pass
+        except TimeoutError:
+            return math.inf
+        return time.monotonic()
+
+    def _received(self, patience: float = _PATIENCE_S) -> ForwardMsg:
+        message = ForwardMsg()
+        message.ParseFromString(self._socket.recv(patience, decode=False))
+        return message
+
+    def _answer(self) -> None:
+        """Give another answer to one of the questions with buttons."""
+        left = (one for one in self._shown if one.metadata.delta_path[0] == _SIDEBAR)
+        groups = (one.delta.new_element.button_group for one in left)
+        group = self._chance.choice([one for one in groups if one.id])
+        state = self._states.get(group.id, WidgetState(id=group.id))
+        given = state.string_array_value.data
+        given[:] = [
+            self._chance.choice([one.content for one in group.options if one.content not in given])
+        ]
+        before = self._draft()
+        self._set(state)
+        if self._draft() == before:
+            raise RuntimeError(f"the answer to {group.label} has not reached the design")
+
+    def _draft(self) -> str:
+        wanted = self._id("draft")
+        components = (one.delta.new_element.bidi_component for one in self._shown)
+        return str(next(one.json for one in components if one.id == wanted))
+
+    def _id(self, key: str) -> str:
+        for one in self._shown:
+            element, block = one.delta.new_element, one.delta.add_block
+            for widget in (element.button, element.bidi_component, block.expandable):
+                if widget.id.endswith(f"-{key}"):
+                    return str(widget.id)
+        raise KeyError(key)
+
+    def _set(self, state: WidgetState) -> None:
+        self._states[state.id] = state
+        self._run()
+
+    def _run(self, *triggers: WidgetState) -> None:
+        """Ask for a run of the script, and read until it ends or has only a search left."""
+        request = BackMsg()
+        request.rerun_script.context_info.locale = "en-US"
+        request.rerun_script.widget_states.widgets.extend([*self._states.values(), *triggers])
+        self._socket.send(request.SerializeToString())
+        self._shown = []
+        while not self._received().HasField("new_session"):
+            pass  # the rest of the run before
+        while True:
+            message = self._received()
+            self._searching = (
+                word("screens.inquiry.begun", "en") in message.delta.new_element.markdown.body
+            )
+            if self._searching or message.HasField("script_finished"):
+                return
+            if message.HasField("delta"):
+                self._shown.append(message)
+            group = message.delta.new_element.button_group
+            if group.set_value:
+                self._states[group.id] = WidgetState(id=group.id)
+                self._states[group.id].string_array_value.data[:] = group.raw_values
