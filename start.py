@@ -96,6 +96,7 @@ def builder_commands(arguments: "list[str]") -> "list[list[str]]":
 def child_environment(environ: "dict[str, str]") -> "dict[str, str]":
     """Leave out what would lend another Python's modules; keep all else, pip's settings too."""
     foreign = {"PYTHONHOME", "PYTHONPATH", "VIRTUAL_ENV", "__PYVENV_LAUNCHER__"}
+    foreign.add("PYTHONDONTWRITEBYTECODE")  # each start would compile everything anew
     return {name: value for name, value in environ.items() if name not in foreign}
 
 
@@ -225,6 +226,8 @@ def install(folder: Path, python: Path, requirements: str, environ: "dict[str, s
     print(f"Installing {requirements} into {folder}; this takes a minute or two.", flush=True)
     command = [str(python), "-m", "pip", "install", "--no-user", "--disable-pip-version-check"]
     command += [] if sys.stdout.isatty() else ["--quiet"]
+    # The tests import a small part of what they install, and Python compiles that by itself.
+    command += ["--no-compile"] if requirements == TEST_REQUIREMENTS else []
     command += package_source(ROOT, requirements, folder)
     if subprocess.call(command, env=environ):
         raise Problem(

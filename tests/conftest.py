@@ -66,6 +66,11 @@ def pytest_collection_finish() -> None:
     gc.set_threshold(50_000, 10, 10)
 
 
+def pytest_sessionfinish() -> None:
+    """Spare pytest and Python their last searches for garbage in all that tests have shared."""
+    gc.freeze()
+
+
 def _in_the_other_language(item: pytest.Item) -> bool:
     called = getattr(item, "callspec", None)
     language = called.params.get("language") if called else None

@@ -219,7 +219,7 @@ STARTS = ["", "[", "{", "a: ", "schema: 1\nsites:\n"]
 @pytest.mark.parametrize(
     ("start", "line"),
     [
-        pytest.param(start, line, marks=() if (turn + place) % 5 == 0 else pytest.mark.slow)
+        pytest.param(start, line, marks=() if (turn + place) % 10 == 0 else pytest.mark.slow)
         for turn, line in enumerate(LINES)
         for place, start in enumerate(STARTS)
     ],

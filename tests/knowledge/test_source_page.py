@@ -40,13 +40,13 @@ def table() -> tuple[Row, ...]:
     for row in ROWS:
         records = {one.id for one in guidance().values() if row in one.seed}
         rules, shown = set(), []
-        for scenario in scenarios():
+        for scenario in (one for one in scenarios() if records & set(one.covers)):
             applied = {
                 reason.rule
                 for reason in advice_for(scenario.name).reasons.values()
                 if records & set(reason.guidance) and reason.status != OPEN
             }
-            if applied and records & set(scenario.covers):
+            if applied:
                 rules |= applied
                 shown.append(scenario.name)
         rows.append(Row(row, tuple(sorted(records)), tuple(sorted(rules)), tuple(shown)))

@@ -138,7 +138,8 @@ def test_what_is_proposed_lifts_and_nothing_smaller_is_missing(group: int) -> No
             seen["never"] += answered.never
     print(dict(seen))
     assert not faults, "\n".join(faults[:20])
-    assert seen["lifted"] > 0
+    # five designs may hold nothing to lift; those of the first group do
+    assert seen["lifted"] > 0 or (group and not FULL)
     assert seen["never"] > 0
 
 

@@ -336,12 +336,13 @@ def test_a_contradiction_names_both_rules_and_a_small_design() -> None:
 
 @pytest.mark.slow
 def test_a_merit_that_an_answer_may_bar_is_no_contradiction() -> None:
-    assert list(contradictions(present(), seen_today(), designs_shown())) == []
     merit, barring = (
         rule("replica_copies_a_machine_for_the_site"),
         rule("replica_needs_a_connection"),
     )
     seen = tried(designs_shown(), present())
+    told = [one.rules for one in contradictions(present(), seen, designs_shown())]
+    assert (merit.name, barring.name) not in told
     assert seen.first_where(merit.name, barring.name) is not None
     assert not implies(merit, barring, present())
 

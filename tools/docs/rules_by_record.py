@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
+from functools import lru_cache
 
 from facts.question_bank import field_of
 from knowledge.guidance import guidance
@@ -61,12 +62,17 @@ def rules_applying(record: str) -> tuple[Applied, ...]:
 
 def rules_measuring_by(record: str) -> tuple[Applied, ...]:
     """Rules that take a threshold from a record which they do not cite, likewise."""
-    return _together(
-        (rule, rule)
-        for rule in all_rules()
-        if record not in rule.records
-        and any(_taken_from(test) == record for test in rule.given.values())
-    )
+    measuring = _by_threshold(all_rules()).get(record, ())
+    return _together((rule, rule) for rule in measuring if record not in rule.records)
+
+
+@lru_cache(1)
+def _by_threshold(rules: tuple[Rule, ...]) -> dict[str, list[Rule]]:
+    found: dict[str, list[Rule]] = {}
+    for rule in rules:
+        for record in {*map(_taken_from, rule.given.values())}:
+            found.setdefault(record, []).append(rule)
+    return found
 
 
 def _together(pairs: Iterable[tuple[Rule, Rule]]) -> tuple[Applied, ...]:
@@ -84,12 +90,13 @@ def _together(pairs: Iterable[tuple[Rule, Rule]]) -> tuple[Applied, ...]:
 
 
 def _citing(record: str) -> Iterator[tuple[Rule, Rule]]:
+    rows = rows_of(record)
     for rule in all_rules():
         if record in rule.records:
             yield rule, rule
         for cited in rule.cites:
             if isinstance(cited, FieldRecord):
-                for row in rows_of(record):
+                for row in rows:
                     if support.record_field_of(row.option) == cited.field:
                         yield from _of_row(rule, cited, row)
                 if record in release_tables.records_of(cited.field):

@@ -48,7 +48,8 @@ def coverage(faults: Sequence[Fault], *arguments: str) -> Coverage:
     for one in faults:
         lines.setdefault(one.file, []).append(one.line)
     with tempfile.TemporaryDirectory() as folder:
-        _pytest("probe_plugin", "ADVISOR_PROBES", folder, lines, arguments)
+        if _pytest("probe_plugin", "ADVISOR_PROBES", folder, lines, arguments) not in (0, 1):
+            raise RuntimeError("the tests did not run to their end")
         texts = [one.read_text(encoding="utf-8") for one in Path(folder).glob("*.jsonl")]
     notes = [json.loads(line) for text in texts for line in text.splitlines()]
     found = Coverage()
@@ -95,18 +96,18 @@ def _pytest(
     given: object,
     arguments: Sequence[str],
     timeout: int | None = None,
-) -> None:
+) -> int:
     """Run pytest with a plugin, which finds what it is given in the folder of that variable."""
     (Path(folder) / "given.json").write_text(json.dumps(given), encoding="utf-8", newline="\n")
     plugins = (f"-ptools.mutation_testing.{plugin}", "-pno:cacheprovider")
-    subprocess.run(
+    return subprocess.run(
         [sys.executable, "-m", "pytest", "--tb=no", *plugins, *arguments],
         cwd=ROOT,
         env={**os.environ, variable: folder},
         capture_output=True,
         timeout=timeout,
         check=False,
-    )
+    ).returncode
 
 
 def main(arguments: Sequence[str] | None = None) -> int:

@@ -19,6 +19,7 @@ from tools.mutation_testing.import_hook import import_instead
 _FOLDER = Path(os.environ["ADVISOR_PROBES"])
 _LINES = json.loads((_FOLDER / "given.json").read_text(encoding="utf-8"))
 REACHED: set[str] = set()
+_NOTES: list[str] = []
 
 
 def _probed(file: str, lines: Iterable[int]) -> ast.Module:
@@ -37,8 +38,12 @@ import_instead({file: _probed(file, lines) for file, lines in _LINES.items()})
 
 
 def pytest_runtest_logreport(report: pytest.TestReport) -> None:
-    """Note what a test has reached, in a file of this process."""
+    """Note what a test has reached."""
     if report.failed or (REACHED and report.when == "call"):
-        with (_FOLDER / f"{os.getpid()}.jsonl").open("a", encoding="utf-8", newline="\n") as file:
-            print(json.dumps([report.nodeid, report.duration, report.failed, [*REACHED]]), file=file)
+        _NOTES.append(json.dumps([report.nodeid, report.duration, report.failed, [*REACHED]]))
         REACHED.clear()
+
+
+def pytest_sessionfinish() -> None:
+    """Hand the notes over, in a file of this process."""
+    (_FOLDER / f"{os.getpid()}.jsonl").write_text("\n".join(_NOTES), encoding="utf-8", newline="\n")

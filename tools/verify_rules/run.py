@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cache
 from pathlib import Path
 
 from facts.design import Design
@@ -116,6 +117,11 @@ def _exhausted(
 
 def designs_shown() -> list[Design]:
     """The designs of the scenarios and examples, where the project lies whole."""
+    return [*_designs_shown()]
+
+
+@cache
+def _designs_shown() -> list[Design]:
     found = []
     for path in sorted((_ROOT / "tests" / "scenarios").rglob("*.yaml")):
         scenarios: Collection[Mapping[str, str]] = read_own(path)

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
 from itertools import product
 
 from facts.question_bank import Value, all_questions, by_id
@@ -31,14 +31,16 @@ _SAID = {
 }
 _VERDICTS_SAID = (*LEVELS, "supported", "recommended")
 """What rows of the support table may say of an option."""
+_Fields = Callable[[Stage], Collection[str]]
 _COVERING = tuple(one for one in (*GUEST_LAYERS, *RESTARTING) if one != "nothing")
 
 
 def orphans(base: RuleBase) -> Iterator[Fault]:
     """Every loose end of a rule base; it has to be the one in place."""
     whole = True
+    fields = cache(partial(fields_at, base=base))
     for rule in base.rules:
-        for what in _loose(rule, base):
+        for what in _loose(rule, base, fields):
             whole = False
             yield Fault("orphaned", (rule.name,), what)
     yield from _records(base)
@@ -48,7 +50,7 @@ def orphans(base: RuleBase) -> Iterator[Fault]:
         yield from _questions(base)
 
 
-def _loose(rule: Rule, base: RuleBase) -> Iterator[str]:
+def _loose(rule: Rule, base: RuleBase, fields: _Fields) -> Iterator[str]:
     """What is loose about one rule: what it cites, reads and concludes."""
     missing = [one for one in rule.records if one not in base.records]
     yield from (f"the record {one} does not exist" for one in missing)
@@ -60,20 +62,19 @@ def _loose(rule: Rule, base: RuleBase) -> Iterator[str]:
                 missing.append(bound.record)
                 yield f"{bound.record} has no value {bound.key} for {name}"
     if not missing:
-        yield from _unread(rule, base)
+        yield from _unread(rule, base, fields)
     for one in rule.then:
         yield from _unheard(rule, one)
 
 
-def _unread(rule: Rule, base: RuleBase) -> Iterator[str]:
-    fields = fields_at(rule.stage, base)
+def _unread(rule: Rule, base: RuleBase, fields: _Fields) -> Iterator[str]:
     read = {*base.conditions[rule.name]}
     read |= {one.field for one in rule.cites if isinstance(one, FieldRecord)}
-    for name in sorted(read - {*fields}):
+    for name in sorted(read - {*fields(rule.stage)}):
         later = [
             stage
             for stage in Stage
-            if stage.subject == rule.stage.subject and name in fields_at(stage, base)
+            if stage.subject == rule.stage.subject and name in fields(stage)
         ]
         yield f"{name} is there from {later[0].value} on" if later else f"nobody supplies {name}"
 
