@@ -210,11 +210,11 @@ quoted: {en: As above., ja: 前掲のとおり。}
 reason.all-the-same: {en: "Chosen because no option is better. Against it: {said}", ja: "これより適した選択肢がないため採用する。懸念点: {said}"}
 reason.overridden: {en: "Approved exception: {reason} (approved by {by}, until: {until}).", ja: "例外承認により採用する。理由: {reason} (承認者: {by}、期限: {until})。"}
 reason.against: {en: "Against it: {said}", ja: "懸念点: {said}"}
-reason.other-overridden: {en: "Possible, but “{chosen}” is an approved exception.", ja: "採用できるが、例外承認により「{chosen}」とした。"}
+reason.other-overridden: {en: "“{chosen}” is an approved exception.", ja: "採用できるが、例外承認により「{chosen}」とした。"}
 reason.open: {en: May still be chosen., ja: 採用の可能性がある。}
 reason.perhaps: {en: "Possibly: {said}", ja: "未確定: {said}"}
-reason.fewer-merits: {en: "Possible, but “{chosen}” has more advantages.", ja: "採用できるが、「{chosen}」のほうが利点が多い。"}
-reason.wish: {en: "Possible, but “{chosen}” is preferred or planned.", ja: "採用できるが、希望または計画に従い「{chosen}」とした。"}
+reason.fewer-merits: {en: "“{chosen}” has more advantages.", ja: "採用できるが、「{chosen}」のほうが利点が多い。"}
+reason.wish: {en: "“{chosen}” is preferred or planned.", ja: "採用できるが、希望または計画に従い「{chosen}」とした。"}
 reason.order: {en: "Possible, but “{chosen}” is simpler or more common.", ja: "採用できるが、より単純または一般的な「{chosen}」を優先した。"}
 alternatives.none: {en: There were no alternatives to consider., ja: 検討の対象となる代替案はない。}
 
@@ -239,12 +239,12 @@ phase.operation: {en: "8. Operation", ja: 8. 運用}
 noted: {en: "**{what}** ({names}): {said}", ja: "**{what}** ({names}): {said}"}
 noted.of: {en: "{names}: {said}", ja: "{names}: {said}"}
 conflicts: {en: Where sources disagree, ja: 出典の間で見解が異なる点}
-conflict: {en: "Followed ({names}): {taken} Not followed: {left} Reason: {decided}.", ja: "採用した見解 ({names}): {taken}採用しなかった見解: {left}優先した理由: {decided}。"}
+conflict: {en: "Followed ({names}), as {decided}: {taken} Not followed: {left}", ja: "採用した見解 ({names}): {taken}採用しなかった見解: {left}優先した理由: {decided}。"}
 conflict.open: {en: "No reason to prefer one of these: {said}", ja: "どちらを優先するか決められない見解: {said}"}
 join.lines: {en: "; ", ja: " / "}
 join.parts: {en: "; ", ja: " / "}
 join.of: {en: "{what} ({who})", ja: "{what} ({who})"}
-conflict.by.house-rule: {en: the house rule, ja: 社内基準による}
+conflict.by.house-rule: {en: it is the house rule, ja: 社内基準による}
 conflict.by.certainty: {en: it is stated more clearly, ja: 出典の記述がより明確なため}
 conflict.by.edition: {en: it is newer, ja: 版が新しいため}
 summary.limits:
