@@ -45,7 +45,7 @@ finding.several-nodes-may-serve:
   ja: ゲスト クラスターの役割は、通常、1 つのノードで稼働する。全ノードで同時に稼働する役割もあり、複数のインスタンスをノードに分散することもできる。
 finding.layers-combine:
   name: {en: Protection at guest and host level, ja: ゲスト レベルとホスト レベルの保護の併用}
-  en: Protection inside the guests and the host cluster are used together. The host cluster restarts failed virtual machines and moves them for maintenance.
+  en: Besides the protection inside the guests, the host cluster restarts failed virtual machines and moves them for maintenance.
   ja: ゲスト レベルの保護とホスト クラスターを併用する。ホスト クラスターは、停止した仮想マシンを再起動し、保守時には別のホストへ移動する。
 finding.service-monitoring-of-old-guest:
   name: {en: Service monitoring with an older guest, ja: 旧バージョンのゲスト OS でのサービス監視}
@@ -81,7 +81,7 @@ finding.kerberos-across-domains:
   ja: 信頼関係のあるドメイン間でも Kerberos 認証を使用できる。Hyper-V マネージャーから設定できないときは、PowerShell を使用する。
 finding.replica-is-disaster-recovery:
   name: {en: Hyper-V Replica is disaster recovery, ja: Hyper-V レプリカは DR の手段}
-  en: Hyper-V Replica does not fail over automatically. Use it in addition to high availability within the site, not instead of it.
+  en: Hyper-V Replica does not fail over automatically. Use it alongside high availability within the site, not instead of it.
   ja: Hyper-V レプリカは、自動ではフェールオーバーしない。サイト内の高可用性の代わりにはならないため、両方を併用する。
 finding.replica-one-side-clustered:
   name: {en: Only one of the two sites has a cluster, ja: 一方のサイトだけのクラスター化}
@@ -122,7 +122,7 @@ finding.single-domain-controller:
 
 task.set-up-service-monitoring:
   name: {en: Set up service monitoring, ja: サービス監視の設定}
-  en: Add the services to be monitored with `Add-ClusterVMMonitoredItem` and test what happens when one of them stops.
+  en: Add the services with `Add-ClusterVMMonitoredItem` and test what happens when one stops.
   ja: 監視するサービスを `Add-ClusterVMMonitoredItem` で登録し、サービスを停止させて動作を確認する。
 task.place-machines-by-hand:
   name: {en: Keep the virtual machines on different hosts, ja: 仮想マシンの分散配置}
@@ -170,7 +170,7 @@ task.plan-reverse-replication:
   ja: 計画外フェールオーバーの後、元のホストで、元のプライマリに対して `Set-VMReplication -AsReplica` を実行する (Hyper-V マネージャーでは実行できない)。その後、フェールオーバーした仮想マシンから [レプリケーションの反転] を実行する。元のディスクが残っていれば差分だけを、失われていれば全データを転送する。
 task.create-replica-broker:
   name: {en: Create the Hyper-V Replica Broker, ja: Hyper-V レプリカ ブローカーの構成}
-  en: Reserve a name of up to 15 characters and an IP address in the management network. If the broker is not created by a domain administrator, create its computer object in Active Directory beforehand. Add the Hyper-V Replica Broker role to the cluster of this site and enter its name at the other side.
+  en: Reserve a name of up to 15 characters and an IP address in the management network. Unless a domain administrator adds the broker, create its computer object in Active Directory beforehand. Add the role to this site's cluster and enter its name at the other side.
   ja: 15 文字以内の名前と、管理用ネットワークの IP アドレスを確保する。ドメイン管理者以外がブローカーを作成する場合は、Active Directory のコンピューター オブジェクトを事前に作成しておく。このサイトのクラスターに Hyper-V レプリカ ブローカーの役割を追加し、相手側では、その名前をレプリカ サーバーとして指定する。
 task.keep-write-order:
   name: {en: Preserve the write order, ja: 書き込み順序の保持}
@@ -184,7 +184,7 @@ finding.csv-behind-the-share:
   ja: 仮想マシンを SMB 3 ファイル共有に置くため、ホスト側に CSV は不要である。CSV の構成と空き領域の監視は、ファイル サーバー側で行う。
 finding.csv-owners-spread:
   name: {en: Owner nodes are assigned automatically, ja: CSV の所有者ノードの自動割り当て}
-  en: The cluster distributes the CSVs over its nodes automatically. Owners need not be assigned by hand.
+  en: The cluster distributes the CSVs over its nodes; owners need not be assigned.
   ja: クラスターが、CSV の所有者ノードを自動で分散する。手動で割り当てる必要はない。
 finding.no-owner-node-needed:
   name: {en: Virtual machines need not run on the owner node, ja: 所有者ノードへの固定が不要な配置}
@@ -244,12 +244,12 @@ finding.service-unwatched-fixed-recovery-options:
   ja: サービスの障害に備える必要があるが、サービスの回復オプションを監視用に変更できないため、障害がホスト クラスターに通知されない。変更を許可するか、ゲスト レベルで保護する。
 finding.monitoring-is-no-failover:
   name: {en: "Service monitoring restarts, but does not fail over", ja: フェールオーバーを伴わないサービス監視}
-  en: Monitoring restarts the service or its virtual machine, and the service is not available meanwhile. This is enough for simple services. For a failover, use a guest cluster or the product's own high availability.
+  en: Monitoring restarts the service or its virtual machine, with an outage. This is enough for simple services. For a failover, use a guest cluster or the product's own high availability.
   ja: 監視では、サービスまたは仮想マシンを再起動するため、その間は利用できない。単純なサービスに適している。フェールオーバーが必要な場合は、ゲスト クラスターまたは製品独自の高可用性機能を使用する。
 
 task.add-shared-volumes:
   name: {en: Add the LUNs as CSV, ja: CSV の追加}
-  en: Ask the storage vendor about number and size of the LUNs. Create one NTFS partition on each, add it to the cluster with `Add-ClusterDisk` and make it a CSV with `Add-ClusterSharedVolume`. Create at least one CSV for each node, with several virtual machines on each. Use the same letter for the system drive on every host.
+  en: Ask the storage vendor about number and size of the LUNs. Create one NTFS partition on each, add it to the cluster with `Add-ClusterDisk` and make it a CSV with `Add-ClusterSharedVolume`. Create at least one CSV per node, with several virtual machines on each. Use the same system drive letter on every host.
   ja: LUN の数と容量をストレージ ベンダーに確認する。各 LUN に NTFS のパーティションを 1 つ作成し、`Add-ClusterDisk` でクラスターに追加した後、`Add-ClusterSharedVolume` で CSV にする。CSV はノード 1 台につき 1 つ以上とし、それぞれに複数の仮想マシンを置く。システム ドライブのドライブ文字は、全ホストで統一する。
 task.set-path-time-limits:
   name: {en: Set the timeouts of the storage paths, ja: ストレージ経路のタイムアウトの設定}
@@ -331,7 +331,7 @@ finding.nics-share-a-subnet:
   ja: クラスターは、同じサブネットに接続されたノードの複数の NIC を認識し、SMB マルチチャネルで使用する。
 finding.live-migration-speed:
   name: {en: Speed of the live migration network, ja: ライブ マイグレーション用ネットワークの速度}
-  en: Use links of at least 1 Gbps for live migration. A faster link shortens the migration.
+  en: Use links of at least 1 Gbps for live migration. Faster ones shorten it.
   ja: ライブ マイグレーションには、1 Gbps 以上のリンクを使用する。速いほど、移動にかかる時間が短くなる。
 finding.set-for-a-host-network:
   name: {en: SET for a host network, ja: ホストのネットワークでの SET の使用}
@@ -359,7 +359,7 @@ finding.mpio-inside-guests:
   ja: ゲスト OS 内の MPIO は、ゲスト OS の iSCSI イニシエーターで接続するディスクでサポートされる。パススルー ディスクには使用しない。
 finding.vlans-of-guests:
   name: {en: VLANs and teaming, ja: VLAN とチーミングの互換性}
-  en: The virtual machines use VLANs. Check that NIC teaming, virtual switch and physical switches use consistent VLAN settings.
+  en: Set the VLANs of the virtual machines consistently on NIC team, virtual switch and physical switches.
   ja: 仮想マシンで VLAN を使用する。NIC チーミング、仮想スイッチ、物理スイッチの VLAN の設定に矛盾がないことを確認する。
 finding.metric-set-by-hand:
   name: {en: Metric set by hand, ja: メトリックの手動設定}

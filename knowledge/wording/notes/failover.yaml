@@ -1,7 +1,7 @@
 # Failing over by Hyper-V Replica, and back
 finding.test-machine-beside-replica:
   name: {en: Keep the test virtual machine with its replica, ja: テスト用の仮想マシンとレプリカの同一ノード配置}
-  en: During a test failover, keep the test virtual machine on the same cluster node as its replica. If one of them moves, the test virtual machine is not deleted afterwards.
+  en: During a test failover, keep the test virtual machine on the node of its replica. If either moves, the test virtual machine is not deleted afterwards.
   ja: テスト フェールオーバーの間は、テスト用の仮想マシンを、レプリカと同じクラスター ノードに置いておく。どちらかが移動すると、テスト用の仮想マシンが削除されずに残る。
 finding.planned-failover-is-an-outage:
   name: {en: A planned failover causes an outage, ja: 計画フェールオーバーによる停止}
@@ -49,7 +49,7 @@ task.catch-delays-and-forgotten-reversals:
   ja: 計画フェールオーバーと計画外フェールオーバーの後は、毎回、逆方向のレプリケーションが動作していることを `Measure-VMReplication` で確認する。反転するまで、正常性は「警告」のままである。
 task.set-automatic-resynchronization:
   name: {en: Set up automatic resynchronization, ja: 自動再同期の設定}
-  en: Check with `Get-VMReplication` whether automatic resynchronization is on. Set it and its time window with `Set-VMReplication -AutoResynchronizeEnabled`, `-AutoResynchronizeIntervalStart` and `-AutoResynchronizeIntervalEnd`. It puts load on the disks and deletes recovery points. If an alert reports that resynchronization is required, start it without waiting for the time window.
+  en: Check with `Get-VMReplication` whether automatic resynchronization is on. Set it and its window with `Set-VMReplication -AutoResynchronizeEnabled`, `-AutoResynchronizeIntervalStart` and `-AutoResynchronizeIntervalEnd`. It loads the disks and deletes recovery points. If an alert calls for it, start it without waiting for the window.
   ja: '`Get-VMReplication` で自動再同期の設定を確認し、`Set-VMReplication` の `-AutoResynchronizeEnabled`、`-AutoResynchronizeIntervalStart`、`-AutoResynchronizeIntervalEnd` で、有効化と時間帯を設定する。再同期ではディスクに負荷がかかり、回復ポイントが削除される。再同期が必要という通知を受けた場合は、設定した時間帯を待たずに実行する。'
 task.connect-replica-adapters:
   name: {en: Connect the network adapters of the replica, ja: レプリカのネットワーク アダプターの接続}

@@ -9,7 +9,7 @@ finding.too-many-machines:
   ja: このサイトで稼働する仮想マシンは{machines_least}台以上である。ホスト 1 台の停止時にクラスターで稼働できるのは、{machines_bound}台までである。ホストを追加するか、複数のクラスターに分ける。
 finding.reserve-of-one-host:
   name: {en: Reserve for one failed host (N+1), ja: ホスト 1 台分の予備 (N+1)}
-  en: With {host_count} hosts, keep the average load of each at or below {load_limit} %, so that the others can take over the virtual machines of a failed host.
+  en: With {host_count} hosts, keep the average load of each at or below {load_limit} %, so that the others can take over from a failed host.
   ja: ホスト{host_count}台の構成では、1 台が停止しても残りのホストで仮想マシンを引き継げるよう、各ホストの平均使用率を{load_limit} % 以下に保つ。
 finding.reserve-short:
   name: {en: Not enough memory for a failed host, ja: ホスト 1 台分の予備メモリの不足}

@@ -21,7 +21,7 @@ finding.votes-are-fixed:
   ja: 保守で停止しているノードの票も合計に含まれるため、その間に耐えられる障害が 1 台分少なくなる。
 finding.dynamic-witness:
   name: {en: Dynamic witness, ja: 動的監視 (Dynamic Witness)}
-  en: The witness has a vote only while the number of voting nodes is even. No change is needed when nodes are added.
+  en: The witness has a vote only while the number of voting nodes is even. Adding nodes needs no change.
   ja: クォーラム監視は、投票できるノードの数が偶数のときだけ票を持つ。ノードを追加しても、設定を変更する必要はない。
 finding.pool-of-two-nodes:
   name: {en: Quorum of a two-node storage pool, ja: 2 ノードの記憶域プールのクォーラム}

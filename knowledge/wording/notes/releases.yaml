@@ -10,7 +10,7 @@ finding.new-hosts-near-end-of-support:
   ja: "{dates}残りは 1 年未満であり、新規構築には推奨しない。"
 finding.new-hosts-in-extended-support:
   name: {en: New site on a release in extended support, ja: 延長サポート中のバージョンでの新規構築}
-  en: "{dates} There are only security updates now. A release in mainstream support has a longer support period left."
+  en: "{dates} There are only security updates now. A release in mainstream support is supported for longer."
   ja: "{dates}現在提供されているのは、セキュリティ更新プログラムだけである。メインストリーム サポート中のバージョンを選べば、残りのサポート期間が長くなる。"
 finding.hosts-out-of-support:
   name: {en: Hosts out of support, ja: サポートが終了したホスト}

@@ -1,7 +1,7 @@
 # Volumes of the machines: cache, nodes, backup, checkpoints, deduplication, encryption.
 task.set-csv-cache-2012:
   name: {en: Enable the CSV cache, ja: CSV キャッシュの有効化}
-  en: Set `SharedVolumeBlockCacheSizeInMB` of the cluster (512 MB is a common start, 20 % of the memory the limit) and `CsvEnableBlockCache` of each CSV. Include the cache in the memory planned for every host, and restart the nodes one by one.
+  en: Set `SharedVolumeBlockCacheSizeInMB` of the cluster (512 MB is a common start, 20 % of the memory the limit) and `CsvEnableBlockCache` of each CSV. Plan memory for it on every host, and restart the nodes one by one.
   ja: クラスターの `SharedVolumeBlockCacheSizeInMB` (一般的な初期値は 512 MB、上限はメモリの 20 %) と、各 CSV の `CsvEnableBlockCache` を設定する。キャッシュの容量は、各ホストに必要なメモリに加える。設定後、ノードを 1 台ずつ再起動する。
 task.set-csv-cache:
   name: {en: Assign memory to the CSV cache, ja: CSV キャッシュへのメモリの割り当て}
