@@ -311,3 +311,14 @@ def test_who_uses_neither_signatures_nor_overrides_finds_his_file_as_it_was() ->
     assert not {"signed", "overrides"} & {
         line.strip(" -").partition(":")[0] for line in text.split("\n")
     }
+
+
+@pytest.mark.parametrize("name", ["none", "Unknown"])
+def test_no_site_is_called_like_an_answer(name: str) -> None:
+    loaded = parse(f"schema: 1\nsites: [{{name: {name}, host_release: 2022}}]")
+    assert "reserved-name" in [one.code for one in loaded.problems]
+
+
+def test_a_misspelt_unknown_is_recognised() -> None:
+    loaded = parse("schema: 1\nsites: [{name: A, host_release: unknwon}]")
+    assert [one.nearest for one in loaded.problems] == ["unknown"]
