@@ -18,6 +18,7 @@ from pathlib import Path
 from benchmarks import estates
 from benchmarks.figures import Figure
 from facts.design_file import write
+from start import child_environment
 from tests.support.large_design import large_design
 
 _ROOT = Path(__file__).resolve().parent.parent
@@ -47,13 +48,12 @@ def seconds(verb: str, file: Path) -> float:
 
 
 def _once(verb: str, file: Path) -> float:
-    usual = {name: one for name, one in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}
     before = os.times()
     with tempfile.TemporaryDirectory() as folder:
         output = [] if verb == "check" else ["-o", str(Path(folder) / "output")]
         subprocess.run(
             [sys.executable, str(_ROOT / "advise.py"), verb, str(file), *output],
-            env=usual,
+            env=child_environment(dict(os.environ)),
             capture_output=True,
             check=False,  # 1 says that something of the design does not hold
         )

@@ -250,11 +250,10 @@ def is_taken(judgement: Judgement, *options: str) -> str:
 
     What is fallen back on is taken as well: the rest of the design has to go by something.
     """
-    race = {judgement.chosen, judgement.provisional, *judgement.contenders, *judgement.reserve}
-    race.discard("")
+    race = set(judgement.racing)
     if race.isdisjoint(options):
         return "no"
-    return "yes" if race.issubset(options) else "unknown"
+    return "yes" if race <= set(options) else "unknown"
 
 
 def any_of(answers: Sequence[str]) -> str:

@@ -41,7 +41,7 @@ def show() -> None:
     )
     written = json.dumps(say("being-written"), ensure_ascii=False)
     st.html(f"<style>{_LOOK}\n:root {{ --being-written: {written}; }}</style>")
-    # before all that takes time, so that an answer is kept by the browser at once
+    # before all that takes time, so that an answer reaches the browser with the first lot
     draft.exchange(intake.pending())
     with scheduler.RUNS.turn(), language.looked_up_once():
         _body()

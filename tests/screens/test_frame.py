@@ -151,6 +151,7 @@ def test_no_report_is_written_before_somebody_asks(monkeypatch: pytest.MonkeyPat
 
     for name in ("report", "bundle", "json_text", "write", "handed_over"):
         monkeypatch.setattr(f"screens.downloads.{name}", never)
+    monkeypatch.setattr("documents.handover.hearing_workbook.hearing_workbook", never)
     at = opened("en", example("reference-design-2022"), "hand-over")
     assert not at.code
 
