@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import html
 import unicodedata
+from functools import lru_cache
 
 from diagrams import style
 from facts.visible_text import signs as signs_of
@@ -89,11 +90,15 @@ def label(content: str) -> str:
 
 
 def _written(attributes: dict[str, str | int]) -> str:
-    return "".join(
-        f' {key.upper()}="{_literal(str(value))}"'
-        for key, value in attributes.items()
-        if value != ""
-    )
+    # a tooltip holds a customer's names, which the process is not to keep
+    write = _attributes.__wrapped__ if "tooltip" in attributes else _attributes
+    return write(**attributes)
+
+
+@lru_cache(maxsize=1024, typed=True)
+def _attributes(**attributes: str | int) -> str:
+    given = ((key, value) for key, value in attributes.items() if value != "")
+    return "".join(f' {key.upper()}="{_literal(str(value))}"' for key, value in given)
 
 
 def _literal(text: str) -> str:

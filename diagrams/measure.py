@@ -53,6 +53,8 @@ def fitted(text: str, room: float, size: int, most: int = 2, bold: bool = False)
     """
     factor = size * (_BOLD if bold else 1)
     rest = _trimmed(signs(text))
+    if points(line := "".join(rest), size, bold) < room - 1:
+        return (line,)
     lines: list[str] = []
     while rest:
         if len(lines) == most - 1:

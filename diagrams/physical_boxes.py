@@ -67,9 +67,10 @@ def written(node: Node, room: float, language: str, highlight: str, names: int) 
     for text in node.lines:
         lines += fitted(say(text, language, visible), inner, style.SMALL, _MOST_LINES)
     said = fitted(name, inner, NAME, names, bold=True)
-    smaller = fitted(name, inner, style.SMALL, names, bold=True)
-    if said[-1] != smaller[-1] and "…" in said[-1]:
-        return Written(smaller, tuple(lines), size=style.SMALL)
+    if "…" in said[-1]:
+        smaller = fitted(name, inner, style.SMALL, names, bold=True)
+        if said[-1] != smaller[-1]:
+            return Written(smaller, tuple(lines), size=style.SMALL)
     return Written(said, tuple(lines))
 
 

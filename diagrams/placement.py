@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from itertools import count, filterfalse
 
@@ -56,20 +56,20 @@ class _Grid:
     def __init__(self, hosts: int, drawn: int) -> None:
         self.drawn = drawn
         self.columns: list[dict[int, tuple[str, list[int]]]] = [{} for _ in range(hosts)]
-        self.machines = [0] * hosts
+        self.loads = [_AHEAD if host >= drawn else 0 for host in range(hosts)]
         self.host_of: dict[tuple[str, int], int] = {}
 
     def put_apart(self, group: Group) -> None:
         """Put members on neighbouring hosts, in one row, where fewest machines run."""
-        loads = [self._load(host) for host in range(len(self.columns))]
+        loads = self.loads
         width = min(group.count, len(loads))
 
-        def cost(first: int) -> tuple[bool, int, int, int]:
+        def cost(first: int) -> tuple[bool, int, int]:
             chosen = loads[first : first + width]
             torn = width <= self.drawn and first < self.drawn < first + width
-            return torn, sum(chosen), max(chosen) - min(chosen), self._rank(group, first)
+            return torn, sum(chosen), max(chosen) - min(chosen)
 
-        first = min(range(len(loads) - width + 1), key=cost)
+        first = min(_from_its_side(group, range(len(loads) - width + 1)), key=cost)
         span = range(first, first + width)
         taken = set[int]().union(*[self.columns[host] for host in span])
         row = next(filterfalse(taken.__contains__, count()))
@@ -85,20 +85,17 @@ class _Grid:
         """Put a member where fewest machines run, filling gaps from the top."""
         barred = self.host_of.get((group.away_from, number))
         others = [host for host in range(len(self.columns)) if host != barred]
-        host = min(others or [0], key=lambda one: (self._load(one), self._rank(group, one)))
+        host = min(_from_its_side(group, others), key=self.loads.__getitem__, default=0)
         column = self.columns[host]
         own = (row for row, (key, _) in column.items() if key == group.key)
         free = filterfalse(column.__contains__, count())
         self._put(host, next(own, next(free)), group.key, number)
 
-    @staticmethod
-    def _rank(group: Group, host: int) -> int:
-        return -host if group.side > 0 else host
-
-    def _load(self, host: int) -> int:
-        return self.machines[host] + (_AHEAD if host >= self.drawn else 0)
-
     def _put(self, host: int, row: int, key: str, number: int) -> None:
         self.columns[host].setdefault(row, (key, []))[1].append(number)
-        self.machines[host] += 1
+        self.loads[host] += 1
         self.host_of[key, number] = host
+
+
+def _from_its_side(group: Group, hosts: Sequence[int]) -> Sequence[int]:
+    return hosts[::-1] if group.side > 0 else hosts

@@ -21,6 +21,7 @@ except ImportError:  # its wheels are not made for every system
 Format = Literal["svg", "png"]
 PIXELS_PER_INCH = 144
 _ANCHOR = re.compile(rb'(<g id="a_[^"]*?_)\d+(">)')
+_UNSEEN = re.compile(r"<(?:!--.*?--|title>[^<]*</title|a [^>]*|/a|g id=[^>]*|/g)>\n?", re.DOTALL)
 _JAPANESE = re.compile("[\u3040-\u30ff\u3400-\u9fff\uff01-\uff9f]")
 _ONE_AT_A_TIME = threading.Lock()
 """Graphviz keeps state of the whole process."""
@@ -39,6 +40,14 @@ def render(dot: str, format: Format) -> bytes | None:  # noqa: A002 (the word ev
         return _drawn(_sized(dot), format)
     drawn = _drawn(dot, format)
     return None if drawn is None else _counted_anew(drawn)
+
+
+def minified(svg: str) -> str:
+    """A picture for an ``img`` element, which shows no tooltips: the same with fewer nodes."""
+    start = svg.index(">", svg.index("<g "))
+    font = f' font-family="{FONTS}"'
+    shapes = _UNSEEN.sub("", svg[start : svg.rindex("</g>")]).replace(font, "").replace(">\n", ">")
+    return f"{svg[svg.index('<svg') : start]}{font}{shapes}</g></svg>"
 
 
 def _counted_anew(svg: bytes) -> bytes:

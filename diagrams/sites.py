@@ -40,14 +40,14 @@ class SiteBuilder:
         """
         near, far = self.plan.facing, -self.plan.facing
         own = sorted(self.own, key=lambda one: (-one.count, one.name))
-        first = [one for one in own if one.replicated and one.count == 1]
-        for one in first:
-            yield Group(f"own/{one.name}", 1, side=near)
+        first = [one.name for one in own if one.replicated and one.count == 1]
+        for name in first:
+            yield Group(f"own/{name}", 1, side=near)
         for one in self.replicas:
             if one.site != self.read.name:
                 yield Group(f"replica/{one.name}", one.count, side=near)
         for one in own:
-            if one not in first:
+            if one.name not in first:
                 yield Group(f"own/{one.name}", one.count, side=near if one.replicated else far)
         for one in self.replicas:
             if one.site == self.read.name:

@@ -9,14 +9,14 @@ from operator import attrgetter
 import streamlit as st
 
 from diagrams.failure_view import Drawing, failure_view
-from diagrams.rendering import lacks_glyphs, render
+from diagrams.rendering import lacks_glyphs, minified, render
 from diagrams.views import VIEWS
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.calculations.failures import Failure
 from knowledge.explain.standing import standing
 from knowledge.explanation import decision_label, option_label
+from knowledge.text.catalogue import word
 from screens.session import state as session
-from screens.streamlit_support.language import say
 
 _KEY, _LAST = "pictures", "picture-last"
 _HOW = attrgetter("view", "language", "highlight")
@@ -40,6 +40,11 @@ class Picture:
     def svg(self) -> str:
         """The drawing as a picture; empty where nothing here can draw."""
         return (render(self.dot, "svg") or b"").decode("utf-8")
+
+    @cached_property
+    def on_screen(self) -> str:
+        """The picture as the page shows it."""
+        return minified(self.svg)
 
     @cached_property
     def png(self) -> bytes:
@@ -80,13 +85,19 @@ class FailurePicture(Picture):
 
 @dataclass(frozen=True)
 class Highlights:
-    """What a view can highlight: decisions by their ids, in the order of the advice.
-
-    ``labels`` say what is decided and what it came to, not where.
-    """
+    """What a view can highlight: decisions by their ids, in the order of the advice."""
 
     decisions: dict[str, DecisionTaken]
-    labels: dict[str, str]
+    language: str
+
+    def label(self, name: str) -> str:
+        """What is decided and what it came to, not where."""
+        decision = self.decisions[name]
+        stands = standing(decision)
+        outcome = option_label(decision.topic, stands.option, self.language)
+        key = "screens.highlight-decided" if stands.firm else "screens.highlight-open"
+        topic = decision_label(decision.topic, self.language)
+        return word(key, self.language, decision=topic, outcome=outcome)
 
     def about(self) -> tuple[tuple[str, str], ...]:
         """Kind and name of the sites and workloads that they are about."""
@@ -135,19 +146,10 @@ def highlights(view: str, language: str) -> Highlights:
         advice = session.advice()
         shown = set(VIEWS[view].decisions(advice))
         decisions = {one.id: one for one in advice.decisions if one.id in shown}
-        labels = {name: _label(one, language) for name, one in decisions.items()}
-        made[key] = Highlights(decisions, labels)
+        made[key] = Highlights(decisions, language)
     found = made[key]
     assert isinstance(found, Highlights)
     return found
-
-
-def _label(decision: DecisionTaken, language: str) -> str:
-    stands = standing(decision)
-    outcome = option_label(decision.topic, stands.option, language)
-    key = "highlight-decided" if stands.firm else "highlight-open"
-    topic = decision_label(decision.topic, language)
-    return say(key, decision=topic, outcome=outcome)
 
 
 def _made() -> dict[tuple[str, ...], Picture | Highlights]:

@@ -103,7 +103,7 @@ def _highlight(view: str) -> str:
         ]
 
     def label(name: str) -> str:
-        said = found.labels[name]
+        said = found.label(name)
         return said if many else f"{visible(found.decisions[name].name)}: {said}"
 
     chosen = _kept(_HIGHLIGHT, offered)
@@ -175,7 +175,7 @@ def _enlarged(shown: Picture) -> None:
 
 
 def _image(shown: Picture) -> None:
-    st.image(shown.svg, width="stretch", alt=shown.words)
+    st.image(shown.on_screen, width="stretch", alt=shown.words)
     # Streamlit has asked whether that is an address, and Python keeps whatever was split as one
     urlsplit.cache_clear()  # type: ignore[attr-defined]
 
