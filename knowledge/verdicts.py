@@ -250,6 +250,8 @@ def is_taken(judgement: Judgement, *options: str) -> str:
 
     What is fallen back on is taken as well: the rest of the design has to go by something.
     """
+    if judgement.chosen and not (judgement.contenders or judgement.reserve):
+        return "yes" if judgement.chosen in options else "no"
     race = set(judgement.racing)
     if race.isdisjoint(options):
         return "no"

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, fields, replace
 from itertools import combinations
 from typing import TypeVar
@@ -15,6 +15,7 @@ from knowledge.verdicts import OPEN
 
 Who = tuple[str, str]
 """Kind and name of whom something concerns; the name is empty for the design as a whole."""
+_T = TypeVar("_T")
 _LAYERS = ("guest_layer", "host_layer")
 
 
@@ -126,9 +127,9 @@ def compare(before: Advice, after: Advice) -> Changes:
     return Changes(
         decisions=tuple(turns),
         verdicts=tuple(verdicts),
-        findings=_shifts_of_notes(before.findings, after.findings, names),
-        tasks=_shifts_of_notes(before.tasks, after.tasks, names),
-        conflicts=_shifts(_disputed(before), _disputed(after), names),
+        findings=_shifts_of(_noted, before.findings, after.findings, names),
+        tasks=_shifts_of(_noted, before.tasks, after.tasks, names),
+        conflicts=_shifts_of(_disputed, before.conflicts, after.conflicts, names),
         open_questions=_shifts(_asked(before), _asked(after), names),
         added=names.added,
         removed=names.removed,
@@ -211,7 +212,7 @@ def _links(before: Design, sites: Mapping[str, str]) -> dict[Who, str]:
 
 def _decisions(before: Advice, after: Advice, names: Names) -> tuple[list[Turn], list[Reappraisal]]:
     were: dict[str, DecisionTaken] = {}
-    for one in before.decisions:
+    for one in _only_in(before.decisions, after.decisions):
         if names.stays(one.subject, one.name):
             now = names.now(one.subject, one.name)
             key = one.id if now == one.name else decision_id(one.topic, one.subject, now)
@@ -221,7 +222,7 @@ def _decisions(before: Advice, after: Advice, names: Names) -> tuple[list[Turn],
     known: dict[tuple[int, int], list[tuple[str, str, str]]] = {}
     for one in after.decisions:
         old = were.get(one.id)
-        if old is None or old is one:
+        if old is None:
             continue
         turn = _turn(old, one)
         if turn is not None:
@@ -256,24 +257,29 @@ _Key = tuple[str, str, str]
 """What is said, of which kind of subject, of whom."""
 
 
-def _shifts_of_notes(
-    before: tuple[Noted, ...], after: tuple[Noted, ...], names: Names
+def _shifts_of(
+    statuses: Callable[[Iterable[_T]], Mapping[_Key, str]],
+    before: Sequence[_T],
+    after: Sequence[_T],
+    names: Names,
 ) -> tuple[Shift, ...]:
-    # after a click most notes are the very same, taken over with all others about their subject
-    shared = {*map(id, before)} & {*map(id, after)}
-    were, are = (_noted(one for one in notes if id(one) not in shared) for notes in (before, after))
-    return _shifts(were, are, names)
+    return _shifts(statuses(_only_in(before, after)), statuses(_only_in(after, before)), names)
+
+
+def _only_in(these: Sequence[_T], others: Sequence[_T]) -> list[_T]:
+    """After a click most things are the very same, taken over with all about their subject."""
+    shared = {*map(id, others)}
+    return [one for one in these if id(one) not in shared]
 
 
 def _noted(notes: Iterable[Noted]) -> dict[_Key, str]:
     return {(one.id, one.subject, one.name): one.status for one in notes}
 
 
-def _disputed(advice: Advice) -> dict[_Key, str]:
+def _disputed(conflicts: Iterable[Conflict]) -> dict[_Key, str]:
     # the winner tells more than who decided it; while there is none it is open
     return {
-        (",".join(sides_of(one)), one.subject, one.name): one.winner or OPEN
-        for one in advice.conflicts
+        (",".join(sides_of(one)), one.subject, one.name): one.winner or OPEN for one in conflicts
     }
 
 

@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from functools import partial
+from itertools import groupby
+from operator import attrgetter
 
 from knowledge.advice import Advice, DecisionTaken, Option
+from knowledge.advisor import once_about
 from knowledge.decisions import DECISIONS
 from knowledge.engine.stage_runner import Findings, name_of_findings
 from knowledge.exit_codes import ADVICE_GIVEN, SOMETHING_IN_THE_WAY
@@ -44,13 +48,20 @@ def obstacles(advice: Advice) -> tuple[Obstacle, ...]:
 
 
 def _obstacles(advice: Advice) -> tuple[Obstacle, ...]:
-    found = [one for decision in advice.decisions for one in _of_decision(advice, decision)]
+    found: list[Obstacle] = []
+    for (subject, name), decisions in groupby(advice.decisions, attrgetter("subject", "name")):
+        work = partial(_of_decisions, advice, decisions)
+        found += once_about(advice, name, "obstacles", work) if subject == "workload" else work()
     found += [
         Obstacle("required", noted.name, "", noted.id)
         for noted in advice.findings
         if noted.severity == "critical" and noted.status == FIRM
     ]
     return tuple(dict.fromkeys(found))
+
+
+def _of_decisions(advice: Advice, decisions: Iterable[DecisionTaken]) -> list[Obstacle]:
+    return [one for decision in decisions for one in _of_decision(advice, decision)]
 
 
 def _of_decision(advice: Advice, decision: DecisionTaken) -> Iterator[Obstacle]:

@@ -197,7 +197,7 @@ class _Assembly:
             key=lambda one: (_SEVERITIES.index(one.severity), one.id, one.name),
         )
         subjects = [one.subject for one in self.about]
-        reasons = ReasonIndex(one.reasons for one in subjects)
+        reasons = ReasonIndex({f"{one.fact.kind}:{one.fact.name}": one.reasons for one in subjects})
         grounds = Grounds((one.grounds for one in self.about), reasons)
         taken = [self._taken(one, grounds) for one in self.about]
         decisions = tuple(self._decisions_of_all(one for one, _ in taken))

@@ -2,35 +2,38 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from functools import cached_property
 
 from knowledge.advice import Reason
 
 
 class ReasonIndex(Mapping[str, Reason]):
-    """In the order of the ids, which is made when asked for: a click only looks some of them up."""
+    """In the order of the ids, which is made when asked for: a click only looks some of them up.
 
-    def __init__(self, subjects: Iterable[Mapping[str, Reason]]) -> None:
-        self._by_id: dict[str, Reason] = {}
-        for reasons in subjects:
-            self._by_id.update(reasons)
+    An id is ``stage/kind:name/rule``, and a name may hold a slash itself.
+    """
+
+    def __init__(self, subjects: Mapping[str, Mapping[str, Reason]]) -> None:
+        """Take the reasons of each subject by its ``kind:name``."""
+        self._subjects = subjects
 
     def __getitem__(self, key: str) -> Reason:
-        return self._by_id[key]
-
-    def __contains__(self, key: object) -> bool:
-        return key in self._by_id
+        whose = key.partition("/")[2]
+        while whose := whose.rpartition("/")[0]:
+            if key in self._subjects.get(whose, ()):
+                return self._subjects[whose][key]
+        raise KeyError(key)
 
     def __iter__(self) -> Iterator[str]:
         return iter(self._ordered)
 
     def __len__(self) -> int:
-        return len(self._by_id)
+        return len(self._ordered)
 
     def __repr__(self) -> str:
         return repr(dict(self))
 
     @cached_property
     def _ordered(self) -> list[str]:
-        return sorted(self._by_id)
+        return sorted(set[str]().union(*self._subjects.values()))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 
 from facts.design import Design, Entity
 from knowledge.advice import Advice
@@ -30,7 +31,12 @@ class Variant:
 
     pattern: str
     advice: Advice
-    measures: Measures
+
+    @property
+    def measures(self) -> Measures:
+        """What it is ranked by; nobody asks where it is the only one."""
+        work = partial(measured, self.advice, self.pattern)
+        return self.advice.once(f"measures as {self.pattern}", work)
 
     @property
     def design(self) -> Design:
@@ -52,7 +58,7 @@ def variants(design: Design, as_of: str, before: Advice | None = None) -> tuple[
         if pattern and _is_beaten(pattern, candidate, possible):
             continue
         last = _judged(candidate, pattern, as_of, earlier.get(name) or last or before, last)
-        one = Variant(name, last, measured(last, name))
+        one = Variant(name, last)
         if pattern is None or _can_be_built(last, pattern):
             possible.setdefault(family, []).append(one)
         else:
@@ -85,7 +91,7 @@ def recommended(design: Design, as_of: str, before: Advice | None = None) -> Adv
     """The advice on the best variant of a design; the design itself where nothing is open."""
     best, *others = variants(design, as_of, before)
     # without the advice itself: in a cycle it would outlive the next click
-    best.advice.once(_CHOICE, lambda: (best.pattern, best.measures, others))
+    best.advice.once(_CHOICE, lambda: (best.pattern, others))
     return best.advice
 
 
@@ -94,8 +100,8 @@ def variants_of(advice: Advice) -> tuple[Variant, ...]:
     choice = advice.worked_out(_CHOICE)
     if choice is None:
         return advice.once("variants", lambda: _again(advice))
-    pattern, measures, others = choice
-    return (Variant(pattern, advice, measures), *others)
+    pattern, others = choice
+    return (Variant(pattern, advice), *others)
 
 
 def _again(advice: Advice) -> tuple[Variant, ...]:

@@ -5,13 +5,14 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Callable, Iterable, Mapping
+from functools import cache
 
 import streamlit as st
 
 from facts.answers import ASSUMED, Answer
 from facts.design_file import Problem
 from facts.durations import DurationError, seconds
-from facts.question_bank import UNKNOWN, Question, Value
+from facts.question_bank import UNKNOWN, Question, Value, by_id
 from facts.scalars import (
     LONGEST_NAME,
     LONGEST_TEXT,
@@ -96,9 +97,10 @@ def name_key(place: Place) -> str:
 def _seed(key: str, value: str | None) -> None:
     """Let a widget show what the design says, unless it shows an entry that was refused."""
     on_screen = key in st.session_state
-    if on_screen and key in _refused():
+    refused = _refused()
+    if on_screen and key in refused:
         return
-    _refused().pop(key, None)
+    refused.pop(key, None)
     if not on_screen or st.session_state[key] != value or undisturbed.broken_off():
         st.session_state[key] = value
 
@@ -180,9 +182,14 @@ def _title(answer: Answer, shown: str | None, default: str = "", short: str = ""
 
 def _help(question: Question, *, titled: bool = False) -> str:
     """What the terms of a question mean, and why it is asked; with the whole title on demand."""
-    language = current()
+    return _help_in(current(), question.entity, question.id, titled)
+
+
+@cache
+def _help_in(language: str, entity: str, name: str, titled: bool) -> str:
+    question = by_id(entity)[name]
     explained = [question.title[language]] if titled else []
-    explained += [question.help[language], reason(question.entity, question.id, language)]
+    explained += [question.help[language], reason(entity, name, language)]
     return "\n\n".join(map(escaped, explained))
 
 
