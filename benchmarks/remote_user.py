@@ -37,7 +37,8 @@ class RemoteUser:
         stream = f"ws{address.removeprefix('http')}_stcore/stream"
         self._socket = connect(stream, max_size=None, proxy=None)
         self._chance = random.Random(seed)
-        self._shown: list[ForwardMsg] = []
+        self._shown: dict[tuple[int, ...], ForwardMsg] = {}
+        self._run_id = ""
         self._states: dict[str, WidgetState] = {}
         self._searching = False
         self._run()
@@ -79,11 +80,25 @@ class RemoteUser:
     def _received(self, patience: float = _PATIENCE_S) -> ForwardMsg:
         message = ForwardMsg()
         message.ParseFromString(self._socket.recv(patience, decode=False))
+        if message.HasField("new_session") and message.metadata.run.script_run_id != self._run_id:
+            self._run_id, self._shown = message.metadata.run.script_run_id, {}
+        if message.HasField("delta"):
+            self._show(message)
         return message
+
+    def _show(self, message: ForwardMsg) -> None:
+        path = tuple(message.metadata.delta_path)
+        if path in self._shown and not message.delta.HasField("add_block"):
+            self._shown = {at: one for at, one in self._shown.items() if at[: len(path)] != path}
+        self._shown[path] = message
+        group = message.delta.new_element.button_group
+        if group.set_value:
+            self._states[group.id] = WidgetState(id=group.id)
+            self._states[group.id].string_array_value.data[:] = group.raw_values
 
     def _answer(self) -> None:
         """Give another answer to one of the questions with buttons."""
-        left = (one for one in self._shown if one.metadata.delta_path[0] == _SIDEBAR)
+        left = (one for path, one in sorted(self._shown.items()) if path[0] == _SIDEBAR)
         groups = (one.delta.new_element.button_group for one in left)
         group = self._chance.choice([one for one in groups if one.id])
         state = self._states.get(group.id, WidgetState(id=group.id))
@@ -98,11 +113,11 @@ class RemoteUser:
 
     def _draft(self) -> str:
         wanted = self._id("draft")
-        components = (one.delta.new_element.bidi_component for one in self._shown)
+        components = (one.delta.new_element.bidi_component for one in self._shown.values())
         return str(next(one.json for one in components if one.id == wanted))
 
     def _id(self, key: str) -> str:
-        for one in self._shown:
+        for one in self._shown.values():
             element, block = one.delta.new_element, one.delta.add_block
             for widget in (element.button, element.bidi_component, block.expandable):
                 if widget.id.endswith(f"-{key}"):
@@ -119,7 +134,6 @@ class RemoteUser:
         request.rerun_script.context_info.locale = "en-US"
         request.rerun_script.widget_states.widgets.extend([*self._states.values(), *triggers])
         self._socket.send(request.SerializeToString())
-        self._shown = []
         while not self._received().HasField("new_session"):
             pass  # the rest of the run before
         while True:
@@ -129,9 +143,3 @@ class RemoteUser:
             )
             if self._searching or message.HasField("script_finished"):
                 return
-            if message.HasField("delta"):
-                self._shown.append(message)
-            group = message.delta.new_element.button_group
-            if group.set_value:
-                self._states[group.id] = WidgetState(id=group.id)
-                self._states[group.id].string_array_value.data[:] = group.raw_values

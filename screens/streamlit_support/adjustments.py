@@ -9,13 +9,19 @@ from __future__ import annotations
 import logging
 from importlib.metadata import version
 
-from screens.streamlit_support import batch_messages, fast_session_state, finish_callbacks
+from screens.streamlit_support import (
+    batch_messages,
+    fast_session_state,
+    finish_callbacks,
+    page_diff,
+)
 
 _LOGGER = logging.getLogger(__name__)
 _ADJUSTMENTS = {
     finish_callbacks: "a click that follows another at once can undo it",
     fast_session_state: "pages with many questions answer more slowly",
     batch_messages: "pages change bit by bit, and more slowly",
+    page_diff: "each click sends the whole page, which takes longer",
 }
 """Each with what happens without it."""
 

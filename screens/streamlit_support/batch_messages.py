@@ -9,13 +9,13 @@ from __future__ import annotations
 import threading
 import time
 from collections.abc import Callable, Sequence
-from functools import partial
+from functools import partial, wraps
 from typing import Any
 
 _LONGEST_S = 0.4
 """Nothing is held back for longer: what is there is shown, and a search tells its progress."""
-_SENDING_S = 0.00015
-"""What the server takes to send one message."""
+_SENDING_S = 0.00003
+"""What the server takes for one message, of which most need not be sent (``page_diff``)."""
 _run = threading.local()
 
 Event = Callable[[], None]
@@ -58,54 +58,28 @@ def install() -> None:
     from streamlit.runtime.scriptrunner import ScriptRunnerEvent
 
     sessions: Any = AppSession
-    at_once = sessions._on_scriptrunner_event
+    soon = sessions._call_soon_on_event_loop
     handle = sessions._handle_scriptrunner_event_on_event_loop
-    started, message = ScriptRunnerEvent.SCRIPT_STARTED, ScriptRunnerEvent.ENQUEUE_FORWARD_MSG
-    for needed in ("_call_soon_on_event_loop", "_enqueue_forward_msg", "flush_browser_queue"):
-        getattr(sessions, needed)
 
     def hold(session: AppSession, sender: object, event: object, **details: object) -> None:
         batch: Batch | None = getattr(_run, "batch", None)
         happen = partial(handle, session, sender, event, **details)
-        if batch is not None and event is message:
-            batch.add(happen)
-            return
-        if batch is not None:
-            batch.flush()
-        if event is started:
-            _run.batch = _begun(session, happen)
+        if batch is None:
+            soon(session, happen)
         else:
-            _run.batch = None
-            at_once(session, sender, event, **details)
+            batch.add(happen)
+            if event is not ScriptRunnerEvent.ENQUEUE_FORWARD_MSG:
+                batch.flush()
+                _run.batch = None
+        if event is ScriptRunnerEvent.SCRIPT_STARTED:
+            _run.batch = Batch(lambda held: soon(session, partial(_call_each, held)), _LONGEST_S)
 
-    sessions._on_scriptrunner_event = hold
+    sessions._on_scriptrunner_event = wraps(sessions._on_scriptrunner_event)(hold)
 
 
-def _begun(session: Any, start: Event) -> Batch:
-    """Start a run. That it is under way is said with its first lot, not before.
-
-    At that word the browser marks each element as stale that it has not been sent anew.
-    """
-    status: list[Any] = []
-
-    def begin() -> None:
-        start()
-        for one in session.flush_browser_queue():
-            if one.session_status_changed.script_is_running:
-                status.append(one)
-            else:
-                session._enqueue_forward_msg(one)
-
-    def send(events: Sequence[Event]) -> None:
-        for event in events:
-            event()
-        while status:
-            session._enqueue_forward_msg(status.pop())
-
-    session._call_soon_on_event_loop(begin)
-    batch = Batch(lambda held: session._call_soon_on_event_loop(partial(send, held)), _LONGEST_S)
-    batch.add(lambda: None)  # the time runs from now, even if a callback takes long
-    return batch
+def _call_each(events: Sequence[Event]) -> None:
+    for event in events:
+        event()
 
 
 def flush() -> None:

@@ -17,11 +17,12 @@ const ROOTS = [
 const NAMES =
   "[aria-label],[placeholder],[data-testid=stFileUploader] [title],[data-testid=stElementToolbar] [title]";
 const LONGEST = 300;
+const MANY = 100; // changed elements: beyond, the whole page is quicker to go through
 
 let exact = new Map();
 let patterns = [];
 let language = "";
-let waiting = false;
+const changed = new Set();
 let stage = "";
 
 const escaped = (text) => text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
@@ -64,9 +65,13 @@ function say(text) {
 const plain = (name) =>
   name.replace(/:[a-z]+(?:-badge|-background)?\[([^\]]*)\]/g, "$1").replace(/\\([!-/:-@[-`{-~])/g, "$1");
 
+const within = (element, selector) =>
+  [element.closest(selector), ...element.querySelectorAll(selector)].filter(Boolean);
+
 function sweep() {
-  waiting = false;
-  for (const root of document.querySelectorAll(ROOTS)) {
+  const elements = changed.size > MANY ? [document.body] : [...changed];
+  changed.clear();
+  for (const root of new Set(elements.flatMap((one) => within(one, ROOTS)))) {
     const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     while (walker.nextNode()) {
       const node = walker.currentNode;
@@ -74,7 +79,7 @@ function sweep() {
       if (said !== node.nodeValue) node.nodeValue = said;
     }
   }
-  for (const element of document.querySelectorAll(NAMES)) {
+  for (const element of new Set(elements.flatMap((one) => within(one, NAMES)))) {
     for (const attribute of ["aria-label", "title", "placeholder"]) {
       const name = element.getAttribute(attribute);
       if (!name) continue;
@@ -84,11 +89,18 @@ function sweep() {
   }
 }
 
-const soon = () => {
-  if (waiting) return;
-  waiting = true;
-  requestAnimationFrame(sweep);
-};
+function sweepSoon(node) {
+  const element = node instanceof Element ? node : node.parentElement;
+  if (!element) return;
+  if (!changed.size) requestAnimationFrame(sweep);
+  changed.add(element);
+}
+
+function note(records) {
+  for (const { type, target, addedNodes } of records) {
+    (type === "childList" ? addedNodes : [target]).forEach(sweepSoon);
+  }
+}
 
 // The button that opened a design is gone then, and the focus with it, unless it is elsewhere.
 function arrive(now) {
@@ -111,11 +123,11 @@ export default function (component) {
     document.documentElement.lang = language;
     learn(WORDS[language]);
   }
-  const observer = new MutationObserver(soon);
+  const observer = new MutationObserver(note);
   observer.observe(document.body, {
     subtree: true, childList: true, characterData: true,
     attributes: true, attributeFilter: ["aria-label", "title", "placeholder"],
   });
-  soon();
+  sweepSoon(document.body);
   return () => observer.disconnect();
 }

@@ -31,6 +31,7 @@ def test_a_name_that_streamlit_has_given_up_stops_nothing_and_is_told(
         (ScriptRunner, "_maybe_handle_execution_control_request"),
         (SessionState, "filtered_state"),
         (AppSession, "_on_scriptrunner_event"),
+        (AppSession, "flush_browser_queue"),
     ):
         monkeypatch.setattr(one, attribute, one.__dict__[attribute])
     monkeypatch.delattr(owner, name)
