@@ -91,7 +91,7 @@ class Judges:
                 seen.see(design)
                 self.seen.append(seen)
                 if place < self.examples:
-                    self.advices.append(advise(design, AS_OF))
+                    self.advices.append(_advice(design))
         self.claims = read_claims()
 
     def judge(self, mutant: Mutant) -> Outcome:
@@ -125,7 +125,7 @@ class Judges:
                 place = next(at for at, one in enumerate(self.scenarios) if one.name == name)
                 scenario = self.scenarios[place]
                 new = place in reached
-                advices[name] = advise(scenario.design, AS_OF) if new else self.advices[place]
+                advices[name] = _advice(scenario.design) if new else self.advices[place]
             return advices[name]
 
         with (
@@ -183,6 +183,11 @@ class Judges:
             ):
                 for part in topics_and_stages(broken, {topic: by_topic[topic]}):
                     yield from part.overlaps()[0]
+
+
+def _advice(design: Design) -> Advice:
+    """As of the date of its scenario, which would else object to any rule base."""
+    return advise(design, str(design.answers.get("as_of") or AS_OF))
 
 
 def objects(check: Callable[..., object], *about: object) -> str:
