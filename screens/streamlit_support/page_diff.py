@@ -181,7 +181,9 @@ def _repeated(message: ForwardMsg) -> ForwardMsg:
 
 
 def _copy(message: ForwardMsg) -> ForwardMsg:
-    return ForwardMsg.FromString(message.SerializeToString())
+    copied = ForwardMsg()
+    copied.CopyFrom(message)
+    return copied
 
 
 def install() -> None:

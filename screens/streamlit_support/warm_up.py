@@ -11,7 +11,7 @@ import gc
 import sys
 import threading
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from importlib import import_module
 
 _EVERY_S = 0.0005
@@ -38,6 +38,8 @@ def make_ready() -> None:
     import_module("knowledge.text.catalogue").catalogue()
     import_module("facts.question_bank").questions("site")
     import_module("knowledge.explain.question_effects").reason("site", "host_release", "en")
+    with suppress(ImportError):  # Streamlit compiles a long pattern for the first Japanese label
+        import_module("streamlit.emojis")
     first_page_shown.wait(_PATIENCE_S)
     import_module("screens.tabs")
     import_module("knowledge.advisor").warm_up()

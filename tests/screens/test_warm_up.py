@@ -13,7 +13,7 @@ from screens.streamlit_support import warm_up
 assert "knowledge.advisor" not in sys.modules  # the server is to be up before anything is read
 assert "screens.session.state" not in sys.modules
 import screens.page
-assert not {"documents.report", "diagrams.views"} & sys.modules.keys()  # not for the start page
+assert not {"documents.report", "diagrams.views", "xlsxwriter"} & sys.modules.keys()
 
 async def serve():
     async with warm_up.while_serving(None):
