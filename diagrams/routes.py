@@ -6,6 +6,7 @@ between sites in the corridor.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass
 
@@ -171,7 +172,8 @@ class Routes:
         # lines of sites on the left turn on the left of the corridor, so that they cross less
         turning = [edge for edge in edges if not self._level(edge)]
         turning.sort(key=lambda edge: sum(self._to_the_right(end) for end in _ends(edge)))
-        used: dict[str, int] = {}
+        lines = Counter(key for edge in turning for key in _ends(edge))
+        used = Counter[str]()
         for edge in edges:
             ends = [self.boxes[key] for key in _ends(edge)]
             if edge not in turning:
@@ -183,8 +185,9 @@ class Routes:
             track += TRACK * turning.index(edge)
             exits = []
             for key, box, other in zip(_ends(edge), ends, ends[::-1], strict=True):
-                used[key] = used.get(key, 0) + 1
-                down = box.down + (1 if other.top > box.top else -1) * _EXIT * used[key]
+                used[key] += 1
+                apart = min(_EXIT, (box.height - _EXIT) / 2 / lines[key])
+                down = box.down + (1 if other.top > box.top else -1) * apart * used[key]
                 edge_of_box = box.right if box.right < track else box.left
                 exits.append((edge_of_box, down))
             (start, end) = exits

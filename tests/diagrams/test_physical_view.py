@@ -20,7 +20,7 @@ from diagrams.physical import PhysicalView
 from diagrams.reading import Reading
 from diagrams.routes import Routes
 from diagrams.topology import topology
-from facts.design import Design
+from facts.design import Design, Entity
 from knowledge.advice import Advice
 from knowledge.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
@@ -209,6 +209,8 @@ def check_lines(view: PhysicalView) -> None:
         ends = {edge.source, edge.target}
         ends |= {host_of[one] for one in ends if one in host_of}
         way = routes.ways[edge.source, edge.target]
+        if edge.kind == "replicates":
+            assert overlap(around(way[-1], way[-1]), boxes[edge.target]), "points at the copy"
         for piece in pairwise(way):
             area = around(*piece)
             for key in obstacles - ends - set(host_of):
@@ -335,3 +337,15 @@ def test_arrows_say_which_way_it_goes() -> None:
         plain = edge.kind in ("stores", "shares")
         wanted = "none" if plain else "both" if edge.both_ways else ""
         assert told[edge.source, edge.target] == wanted, edge
+
+
+@pytest.mark.parametrize(("source", "target"), [("A", "B"), ("B", "A")])
+def test_an_arrow_points_at_the_copy_on_either_side(source: str, target: str) -> None:
+    hosts = {"host_release": "2022", "host_count": 2, "shared_storage.fc-san": "yes"}
+    copied = {"site": source, "product": "other", "survive.site": "yes", "second_copy.site": target}
+    design = Design(
+        sites=(Entity("A", hosts), Entity("B", hosts)), workloads=(Entity("W", copied),)
+    )
+    drawn = drawn_of(design)
+    assert "replicates" in {edge.kind for edge in drawn.edges}
+    check_lines(PhysicalView(drawn, "en"))
