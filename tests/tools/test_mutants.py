@@ -11,7 +11,7 @@ from functools import cache
 
 import pytest
 
-from tools.mutation_testing.judges import CAUGHT_BY, EQUIVALENT, SURVIVED, TESTS, Outcome
+from tools.mutation_testing.judges import CAUGHT_BY, EQUIVALENT, SURVIVED, TESTS, Judges, Outcome
 from tools.mutation_testing.judging import judged
 from tools.mutation_testing.knowledge_tests import objection_of_the_tests
 from tools.mutation_testing.mutant import Mutant
@@ -69,6 +69,12 @@ def test_lots_are_drawn_without_regard_to_other_mutants() -> None:
 def test_today_nobody_objects() -> None:
     with in_place(present()):
         assert objection_of_the_tests(present()) == ""
+
+
+@pytest.mark.slow
+def test_no_scenario_objects_to_a_rule_base_that_is_not_broken() -> None:
+    judges = Judges(share=1000)
+    assert judges._scenarios({*range(judges.examples)}) == ""
 
 
 @pytest.mark.slow

@@ -46,6 +46,8 @@ _OF_ONE = (
 _OF_ALL = (
     test_scenarios.test_every_record_has_a_scenario,
     test_scenarios.test_every_rule_fires_in_a_scenario,
+    test_scenarios.test_every_finding_has_its_severity_expected,
+    test_scenarios.test_no_option_is_worse_than_suitable_without_a_reason,
     test_scenarios.test_both_sides_of_every_conflict_are_shown,
     test_source_page.test_every_row_of_the_source_page_is_at_work,
     test_source_page.test_every_record_of_the_page_is_known_under_its_rows,

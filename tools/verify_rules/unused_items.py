@@ -61,7 +61,9 @@ def _loose(rule: Rule, base: RuleBase, fields: _Fields) -> Iterator[str]:
             if record is None or bound.key not in record.values:
                 missing.append(bound.record)
                 yield f"{bound.record} has no value {bound.key} for {name}"
-    if not missing:
+    if not missing and rule.name not in base.conditions:
+        yield "a record that its conditions rest on does not exist"
+    elif not missing:
         yield from _unread(rule, base, fields)
     for one in rule.then:
         yield from _unheard(rule, one)
