@@ -210,12 +210,12 @@ quoted: {en: As above., ja: 前掲のとおり。}
 reason.all-the-same: {en: "Chosen because no option is better. Against it: {said}", ja: "これより適した選択肢がないため採用する。懸念点: {said}"}
 reason.overridden: {en: "Approved exception: {reason} (approved by {by}, until: {until}).", ja: "例外承認により採用する。理由: {reason} (承認者: {by}、期限: {until})。"}
 reason.against: {en: "Against it: {said}", ja: "懸念点: {said}"}
-reason.other-overridden: {en: "“{chosen}” is an approved exception.", ja: "採用できるが、例外承認により「{chosen}」とした。"}
+reason.other-overridden: {en: "“{chosen}” was taken as an approved exception.", ja: "採用できるが、例外承認により「{chosen}」とした。"}
 reason.open: {en: May still be chosen., ja: 採用の可能性がある。}
 reason.perhaps: {en: "Possibly: {said}", ja: "未確定: {said}"}
 reason.fewer-merits: {en: "“{chosen}” has more advantages.", ja: "採用できるが、「{chosen}」のほうが利点が多い。"}
 reason.wish: {en: "“{chosen}” is preferred or planned.", ja: "採用できるが、希望または計画に従い「{chosen}」とした。"}
-reason.order: {en: "Possible, but “{chosen}” is simpler or more common.", ja: "採用できるが、より単純または一般的な「{chosen}」を優先した。"}
+reason.order: {en: "“{chosen}” is simpler or more common.", ja: "採用できるが、より単純または一般的な「{chosen}」を優先した。"}
 alternatives.none: {en: There were no alternatives to consider., ja: 検討の対象となる代替案はない。}
 
 answers.design: {en: Design as a whole, ja: 設計全体}
