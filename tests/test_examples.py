@@ -15,6 +15,7 @@ from facts.design import Design
 from facts.design_file import parse
 from knowledge.text.catalogue import LANGUAGES
 from tests.conftest import FULL
+from tools.docs import drawing_digests
 from tools.docs.__main__ import FIGURE, SHOWN, stale, texts
 
 ROOT = Path(__file__).parent.parent
@@ -63,6 +64,11 @@ def test_what_is_committed_is_what_the_program_says() -> None:
     pictures = {f"{SHOWN}.{FIGURE}.{language}.png" for language in LANGUAGES}
     reports = {f"{SHOWN}.report.{language}.md" for language in LANGUAGES}
     assert {path.name for path in (ROOT / "docs" / "examples").iterdir()} == pictures | reports
+
+
+def test_no_drawing_changes_unnoticed() -> None:
+    known = drawing_digests.FILE.read_text(encoding="utf-8")
+    assert drawing_digests.digests() == known, "look at them, then: python start.py refresh"
 
 
 @pytest.mark.parametrize("seed", HASH_SEEDS)

@@ -64,3 +64,7 @@ def test_japanese_takes_twice_the_room() -> None:
     assert points("漢字", 10) == 20
     assert points("ab", 10) < 14
     assert points("ab", 10, bold=True) > points("ab", 10)
+
+
+def test_a_shortened_name_keeps_a_third_of_the_line_for_its_end() -> None:
+    assert fitted("一二三四五六七八九十百千", 95, 10, most=1) == ("一二三四五…十百千",)

@@ -131,8 +131,9 @@ def test_a_file_that_may_not_be_read_is_a_problem(
 
     design = tmp_path / "design.yaml"
     design.write_bytes(GOOD)
-    monkeypatch.setattr(Path, "open", refuse)
-    (problem,) = load(design).problems
+    with monkeypatch.context() as patch:  # the wording may yet have to be read
+        patch.setattr(Path, "open", refuse)
+        (problem,) = load(design).problems
     assert problem.code == "not-permitted"
     assert "Permission denied" not in problem_text(problem, language)
 

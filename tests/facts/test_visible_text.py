@@ -77,3 +77,8 @@ def test_the_short_way_leaves_alone_what_the_long_way_leaves_alone() -> None:
     for point in range(0x20, 0x10000):
         character = chr(point)
         assert visible(f"a{character}") == visible(f"\U0001f600a{character}")[1:]
+
+
+def test_an_excerpt_is_cut_only_beyond_its_limit() -> None:
+    assert excerpt("a" * 60) == "a" * 60
+    assert excerpt("a" * 61) == "a" * 59 + "…"

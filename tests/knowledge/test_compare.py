@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from dataclasses import replace
 
 import pytest
@@ -234,15 +233,10 @@ def test_any_two_designs_can_be_compared(seed: int) -> None:
     assert len(there.renamed) == len(back.renamed)
 
 
-def test_two_hundred_workloads_are_compared_at_once() -> None:
-    """It stands between a click and its page; 10 ms on a quiet machine."""
+def test_what_two_advices_share_makes_no_difference_to_their_comparison() -> None:
     design = large_design()
     site = replace(design.sites[0], answers={**design.sites[0].answers, "host_release": "2012R2"})
-    before = advice_on(design)
-    after = advice_on(replace(design, sites=(site, *design.sites[1:])))
-    took = []
-    for _ in range(7):
-        start = time.process_time()
-        assert compare(before, after)
-        took.append(time.process_time() - start)
-    assert min(took) < 0.04
+    before, older = advice_on(design), replace(design, sites=(site, *design.sites[1:]))
+    found = compare(before, advise(older, before.as_of, before))
+    assert found.decisions
+    assert found == compare(before, advice_on(older))

@@ -14,7 +14,7 @@ from threading import Barrier
 import pytest
 
 from facts.design import Design, Entity
-from facts.question_bank import ENTITIES, UNKNOWN, Value, questions
+from facts.question_bank import ENTITIES, UNKNOWN, Value, by_id, questions
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.advisor import advise
 from knowledge.inference.subject_builder import resolve_all
@@ -32,6 +32,7 @@ from knowledge.what_if.variables import (
     changeable,
     changed,
     points_of,
+    values_around,
     values_of,
 )
 from tests.conftest import FULL
@@ -428,3 +429,8 @@ def test_inquiries_are_those_of_one_advice_and_go_with_it() -> None:
         assert kept() is None  # nothing of it waits for the search for garbage
     finally:
         gc.enable()
+
+
+def test_no_number_is_tried_that_could_not_be_answered() -> None:
+    hosts = by_id("site")["host_count"]
+    assert values_around(hosts, [4, 64]) == (1, 3, 4, 5, 63, 64)

@@ -359,3 +359,11 @@ def test_a_name_of_another_draft_is_text() -> None:
     assert not at.exception
     label = at.button(key="draft-s1-open").label
     assert "](" not in label.replace("\\]\\(", "")
+
+
+def test_a_workload_without_a_site_is_saved_at_the_first_one() -> None:
+    found = salvaged(
+        "schema: 1\nsites:\n- {name: A, host_release: 2022, host_count: 2}\n"
+        "- {name: B, host_release: 2022, host_count: 2}\nworkloads:\n- {name: W, product: other}\n"
+    )
+    assert found.design.workload("W").answers["site"] == "A"

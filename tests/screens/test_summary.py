@@ -203,3 +203,8 @@ def test_what_is_closed_is_not_worked_out(monkeypatch: pytest.MonkeyPatch) -> No
     monkeypatch.setattr("screens.results.decision.show_option", never)
     at = opened("en", example("reference-design-2022"))
     look_at(at, Place("site", ("Yokohama",)))
+
+
+def test_the_line_of_a_site_names_its_storage() -> None:
+    said = plain(markdown(opened("en", example("reference-design-2022"), "advice")))
+    assert "A host cluster with shared storage (iSCSI" in said

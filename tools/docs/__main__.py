@@ -21,7 +21,7 @@ from facts.design import Design
 from facts.design_file import load
 from knowledge.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
-from tools.docs import guidance_files, vsphere_pages
+from tools.docs import drawing_digests, guidance_files, vsphere_pages
 
 ROOT = Path(__file__).resolve().parents[2]
 EXAMPLES = ROOT / "examples"
@@ -69,6 +69,7 @@ def stale() -> list[str]:
 
 def write() -> None:
     """Write every text and draw the pictures anew."""
+    drawing_digests.FILE.write_bytes(drawing_digests.digests().encode("utf-8"))
     for name, text in (committed() | guidance_files.pages()).items():
         (DOCS / name).parent.mkdir(exist_ok=True)
         (DOCS / name).write_bytes(text.encode("utf-8"))
