@@ -155,7 +155,7 @@
   covers: [host-cluster-fails-over-guests]
   design: |
     sites:
-      - {name: Main, host_release: 2019, host_count: 2, shared_storage: {fc-san: yes}}
+      - {name: Main, host_release: 2025, host_count: 2, shared_storage: {fc-san: yes}}
     workloads:
       - {name: APP, site: Main, product: other}
   expect:

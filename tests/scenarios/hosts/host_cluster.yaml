@@ -125,6 +125,7 @@
     decisions:
       platform of Main: host-cluster
       pair of WEB: guest-nlb+restart-and-live-migration
+    verdicts: {standalone of platform of Main: insufficient}
     findings: [layers-combine of WEB]
 
 - name: Wishing for standalone hosts does not do away with the need for a host cluster.
