@@ -11,8 +11,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from xlsxwriter.utility import xl_rowcol_to_cell
-
 from documents.handover.hearing_words import (
     FIRST_ANSWER,
     MACHINES,
@@ -22,7 +20,7 @@ from documents.handover.hearing_words import (
     OTHER_END,
     file_words,
 )
-from documents.handover.spreadsheet import typed
+from documents.handover.spreadsheet import cell_address, typed
 from facts.design import SCHEMA, Design, same_name
 from facts.design_file import parse
 from facts.inventory.tables import Table, tables
@@ -109,7 +107,7 @@ class _Reading:
             if key not in bank and key not in (NAME, ONE_END, OTHER_END):
                 continue
             for place, cell in enumerate(row[FIRST_ANSWER:], FIRST_ANSWER):
-                where = (sheet.tab, xl_rowcol_to_cell(line - 1, place))
+                where = (sheet.tab, cell_address(line - 1, place))
                 self.asked_at[entity, place, key] = where
                 said = typed(cell)
                 if said.strip():
@@ -127,7 +125,7 @@ class _Reading:
             cells = [typed(cell) for cell in row[1:6]]
             if not any(cell.strip() for cell in cells):
                 continue
-            place = (sheet.tab, xl_rowcol_to_cell(line - 1, 1))
+            place = (sheet.tab, cell_address(line - 1, 1))
             owner = workloads.get(same_name(cells[0]))
             if owner is None:
                 said = phrase("handover.hearing.no-such-workload", self.language, name=cells[0])

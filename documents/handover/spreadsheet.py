@@ -9,12 +9,13 @@ import re
 import unicodedata
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-
-import xlsxwriter
-from xlsxwriter.format import Format
-from xlsxwriter.worksheet import Worksheet
+from typing import TYPE_CHECKING
 
 from documents.markdown import visible
+
+if TYPE_CHECKING:  # the library is imported where it is used: the start page can spare it
+    from xlsxwriter.format import Format
+    from xlsxwriter.worksheet import Worksheet
 
 HEAD, INPUT, MISSING, OPEN = "head", "input", "missing", "open"
 """Looks of cells: a column's name, one to write in, a value to be filled in, one still open."""
@@ -65,6 +66,8 @@ class Book:
     def __init__(self, title: str, date: str, language: str) -> None:
         """``date`` is the one that the file says it was made on, whenever that really is."""
         self._target = io.BytesIO()
+        import xlsxwriter
+
         self.book = xlsxwriter.Workbook(self._target, {"in_memory": True})
         self._widths: dict[str, Sequence[float]] = {}
         made = datetime.datetime.fromisoformat(date)
@@ -171,3 +174,10 @@ def _lines(text: str, width: float) -> int:
 
 def _length(text: str) -> int:
     return sum(2 if unicodedata.east_asian_width(one) in "WF" else 1 for one in text)
+
+
+def cell_address(row: int, column: int) -> str:
+    """A cell as Excel names it; both numbers count from 0."""
+    from xlsxwriter.utility import xl_rowcol_to_cell
+
+    return str(xl_rowcol_to_cell(row, column))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import streamlit as st
 
+from documents.handover.hearing_reading import heard
 from facts.design_file import parse
 from screens.inventory import intake
 from screens.session import open_design
@@ -36,8 +37,6 @@ def field(where: str) -> None:
 
 def take(key: str) -> None:
     """Read what the field of that key holds; to be called by a callback."""
-    from documents.handover.hearing_reading import heard  # the start page can spare XlsxWriter
-
     # its own field: a second file may come before the field that follows is there
     files = [(one.name, one.getvalue()) for one in st.session_state.get(key) or ()]
     if not files:

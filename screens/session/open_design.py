@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import streamlit as st
 
+from documents.handover.hearing_reading import Heard
 from facts.design_file import Loaded, load
 from knowledge.text.catalogue import catalogue
 from screens.session import state as session
@@ -14,9 +14,6 @@ from screens.session.input_problems import problem_lines
 from screens.streamlit_support.escape_markdown import escaped, small
 from screens.streamlit_support.language import say
 from screens.streamlit_support.lazy_expander import close
-
-if TYPE_CHECKING:
-    from documents.handover.hearing_reading import Heard
 
 _FOLDER = Path(__file__).resolve().parents[2] / "examples"
 _ORDER = (
