@@ -13,6 +13,7 @@ from streamlit.delta_generator import DeltaGenerator
 from knowledge.what_if.evaluation import Progress
 from screens.streamlit_support import batch_messages, scheduler
 from screens.streamlit_support.escape_markdown import small
+from screens.streamlit_support.finish_callbacks import end_if_clicked
 from screens.streamlit_support.language import say
 
 _EVERY_S = 0.3
@@ -32,15 +33,10 @@ def teller(where: DeltaGenerator) -> Progress:
             said = say("inquiry.searching", count=f"{count:,}") if count else say("inquiry.begun")
             where.markdown(small(said))
             batch_messages.flush()
-        _end_if_clicked()
-        scheduler.RUNS.give_way(1 + count // _SHORT, _end_if_clicked)
+        end_if_clicked()
+        scheduler.RUNS.give_way(1 + count // _SHORT, end_if_clicked)
 
     return tell
-
-
-def _end_if_clicked() -> None:
-    """Streamlit ends a run after a click wherever the state of the session is touched."""
-    st.session_state.get("anything")
 
 
 @contextmanager

@@ -1,0 +1,78 @@
+"""What takes long says so, and can be left. Nothing here is timed: it is made to last."""
+
+import pytest
+from playwright.sync_api import expect
+
+from benchmarks import servers
+from benchmarks.estates import alike
+from facts.design_file import write
+from knowledge.text.catalogue import word
+from tests.browser import driver
+
+pytestmark = pytest.mark.browser
+ENDLESS = """
+import itertools, sys, time
+sys.path.insert(0, {root!r})
+from screens import file_buttons, page
+from screens.results import sensitivity
+from screens.streamlit_support import adjustments
+
+def search(_found, progress):
+    for count in itertools.count():
+        progress(count)
+        time.sleep(0.01)
+
+if sensitivity._assumed.__name__ != "search":
+    adjustments.install()
+    sensitivity._assumed = search
+    file_buttons._hearing_sheet = lambda *_: time.sleep(60)
+page.show()
+"""
+
+
+@pytest.fixture
+def page(contexts, tmp_path):
+    script = tmp_path / "endless.py"
+    script.write_text(ENDLESS.format(root=str(servers.ROOT)), encoding="utf-8", newline="\n")
+    with servers.running(str(script)) as server:
+        try:
+            page = contexts("en-US").new_page()
+            page.goto(server.address)
+            driver.settle(page)
+            yield page
+        finally:
+            server.process.kill()
+
+
+def test_a_search_tells_its_progress_and_any_click_ends_it(page):
+    driver.open_example(page, "en", "reference-design-2022")
+    driver.tab(page, "hand-over", "en")
+    part = page.get_by_text(word("screens.inquiry.check-all", "en"))
+    progress = page.get_by_text("combinations checked")
+    for way_out in (part, page.get_by_role("tab").first):
+        part.click()
+        expect(progress).not_to_have_text(progress.inner_text())
+        way_out.click()
+        driver.settle(page)
+        expect(progress).to_have_count(0)
+
+
+def test_a_file_that_takes_long_says_so(page):
+    button = driver.widget(page, "download-hearing").locator(".stDownloadButton")
+    button.get_by_role("button").click()
+    said = """([one, words]) => {
+      const { content, visibility } = getComputedStyle(one, "::after");
+      return content.includes(words) && visibility === "visible";
+    }"""
+    page.wait_for_function(said, arg=[button.element_handle(), word("screens.being-written", "en")])
+
+
+def test_three_hundred_workloads_alike_leave_the_page_usable(open_page, tmp_path):
+    file, page = tmp_path / "alike.yaml", open_page("en")
+    file.write_bytes(write(alike(300, 1)).encode())
+    driver.upload(page, file)
+    expect(driver.widget(page, "recommendation")).to_contain_text("300 workloads")
+    following = driver.widget(page, "next-open")
+    following.get_by_role("button").click()
+    driver.settle(page)
+    expect(following).not_to_contain_text(word("screens.progress.seek", "en"))
