@@ -13,12 +13,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from diagrams.alternative_text import physical_text
-from diagrams.arrangement import in_rows
+from diagrams.arrangement import Plan, in_rows
 from diagrams.geometry import Box, Point
 from diagrams.model import Host, Node, Phrase, Site, Topology, say
 from diagrams.physical import PhysicalView
 from diagrams.reading import Reading
 from diagrams.routes import Routes
+from diagrams.sites import SiteBuilder
 from diagrams.topology import topology
 from facts.design import Design, Entity
 from knowledge.advice import Advice
@@ -349,3 +350,10 @@ def test_an_arrow_points_at_the_copy_on_either_side(source: str, target: str) ->
     drawn = drawn_of(design)
     assert "replicates" in {edge.kind for edge in drawn.edges}
     check_lines(PhysicalView(drawn, "en"))
+
+
+@pytest.mark.parametrize(("workloads", "there"), [(0, False), (30, True)])
+def test_room_is_kept_for_farms_and_replicas_only_where_there_are_some(workloads, there):
+    reading = Reading(advise(estate(2, 4, workloads), AS_OF))
+    found = SiteBuilder(1, reading.sites[0], reading.workloads, Plan(4, 1)).around()
+    assert (found.farms, found.replicas) == (there, there)
