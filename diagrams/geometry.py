@@ -115,7 +115,8 @@ def spline(points: Sequence[Point], height: float, start: float = 0, end: float 
         into, out = _towards(corner, before, room), _towards(corner, after, room)
         curve += [*_line(curve[-1], into), corner, corner, out]
     curve += _line(curve[-1], path[-1])
-    return " ".join([*tips, *(_written(point, height) for point in curve)])
+    written = {point: _written(point, height) for point in {*curve}}
+    return " ".join([*tips, *map(written.__getitem__, curve)])
 
 
 def _towards(one: Point, other: Point, steps: float) -> Point:

@@ -77,7 +77,7 @@ def _trimmed(found: list[str]) -> list[str]:
 
 def _fitting(found: list[str], room: float) -> list[str]:
     for place, sign in enumerate(found):
-        room -= fsum(map(_em, sign))
+        room -= _em(sign) if len(sign) == 1 else fsum(map(_em, sign))
         if room < 0:
             return found[:place]
     return found

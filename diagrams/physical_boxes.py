@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import lru_cache
 
 from diagrams import style
 from diagrams.html_label import cell, label, span, table
@@ -172,6 +173,7 @@ def header(name: str, width: float, height: int, fill: str) -> str:
     return label(table(rows, border=0, cellpadding=0, cellborder=0, cellspacing=0, bgcolor=fill))
 
 
+@lru_cache(maxsize=256)
 def words(text: str, look: Look, width: float, height: float) -> str:
     """A small text in the middle of a box: room in reserve, machines that are not drawn."""
     said = Written((), fitted(text, width - 8, style.SMALL, 2))
