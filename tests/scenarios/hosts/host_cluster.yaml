@@ -125,6 +125,7 @@
     decisions:
       platform of Main: host-cluster
       pair of WEB: guest-nlb+restart-and-live-migration
+      second_copy of WEB: nothing
     verdicts: {standalone of platform of Main: insufficient}
     findings: [layers-combine of WEB]
 
