@@ -36,6 +36,8 @@ def lost_option(open_page: OpenPage, language: str, **options: str) -> Page:
     """The advice on two hosts in a workgroup; having no second copy is lost, and is opened."""
     page = open_page(language, **options)
     open_example(page, language, EXAMPLE)
+    tab(page, "advice", language)
+    unfold(page, f"{DECISION}\nothers")
     unfold(page, LOST)
     return page
 
@@ -148,6 +150,8 @@ def test_no_rule_is_violated(open_page: OpenPage, language: str, theme: str) -> 
 def test_it_can_be_read_on_a_phone(open_page: OpenPage, language: str) -> None:
     page = open_page(language)
     open_example(page, language, EXAMPLE)
+    tab(page, "advice", language)
+    unfold(page, f"{DECISION}\nothers")
     unfold(page, LOST)
     unfold_why(page)
     unfold(page, CHANGE)
