@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator, Sequence
+from copy import deepcopy
 from dataclasses import dataclass, field
 from typing import Any
 from weakref import WeakKeyDictionary
@@ -97,7 +98,7 @@ class PageDiff:
         self._run = None if of_fragment else _Run([message], now)
         if self._page is None:
             return message
-        renamed = _copy(message)
+        renamed = deepcopy(message)
         renamed.metadata.run.script_run_id = self._page.run_id
         return renamed
 
@@ -175,15 +176,9 @@ def _empty(path: DeltaPath) -> ForwardMsg:
 def _repeated(message: ForwardMsg) -> ForwardMsg:
     """The same without setting its field once more, in which somebody may be typing by now."""
     if message.delta.new_element.has_one_shot_effect:
-        message = _copy(message)
+        message = deepcopy(message)
         message.delta.new_element.has_one_shot_effect = False
     return message
-
-
-def _copy(message: ForwardMsg) -> ForwardMsg:
-    copied = ForwardMsg()
-    copied.CopyFrom(message)
-    return copied
 
 
 def install() -> None:

@@ -148,11 +148,7 @@ def test_no_rule_is_violated(open_page: OpenPage, language: str, theme: str) -> 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_it_can_be_read_on_a_phone(open_page: OpenPage, language: str) -> None:
-    page = open_page(language)
-    open_example(page, language, EXAMPLE)
-    tab(page, "advice", language)
-    unfold(page, f"{DECISION}\nothers")
-    unfold(page, LOST)
+    page = lost_option(open_page, language)
     unfold_why(page)
     unfold(page, CHANGE)
     unfold(page, CHECK)

@@ -22,7 +22,6 @@ from tests.support.hostile_texts import HARMFUL, HOSTILE_TEXTS, REFUSED_TEXTS
 
 EXAMPLES = sorted((Path(__file__).parents[2] / "examples").glob("*.yaml"))
 TEXTS = [path.read_text(encoding="utf-8") for path in EXAMPLES]
-"""Far more processor time than the largest file takes; a parser that runs away takes longer."""
 IN_THE_LONG_FORM = 90
 AS_OF = "2026-11-22"
 

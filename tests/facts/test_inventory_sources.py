@@ -210,7 +210,7 @@ def test_an_unknown_table_asks_for_its_columns() -> None:
 
 @pytest.mark.slow
 def test_ten_thousand_machines_with_all_columns_fit_in_memory() -> None:
-    """By processor time and memory of this process, as a file of RVTools has them."""
+    """By the memory of this process, as a file of RVTools has them."""
     more = [f"Attribute {number}" for number in range(86)]
     heading = ["VM", "Powerstate", "CPUs", "Memory", "Provisioned MiB", "VM UUID", "Host", *more]
     rows = [

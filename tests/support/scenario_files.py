@@ -63,7 +63,11 @@ def scenarios() -> tuple[Scenario, ...]:
 @cache
 def advice_for(name: str) -> Advice:
     """The advice for the design of the scenario of that name; given once, as of its own date."""
-    design = next(one for one in scenarios() if one.name == name).design
+    return dated_advice(next(one for one in scenarios() if one.name == name).design)
+
+
+def dated_advice(design: Design) -> Advice:
+    """The advice as of the date that a design names, else that of all scenarios."""
     return advise(design, str(design.answers.get("as_of") or AS_OF))
 
 

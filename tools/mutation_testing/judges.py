@@ -14,10 +14,9 @@ from unittest.mock import patch
 
 from facts.design import Design
 from knowledge.advice import Advice
-from knowledge.advisor import advise
 from knowledge.rule_base import reasoners
 from tests.knowledge import test_scenarios, test_source_page
-from tests.support.scenario_files import AS_OF, Scenario, scenarios
+from tests.support.scenario_files import Scenario, dated_advice, scenarios
 from tools.mutation_testing.knowledge_tests import objection_of_the_tests
 from tools.mutation_testing.mutant import Mutant
 from tools.mutation_testing.reach import Reach
@@ -93,7 +92,7 @@ class Judges:
                 seen.see(design)
                 self.seen.append(seen)
                 if place < self.examples:
-                    self.advices.append(_advice(design))
+                    self.advices.append(dated_advice(design))
         self.claims = read_claims()
 
     def judge(self, mutant: Mutant) -> Outcome:
@@ -127,7 +126,7 @@ class Judges:
                 place = next(at for at, one in enumerate(self.scenarios) if one.name == name)
                 scenario = self.scenarios[place]
                 new = place in reached
-                advices[name] = _advice(scenario.design) if new else self.advices[place]
+                advices[name] = dated_advice(scenario.design) if new else self.advices[place]
             return advices[name]
 
         with (
@@ -185,11 +184,6 @@ class Judges:
             ):
                 for part in topics_and_stages(broken, {topic: by_topic[topic]}):
                     yield from part.overlaps()[0]
-
-
-def _advice(design: Design) -> Advice:
-    """As of the date of its scenario, which would else object to any rule base."""
-    return advise(design, str(design.answers.get("as_of") or AS_OF))
 
 
 def objects(check: Callable[..., object], *about: object) -> str:
