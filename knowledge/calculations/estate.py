@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from facts.question_bank import NO_LIMIT, NOT_APPLICABLE, UNKNOWN, Value, by_id
 from knowledge.advice import Advice
-from knowledge.advisor import once_about
 from knowledge.inference.subject_builder import answers_of, other_site
 
 _FEWEST_TOGETHER = 2
@@ -90,15 +89,9 @@ def _loads_at(advice: Advice, site: str) -> Iterator[Load]:
         for name in names:
             here = answers.workloads[name]["site"].value == site
             if here:
-                yield from _once(advice, name, _loads)
+                yield from _loads(advice, name)
             elif other_site(answers, name) == site:
-                yield from _once(advice, name, _copies)
-
-
-def _once(advice: Advice, name: str, work: Callable[[Advice, str], Iterator[Load]]) -> list[Load]:
-    if advice.design.workload(name).machines:  # no rule reads them: they change, the findings stay
-        return [*work(advice, name)]
-    return once_about(advice, name, work, lambda: [*work(advice, name)])
+                yield from _copies(advice, name)
 
 
 def _loads(advice: Advice, name: str) -> Iterator[Load]:

@@ -1,0 +1,18 @@
+"""Workloads that are alike to the rules may still differ in size."""
+
+from facts.design import Design, Entity
+from knowledge.advisor import advise
+from knowledge.calculations.estate import Size, loads_at
+
+
+def two_workloads(**second):
+    usual = {"site": "A", "product": "other", "memory": 8, "processors": 2, "disk_gb": 50}
+    site = Entity("A", {"host_release": "2022", "host_count": 2})
+    return Design(sites=(site,), workloads=(Entity("V", usual), Entity("W", usual | second)))
+
+
+def test_loads_follow_an_answer_that_no_rule_reads():
+    before = advise(two_workloads(), "2026-11-22")
+    assert loads_at(before, "A")[1].size == Size(8, 2, 50)
+    after = advise(two_workloads(processors=4, disk_gb=900), before.as_of, before)
+    assert loads_at(after, "A")[1].size == Size(8, 4, 900)
