@@ -62,13 +62,10 @@ class PhysicalView:
         self._put(self.graph, name, label, Box(0, top, self.width, height))
 
     def _put(self, graph: graphviz.Digraph, name: str, label: str, box: Box) -> None:
-        graph.node(
-            name,
-            label,
-            pos=f"{round(box.across, 1):g},{round(self.layout.height - box.down, 1):g}",
-            width=f"{box.width / _INCH:.3f}",
-            height=f"{box.height / _INCH:.3f}",
-        )
+        # nothing here needs the library's quoting, which takes as long as the layout
+        pos = f"{round(box.across, 1):g},{round(self.layout.height - box.down, 1):g}"
+        size = f'height={box.height / _INCH:.3f} pos="{pos}" width={box.width / _INCH:.3f}'
+        graph.body.append(f"\t{name} [label={label} {size}]\n")
 
     def _bounds(self, box: Box) -> str:
         height = self.layout.height

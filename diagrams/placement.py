@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from itertools import count, filterfalse
 
 _AHEAD = 2
 """Machines by which a drawn host may be ahead of one that is not."""
@@ -58,6 +57,10 @@ class _Grid:
         self.columns: list[dict[int, tuple[str, list[int]]]] = [{} for _ in range(hosts)]
         self.loads = [_AHEAD if host >= drawn else 0 for host in range(hosts)]
         self.host_of: dict[tuple[str, int], int] = {}
+        self.row_of: dict[tuple[str, int], int] = {}
+        """The row of a group on a host."""
+        self.taken = [0] * hosts
+        """The rows of each host that are taken, as bits."""
 
     def put_apart(self, group: Group) -> None:
         """Put members on neighbouring hosts, in one row, where fewest machines run."""
@@ -71,8 +74,7 @@ class _Grid:
 
         first = min(_from_its_side(group, range(len(loads) - width + 1)), key=cost)
         span = range(first, first + width)
-        taken = set[int]().union(*[self.columns[host] for host in span])
-        row = next(filterfalse(taken.__contains__, count()))
+        row = self._free_row(span)
         each, left = divmod(group.count, width)
         fuller = sorted(span, key=lambda host: (loads[host], host))[:left]
         number = 0
@@ -86,14 +88,20 @@ class _Grid:
         barred = self.host_of.get((group.away_from, number))
         others = [host for host in range(len(self.columns)) if host != barred]
         host = min(_from_its_side(group, others), key=self.loads.__getitem__, default=0)
-        column = self.columns[host]
-        own = (row for row, (key, _) in column.items() if key == group.key)
-        free = filterfalse(column.__contains__, count())
-        self._put(host, next(own, next(free)), group.key, number)
+        row = self.row_of.setdefault((group.key, host), self._free_row([host]))
+        self._put(host, row, group.key, number)
+
+    def _free_row(self, hosts: Iterable[int]) -> int:
+        """The topmost row that is free on all of some hosts."""
+        taken = 0
+        for host in hosts:
+            taken |= self.taken[host]
+        return (~taken & (taken + 1)).bit_length() - 1
 
     def _put(self, host: int, row: int, key: str, number: int) -> None:
         self.columns[host].setdefault(row, (key, []))[1].append(number)
         self.loads[host] += 1
+        self.taken[host] |= 1 << row
         self.host_of[key, number] = host
 
 

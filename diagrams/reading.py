@@ -13,6 +13,7 @@ from knowledge.advice import Advice, DecisionTaken, decision_id
 from knowledge.advisor import once_about
 from knowledge.decisions import DECISIONS, RESTARTING
 from knowledge.guidance import guidance
+from knowledge.inference.overrides import is_known
 from knowledge.inference.subject_builder import answers_of, machines
 
 REPLICA = "hyper-v-replica"
@@ -231,9 +232,6 @@ class Reading:
     def __init__(self, advice: Advice) -> None:
         self.advice = advice
         self._answers = answers_of(advice)
-        self._decisions: dict[tuple[str, str], DecisionTaken] = {
-            (one.topic, one.name): one for one in advice.decisions
-        }
 
     @cached_property
     def sites(self) -> tuple[SiteRead, ...]:
@@ -256,7 +254,7 @@ class Reading:
 
     def decision(self, topic: str, name: str) -> DecisionTaken:
         """The decision on a topic for the site or workload of that name; raises KeyError."""
-        return self._decisions[topic, name]
+        return self.advice.decision(topic, name)
 
     def choice(self, topic: str, name: str) -> Choice:
         """What that decision came to."""
@@ -290,8 +288,8 @@ class Reading:
         there = [one for one in design.workloads if one.answers.get("site") == site]
         for entity in (design.site(site), *there):
             for one in entity.overrides:
-                decision = self._decisions.get((one.decision, entity.name))
-                if decision is None or decision.chosen != one.option:
+                known = is_known(one, "site" if entity.name == site else "workload")
+                if not known or self.decision(one.decision, entity.name).chosen != one.option:
                     continue
                 taken = _option(one.decision, one.option)
                 who = taken if entity.name == site else phrase("both", one=entity.name, other=taken)

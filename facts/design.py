@@ -65,11 +65,11 @@ class Design:
 
     def site(self, name: str) -> Entity:
         """The site of that name; raises KeyError when there is none."""
-        return self._sites.get(name) or self._sites[same_name(name)]
+        return self._sites.get(name) or self._look_alikes["site", same_name(name)]
 
     def workload(self, name: str) -> Entity:
         """The workload of that name; raises KeyError when there is none."""
-        return self._workloads.get(name) or self._workloads[same_name(name)]
+        return self._workloads.get(name) or self._look_alikes["workload", same_name(name)]
 
     def link(self, one: str, other: str) -> Link:
         """The link between two sites; an unanswered one when the design says nothing about it."""
@@ -92,17 +92,18 @@ class Design:
         return _by_name(self.workloads)
 
     @cached_property
+    def _look_alikes(self) -> Mapping[tuple[str, str], Entity]:
+        kinds = {"site": self.sites, "workload": self.workloads}
+        return {(kind, same_name(one.name)): one for kind in kinds for one in reversed(kinds[kind])}
+
+    @cached_property
     def _links(self) -> Mapping[frozenset[str], Link]:
         return {frozenset(map(same_name, one.between)): one for one in reversed(self.links)}
 
 
 def _by_name(entities: tuple[Entity, ...]) -> Mapping[str, Entity]:
-    """Entities by the form of their names that is compared, and by the names as they are written.
-
-    Of two with one name, which the loader refuses, the first counts.
-    """
-    found = {same_name(one.name): one for one in reversed(entities)}
-    return found | {one.name: found[same_name(one.name)] for one in entities}
+    """Of two with one name, which the loader refuses, the first counts."""
+    return {one.name: one for one in reversed(entities)}
 
 
 def same_name(name: str) -> str:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Mapping
-from typing import TypeVar
+from functools import partial
+from typing import Any, TypeVar
 
 from facts.design import Design
 from facts.once import Once
@@ -14,7 +15,7 @@ from knowledge.guidance import guidance
 from knowledge.inference.advice_builder import assemble
 from knowledge.inference.incremental_cache import Recall
 from knowledge.inference.stages import Asked, Inference
-from knowledge.inference.subject_builder import Answers, resolve_all, site_fact
+from knowledge.inference.subject_builder import Answers, answers_of, resolve_all, site_fact
 from knowledge.inference.workload_groups import profiles
 from knowledge.rule_base import knowledge_version, reasoners
 from knowledge.rules import Stage
@@ -84,18 +85,28 @@ def facts_of(advice: Advice, kind: str, name: str) -> Mapping[str, Fact]:
 
 
 def once_about(advice: Advice, workload: str, what: Hashable, work: Callable[[], _T]) -> _T:
-    """What ``work`` gives, kept from click to click while the findings about a workload stay.
+    """What ``work`` gives, kept from click to click while all about a workload stays.
 
-    For what follows from its facts and verdicts alone.
+    For what follows from its answers, machines, facts and verdicts alone.
     """
-    first = advice.alike("workload", workload)[0]
-    findings = advice.recall.kept(name_of_findings("workload", first))
-    if findings is None:
-        return work()
-    key = (workload, what)
-    if key not in findings.derived:
-        findings.derived[key] = work()
-    found: _T = findings.derived[key]
+    kept = advice.once("kept about workloads", partial(_kept_about_workloads, advice))[workload]
+    if what not in kept:
+        kept[what] = work()
+    found: _T = kept[what]
+    return found
+
+
+def _kept_about_workloads(advice: Advice) -> Mapping[str, dict[Hashable, Any]]:
+    found, answers = {}, answers_of(advice).workloads
+    for names in advice.profiles:
+        findings = advice.recall.kept(name_of_findings("workload", names[0]))
+        derived = {} if findings is None else findings.derived
+        for name in names:
+            # workloads share findings although they differ in what no rule reads
+            described = (advice.design.workload(name), answers[name])
+            earlier, kept = derived.get(("workload", name), (None, None))
+            found[name] = kept if earlier == described else {}
+            derived["workload", name] = (described, found[name])
     return found
 
 

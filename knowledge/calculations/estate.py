@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 
 from facts.question_bank import NO_LIMIT, NOT_APPLICABLE, UNKNOWN, Value, by_id
 from knowledge.advice import Advice
+from knowledge.advisor import once_about
 from knowledge.inference.subject_builder import answers_of, other_site
 
 _FEWEST_TOGETHER = 2
@@ -80,18 +82,27 @@ def machine_count(instances: Value, alone: str) -> tuple[int, int]:
 
 def loads_at(advice: Advice, site: str) -> tuple[Load, ...]:
     """What runs at a site, and what is started there when another site is lost."""
-    return advice.once(f"loads at {site}", lambda: tuple(_loads_at(advice, site)))
+    return tuple(advice.once("loads", partial(_loads_by_site, advice)).get(site, ()))
 
 
-def _loads_at(advice: Advice, site: str) -> Iterator[Load]:
-    answers = answers_of(advice)
+def _loads_by_site(advice: Advice) -> Mapping[str, list[Load]]:
+    found: dict[str, list[Load]] = {}
     for names in advice.profiles:
         for name in names:
-            here = answers.workloads[name]["site"].value == site
-            if here:
-                yield from _loads(advice, name)
-            elif other_site(answers, name) == site:
-                yield from _copies(advice, name)
+            for site, loads in once_about(
+                advice, name, "loads", partial(_placed, advice, name)
+            ).items():
+                found.setdefault(site, []).extend(loads)
+    return found
+
+
+def _placed(advice: Advice, name: str) -> Mapping[str, list[Load]]:
+    """The machines of a workload by their site."""
+    answers = answers_of(advice)
+    found = {str(answers.workloads[name]["site"].value): [*_loads(advice, name)]}
+    if other := other_site(answers, name):
+        found[other] = [*_copies(advice, name)]
+    return found
 
 
 def _loads(advice: Advice, name: str) -> Iterator[Load]:

@@ -35,6 +35,7 @@ class WorkloadFates:
     def __init__(self, advice: Advice, site: str) -> None:
         """Take the advice and the name of the site."""
         self.advice = advice
+        self._cases: dict[str, tuple[Fate, ...]] = {}
         answers = answers_of(advice)
         self.groups = [
             names for names in advice.profiles if answers.workloads[names[0]]["site"].value == site
@@ -49,10 +50,12 @@ class WorkloadFates:
         return self._of_each("with no host left", partial(self._by_copy, on_another_host=False))
 
     def _of_each(self, case: str, outcome: Callable[[str], _Outcome]) -> tuple[Fate, ...]:
-        return self._told(
-            once_about(self.advice, first, case, partial(outcome, first))
-            for first, *_ in self.groups
-        )
+        if case not in self._cases:
+            self._cases[case] = self._told(
+                once_about(self.advice, first, case, partial(outcome, first))
+                for first, *_ in self.groups
+            )
+        return self._cases[case]
 
     def all_alike(self, what: str, *, controllers: str = "") -> tuple[Fate, ...]:
         """The same becomes of all, or of all but the domain controllers."""

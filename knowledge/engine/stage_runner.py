@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import islice
 from operator import itemgetter
 from typing import Any, NamedTuple
@@ -81,7 +81,9 @@ class Findings:
     weighed: dict[str, tuple[str, ...]] = field(default_factory=dict)
     """Fields that are unknown, by the reasons that disagreeing records leave open for that."""
     derived: dict[Hashable, Any] = field(default_factory=dict)
-    """What readers of an advice have made of the complete findings (``advisor.once_about``)."""
+    """What readers have made of conclusions that are complete (``advisor.once_about``)."""
+    edition: object = field(default_factory=object)
+    """The same for findings that differ in nothing but what their facts refer to."""
     _standing: dict[str, list[Reason]] = field(default_factory=dict)
     _opinions: list[Reason] = field(default_factory=list)
     _places: dict[tuple[str, str], list[int]] = field(default_factory=dict)
@@ -115,6 +117,28 @@ class Findings:
         found.weighed |= {one: some for one, some in self.weighed.items() if one in found.reasons}
         found.judgements.update(islice(self.judgements.items(), step.judgements))
         found.steps += self.steps[:place]
+        return found
+
+    def referring_anew(self, place: int, facts: tuple[Fact, ...]) -> Findings:
+        """A copy in which a step began with facts that say the same for other reasons."""
+        step = self.steps[place]
+        new = {one.field: one for one, old in zip(facts, step.facts, strict=True) if one != old}
+        found = replace(
+            self,
+            fact=replace(self.fact, origins=self.fact.origins | new),
+            steps=[replace(one, facts=facts) if one is step else one for one in self.steps],
+            reasons={},
+            derived={},
+            _standing={},
+            _opinions=[],
+            _places={},
+        )
+        for reason in self.reasons.values():
+            if new.keys().isdisjoint([one.field for one in reason.facts]):
+                found.add(reason)
+            else:
+                read = tuple(new.get(one.field, one) for one in reason.facts)
+                found.add(replace(reason, facts=read))
         return found
 
     def of_kind(self, kind: str) -> list[Reason]:

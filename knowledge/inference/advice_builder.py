@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from functools import partial
+from operator import itemgetter
 from typing import TypeVar
 
 from facts.design import Design
@@ -52,13 +54,13 @@ def assemble(
     about = [
         recall.of(
             ("told", one.fact.kind, one.fact.name),
-            (one, overrides),
+            (one.edition, overrides),
             partial(_About, one, overrides, as_of),
         )
         for one in subjects
         for overrides in (_overrides(design, one),)
     ]
-    return _Assembly(design, answers, about, recall).advice(as_of)
+    return _Assembly(design, answers, about, recall).advice(subjects, as_of)
 
 
 def _overrides(design: Design, subject: Findings) -> tuple[Override, ...]:
@@ -79,7 +81,6 @@ class _About:
             _decision_id(one.topic, subject) for one in topics if is_shown(subject, one)
         )
         """Ids of the decisions whose parent is taken, may be, or was wished for."""
-        self.grounds = OwnGrounds(subject, self.options, self.shown)
         options = {topic: self.options[key] for key, topic in self.topics.items()}
         taken = Told(subject, overrides, options, as_of)
         self.told = (*noted(subject), *self._fallbacks(), *taken.noted())
@@ -90,6 +91,11 @@ class _About:
     def named(self, what: str) -> tuple[str, str, str]:
         """Name under which something about the subject is kept for the next design."""
         return (what, self.subject.fact.kind, self.subject.fact.name)
+
+    def said_of(self, member: str, said: Iterable[_Said]) -> Iterable[_Said]:
+        """What holds of the subject, said of one of its members."""
+        first = member == self.subject.fact.name
+        return said if first else [replace(one, name=member) for one in said]
 
     def _options(self, topic: str) -> tuple[Option, ...]:
         wish = wish_for(self.subject.fact, topic)
@@ -190,16 +196,12 @@ class _Assembly:
             key=lambda named: (named[1].subject.fact.kind, named[0]),
         )
 
-    def advice(self, as_of: str) -> Advice:
+    def advice(self, subjects: list[Findings], as_of: str) -> Advice:
         version, digest = knowledge_version()
-        told = sorted(
-            self._said(lambda one: one.told),
-            key=lambda one: (_SEVERITIES.index(one.severity), one.id, one.name),
-        )
-        subjects = [one.subject for one in self.about]
         reasons = ReasonIndex({f"{one.fact.kind}:{one.fact.name}": one.reasons for one in subjects})
-        grounds = Grounds((one.grounds for one in self.about), reasons)
-        taken = [self._taken(one, grounds) for one in self.about]
+        own = [*map(self._own_grounds, self.about, subjects)]
+        taken = [*map(partial(self._taken, Grounds(own, reasons)), self.about, own)]
+        findings, tasks = self._notes()
         decisions = tuple(self._decisions_of_all(one for one, _ in taken))
         bearings = Bearings(zip(subjects, (one for _, one in taken), strict=True))
         unknown, assumed = unsaid(self.design, self.answers, bearings, self.recall)
@@ -209,25 +211,37 @@ class _Assembly:
             knowledge_version=version,
             knowledge_hash=digest,
             decisions=decisions,
-            findings=tuple(one for one in told if one.severity),
-            tasks=tuple(one for one in told if not one.severity),
+            findings=findings,
+            tasks=tasks,
             open_questions=unknown,
             assumptions=assumed,
-            conflicts=tuple(self._said(lambda one: one.disputed)),
+            conflicts=tuple(
+                one for name, about in self.members for one in about.said_of(name, about.disputed)
+            ),
             guidance=tuple(sorted(frozenset().union(*[one.cited for one in self.about]))),
             reasons=reasons,
             profiles=tuple(one.members for one in subjects if one.fact.kind == "workload"),
             recall=self.recall,
         )
 
-    def _said(self, of: Callable[[_About], Iterable[_Said]]) -> Iterator[_Said]:
-        """What holds of each subject, said of each of its members, in their order."""
-        for name, about in self.members:
-            for one in of(about):
-                yield one if name == one.name else replace(one, name=name)
+    def _notes(self) -> tuple[tuple[Noted, ...], tuple[Noted, ...]]:
+        """Findings and tasks, by severity, id and name."""
+        alike: dict[tuple[str, str], list[Noted]] = defaultdict(list)
+        for name, about in sorted(self.members, key=itemgetter(0)):
+            for one in about.said_of(name, about.told):
+                alike[one.severity, one.id].append(one)
+        findings: list[Noted] = []
+        tasks: list[Noted] = []
+        for severity, name in sorted(alike, key=lambda one: (_SEVERITIES.index(one[0]), one[1])):
+            (findings if severity else tasks).extend(alike[severity, name])
+        return tuple(findings), tuple(tasks)
 
-    def _taken(self, about: _About, grounds: Grounds) -> _Taken:
-        given = (about, *map(grounds.followed, about.grounds.beyond))
+    def _own_grounds(self, about: _About, subject: Findings) -> OwnGrounds:
+        work = partial(OwnGrounds, subject, about.options, about.shown)
+        return self.recall.of(about.named("grounds"), (subject,), work)
+
+    def _taken(self, grounds: Grounds, about: _About, own: OwnGrounds) -> _Taken:
+        given = (about, own, *map(grounds.followed, own.beyond))
         return self.recall.of(about.named("decisions"), given, partial(about.taken, grounds))
 
     def _decisions_of_all(

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass
 from functools import partial
+from typing import NamedTuple
 
 from facts.answers import ASSUMED, Answer, resolve
 from facts.design import Design, Link, same_name
@@ -19,8 +19,7 @@ _UNLISTED = frozenset(one.wish for one in DECISIONS.values())
 """Questions whose default is no assumption about the estate: wishes and plans."""
 
 
-@dataclass(frozen=True)
-class _Asked:
+class _Asked(NamedTuple):
     """One entity: what was given about it and what each of its questions amounts to."""
 
     kind: str
@@ -38,9 +37,14 @@ def unsaid(
     for entity in _entities(design, answers):
         who = (entity.kind, entity.name)
         given = (entity, bearings.of(*who))
-        unknown += recall.of(("unknown", *who), given, partial(_open_points, *given))
-        assumed += recall.of(("assumed", *who), given, partial(_assumptions, *given))
+        points, defaults = recall.of(("unsaid", *who), given, partial(_unsaid_of, *given))
+        unknown += points
+        assumed += defaults
     return tuple(unknown), tuple(assumed)
+
+
+def _unsaid_of(entity: _Asked, bearing: Bearing) -> tuple[list[OpenPoint], list[Assumption]]:
+    return _open_points(entity, bearing), _assumptions(entity, bearing)
 
 
 def _open_points(entity: _Asked, bearing: Bearing) -> list[OpenPoint]:
@@ -90,9 +94,11 @@ def _entities(design: Design, answers: Answers) -> Iterator[_Asked]:
 
 def _links(design: Design, answers: Answers) -> Collection[Link]:
     links = {frozenset(map(same_name, link.between)): link for link in design.links}
-    for workload, own in sorted(answers.workloads.items()):
-        target = other_site(answers, workload)
+    ends = {
+        (own["site"].value, other_site(answers, name)) for name, own in answers.workloads.items()
+    }
+    for site, target in sorted(ends):
         if target:
-            link = design.link(str(own["site"].value), target)
+            link = design.link(str(site), target)
             links.setdefault(frozenset(map(same_name, link.between)), link)
     return links.values()

@@ -176,14 +176,15 @@ class Grounds:
     def followed(self, references: frozenset[str]) -> Ground:
         """What references to other subjects rest on in the end."""
         if references not in self._followed:
-            self._followed[references] = _all(map(self._of_reference, references))
+            self._followed[references] = self._to_the_end(_all(map(self._of_reference, references)))
         return self._followed[references]
 
     def _owner(self, reference: str) -> OwnGrounds:
-        if reference in self._reasons:
-            reason = self._reasons[reference]
-            return self._subjects[f"{reason.subject}:{reason.name}"]
-        return self._subjects[reference.partition("/")[2]]
+        decided = self._subjects.get(reference.partition("/")[2])
+        if decided is not None and reference in decided.decisions:
+            return decided
+        reason = self._reasons[reference]
+        return self._subjects[f"{reason.subject}:{reason.name}"]
 
     def _to_the_end(self, ground: Ground) -> Ground:
         if not ground.beyond:
@@ -193,8 +194,7 @@ class Grounds:
 
     def _of_reference(self, reference: str) -> Ground:
         if reference not in self._references:
-            own = self._owner(reference).of_reference(reference)
-            self._references[reference] = self._to_the_end(own)
+            self._references[reference] = self._owner(reference).of_reference(reference)
         return self._references[reference]
 
 
@@ -212,8 +212,7 @@ def _with_conditions(entity: str, question: str) -> frozenset[str]:
     return frozenset({question}).union(*above)
 
 
-@dataclass(frozen=True, slots=True)
-class Bearing:
+class Bearing(NamedTuple):
     """For each question about one entity the shown decisions that rest on it.
 
     What rests on it through a decision about a site is not among them. ``shares`` has those of

@@ -30,10 +30,8 @@ class Recall:
         Equality decides, and identity first: what was taken again costs no comparison.
         """
         known = self._before.get(name)
-        if known is None or known[0] != follows_from:
-            known = (follows_from, work())
-        self._kept[name] = known
-        found: _T = known[1]
+        found: _T = work() if known is None or known[0] != follows_from else known[1]
+        self._kept[name] = (follows_from, found)
         return found
 
     def earlier(self, name: Hashable, follows_from: tuple[Any, ...]) -> Any:

@@ -28,28 +28,35 @@ def memory_fits(
     """
     hosts, room = site["host_count"], site["host_memory"]
     own = [(one, "yes") for one in running]
+    here = _layers(own)
     left: Value = hosts - 1 if isinstance(hosts, int) else UNKNOWN
-    yield _fact("memory_fit", _fit(own, left, room) if left else NOT_APPLICABLE, own)
+    yield _fact("memory_fit", _fit(own, left, room) if left else NOT_APPLICABLE, here)
     across = [
         (one, is_taken(one.judgements["second_copy"], "stretched-cluster")) for one in running
     ]
     moving = [(one, sure) for one, sure in across if sure != "no"]
     # where the places are unequal, the larger one may be left
     there: Value = hosts - hosts // 2 if isinstance(hosts, int) else UNKNOWN
-    yield _fact("place_fit", _fit(moving, there, room) if moving else NOT_APPLICABLE, moving)
-    every = [*own, *copied]
+    yield _fact(
+        "place_fit", _fit(moving, there, room) if moving else NOT_APPLICABLE, _layers(moving)
+    )
+    every, behind = [*own, *copied], here + _layers(copied)
     found = _fit(every, hosts, room) if copied else NOT_APPLICABLE
-    yield _fact("copies_fit", found, every)
+    yield _fact("copies_fit", found, behind)
     stated = found not in (NOT_APPLICABLE, UNKNOWN)
     least = sum(size * count for size, count, _ in _groups(every)) if stated else found
     offered = hosts * room if stated and isinstance(hosts, int) and isinstance(room, int) else found
-    yield _fact("copies_memory", least, every)
-    yield _fact("hosts_memory", offered, every)
+    yield _fact("copies_memory", least, behind)
+    yield _fact("hosts_memory", offered, behind)
 
 
-def _fact(name: str, value: Value, behind: Sequence[tuple[Findings, str]]) -> Fact:
-    topics = tuple(decision_id("guest_layer", "workload", one.fact.name) for one, _ in behind)
-    return Fact(name, value, "decision", reference=topics)
+def _fact(name: str, value: Value, behind: tuple[str, ...]) -> Fact:
+    return Fact(name, value, "decision", reference=behind)
+
+
+def _layers(workloads: Sequence[tuple[Findings, str]]) -> tuple[str, ...]:
+    """The decisions that say how many machines there are."""
+    return tuple(decision_id("guest_layer", "workload", one.fact.name) for one, _ in workloads)
 
 
 def _groups(workloads: Sequence[tuple[Findings, str]]) -> Iterator[_Group]:
@@ -62,10 +69,10 @@ def _groups(workloads: Sequence[tuple[Findings, str]]) -> Iterator[_Group]:
 
 def _fit(workloads: Sequence[tuple[Findings, str]], hosts: Value, room: Value) -> Value:
     """``any-order``, ``packed`` or ``no``; unknown while answers are, and not applicable."""
-    groups = tuple(sorted(_groups(workloads)))
-    memory = {one.fact.values["memory_named"] for one, _ in workloads}
     if room == NO_LIMIT:
         return NOT_APPLICABLE
+    groups = tuple(sorted(_groups(workloads)))
+    memory = {one.fact.values["memory_named"] for one, _ in workloads}
     if not groups:
         return UNKNOWN if UNKNOWN in memory else NOT_APPLICABLE
     if not isinstance(hosts, int) or not isinstance(room, int):

@@ -56,11 +56,15 @@ class Inference:
     def __post_init__(self) -> None:
         self._targets: dict[str, tuple[str, ...]] = {}
         self._running: dict[str, list[Course]] = {name: [] for name in self.sites}
+        self._concerned: dict[str, list[Course]] = {name: [] for name in self.sites}
+        """Workloads that run at a site, or may have their second copy there."""
         self._handed: dict[tuple[str, tuple[str, ...]], Fact] = {}
         for name, workload in self.workloads.items():
             own = self.site_of(workload.findings)
             self._running[own].append(workload)
             self._targets[name] = tuple(one or own for one in target_sites(self.answers, name))
+            for site in {own, *self._targets[name]}:
+                self._concerned[site].append(workload)
 
     def run(self, asked: Asked | None = None) -> None:
         """Run every stage in its order, and what is worked out between them.
@@ -77,8 +81,9 @@ class Inference:
             site.go(self._platform_of_site, self._needs_at(name))
         laid_out = [one for one in self.sites if asked is None or ("site", one) in asked]
         for workload in self.workloads.values():
-            members = {("workload", one) for one in workload.findings.members}
-            if laid_out or not members.isdisjoint(asked or ()):
+            if laid_out or any(
+                ("workload", one) in (asked or ()) for one in workload.findings.members
+            ):
                 workload.go(self._options_and_copies_of_workload, self.given_to_options(workload))
         for name in laid_out:
             self.sites[name].go(self._layout_of_site, self.given_to_layout(name))
@@ -184,7 +189,7 @@ class Inference:
             ("host_cluster_missed", "copy-on-another-host"),
             ("host_cluster_useful", "host-cluster-too"),
         ):
-            needs = [one.holds("Need", what=what) for one in self._workloads_at(site)]
+            needs = [_need(one, what) for one in self._workloads_at(site)]
             outcome = any_of([value for value, _ in needs])
             reasons = tuple(one for _, found in needs for one in found)
             yield Fact(field, outcome, "reasons", reference=reasons)
@@ -192,14 +197,13 @@ class Inference:
     def _copies_at(self, site: str) -> Iterator[Fact]:
         """Whether a site sends or receives copies made by Hyper-V Replica."""
         taking = {
-            decision_id("second_copy", "workload", name): all_of(
+            decision_id("second_copy", "workload", workload.findings.fact.name): all_of(
                 [
                     is_taken(workload.findings.judgements["second_copy"], "hyper-v-replica"),
                     self._may_keep_copies(site, workload.findings),
                 ]
             )
-            for name, workload in self.workloads.items()
-            if site in (self.site_of(workload.findings), *self.targets_of(workload.findings))
+            for workload in self._concerned[site]
         }
         decisions = tuple(one for one, value in taking.items() if value != "no")
         outcome = any_of([*taking.values()])
@@ -207,9 +211,9 @@ class Inference:
 
     def _replicas_at(self, site: str) -> Iterator[tuple[Findings, str]]:
         """Workloads of other sites whose replicas this one keeps, or may keep."""
-        for workload in self.workloads.values():
+        for workload in self._concerned[site]:
             found = workload.findings
-            if site != self.site_of(found) and site in self.targets_of(found):
+            if site != self.site_of(found):
                 taken = is_taken(found.judgements["second_copy"], "hyper-v-replica")
                 kept = all_of([taken, self._may_keep_copies(site, found)])
                 if kept != "no":
@@ -217,7 +221,7 @@ class Inference:
 
     def _may_keep_copies(self, site: str, workload: Findings) -> str:
         """Whether a site sends or receives the copies of a workload, if there are any."""
-        surely = site == self.site_of(workload) or len(self.targets_of(workload)) == 1
+        surely = len(self.targets_of(workload)) == 1 or site == self.site_of(workload)
         return "yes" if surely else UNKNOWN
 
     def _guest_iscsi_at(self, site: str) -> Iterator[Fact]:
@@ -238,6 +242,14 @@ class Inference:
 
     def _workloads_at(self, site: str) -> list[Findings]:
         return [one.findings for one in self._running[site]]
+
+
+def _need(workload: Findings, what: str) -> tuple[str, tuple[str, ...]]:
+    """Whether a workload needs something of its site, which is asked anew after each click."""
+    if what not in workload.derived:
+        workload.derived[what] = workload.holds("Need", what=what)
+    found: tuple[str, tuple[str, ...]] = workload.derived[what]
+    return found
 
 
 def _decide_options(workload: Findings) -> None:

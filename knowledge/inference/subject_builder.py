@@ -7,7 +7,7 @@ a reason can be followed down to the answers.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Hashable, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 
@@ -111,14 +111,14 @@ def _resolved_workloads(
     surroundings = {
         name: {question: own[question].value for question in lent} for name, own in sites.items()
     }
-    known: dict[tuple[tuple[tuple[str, Value], ...], ...], Mapping[str, Answer]] = {}
+    known: dict[Hashable, Mapping[str, Answer]] = {}
     found: dict[str, Mapping[str, Answer]] = {}
     for one in design.workloads:
         proposed = design.proposed.get(f"workload:{one.name}", {})
         key = recall.of(
             ("given", one.name),
             (one.answers, proposed),
-            partial(_in_order, one.answers, proposed),
+            partial(_as_key, one.answers, proposed),
         )
         if key not in known:
             site = str(one.answers.get("site"))
@@ -131,8 +131,8 @@ def _resolved_workloads(
     return found
 
 
-def _in_order(*answers: Mapping[str, Value]) -> tuple[tuple[tuple[str, Value], ...], ...]:
-    return tuple(tuple(sorted(one.items())) for one in answers)
+def _as_key(*answers: Mapping[str, Value]) -> Hashable:
+    return tuple(frozenset(one.items()) for one in answers)
 
 
 def _around(

@@ -27,19 +27,21 @@ def profiles(
     kept = recall if recall is not None else Recall()
     members: dict[Hashable, list[str]] = {}
     facts: dict[str, WideFact] = {}
+    seen: dict[str, tuple[object, ...]] = {}
 
     def described(name: str) -> Hashable:
         facts[name] = workload_fact(name, design, answers)
-        return _described(facts[name], answers), design.workload(name).overrides
+        # a frozenset remembers its hash, a tuple of hundreds of values does not
+        return frozenset({(_described(facts[name], answers), design.workload(name).overrides)})
 
     for names in _answered_alike(design, answers):
-        given = seen_by(names[0], design, answers)
+        given = seen[names[0]] = seen_by(names[0], design, answers)
         key = kept.of(("described", names[0]), given, partial(described, names[0]))
         members.setdefault(key, []).extend(names)
     found = []
     for first, *others in sorted(members.values()):
         everyone = (first, *sorted(others))
-        given = (everyone, *seen_by(first, design, answers))
+        given = (everyone, *seen[first])
         one: Findings | None = kept.earlier(name_of_findings("workload", first), given)
         if one is None:
             fact = facts.get(first) or workload_fact(first, design, answers)

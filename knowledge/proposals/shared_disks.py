@@ -22,8 +22,7 @@ def shared_disks(advice: Advice) -> Iterator[tuple[str, dict[str, Value]]]:
     for names in advice.profiles:
         facts = facts_of(advice, "workload", names[0])
         needed = [facts[one].value for one in ("guest_cluster_wanted", "host_cluster_workable")]
-        kind = _newest(str(facts["host_release"].value))
-        if needed != ["yes", "yes"] or not kind:
+        if needed != ["yes", "yes"] or not (kind := _newest(str(facts["host_release"].value))):
             continue
         for name in names:
             given = workloads[name].answers

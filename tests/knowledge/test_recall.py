@@ -9,7 +9,7 @@ import pytest
 
 from facts.design import Design, Entity
 from knowledge.advice import Advice, as_data
-from knowledge.advisor import advise
+from knowledge.advisor import advise, facts_of
 from knowledge.engine.reasoner import Reasoner
 from knowledge.inference.incremental_cache import Recall
 from knowledge.rule_base import reasoners
@@ -181,3 +181,18 @@ def test_what_is_the_same_is_taken_again_and_nothing_else_is_kept() -> None:
     assert third.earlier("a", (1, "x")) == "one"
     assert third.earlier("a", (2, "x")) is None
     assert made == ["one", "two", "four", "five"]
+
+
+def test_a_site_is_not_judged_again_because_one_more_needs_its_cluster() -> None:
+    site = Entity("HQ", {"host_release": "2022", "host_count": 4, "shared_storage.iscsi": "yes"})
+    answers = {"site": "HQ", "product": "print-server", "survive.host": "yes"}
+    spared = Entity("B", {**answers, "survive.host": "no"})
+    design = Design(sites=(site,), workloads=(Entity("A", answers), spared))
+    before = advise(design, AS_OF)
+    design = with_workload(design, 1, Entity("B", {**answers, "tolerated.outage": 3600}))
+    after = advise(design, AS_OF, before)
+    assert after.decision("platform", "HQ").options is before.decision("platform", "HQ").options
+    for advice, needy in ((before, {"A"}), (after, {"A", "B"})):
+        behind = facts_of(advice, "site", "HQ")["host_cluster_needed"].reference
+        assert {advice.reasons[one].name for one in behind} == needy
+    assert told(after) == told(advise(design, AS_OF))
