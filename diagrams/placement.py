@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
 _AHEAD = 2
 """Machines by which a drawn host may be ahead of one that is not."""
@@ -23,8 +24,7 @@ class Group:
     side: int = -1
 
 
-@dataclass(frozen=True)
-class Stack:
+class Stack(NamedTuple):
     """The machines of one group on one host, by their numbers from 0."""
 
     key: str

@@ -212,7 +212,8 @@ def _links(before: Design, sites: Mapping[str, str]) -> dict[Who, str]:
 
 def _decisions(before: Advice, after: Advice, names: Names) -> tuple[list[Turn], list[Reappraisal]]:
     were: dict[str, DecisionTaken] = {}
-    for one in _only_in(before.decisions, after.decisions):
+    gone, come = _not_shared(before.decisions, after.decisions)
+    for one in gone:
         if names.stays(one.subject, one.name):
             now = names.now(one.subject, one.name)
             key = one.id if now == one.name else decision_id(one.topic, one.subject, now)
@@ -220,7 +221,7 @@ def _decisions(before: Advice, after: Advice, names: Names) -> tuple[list[Turn],
     turns: list[Turn] = []
     verdicts: list[Reappraisal] = []
     known: dict[tuple[int, int], list[tuple[str, str, str]]] = {}
-    for one in after.decisions:
+    for one in come:
         old = were.get(one.id)
         if old is None:
             continue
@@ -263,13 +264,15 @@ def _shifts_of(
     after: Sequence[_T],
     names: Names,
 ) -> tuple[Shift, ...]:
-    return _shifts(statuses(_only_in(before, after)), statuses(_only_in(after, before)), names)
+    gone, come = _not_shared(before, after)
+    return _shifts(statuses(gone), statuses(come), names)
 
 
-def _only_in(these: Sequence[_T], others: Sequence[_T]) -> list[_T]:
+def _not_shared(before: Sequence[_T], after: Sequence[_T]) -> tuple[list[_T], list[_T]]:
     """After a click most things are the very same, taken over with all about their subject."""
-    shared = {*map(id, others)}
-    return [one for one in these if id(one) not in shared]
+    gone = dict(zip(map(id, before), before, strict=True))
+    come = [one for one in after if gone.pop(id(one), None) is None]
+    return [*gone.values()], come
 
 
 def _noted(notes: Iterable[Noted]) -> dict[_Key, str]:

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, partial
 
 from knowledge.advice import Advice, DecisionTaken
+from knowledge.advisor import once_about
 from knowledge.explain.standing import Standing, standing
 from knowledge.verdicts import UNDETERMINED
 
@@ -62,7 +63,7 @@ class Overview:
     def workloads(self) -> dict[str, Outcome]:
         """The outcome of each workload."""
         return {
-            one.name: self._outcome(one.name)
+            one.name: once_about(self.advice, one.name, "outcome", partial(self._outcome, one.name))
             for one in self.advice.design.workloads
             if ("workload", one.name) not in self.left_out
         }

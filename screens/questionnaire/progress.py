@@ -177,13 +177,13 @@ def next_open(
 
 def _given(design: Design, answers: Answers) -> int:
     """Answers given that count; those of the title block and those that nobody chose do not."""
-    links = [resolve("link", link.answers) for link in design.links]
-    known: dict[int, int] = {}
-    total = 0
-    for resolved in (answers.design, *answers.sites.values(), *answers.workloads.values(), *links):
-        if id(resolved) not in known:
-            known[id(resolved)] = sum(map(_counts, resolved.values()))
-        total += known[id(resolved)]
+    entities = [
+        (design.answers, answers.design),
+        *((one.answers, answers.sites[one.name]) for one in design.sites),
+        *((one.answers, answers.workloads[one.name]) for one in design.workloads),
+        *((one.answers, resolve("link", one.answers)) for one in design.links),
+    ]
+    total = sum(_counts(resolved[one]) for given, resolved in entities for one in given)
     return total - (len(design.workloads) if len(design.sites) == 1 else 0)
 
 

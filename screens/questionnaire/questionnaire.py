@@ -18,14 +18,15 @@ from screens.questionnaire import networks as network_questions
 from screens.questionnaire import sections as parts
 from screens.questionnaire.sections import ENVIRONMENT, LINK, MORE, NETWORKS, TITLE_BLOCK, part_of
 from screens.questionnaire.widgets import choices_of, name_key, name_widget, question_widget
+from screens.results.summary_text import folded
 from screens.session import selection as focus
 from screens.session import state as session
 from screens.session.design_edits import (
     WHOLE,
     Place,
     answers_at,
-    entity_places,
     link_places,
+    places_of,
     with_site,
     with_workload,
     without,
@@ -91,7 +92,7 @@ def show() -> DeltaGenerator:
 
 def _chosen(design: Design, entity: str) -> Place | None:
     """Let the architect choose which of the sites, workloads or links to answer for."""
-    places = [one for one in _places(design) if one.entity == entity]
+    places = places_of(design, entity)
     shown = focus.place_of(design, entity)
     if len(places) < 2:
         return shown
@@ -107,10 +108,6 @@ def _chosen(design: Design, entity: str) -> Place | None:
         args=(key,),
     )
     return shown
-
-
-def _places(design: Design) -> tuple[Place, ...]:
-    return (*entity_places(design), *link_places(design))
 
 
 def _show_chosen(key: str) -> None:
@@ -180,12 +177,11 @@ def _buttons(design: Design, place: Place) -> None:
 
 def _remove_button(design: Design, place: Place) -> None:
     here = workloads_at(design, place.names[0]) if place.entity == "site" else ()
-    named = say("list-comma").join(escaped(one) for one in here)
     st.button(
         say("remove"),
         key=f"{place.key}\nremove",
         disabled=bool(here),
-        help=say("site-in-use", workloads=named) if here else None,
+        help=say("site-in-use", workloads=folded(here)) if here else None,
         on_click=_remove,
         args=(place,),
         icon=":material/delete:",

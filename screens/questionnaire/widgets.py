@@ -39,6 +39,7 @@ _FEW = 3
 _USUAL_DURATIONS = ("0", "30 s", "5 min", "15 min", "1 h", "4 h", "1 d", "any")
 _MOST_LISTED = 100
 """Of so many numbers each can be chosen; of more a few are proposed and any can be typed."""
+_NOT_ON_SCREEN = object()
 _JAPANESE_UNITS = {"秒": "s", "分": "min", "時間": "h", "日": "d"}
 
 
@@ -96,12 +97,10 @@ def name_key(place: Place) -> str:
 
 def _seed(key: str, value: str | None) -> None:
     """Let a widget show what the design says, unless it shows an entry that was refused."""
-    on_screen = key in st.session_state
-    refused = _refused()
-    if on_screen and key in refused:
-        return
-    refused.pop(key, None)
-    if not on_screen or st.session_state[key] != value or undisturbed.broken_off():
+    shown = st.session_state.get(key, _NOT_ON_SCREEN)
+    if shown is _NOT_ON_SCREEN:
+        _refused().pop(key, None)
+    if (shown != value or undisturbed.broken_off()) and key not in _refused():
         st.session_state[key] = value
 
 

@@ -269,8 +269,15 @@ def _missing(entity: str, entities: tuple[Entity, ...]) -> list[tuple[Place, Que
 
 def entity_places(design: Design) -> tuple[Place, ...]:
     """Every site and every workload."""
-    sites = tuple(Place("site", (one.name,)) for one in design.sites)
-    return (*sites, *(Place("workload", (one.name,)) for one in design.workloads))
+    return (*places_of(design, "site"), *places_of(design, "workload"))
+
+
+def places_of(design: Design, entity: str) -> tuple[Place, ...]:
+    """Every ``site``, ``workload`` or ``link``."""
+    if entity == "link":
+        return link_places(design)
+    named = design.sites if entity == "site" else design.workloads
+    return tuple(Place(entity, (one.name,)) for one in named)
 
 
 def completed(design: Design) -> Design:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import streamlit as st
 
 from facts.design import Design
-from screens.session.design_edits import WHOLE, Place, entity_places, link_places
+from screens.session.design_edits import WHOLE, Place, entity_places, link_places, places_of
 
 _SHOWN = "focus"
 _LAST = "focus-last"
@@ -14,9 +14,7 @@ _RENAMED = "focus-renamed"
 
 def place_of(design: Design, entity: str) -> Place | None:
     """The site, workload or link whose questions are shown; None if there is none at all."""
-    places = [
-        place for place in (*entity_places(design), *link_places(design)) if place.entity == entity
-    ]
+    places = places_of(design, entity)
     kept: Place | None = st.session_state.get(f"{_SHOWN}-{entity}")
     return kept if kept in places else next(iter(places), None)
 

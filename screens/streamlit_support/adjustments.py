@@ -14,6 +14,7 @@ from screens.streamlit_support import (
     fast_session_state,
     finish_callbacks,
     page_diff,
+    tcp_no_delay,
 )
 
 _LOGGER = logging.getLogger(__name__)
@@ -22,6 +23,7 @@ _ADJUSTMENTS = {
     fast_session_state: "pages with many questions answer more slowly",
     batch_messages: "pages change bit by bit, and more slowly",
     page_diff: "each click sends the whole page, which takes longer",
+    tcp_no_delay: "the first page loads more slowly",
 }
 """Each with what happens without it."""
 
