@@ -43,6 +43,8 @@ def compared(browser: Browser, folder: Path, starts: int) -> Mapping[str, Starts
             )
             with server as started:
                 page = pages.opened(browser, started.address)
+                pages.first_content(page)
+                page.wait_for_timeout(1000)  # ours runs again when the browser has sent its draft
                 content, complete = pages.first_content(page)
                 shown = pages.widgets(page) if name == "advisor" else shown
                 page.context.close()

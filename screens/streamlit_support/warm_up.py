@@ -34,6 +34,8 @@ def make_ready() -> None:
     """Import every screen, read what they say, compile the rules, draw once."""
     sys.setswitchinterval(_EVERY_S)
     gc.set_threshold(*_COLLECT_AFTER)
+    # Else the first element looks up the file of every module, to tell whether a server runs.
+    vars(import_module("streamlit.delta_generator"))["_use_warning_has_been_displayed"] = True
     import_module("screens.page")
     import_module("knowledge.text.catalogue").catalogue()
     import_module("facts.question_bank").questions("site")
