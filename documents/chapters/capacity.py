@@ -33,6 +33,17 @@ def in_brief(context: Context) -> Iterator[str]:
     yield _table(context, ("whom", "load", "remedy"), rows)
 
 
+def reservation(context: Context) -> str:
+    """``tight`` or ``unchecked`` where these rows do not bear out that all is well; else empty."""
+    advice, language = context.advice, context.language
+    verdicts = [words.line_verdict(line, language) for line in of_advice.replication(advice)]
+    for site in context.sites:
+        verdicts += words.load_verdicts(_capacity(context, site), language)
+    if any(one.stands_out for one in verdicts):
+        return "tight"
+    return "unchecked" if any(one.unchecked for one in verdicts) else ""
+
+
 def _verdict(one: words.LoadVerdict) -> tuple[str, str]:
     said = escape(one.text)
     return f"**{said}**" if one.stands_out else said, escape(one.remedy)

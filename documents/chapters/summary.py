@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 
 from documents.chapters.assumptions import Checks
-from documents.chapters.capacity import in_brief
+from documents.chapters.capacity import in_brief, reservation
 from documents.chapters.figures import figure
 from documents.chapters.inputs import set_aside
 from documents.chapters.purchase import purchases
@@ -83,7 +83,7 @@ def _overall(context: Context) -> str:
     advice = context.advice
     refused = obstacles(advice)
     still_open = any(one.provisional and one.shown for one in advice.decisions)
-    said = "refused" if refused else "open" if still_open else "clear"
+    said = "refused" if refused else "open" if still_open else reservation(context) or "clear"
     told = [context.tell(f"summary.{said}")]
     if refused and still_open:
         told.append(context.tell("summary.also-open"))

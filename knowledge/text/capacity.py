@@ -64,12 +64,14 @@ def names_text(names: Sequence[str], language: str) -> str:
 class LoadVerdict:
     """One line on whether a site or a line carries its load, and what would do if it does not.
 
-    It ``stands_out`` where something is, or may be, too small; not where nobody knows.
+    It ``stands_out`` where something is, or may be, too small; not where nobody knows: that is
+    ``unchecked``, in whole or for some machines.
     """
 
     text: str
     remedy: str = ""
     stands_out: bool = False
+    unchecked: bool = False
 
 
 def load_verdicts(capacity: SiteCapacity, language: str) -> Iterator[LoadVerdict]:
@@ -81,7 +83,7 @@ def load_verdicts(capacity: SiteCapacity, language: str) -> Iterator[LoadVerdict
     if not any(one.memory.needed[1] for one in cases):
         key = "nothing-stated" if capacity.hosts else "hosts-open"
         remedy = word(f"capacity.load.{key}.remedy", language)
-        yield LoadVerdict(word(f"capacity.load.{key}", language), remedy)
+        yield LoadVerdict(word(f"capacity.load.{key}", language), remedy, unchecked=True)
     for one in cases:
         when = _when(capacity, one, language)
         if one.memory.needed[1]:
@@ -99,7 +101,7 @@ def line_verdict(replication: Replication, language: str) -> LoadVerdict:
     """Whether a line keeps up with Hyper-V Replica."""
     pace = pace_text(replication, language)
     if replication.worst is None:
-        return LoadVerdict(pace, word("capacity.load.line-open.remedy", language))
+        return LoadVerdict(pace, word("capacity.load.line-open.remedy", language), unchecked=True)
     if replication.worst.verdict == KEEPS_UP:
         return LoadVerdict(pace)
     return LoadVerdict(pace, line_text(replication, language), stands_out=True)
@@ -126,12 +128,13 @@ def _load(capacity: SiteCapacity, case: Case, when: str, language: str) -> LoadV
         remedy = series(filter(None, (remedy, left_out)), language)
     if memory.worst == NOT_STATED:
         each = f"{memory.per_host[1]:,}"
-        return LoadVerdict(say("load.not-stated", language, case=when, memory=each), remedy)
+        text = say("load.not-stated", language, case=when, memory=each)
+        return LoadVerdict(text, remedy, unchecked=True)
     key = memory.worst if memory.worst == memory.best else "open"
     verdict = say(f"load.{key}", language, case=when)
     amounts = amounts_text(memory, language)
     text = say("load.with-amounts", language, verdict=verdict, amounts=amounts)
-    return LoadVerdict(text, remedy, memory.worst != ANY_ORDER)
+    return LoadVerdict(text, remedy, memory.worst != ANY_ORDER, bool(capacity.left_out))
 
 
 def case_text(capacity: SiteCapacity, case: Case, language: str) -> str:

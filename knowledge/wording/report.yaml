@@ -65,6 +65,12 @@ appendices: {en: "Appendices: {names}.", ja: "付録: {names}。"}
 summary.clear:
   en: This design meets all stated requirements with supported configurations.
   ja: 本設計は、提示されたすべての要件を、サポート対象の構成で満たす。
+summary.unchecked:
+  en: This design meets the stated availability requirements with supported configurations. Whether it carries the load is not confirmed, because figures are missing (see Capacity).
+  ja: 本設計は、提示された可用性の要件を、サポート対象の構成で満たす。ただし、未記入の数値があるため、容量が足りるかどうかは確認できていない (「容量の判定」を参照)。
+summary.tight:
+  en: This design uses supported configurations, but **its capacity may not suffice** for the stated requirements (see Capacity).
+  ja: 本設計はサポート対象の構成であるが、提示された要件に対して**容量が不足するおそれがある** (「容量の判定」を参照)。
 summary.open:
   en: "This design is not final: decisions depend on answers that are still missing. They are listed below."
   ja: 本設計は確定していない。未回答の項目があり、その回答によって一部の決定が変わる。未回答の項目は後述する。

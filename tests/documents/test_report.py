@@ -11,7 +11,7 @@ from markdown_it import MarkdownIt
 from documents.markdown import escape, visible
 from documents.report import APPENDICES, appendices, in_one, report
 from facts.answers import GIVEN
-from facts.design import Design
+from facts.design import Design, Entity
 from facts.design_file import parse
 from knowledge.advice import Advice
 from knowledge.advisor import advise
@@ -99,7 +99,7 @@ def test_the_summary_comes_first_and_stands_by_itself() -> None:
     ]
     summary = chapter(text, "1. Summary")
     order = [
-        "meets all stated requirements",
+        "meets the stated availability requirements",
         "- **Main (3 hosts, Windows Server 2019)**: The hosts form a host cluster.",
         "- **PRINT**: If a host fails",
         "- **SQL**: The virtual machines form a guest cluster",
@@ -109,6 +109,25 @@ def test_the_summary_comes_first_and_stands_by_itself() -> None:
     ]
     places = [summary.index(said) for said in order]
     assert places == sorted(places)
+
+
+@pytest.mark.parametrize(
+    ("host", "machine", "said"),
+    [
+        ({}, {}, "Whether it carries the load is not confirmed"),
+        ({"host_memory": 256, "host_cores": 8}, {"memory": 8, "processors": 4}, "meets all stated"),
+        ({"host_memory": 256, "host_cores": 2}, {"memory": 8, "processors": 64}, "may not suffice"),
+    ],
+)
+def test_the_first_sentence_claims_no_more_than_capacity_bears_out(host, machine, said):
+    site = Entity(
+        "S", {"host_release": "2022", "host_count": 2, "shared_storage.fc-san": "yes"} | host
+    )
+    workload = Entity(
+        "A", {"site": "S", "product": "print-server", "survive.host": "yes"} | machine
+    )
+    advice = advise(Design(sites=(site,), workloads=(workload,)), "2026-11-22")
+    assert said in chapter(report(advice, "en"), "1. Summary").partition("###")[0]
 
 
 REFUSED = {
