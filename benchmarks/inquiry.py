@@ -1,8 +1,9 @@
 """Time of the inquiries into the reference design.
 
-*Lifts* are what would have to change for an option that is not suitable for sure; *runs* are the
-variations of the design looked at for one option. *Flips* are the answers that the choices hang
-on, of all decisions shown. *Open questions* are sorted by whether an answer could change a choice.
+*Lifts* are what would have to change for an option that is not suitable for sure, searched as the
+page does; *runs* are the variations of the design looked at for one option. *Flips* are the answers
+that the choices hang on, of all decisions shown. *Open questions* are sorted by whether an answer
+could change a choice.
 
 Every design is measured in a process of its own, its flips first. Before each further measurement
 all that inquiries found out about the design is forgotten; what the rules conclude from which
@@ -75,7 +76,7 @@ def measured(name: str, every: int) -> Measured:
     chosen = options[::every]
     lifts, searches = [], []
     for one in chosen:
-        search = WhatIf(Trials(design, estates.AS_OF), *one)
+        search = WhatIf(Trials(design, estates.AS_OF), *one, sensible=True)
         took, answered = _timed(partial(search.answer, changeable(design)))
         lifts.append(took)
         searches.append((search.runs, answered))

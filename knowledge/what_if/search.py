@@ -100,6 +100,7 @@ class WhatIf:
         points = self._trials.relevant(may_change, self._decision)
         if self._hopeless((), points):
             return Answered((), len(points), never=True)
+        points = self._with_others(points)
         found: list[Lift] = []
         for size in range(1, ALWAYS + 2):
             if found and size > ALWAYS:
@@ -125,6 +126,7 @@ class WhatIf:
         try:
             if self._hopeless((), points):
                 return Answered((), len(points), never=True)
+            points = self._with_others(points)
             while size < ALWAYS and all(one.gives_up for one in found):
                 found += self._lifts(points, size + 1, [one.points for one in found])
                 size += 1
@@ -212,6 +214,10 @@ class WhatIf:
                 if self._lifted((*fixed, (point, value))):
                     yield (*fixed, (point, value))
                     break
+
+    def _with_others(self, points: Iterable[Point]) -> list[Point]:
+        """Left unknown, an answer that is never changed would raise hopes that nothing fulfils."""
+        return [one for one in points if self._others(one)]
 
     def _others(self, point: Point) -> list[Value]:
         """Other values than the present one, the nearest first."""

@@ -28,8 +28,9 @@ EXAMPLE = "two-workgroup-hosts-2022"
 DECISION = "second_copy/workload:LOGISTICS"
 LOST = f"{DECISION}\nnothing"
 CHANGE, CHECK = f"change\n{LOST}", f"check\n{DECISION}"
-DEPLOYMENT = Point("workload", ("LOGISTICS",), "deployment")
-APPLY, TAKE_BACK = f"apply\n{LOST}\n{DEPLOYMENT}", "applied-undo"
+# a host cluster of 2022 takes a domain and shared storage, and then needs no second copy
+DOMAIN, SAN = (Point("site", ("Branch",), one) for one in ("host_trust", "shared_storage.fc-san"))
+APPLY, TAKE_BACK = f"apply\n{LOST}\n{DOMAIN}\n{SAN}", "applied-undo"
 
 
 def lost_option(open_page: OpenPage, language: str, **options: str) -> Page:
@@ -66,12 +67,12 @@ def test_a_lost_option_is_won_with_one_click_and_lost_again(
     if not widget(page, CHANGE).count():
         unfold(page, LOST)
     part = unfold(page, CHANGE)
-    expect(part).to_contain_text(point_words(DEPLOYMENT, language))
+    expect(part).to_contain_text(point_words(SAN, language))
     widget(page, APPLY).get_by_role("button").first.click()
     settle(page)
     assert word("verdict.suitable", language) in head(page, LOST)
     notice = page.locator(f".{class_of('applied')}")
-    expect(notice).to_contain_text(point_words(DEPLOYMENT, language))
+    expect(notice).to_contain_text(point_words(SAN, language))
     expect(notice).to_be_in_viewport()
     widget(page, TAKE_BACK).get_by_role("button").first.click()
     settle(page)
@@ -83,7 +84,8 @@ def test_a_lost_option_is_won_with_one_click_and_lost_again(
 def test_it_is_done_with_the_keyboard_alone(open_page: OpenPage) -> None:
     page = open_page("en")
     open_example(page, "en", EXAMPLE)
-    for key in (LOST, CHANGE):
+    tab(page, "advice", "en")
+    for key in (f"{DECISION}\nothers", LOST, CHANGE):
         widget(page, key).locator("summary").first.focus()
         page.keyboard.press("Enter")
         settle(page)
