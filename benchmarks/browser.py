@@ -45,7 +45,7 @@ class Extent:
 
     designs: tuple[str, ...] = ("reference", "200 workloads")
     clicks: int = 20
-    starts: int = 7
+    starts: int = 15
     users: int = 20
     seconds: int = 60
 

@@ -22,6 +22,7 @@ Format = Literal["svg", "png"]
 PIXELS_PER_INCH = 144
 _ANCHOR = re.compile(rb'(<g id="a_[^"]*?_)\d+(">)')
 _UNSEEN = re.compile(r"<(?:!--.*?--|title>[^<]*</title|a [^>]*|/a|g id=[^>]*|/g)>\n?", re.DOTALL)
+_NO_SPACE_TO_KEEP = re.compile(r' xml:space="preserve"(?=[^>]*>[^ <]+(?: [^ <]+)*<)')
 _JAPANESE = re.compile("[\u3040-\u30ff\u3400-\u9fff\uff01-\uff9f]")
 _ONE_AT_A_TIME = threading.Lock()
 """Graphviz keeps state of the whole process."""
@@ -47,6 +48,7 @@ def minified(svg: str) -> str:
     start = svg.index(">", svg.index("<g "))
     font = f' font-family="{FONTS}"'
     shapes = _UNSEEN.sub("", svg[start : svg.rindex("</g>")]).replace(font, "").replace(">\n", ">")
+    shapes = _NO_SPACE_TO_KEEP.sub("", shapes.replace(' text-anchor="start"', ""))
     return f"{svg[svg.index('<svg') : start]}{font}{shapes}</g></svg>"
 
 
