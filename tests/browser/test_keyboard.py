@@ -89,7 +89,9 @@ def test_everything_can_be_done_with_keys(open_page: OpenPage, language: str) ->
     # the reasons of an option
     recommended = word("verdict.recommended", language)
     option = page.get_by_role("tabpanel").locator("details").filter(has_text=recommended).first
-    keyboard.reach(word("screens.tab.advice", language), "tab")
+    keyboard.reach(word("screens.tab.overview", language), "tab")
+    for key in ("ArrowRight", "ArrowRight", "Enter"):
+        keyboard.press(key)
     keyboard.reach(recommended, "summary")
     keyboard.press("Enter")
     expect(option).to_have_attribute("open", "")
