@@ -1,6 +1,7 @@
 """Measures, and writes docs/figures.md: ``python -m benchmarks [PART ...]``.
 
-Parts: commands, engine, inference, inquiry, browser (which needs Chromium); all without a name.
+Parts: commands, engine, inference, inquiry, large-inputs, browser (which needs Chromium); all
+without a name.
 """
 
 from __future__ import annotations
@@ -8,7 +9,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Iterable, Mapping
 
-from benchmarks import browser, commands, engine, inference, inquiry
+from benchmarks import browser, commands, engine, inference, inquiry, large_inputs
 from benchmarks.figures import Figure, put
 
 PARTS: Mapping[str, Callable[[], Iterable[Figure]]] = {
@@ -16,6 +17,7 @@ PARTS: Mapping[str, Callable[[], Iterable[Figure]]] = {
     "engine": engine.figures,
     "inference": inference.figures,
     "inquiry": inquiry.figures,
+    "large-inputs": large_inputs.figures,
     "browser": browser.figures,
 }
 

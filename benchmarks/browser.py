@@ -5,10 +5,10 @@ script's run is over, and for 150 ms nothing of the page has changed. The page n
 (``watched.js``); nobody outside has to look in between. *Known* answers are given in turn and
 change the advice each time; *new* ones are typed, change it too, and have never been given before.
 
-*Bare* is a Streamlit app with as many widgets of each kind as our page shows at that moment, a text
-that repeats the answer, and the drawing of the same design as a picture, redrawn with the answer
-where ours shows the drawings (``bare_app.py``). Both run on the same machine in pages of the same
-Chromium and are clicked in turn, so that whatever else the machine does falls on both alike.
+*Bare* is Streamlit without our adjustments (``screens/streamlit_support``), with as many widgets of
+each kind as our page shows at that moment, a text that repeats the answer, and a finished picture
+of the same design, marked with the answer where ours shows a drawing (``bare_app.py``). Both run in
+pages of the same Chromium and are clicked in turn, so that what else the machine does hits both.
 
 *Start* is the time from the start of the process; ``starts.py`` and ``crowd.py`` say the rest.
 """

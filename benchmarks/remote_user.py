@@ -6,6 +6,7 @@ import json
 import math
 import random
 import time
+from contextlib import ExitStack
 from typing import NamedTuple
 
 from streamlit.components.v2.bidi_component.main import _make_trigger_id
@@ -35,7 +36,8 @@ class RemoteUser:
 
     def __init__(self, address: str, seed: int) -> None:
         stream = f"ws{address.removeprefix('http')}_stcore/stream"
-        self._socket = connect(stream, max_size=None, proxy=None)
+        self._open = ExitStack()
+        self._socket = self._open.enter_context(connect(stream, max_size=None, proxy=None))
         self._chance = random.Random(seed)
         self._shown: dict[tuple[int, ...], ForwardMsg] = {}
         self._run_id = ""
@@ -47,7 +49,7 @@ class RemoteUser:
         self._run(WidgetState(id=draft, json_trigger_value=nothing))
 
     def close(self) -> None:
-        self._socket.close()
+        self._open.close()
 
     def press(self, key: str) -> None:
         self._run(WidgetState(id=self._id(key), trigger_value=True))

@@ -8,7 +8,7 @@ import pytest
 
 from facts.inventory.reading import read, read_text
 from facts.inventory.records import Inventory
-from tests.support.workbooks import workbook
+from tests.support.workbooks import wide_inventory, workbook
 
 VINFO = """\
 VM,Powerstate,Template,SRM Placeholder,CPUs,Memory,NICs,Disks,Total disk capacity MiB,\
@@ -211,14 +211,7 @@ def test_an_unknown_table_asks_for_its_columns() -> None:
 @pytest.mark.slow
 def test_ten_thousand_machines_with_all_columns_fit_in_memory() -> None:
     """By the memory of this process, as a file of RVTools has them."""
-    more = [f"Attribute {number}" for number in range(86)]
-    heading = ["VM", "Powerstate", "CPUs", "Memory", "Provisioned MiB", "VM UUID", "Host", *more]
-    rows = [
-        [f"M{number}", "poweredOn", 2, 8192, 102400, f"u{number}", "esx01", *more]
-        for number in range(10_000)
-    ]
-    content = workbook({"vInfo": [heading, *rows]})
-    del rows
+    content = wide_inventory(10_000)
     tracemalloc.start()
     found = read([("a.xlsx", content)])
     assert tracemalloc.get_traced_memory()[1] < 300_000_000

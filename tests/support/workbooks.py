@@ -51,3 +51,14 @@ def _cell(value: object) -> str:
     if isinstance(value, (int, float)) and not isinstance(value, bool):
         return f"<c><v>{value}</v></c>"
     return f'<c t="inlineStr"><is><t>{escape(str(value))}</t></is></c>'
+
+
+def wide_inventory(machines: int) -> bytes:
+    """A list of so many machines with as many columns as RVTools writes."""
+    more = [f"Attribute {number}" for number in range(86)]
+    heading = ["VM", "Powerstate", "CPUs", "Memory", "Provisioned MiB", "VM UUID", "Host", *more]
+    rows: list[list[object]] = [
+        [f"M{number}", "poweredOn", 2, 8192, 102400, f"u{number}", "esx01", *more]
+        for number in range(machines)
+    ]
+    return workbook({"vInfo": [heading, *rows]})
