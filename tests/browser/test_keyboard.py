@@ -84,7 +84,7 @@ def test_everything_can_be_done_with_keys(open_page: OpenPage, language: str) ->
     keyboard.choose(product.title[language], product.words["print-server"][language])
     summary = page.get_by_test_id("stMain")
     expect(page.locator(".st-key-summary")).to_be_visible()
-    expect(summary).not_to_contain_text(word("screens.waiting", language))
+    expect(summary).not_to_contain_text(word("screens.lead.waiting", language))
 
     # the reasons of an option
     recommended = word("verdict.recommended", language)
@@ -118,9 +118,9 @@ def test_everything_can_be_done_with_keys(open_page: OpenPage, language: str) ->
 
     # undo without going there: the product is not answered any more
     keyboard.press("Alt+z")
-    expect(summary).to_contain_text(word("screens.waiting", language))
+    expect(summary).to_contain_text(word("screens.lead.waiting", language))
     keyboard.press("Alt+y")
-    expect(summary).not_to_contain_text(word("screens.waiting", language))
+    expect(summary).not_to_contain_text(word("screens.lead.waiting", language))
 
     # the other language
     other = next(one for one in LANGUAGES if one != language)
