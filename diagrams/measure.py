@@ -10,7 +10,7 @@ import unicodedata
 from functools import lru_cache
 from math import fsum
 
-from facts.visible_text import signs
+from facts.visible_text import signs, visible
 
 _WIDTHS = {
     0.28: "!',.:;`|ijl ",
@@ -52,9 +52,9 @@ def fitted(text: str, room: float, size: int, most: int = 2, bold: bool = False)
     What hides or reverses is spelt out. An empty text is one empty line.
     """
     factor = size * (_BOLD if bold else 1)
-    rest = _trimmed(signs(text))
-    if points(line := "".join(rest), size, bold) < room - 1:
+    if points(line := visible(text).strip(" "), size, bold) < room - 1:
         return (line,)
+    rest = _trimmed(signs(text))
     lines: list[str] = []
     while rest:
         if len(lines) == most - 1:

@@ -7,6 +7,7 @@ the same height, and lines run where no box stands.
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import lru_cache
 
 import graphviz
 
@@ -24,6 +25,8 @@ _LEAST_WIDTH = 440
 _ARROW, _TEE = 7, 2
 """Points that heads of lines take."""
 _INCH = 72
+_quoted = lru_cache(256)(graphviz.quoting.quote)
+"""For colours and styles, which are few."""
 
 
 class PhysicalView:
@@ -169,5 +172,8 @@ class PhysicalView:
         if mark:
             x, y = middle_of(points)
             attributes |= {"label": mark.strip(), "lp": f"{x:g},{self.layout.height - y:g}"}
+        written = {name: _quoted(value) for name, value in attributes.items()}
         pos = spline(points, self.layout.height, head if edge.both_ways else 0, head)
-        self.graph.edge(edge.source, edge.target, pos=pos, **attributes)
+        written["pos"] = f'"{pos}"'
+        listed = " ".join(map("=".join, sorted(written.items())))
+        self.graph.body.append(f"\t{edge.source} -> {edge.target} [{listed}]\n")

@@ -144,7 +144,7 @@ def highlights(view: str, language: str) -> Highlights:
     key = (view, language)
     if key not in made:
         advice = session.advice()
-        shown = set(VIEWS[view].decisions(advice))
+        shown = VIEWS[view].shown(advice)
         decisions = {one.id: one for one in advice.decisions if one.id in shown}
         made[key] = Highlights(decisions, language)
     found = made[key]

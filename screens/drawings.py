@@ -181,14 +181,14 @@ def _image(shown: Picture) -> None:
 
 
 def _files(shown: Picture) -> None:
-    """The drawing as files; pixels are only drawn when they are asked for."""
+    """The drawing as files, made on demand: the browser fetches finished ones at every click."""
     if shown.svg:
-        _download(shown, "svg", shown.svg.encode("utf-8"), "image/svg+xml")
+        _download(shown, "svg", lambda: shown.svg.encode("utf-8"), "image/svg+xml")
         _download(shown, "png", lambda: shown.png, "image/png")
-    _download(shown, "dot", shown.dot.encode("utf-8"), "text/vnd.graphviz")
+    _download(shown, "dot", lambda: shown.dot.encode("utf-8"), "text/vnd.graphviz")
 
 
-def _download(shown: Picture, kind: str, data: bytes | Callable[[], bytes], mime: str) -> None:
+def _download(shown: Picture, kind: str, data: Callable[[], bytes], mime: str) -> None:
     st.download_button(
         say(f"download.{kind}"),
         data,
