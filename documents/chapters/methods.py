@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from documents.writing.context import Context
 from documents.writing.markdown import bullets, escape, prose, table
 from knowledge.estate.blueprint.model import Event
-from knowledge.search.proposals.methods import MAIN_COPIES, Method, MethodTable, alike
+from knowledge.search.proposals.methods import MAIN_COPIES, Method, MethodTable, alike, method_table
 from knowledge.text.search.methods import (
     caveats,
     columns,
@@ -27,7 +27,7 @@ def section(context: Context) -> Iterator[str]:
     notes: list[str] = []
     monitoring = []
     for names in leading:
-        methods = MethodTable(context.advice, names[0], context.text("methods.new-site"))
+        methods = method_table(context.advice, names[0], context.text("methods.new-site"))
         yield f"**{context.whom(names)}**"
         yield from tables(context, methods, for_print=True)
         notes += caveats(methods, language)

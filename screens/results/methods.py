@@ -9,7 +9,14 @@ import streamlit as st
 
 from facts.visible_text import visible
 from knowledge.estate.blueprint.model import Event
-from knowledge.search.proposals.methods import MAIN_COPIES, METHODS, Method, MethodTable, alike
+from knowledge.search.proposals.methods import (
+    MAIN_COPIES,
+    METHODS,
+    Method,
+    MethodTable,
+    alike,
+    method_table,
+)
 from knowledge.text.estate.assessment import step_text
 from knowledge.text.search.methods import (
     MethodText,
@@ -88,10 +95,7 @@ def _show_used() -> None:
 
 
 def _show_workload(index: Index, name: str, names: Sequence[str]) -> None:
-    new_site = ui_text("methods.new-site")
-    table = index.advice.once(
-        f"methods {new_site} {name}", lambda: MethodTable(index.advice, name, new_site)
-    )
+    table = method_table(index.advice, name, ui_text("methods.new-site"))
     with st.container(border=True, gap="xsmall"):
         st.markdown(f"## {escaped(name)}", anchors=False)
         if others := [other for other in names if other != name]:

@@ -154,6 +154,11 @@ def chosen_method(workload: Workload, event: Event) -> str:
     return HYPER_V_REPLICA if copy and copy.kind == HYPER_V_REPLICA else ""
 
 
+def method_table(advice: Advice, name: str, new_site: str) -> MethodTable:
+    """The table of a workload, shared by all readers of an advice."""
+    return advice.once(f"methods {new_site} {name}", lambda: MethodTable(advice, name, new_site))
+
+
 class MethodTable:
     """The methods for one workload of an advice; each is tried when it is first asked for.
 

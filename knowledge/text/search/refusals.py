@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
+from functools import partial
 
 from facts.answers import ASSUMED
 from knowledge.advice import Advice, DecisionTaken, Option, Reason
@@ -269,7 +270,10 @@ def _causes_if_offered(advice: Advice, decision: DecisionTaken, option: Option) 
     if not gaps:
         return reasons
     entity, _, name = gaps[0].entity.partition(":")
-    trial = advice_after(advice, [(Point(entity, (name,), gaps[0].question), "yes")])
+    point = Point(entity, (name,), gaps[0].question)
+    work = partial(advice_after, advice, [(point, "yes")])
+    # many workloads may lack the same thing of their site, and each trial judges all of them
+    trial = advice.once(f"offered {point}", work) if entity == "site" else work()
     offered = trial.decision(decision.topic, decision.name).option(option.id)
     if offered.high not in BARRING:
         return reasons
