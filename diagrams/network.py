@@ -25,8 +25,9 @@ from diagrams.canvas import (
     Colours,
     Rect,
 )
-from diagrams.network_model import ATTACHED, INSIDE, Box, Group, HostNetworks, Plug
+from diagrams.network_model import ATTACHED, INSIDE, Box, Group, HostNetworks
 from facts.visible_text import visible
+from knowledge.estate.blueprint.cable_plan import Port
 from knowledge.estate.blueprint.choices import Firmness
 from knowledge.estate.blueprint.model import Blueprint
 
@@ -72,18 +73,17 @@ def _lines(host: HostNetworks) -> Iterator[str]:
     yield line(host.text("title"), visible(host.title), host.headline)
     yield line(host.name, host.release, host.hosts, host.shortage)
     for group in host.groups:
-        way = (describe(group.switch), describe(group.team) if group.plugs else group.team.name)
+        way = (describe(group.switch), describe(group.team) if group.ports else group.team.name)
         for box in group.networks:
             yield line(box.name, host.mark(box), box.detail, box.remark, *way, *box.warning[:1])
         names = host.joined(network.name for network in group.networks)
-        for plug in group.plugs:
-            name = host.text("port", number=plug.port.number)
-            yield line(name, names, plug.speed, plug.vlan, plug.other_end)
+        for port in group.ports:
+            name = host.text("port", number=port.number)
+            yield line(name, names, host.speed(port), host.vlan(port), host.other_end(port.switch))
     if host.storage and host.storage.kind in (*ATTACHED, *INSIDE):
         yield line(host.text("disks"), describe(host.storage))
-    ends = {plug.port.switch: plug.other_end for group in host.groups for plug in group.plugs}
     for target, switches in host.targets:
-        yield line(target.name, host.mark(target), host.joined(ends[n] for n in switches))
+        yield line(target.name, host.mark(target), host.joined(map(host.other_end, switches)))
     yield from host.without[:1]
 
 
@@ -99,7 +99,7 @@ class _Drawing:
     def draw(self) -> Canvas:
         self._frames()
         row = 0
-        cables: list[tuple[Plug, float]] = []
+        cables: list[tuple[Port, float]] = []
         for group in self.host.groups:
             ys = [self._y(row + offset) for offset in range(len(group.networks))]
             cables += self._group(group, ys)
@@ -107,8 +107,8 @@ class _Drawing:
         if self.disks:
             self._disks(self.disks, self._y(row))
         self._switches(cables)
-        for plug, y in cables:
-            self._port(plug, y)
+        for port, y in cables:
+            self._port(port, y)
         self._legend()
         return self.canvas
 
@@ -157,59 +157,59 @@ class _Drawing:
             for (text, colour), down in zip(below, others, strict=True):
                 canvas.text((left, down), room, text, colour)
 
-    def _group(self, group: Group, ys: Sequence[float]) -> list[tuple[Plug, float]]:
+    def _group(self, group: Group, ys: Sequence[float]) -> list[tuple[Port, float]]:
         """Networks with their virtual switch and team; returns where their ports belong."""
         canvas, middle = self.canvas, (ys[0] + ys[-1]) / 2
-        port_ys = _spread(middle, len(group.plugs), _PORT_PITCH + 16 * (len(ys) > 1))
+        port_ys = _spread(middle, len(group.ports), _PORT_PITCH + 16 * (len(ys) > 1))
         height = ys[-1] - ys[0] + self.band
         top = middle - height / 2
         with canvas.part("cables"):
             for network, y in zip(group.networks, ys, strict=True):
-                end = _TEAM[0] if group.plugs and not group.switch else _SWITCH[0]
+                end = _TEAM[0] if group.ports and not group.switch else _SWITCH[0]
                 colour = _LOOKS.get(network.kind, _STORAGE_LOOK)[0][0]
                 canvas.line([(_ROWS.right, y), (end, y)], colour, 4)
             if group.switch:
                 canvas.line([(sum(_SWITCH), middle), (_TEAM[0], middle)], NAVY, 4)
-            for plug, y in zip(group.plugs, port_ys, strict=True):
-                canvas.line([(sum(_TEAM), y), (_PORT[0], y)], _path_colour(plug))
+            for port, y in zip(group.ports, port_ys, strict=True):
+                canvas.line([(sum(_TEAM), y), (_PORT[0], y)], _path_colour(port))
         for network, y in zip(group.networks, ys, strict=True):
             self._network(network, y)
         if group.switch:
             rect = Rect(_SWITCH[0], top, _SWITCH[1], height)
             self._box("virtual-switch", rect, group.switch, (BLUE[0], WHITE))
-        if group.plugs:
+        if group.ports:
             self._box("team", Rect(_TEAM[0], top, _TEAM[1], height), group.team, GREY)
         else:
             rect = Rect(_SWITCH[0], top, _HOST.right - 14 - _SWITCH[0], height)
             with canvas.part("no-ports"):
                 self._outline(rect, group.team, GREY)
                 canvas.text(rect.centre, rect.width - 20, group.team.name, align="centre")
-        return list(zip(group.plugs, port_ys, strict=True))
+        return list(zip(group.ports, port_ys, strict=True))
 
     def _box(self, kind: str, rect: Rect, box: Box, colours: Colours) -> None:
         with self.canvas.part(kind, box.kind):
             self._outline(rect, box, colours)
             self._labels(rect, box)
 
-    def _port(self, plug: Plug, y: float) -> None:
-        canvas, (left, width), colour = self.canvas, _PORT, _path_colour(plug)
-        number = str(plug.port.number)
+    def _port(self, port: Port, y: float) -> None:
+        canvas, (left, width), colour = self.canvas, _PORT, _path_colour(port)
+        number = str(port.number)
         with canvas.part("port", number, 1):
             canvas.box(Rect(left, y - 17, width, 34), WHITE, colour, 3, "box")
             canvas.box(Rect(left, y - 17, 40, 34), colour, form="box")
             ink = "#000000" if colour == PATHS[1] else WHITE
             canvas.text((left + 20, y), 38, number, ink, bold=True, align="centre")
-            canvas.text((left + 48, y), width - 52, plug.speed)
-            canvas.text((left + width + 10, y - 18), 110, plug.vlan, MUTED)
+            canvas.text((left + 48, y), width - 52, self.host.speed(port))
+            canvas.text((left + width + 10, y - 18), 110, self.host.vlan(port), MUTED)
 
-    def _switches(self, cables: Sequence[tuple[Plug, float]]) -> None:
+    def _switches(self, cables: Sequence[tuple[Port, float]]) -> None:
         """Each cable joins the rail of its switch, or leads to the other host."""
         canvas, host = self.canvas, self.host
         self._targets()
         with canvas.part("cables"):
             for switch in reversed(host.switches):
                 (x, y), rail, colour = _SWITCHES[switch - 1], _RAILS[switch - 1], PATHS[switch - 1]
-                ys = [down for plug, down in cables if plug.port.switch == switch]
+                ys = [down for port, down in cables if port.switch == switch]
                 canvas.line([(rail, min(y, *ys)), (rail, max(y, *ys))], colour)
                 canvas.line([(rail, y), (x, y), (x, 214), (1440, 214), (1440, 196)], colour)
                 for down in ys:
@@ -223,20 +223,20 @@ class _Drawing:
                 icons.users(canvas, 1440, 170)
                 name = host.text("users" if host.host_count == 1 else "users-and-hosts")
                 canvas.text((1440, 126), _STORAGE_AREA.width, name, align="centre")
-        if direct := [(plug, y) for plug, y in cables if not plug.port.switch]:
+        if direct := [(port, y) for port, y in cables if not port.switch]:
             self._partner(direct)
 
-    def _partner(self, cables: Sequence[tuple[Plug, float]]) -> None:
+    def _partner(self, cables: Sequence[tuple[Port, float]]) -> None:
         canvas, top, bottom = self.canvas, cables[0][1] - 40, cables[-1][1] + 40
         rect = Rect(_STORAGE_AREA.left, top, _STORAGE_AREA.width, bottom - top)
         x, y = rect.centre
         with canvas.part("cables"):
-            for plug, down in cables:
-                canvas.line([(sum(_PORT), down), (rect.left, down)], _path_colour(plug), 4)
+            for port, down in cables:
+                canvas.line([(sum(_PORT), down), (rect.left, down)], _path_colour(port), 4)
         with canvas.part("partner"):
             canvas.box(rect, LANE, EDGE)
             icons.server(canvas, x, y - 18, 160, 42)
-            canvas.text((x, y + 26), rect.width - 10, cables[0][0].other_end, align="centre")
+            canvas.text((x, y + 26), rect.width - 10, self.host.other_end(0), align="centre")
 
     def _targets(self) -> None:
         """Storage behind the switches; it gives way to the other end of direct cables."""
@@ -311,8 +311,8 @@ def _spread(middle: float, count: int, pitch: float = _LINE) -> list[float]:
     return [middle + (number - (count - 1) / 2) * pitch for number in range(count)]
 
 
-def _path_colour(plug: Plug) -> str:
-    return PATHS[plug.port.switch - 1] if plug.port.switch else PINK[0]
+def _path_colour(port: Port) -> str:
+    return PATHS[port.switch - 1] if port.switch else PINK[0]
 
 
 def _mark_colour(box: Box) -> str:

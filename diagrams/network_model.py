@@ -36,23 +36,13 @@ class Box:
 
 
 @dataclass(frozen=True, slots=True)
-class Plug:
-    """A port in words; ``other_end`` is a switch, or the host that a direct cable leads to."""
-
-    port: Port
-    speed: str
-    vlan: str
-    other_end: str
-
-
-@dataclass(frozen=True, slots=True)
 class Group:
-    """Networks on the same ports. Without ``plugs``, ``team`` says why it has none."""
+    """Networks on the same ports. Without ``ports``, ``team`` says why it has none."""
 
     networks: tuple[Box, ...]
     switch: Box | None
     team: Box
-    plugs: tuple[Plug, ...]
+    ports: tuple[Port, ...]
 
 
 class HostNetworks:
@@ -91,12 +81,28 @@ class HostNetworks:
 
     def joined(self, texts: Iterable[str]) -> str:
         """The texts that are not empty, with commas."""
-        present = [text for text in texts if text]
-        return comma_list(present, self.language)
+        return comma_list(filter(None, texts), self.language)
 
     def mark(self, box: Box) -> str:
         """The label of a box that is not firm; empty for a firm one."""
         return "" if box.firmness is Firmness.FIRM else self.text(box.firmness)
+
+    def speed(self, port: Port) -> str:
+        """The speed of a port in words."""
+        return self.text(f"speed.{port.speed}")
+
+    def vlan(self, port: Port) -> str:
+        """The VLAN of a port, or that it is a trunk; empty where that is not known yet."""
+        if "guest-service" in port.networks:
+            return phrase("cables.trunk", self.language)
+        return self.text("vlan", number=port.vlan) if port.vlan else ""
+
+    def other_end(self, switch: int) -> str:
+        """A physical switch, or for 0 the host that a direct cable leads to."""
+        if switch:
+            return phrase("cables.switch", self.language, letter="AB"[switch - 1])
+        partner = host_name(self.blueprint.sites[self.site].role, self.cluster.hosts_before + 2)
+        return self.text("direct", host=partner)
 
     @property
     def headline(self) -> str:
@@ -179,7 +185,7 @@ class HostNetworks:
                 tuple(map(self._network, kinds)),
                 self._switch(switch),
                 Box(team.option, self.text(f"team.{team.option}"), firmness=team.firmness),
-                tuple(map(self._plug, ports)),
+                tuple(ports),
             )
 
     def _unconnected(self) -> Iterator[Group]:
@@ -252,17 +258,6 @@ class HostNetworks:
             return None
         detail = self.text(f"switch.{choice.option}")
         return Box(choice.option, self.text("switch"), detail, choice.firmness)
-
-    def _plug(self, port: Port) -> Plug:
-        vlan = self.text("vlan", number=port.vlan) if port.vlan else ""
-        if "guest-service" in port.networks:
-            vlan = phrase("cables.trunk", self.language)
-        if port.switch:
-            other_end = phrase("cables.switch", self.language, letter="AB"[port.switch - 1])
-        else:
-            partner = host_name(self.blueprint.sites[self.site].role, self.cluster.hosts_before + 2)
-            other_end = self.text("direct", host=partner)
-        return Plug(port, self.text(f"speed.{port.speed}"), vlan, other_end)
 
     def _storage(self) -> Box | None:
         kind = self.cluster.storage.kind

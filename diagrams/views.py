@@ -65,31 +65,20 @@ def _physical(advice: Advice, language: str) -> list[ViewPage]:
     return [_page(picture, index) for index in range(len(picture.pages) or 1)]
 
 
-def _networks_at(advice: Advice, site: str, language: str) -> list[ViewPage]:
-    """One page for a site, or one for each way in which its clusters are connected."""
-    alike: dict[tuple[Port, ...], list[str]] = {}
-    for cluster in blueprint_of(advice).clusters_at(site):
-        alike.setdefault(cluster.host.ports, []).append(cluster.name)
-    pages = []
-    for names in alike.values():
-        shown = names if len(alike) > 1 else []
-        about = (
-            blueprint_of(advice.of_cluster(names[0]) if shown else advice),
-            site,
-            language,
-            shown,
-        )
-        title = ", ".join(shown) or site
-        pages.append(
-            ViewPage(title, partial(network_canvas, *about), partial(network_text, *about))
-        )
-    return pages
-
-
 def network_pages(advice: Advice, language: str) -> list[ViewPage]:
-    """The pages of the network view; none without a site."""
-    sites = blueprint_of(advice).sites
-    return [page for site in sites for page in _networks_at(advice, site, language)]
+    """One page for each site, or for each way in which its clusters are connected."""
+    blueprint, pages = blueprint_of(advice), []
+    for site in blueprint.sites:
+        alike: dict[tuple[Port, ...], list[str]] = {}
+        for cluster in blueprint.clusters_at(site):
+            alike.setdefault(cluster.host.ports, []).append(cluster.name)
+        for names in alike.values():
+            shown = names if len(alike) > 1 else []
+            own = blueprint_of(advice.of_cluster(names[0])) if shown else blueprint
+            canvas = partial(network_canvas, own, site, language, shown)
+            words = partial(network_text, own, site, language, shown)
+            pages.append(ViewPage(", ".join(shown) or site, canvas, words))
+    return pages
 
 
 def _network(advice: Advice, language: str) -> list[ViewPage]:

@@ -75,10 +75,5 @@ def _route(
         words = texts("received.copies", topology.language, count=sum(sent))
         canvas.text((middle, y - 20), room, words, PINK[0], bold=True, align="centre")
         if line := topology.lines.get(frozenset(sites)):
-            canvas.text(
-                (middle, y + 20),
-                room,
-                line.speed if line.stated else line.note,
-                MUTED,
-                align="centre",
-            )
+            words = (line.speed,) if line.stated else line.note
+            canvas.text((middle, y + 20), room, words, MUTED, align="centre")

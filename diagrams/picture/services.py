@@ -71,10 +71,11 @@ def _importance(workload: Workload) -> tuple[object, ...]:
 
 def _service(blueprint: Blueprint, workload: Workload, language: str) -> Service:
     kind, title = _kind(workload), _title(workload.name, language)
-    here = [vm for vm in workload.machines_as(Role.MEMBER, Role.STANDBY) if _is_home(workload, vm)]
+    running = workload.machines_as(Role.MEMBER, Role.STANDBY)
+    here = [vm for vm in running if vm.cluster == workload.cluster]
     disks = ""
-    if kind == "guest-cluster" and (storage := blueprint.choice("guest_storage", workload.name)):
-        disks = option_label("guest_storage", storage.option, language) if storage.option else ""
+    if kind == "guest-cluster" and (way := blueprint.choice("guest_storage", workload.name).option):
+        disks = option_label("guest_storage", way, language)
     method = f"method.{workload.deployment}" if kind in ("database", "servers") else ""
     return Service(
         kind,
@@ -89,22 +90,14 @@ def _service(blueprint: Blueprint, workload: Workload, language: str) -> Service
     )
 
 
-def _is_home(workload: Workload, machine: Machine) -> bool:
-    return machine.cluster == workload.cluster
-
-
 def _kind(workload: Workload) -> str:
     if workload.group and workload.group.kind in _KINDS:
         return _KINDS[workload.group.kind]
     if workload.group or workload.machines_as(Role.STANDBY):
         plain = "database" if workload.product == "sql-server" else "servers"
         return _BY_LAYER.get(workload.guest_layer, plain)
-    restarts = workload.host_layer in RESTARTING
-    return (
-        "restart"
-        if restarts and not any(vm.unclustered for vm in workload.machines)
-        else "unprotected"
-    )
+    managed = not any(vm.unclustered for vm in workload.machines)
+    return "restart" if managed and workload.host_layer in RESTARTING else "unprotected"
 
 
 def _title(name: str, language: str) -> Texts:
@@ -140,7 +133,8 @@ def _copy(workload: Workload, kind: str, members: int, language: str) -> Copy | 
         place = "azure" if offsite.kind == SITE_RECOVERY else "off-site"
         return Copy(offsite.kind, texts(f"copy.{offsite.kind}", language), (), place=place)
     copy = workload.copy
-    machines = [vm for vm in workload.machines_as(*Role) if vm.copied or not _is_home(workload, vm)]
+    certain = workload.machines_as(*Role)
+    machines = [vm for vm in certain if vm.copied or vm.cluster != workload.cluster]
     if copy is None or not machines:
         return None
     own = copy.kind == "application"

@@ -20,7 +20,7 @@ from knowledge.text.catalogue import phrase
 from knowledge.text.estate.outline import hosts_by_location
 from knowledge.text.explanation import option_label
 
-_SPEEDS = {"below-10": "1 GbE", "from-10": "10 GbE", "rdma": "10 GbE", "rdma-25": "25 GbE"}
+_GIGABITS = {"below-10": 1, "from-10": 10, "rdma": 10, "rdma-25": 25}
 _RESOURCES = (Measure.MEMORY, Measure.PROCESSORS, Measure.DISK)
 _MISSED = (Status.NOT_MET, Status.AT_RISK)
 _PATHS, _GIGA = 2, 1000
@@ -126,7 +126,8 @@ def _site(
     # Ports that are still open count as the pair which the failure drill assumes.
     paths = max((port.switch for port in ports), default=1 if first.hosts == 1 else _PATHS)
     paths = 1 if "guest-service" in first.single_networks else min(paths, _PATHS)
-    speed = max((_SPEEDS.get(port.speed, "") for port in ports), key=_gigabits, default="")
+    gigabits = max((_GIGABITS.get(port.speed, 0) for port in ports), default=0)
+    speed = f"{gigabits} GbE" if gigabits else ""
     release = by_id("site")["host_release"].words.get(first.host.release, {}).get(language, "")
     has_recovery_site = any(site.role == "dr" for site in blueprint.sites.values())
     roles = texts(f"role.{role}", language) if has_recovery_site else ()
@@ -148,10 +149,6 @@ def _site(
             for service in running
         ),
     )
-
-
-def _gigabits(speed: str) -> int:
-    return int(speed.partition(" ")[0] or 0)
 
 
 def _lines(assessment: Assessment, language: str) -> Iterator[tuple[frozenset[str], Line]]:
