@@ -331,7 +331,6 @@ class WordDocument:
         for number, cells in enumerate(rows):
             line = parts.row(head=number == 0)
             for inline, width, fill in zip(cells, widths, fills[number], strict=True):
-                cell = parts.cell(width, fill)
                 inside = Paragraph(parts.element("p"), self._document._body)
                 inside.paragraph_format.space_after = Pt(1)
                 inside.paragraph_format.line_spacing = Pt(size.pt + _LEADING)
@@ -339,8 +338,7 @@ class WordDocument:
                     not number or number < len(rows) - 1 <= _MAX_UNBROKEN_ROWS
                 )
                 self._inline(inside, inline, bold=number == 0, size=size)
-                cell.append(inside._p)
-                line.append(cell)
+                line.append(parts.cell(width, fill, inside))
             table.append(line)
         # a table at the end, or two in a row, need a paragraph below
         after = self._document.add_paragraph()

@@ -79,11 +79,16 @@ def _plain() -> DocumentObject:
     return document
 
 
-def element(tag: str, /, **attributes: str | int) -> BaseOxmlElement:
+def element(tag: str, /, *children: BaseOxmlElement, **attributes: str | int) -> BaseOxmlElement:
     """An element of WordprocessingML with attributes of the same namespace."""
-    return OxmlElement(
-        f"w:{tag}", {qn(f"w:{name}"): str(value) for name, value in attributes.items()}
-    )
+    qualified = {qn(f"w:{name}"): str(value) for name, value in attributes.items()}
+    result = OxmlElement(f"w:{tag}", qualified)
+    result.extend(children)
+    return result
+
+
+def _background(colour: str) -> BaseOxmlElement:
+    return element("shd", val="clear", color="auto", fill=colour)
 
 
 def bring_style(document: DocumentObject, name: str) -> None:
@@ -112,11 +117,8 @@ def table_style(document: DocumentObject) -> str:
             borders.append(element(side, val="single", sz=4, space=0, color=_LINE))
         for side, width in (("top", 25), ("left", 70), ("bottom", 15), ("right", 70)):
             margins.append(element(side, w=width, type="dxa"))
-        whole, cells = element("tblPr"), element("tcPr")
-        head = element("tblStylePr", type="firstRow")
-        whole.extend((borders, margins))
-        cells.append(element("shd", val="clear", color="auto", fill=_SHADE))
-        head.append(cells)
+        whole = element("tblPr", borders, margins)
+        head = element("tblStylePr", element("tcPr", _background(_SHADE)), type="firstRow")
         document.styles.add_style(TABLE_STYLE, WD_STYLE_TYPE.TABLE).element.extend((whole, head))
     return str(document.styles[TABLE_STYLE].style_id)
 
@@ -165,39 +167,30 @@ def bookmark(paragraph: Paragraph, number: int, name: str) -> None:
 
 def shade(paragraph: Paragraph, colour: str) -> None:
     """Give a paragraph a background."""
-    background = element("shd", val="clear", color="auto", fill=colour)
     properties = paragraph._p.get_or_add_pPr()
-    properties.insert_element_before(background, *(f"w:{tag}" for tag in _AFTER_SHADE))
+    properties.insert_element_before(_background(colour), *(f"w:{tag}" for tag in _AFTER_SHADE))
 
 
 def table_frame(widths: Sequence[int], style: str) -> BaseOxmlElement:
     """A table without rows, as wide as the page; widths are shares of 5,000."""
-    table, properties, grid = element("tbl"), element("tblPr"), element("tblGrid")
-    properties.append(element("tblStyle", val=style))
-    properties.append(element("tblW", w=5000, type="pct"))
-    properties.append(element("tblLook", val="0620", firstRow=1, noHBand=1, noVBand=1))
-    for width in widths:
-        grid.append(element("gridCol", w=width * _TWIPS))
-    table.append(properties)
-    table.append(grid)
-    return table
+    properties = element(
+        "tblPr",
+        element("tblStyle", val=style),
+        element("tblW", w=5000, type="pct"),
+        element("tblLook", val="0620", firstRow=1, noHBand=1, noVBand=1),
+    )
+    columns = (element("gridCol", w=width * _TWIPS) for width in widths)
+    return element("tbl", properties, element("tblGrid", *columns))
 
 
 def row(*, head: bool) -> BaseOxmlElement:
     """A row that stays on one page; the first is repeated on each."""
-    result, properties = element("tr"), element("trPr")
-    properties.append(element("cantSplit"))
-    if head:
-        properties.append(element("tblHeader"))
-    result.append(properties)
-    return result
+    repeated = [element("tblHeader")] if head else []
+    return element("tr", element("trPr", element("cantSplit"), *repeated))
 
 
-def cell(width: int, fill: str) -> BaseOxmlElement:
-    """A cell that is still empty, with a background if ``fill`` is a colour."""
-    result, properties = element("tc"), element("tcPr")
-    properties.append(element("tcW", w=width, type="pct"))
-    if fill:
-        properties.append(element("shd", val="clear", color="auto", fill=fill))
-    result.append(properties)
-    return result
+def cell(width: int, fill: str, paragraph: Paragraph) -> BaseOxmlElement:
+    """A cell around a paragraph, with a background if ``fill`` is a colour."""
+    background = [_background(fill)] if fill else []
+    properties = element("tcPr", element("tcW", w=width, type="pct"), *background)
+    return element("tc", properties, paragraph._p)

@@ -44,6 +44,5 @@ def rationale(
 
 
 def _drawn(advice: Advice, language: str) -> dict[str, bytes]:
-    drawn = drawings_of(advice, language)
-    pictures = {view: render(dot, "png") for view, dot in drawn.items()}
-    return {view: picture for view, picture in pictures.items() if picture is not None}
+    dots = drawings_of(advice, language)
+    return {view: picture for view, dot in dots.items() if (picture := render(dot, "png"))}
