@@ -7,6 +7,7 @@ MOVED = {
     "documents.chapters.notes": "documents.chapters.appendices.notes",
     "documents.chapters.sources": "documents.chapters.appendices.sources",
     "documents.explanations.reason_facts": "documents.explanations.reasons",
+    "documents.handover.parameters.items": "documents.handover.parameters.sheet",
     "documents.questions.networks": "documents.hearing_sheet",
     "facts.decoding": "facts.files.decoding",
     "facts.design_comments": "facts.files.design_comments",

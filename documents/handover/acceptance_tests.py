@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from documents.handover.workbooks.spreadsheet import INPUT, Book, Cell, user_cell
 from documents.writing.context import Context
+from documents.writing.grouping import grouped
 from documents.writing.markdown import visible
 from knowledge.advice import Advice
 from knowledge.estate.assessment.model import Measure, Row, Status
@@ -140,11 +141,8 @@ class _Trials:
                     for measure in _LIMITS
                 ]
                 yield *self._trial(site, event, self._named(names))[: -len(_LIMITS)], *criteria
-        groups: dict[str, list[str]] = {}
-        for workload in workloads:
-            if text := group_text(workload, self.language):
-                groups.setdefault(text, []).append(workload.name)
-        if groups:
+        quorums = ((group_text(workload, self.language), workload.name) for workload in workloads)
+        if groups := grouped((text, name) for text, name in quorums if text):
             yield self._trial(site, "guest-quorum", expected=self._listed(groups))
 
     def _replicated(self, site: str) -> list[str]:

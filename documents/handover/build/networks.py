@@ -69,10 +69,8 @@ class Networks:
         return _WEIGHTS["iscsi-host" if carries_storage else kind] if self.weighted else None
 
     def _vlan(self, kind: str, port: Port) -> int | None:
-        own, common = (
-            self.scope.optional("vlan", kind, port.number),
-            self.scope.optional("vlan", kind),
-        )
+        own = self.scope.optional("vlan", kind, port.number)
+        common = self.scope.optional("vlan", kind)
         vlan: int | None = port.vlan or (common if own is None else own)
         return vlan
 

@@ -33,9 +33,8 @@ class ClusterScope:
 
     def taken(self, topic: str, name: str = "") -> str:
         """The option that is built."""
-        return (
-            (self.blueprint if name else self.own.blueprint).choice(topic, name or self.site).option
-        )
+        blueprint = self.blueprint if name else self.own.blueprint
+        return blueprint.choice(topic, name or self.site).option
 
     def optional(self, kind: str, *place: str | int) -> Any:
         """An entry of the sheet, or None."""

@@ -14,6 +14,7 @@ from documents.handover.build.parameters import FILL_IN, NOTHING, Parameters
 from documents.handover.build.replication import Replication
 from documents.handover.build.scope import ClusterScope, Values
 from documents.writing.context import Context
+from documents.writing.grouping import grouped
 from documents.writing.markdown import visible
 from facts.releases import is_release
 from knowledge.estate.blueprint.model import Copy, Machine, Role, Workload
@@ -244,9 +245,7 @@ class ClusterValues(ClusterScope):
 
     def apart_groups(self) -> dict[str, list[Machine]]:
         """The machines that belong on different hosts, by the name of their group."""
-        groups: dict[str, list[Machine]] = {}
-        for vm in self.machines:
-            groups.setdefault(vm.apart, []).append(vm)
+        groups = grouped((vm.apart, vm) for vm in self.machines)
         return {name: group for name, group in groups.items() if name and len(group) > 1}
 
     def needs_strict_rule(self, workload: str) -> bool:

@@ -6,8 +6,12 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
-from documents.handover.workbooks.filled_workbook import Sheet, UnreadableWorkbook, read_sheets
-from documents.handover.workbooks.spreadsheet import cell_address
+from documents.handover.workbooks.filled_workbook import (
+    Sheet,
+    UnreadableWorkbook,
+    address,
+    read_sheets,
+)
 from documents.writing.markdown import visible
 from facts.design import Design
 from facts.prices import is_code, parse_price
@@ -77,5 +81,4 @@ def _head(sheet: Sheet) -> tuple[int, int, int] | None:
 def _entries(sheet: Sheet, head: int, codes: int, prices: int) -> Iterator[tuple[str, str, str]]:
     for row in sheet.rows:
         if row > head and (text := sheet.text(row, prices)):
-            place = f"{visible(sheet.name)}!{cell_address(row, prices)}"
-            yield place, sheet.text(row, codes).strip(), text
+            yield address(sheet.name, (row, prices)), sheet.text(row, codes).strip(), text

@@ -22,7 +22,7 @@ from documents.handover.workbooks.filled_workbook import (
     Position,
     Sheet,
     UnreadableWorkbook,
-    addresses,
+    address,
     read_sheets,
 )
 from documents.writing.context import Context
@@ -67,10 +67,7 @@ def parameters(
         return Parameters(problems=(error.message(name, language),), readable=False)
     reader = _Reader(name, language)
     if not any(table.keys for table in tables):
-        return Parameters(
-            problems=(reader.text("handover.parameters.no-sheet", file=visible(name)),),
-            readable=False,
-        )
+        return Parameters(problems=(reader.text("handover.parameters.no-sheet"),), readable=False)
     for table in tables:
         reader.read(table)
     reader.drop_conflicts()
@@ -96,7 +93,7 @@ class _Reader:
         self.placeholders = {"", *_translations("to-fill-in")}
 
     def text(self, key: str, /, **values: object) -> str:
-        return phrase(key, self.language, **values)
+        return phrase(key, self.language, file=visible(self.name), **values)
 
     def rows(self) -> tuple[dict[Key, str | int], ...]:
         rows: dict[tuple[str, int], dict[Key, str | int]] = defaultdict(dict)
@@ -116,10 +113,8 @@ class _Reader:
                 if label in table.columns:
                     self._read_cell(sheet, row, table.columns[label], key)
                 else:
-                    place = {"file": visible(self.name), "sheet": visible(sheet.name)}
-                    self.problems.append(
-                        self.text("handover.parameters.no-column", **place, label=excerpt(label))
-                    )
+                    names = {"sheet": visible(sheet.name), "label": excerpt(label)}
+                    self.problems.append(self.text("handover.parameters.no-column", **names))
 
     def _read_cell(self, sheet: Sheet, row: int, column: int, key: Key) -> None:
         position = sheet.merged.get((row, column), (row, column))
@@ -151,25 +146,16 @@ class _Reader:
             for entry in others:
                 if entry.value != first.value and not key[1].startswith("volume"):
                     self.entries.pop(key, None)
-                    self._report(
-                        "differs",
-                        entry.sheet,
-                        [entry.position],
-                        found=excerpt(str(entry.value)),
-                        other=_address(first.sheet, [first.position]),
-                        before=excerpt(str(first.value)),
-                    )
+                    self._report_clash("differs", entry, first, before=excerpt(str(first.value)))
 
     def drop_long_prefixes(self) -> None:
         for key in [key for key in self.entries if key[1] == "prefix"]:
             prefix = self.entries[key][0]
-            address = self.entries.get((key[0], "address", *key[2:]))
-            if address and int(prefix.value) > ipaddress.ip_address(address[0].value).max_prefixlen:
+            host = self.entries.get((key[0], "address", *key[2:]))
+            if host and int(prefix.value) > ipaddress.ip_address(host[0].value).max_prefixlen:
                 del self.entries[key]
-                values = {
-                    "expected": self.text("handover.parameters.expected.prefix"),
-                    "found": prefix.value,
-                }
+                expected = self.text("handover.parameters.expected.prefix")
+                values = {"expected": expected, "found": prefix.value}
                 self._report("unfit", prefix.sheet, [prefix.position], **values)
 
     def propose(self) -> None:
@@ -193,20 +179,13 @@ class _Reader:
         for problem, index, other_index in conflicts(
             [(key, entry.value) for key, entry in cells], stretched, self.witness_luns
         ):
-            (key, entry), other = cells[index], cells[other_index][1]
-            self._report(
-                problem,
-                entry.sheet,
-                [entry.position],
-                found=excerpt(str(entry.value)),
-                other=_address(other.sheet, [other.position]),
-            )
+            key, entry = cells[index]
+            self._report_clash(problem, entry, cells[other_index][1])
             self.entries[key] = [
                 kept for kept in self.entries[key] if key[1].startswith("volume") and kept != entry
             ]
 
     def drop_unused(self, advice: Advice) -> None:
-
         recording = _RecordingParameters(self.rows())
         clusters = cluster_values(Context(advice, self.language), recording)
         for cluster in clusters:
@@ -225,7 +204,6 @@ class _Reader:
             self._report(problem, sheet, positions, site=excerpt(site))
 
     def report_other_cells(self, tables: Sequence[KeyedTable], advice: Advice) -> None:
-
         labels = (label for table in tables for keys in table.keys.values() for label in keys)
         language = "en" if all(label.isascii() for label in labels) else "ja"
         originals = read_sheets(self.name, parameter_sheet(advice, language))
@@ -243,19 +221,16 @@ class _Reader:
             if positions:
                 self._report("other-cells", sheet.name, positions)
 
+    def _report_clash(self, problem: str, entry: _Entry, other: _Entry, **values: object) -> None:
+        values["found"] = excerpt(str(entry.value))
+        values["other"] = address(other.sheet, other.position)
+        self._report(problem, entry.sheet, [entry.position], **values)
+
     def _report(
         self, problem: str, sheet: str, positions: Iterable[Position], **values: object
     ) -> None:
-        cell = _address(sheet, positions)
-        self.problems.append(
-            self.text(
-                f"handover.parameters.{problem}", file=visible(self.name), cell=cell, **values
-            )
-        )
-
-
-def _address(sheet: str, positions: Iterable[Position]) -> str:
-    return f"{visible(sheet)}!{addresses(positions)}"
+        cell = address(sheet, *positions)
+        self.problems.append(self.text(f"handover.parameters.{problem}", cell=cell, **values))
 
 
 def _translations(key: str) -> set[str]:

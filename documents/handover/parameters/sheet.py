@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
 from itertools import product, starmap
 
 from documents.handover.build.values import ClusterValues, cluster_values
-from documents.handover.parameters.items import items
 from documents.handover.workbooks.spreadsheet import (
     HEAD,
     INPUT,
@@ -135,13 +135,60 @@ class _Parameters:
                 cell = self.decided(topic, values)
                 if cell != _NOTHING:
                     yield decision_label(topic, self.language), cell
-        for item in items(values):
-            key = (values.key, *item.key)
-            yield item.label, self.to_fill_in(*key) if item.required else Cell("", INPUT, key)
+        yield from self._inputs(values)
+        yield from self._replica_inputs(values)
         for workload in values.workloads:
             if group := group_text(workload, self.language):
                 label = self.text("handover.item.guest-quorum", name=visible(workload.name))
                 yield label, Cell(group)
+
+    def _input(
+        self, cluster: str, *key: str | int, required: bool = True, label: str = "", **words: object
+    ) -> tuple[str, Cell]:
+        """The label and the cell of a value that the build plan needs of a cluster."""
+        cell = self.to_fill_in(cluster, *key)
+        text = self.text(f"handover.item.{label or key[0]}", **words)
+        return text, cell if required else Cell("", INPUT, cell.key)
+
+    def _inputs(self, values: ClusterValues) -> Iterator[tuple[str, Cell]]:
+        """What is asked about a cluster, beginning with that from which the rest is proposed."""
+        item = partial(self._input, values.key)
+        yield item("name-pattern", required=False)
+        for kind, port in values.networks.segments():
+            network = self.text(f"network.short.{kind}")
+            yield item("subnet", kind, port, required=False, network=network, number=port)
+        yield item("dns-suffix", required=values.clustered) if values.workgroup else item("domain")
+        yield item("dns-servers")
+        for kind in values.networks.vendor_teams():
+            yield item("team-interface", kind, network=self.text(f"network.short.{kind}"))
+        if values.clustered:
+            yield from map(item, ("cluster-name", "cluster-address"))
+        for host in values.host_numbers if values.cluster.stretched else ():
+            yield item("room", host, required=False, host=values.drawn_name(host))
+        if values.witness_place:
+            yield item("witness", label=f"witness-{values.witness_place.lower()}")
+        if paths := values.iscsi_paths:
+            yield item("iscsi-target")
+            yield from (item("iscsi-portal", path, number=path) for path in paths)
+            yield from (item("second-portal", path, required=False, number=path) for path in paths)
+            yield from (item(kind, required=False) for kind in ("second-target", "chap-user"))
+        if values.storage == "fc-san":
+            yield from (item(kind, required=False) for kind in ("mpio-vendor", "mpio-product"))
+
+    def _replica_inputs(self, values: ClusterValues) -> Iterator[tuple[str, Cell]]:
+        item = partial(self._input, values.key)
+        if values.replication.broker:
+            yield from map(item, ("broker-name", "broker-address"))
+        if values.replication.methods:
+            yield item("replica-folder")
+        if values.replication.sends:
+            yield item("excluded-disks", required=False)
+        if values.replication.certificate_per_host:
+            for host in values.host_numbers:
+                place, name = [host] if host > 1 else [], values.drawn_name(host)
+                yield item("replica-certificate", *place, label="host-certificate", host=name)
+        elif "Certificate" in values.replication.methods:
+            yield item("replica-certificate")
 
     def _hosts_of(self, values: ClusterValues) -> list[Cell]:
         """The name of each host in the drawings; one cell to fill in where nobody knows them."""
@@ -191,13 +238,9 @@ class _Parameters:
                     values.drawn_name(cable.other_host) if cable.other_host else row.other_end
                 )
                 adapter = self.to_fill_in(values.key, "adapter", cable.port.number)
+                host, number = hosts[cable.host - 1], Cell(cable.port.number)
                 yield [
-                    *(
-                        user_cell(values.label),
-                        hosts[cable.host - 1],
-                        Cell(cable.port.number),
-                        adapter,
-                    ),
+                    *(user_cell(values.label), host, number, adapter),
                     *(Cell(row.use), Cell(row.speed)),
                     *self._teaming(values, cable.port.networks[0]),
                     *(Cell(other_end), self._or_fill(row.switch_port), self._or_fill(row.vlan)),
@@ -342,13 +385,8 @@ _COLUMNS: dict[str, tuple[tuple[str, float], ...]] = {
     "machines": (
         *(("site", 14), ("workload", 18), ("system", 16), ("machine", 18), ("processors", 11)),
         *(("memory", 11), ("disk", 11), ("address", 15), ("in-guest", 22), ("by-cluster", 24)),
-        *(
-            ("second-copy", 20),
-            ("interval", 12),
-            ("copy-site", 14),
-            ("machine-role", 20),
-            *_AS_BUILT,
-        ),
+        *(("second-copy", 20), ("interval", 12), ("copy-site", 14), ("machine-role", 20)),
+        *_AS_BUILT,
     ),
     "open-points": (
         *(("whom", 18), ("question", 50), ("bears-on", 50)),

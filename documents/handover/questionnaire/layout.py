@@ -18,8 +18,9 @@ from documents.handover.questionnaire.words import (
     OTHER_END,
     SAME_NAME,
 )
-from documents.handover.workbooks.filled_workbook import Position, Sheet, addresses
+from documents.handover.workbooks.filled_workbook import Position, Sheet, address, addresses
 from documents.handover.workbooks.spreadsheet import COLUMN_KEY
+from documents.writing.grouping import grouped
 from facts.machines import COLUMNS, DETAIL_COLUMNS
 from facts.question_bank import ENTITIES, by_id
 from facts.visible_text import excerpt, folded, visible
@@ -56,7 +57,7 @@ class Entry:
     @property
     def address(self) -> str:
         """Sheet and cell."""
-        return f"{visible(self.sheet.name)}!{addresses([self.position])}"
+        return address(self.sheet.name, self.position)
 
 
 class Messages:
@@ -72,9 +73,7 @@ class Messages:
 
     def add(self, entries: Iterable[Entry], problem: str, /, **values: object) -> None:
         """Add a message for each sheet that has one of the cells."""
-        by_sheet = defaultdict(list)
-        for entry in entries:
-            by_sheet[entry.sheet.name].append(entry.position)
+        by_sheet = grouped((entry.sheet.name, entry.position) for entry in entries)
         for sheet, positions in by_sheet.items():
             place = {"file": self.file, "sheet": visible(sheet), "cell": addresses(positions)}
             text = self.text(f"handover.hearing.{problem}", **values)

@@ -79,7 +79,8 @@ class _Hearing:
             "link": [*design.links, *[None] * _ROOM["link"]],
             "workload": [*design.workloads, *[None] * _ROOM["workload"]],
         }
-        self.lists: dict[tuple[str, ...], str] = {}
+        self.lists: dict[tuple[tuple[str, ...], bool], int] = {}
+        """The column of each list by its words, and whether the names of the sites follow."""
 
     def text(self, key: str, /, **values: object) -> str:
         return phrase(key, self.language, **values)
@@ -131,20 +132,19 @@ class _Hearing:
         names = (column.name if isinstance(column, Entity) else "" for column in columns)
         keys = (f"{number} {name}".rstrip() for number, name in enumerate(names, 1))
         self._column_keys(sheet, (*LABELS, *keys))
-        for place, name in enumerate(LABELS, 1):
-            self.book.put(sheet, _HEAD, place, Cell(self.text(f"handover.hearing.{name}"), HEAD))
-        for place in range(len(columns)):
-            text = self.text("handover.hearing.answer")
-            if entity != "design":
-                text = self.text(
-                    "handover.hearing.nth",
-                    what=self.text(f"handover.hearing.entity.{entity}"),
-                    n=place + 1,
-                )
-            self.book.put(sheet, _HEAD, FIRST_ANSWER + place, Cell(text, HEAD))
+        for place, text in enumerate(self._headings(entity), 1):
+            self.book.put(sheet, _HEAD, place, Cell(text, HEAD))
         first = _FIRST + self._names(sheet, reader, entity)
         for index, question in enumerate(asked):
             self._question(sheet, first + index, index + 1, question)
+
+    def _headings(self, entity: str) -> list[str]:
+        labels = [self.text(f"handover.hearing.{name}") for name in LABELS]
+        if entity == "design":
+            return [*labels, self.text("handover.hearing.answer")]
+        what, count = self.text(f"handover.hearing.entity.{entity}"), len(self.columns[entity])
+        answers = (self.text("handover.hearing.nth", what=what, n=n + 1) for n in range(count))
+        return [*labels, *answers]
 
     def _question(self, sheet: Worksheet, row: int, number: int, question: Question) -> None:
         columns = self.columns[question.entity]
@@ -165,7 +165,7 @@ class _Hearing:
                 text = answer_words(question, column.answers[question.id], self.language)
             cells.append(Cell(text, INPUT))
         self.book.row(sheet, row, cells)
-        self._offer(sheet, row, question, len(columns))
+        self._offer(sheet, row, question)
 
     def _when(self, question: Question) -> str:
         """The condition, or if that is long what it depends on."""
@@ -173,22 +173,14 @@ class _Hearing:
         others = (key for key in by_id(question.entity) if key in question.asked_by)
         return text if len(text) <= _MAX_CONDITION else depends_on(question, others, self.language)
 
-    def _offer(self, sheet: Worksheet, row: int, question: Question, width: int) -> None:
+    def _offer(self, sheet: Worksheet, row: int, question: Question) -> None:
         """A list to choose from, where there is one; numbers, lengths and texts stay free."""
         words = tuple(choices(question, self.language))
         if question.kind == "duration":
             offered = (*_DURATIONS, question.most)
             words = (*(answer_words(question, length, self.language) for length in offered), *words)
-        if question.kind == "site":
-            self._choose(sheet, row, width, self._listed(words, sites=True))
-        elif question.kind in ("word", "duration"):
-            strict = question.kind == "word"
-            self._choose(sheet, row, width, self._listed(words), strict=strict)
-
-    @staticmethod
-    def _choose(sheet: Worksheet, row: int, width: int, source: str, strict: bool = True) -> None:
-        rule = {"validate": "list", "source": source, "show_error": strict}
-        sheet.data_validation(row, FIRST_ANSWER, row, FIRST_ANSWER + width - 1, rule)
+        if question.kind in ("site", "word", "duration"):
+            self._choose(sheet, row, question.entity, words, question.kind)
 
     # --- names ---
 
@@ -204,7 +196,7 @@ class _Hearing:
                     for link in self.columns[entity]
                 ]
                 self._name_row(sheet, row, key, self.text(f"handover.hearing.{key}"), names)
-                self._choose(sheet, row, len(names), self._listed((), sites=True))
+                self._choose(sheet, row, entity, (), "site")
             return len(ends)
         title = self.text(f"handover.ask.{entity}.{NAME}")
         names = [column.name if column is not None else "" for column in self.columns[entity]]
@@ -253,22 +245,23 @@ class _Hearing:
 
     # --- lists to choose from ---
 
-    def _listed(self, words: tuple[str, ...], *, sites: bool = False) -> str:
-        """The place of a list; with ``sites`` the names that are written there belong to it."""
-        key = (*words, "", "sites") if sites else words
+    def _choose(
+        self, sheet: Worksheet, row: int, entity: str, words: tuple[str, ...], kind: str
+    ) -> None:
+        """Offer a list in the answer cells of a row; only a duration may be typed freely."""
+        sites = kind == "site"
+        column = self.lists.setdefault((words, sites), len(self.lists))
         length = len(words) + (len(self.columns["site"]) if sites else 0)
-        column = len(self.lists)
-        if key not in self.lists:
-            sheet = self.text("handover.hearing.lists")
-            self.lists[key] = f"='{sheet}'!{xl_range_abs(0, column, length - 1, column)}"
-        return self.lists[key]
+        lists = self.text("handover.hearing.lists")
+        source = f"='{lists}'!{xl_range_abs(0, column, length - 1, column)}"
+        rule = {"validate": "list", "source": source, "show_error": kind != "duration"}
+        last = FIRST_ANSWER + len(self.columns[entity]) - 1
+        sheet.data_validation(row, FIRST_ANSWER, row, last, rule)
 
     def _lists(self) -> None:
         sheet = self.book.book.add_worksheet(self.text("handover.hearing.lists"))
         sheet.hide()
-        for column, key in enumerate(self.lists):
-            sites = key[-2:] == ("", "sites")
-            words = key[:-2] if sites else key
+        for (words, sites), column in self.lists.items():
             for row, text in enumerate(words):
                 sheet.write_string(row, column, text)
             for place, site in enumerate(self.columns["site"] if sites else ()):

@@ -123,6 +123,11 @@ def addresses(positions: Iterable[Position]) -> str:
     )
 
 
+def address(sheet: str, *positions: Position) -> str:
+    """Cells with the name of their sheet: Hosts!B2."""
+    return f"{visible(sheet)}!{addresses(positions)}"
+
+
 def _sheet(table: Table) -> Sheet:
     sheet = Sheet(table.tab)
     for line, values in zip(table.lines, table.rows, strict=True):
