@@ -44,7 +44,7 @@ class Fact:
     reference: tuple[str, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)  # never changed, but not frozen: that would cost a tenth of every search
 class Reason:
     """One conclusion of one rule for one subject, with everything it rests on.
 

@@ -6,9 +6,9 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from facts.question_bank import UNKNOWN, Value
-from facts.releases import WINDOWS_SERVER, within
+from facts.releases import RELEASE_RANGES, WINDOWS_SERVER, within
 from knowledge.guidance import Guidance, outranks
-from knowledge.rules import applies_to, range_conditions
+from knowledge.rules import FieldRecord, Rule, applies_to, range_conditions
 from knowledge.terms import ReasonStatus
 from knowledge.verdicts import FIRM, OPEN, OVERRULED
 
@@ -25,6 +25,52 @@ class Disagreement:
     loser: str
     decided_by: str
     status: ReasonStatus
+
+
+@dataclass(frozen=True, slots=True)
+class Weighed:
+    """The records behind a conclusion, and the status that disagreeing records leave to it."""
+
+    records: tuple[str, ...]
+    status: ReasonStatus
+    disagreements: tuple[Disagreement, ...]
+    unknown_fields: tuple[str, ...]
+    """The fields without a value that would decide between the records."""
+
+
+class Citations:
+    """The records that one rule cites, weighed once for each set of the few values that matter.
+
+    Those are releases, products and house rules, never a customer's names.
+    """
+
+    def __init__(self, rule: Rule, guidance: Mapping[str, Guidance]) -> None:
+        self._rule, self._guidance = rule, guidance
+        self._naming = [cited.field for cited in rule.cites if isinstance(cited, FieldRecord)]
+        self._fields: dict[tuple[Value, ...], list[str]] = {}
+        self._weighed: dict[tuple[Value | None, ...], Weighed] = {}
+
+    def weigh(self, facts: Mapping[str, Value]) -> Weighed:
+        """What the records leave of the rule's conclusions about one subject."""
+        rule, named = self._rule, tuple(map(facts.__getitem__, self._naming))
+        if named not in self._fields:
+            cited = (*rule.records, *_alternatives(named))
+            self._fields[named] = disputed_fields(cited, rule.host_of, self._guidance)
+        fields = self._fields[named]
+        key = (*named, *map(facts.get, fields))
+        if key not in self._weighed:
+            alternatives = _alternatives(named)
+            self._weighed[key] = Weighed(
+                tuple(sorted({*rule.records, *alternatives})),
+                *weigh(rule.records, alternatives, rule.host_of, facts, self._guidance),
+                tuple(name for name in fields if facts.get(name) in (UNKNOWN, *RELEASE_RANGES)),
+            )
+        return self._weighed[key]
+
+
+def _alternatives(named: Iterable[Value]) -> list[str]:
+    """The records cited through fields; several if an unknown answer leaves that open."""
+    return sorted({record for value in named for record in str(value).split(",")} - {""})
 
 
 def disputed_fields(
@@ -53,8 +99,6 @@ def weigh(
     Of ``alternatives`` one holds, and an unknown answer says which: all of them have to be
     overruled before the conclusion is.
     """
-    if not any(guidance[key].conflicts_with for key in (*cited, *alternatives)):
-        return FIRM, ()
     fields = disputed_fields((*cited, *alternatives), host_of, guidance)
     house_rules = {
         name.removeprefix(_HOUSE_RULE): str(facts[name])

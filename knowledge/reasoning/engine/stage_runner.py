@@ -7,16 +7,15 @@ from dataclasses import dataclass, field
 from itertools import islice
 from typing import Any
 
-from facts.question_bank import UNKNOWN, Value
-from facts.releases import RELEASE_RANGES
+from facts.question_bank import UNKNOWN
 from knowledge.advice import Fact, Reason, decision_id
 from knowledge.decisions import DECISIONS, Decision
 from knowledge.guidance import Guidance
-from knowledge.reasoning.engine.conflicts import Disagreement, combined, disputed_fields, weigh
+from knowledge.reasoning.engine.conflicts import Citations, Disagreement, combined
 from knowledge.reasoning.engine.reasoner import SURE, Derivation, Reasoner
 from knowledge.reasoning.premises import field_for
 from knowledge.reasoning.subject_facts import WideFact
-from knowledge.rules import Absent, Conclusion, FieldRecord, Rule, Stage
+from knowledge.rules import Absent, Conclusion, Rule, Stage
 from knowledge.terms import Verdict
 from knowledge.verdicts import (
     FIRM,
@@ -187,31 +186,21 @@ def in_force(subject: Findings, decision: Decision) -> str:
 class _PreparedRule:
     """What all reasons made by one rule have in common."""
 
-    def __init__(self, rule: Rule, reads: Iterable[str]) -> None:
-        self.rule = rule
+    def __init__(self, rule: Rule, reads: Iterable[str], guidance: Mapping[str, Guidance]) -> None:
         self.fields = tuple(reads)
         self.patterns = rule.patterns
-        self.guidance = tuple(sorted({*rule.records}))
         self.absent = tuple(
             _label(absent.pattern) for absent in rule.when if isinstance(absent, Absent)
         )
-        self.slots = {conclusion: dict(conclusion.slots) for conclusion in rule.then}
-        self.suffix = {
-            conclusion: f"/{rule.name}" + (f"/{number}" if len(rule.then) > 1 else "")
+        self.conclusions = {
+            conclusion: (
+                f"/{rule.name}" + (f"/{number}" if len(rule.then) > 1 else ""),
+                dict(conclusion.slots),
+            )
             for number, conclusion in enumerate(rule.then)
         }
-        self._record_fields = [
-            cited.field for cited in rule.cites if isinstance(cited, FieldRecord)
-        ]
-
-    def alternatives(self, values: Mapping[str, Value]) -> tuple[str, ...]:
-        """The records cited through fields; several if an unknown answer leaves that open."""
-        result = {record for name in self._record_fields for record in str(values[name]).split(",")}
-        return tuple(sorted(result - {""}))
-
-    def cited(self, alternatives: tuple[str, ...]) -> tuple[str, ...]:
-        """Every record behind a conclusion, in order."""
-        return tuple(sorted({*self.guidance, *alternatives})) if alternatives else self.guidance
+        """The end of the reason's id, and its slots."""
+        self.citations = Citations(rule, guidance)
 
 
 class StageRunner:
@@ -224,13 +213,12 @@ class StageRunner:
         """Prepare what does not depend on the subjects."""
         self._stage_id = stage.name.lower()
         self.reasoner = reasoner
-        self._guidance = guidance
         self.settled = tuple(
             dict.fromkeys(premise for rule in reasoner.rules.values() for premise in rule.settled)
         )
         """The premises of earlier stages that the rules of this one ask about."""
         self._rules = {
-            name: _PreparedRule(rule, reasoner.conditions[name])
+            name: _PreparedRule(rule, reasoner.conditions[name], guidance)
             for name, rule in reasoner.rules.items()
         }
 
@@ -240,49 +228,49 @@ class StageRunner:
             prefix = f"{self._stage_id}/{findings.fact.kind}:{findings.fact.name}"
             firmest = _firmest(self.reasoner.run(findings.fact.values))
             for derivation in firmest:
-                patterns = self._rules[derivation.rule].patterns
-                premises = [self._premise(pattern, firmest, prefix) for pattern in patterns]
-                self._add_reason(findings, derivation, prefix, premises)
+                self._add_reason(findings, derivation, firmest, prefix)
 
     def _premise(self, pattern: Conclusion, run: Iterable[Derivation], prefix: str) -> Fact:
         """A premise concluded in this run, as a fact like those of earlier stages."""
         sources = [derivation for derivation in run if derivation.conclusion.matches(pattern)]
         value = any_of(["yes" if source.held == SURE else UNKNOWN for source in sources])
         ids = tuple(
-            prefix + self._rules[source.rule].suffix[source.conclusion] for source in sources
+            prefix + self._rules[source.rule].conclusions[source.conclusion][0]
+            for source in sources
         )
         return Fact(field_for(pattern), value, "reasons", reference=ids)
 
     def _add_reason(
-        self, findings: Findings, derivation: Derivation, prefix: str, premises: list[Fact]
+        self, findings: Findings, derivation: Derivation, run: Iterable[Derivation], prefix: str
     ) -> None:
-        fact, conclusion, read = findings.fact, derivation.conclusion, self._rules[derivation.rule]
-        alternatives = read.alternatives(fact.values)
-        host_of = read.rule.host_of
-        status, met = weigh(read.rule.records, alternatives, host_of, fact.values, self._guidance)
+        fact, rule = findings.fact, self._rules[derivation.rule]
+        suffix, slots = rule.conclusions[derivation.conclusion]
+        weighed = rule.citations.weigh(fact.values)
+        facts = tuple(map(fact.origins.__getitem__, rule.fields))
+        premise_ids: tuple[str, ...] = ()
+        if rule.patterns:
+            premises = [self._premise(pattern, run, prefix) for pattern in rule.patterns]
+            facts = (*premises, *facts)
+            premise_ids = tuple(key for premise in premises for key in premise.reference)
         reason = Reason(
-            id=prefix + read.suffix[conclusion],
+            id=prefix + suffix,
             subject=fact.kind,
             name=fact.name,
             stage=self._stage_id,
             rule=derivation.rule,
-            status=combined(derivation.held == SURE, status),
-            kind=conclusion.kind,
-            slots=read.slots[conclusion],
-            guidance=read.cited(alternatives),
-            facts=(*premises, *[fact.origins[name] for name in read.fields]),
-            premises=tuple([key for premise in premises for key in premise.reference]),
-            absent=read.absent,
+            status=combined(derivation.held == SURE, weighed.status),
+            kind=derivation.conclusion.kind,
+            slots=slots,
+            guidance=weighed.records,
+            facts=facts,
+            premises=premise_ids,
+            absent=rule.absent,
         )
         findings.add(reason)
-        for disagreement in met:
+        for disagreement in weighed.disagreements:
             findings.met.append((disagreement, reason.id))
-        if status == OPEN:
-            findings.weighed[reason.id] = tuple(
-                name
-                for name in disputed_fields(reason.guidance, host_of, self._guidance)
-                if fact.values.get(name) in (UNKNOWN, *RELEASE_RANGES)
-            )
+        if weighed.status == OPEN:
+            findings.weighed[reason.id] = weighed.unknown_fields
 
 
 def _firmest(derivations: Iterable[Derivation]) -> Collection[Derivation]:
