@@ -35,13 +35,14 @@ def make_ready() -> None:
     sys.setswitchinterval(_SWITCH_INTERVAL_S)
     gc.set_threshold(*_GC_THRESHOLDS)
     from facts.question_bank import questions
-    from knowledge.text import catalogue, question_purpose
+    from knowledge.text import catalogue
+    from knowledge.text.questions import reason
     from screens import page  # noqa: F401
 
     catalogue.catalogue()
     questions("site")
     first_page_shown.wait(_MAX_WAIT_S)
-    question_purpose.reason("site", "host_release", "en")
+    reason("site", "host_release", "en")
     from diagrams.rendering import render
     from knowledge.reasoning.advisor import warm_up
     from screens import tabs  # noqa: F401

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
 
-from documents.chapters.written_reasons import written, written_for
 from documents.writing.context import Context
 from documents.writing.markdown import escape, sparse_table, table
 from knowledge.advice import DecisionTaken, Option, Reason
@@ -16,7 +15,8 @@ from knowledge.reasoning.explain.overridden import override_of
 from knowledge.reasoning.explain.rejected_options import lost
 from knowledge.search.proposals.variants import variants_of
 from knowledge.terms import Verdict
-from knowledge.text.explanation import override_words
+from knowledge.text.catalogue import catalogue, first_phrase
+from knowledge.text.explanation import fact_value, override_words
 from knowledge.text.grounds import facts_sentence, no_guest_storage_named, with_proposals
 from knowledge.text.search.proposals import cards
 from knowledge.text.search.refusals import gravest
@@ -46,14 +46,27 @@ def merit(context: Context, decision: DecisionTaken) -> str:
         return _merit_text(context, reason)
     wish = context.text("rationale.as-wished") if decision.option(decision.chosen).wished else ""
     return context.sentences(
-        [wish, written(context, f"default.{decision.topic}.{decision.chosen}")]
+        [wish, _written(context, f"default.{decision.topic}.{decision.chosen}")]
     )
 
 
 def _merit_text(context: Context, reason: Reason) -> str:
-    return written_for(context, reason, f"merit.{reason.rule}") or context.sentences(
+    return _written_for(context, reason, f"merit.{reason.rule}") or context.sentences(
         [_facts(context, reason), context.quote(decisive(reason))]
     )
+
+
+def _written(context: Context, *keys: str, **values: str) -> str:
+    """The reason that ``choices.yaml`` has for the first of some cases; empty if it has none."""
+    return first_phrase((f"choices.{key}" for key in keys), context.language, **values)
+
+
+def _written_for(context: Context, reason: Reason, *keys: str) -> str:
+    """The text for a firm reason, with the facts that its rule read and with its source."""
+    if reason.status != FIRM or not any(f"choices.{key}" in catalogue() for key in keys):
+        return ""
+    facts = {fact.field: escape(fact_value(fact, context.language)) for fact in reason.facts}
+    return context.cite(_written(context, *keys, **facts), decisive(reason))
 
 
 def best_merit(context: Context, decision: DecisionTaken) -> Reason | None:
@@ -98,7 +111,7 @@ def objection(context: Context, reason: Reason) -> str:
     elif reason.slots["level"] == Verdict.INSUFFICIENT and reason.slots.get("misses"):
         # that the failure has to be survived is what the sentence says anyway
         others = tuple(fact for fact in reason.facts if not fact.field.startswith(_REQUIRED))
-        missed = written(context, f"misses.{reason.slots['misses']}")
+        missed = _written(context, f"misses.{reason.slots['misses']}")
         parts = [_facts(context, replace(reason, facts=others)), missed]
     else:
         parts = [facts, context.because(reason)]
@@ -111,7 +124,7 @@ def _in_own_words(context: Context, reason: Reason) -> str:
     """A frequent firm objection as one sentence that holds both the fact and its consequence."""
     record = decisive(reason).id
     keys = (reason.rule, f"{record}.{reason.slots['option']}", record)
-    return written_for(context, reason, *(f"objection.{key}" for key in keys))
+    return _written_for(context, reason, *(f"objection.{key}" for key in keys))
 
 
 def runner_up(context: Context, decision: DecisionTaken) -> Option | None:
@@ -183,7 +196,7 @@ def why_not(context: Context, decision: DecisionTaken, option: Option) -> str:
     if defeat.criterion in ("wished", "planned"):
         return context.text("report.reason.wish", chosen=winner)
     key = f"drawback.{decision.topic}.{option.id}"
-    if drawback := written(context, f"{key}.{defeat.to}", key):
+    if drawback := _written(context, f"{key}.{defeat.to}", key):
         return drawback
     shared = {reason.guidance for reason in context.reasons(option.merits)}
     for reason in spoken_for(context.reasons(decision.option(defeat.to).merits)):

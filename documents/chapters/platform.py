@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 
 from documents.chapters import options
-from documents.chapters.written_reasons import written
 from documents.writing.context import Context
 from documents.writing.markdown import escape
 from knowledge.advice import DecisionTaken
@@ -127,7 +126,7 @@ def _platform(context: Context, decision: DecisionTaken) -> Iterator[str]:
         yield context.text(
             "rationale.runner-up",
             option=context.option("platform", "standalone"),
-            why=written(context, "drawback.platform.standalone"),
+            why=context.text("choices.drawback.platform.standalone"),
         )
     elif not any(workload.site == decision.name for workload in context.workloads):
         clusters = context.blueprint.clusters_at(decision.name)

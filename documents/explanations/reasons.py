@@ -12,7 +12,7 @@ from knowledge.advice import Fact, Reason
 from knowledge.guidance import Guidance
 from knowledge.reasoning.explain.fact_origins import FactOrigins
 from knowledge.reasoning.explain.reason_links import Because, Decided, Link, More, Nothing
-from knowledge.text.catalogue import phrase
+from knowledge.text.catalogue import listed, phrase
 from knowledge.text.explanation import (
     decision_label,
     guidance_text,
@@ -21,7 +21,6 @@ from knowledge.text.explanation import (
     records_of,
 )
 from knowledge.text.reasons import (
-    behind_words,
     covers_words,
     fact_words,
     facts_together,
@@ -172,7 +171,8 @@ class Statements:
             else:
                 parts += [*self._references(run), self._link(subject, name, link)]
             run = []
-        return behind_words([*parts, *self._references(run)], self.language)
+        parts += self._references(run)
+        return listed(parts, self.language, "why.behind.next", "why.behind.next") if parts else ""
 
     def _references(self, links: Sequence[Link]) -> Iterator[str]:
         reasons = self.refer_to(link.reason for link in links if isinstance(link, Because))

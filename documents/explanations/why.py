@@ -24,7 +24,6 @@ from knowledge.text.explanation import (
     option_label,
     worst_first,
 )
-from knowledge.text.reasons import lost_words
 from knowledge.text.sentences import capitalised
 from knowledge.verdicts import UNDETERMINED
 
@@ -238,7 +237,8 @@ def _arguments(
         winner = option_label(decision.topic, defeat.to, language)
         merits = decision.option(defeat.to).merits
         numbers = statements.refer_to(merit for merit in merits if merit not in option.merits)
-    yield lost_words(defeat.criterion, winner, numbers, language)
+    criterion = "merits-of" if defeat.criterion == "merits" and numbers else defeat.criterion
+    yield context.text(f"why.lost.{criterion}", to=winner, numbers=numbers)
 
 
 def _verdict(context: Context, option: Option) -> str:

@@ -60,6 +60,11 @@ def phrase(key: str, language: str, /, **values: object) -> str:
     return spaced(catalogue()[key][language], language, **values)
 
 
+def first_phrase(keys: Iterable[str], language: str, /, **values: object) -> str:
+    """Like ``phrase``, for the first of some keys that has a text; empty if none has."""
+    return next((phrase(key, language, **values) for key in keys if key in catalogue()), "")
+
+
 def listed(
     texts: Iterable[str], language: str, last: str, between: str = "rule_words.list.next"
 ) -> str:

@@ -12,7 +12,7 @@ from facts.answer_text import DurationError, format_duration
 from facts.answers import ASSUMED
 from facts.overrides import Override
 from facts.problems import Problem
-from facts.question_bank import NO_LIMIT, NOT_STATED, Question, Value, by_id
+from facts.question_bank import NO_LIMIT, NOT_STATED, Question, Value, by_id, field_of
 from facts.scalars import nearest, several
 from knowledge.advice import Fact, Noted, Reason
 from knowledge.decisions import DECISIONS, FAILURES, RESTARTING
@@ -21,7 +21,7 @@ from knowledge.guidance import Guidance, guidance, sources
 from knowledge.reasoning.premises import premise_of
 from knowledge.rules import LEVELS, Conclusion
 from knowledge.terms import ReasonStatus, Verdict
-from knowledge.text.catalogue import catalogue, phrase, spaced
+from knowledge.text.catalogue import first_phrase, phrase, spaced
 from knowledge.text.releases import RELEASE_PLACEHOLDERS, date_words
 from knowledge.text.sentences import before_stop, capitalised, comma_list, first_sentence
 
@@ -122,13 +122,17 @@ def duration_text(seconds: int, language: str) -> str:
 
 def fact_text(fact: Fact, language: str) -> str:
     """A fact as ``what: value``, marked when it was assumed."""
+    assumed = fact.question and fact.origin == ASSUMED
+    mark = f" ({phrase('origin.assumed', language)})" if assumed else ""
+    return f"{fact_label(fact, language)}: {fact_value(fact, language)}{mark}"
+
+
+def fact_value(fact: Fact, language: str) -> str:
+    """The value of a fact alone."""
     question = question_of(fact.entity, fact.question) if fact.question else None
     if question and (isinstance(fact.value, int) or fact.value in question.words):
-        value = answer_text(question, fact.value, language)
-    else:
-        value = derived_text(fact, language)
-    mark = f" ({phrase('origin.assumed', language)})" if question and fact.origin == ASSUMED else ""
-    return f"{fact_label(fact, language)}: {value}{mark}"
+        return answer_text(question, fact.value, language)
+    return derived_text(fact, language)
 
 
 def fact_label(fact: Fact, language: str) -> str:
@@ -141,12 +145,11 @@ def fact_label(fact: Fact, language: str) -> str:
 
 def field_label(field: str, fallback: str, language: str) -> str:
     """Name of a field of the wide facts for a reader."""
-    if f"fields.{field}" in catalogue():
-        return phrase(f"fields.{field}", language)
+    if label := first_phrase([f"fields.{field}"], language):
+        return label
     for failure in FAILURES:
-        suffix = failure.replace("-", "_")
-        what = phrase(f"misses.{failure}", language)
-        if field == f"guests_meet_{suffix}":
+        if field == f"guests_meet_{field_of(failure)}":
+            what = phrase(f"misses.{failure}", language)
             return phrase("fields.guests_meet", language, what=what)
     if premise := premise_of(field):
         return _premise_label(premise.pattern, language)
@@ -174,15 +177,11 @@ def derived_text(fact: Fact, language: str) -> str:
     stood_in_for = by_id("workload").get(fact.field)
     if stood_in_for and value in stood_in_for.words:
         return stood_in_for.words[value][language]
-    for key in (f"value.{value}", f"verdict.{value}"):
-        if key in catalogue():
-            return phrase(key, language)
-    for topic in DECISIONS:
-        if fact.field == f"{topic}_chosen" and f"option.{topic}.{value}" in catalogue():
-            return option_label(topic, value, language)
-    if f"option.guest_layer.{value}" in catalogue():
-        return option_label("guest_layer", value, language)
-    return value
+    kinds = ["value", "verdict"]
+    if fact.field.endswith("_chosen"):
+        kinds.append(f"option.{fact.field.removesuffix('_chosen')}")
+    keys = (f"{kind}.{value}" for kind in (*kinds, "option.guest_layer"))
+    return first_phrase(keys, language) or value
 
 
 def records_of(reason: Reason) -> tuple[Guidance, ...]:
@@ -296,7 +295,7 @@ def override_words(one: Override, language: str) -> dict[str, str]:
         "reason": one.reason,
         "by": one.decided_by,
         "until": date_words(one.until, language) if one.until else phrase("value.no-end", language),
-        "was": phrase(was, language) if was in catalogue() else one.verdict,
+        "was": first_phrase([was], language) or one.verdict,
         "expected": _expected(one),
     }
 

@@ -1,20 +1,21 @@
 """Fields and their values as parts of a sentence, in either language.
 
 Many fields share a clause, such as the plans of the networks. The family of such a field names
-the clause, and the field supplies its placeholders.
+the clause, and the field supplies its placeholders. Japanese clauses end in the plain form.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
+from functools import cache
 
 from facts.question_bank import ENTITIES, Value, field_of, questions
 from knowledge.advice import Fact
-from knowledge.decisions import DECISIONS, FAILURES, NETWORKS, RESTARTING
+from knowledge.decisions import DECISIONS, FAILURES, NETWORKS
 from knowledge.reasoning.premises import premise_of
 from knowledge.tables import product_support
-from knowledge.text.catalogue import LANGUAGES, catalogue, listed, phrase
-from knowledge.text.explanation import decision_label, derived_text, option_label
+from knowledge.text.catalogue import LANGUAGES, catalogue, first_phrase, listed, phrase
+from knowledge.text.explanation import decision_label, derived_text, layer_label, option_label
 
 _ASKED_AS = {
     "copy_round_trip": "round_trip",
@@ -22,19 +23,57 @@ _ASKED_AS = {
     "network_speed": "adapters_speed",
 }
 """Fields that stand in for answers under another name."""
+_STORAGES = {
+    "shared_storage": "host_storage",
+    "persistent_reservation": "host_storage",
+    "guest_storage": "guest_storage",
+}
+"""Families with a field for each option of a decision."""
+_NOT_QUOTED = ("product", "product_release")
+_CONNECTIVES = {
+    "である": "であり",
+    "ある": "あり",
+    "がない": "がなく",
+    "ではない": "ではなく",
+    "でもない": "でもなく",
+    "しない": "せず",
+    "できない": "できず",
+    "られない": "られず",
+    "足りない": "足りず",
+    "収まらない": "収まらず",
+    "いない": "おらず",
+    "する": "し",
+    "できる": "でき",
+    "られる": "られ",
+    "いる": "おり",
+    "超える": "超え",
+    "収まる": "収まり",
+}
+"""How a clause that ends so goes on when another follows."""
 _Family = tuple[str, dict[str, str]]
-"""A clause, and by its placeholders what is put in: a topic and option, or another id."""
+"""The name of a clause, and the values of its placeholders."""
 
 
-def family_of(field: str) -> str:
-    """The clause of a field: its own name, or that of the family which shares one."""
-    return _family(field)[0]
+def value_clause(field: str, value: Value, language: str) -> str:
+    """That a field has this value; raises KeyError for a field without words."""
+    family, named = family_of(field, language)
+    key = f"rule_words.clause.{family}"
+    own = first_phrase([f"{key}.{value}"], language, **named)
+    return own or phrase(key, language, value=quoted_value(field, value, language), **named)
 
 
-def named_in(field: str, language: str) -> dict[str, str]:
-    """The values that a field supplies for the placeholders of its family's clause."""
-    parts = _family(field)[1]
-    return {name: _named(name, what, language) for name, what in parts.items()}
+def connective(text: str) -> str:
+    """The form of a Japanese clause before another one; raises ValueError if there is none."""
+    for end in sorted(_CONNECTIVES, key=len, reverse=True):
+        if text.endswith(end):
+            return text.removesuffix(end) + _CONNECTIVES[end]
+    raise ValueError(f"no form before another clause: {text}")
+
+
+def quoted_value(field: str, value: Value, language: str) -> str:
+    """A value inside a clause: in quotation marks, unless it names a product."""
+    text = value_words(field, value, language)
+    return text if field in _NOT_QUOTED else quoted(text, language)
 
 
 def value_words(field: str, value: Value, language: str) -> str:
@@ -71,63 +110,45 @@ def in_words(labels: Sequence[str], language: str, how: str) -> str:
     return listed(labels, language, f"rule_words.list.{how}")
 
 
-def _answers() -> Iterator[tuple[str, _Family]]:
-    """Fields that carry an answer about one of several storages, networks, failures, wishes."""
-    for option in DECISIONS["host_storage"].options:
-        for family in ("shared_storage", "persistent_reservation"):
-            yield f"{family}_{field_of(option)}", (family, {"storage": f"host_storage/{option}"})
-    for option in DECISIONS["guest_storage"].options:
-        named = {"storage": f"guest_storage/{option}"}
-        yield f"guest_storage_{field_of(option)}", ("guest_storage", named)
-    for network in NETWORKS:
-        for part in ("plan", "redundancy", "role", "metric", "vlan"):
-            field = f"networks_{field_of(network)}_{part}"
-            yield field, (f"networks.{part}", {"network": network})
-    for failure in (*FAILURES, "site"):
-        yield f"survive_{field_of(failure)}", ("survive", {"failure": failure})
-    for topic, decision in DECISIONS.items():
-        if decision.wish and not decision.planned:
-            yield decision.wish_field, ("wishes", {"decision": topic})
-
-
-def _worked_out() -> Iterator[tuple[str, _Family]]:
-    """Derived fields: those for each failure, and those of the table of products."""
-    for failure in FAILURES:
-        suffix = field_of(failure)
-        yield f"guests_meet_{suffix}", ("guests_meet", {"failure": failure})
-    for option in product_support.OPTIONS:
-        if option != "settled-layer":
-            yield product_support.field_of(option), ("published", {"what": option})
-
-
-_FAMILIES = dict([*_answers(), *_worked_out()])
-
-
-def _family(field: str) -> _Family:
+def family_of(field: str, language: str) -> _Family:
     """The clause of a field and what goes into it; a premise may have a clause of its own."""
     premise = premise_of(field)
     if premise is None or f"rule_words.clause.{field}.yes" in catalogue():
-        return _FAMILIES.get(field, (field, {}))
+        return _families(language).get(field, (field, {}))
     slots = dict(premise.pattern.slots)
     if premise.pattern.kind == "Need":
-        return "workload_needs" if premise.of_workloads else "needs", {"need": slots["what"]}
+        need = phrase(f"need.{slots['what']}", language)
+        return "workload_needs" if premise.of_workloads else "needs", {"need": need}
     if premise.pattern.kind == "Chosen":
-        topic = slots["decision"]
-        return "chosen", {"decision": topic, "option": f"{topic}/{slots['option']}"}
-    topic = "host_layer" if slots["by"] in RESTARTING else "guest_layer"
-    return "covers", {"failure": slots["failure"], "option": f"{topic}/{slots['by']}"}
+        decision = quoted(decision_label(slots["decision"], language), language)
+        option = quoted(option_label(slots["decision"], slots["option"], language), language)
+        return "chosen", {"decision": decision, "option": option}
+    option = quoted(layer_label(slots["by"], language), language)
+    return "covers", {"failure": failure_words(slots["failure"], language), "option": option}
 
 
-def _named(name: str, what: str, language: str) -> str:
-    if name == "need":
-        return phrase(f"need.{what}", language)
-    if name == "failure":
-        return failure_words(what, language)
-    if name == "what":
-        return phrase(f"rule_words.published.{what}", language)
-    if name == "network":
-        return phrase(f"network.{what}", language)
-    if name == "decision":
-        return quoted(decision_label(what, language), language)
-    topic, option = what.split("/")
-    return quoted(option_label(topic, option, language), language)
+@cache
+def _families(language: str) -> dict[str, _Family]:
+    """Fields about one of several storages, networks, failures, wishes or published options."""
+    families: dict[str, _Family] = {}
+    for family, topic in _STORAGES.items():
+        for option in DECISIONS[topic].options:
+            storage = quoted(option_label(topic, option, language), language)
+            families[f"{family}_{field_of(option)}"] = family, {"storage": storage}
+    for network in NETWORKS:
+        named = {"network": phrase(f"network.{network}", language)}
+        for part in ("plan", "redundancy", "role", "metric", "vlan"):
+            families[f"networks_{field_of(network)}_{part}"] = f"networks.{part}", named
+    for failure in (*FAILURES, "site"):
+        named = {"failure": failure_words(failure, language)}
+        families[f"survive_{field_of(failure)}"] = "survive", named
+        families[f"guests_meet_{field_of(failure)}"] = "guests_meet", named
+    for topic, decision in DECISIONS.items():
+        if decision.wish and not decision.planned:
+            named = {"decision": quoted(decision_label(topic, language), language)}
+            families[decision.wish_field] = "wishes", named
+    for option in product_support.OPTIONS:
+        if option != "settled-layer":
+            named = {"what": phrase(f"rule_words.published.{option}", language)}
+            families[product_support.field_of(option)] = "published", named
+    return families

@@ -1,21 +1,25 @@
-"""Why a question is not asked, or needs no answer, in words."""
+"""Why a question is asked, is not asked, or needs no answer, in words."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cache
 from typing import TYPE_CHECKING
 
 from facts.answers import ASSUMED, Answer, blocking_answers
-from facts.question_bank import UNKNOWN, Question
+from facts.question_bank import UNKNOWN, Question, by_id
 from knowledge.decisions import WISHES
-from knowledge.reasoning.explain.question_effects import bearings
+from knowledge.reasoning.explain.question_effects import Bearing, bearings
 from knowledge.text.catalogue import listed, phrase
-from knowledge.text.explanation import answer_text
-from knowledge.text.question_purpose import areas_of, areas_text
+from knowledge.text.explanation import answer_text, areas
+from knowledge.text.sentences import comma_list
 
 if TYPE_CHECKING:
     from knowledge.search.what_if.open_questions import Unanswered
+
+MAX_AREAS = 4
+"""Where a question affects many decisions, so many are named and the others counted."""
 
 
 @dataclass(frozen=True)
@@ -28,6 +32,51 @@ class NotAsked:
     because: tuple[Answer, ...]
     questions: tuple[Question, ...]
     open: bool
+
+
+@cache
+def reason(entity: str, question_id: str, language: str) -> str:
+    """Why a question is asked: what it affects, a calculation, or the title block.
+
+    Raises KeyError when the bank has no such question.
+    """
+    question = by_id(entity)[question_id]
+    if entity == "design" and question.kind in ("text", "date") and question.id != "host_catalogue":
+        return phrase("asking.title-block", language)
+    effects = bearings(question)
+    if not effects:
+        return phrase("asking.calculation", language)
+    direct = [bearing for bearing in effects if bearing.distance == effects[0].distance]
+    what = _affected(direct, language)
+    further = any(bearing.kind == "decision" for bearing in effects[len(direct) :])
+    return phrase(
+        "asking.because-and-further" if further else "asking.because", language, what=what
+    )
+
+
+def _affected(effects: Sequence[Bearing], language: str) -> str:
+    """The areas of the decisions; without any, the names of the findings and tasks."""
+    if topics := [effect.name for effect in effects if effect.kind == "decision"]:
+        return _areas_text(topics, language)
+    names = (
+        (effect.kind, phrase(f"{effect.kind}.{effect.name}.name", language)) for effect in effects
+    )
+    texts = (phrase(f"asking.{kind}", language, name=name) for kind, name in names)
+    return _first_few([*dict.fromkeys(texts)], language)
+
+
+def _areas_text(topics: Collection[str], language: str) -> str:
+    """What decisions are about; either layer stands for the pair of them."""
+    layered = "guest_layer" in topics or "host_layer" in topics
+    shown = (topic for topic in topics if topic != "pair" or not layered)
+    return _first_few(areas(shown, language), language)
+
+
+def _first_few(names: Sequence[str], language: str) -> str:
+    if len(names) > MAX_AREAS + 1:
+        others = phrase("asking.others", language, count=len(names) - MAX_AREAS)
+        names = [*names[:MAX_AREAS], others]
+    return comma_list(names, language)
 
 
 def not_asked(answers: Mapping[str, Answer]) -> tuple[NotAsked, ...]:
@@ -73,11 +122,9 @@ def why_needless(unanswered: Unanswered, language: str) -> str:
     """The reason why no answer to a question would change what is chosen, without a full stop."""
     if unanswered.verdicts:
         topics = dict.fromkeys(name.partition("/")[0] for name in unanswered.verdicts)
-        what = areas_text(areas_of(topics, language), language)
-        return phrase("asking.needless-verdicts", language, what=what)
+        return phrase("asking.needless-verdicts", language, what=_areas_text(topics, language))
     decisions = [about for about in bearings(unanswered.point.asks) if about.kind == "decision"]
     if not decisions:
         return phrase("asking.needless-notes", language)
     nearest = [about.name for about in decisions if about.distance == decisions[0].distance]
-    what = areas_text(areas_of(nearest, language), language)
-    return phrase("asking.needless-settled", language, what=what)
+    return phrase("asking.needless-settled", language, what=_areas_text(nearest, language))

@@ -1,4 +1,4 @@
-"""The grounds of a reason in words: facts as clauses, missing conclusions, why an option lost.
+"""The grounds of a reason in words: facts as clauses, needs and missing conclusions.
 
 The caller escapes the names that users gave, as its output format requires.
 """
@@ -14,18 +14,16 @@ from knowledge.advice import Fact, Reason
 from knowledge.reasoning.explain.reason_links import Nothing
 from knowledge.reasoning.premises import field_for
 from knowledge.rules import Need
-from knowledge.text.catalogue import catalogue, listed, phrase
-from knowledge.text.conditions import connective, value_clause
+from knowledge.text.catalogue import catalogue, first_phrase, listed, phrase
 from knowledge.text.explanation import (
-    answer_text,
-    derived_text,
     duration_text,
     fact_label,
+    fact_value,
     layer_label,
     option_label,
     question_of,
 )
-from knowledge.text.fields import failure_words, in_words, quoted
+from knowledge.text.fields import connective, failure_words, in_words, quoted, value_clause
 from knowledge.text.sentences import comma_list
 
 MAX_NAMES = 3
@@ -44,15 +42,14 @@ def _clause(fact: Fact, language: str) -> str:
         return _unknown(fact, label, language)
     if fact.value == NOT_APPLICABLE:
         return phrase("why.not-asked", language, label=label)
-    own = f"why.fact.{fact.field}.{fact.value}"
-    if own in catalogue():
-        return phrase(own, language)
+    if own := first_phrase([f"why.fact.{fact.field}.{fact.value}"], language):
+        return own
     if isinstance(fact.value, int):
         return _amount(fact, label, language)
     try:
         return value_clause(fact.field, fact.value, language)
     except KeyError:
-        return phrase("why.as-label", language, label=label, value=value_words(fact, language))
+        return phrase("why.as-label", language, label=label, value=fact_value(fact, language))
 
 
 def _unknown(fact: Fact, label: str, language: str) -> str:
@@ -66,15 +63,6 @@ def _unknown(fact: Fact, label: str, language: str) -> str:
     return phrase(f"why.unknown-{how}", language, label=label)
 
 
-def value_words(fact: Fact, language: str) -> str:
-    """The value of a fact alone."""
-    if fact.question:
-        asked = question_of(fact.entity, fact.question)
-        if fact.value in asked.words:
-            return answer_text(asked, fact.value, language)
-    return derived_text(fact, language)
-
-
 def _amount(fact: Fact, label: str, language: str) -> str:
     """A number or a time; ``label`` stands where no clause is written for the field."""
     lasts = bool(fact.question) and question_of(fact.entity, fact.question).kind == "duration"
@@ -83,9 +71,7 @@ def _amount(fact: Fact, label: str, language: str) -> str:
         number = duration_text(fact.value, language) if lasts else f"{fact.value:,}"
         value = phrase(f"why.exact.{'duration' if lasts else 'count'}", language, n=number)
         return phrase(f"rule_words.clause.{fact.field}", language, value=value)
-    text = f"{fact.value:,}"
-    if fact.question:
-        text = answer_text(question_of(fact.entity, fact.question), fact.value, language)
+    text = fact_value(fact, language) if fact.question else f"{fact.value:,}"
     return phrase("why.as-label", language, label=label, value=text)
 
 
@@ -156,11 +142,6 @@ def numbers_words(numbers: Iterable[int], mark: str, language: str) -> str:
     return comma_list(texts, language)
 
 
-def behind_words(parts: Sequence[str], language: str) -> str:
-    """The grounds of a fact as one text; empty if there are none."""
-    return listed(parts, language, "why.behind.next", "why.behind.next") if parts else ""
-
-
 def need_words(what: str, language: str) -> str:
     """That something is needed, as a clause."""
     return value_clause(field_for(Need(what=what)), "yes", language)
@@ -171,12 +152,3 @@ def covers_words(reason: Reason, language: str) -> str:
     option = quoted(layer_label(reason.slots["by"], language), language)
     failure = failure_words(reason.slots["failure"], language)
     return phrase("rule_words.covers", language, option=option, failure=failure)
-
-
-def lost_words(criterion: str, to: str, numbers: str, language: str) -> str:
-    """Why an option was not taken; ``to`` is the label of the one before it.
-
-    ``numbers`` are those of the reasons in its favour, or an empty text.
-    """
-    key = "why.lost.merits-of" if criterion == "merits" and numbers else f"why.lost.{criterion}"
-    return phrase(key, language, to=to, numbers=numbers)

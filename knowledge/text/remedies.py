@@ -6,15 +6,13 @@ from collections.abc import Iterable
 from functools import reduce
 
 from facts.question_bank import Value
-from knowledge.text.catalogue import catalogue, phrase
+from knowledge.text.catalogue import first_phrase, phrase
 
 
 def remedy_words(question: str, value: Value, who: str, value_text: str, language: str) -> str:
     """The action that gives a question this answer; empty where it is a mere setting."""
-    for key in (f"remedies.{question}.{value}", f"remedies.{question}"):
-        if key in catalogue():
-            return phrase(key, language, who=who, value=value_text)
-    return ""
+    keys = (f"remedies.{question}.{value}", f"remedies.{question}")
+    return first_phrase(keys, language, who=who, value=value_text)
 
 
 def joined_actions(actions: Iterable[str], link: str, language: str) -> str:

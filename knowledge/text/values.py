@@ -1,12 +1,13 @@
 """Sets of answers in words: numbers and releases as ranges, words joined with "or".
 
 Only numbers that the rules can tell apart are considered: the thresholds, their neighbours and
-the ends (``what_if.variables``). Between two of them every number has the same effect.
+the ends (``search.answer_values``). Between two of them every number has the same effect.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import groupby
 
 from facts.question_bank import NO_LIMIT, Question, Value
 from facts.releases import is_release
@@ -41,7 +42,8 @@ def some_words(
     """
     if question.kind in ("count", "duration"):
         return _numbers(question, values, present, language)
-    order = [*(among or question.words), *_unlisted(question, values)]
+    unlisted = (value for value in values if value not in question.words)  # such as names of sites
+    order = [*(among or question.words), *sorted(unlisted, key=str)]
     if not {*values} & {*order}:
         order = [*question.words]
     chosen = [value for value in order if value in values]
@@ -57,26 +59,17 @@ def some_words(
     return in_words(texts, language, "or")
 
 
-def _unlisted(question: Question, values: Sequence[Value]) -> list[Value]:
-    """Values that are no words of the bank, such as names of sites."""
-    return sorted((value for value in values if value not in question.words), key=str)
-
-
 def _runs(values: Sequence[Value], order: Sequence[Value]) -> Iterator[_Run]:
     """The values in their order, neighbours together; words that are no releases stand alone."""
-    run: list[Value] = []
-    for value in order:
-        alone = not isinstance(value, int) and not is_release(value)
-        if run and (value not in values or alone):
+
+    def is_in_range(value: Value) -> bool:
+        return value in values and (isinstance(value, int) or is_release(value))
+
+    for in_range, run in groupby(order, is_in_range):
+        if in_range:
             yield tuple(run)
-            run = []
-        if value in values:
-            run.append(value)
-            if alone:
-                yield tuple(run)
-                run = []
-    if run:
-        yield tuple(run)
+        else:
+            yield from ((value,) for value in run if value in values)
 
 
 def _releases(question: Question, run: _Run, order: Sequence[Value], language: str) -> str:
@@ -87,16 +80,14 @@ def _releases(question: Question, run: _Run, order: Sequence[Value], language: s
 
 
 def _numbers(question: Question, values: Sequence[Value], present: Value, language: str) -> str:
-    order = values_of(question.entity, question.id)
+    order, is_duration = values_of(question.entity, question.id), question.kind == "duration"
     finite = sorted({int(number) for number in (*order, *values, present) if _is_finite(number)})
     chosen = [value for value in values if value != present] or list(values)
     runs = list(_runs(chosen, finite))
     texts = [_range(question, run, finite, language) for run in runs]
     if present == NO_LIMIT not in chosen and len(runs) == 1 and len(runs[0]) == len(finite) > 1:
-        return phrase(
-            f"inquiry.value.any-{'limit' if _is_duration(question) else 'other'}", language
-        )
-    open_ended = bool(runs) and runs[-1][-1] == finite[-1] and _is_duration(question)
+        return phrase(f"inquiry.value.any-{'limit' if is_duration else 'other'}", language)
+    open_ended = bool(runs) and runs[-1][-1] == finite[-1] and is_duration
     if NO_LIMIT in chosen and not open_ended:
         texts.append(value_words(question, NO_LIMIT, language))
     elif open_ended and NO_LIMIT not in (*chosen, present):
@@ -108,16 +99,12 @@ def _is_finite(value: Value) -> bool:
     return isinstance(value, int) and value != NO_LIMIT
 
 
-def _is_duration(question: Question) -> bool:
-    return question.kind == "duration"
-
-
 def _range(question: Question, run: _Run, every: Sequence[int], language: str) -> str:
     """One range of numbers; its bounds are those a person would name."""
-    first, last = int(run[0]), int(run[-1])
-    if len(run) == 1 and not (_is_duration(question) and last == every[-1]):
+    first, last, is_duration = int(run[0]), int(run[-1]), question.kind == "duration"
+    if len(run) == 1 and not (is_duration and last == every[-1]):
         return value_words(question, first, language)
-    if not _is_duration(question):
+    if not is_duration:
         bounds = {"first": f"{first:,}", "last": f"{last:,}"}
         if last == every[-1]:
             return phrase("inquiry.count.from", language, n=bounds["first"])

@@ -1,4 +1,4 @@
-# What an application's own copy is called, by product and deployment (knowledge/text/estate/own_copies.py).
+# What an application's own copy is called, by product and deployment (knowledge/text/estate/protection.py).
 sql-server: {en: an availability replica or log shipping, ja: 可用性レプリカまたはログ配布}
 sql-server.fci: {en: "an availability replica on a standalone instance, switched to by hand", ja: スタンドアロン インスタンス上の可用性レプリカ (切り替えは手動)}
 sql-server.ag: {en: an availability replica, ja: 可用性レプリカ}

@@ -30,7 +30,7 @@ from facts.scalars import MAX_NAME_LENGTH, MAX_TEXT_LENGTH, ScalarProblem, neare
 from facts.visible_text import visible
 from knowledge.decisions import WISHES
 from knowledge.text.explanation import answer_text, duration_text, problem_text
-from knowledge.text.question_purpose import reason
+from knowledge.text.questions import reason
 from screens.questionnaire.overridden_wish import wish_note
 from screens.session import selection, state
 from screens.session.dependency_edits import dependency_text, possible_providers

@@ -15,8 +15,7 @@ from knowledge.reasoning.explain.question_effects import bearings
 from knowledge.reasoning.rule_base import all_rules
 from knowledge.rules import YES, Objection, Rule, Stage, subject
 from knowledge.text.catalogue import LANGUAGES
-from knowledge.text.question_purpose import reason
-from knowledge.text.questions import because, not_asked
+from knowledge.text.questions import because, not_asked, reason
 from tests.support.each import each
 from tests.support.scenario_files import advice_for, scenarios
 from tools.verify_rules.field_values import CALCULATED

@@ -31,7 +31,7 @@ from knowledge.rules import (
     subject,
 )
 from knowledge.text.catalogue import LANGUAGES
-from knowledge.text.conditions import connective
+from knowledge.text.fields import connective
 from tools.docs.conditions import clause, clauses, together
 from tools.docs.rule_sentences import rule_sentence, said_of, sentence
 from tools.verify_rules.field_values import CALCULATED

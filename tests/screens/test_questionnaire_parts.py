@@ -12,7 +12,7 @@ from facts.design import Design
 from facts.question_bank import UNKNOWN, by_id
 from knowledge.decisions import NETWORKS
 from knowledge.text.catalogue import LANGUAGES, phrase
-from knowledge.text.question_purpose import reason
+from knowledge.text.questions import reason
 from screens.session.design_edits import Place
 from tests.support.screen_driver import (
     answer,

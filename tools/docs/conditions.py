@@ -26,9 +26,15 @@ from knowledge.predicates import (
     Unlike,
 )
 from knowledge.text.catalogue import catalogue, listed, phrase
-from knowledge.text.conditions import connective, quoted_value, value_clause
 from knowledge.text.explanation import duration_text
-from knowledge.text.fields import family_of, in_words, named_in, value_words
+from knowledge.text.fields import (
+    connective,
+    family_of,
+    in_words,
+    quoted_value,
+    value_clause,
+    value_words,
+)
 from knowledge.text.releases import release_range
 
 _AMOUNTS = {AtLeast: "at-least", Below: "below", Above: "above"}
@@ -79,7 +85,7 @@ def clause(field: str, test: Predicate, language: str) -> str:
         return phrase("rule_words.not-said", language, clause=clause(field, opposite, language))
     if isinstance(test, OneOf) and len(test.words) == 1:
         return value_clause(field, test.words[0], language)
-    family, named = family_of(field), named_in(field, language)
+    family, named = family_of(field, language)
     if isinstance(test, Unlike) and len(test.words) == 1:
         own = _key(f"{family}.not-{test.words[0]}")
         if own in catalogue():
@@ -94,7 +100,8 @@ def _key(family: str) -> str:
 @cache
 def _place(field: str) -> int:
     """Where a condition is named in a sentence: where its clause stands in the catalogue."""
-    prefix = _key(family_of(field))
+    family, _ = family_of(field, "en")
+    prefix = _key(family)
     return next(
         (at for at, key in enumerate(catalogue()) if key == prefix or key.startswith(prefix + ".")),
         len(catalogue()),

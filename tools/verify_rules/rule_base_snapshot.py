@@ -23,7 +23,7 @@ from knowledge.reasoning.rule_base import (
 from knowledge.rules import Conclusion, FieldRecord, Rule, Stage, conditions_of
 from knowledge.search import answer_values
 from knowledge.tables import product_support as support
-from knowledge.text import question_purpose
+from knowledge.text.questions import reason
 from tools.verify_rules import release_tables
 
 
@@ -143,7 +143,7 @@ def _forget() -> None:
     traits._supported.cache_clear()
     # kept by the rules alone, but records and rows of the table bear on it as well
     asking._graph.cache_clear()
-    question_purpose.reason.cache_clear()
+    reason.cache_clear()
     absence._conditions.cache_clear()
     answer_values.values_of.cache_clear()
     answer_values._thresholds.cache_clear()

@@ -21,7 +21,7 @@ from knowledge.estate.capacity.replica_changes import RANGE
 from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.guidance import guidance
 from knowledge.search.cures import MISSED, cure_of, waits_for_refusal
-from knowledge.text.catalogue import catalogue, listed, phrase
+from knowledge.text.catalogue import first_phrase, listed, phrase
 from knowledge.text.estate.capacity import bandwidth_text, names_text
 from knowledge.text.explanation import answer_text, decision_label, duration_text, option_label
 from knowledge.text.fields import in_words
@@ -374,7 +374,7 @@ def _remedy_text(advice: Advice, row: Row, language: str) -> str:
     cure = cure_of(advice, row)
     if cure is None:
         keys = (f"assessment.hint.{key}" for key in (row.reason, row.measure, row.event, "other"))
-        return phrase(next(key for key in keys if key in catalogue()), language)
+        return first_phrase(keys, language)
     changes, actions = [], []
     for point, value in cure.changes:
         question = point.asks

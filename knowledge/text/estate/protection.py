@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 from knowledge.estate.blueprint.model import Blueprint, Workload
-from knowledge.text.catalogue import catalogue, phrase
-from knowledge.text.estate.own_copies import own_copy_words
+from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.explanation import duration_text, option_label
 
 
 def guest_label(workload: Workload, language: str) -> str:
     """What protects a workload inside its guests."""
-    if workload.guest_layer in ("application", "guest-cluster"):
-        for name in (workload.deployment, workload.product):
-            if (key := f"rationale.{workload.guest_layer}.{name}") in catalogue():
-                return phrase(key, language)
-    return option_label("guest_layer", workload.guest_layer, language)
+    layer = workload.guest_layer
+    keys = (f"rationale.{layer}.{name}" for name in (workload.deployment, workload.product))
+    own = first_phrase(keys, language) if layer in ("application", "guest-cluster") else ""
+    return own or option_label("guest_layer", layer, language)
+
+
+def own_copy_words(workload: Workload, language: str) -> str:
+    """The copy that an application keeps itself, such as an availability replica."""
+    product = f"own_copies.{workload.product}"
+    return first_phrase((f"{product}.{workload.deployment}", product, "own_copies.other"), language)
 
 
 def copy_option_label(blueprint: Blueprint, workload: Workload, option: str, language: str) -> str:
@@ -32,8 +36,7 @@ def copy_label(blueprint: Blueprint, workload: Workload, language: str) -> str:
         return option_label("second_copy", kind, language)
     label = copy_option_label(blueprint, workload, copy.kind, language)
     if copy.kind == "application":
-        facts = {"product": workload.product, "deployment": workload.deployment}
-        label = own_copy_words(facts, language)
+        label = own_copy_words(workload, language)
     if copy.kind == "hyper-v-replica" and copy.interval_s:
         time = duration_text(copy.interval_s, language)
         return phrase("rationale.copy.interval", language, what=label, time=time)

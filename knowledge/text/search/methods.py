@@ -37,8 +37,12 @@ from knowledge.text.estate.assessment import (
     reverts_without_data,
     span_text,
 )
-from knowledge.text.estate.own_copies import own_copy_words
-from knowledge.text.estate.protection import copy_label, copy_option_label, guest_label
+from knowledge.text.estate.protection import (
+    copy_label,
+    copy_option_label,
+    guest_label,
+    own_copy_words,
+)
 from knowledge.text.explanation import option_label
 from knowledge.text.grounds import facts_sentence, no_guest_storage_named, with_proposals
 from knowledge.text.sentences import capitalised, deciding_sentence, first_sentence, sentences
@@ -164,8 +168,7 @@ def _label(method: Method, language: str) -> str:
     if workload and method.id == "application":
         if method.event is Event.HOST or workload.deployment in ("ag", "dag", "multi-master"):
             return guest_label(replace(workload, guest_layer=method.id), language)
-        facts = {"product": workload.product, "deployment": workload.deployment}
-        return own_copy_words(facts, language)
+        return own_copy_words(workload, language)
     if workload and (method.id, workload.deployment) == ("guest-cluster", "fci"):
         return phrase("methods.fci", language)
     return option_label(method.choices[0][0], method.id, language)
