@@ -97,13 +97,7 @@ def _report(context: Context, drawings: Mapping[str, str], *, enclosures: bool =
         "summary": summary.summary(context),
         "requirements": chain(requirements.section(context), requirements.effects(context)),
         "design": _design(context, drawings),
-        "load": _sections(
-            {
-                **capacity.sections(context),
-                context.text("rationale.section.order"): purchase.chapter(context),
-            },
-            4,
-        ),
+        "load": _load(context),
         "risks": _risks(context),
         **({"vsphere": vsphere.chapter(context, 6)} if leaving(context.advice) else {}),
         "continued": _continued(context),
@@ -121,12 +115,14 @@ def _report(context: Context, drawings: Mapping[str, str], *, enclosures: bool =
     return document(blocks)
 
 
-def _sections(sections: Mapping[str, Iterable[str]], chapter: int = 0) -> Iterator[str]:
-    """The sections that have content; numbered within a chapter, plain in an appendix."""
+def _sections(
+    context: Context, sections: Mapping[str, Iterable[str]], chapter: int = 0
+) -> Iterator[str]:
+    """The sections that have content, by the keys of their titles; numbered within a chapter."""
     number = 0
-    for title, content in sections.items():
+    for key, content in sections.items():
         if blocks := list(filter(None, content)):
-            number += 1
+            number, title = number + 1, context.text(key)
             yield heading(3, f"{chapter}.{number} {title}") if chapter else heading(2, title)
             yield from blocks
 
@@ -148,9 +144,8 @@ def _design(context: Context, drawings: Mapping[str, str]) -> Iterator[str]:
         "replica": limited("replica", settings.replica(context)),
         "variants": variants(context),
     }
-    return _sections(
-        {context.text(f"rationale.section.{key}"): part for key, part in sections.items()}, 3
-    )
+    titled = {f"rationale.section.{key}": part for key, part in sections.items()}
+    return _sections(context, titled, 3)
 
 
 def _topology(context: Context, drawings: Mapping[str, str]) -> Iterator[str]:
@@ -160,12 +155,22 @@ def _topology(context: Context, drawings: Mapping[str, str]) -> Iterator[str]:
         yield mermaid(context.assessment, context.language)
 
 
+def _load(context: Context) -> Iterator[str]:
+    sections = {
+        "report.load.hosts": capacity.hosts(context),
+        "report.load.volumes": capacity.volumes(context),
+        "report.load.copies": capacity.copies(context),
+        "rationale.section.order": purchase.chapter(context),
+    }
+    return _sections(context, sections, 4)
+
+
 def _risks(context: Context) -> Iterator[str]:
     sections = {
-        context.text("report.summary.risks"): risks.section(context),
-        context.text("report.summary.assumptions"): assumptions.in_brief(context),
+        "report.summary.risks": risks.section(context),
+        "report.summary.assumptions": assumptions.in_brief(context),
     }
-    yield from _sections(sections, 5)
+    yield from _sections(context, sections, 5)
     yield context.text("report.summary.limits")
     yield from inputs.set_aside(context)
 
@@ -205,14 +210,14 @@ def _enclosures(context: Context, drawings: Mapping[str, str]) -> str:
 
 def _appendices(context: Context, drawings: Mapping[str, str]) -> dict[str, str]:
     details = {
-        context.text("rationale.section.proposed"): summary.proposed(context),
-        context.text("rationale.section.capacity"): capacity.arithmetic(context),
-        context.text("rationale.section.counting"): purchase.arithmetic(context),
-        context.text("report.load.failures"): capacity.failures(context),
+        "rationale.section.proposed": summary.proposed(context),
+        "rationale.section.capacity": capacity.arithmetic(context),
+        "rationale.section.counting": purchase.arithmetic(context),
+        "report.load.failures": capacity.failures(context),
     }
     options = {
-        context.text("rationale.section.ways"): summary.other_solutions(context),
-        context.text("rationale.section.alternatives"): alternatives(context, MAIN),
+        "rationale.section.ways": summary.other_solutions(context),
+        "rationale.section.alternatives": alternatives(context, MAIN),
     }
     advice = context.advice
     knowledge = context.text(
@@ -220,8 +225,8 @@ def _appendices(context: Context, drawings: Mapping[str, str]) -> dict[str, str]
     )
     contents: dict[str, Iterable[str]] = {
         "answers": inputs.answers(context),
-        "details": _sections(details),
-        "options": _sections(options),
+        "details": _sections(context, details),
+        "options": _sections(context, options),
         "cables": cables(context),
         "machines": machines(context),
         "sources": chain(source_list(context), [knowledge]),
@@ -259,13 +264,12 @@ def _appendix_title(context: Context, name: str) -> str:
 def _engineer_notes(context: Context) -> str:
     others = [topic for topic in DECISIONS if topic not in (*MAIN, "pair", "guest_layer")]
     sections: dict[str, Iterable[str]] = {
-        context.text("report.appendix.tasks"): notes.tasks(context),
-        context.text("report.appendix.findings"): chain(
-            notes.findings(context), capacity.disputes(context)
-        ),
-        context.text("report.answers.assumed"): assumptions.in_full(context),
-        context.text("rationale.section.alternatives"): alternatives(context, others),
-        context.text("rationale.lists"): full_lists(context),
-        context.text("report.chapter.sources"): source_list(context),
+        "report.appendix.tasks": notes.tasks(context),
+        "report.appendix.findings": chain(notes.findings(context), capacity.disputes(context)),
+        "report.answers.assumed": assumptions.in_full(context),
+        "rationale.section.alternatives": alternatives(context, others),
+        "rationale.lists": full_lists(context),
+        "report.chapter.sources": source_list(context),
     }
-    return document([heading(1, context.text("rationale.engineer")), *_sections(sections)])
+    title = heading(1, context.text("rationale.engineer"))
+    return document([title, *_sections(context, sections)])

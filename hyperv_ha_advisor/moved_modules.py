@@ -9,6 +9,7 @@ MOVED = {
     "documents.chapters.written_reasons": "documents.chapters.options",
     "documents.explanations.reason_facts": "documents.explanations.reasons",
     "documents.handover.parameters.items": "documents.handover.parameters.sheet",
+    "documents.explanations.requirement_chains": "documents.explanations.why",
     "documents.questions.networks": "documents.hearing_sheet",
     "facts.decoding": "facts.files.decoding",
     "facts.design_comments": "facts.files.design_comments",

@@ -64,8 +64,9 @@ def _import(call: Invocation) -> Result:
         given.list,
         existing,
         given.tiers or "",
+        with_off=not given.without_off,
     )
-    outcome = imported(files, call.language, with_off=not given.without_off, options=options)
+    outcome = imported(files, call.language, options)
     if outcome.design is None:
         raise UnusableInput(*outcome.summary)
     if existing is None:

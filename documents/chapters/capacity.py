@@ -9,7 +9,6 @@ from documents.chapters.sizing_table import sizing_table
 from documents.writing.context import Context
 from documents.writing.markdown import bullets, escape, prose, sparse_table, table
 from facts.question_bank import UNKNOWN
-from knowledge.estate.assessment import of_advice
 from knowledge.estate.assessment.load import required_cases
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.capacity.packing import ANY_ORDER
@@ -48,13 +47,7 @@ _SPACE = ("site", "disks", "reserves", "usable", "drives")
 _COPIES = ("line", "changes", "pace", "first-copy", "space")
 
 
-def sections(context: Context) -> dict[str, Iterator[str]]:
-    """Demand against supply, under the titles of its sections."""
-    parts = {"hosts": _hosts(context), "volumes": _volumes(context), "copies": _copies(context)}
-    return {context.text(f"report.load.{name}"): blocks for name, blocks in parts.items()}
-
-
-def _hosts(context: Context) -> Iterator[str]:
+def hosts(context: Context) -> Iterator[str]:
     """The hosts with their use, and the required cases in which memory is in doubt."""
     assessment, language = context.assessment, context.language
     blueprint, notes = context.blueprint, []
@@ -118,7 +111,7 @@ def arithmetic(context: Context) -> Iterator[str]:
     yield bullets(formulas)
 
 
-def _volumes(context: Context) -> Iterator[str]:
+def volumes(context: Context) -> Iterator[str]:
     """From the disks of the machines through reserves and mirroring to the drives."""
     rows, unsized = [], set()
     for name, capacity in context.assessment.capacities.items():
@@ -139,9 +132,8 @@ def _volumes(context: Context) -> Iterator[str]:
     yield sparse_table(context.columns(*_SPACE), [[cell or _BLANK for cell in row] for row in rows])
     texts = [context.text("rationale.space.units")]
     if unsized:
-        texts.insert(
-            0, context.text("rationale.space.left-out", whom=context.whom(sorted(unsized)))
-        )
+        whom = context.whom(sorted(unsized))
+        texts.insert(0, context.text("rationale.space.left-out", whom=whom))
     yield context.sentences(texts)
 
 
@@ -164,10 +156,10 @@ def _drives(context: Context, cluster: Cluster) -> str:
 
 
 def _used_lines(context: Context) -> list[Replication]:
-    return [line for line in of_advice.replication(context.advice) if line.line_needed or line.line]
+    return [line for line in context.assessment.lines if line.line_needed or line.line]
 
 
-def _copies(context: Context) -> Iterator[str]:
+def copies(context: Context) -> Iterator[str]:
     """Each line over which copies are sent."""
     language, rows = context.language, []
     notes: list[str] = []
@@ -191,7 +183,7 @@ def failures(context: Context) -> Iterator[str]:
     """What each failure does to votes and pool, and who has to act; what is alike once."""
     language = context.language
     alike: dict[tuple[str, ...], list[str]] = {}
-    for failure in of_advice.drill(context.advice):
+    for failure in context.assessment.failures:
         state = _lines(context, (cluster_text(failure, language), room_text(failure, language)))
         if state or failure.acts:
             cells = (escape(failure.label), state, escape(acts_text(failure, language)))
@@ -207,7 +199,7 @@ def disputes(context: Context) -> Iterator[str]:
     yield bullets(
         dict.fromkeys(
             prose(f"{failure_text(failure, language)}: {doubt}")
-            for failure in of_advice.drill(context.advice)
+            for failure in context.assessment.failures
             if (doubt := doubts_text(failure, language))
         )
     )

@@ -49,7 +49,7 @@ def tables(context: Context, methods: MethodTable, *, for_print: bool = False) -
     """
     for event, wanted in ((Event.HOST, ()), (Event.SITE, MAIN_COPIES if for_print else ())):
         head = [event_title(methods, event, context.language)]
-        head += [context.text(f"methods.column.{column}") for column in columns(event)]
+        head += context.columns(*columns(event), area="methods")
         rows: dict[tuple[str, ...], list[str]] = {}
         listed: dict[tuple[str, str], list[str]] = {}
         shown = methods.methods(event, wanted)
@@ -66,14 +66,6 @@ def tables(context: Context, methods: MethodTable, *, for_print: bool = False) -
                 f"{context.join(labels)} (**{verdict}**): {why}"
                 for (verdict, why), labels in listed.items()
             )
-
-
-def remarks(context: Context, methods: MethodTable) -> Iterator[str]:
-    """What holds for a whole table."""
-    note, records = monitoring_note(methods, context.language)
-    if note:
-        yield context.cite(note, *records)
-    yield from caveats(methods, context.language)
 
 
 def _row(context: Context, method: Method) -> list[str]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from math import inf
 
 from documents.chapters import options
 from documents.writing.context import Context
@@ -14,12 +13,11 @@ from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.failures.timing import restart_outage
 from knowledge.estate.assessment.model import Measure, Row, Status, worst
 from knowledge.estate.blueprint.model import Event, Origin, Role, Workload
-from knowledge.estate.capacity.failures import Span
 from knowledge.guidance import Guidance, guidance
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.overridden import override_of
 from knowledge.terms import Verdict
-from knowledge.text.catalogue import catalogue
+from knowledge.text.catalogue import catalogue, first_phrase
 from knowledge.text.estate.assessment import span_text, witness_text
 from knowledge.text.estate.protection import copy_label, guest_label
 from knowledge.text.explanation import duration_text, missed_text
@@ -30,7 +28,6 @@ from knowledge.verdicts import FIRM, UNDETERMINED
 
 _LAYERS = ("guest_layer", "host_layer")
 _LOCAL_EVENTS = (Event.HOST, Event.GUEST, Event.SERVICE, Event.MAINTENANCE)
-_OUTAGES = (Measure.SURVIVAL, Measure.RTO)
 _RESTART = "host-cluster-restarts-machines"
 _HOST_RECORDS = {
     "restart-and-live-migration": (_RESTART, "live-migration-moves-without-outage"),
@@ -115,14 +112,10 @@ def remote_label(context: Context, workload: Workload) -> str:
 def _marked(context: Context, label: str, decision: DecisionTaken) -> str:
     if decision.fallback:
         return context.text("rationale.closest", option=label)
-    if decision.provisional or decision.option(decision.chosen).verdict == UNDETERMINED:
+    if decision.provisional or (option := decision.option(decision.chosen)).verdict == UNDETERMINED:
         return context.text("report.foremost", option=label)
-    if (option := decision.option(decision.chosen)).verdict in (
-        Verdict.RECOMMENDED,
-        Verdict.SUITABLE,
-        Verdict.DISCOURAGED,  # its paragraph gives the drawback
-    ):
-        return label
+    if option.verdict in (Verdict.RECOMMENDED, Verdict.SUITABLE, Verdict.DISCOURAGED):
+        return label  # the paragraph of a discouraged option gives its drawback
     return context.text("report.but", option=label, verdict=context.verdict(option))
 
 
@@ -257,11 +250,9 @@ def _covered_by_copy(workload: Workload) -> bool:
 
 def _takeover(context: Context, workload: Workload) -> str:
     """How the guests fail over, in the product's terms where it has some."""
-    if workload.guest_layer == "application":
-        for name in (workload.deployment, workload.product):
-            if f"rationale.guest.application.{name}" in catalogue():
-                return context.text(f"rationale.guest.application.{name}")
-    return context.text(f"rationale.guest.{workload.guest_layer}")
+    key = f"rationale.guest.{workload.guest_layer}"
+    keys = (f"{key}.{workload.deployment}", f"{key}.{workload.product}", key)
+    return first_phrase(keys, context.language)
 
 
 def _members(context: Context, workload: Workload) -> Iterator[str]:
@@ -303,14 +294,14 @@ def _remote(context: Context, group: Group) -> Iterator[str]:
 
 def _mechanism(context: Context, group: Group, taken: str) -> str:
     """How the copy is kept, in the product's terms where the group has only one product."""
-    key = f"copy.{taken}"
+    key = f"rationale.copy.{taken}"
     if taken == "application":
         if not any(_in_two_places(context, workload) for workload in group):
             return context.text("rationale.copy.application-in-one-place")
         own = f"{key}.{group[0].product}"
-        if len({workload.product for workload in group}) == 1 and f"rationale.{own}" in catalogue():
+        if len({workload.product for workload in group}) == 1 and own in catalogue():
             key = own
-    return context.cite(context.text(f"rationale.{key}"), *_source(context, group, "second_copy"))
+    return context.cite(context.text(key), *_source(context, group, "second_copy"))
 
 
 def _in_two_places(context: Context, workload: Workload) -> bool:
@@ -354,16 +345,6 @@ def _required(context: Context, group: Group, event: Event) -> str:
 
 def _rows(context: Context, group: Group, event: Event) -> list[Row]:
     return [row for workload in group for row in context.rows.get((workload.name, event), ())]
-
-
-def outage_of(context: Context, group: Group, event: Event) -> Span | None:
-    """How long an event stops these workloads, where the assessment has a bound for each."""
-    rows = [row for row in _rows(context, group, event) if row.measure in _OUTAGES]
-    spans = [row.achieved or (0, inf) for row in rows]
-    high = max((span[1] for span in spans), default=inf)
-    if high == inf or any(row.status is Status.UNKNOWN for row in rows):
-        return None
-    return min(span[0] for span in spans), high
 
 
 def _missed(context: Context, group: Group, event: Event) -> str:

@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from documents.writing.context import Context
 from documents.writing.markdown import bullets, escape, heading, table
 from facts.question_bank import NO_LIMIT
-from knowledge.estate.assessment.order_notes import hardware_notes
 from knowledge.estate.blueprint.listed import lacks_memory
 from knowledge.guidance import guidance
 from knowledge.text.estate.order import (
@@ -33,9 +32,8 @@ def chapter(context: Context) -> Iterator[str]:
         if rows or not lacks_memory(assessment.blueprint, order.site):  # else a note says why
             yield table(order.head, rows) if rows else context.text("order.nothing")
         steps = dict(order.explanations).get(context.text("order.hardware"), ())
-        notes = zip(hardware_notes(assessment, order.site), steps, strict=True)
         yield context.sentences(
-            _cited(context, step) for note, step in notes if note.key not in _ARITHMETIC
+            _cited(context, step) for step in steps if step.key not in _ARITHMETIC
         )
     yield escape(total_text(assessment.order, context.advice.design.prices, language))
     yield context.sentences(

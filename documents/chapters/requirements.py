@@ -1,4 +1,4 @@
-"""Required against achieved: the first sentence, the table and the cures."""
+"""Required against achieved: the table, the cures and the effects of failures."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from collections.abc import Iterator, Sequence
 from documents.writing.context import Context
 from documents.writing.markdown import escape, heading, prose
 from knowledge.estate.assessment.model import Row, Status
-from knowledge.estate.assessment.of_advice import drill
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.capacity.failures import Failure
 from knowledge.guidance import guidance
@@ -22,7 +21,6 @@ from knowledge.text.estate.assessment import (
     subject_text,
     table_rows,
     unchecked_text,
-    verdict_text,
 )
 from knowledge.text.estate.failures import (
     assumed_texts,
@@ -31,15 +29,9 @@ from knowledge.text.estate.failures import (
     fates_alike,
     shortage_text,
 )
-from knowledge.text.sentences import before_stop, series
 
 MAX_ROWS = 20
 MAX_EFFECTS = 10
-
-
-def verdict(context: Context) -> str:
-    """The sentence that the report opens with."""
-    return escape(verdict_text(context.assessment, context.language))
 
 
 def section(context: Context) -> Iterator[str]:
@@ -48,7 +40,7 @@ def section(context: Context) -> Iterator[str]:
     if not assessment.rows:
         yield context.text("rationale.no-rows")
         return
-    head = [context.text(f"assessment.column.{column}") for column in COLUMNS]
+    head = context.columns(*COLUMNS, area="assessment")
     rows = [_cells(context, line) for line in table_rows(assessment, language, named=False)]
     yield from context.short_table(context.text("assessment.title"), head, rows, MAX_ROWS)
     unchecked = unchecked_text(assessment, language, context.whom)
@@ -79,26 +71,22 @@ def _cure(context: Context, rows: Sequence[Row], cure: str) -> str:
     # what is short in normal operation is short after a failure too
     always = {row.measure for row in rows if row.event is Event.NORMAL}
     shown = (row for row in rows if row.event is Event.NORMAL or row.measure not in always)
-    what = series(dict.fromkeys(requirement_text(row, language) for row in shown), language)
+    what = context.series(dict.fromkeys(requirement_text(row, language) for row in shown))
     return f"**{subjects}** ({what}): {cure}"
 
 
 def _cells(context: Context, line: TableRow) -> list[str]:
-    *cells, status, _ = map(escape, line.cells)
+    *cells, status, reason = map(escape, line.cells)
     cells[0] = context.whom(line.subjects)
     if line.status is Status.MET:
-        return [*cells, status, escape(line.cells[-1])]
-    reason = _cited(context, line.cells[-1], line.records)
+        return [*cells, status, reason]
+    # our own planning figures borrow no source
+    records = (guidance()[name] for name in line.records)
+    reason = context.cite(reason, *(cited for cited in records if cited.certainty != "judgement"))
     if line.machines:
         names = context.whom(line.machines, "machine")
         reason = context.sentences([reason, context.text("rationale.concerns", whom=names)])
     return [*cells, f"**{status}**", reason]
-
-
-def _cited(context: Context, text: str, records: Sequence[str]) -> str:
-    """A text with its sources; our own planning figures borrow none."""
-    cited = [guidance()[name] for name in records if guidance()[name].certainty != "judgement"]
-    return before_stop(escape(text), context.citations.marks(cited))
 
 
 def effects(context: Context) -> Iterator[str]:
@@ -106,7 +94,7 @@ def effects(context: Context) -> Iterator[str]:
     language = context.language
     alike: dict[tuple[str, str], list[str]] = {}
     presumed: dict[str, None] = {}
-    for failure in drill(context.advice):
+    for failure in context.assessment.failures:
         fates = context.for_each(fates_alike(failure.fates, language, context.whom))
         shortage = escape(shortage_text(failure, language))
         if effect := context.series([*fates, *([f"**{shortage}**"] if shortage else [])]):

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import partial
+from math import inf
 
 from documents.chapters import protection, requirements, risks
 from documents.chapters.purchase import purchases
@@ -11,11 +12,11 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import bullets, escape, heading, prose, table
 from facts.question_bank import by_id
-from knowledge.estate.assessment.model import Status
+from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import AnswerKey, Cluster, Event
 from knowledge.search.proposals.variants import variants_of
-from knowledge.text.estate.assessment import event_key, span_text
-from knowledge.text.search.refusals import refusals
+from knowledge.text.estate.assessment import event_key, span_text, verdict_text
+from knowledge.text.search.refusals import Refusal, refusals
 from knowledge.text.search.trade_offs import conditions
 
 _TITLES = ("project", "customer", "author", "version")
@@ -50,7 +51,7 @@ def title_block(context: Context, draft: str = "") -> str:
 
 def summary(context: Context) -> Iterator[str]:
     """What somebody who reads nothing else has to know."""
-    yield requirements.verdict(context)
+    yield escape(verdict_text(context.assessment, context.language))
     yield from _refused(context)
     built = context.text("report.summary.built")
     yield heading(3, built)
@@ -71,25 +72,25 @@ def summary(context: Context) -> Iterator[str]:
 
 def _outages(context: Context, event: Event) -> Iterator[str]:
     """How long each workload is down; nothing where none has to survive the event."""
-    alike: dict[str, list[str]] = {}
-    for workload in context.workloads:
-        rows = context.rows.get((workload.name, event), ())
-        if span := protection.outage_of(context, [workload], event):
-            text = span_text(span, context.language)
-        elif rows:
-            unknown = any(row.status is Status.UNKNOWN for row in rows)
-            text = context.text(
-                "rationale.outage.unknown" if unknown else "rationale.outage.unbounded"
-            )
-        else:
-            text = context.text("rationale.outage.not-required")
-        alike.setdefault(text, []).append(workload.name)
-    if alike.keys() - {context.text("rationale.outage.not-required")}:
+    names = (workload.name for workload in context.workloads)
+    rows = {name: context.rows.get((name, event), ()) for name in names}
+    if any(rows.values()):
+        alike = grouped((_outage(context, own), name) for name, own in rows.items())
         what = context.series(context.for_each(alike))
-        yield context.text(
-            f"rationale.outage.{event_key(event, context.blueprint)}",
-            what=what,
-        )
+        yield context.text(f"rationale.outage.{event_key(event, context.blueprint)}", what=what)
+
+
+def _outage(context: Context, rows: Sequence[Row]) -> str:
+    """The range of the outage in the rows of one workload and event, or why there is none."""
+    if not rows:
+        return context.text("rationale.outage.not-required")
+    outages = [row for row in rows if row.measure in (Measure.SURVIVAL, Measure.RTO)]
+    spans = [row.achieved or (0, inf) for row in outages]
+    longest = max((high for _, high in spans), default=inf)
+    if longest < inf and not any(row.status is Status.UNKNOWN for row in outages):
+        return span_text((min(low for low, _ in spans), longest), context.language)
+    unknown = any(row.status is Status.UNKNOWN for row in rows)
+    return context.text("rationale.outage.unknown" if unknown else "rationale.outage.unbounded")
 
 
 def _to_decide(context: Context) -> Iterator[str]:
@@ -139,9 +140,7 @@ def _refused(context: Context) -> Iterator[str]:
     """Each "no" with its reason and what would lift it."""
     lines = []
     for refusal in refusals(context.advice, context.language):
-        text = context.text(
-            "report.refusal", names=context.whom(refusal.names), what=prose(refusal.what)
-        )
+        text = _refusal_title(context, refusal)
         way = refusal.way_out and context.text(
             "report.refusal.way-out", said=prose(refusal.way_out)
         )
@@ -156,10 +155,13 @@ def other_solutions(context: Context) -> Iterator[str]:
     """The costlier ways to lift each refusal."""
     for refusal in refusals(context.advice, context.language):
         if refusal.other_ways:
-            yield context.text(
-                "report.refusal", names=context.whom(refusal.names), what=prose(refusal.what)
-            )
+            yield _refusal_title(context, refusal)
             yield bullets(map(escape, refusal.other_ways))
+
+
+def _refusal_title(context: Context, refusal: Refusal) -> str:
+    names = context.whom(refusal.names)
+    return context.text("report.refusal", names=names, what=prose(refusal.what))
 
 
 def _sites(context: Context) -> Iterator[str]:

@@ -19,10 +19,8 @@ _NO_KIT = "vm-conversion-lacks-its-kit"
 
 
 def chapter(context: Context, number: int) -> Iterator[str]:
-    """The chapter; empty for a design in which no machine leaves vSphere."""
+    """The chapter, for a design in which machines leave vSphere."""
     sites = leaving(context.advice)
-    if not sites:
-        return
     yield heading(3, f"{number}.1 {context.text('leaving.waves')}")
     for site in sites:
         yield from _waves(context, site)
@@ -30,7 +28,7 @@ def chapter(context: Context, number: int) -> Iterator[str]:
     yield heading(3, f"{number}.2 {context.text('leaving.ways')}")
     yield _ways(context, sites)
     if rows := [*_obstacles(context, sites)]:
-        yield table(_head(context, ("obstacle", "machines", "remedy")), rows)
+        yield table(context.columns("obstacle", "machines", "remedy", area="leaving"), rows)
     yield context.text("leaving.obstacles-known")
     yield heading(3, f"{number}.3 {context.text('leaving.rest')}")
     differences = context.quoted(guidance()["converted-machines-differ"])
@@ -54,18 +52,14 @@ def _waves(context: Context, site: Leaving) -> Iterator[str]:
     if site.left_out:
         texts.append(context.text("leaving.left-out", names=context.whom(site.left_out)))
     yield context.sentences(texts)
-    rows = [*_rows(context, site.plan)]
-    yield from context.short_table(
-        context.text("leaving.waves"), _head(context, _WAVES), rows, MAX_WAVES
-    )
+    head, rows = context.columns(*_WAVES, area="leaving"), [*_rows(context, site.plan)]
+    yield from context.short_table(context.text("leaving.waves"), head, rows, MAX_WAVES)
 
 
 def _source(context: Context, site: Leaving) -> Iterator[str]:
     name = escape(site.site)
     if len(site.clusters) > 1:
-        yield context.text(
-            "leaving.clusters", site=name, names=context.join([*map(escape, site.clusters)])
-        )
+        yield context.text("leaving.clusters", site=name, names=context.names(site.clusters))
     used, provisioned = site.space
     if used:
         yield context.text(
@@ -104,8 +98,4 @@ def _ways(context: Context, sites: Sequence[Leaving]) -> str:
                 why.append(context.cite(context.text("leaving.why.no-kit"), guidance()[_NO_KIT]))
             texts = [context.text(f"leaving.{what}.{way}") for what in ("way", "down")]
             rows.append([texts[0], context.whom(names, "entry"), texts[1], context.sentences(why)])
-    return table(_head(context, ("way", "whom", "down", "why")), rows)
-
-
-def _head(context: Context, columns: Sequence[str]) -> list[str]:
-    return [context.text(f"leaving.column.{column}") for column in columns]
+    return table(context.columns("way", "whom", "down", "why", area="leaving"), rows)

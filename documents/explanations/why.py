@@ -1,4 +1,4 @@
-"""Why: the numbered chain of reasons of decisions, findings and tasks, as plain text."""
+"""Why: the numbered chain of reasons of decisions, findings and requirements, as plain text."""
 
 from __future__ import annotations
 
@@ -6,25 +6,26 @@ from collections.abc import Iterator, Sequence
 from difflib import get_close_matches
 
 from documents.explanations.reasons import Statements, decision_title, source_titles
-from documents.explanations.requirement_chains import requirement_chains
 from documents.writing.context import Context
 from documents.writing.markdown import visible
 from knowledge.advice import Advice, DecisionTaken, Noted, Option
 from knowledge.decisions import DECISIONS
-from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.findings import findings_of, tasks_of
-from knowledge.estate.assessment.model import Status
+from knowledge.estate.assessment.grouping import group_rows
+from knowledge.estate.assessment.model import Row, Status
 from knowledge.guidance import guidance
 from knowledge.reasoning.explain.rejected_options import lost
 from knowledge.search.proposals.deployments import is_deployment_open
+from knowledge.text.estate import assessment
 from knowledge.text.explanation import (
     decision_label,
     noted_name,
     noted_text,
     option_label,
+    primary_text,
     worst_first,
 )
-from knowledge.text.sentences import capitalised
+from knowledge.text.sentences import capitalised, comma_list
 from knowledge.verdicts import UNDETERMINED
 
 REQUIREMENTS = "requirements"
@@ -61,16 +62,17 @@ def why(
     if option and not only:
         raise NotThere("option-alone", option, ())
     topic, _, subject = only.partition("/")
-    rows = assessment_of(advice).rows
+    context = Context(advice, language)
+    rows = context.assessment.rows
     if topic == REQUIREMENTS and not (option or noted):
         workloads = [workload.name for workload in advice.design.workloads]
         if subject not in ("", *workloads):
             raise NotThere("decision", only, [f"{REQUIREMENTS}/{name}" for name in workloads])
         wanted = [row for row in rows if subject in ("", row.workload)]
-        return "\n".join(requirement_chains(advice, wanted, language))
+        return "\n".join(_requirement_lines(context, wanted))
     notes = [note for name in noted for note in _find_notes(advice, name)]
     asked = find_decision(advice, only, option) if only else None
-    statements = Statements(Context(advice, language), asked.name if asked else "")
+    statements = Statements(context, asked.name if asked else "")
     decisions = _decisions_to_explain(statements, asked, notes)
     for number, (decision, _) in enumerate(decisions, 1):
         for name in advice.alike(decision.subject, decision.name):
@@ -80,7 +82,7 @@ def why(
         lines += _decision_lines(statements, decision, names, option if decision is asked else "")
     if topic in ("", *_PROTECTION) and not (option or noted):
         missed = [row for row in rows if row.status is not Status.MET and row.workload == subject]
-        lines += requirement_chains(advice, missed if only else rows, language)
+        lines += _requirement_lines(context, missed if only else rows)
     return "\n".join(lines)
 
 
@@ -257,3 +259,32 @@ def _marks(context: Context, decision: DecisionTaken, option: Option) -> str:
         "planned" if DECISIONS[decision.topic].planned else "wished": option.wished,
     }
     return "".join(context.text(f"documents.chain.{key}") for key, holds in marks.items() if holds)
+
+
+def _requirement_lines(context: Context, rows: Sequence[Row]) -> Iterator[str]:
+    """The rules that lead from each failure to the status of some rows, the worst first."""
+    language = context.language
+    if rows:
+        yield from (context.text("assessment.chains"), "")
+    for group in group_rows(rows):
+        row = group[0]
+        names = (assessment.subject_text(member, context.blueprint, language) for member in group)
+        what = assessment.requirement_text(row, language)
+        status = context.text(f"assessment.status.{row.status}")
+        yield visible(f"{comma_list(names, language)}: {what}: {status}")
+        if row.required is not None:
+            required = assessment.required_text(row, language)
+            yield f"  {required} / {assessment.achieved_text(row, language)}"
+        for step in row.chain:
+            text = visible(assessment.step_text(step, language))
+            yield f"  → {text} ({_source(context, step.record)})"
+        if not row.chain or row.missing:
+            yield f"  → {visible(assessment.reason_text(row, language))}"
+        for record in row.records:
+            yield f"    {guidance()[record].text[language]} ({_source(context, record)})"
+        yield ""
+
+
+def _source(context: Context, record: str) -> str:
+    primary = primary_text(guidance()[record])
+    return primary[0] if primary else context.text("certainty.judgement")

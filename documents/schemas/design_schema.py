@@ -18,6 +18,7 @@ from facts.tiers import OBJECTIVES
 
 _DURATION = r"^\s*(0|[aA][nN][yY]|[0-9]{1,6}\s*([sS]|[mM][iI][nN]|[hH]|[dD]))\s*$"
 _NAME = {"type": "string", "minLength": 1, "maxLength": MAX_NAME_LENGTH, "pattern": r"\S"}
+_NAME_REFERENCE = {"$ref": "#/$defs/name"}
 _OVERRIDES = {
     "description": (
         "Options that are taken whatever speaks against them. `verdict` and `although` note what "
@@ -41,7 +42,7 @@ _SIGNATURE = {
     ),
     "type": "object",
     "properties": {
-        "name": {"$ref": "#/$defs/name"},
+        "name": _NAME_REFERENCE,
         **{key: {"type": "string"} for key in KEYS[1:]},
     },
     "required": [*REQUIRED_KEYS],
@@ -74,7 +75,8 @@ _COMMENT = (
 
 def design_schema() -> dict[str, Any]:
     """The JSON Schema (draft 2020-12) of design files, in the bank's order."""
-    between = {"type": "array", "items": {"$ref": "#/$defs/name"}, "minItems": 2, "maxItems": 2}
+    between = {"type": "array", "items": _NAME_REFERENCE, "minItems": 2, "maxItems": 2}
+    own = {"name": _NAME_REFERENCE, "overrides": {"$ref": "#/$defs/overrides"}}
     return {
         "$schema": "https://json-schema.org/draft/2020-12/schema",
         "title": "Design",
@@ -87,22 +89,10 @@ def design_schema() -> dict[str, Any]:
         "$defs": {
             "name": _NAME,
             "overrides": _OVERRIDES,
-            "site": _object(
-                {"name": {"$ref": "#/$defs/name"}, "overrides": {"$ref": "#/$defs/overrides"}},
-                "site",
-                ["name"],
-            ),
-            "tier": _object({"name": {"$ref": "#/$defs/name"}}, "workload", ["name"], OBJECTIVES),
+            "site": _object(own, "site", ["name"]),
+            "tier": _object({"name": _NAME_REFERENCE}, "workload", ["name"], OBJECTIVES),
             "link": _object({"between": between}, "link", ["between"]),
-            "workload": _object(
-                {
-                    "name": {"$ref": "#/$defs/name"},
-                    "overrides": {"$ref": "#/$defs/overrides"},
-                    "machines": _MACHINES,
-                },
-                "workload",
-                ["name"],
-            ),
+            "workload": _object({**own, "machines": _MACHINES}, "workload", ["name"]),
         },
     }
 
@@ -167,7 +157,7 @@ def _answer(question: Question) -> dict[str, Any]:
         return {**described, "anyOf": [{"enum": [*words, 0]}, text]}
     if question.kind == "site":
         choices = [{"enum": words}] if words else []
-        return {**described, "anyOf": [*choices, {"$ref": "#/$defs/name"}]}
+        return {**described, "anyOf": [*choices, _NAME_REFERENCE]}
     if question.kind == "date":
         return {**described, "type": "string", "pattern": "^([0-9]{4}-[0-9]{2}-[0-9]{2})?$"}
     return {**described, "type": "string", "maxLength": MAX_TEXT_LENGTH}

@@ -46,15 +46,14 @@ class ImportOptions:
     list_all: bool = False
     existing: tuple[Design, str] | None = None
     tiers: str = ""
+    with_off: bool = True
 
 
 class _Refused(Exception):
     """The import cannot go on; the arguments are the lines of the message."""
 
 
-def imported(
-    files: Files, language: str, *, with_off: bool = True, options: ImportOptions | None = None
-) -> Imported:
+def imported(files: Files, language: str, options: ImportOptions | None = None) -> Imported:
     """The design for some inventory files; a comment at its head lists what is only proposed.
 
     A filled questionnaire is imported alone and without options.
@@ -63,12 +62,12 @@ def imported(
     questionnaire = _from_questionnaire(files, language)
     if questionnaire is None:
         try:
-            return _from_inventory(files, language, with_off, options)
+            return _from_inventory(files, language, options)
         except _Refused as refusal:
             return Imported(None, refusal.args)
     if options.existing:
         return Imported(None, (phrase("inventory.questionnaire-no-update", language),))
-    if options != ImportOptions() or not with_off:
+    if options != ImportOptions():
         ignored = phrase("inventory.questionnaire-no-options", language)
         return Imported(questionnaire.design, (*questionnaire.summary, ignored))
     return questionnaire
@@ -88,10 +87,8 @@ def _from_questionnaire(files: Files, language: str) -> Imported | None:
     return None
 
 
-def _from_inventory(
-    files: Files, language: str, with_off: bool, options: ImportOptions
-) -> Imported:
-    inventory = _read(files, language, options)
+def _from_inventory(files: Files, language: str, options: ImportOptions) -> Imported:
+    inventory, with_off = _read(files, language, options), options.with_off
     omitted = left_out(inventory, with_off=with_off)
     lines = [*_problem_lines(inventory, language)]
     for pattern in options.include:
@@ -101,7 +98,7 @@ def _from_inventory(
     if options.existing:
         inventory = with_known_machines(inventory, options.existing[0])
     if inventory.machines or inventory.excluded:
-        lines += _summary_lines(inventory, language, with_off, options.list_all)
+        lines += _summary_lines(inventory, language, options)
     if not any(machine.counts(with_off) for machine in inventory.machines):
         raise _Refused(*(lines or [phrase("screens.inventory.nothing", language)]))
     if options.existing is None:
@@ -142,27 +139,24 @@ def _problem_lines(inventory: Inventory, language: str) -> Iterator[str]:
     return (inventory_summary.problem_line(problem, language) for problem in problems)
 
 
-def _summary_lines(
-    inventory: Inventory, language: str, with_off: bool, list_all: bool
-) -> list[str]:
+def _summary_lines(inventory: Inventory, language: str, options: ImportOptions) -> list[str]:
+    with_off, limit = options.with_off, None if options.list_all else _MAX_NAMES
     lines = [inventory_summary.columns_line(table, language) for table in inventory.lists]
     for table in inventory.lists:
         for question in table.questions:
             single = question.figure == "disk" and question.place != table.proposed.get("disk")
             field = ADD if single else question.figure
             scope = f"{table.sheet or table.file}!" if inventory.lists[1:] else ""
-            options = {"scope": scope, "field": field, "number": question.place + 1}
+            column = {"scope": scope, "field": field, "number": question.place + 1}
             text = inventory_summary.question_text(table, question, language)
-            text = phrase("inventory.question.options", language, question=text, **options)
+            text = phrase("inventory.question.options", language, question=text, **column)
             lines.append(phrase("cli.warning", language, text=text))
     for part in (
         inventory_summary.taken_lines,
         inventory_summary.doubt_lines,
         inventory_summary.obstacle_lines,
     ):
-        lines += part(
-            inventory, language, with_off=with_off, limit=None if list_all else _MAX_NAMES
-        )
+        lines += part(inventory, language, with_off=with_off, limit=limit)
     if any(line.endswith("…") for line in lines):
         lines.append(phrase("inventory.how-to-list", language))
     if left_out(inventory, with_off=with_off):

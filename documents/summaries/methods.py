@@ -8,7 +8,7 @@ from math import inf
 from typing import Any
 
 from documents.chapters.appendices.sources import source_list
-from documents.chapters.methods import remarks, tables
+from documents.chapters.methods import tables
 from documents.writing.context import Context
 from documents.writing.markdown import document, heading
 from knowledge.advice import Advice
@@ -16,7 +16,7 @@ from knowledge.estate.capacity.failures import Span
 from knowledge.search.proposals.methods import METHODS, Method, MethodTable
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import primary_text
-from knowledge.text.search.methods import inside_guest, method_text
+from knowledge.text.search.methods import caveats, inside_guest, method_text, monitoring_note
 
 SCHEMA = 1
 Groups = Sequence[tuple[str, ...]]
@@ -31,7 +31,9 @@ def methods_markdown(advice: Advice, groups: Groups, language: str) -> str:
     blocks.append(phrase("methods.lead", language))
     for names, methods in _tables(advice, groups, language):
         blocks += [heading(2, context.names(names)), *tables(context, methods)]
-        blocks += filter(None, [context.sentences(remarks(context, methods))])
+        note, records = monitoring_note(methods, language)
+        cited = context.cite(note, *records) if note else ""
+        blocks.append(context.sentences([cited, *caveats(methods, language)]))
     return document(
         [*blocks, heading(2, context.text("report.chapter.sources")), *source_list(context)]
     )

@@ -47,6 +47,7 @@ from knowledge.verdicts import FIRM
 _T = TypeVar("_T")
 _H = TypeVar("_H", bound=Hashable)
 _LAYERS = ("pair", "guest_layer", "host_layer")
+_BOTH_LAYERS = "documents.decision.both-layers"
 _MAX_EXCEPTIONS = 2
 _MAX_NAMES = 4
 """Longer lists of names are shortened to the first and a count."""
@@ -105,9 +106,9 @@ class Context:
         """``phrase`` in the language of the document; the values must be Markdown already."""
         return phrase(key, self.language, **values)
 
-    def columns(self, *keys: str) -> list[str]:
-        """The head of a table."""
-        return [self.text(f"report.column.{key}") for key in keys]
+    def columns(self, *keys: str, area: str = "report") -> list[str]:
+        """The head of a table, from an area of the wording."""
+        return [self.text(f"{area}.column.{key}") for key in keys]
 
     def shortened(
         self, title: str, entries: Sequence[_T], limit: int, render: Callable[[Sequence[_T]], str]
@@ -279,34 +280,23 @@ class Context:
         """The resolved answers of one entity of the design."""
         if entity == "link":
             return resolve("link", self.given(entity, name))
-        return {
-            "design": self.answers.design,
-            "site": self.answers.sites.get(name, {}),
-            "workload": self.answers.workloads.get(name, {}),
-        }[entity]
+        if entity == "design":
+            return self.answers.design
+        return (self.answers.sites if entity == "site" else self.answers.workloads).get(name, {})
 
     @cached_property
     def sites(self) -> tuple[str, ...]:
         """Names of the sites, main sites first."""
-        ranks = {role: rank for rank, role in enumerate(by_id("site")["role"].words)}
-        order = sorted(
-            (ranks.get(str(answers["role"].value), len(ranks)), name)
-            for name, answers in self.answers.sites.items()
-        )
-        return tuple(name for _, name in order)
+        return tuple(self.blueprint.sites)
 
     @cached_property
-    def groups(self) -> tuple[tuple[str, ...], ...]:
+    def groups(self) -> list[tuple[str, ...]]:
         """The groups of workloads with equal answers, ordered by their site and name."""
-        return tuple(
-            sorted(
-                self.advice.profiles,
-                key=lambda names: (
-                    self.sites.index(self.blueprint.workloads[names[0]].site),
-                    names,
-                ),
-            )
-        )
+
+        def place(names: tuple[str, ...]) -> tuple[int, tuple[str, ...]]:
+            return self.sites.index(self.blueprint.workloads[names[0]].site), names
+
+        return sorted(self.advice.profiles, key=place)
 
     @cached_property
     def decided(self) -> tuple[tuple[DecisionTaken, tuple[str, ...]], ...]:
@@ -361,19 +351,13 @@ class Context:
 
     def layers_or_topic(self, topic: str) -> str:
         """Like ``topic``, but the two layers, which are judged together, have one name."""
-        return (
-            self.text("documents.decision.both-layers") if topic in _LAYERS else self.topic(topic)
-        )
+        return self.text(_BOTH_LAYERS) if topic in _LAYERS else self.topic(topic)
 
     def areas(self, topics: Iterable[str]) -> list[str]:
         """The areas that some topics belong to; the decisions on one network share one."""
         named: list[str] = []
-        for layered, group in groupby(topics, key=lambda topic: topic in _LAYERS):
-            named += (
-                [self.layers_or_topic("pair")]
-                if layered
-                else map(prose, areas(group, self.language))
-            )
+        for layered, run in groupby(topics, key=lambda topic: topic in _LAYERS):
+            named += [self.text(_BOTH_LAYERS)] if layered else map(prose, areas(run, self.language))
         return list(dict.fromkeys(named))
 
     @cached_property

@@ -35,6 +35,7 @@ _UNITS = {
 class Sentence:
     """A step of the arithmetic, with the records that it rests on."""
 
+    key: str
     text: str
     records: tuple[str, ...]
 
@@ -219,7 +220,7 @@ def _sentence(note: Note, language: str) -> Sentence:
         values["needed"] = bandwidth_text(int(values["least_mbps"]), int(values["mbps"]), language)
     key = "switches-alone" if note.key == "switches" and not values["array"] else note.key
     text = phrase(f"order.note.{key}", language, **with_separators(values.items()))
-    return Sentence(_flagged(text, note.records), note.records)
+    return Sentence(note.key, _flagged(text, note.records), note.records)
 
 
 def _flagged(text: str, records: Iterable[str]) -> str:
