@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from math import ceil, floor
 
 from documents.chapters.sizing_table import sizing_table
@@ -17,17 +17,14 @@ from knowledge.estate.capacity.site_capacity import NOT_STATED, Case
 from knowledge.guidance import guidance
 from knowledge.tables.storage_space import GB, GIB, TB
 from knowledge.text.estate.capacity import (
-    FORMULAS,
     amounts_text,
     case_text,
     changes_text,
     first_copy_text,
     fit_text,
-    formula_text,
     line_text,
     pace_text,
     processors_text,
-    published_text,
     remedy_text,
     replica_assumed_texts,
     replica_space_text,
@@ -45,6 +42,13 @@ from knowledge.text.sentences import capitalised
 _BLANK = "–"
 _SPACE = ("site", "disks", "reserves", "usable", "drives")
 _COPIES = ("line", "changes", "pace", "first-copy", "space")
+_FORMULAS = {
+    "memory": ("restart-needs-room-on-one-host",),
+    "processors": ("four-processors-a-core", "exchange-takes-two-processors-a-core"),
+    "space": ("csv-capacity-sum", "replication-log-grows-beside-the-disk"),
+    "line": ("line-with-thirty-percent-to-grow", "first-copy-within-a-week"),
+}
+"""What is worked out, and the records that give each formula its form and its numbers."""
 
 
 def hosts(context: Context) -> Iterator[str]:
@@ -205,15 +209,20 @@ def disputes(context: Context) -> Iterator[str]:
     )
 
 
-def _formula(context: Context, what: str, records: Iterable[str]) -> str:
+def _formula(context: Context, what: str, used: Collection[str]) -> str:
     """How we worked something out, then each published figure in it with its footnote."""
-    language, used = context.language, set(records)
-    figures = [
-        context.cite(escape(published_text(key, language)), guidance()[key])
-        for key in FORMULAS[what]
-        if key in used and guidance()[key].primary
-    ]
-    return context.sentences([escape(formula_text(what, language)), *figures])
+    records = [guidance()[name] for name in _FORMULAS[what]]
+    numbers = {
+        f"{record.id.replace('-', '_')}_{name}": value
+        for record in records
+        for name, value in record.values.items()
+    }
+    texts = [escape(context.text(f"capacity.formula.{what}", **numbers))]
+    for record in records:
+        if record.id in used and record.primary:
+            published = context.text(f"capacity.published.{record.id}", **record.values)
+            texts.append(context.cite(escape(published), record))
+    return context.sentences(texts)
 
 
 def _lines(context: Context, texts: Iterable[str]) -> str:

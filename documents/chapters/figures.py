@@ -64,7 +64,6 @@ def failure_figures(context: Context, drawings: Mapping[str, str]) -> Iterator[s
 
 def drawings_of(advice: Advice, language: str) -> dict[str, str]:
     """Every drawing of a report as DOT text by its name: the views, then the gravest failures."""
-
     drawn = {
         page_name(name, index): as_dot(page.canvas())
         for name, view in VIEWS.items()

@@ -101,10 +101,12 @@ def spoken_for(merits: Iterable[Reason]) -> list[Reason]:
 
 def objection(context: Context, reason: Reason) -> str:
     """The fact of this design, then what follows from it."""
-    facts = _facts(context, reason)
+    facts, record = _facts(context, reason), decisive(reason).id
+    # a frequent objection has one sentence for both the fact and its consequence
+    cases = (reason.rule, f"{record}.{reason.slots['option']}", record)
     if no_guest_storage_named(context.advice, reason):
         parts = [context.text("rationale.no-guest-storage")]
-    elif text := _in_own_words(context, reason):
+    elif text := _written_for(context, reason, *(f"objection.{case}" for case in cases)):
         parts = [text]
     elif facts and reason.slots["level"] == _IDLE:
         parts = [facts]
@@ -118,13 +120,6 @@ def objection(context: Context, reason: Reason) -> str:
     return context.sentences(
         [*parts, "" if reason.status == FIRM else context.text("rationale.if-open")]
     )
-
-
-def _in_own_words(context: Context, reason: Reason) -> str:
-    """A frequent firm objection as one sentence that holds both the fact and its consequence."""
-    record = decisive(reason).id
-    keys = (reason.rule, f"{record}.{reason.slots['option']}", record)
-    return _written_for(context, reason, *(f"objection.{key}" for key in keys))
 
 
 def runner_up(context: Context, decision: DecisionTaken) -> Option | None:
@@ -156,11 +151,6 @@ def runner_up_text(context: Context, decision: DecisionTaken) -> str:
     return context.text(
         "rationale.runner-up", option=label, why=why_second(context, decision, option)
     )
-
-
-def reasoning(context: Context, decision: DecisionTaken) -> str:
-    """Why an option is taken and the runner-up is not."""
-    return context.sentences([why_taken(context, decision), runner_up_text(context, decision)])
 
 
 def why_second(context: Context, decision: DecisionTaken, option: Option) -> str:

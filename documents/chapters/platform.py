@@ -69,7 +69,8 @@ def _reason(context: Context, decision: DecisionTaken) -> str:
             return context.sentences(_witness(context, decision))
         if decision.topic == "platform" and (parts := list(_platform(context, decision))):
             return context.sentences([*parts, options.reservation(context, decision)])
-    return options.reasoning(context, decision) or context.text("rationale.only-option")
+    parts = [options.why_taken(context, decision), options.runner_up_text(context, decision)]
+    return context.sentences(parts) or context.text("rationale.only-option")
 
 
 def _undecided(context: Context, decision: DecisionTaken) -> str:

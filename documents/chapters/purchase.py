@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from documents.writing.context import Context
+from documents.writing.grouping import grouped
 from documents.writing.markdown import bullets, escape, heading, table
 from facts.question_bank import NO_LIMIT
 from knowledge.estate.blueprint.listed import lacks_memory
@@ -14,7 +15,7 @@ from knowledge.text.estate.order import (
     Sentence,
     published_terms,
     site_orders,
-    site_summaries,
+    summary,
     total_text,
 )
 from knowledge.text.sentences import taken_apart
@@ -73,7 +74,8 @@ def _cited(context: Context, sentence: Sentence) -> str:
 
 def purchases(context: Context) -> Iterator[str]:
     """The main items of each site in one line, and network ports that existing hosts lack."""
-    yield from map(escape, site_summaries(context.assessment.order, context.language))
+    for site, items in grouped((item.site, item) for item in context.assessment.order).items():
+        yield escape(f"{site}: {summary(items, context.language)}")
     for site in context.sites:
         answers = context.answers.sites[site]
         there, (least, most) = answers["adapters"].value, context.blueprint.sites[site].adapters

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import html
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from urllib.parse import quote
@@ -9,7 +10,6 @@ from urllib.parse import quote
 from facts import visible_text
 
 _BREAKS = re.compile(r"[ \t\n\r\f\v\x1c-\x1f\x85\u2028\u2029]+")
-_ENTITIES = {"&": "&amp;", "<": "&lt;", ">": "&gt;"}
 _MARKUP = re.compile(r"[\\`*_\[\]|~$#!{}]")
 _GRID_COLUMNS = 4
 _IN_ADDRESS = "/:?#@!$&'*+,;=%~-._"
@@ -38,7 +38,7 @@ def _escaped(shown: str) -> str:
     if start:
         cut = start.end() if start[0].isdigit() else 0
         shown = f"{shown[:cut]}\\{shown[cut:]}"
-    return "".join(_ENTITIES.get(key, key) for key in shown)
+    return html.escape(shown, quote=False)
 
 
 def prose(text: str) -> str:

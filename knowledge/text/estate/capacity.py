@@ -5,7 +5,7 @@ Names of machines are put in as they are: whoever shows the texts escapes them.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from knowledge.estate.capacity.packing import ANY_ORDER, PACKED
 from knowledge.estate.capacity.replica_line import KEEPS_UP, PEAKS, Pace
@@ -16,14 +16,6 @@ from knowledge.tables.storage_space import TB, TIB
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import duration_text
 from knowledge.text.sentences import comma_list, series
-
-FORMULAS: Mapping[str, tuple[str, ...]] = {
-    "memory": ("restart-needs-room-on-one-host",),
-    "processors": ("four-processors-a-core", "exchange-takes-two-processors-a-core"),
-    "space": ("csv-capacity-sum", "replication-log-grows-beside-the-disk"),
-    "line": ("line-with-thirty-percent-to-grow", "first-copy-within-a-week"),
-}
-"""What is worked out, and the records that give each formula its form and its numbers."""
 
 _MAX_NAMED = 5
 _SHORT, _LONG = 5_400, 172_800
@@ -188,21 +180,6 @@ def replica_assumed_texts(replication: Replication, language: str) -> tuple[str,
         phrase(f"capacity.assumed.{assumption}", language, **numbers)
         for assumption in replication.assumed
     )
-
-
-def formula_text(what: str, language: str) -> str:
-    """How one of ``FORMULAS`` is worked out, with the numbers of its records."""
-    numbers = {
-        f"{record.replace('-', '_')}_{name}": value
-        for record in FORMULAS[what]
-        for name, value in guidance()[record].values.items()
-    }
-    return phrase(f"capacity.formula.{what}", language, **numbers)
-
-
-def published_text(record: str, language: str) -> str:
-    """What the source of a record of ``FORMULAS`` says, without our interpretation."""
-    return phrase(f"capacity.published.{record}", language, **guidance()[record].values)
 
 
 def _pace_unknown(replication: Replication, language: str) -> str:

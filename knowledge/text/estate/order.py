@@ -130,14 +130,6 @@ def items_by_site(order: Sequence[Item], language: str) -> tuple[str, ...]:
     )
 
 
-def site_summaries(order: Sequence[Item], language: str) -> tuple[str, ...]:
-    """One line for each site that orders anything."""
-    return tuple(
-        f"{site}: {summary((item for item in order if item.site == site), language)}"
-        for site in dict.fromkeys(item.site for item in order)
-    )
-
-
 def money(value: Decimal | None) -> str:
     """An amount in the user's currency."""
     return "—" if value is None else f"{value:,.2f}".removesuffix(".00")
