@@ -2,28 +2,36 @@
 
 from __future__ import annotations
 
+import ast
 from collections.abc import Mapping
+from functools import cache
+from pathlib import Path
 
-from knowledge.estate.assessment import findings, order, support
-from knowledge.estate.assessment.failures import consequences, timing
-from knowledge.estate.blueprint.cable_plan import STORAGE_VLANS
-from knowledge.estate.capacity import failure_drill, replication, site_capacity
-from knowledge.estate.capacity.configurations import RESERVE
-from knowledge.estate.planning import leaving_vsphere
-from knowledge.estate.planning.machines import NODE_SIZE, WITNESS_SIZE
-from knowledge.reasoning.explain.working_order import BUILD_ORDER
+from knowledge.guidance import guidance
 from knowledge.search.proposals import completion
 from knowledge.search.proposals.candidates import RECOVERY_SITE, SMALL_ESTATE
 from knowledge.search.proposals.ranking import PREFERENCES
-from knowledge.tables import resiliency
 from knowledge.tables.design_patterns import design_patterns
 
 CALCULATION, VARIANTS, BUILD_PLAN = "calculation", "variants", "build-plan"
-RECORDS = (
-    *(*site_capacity.RECORDS, *failure_drill.RECORDS, *replication.RECORDS),
-    *(*resiliency.RECORDS, *leaving_vsphere.RECORDS),
+BUILD_ORDER = ("cluster-is-built-in-order", "s2d-cluster-is-built-in-order")
+"""Records that say in which order a cluster is built; their values count the steps."""
+_ROOT = Path(__file__).parents[1]
+_CALCULATIONS = (
+    *(_ROOT / "knowledge/estate").rglob("*.py"),
+    _ROOT / "knowledge/tables/resiliency.py",
 )
-"""Every record that a capacity, a failure or a line may rest on."""
+_ROLLBACK = "source-machine-is-the-way-back"
+"""No code reads it; the text ``leaving.rollback`` restates it beside the waves."""
+
+
+@cache
+def calculated() -> frozenset[str]:
+    """The records whose ids stand in the source of the calculations."""
+    trees = (ast.parse(path.read_text(encoding="utf-8")) for path in _CALCULATIONS)
+    nodes = (node for tree in trees for node in ast.walk(tree))
+    literals = {node.value for node in nodes if isinstance(node, ast.Constant)}
+    return frozenset(record for record in guidance() if record in literals)
 
 
 def applied_otherwise() -> Mapping[str, str]:
@@ -32,17 +40,8 @@ def applied_otherwise() -> Mapping[str, str]:
     cited += [record for pattern in design_patterns() for record in pattern.records]
     cited += (*completion.RECORDS,)
     cited += (RECOVERY_SITE, SMALL_ESTATE)
-    assessed = (
-        *timing.RECORDS,
-        *support.RECORDS,
-        *(rule.records[0] for rule in consequences.RULES),
-    )
-    assessed += findings.RECORDS
     return {
         **dict.fromkeys(cited, VARIANTS),
-        **dict.fromkeys(
-            (*RECORDS, *assessed, *order.RECORDS, RESERVE, WITNESS_SIZE, NODE_SIZE, STORAGE_VLANS),
-            CALCULATION,
-        ),
+        **dict.fromkeys((*calculated(), _ROLLBACK), CALCULATION),
         **dict.fromkeys(BUILD_ORDER, BUILD_PLAN),
     }

@@ -93,7 +93,7 @@ def _ways(context: Context, sites: Sequence[Leaving]) -> str:
     for way in WAYS:
         names = [name for site in sites for name in site.ways.get(way, ())]
         if names:
-            why = [context.cite(context.text(f"leaving.why.{way}"), guidance()[BEHIND[way][0]])]
+            why = [context.cite(context.text(f"leaving.why.{way}"), guidance()[BEHIND[way]])]
             if way == CONVERTED:
                 why.append(context.cite(context.text("leaving.why.no-kit"), guidance()[_NO_KIT]))
             texts = [context.text(f"leaving.{what}.{way}") for what in ("way", "down")]

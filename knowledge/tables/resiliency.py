@@ -18,8 +18,6 @@ _COPIES = {
 _PARITY = {"all-flash": "dual-parity-on-flash", "hdd-and-cache": "dual-parity-on-hard-disks"}
 """Records of what dual parity leaves, by the kind of drives."""
 _FROM = "usable_from_"
-RECORDS = (*_COPIES.values(), *_PARITY.values())
-"""Records that the results rest on."""
 
 
 def copies(resiliency: str) -> int | None:

@@ -179,7 +179,8 @@ def test_names_are_sentences_and_unique() -> None:
 def test_every_record_has_a_scenario() -> None:
     covered = {record for one in scenarios() for record in one.covers}
     assert sorted(covered - set(guidance())) == []
-    assert sorted(set(guidance()) - covered - set(applied_otherwise())) == []
+    without_rule = set(applied_otherwise()).difference(*(rule.records for rule in all_rules()))
+    assert sorted(set(guidance()) - covered - without_rule) == []
 
 
 def test_every_rule_fires_in_a_scenario() -> None:

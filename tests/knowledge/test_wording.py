@@ -11,7 +11,6 @@ from facts import dependencies
 from facts.files.own_yaml import read_own
 from facts.question_bank import ENTITIES, all_questions, questions
 from knowledge.decisions import DECISIONS, FAILURES
-from knowledge.estate.assessment.findings import FINDINGS, TASKS
 from knowledge.guidance import guidance
 from knowledge.reasoning.inference.overrides import ABOUT_OVERRIDES
 from knowledge.reasoning.premises import premise_of
@@ -154,6 +153,15 @@ def words_of(conclusion: Conclusion) -> set[str]:
         key = f"{conclusion.kind.lower()}.{conclusion['id']}"
         return {key, f"{key}.name"}
     return {f"misses.{conclusion['misses']}"} if conclusion["misses"] else set()
+
+
+FINDINGS = (
+    *("reserve-of-one-host", "reserve-suffices", "reserve-scattered", "reserve-in-pieces"),
+    *("reserve-short", "place-without-room", "replicas-without-room", "machine-of-generation-2"),
+    *("too-many-machines", "machine-larger-than-a-host", "machine-beyond-the-release"),
+)
+TASKS = ("add-reserve", "set-priority-of-dispensable-machines")
+"""These follow from the assessment, not from a rule."""
 
 
 def test_whatever_is_concluded_has_words_and_whatever_has_words_is_concluded() -> None:

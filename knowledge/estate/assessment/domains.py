@@ -14,7 +14,6 @@ _DAG = "dag-needs-matching-members"
 _GROUP = "availability-group-without-a-common-domain"
 _CONTROLLERS = "controllers-replicate-within-their-domain"
 _FILES = "dfs-replication-needs-ntfs-and-one-forest"
-RECORDS = (_DAG, _GROUP, _CONTROLLERS, _FILES)
 _OTHER_DOMAINS = ("trusted", "untrusted", "workgroup")
 
 

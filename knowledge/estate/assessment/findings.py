@@ -23,19 +23,12 @@ _HOSTS_LEFT = "memory-of-the-hosts-left"
 _ONE_HOST = "restart-needs-room-on-one-host"
 _PRIORITY = "machines-have-a-priority-from-2012"
 _GENERATION = "more-memory-takes-generation-2"
-RECORDS = (_RESERVE, _HOSTS_LEFT, _ONE_HOST, _PRIORITY, _GENERATION)
 _OF_SUPPORT = {
     "too-many-machines": "too-many-machines",
     "machine-too-large": "machine-larger-than-a-host",
     "too-much-memory": "machine-beyond-the-release",
 }
 """The finding for each reason of a row on support."""
-FINDINGS = (
-    *("reserve-of-one-host", "reserve-suffices", "reserve-scattered", "reserve-in-pieces"),
-    *("reserve-short", "place-without-room", "replicas-without-room", "machine-of-generation-2"),
-    *_OF_SUPPORT.values(),
-)
-TASKS = ("add-reserve", "set-priority-of-dispensable-machines")
 _SEVERITIES = {
     Status.NOT_MET: Severity.CRITICAL,
     Status.AT_RISK: Severity.WARNING,

@@ -8,19 +8,17 @@ from math import ceil
 
 from facts.prices import Kind
 from knowledge.estate.assessment.model import Values
-from knowledge.estate.assessment.order_hardware import PATHS, hardware
+from knowledge.estate.assessment.order_hardware import hardware
 from knowledge.estate.assessment.order_item import Item, summed
 from knowledge.estate.blueprint.listed import lacks_memory
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Location, Machine, Role
 from knowledge.estate.capacity.replication import Replication, is_to_be_ordered
 from knowledge.estate.capacity.site_capacity import SiteCapacity
 from knowledge.estate.licensing import sql, windows
-from knowledge.estate.licensing.cores import LIST_PRICES, PACKS
 from knowledge.guidance import figure
 from knowledge.tables.storage_space import GIB, TB
 
 _BALANCERS = "load-balancers-come-in-pairs"
-RECORDS = (PATHS, _BALANCERS, PACKS, *LIST_PRICES.values(), *windows.RECORDS, *sql.RECORDS)
 
 
 def order_list(

@@ -9,7 +9,6 @@ from typing import NamedTuple
 
 from facts.question_bank import UNKNOWN
 from facts.releases import WINDOWS_SERVER, is_release, order, possible_releases
-from knowledge.estate.assessment import domains
 from knowledge.estate.assessment.model import Measure, Row, Status, Values
 from knowledge.estate.blueprint.model import (
     UNLISTED,
@@ -23,7 +22,7 @@ from knowledge.estate.blueprint.model import (
     Size,
     Workload,
 )
-from knowledge.estate.capacity.limits import SCALE, scale_record
+from knowledge.estate.capacity.limits import scale_record
 from knowledge.estate.capacity.site_capacity import LOGICAL_PROCESSORS, cores_to_start, growth_of
 from knowledge.estate.licensing import sql
 from knowledge.estate.planning.guest_groups import KINDS_BY_RELEASE, supports
@@ -50,11 +49,6 @@ _MEMORY_LIMITS = (
 )
 _WITHOUT_COPIES = {"express": ("log-shipping", "mirroring"), "web": ("mirroring",)}
 _GB_PER_TB = 1024
-RECORDS = (
-    *(_OLDEST, _NEWEST, _ON_OLD_HOSTS, _OF_GUEST, _OF_HOST, _DAG, _CATALOG, _EDITION),
-    *(LOGICAL_PROCESSORS, KINDS_BY_RELEASE, _SQL_COPIES, *domains.RECORDS),
-    *(_FITS_A_HOST, *_MEMORY_LIMITS, *SCALE),
-)
 CANNOT_START = ("machine-too-large", "machine-too-wide")
 
 

@@ -11,10 +11,7 @@ from knowledge.estate.capacity import pool_votes
 from knowledge.estate.capacity.failures import DISPUTED, Failure
 from knowledge.estate.capacity.site_capacity import SiteCapacity
 from knowledge.estate.capacity.votes import (
-    ALL_ADJUST,
     DEPENDS,
-    FIXED,
-    HOSTS_ADJUST,
     NO,
     YES,
     Loss,
@@ -35,13 +32,6 @@ _FEWEST_DRIVES = "s2d-four-capacity-drives"
 _CAMPUS = "campus-cluster-survives-a-room"
 _FOUR_COPIES = "campus-volumes-keep-four-copies"
 _TWO, _TWO_COPIES = 2, "two-copies-of-a-campus-cluster"
-
-RECORDS = (
-    *(FIXED, HOSTS_ADJUST, ALL_ADJUST, pool_votes.RULE, _FORCED, _PAUSED),
-    *(_BOTH_PLACES, _SWITCHES, _REPAIR, _BOTH_LOST, _FEWEST_DRIVES, _CAMPUS, _FOUR_COPIES),
-    _TWO_COPIES,
-)
-"""Records that the results rest on."""
 
 
 def platform_failures(

@@ -16,8 +16,8 @@ _GROWTH = "line-with-thirty-percent-to-grow"
 _FIRST_COPY = "first-copy-within-a-week"
 _LOGS = "replication-log-grows-beside-the-disk"
 _BANDWIDTH = "replication-needs-bandwidth-for-the-changes"
-RECORDS = (_BANDWIDTH, _TESTED, RANGE, HOURS, _GROWTH, _FIRST_COPY, _LOGS)
-"""Records that the results rest on."""
+_CITED = (_BANDWIDTH, _TESTED, RANGE, HOURS, _GROWTH, _FIRST_COPY, _LOGS)
+"""The records that the report cites beside the formula."""
 
 _DAY, _PERCENT = 86_400, 100
 
@@ -121,7 +121,7 @@ def replication_over(
         sum(vm.disks or 0 for vm in logged) * figure(_LOGS, "percent") // _PERCENT,
         (disks + points[0], disks + points[1]),
         tuple(_assumed(known)),
-        RECORDS,
+        _CITED,
         _line_needed(_total_changes(known, 0, 1), growth),
     )
 

@@ -25,8 +25,8 @@ _FREE_SPACE = "csv-capacity-sum"
 _LOGS = "replication-log-grows-beside-the-disk"
 LOGICAL_PROCESSORS = "machine-needs-logical-processors"
 RESERVE = "new-hosts-keep-a-reserve"
-RECORDS = (_ONE_HOST, PER_CORE, _EXCHANGE, _FREE_SPACE, _LOGS)
-"""Records that the results rest on."""
+_CITED = (_ONE_HOST, PER_CORE, _EXCHANGE, _FREE_SPACE, _LOGS)
+"""The records that the report cites beside the formula."""
 
 _MB = 1024
 """In a GB of memory; machines are packed by whole MB."""
@@ -185,7 +185,7 @@ def cluster_capacity(blueprint: Blueprint, cluster: Cluster) -> SiteCapacity:
         Space(space_needed(blueprint, cluster, stored), cluster.storage.usable_bytes, unsized),
         tuple(sorted({vm.workload for vm in stored if vm.size.memory is None})),
         cluster.growth_percent,
-        tuple(record for record in RECORDS if record != _EXCHANGE or exchange),
+        tuple(record for record in _CITED if record != _EXCHANGE or exchange),
     )
 
 

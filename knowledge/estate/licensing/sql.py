@@ -24,10 +24,6 @@ PASSIVE_TERMS = "sql-passive-copies-have-conditions"
 CORE_LIMIT = "sql-standard-core-limit"
 MEMORY_LIMIT = "sql-standard-memory-limit"
 _BESIDE_THE_POOL = "sql-memory-beside-the-buffer-pool"
-RECORDS = (
-    *(BY_CORE, MINIMUM, PER_PROCESSOR, ASSURANCE, PASSIVE, PASSIVE_TERMS),
-    *(CORE_LIMIT, MEMORY_LIMIT, _BESIDE_THE_POOL),
-)
 ENTERPRISE_REASONS = {
     "members": "sql-standard-has-two-members",
     "readable": "sql-standard-has-basic-groups",

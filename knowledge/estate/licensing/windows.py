@@ -27,7 +27,6 @@ BY_MACHINE = "windows-licence-by-machine"
 REPLICA_HOST = "replica-host-needs-no-licence"
 VERSION = "licence-covers-the-newest-guest"
 ACTIVATION = "automatic-activation-needs-datacenter"
-RECORDS = (BY_CORE, TWO_GUESTS, PEAK, BY_MACHINE, REPLICA_HOST, VERSION, ACTIVATION)
 STANDARD, DATACENTER = EDITIONS = ("standard", "datacenter")
 
 

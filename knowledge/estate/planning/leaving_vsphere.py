@@ -26,20 +26,16 @@ WAYS = (CONVERTED, SWITCHED_OFF, PREPARED, EXTENDED, REBUILT, REINSTALLED, REPLA
 _BATCH, _RESERVE = "vm-conversion-has-limits", "waves-keep-a-host-in-reserve"
 _SYSTEMS = "vm-conversion-guest-systems"
 _GUESTS = "unlisted-guests-are-not-converted"
-BEHIND: Mapping[str, tuple[str, ...]] = {
-    CONVERTED: ("vm-conversion-copies-running-machines", _SYSTEMS),
-    SWITCHED_OFF: ("vmm-converts-machines-that-are-off",),
-    PREPARED: ("obstacles-are-removed-before-conversion",),
-    REINSTALLED: ("raw-disks-are-copied-in-the-guest",),
-    REPLACED: (_GUESTS,),
-    EXTENDED: ("products-that-copy-themselves-are-extended",),
-    REBUILT: ("clusters-with-shared-disks-are-built-anew",),
+BEHIND = {
+    CONVERTED: "vm-conversion-copies-running-machines",
+    SWITCHED_OFF: "vmm-converts-machines-that-are-off",
+    PREPARED: "obstacles-are-removed-before-conversion",
+    REINSTALLED: "raw-disks-are-copied-in-the-guest",
+    REPLACED: _GUESTS,
+    EXTENDED: "products-that-copy-themselves-are-extended",
+    REBUILT: "clusters-with-shared-disks-are-built-anew",
 }
-"""The records that each way rests on."""
-RECORDS = (
-    *(record for records in BEHIND.values() for record in records),
-    *(_BATCH, _RESERVE, "source-machine-is-the-way-back", "converted-machines-differ"),
-)
+"""The record that each way rests on."""
 _COPIES_ITSELF = (
     *("multi-master", "dag", "ag", "ag-asynchronous", "ag-read-scale"),
     *("mirroring", "dhcp-failover"),

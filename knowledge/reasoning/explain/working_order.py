@@ -122,9 +122,6 @@ _PREFIXES: tuple[tuple[str, str], ...] = (
 )
 """Phases by how the ids of tasks begin, the first that fits; all others concern the machines."""
 
-BUILD_ORDER = ("cluster-is-built-in-order", "s2d-cluster-is-built-in-order")
-"""Records that say in which order a cluster is built; their values count the steps."""
-
 
 def phase_of(task: str) -> str:
     """The phase in which a task is carried out."""

@@ -11,7 +11,7 @@ from knowledge.text.catalogue import LANGUAGES
 from knowledge.text.estate import capacity as capacity_words
 from knowledge.text.estate import failures as failure_words
 from tests.support.random_designs import asked_places, random_design, unknown_at
-from tools.applied_records import RECORDS
+from tools.applied_records import calculated
 
 
 def told(advice: Advice, language: str) -> Iterator[object]:
@@ -45,7 +45,7 @@ def told(advice: Advice, language: str) -> Iterator[object]:
 
 
 def test_random_designs_with_open_answers():
-    known = {*RECORDS, *(record for row in classes() for record in row.records)}
+    known = {*calculated(), *(record for row in classes() for record in row.records)}
     fates, survivals, lines = set(), set(), 0
     for seed in range(40):
         design = random_design(seed)

@@ -1,6 +1,9 @@
 # The witness of an availability group or a DAG.
 - name: An availability group and a DAG each get a witness, a single server does not.
-  covers: [witness-fails-apart-from-the-members]
+  covers:
+    - witness-fails-apart-from-the-members
+    - guest-quorum-needs-a-majority
+    - dag-has-a-witness-server
   design: |
     sites:
       - {name: Main, host_release: 2022, host_count: 4, shared_storage: {fc-san: yes}}

@@ -33,10 +33,6 @@ _MANY_RESTARTS = "many-machines-restart-in-waves"
 _MANY_STARTS = "manual-failover-grows-with-the-machines"
 _LAYERS = "manual-failover-grows-with-the-layers"
 MEASURED = "measured-time-replaces-the-range"
-RECORDS = (
-    *(TAKEOVER, _UNPUBLISHED, _RESTART, _MANUAL, MEASURED),
-    *(_MEMORY, _MANY_RESTARTS, _MANY_STARTS, _LAYERS, _STREAM, _SCHEDULE, _FILES, _LOCAL),
-)
 
 BY_COPY = ("copy-takeover", "forced-copy", "manual-switch", "start-replica")
 """Ways that go on with the second copy."""
