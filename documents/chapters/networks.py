@@ -18,9 +18,9 @@ from knowledge.reasoning.explain.shared_ports import (
     PATTERN,
     SharedPorts,
     may_be_on_their_own,
-    networks_by_ports,
     role_on_shared_ports,
     sharing,
+    sure_networks,
 )
 
 _WITHOUT_NETWORK = ("fc-san", "shared-sas")
@@ -67,7 +67,7 @@ def _pattern(context: Context, site: str) -> Iterator[str]:
         yield context.text("rationale.networks.s2d")
     elif storage in _WITHOUT_NETWORK:
         yield context.text("report.summary.networks.none")
-    kinds = {kind for _, group in networks_by_ports(context.advice, site) for kind in group}
+    kinds = sure_networks(context.advice, site)
     if pattern != "separate" and kinds.intersection(_ISCSI):
         yield context.text("rationale.networks.iscsi")
 

@@ -16,7 +16,7 @@ from documents.report import report
 from knowledge.advice import Advice
 from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.explain.obstacles import obstacles
-from knowledge.reasoning.explain.shared_ports import networks_by_ports
+from knowledge.reasoning.explain.shared_ports import sure_networks
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import noted_name, option_label
 from knowledge.verdicts import FIRM
@@ -49,7 +49,7 @@ def _told(advice: Advice, kind: str, what: str, name: str) -> str:
             "",
         )
     if kind in ("network", "no-network"):
-        there = any(what in kinds for _, kinds in networks_by_ports(advice, name))
+        there = what in sure_networks(advice, name)
         return phrase(f"network.short.{what}", "en") if there else ""
     option, topic = what.split(" of ")
     if kind == "refused":

@@ -12,6 +12,7 @@ from knowledge.advice import Advice, Fact
 from knowledge.guidance import guidance
 from knowledge.incremental_cache import IncrementalCache
 from knowledge.reasoning.advisor import advise
+from knowledge.reasoning.explain.missing_conclusions import facts_about
 from knowledge.reasoning.explain.reason_links import Lost, More, Nothing
 from knowledge.reasoning.explain.rejected_options import lost
 from knowledge.reasoning.rule_base import all_rules
@@ -123,7 +124,7 @@ def test_the_workloads_of_a_site_without_a_need_say_why_there_is_none() -> None:
     storage = ", shared_storage: {fc-san: yes}, persistent_reservation: {fc-san: yes}"
     advice = advised(storage, f"name: A, site: S, product: other, survive: {{{none}}}")
     behind = Chains(advice).behind
-    fact = behind.absence.origins("site", "S")["workload_needs_host_cluster"]
+    fact = facts_about(advice, "site", "S")["workload_needs_host_cluster"]
     (nothing,) = behind.of("site", "S", fact)
     assert isinstance(nothing, Nothing)
     assert nothing.names == ("A",)

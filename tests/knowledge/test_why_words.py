@@ -11,7 +11,7 @@ from facts.question_bank import by_id
 from knowledge.advice import Fact
 from knowledge.decisions import DECISIONS
 from knowledge.reasoning.advisor import advise
-from knowledge.reasoning.explain.fact_origins import FactOrigins
+from knowledge.reasoning.explain.missing_conclusions import facts_about
 from knowledge.text.reasons import fact_words, facts_together, names_words, numbers_words
 from tests.conftest import FULL
 from tests.knowledge.test_why import NAMES, advice_on
@@ -34,9 +34,8 @@ def told_of(name: str, language: str) -> str:
 @each("name", SOME if FULL else SOME[::2])
 def test_no_name_of_a_field_and_no_id_is_told(name: str) -> None:
     advice = advice_on(name)
-    behind = FactOrigins(advice)
     subjects = {(one.subject, one.name) for one in advice.decisions}
-    fields = {field for one in subjects for field in behind.absence.origins(*one) if "_" in field}
+    fields = {field for one in subjects for field in facts_about(advice, *one) if "_" in field}
     for told in (told_of(name, language) for language in LANGUAGES):
         words = set(re.findall(r"[a-z0-9]+(?:_[a-z0-9]+)+", told))
         assert not words & fields

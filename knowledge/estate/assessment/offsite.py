@@ -14,7 +14,6 @@ from knowledge.estate.assessment.model import Measure, Row, Status, Unchecked
 from knowledge.estate.blueprint.model import (
     AnswerKey,
     Blueprint,
-    Copy,
     Event,
     OffsiteCopy,
     Role,
@@ -190,23 +189,11 @@ def _restores(
 
 
 def _line(blueprint: Blueprint, site: str, protected: _Protected) -> Replication:
-    sent = []
-    for workload, offsite in protected:
-        copy = Copy(
-            offsite.kind,
-            workload.cluster,
-            workload.cluster,
-            synchronous=False,
-            automatic=False,
-            interval_s=offsite.interval_s or 0,
-            changed_gb=offsite.changed_gb,
-            busy_hours=offsite.busy_hours,
-            history_hours=0,
-            certain=True,
-            changed_percent=offsite.changed_percent,
-        )
-        cluster = blueprint.clusters[workload.cluster]
-        sent += [sent_of(vm, copy, cluster) for vm in workload.machines]
+    sent = [
+        sent_of(vm, copy, blueprint.clusters[workload.cluster])
+        for workload, copy in protected
+        for vm in workload.machines
+    ]
     return replication_over(site, "Azure", protected[0][1].mbps, sent, blueprint.growth_at(site))
 
 

@@ -35,8 +35,7 @@ def order_list(
         for cluster in blueprint.clusters_at(site) if sized else ():
             items += _witnesses(blueprint, cluster)
             items += _new_machines(blueprint, cluster)
-            items += _windows_licences(blueprint, cluster)
-            items += _sql_licences(blueprint, cluster, instances.get(cluster.name, []))
+            items += _licences(blueprint, cluster, instances.get(cluster.name, []))
         yield from summed(items)
 
 
@@ -55,10 +54,7 @@ def licences_added(blueprint: Blueprint, machines: Collection[Machine]) -> tuple
         return summed(
             replace(licence, site="", details=())
             for cluster in clusters
-            for licence in (
-                *_windows_licences(built, cluster),
-                *_sql_licences(built, cluster, instances.get(cluster.name, [])),
-            )
+            for licence in _licences(built, cluster, instances.get(cluster.name, []))
         )
 
     before = {old.code: old.count for old in licences(replace(blueprint, workloads=workloads))}
@@ -152,9 +148,10 @@ def _windows_licences(blueprint: Blueprint, cluster: Cluster) -> Iterator[Item]:
         )
 
 
-def _sql_licences(
+def _licences(
     blueprint: Blueprint, cluster: Cluster, instances: Sequence[sql.Instance]
 ) -> Iterator[Item]:
+    yield from _windows_licences(blueprint, cluster)
     needed = sql.to_order(blueprint, cluster, instances)
     model = "sa" if blueprint.terms.sql_assurance else ""
     for edition, cores in sorted(needed.cores.items()):

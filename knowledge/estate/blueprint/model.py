@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from typing import ClassVar
 
 from facts.cluster_plan import GENERAL, Plan
 from knowledge.estate.blueprint.cable_plan import Cable, Port
@@ -291,6 +292,8 @@ class OffsiteCopy:
     busy_hours: int | None = None
     disks_in_doubt: bool = False
     changed_percent: int | None = None
+    history_hours: ClassVar[int] = 0
+    certain: ClassVar[bool] = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -439,19 +442,8 @@ class Blueprint:
 
     def workloads_on(self, cluster: str) -> tuple[Workload, ...]:
         """The workloads whose members run on a cluster, each with those and their copies only."""
-        shares = (self.share_of(name, cluster) for name in self.workloads)
+        shares = (_share(parts, cluster) for parts in self.parts.values())
         return tuple(share for share in shares if share and share.cluster == cluster)
-
-    def share_of(self, workload: str, cluster: str) -> Workload | None:
-        """The parts of a workload that run on a cluster or are copied to it, together."""
-        parts = [
-            part
-            for part in self.parts[workload]
-            if cluster in (part.cluster, part.copy and part.copy.target)
-        ]
-        if len(parts) > 1:
-            return parts[0].with_machines(tuple(vm for part in parts for vm in part.machines))
-        return parts[0] if parts else None
 
     @cached_property
     def parts(self) -> Mapping[str, tuple[Workload, ...]]:
@@ -483,6 +475,14 @@ class Blueprint:
             for machine in self.workloads[name].machines:
                 placed[machine.cluster].append(machine)
         return {name: tuple(machines) for name, machines in placed.items()}
+
+
+def _share(parts: tuple[Workload, ...], cluster: str) -> Workload | None:
+    """The parts of a workload that run on a cluster or are copied to it, together."""
+    here = [part for part in parts if cluster in (part.cluster, part.copy and part.copy.target)]
+    if len(here) > 1:
+        return here[0].with_machines(tuple(vm for part in here for vm in part.machines))
+    return here[0] if here else None
 
 
 def _parts(workload: Workload) -> tuple[Workload, ...]:

@@ -10,14 +10,7 @@ from knowledge.estate.blueprint.model import Cluster, Location
 from knowledge.estate.capacity import pool_votes
 from knowledge.estate.capacity.failures import DISPUTED, Failure
 from knowledge.estate.capacity.site_capacity import SiteCapacity
-from knowledge.estate.capacity.votes import (
-    DEPENDS,
-    NO,
-    YES,
-    Loss,
-    Votes,
-    way_of_counting,
-)
+from knowledge.estate.capacity.votes import DEPENDS, NO, YES, Loss, Votes, way_of_counting
 from knowledge.guidance import applies_to_host, figure
 from knowledge.tables.resiliency import copies
 
@@ -34,14 +27,9 @@ _FOUR_COPIES = "campus-volumes-keep-four-copies"
 _TWO, _TWO_COPIES = 2, "two-copies-of-a-campus-cluster"
 
 
-def platform_failures(
-    cluster: Cluster, capacity: SiteCapacity, *, runs_controller: bool
-) -> Iterator[Failure]:
-    """Each failure that a cluster can have, without the fates of its workloads."""
-    return _Platform(cluster, capacity).failures(runs_controller)
+class Platform:
+    """The hosts, votes and pool of one cluster."""
 
-
-class _Platform:
     def __init__(self, cluster: Cluster, capacity: SiteCapacity) -> None:
         self.cluster, self.capacity = cluster, capacity
         self.hosts = cluster.hosts or 1
@@ -50,7 +38,8 @@ class _Platform:
         self.votes = Votes(self.hosts, cluster.witness is not None, way_of_counting(release))
         self.campus = cluster.stretched and self.pooled and self._applies(_CAMPUS)
 
-    def failures(self, runs_controller: bool) -> Iterator[Failure]:
+    def failures(self, *, runs_controller: bool) -> Iterator[Failure]:
+        """Each failure that it can have, without the fates of its workloads."""
         clustered = self.cluster.clustered and self.hosts > 1
         if clustered:
             yield self._hosts_lost("host", self.votes.lose(1), 1)

@@ -14,6 +14,8 @@ FAILURES = (
     *("line", "witness", "switch", "disk", "storage", "domain-controller", "site"),
 )
 """What can fail at a site, in the order of the report."""
+SITE_LOSSES = ("site", "place", "larger-place", "smaller-place")
+"""Those that a requirement on the loss of a site is about."""
 
 UNAFFECTED, SWITCHES, RESTARTS = "unaffected", "switches", "restarts"
 OWN_COPY, OPEN, CUT_OFF = "own-copy", "open", "cut-off"

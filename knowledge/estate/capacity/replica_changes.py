@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from knowledge.estate.blueprint.model import Cluster, Copy, Machine
+from knowledge.estate.blueprint.model import Cluster, Copy, Machine, OffsiteCopy
 from knowledge.guidance import figure
 from knowledge.tables.storage_space import GB, GIB
 
@@ -24,14 +24,14 @@ class Sent:
     """
 
     workload: str
-    copy: Copy
+    copy: Copy | OffsiteCopy
     disks: int | None
     changed: tuple[float, float] | None
     busy_hours: tuple[int, int]
     points: tuple[int, int]
 
 
-def sent_of(machine: Machine, copy: Copy, target: Cluster) -> Sent:
+def sent_of(machine: Machine, copy: Copy | OffsiteCopy, target: Cluster) -> Sent:
     """The disks and changes that a copy receives; ranges where nobody has stated them."""
     disks = None if machine.size.disk is None else round(machine.size.disk * GIB)
     changed = None

@@ -6,7 +6,7 @@ certain and "fits" holds for what is stated.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from facts.question_bank import UNKNOWN
@@ -146,20 +146,7 @@ class SiteCapacity:
 def cluster_capacity(blueprint: Blueprint, cluster: Cluster) -> SiteCapacity:
     """What the hosts and volumes of a cluster carry, in every case that can be planned for."""
     hosts, stored = cluster.hosts or 0, blueprint.machines_on(cluster.name)
-    exchange = runs_exchange(blueprint, cluster)
-    hosting = _Hosting(
-        hosts,
-        cluster.host.memory_gb,
-        cluster.host.cores,
-        _growth(blueprint, cluster, stored),
-        ratio_for(cluster, exchange=exchange),
-        frozenset(
-            workload.name
-            for workload in blueprint.workloads_on(cluster.name)
-            if workload.group and workload.group.votes
-        ),
-        cluster.clustered,
-    )
+    hosting = _Hosting(blueprint, cluster)
     running = [vm for vm in stored if not vm.copied]
     arriving = _arriving(blueprint, cluster)
     place = hosts - hosts // 2 if cluster.stretched else 0
@@ -185,7 +172,7 @@ def cluster_capacity(blueprint: Blueprint, cluster: Cluster) -> SiteCapacity:
         Space(space_needed(blueprint, cluster, stored), cluster.storage.usable_bytes, unsized),
         tuple(sorted({vm.workload for vm in stored if vm.size.memory is None})),
         cluster.growth_percent,
-        tuple(record for record in _CITED if record != _EXCHANGE or exchange),
+        tuple(record for record in _CITED if record != _EXCHANGE or hosting.exchange),
     )
 
 
@@ -233,15 +220,18 @@ def cores_to_start(processors: int) -> int:
     return -(-processors // figure(LOGICAL_PROCESSORS, "threads"))
 
 
-@dataclass(frozen=True, slots=True)
 class _Hosting:
-    hosts: int
-    memory: int | None
-    cores: int | None
-    growth: Mapping[str, int]
-    per_core: int
-    guest_clusters: frozenset[str]
-    clustered: bool
+    """Works out the cases of one cluster."""
+
+    def __init__(self, blueprint: Blueprint, cluster: Cluster) -> None:
+        self.cluster, self.hosts, self.memory = cluster, cluster.hosts or 0, cluster.host.memory_gb
+        self.growth = _growth(blueprint, cluster, blueprint.machines_on(cluster.name))
+        self.exchange = runs_exchange(blueprint, cluster)
+        self.guest_clusters = {
+            workload.name
+            for workload in blueprint.workloads_on(cluster.name)
+            if workload.group and workload.group.votes
+        }
 
     def case(self, loads: Sequence[Machine], missing: int) -> Case:
         left = self.hosts - missing
@@ -302,7 +292,7 @@ class _Hosting:
         fewer = left - 1
         if sum(vm.size for vm in machines) > fewer * room:
             return False
-        if self.clustered and left < self.hosts:
+        if self.cluster.clustered and left < self.hosts:
             return packing.room_needed(machines, fewer) > room
         return not packing.packs(machines, fewer, room)
 
@@ -314,14 +304,14 @@ class _Hosting:
                 yield packing.Machine(size, vm.apart, vm.name or vm.workload)
 
     def _processors(self, loads: Sequence[Machine], left: int) -> Processors:
-        per_core = self.per_core
+        per_core, cores = ratio_for(self.cluster, exchange=self.exchange), self.cluster.host.cores
         least = sum(
             (vm.size.processors or 0) * self.growth[vm.workload] for vm in loads if vm.certain
         )
         most = sum((vm.size.processors or 0) * self.growth[vm.workload] for vm in loads)
         offered = None
-        if self.cores is not None:
-            offered = left * (self.cores * per_core - figure(PER_CORE, "for_the_host"))
+        if cores is not None:
+            offered = left * (cores * per_core - figure(PER_CORE, "for_the_host"))
         return Processors((_ceil_percent(least), _ceil_percent(most)), offered, per_core)
 
 

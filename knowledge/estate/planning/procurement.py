@@ -68,7 +68,7 @@ def _site_terms(answers: Mapping[str, Answer]) -> SiteTerms:
 
 def _datacenter_features(blueprint: Blueprint) -> Iterator[tuple[str, str]]:
     for name, workload in sorted(blueprint.workloads.items()):
-        clusters = {vm.cluster for vm in workload.machines}.intersection(blueprint.clusters)
+        clusters = {vm.cluster for vm in workload.machines}
         copy = workload.copy.kind if workload.copy else ""
         if copy == "storage-replica":
             yield from ((cluster, copy) for cluster in clusters)

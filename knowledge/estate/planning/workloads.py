@@ -27,7 +27,7 @@ from knowledge.estate.planning.machines import build_members, build_witness, wit
 from knowledge.estate.planning.offsite import build_offsite, daily_change
 from knowledge.estate.planning.reader import Reader
 from knowledge.guidance import figure
-from knowledge.reasoning.advisor import facts_of
+from knowledge.reasoning.explain.missing_conclusions import facts_about
 from knowledge.reasoning.resolved_answers import answers_of
 from knowledge.tables.recovery_classes import RecoveryClass, classes_of
 
@@ -57,7 +57,7 @@ def build_workload(
 ) -> Workload:
     """A workload on a cluster; a second copy would go to ``target``, over ``link``."""
     reader = Reader(advice, "workload", name, answers_of(advice).workloads[name])
-    known = facts_of(advice, "workload", advice.alike("workload", name)[0])
+    known = facts_about(advice, "workload", name)
     facts = {field: fact.value for field, fact in known.items()}
     members = build_members(reader, cluster)
     copy, host_layer = _copy(reader, cluster, target, link), reader.option("host_layer")

@@ -22,15 +22,13 @@ class DecisionDependencies:
         for decision in self._shown.values():
             for above in decision.rests_on:
                 self._next.setdefault(above, []).append(decision.id)
-        self._beneath: dict[str, frozenset[str]] = {}
         self._topics: dict[tuple[str, bool], frozenset[str]] = {}
 
     def topics_on(self, point: OpenPoint | Assumption) -> frozenset[str]:
         """Topics of the decisions that an answer affects; for an unknown answer, the open ones."""
-        own = {_topic(decision) for decision in point.decisions}
-        return frozenset(own).union(
-            *(self._topics_beneath(decision, point) for decision in point.decisions)
-        )
+        open_only = isinstance(point, OpenPoint)
+        beneath = (self._topics_beneath(decision, open_only) for decision in point.decisions)
+        return frozenset(map(_topic, point.decisions)).union(*beneath)
 
     def points_behind(self, decision: DecisionTaken) -> list[OpenPoint]:
         """The unknown answers that a decision rests on, in the order of the advice."""
@@ -59,21 +57,13 @@ class DecisionDependencies:
                 waiting += self._shown[key].rests_on
         return result
 
-    def _all_beneath(self, decision: str) -> frozenset[str]:
-        if decision not in self._beneath:
+    def _topics_beneath(self, decision: str, open_only: bool) -> frozenset[str]:
+        if (decision, open_only) not in self._topics:
             below = self._next.get(decision, [])
-            self._beneath[decision] = frozenset(below).union(*map(self._all_beneath, below))
-        return self._beneath[decision]
-
-    def _topics_beneath(self, decision: str, point: OpenPoint | Assumption) -> frozenset[str]:
-        key = (decision, isinstance(point, OpenPoint))
-        if key not in self._topics:
-            self._topics[key] = frozenset(
-                _topic(dependent)
-                for dependent in self._all_beneath(decision)
-                if isinstance(point, Assumption) or self._shown[dependent].is_open
-            )
-        return self._topics[key]
+            own = (_topic(key) for key in below if not open_only or self._shown[key].is_open)
+            further = (self._topics_beneath(key, open_only) for key in below)
+            self._topics[decision, open_only] = frozenset(own).union(*further)
+        return self._topics[decision, open_only]
 
 
 def _topic(decision: str) -> str:

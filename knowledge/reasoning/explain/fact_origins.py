@@ -13,9 +13,9 @@ from functools import cached_property
 
 from facts.answers import NOT_ASKED, Answer, is_asked
 from facts.question_bank import UNKNOWN, by_id
-from knowledge.advice import Advice, DecisionTaken, Fact
+from knowledge.advice import Advice, DecisionTaken, Fact, Reason
 from knowledge.decisions import DECISIONS
-from knowledge.reasoning.explain.missing_conclusions import MissingConclusions, fewest
+from knowledge.reasoning.explain.missing_conclusions import facts_about, fewest, not_concluded
 from knowledge.reasoning.explain.option_origins import OptionOrigins
 from knowledge.reasoning.explain.reason_links import Because, Decided, Link, More, Nothing
 from knowledge.reasoning.inference.feasibility import FREE_STORAGE
@@ -43,8 +43,7 @@ class FactOrigins:
     def __init__(self, advice: Advice) -> None:
         """Read the advice."""
         self.advice = advice
-        self.absence = MissingConclusions(advice)
-        self._options = OptionOrigins(advice, self.absence)
+        self._options = OptionOrigins(advice)
         self._answers = answers_of(advice)
 
     @cached_property
@@ -70,7 +69,7 @@ class FactOrigins:
             yield from self._derived(subject, name, fact)
 
     def _derived(self, subject: str, name: str, fact: Fact) -> Iterator[Link]:
-        origins = self.absence.origins(subject, name)
+        origins = facts_about(self.advice, subject, name)
         behind = [origins[key] for key in fact.reference if key in origins]
         if fact.field == "survive_any_failure":
             # one failure to be survived is enough; the others say nothing more
@@ -129,7 +128,7 @@ class FactOrigins:
 
     def _looked_up(self, subject: str, name: str, fact: Fact) -> Iterator[Link]:
         """The answers by which the table of products was read, as far as its rows ask for them."""
-        origins = self.absence.origins(subject, name)
+        origins = facts_about(self.advice, subject, name)
         asked = product_support.fields_read(fact.field, origins["product"].value)
         yield from (origins[key] for key in fact.reference if key in asked)
 
@@ -170,33 +169,28 @@ class FactOrigins:
             yield from map(Because, fact.reference)
         else:
             names = self.advice.alike(subject, name)
-            yield self.absence.of(subject, names, pattern.kind, **dict(pattern.slots))
+            yield not_concluded(self.advice, subject, names, pattern.kind, **dict(pattern.slots))
 
     def _needed(self, site: str, fact: Fact, what: str) -> Iterator[Link]:
         """The workloads that need something; one stands for all with the same reason."""
-        alike: dict[tuple[str, str], list[str]] = {}
-        firmest = [key for key in fact.reference if self.advice.reasons[key].status == FIRM]
-        for key in firmest or fact.reference:
-            reason = self.advice.reasons[key]
-            alike.setdefault((reason.rule, reason.status), []).append(key)
-        for keys in alike.values():
-            yield Because(keys[0])
-            others = [name for key in keys[1:] for name in self._members(key)]
-            if others:
-                yield More(tuple(sorted(others)))
-        if not fact.reference:
+        reasons = [self.advice.reasons[key] for key in fact.reference]
+        alike: dict[tuple[str, str], list[Reason]] = {}
+        for reason in [reason for reason in reasons if reason.status == FIRM] or reasons:
+            alike.setdefault((reason.rule, reason.status), []).append(reason)
+        for first, *others in alike.values():
+            yield Because(first.id)
+            yield from _more(
+                name for other in others for name in self.advice.alike(other.subject, other.name)
+            )
+        if not reasons:
             yield from self._needless(site, what)
-
-    def _members(self, reason: str) -> tuple[str, ...]:
-        about = self.advice.reasons[reason]
-        return self.advice.alike(about.subject, about.name)
 
     def _needless(self, site: str, what: str) -> Iterator[Link]:
         """Why no workload of a site needs something, the largest groups first."""
         by_facts: dict[tuple[object, ...], list[Nothing]] = {}
         for names in self.advice.profiles:
             if str(self._answers.workloads[names[0]]["site"].value) == site:
-                nothing = self.absence.of("workload", names, "Need", what=what)
+                nothing = not_concluded(self.advice, "workload", names, "Need", what=what)
                 key = tuple((fact.field, fact.value, fact.origin) for fact in nothing.facts)
                 by_facts.setdefault(key, []).append(nothing)
         kinds = [_merged(group) for group in by_facts.values()]
@@ -204,9 +198,7 @@ class FactOrigins:
         yield from kinds[:MAX_ALIKE]
         if not kinds:
             yield Nothing("site", (site,), "workload", (), ())
-        rest = [name for kind in kinds[MAX_ALIKE:] for name in kind.names]
-        if rest:
-            yield More(tuple(sorted(rest)))
+        yield from _more(name for kind in kinds[MAX_ALIKE:] for name in kind.names)
 
     def _no_copies(self, site: str) -> Iterator[Link]:
         """The second copies of the workloads at a site and of those that have it as target."""
@@ -218,10 +210,14 @@ class FactOrigins:
                 by_outcome.setdefault(taken.outcome, []).extend(names)
         if not by_outcome:
             yield Nothing("site", (site,), "workload", (), ())
-        for names_alike in by_outcome.values():
-            yield Decided(self.advice.decision("second_copy", names_alike[0]).id)
-            if len(names_alike) > 1:
-                yield More(tuple(sorted(names_alike[1:])))
+        for first, *others in by_outcome.values():
+            yield Decided(self.advice.decision("second_copy", first).id)
+            yield from _more(others)
+
+
+def _more(names: Iterable[str]) -> Iterator[More]:
+    if others := sorted(names):
+        yield More(tuple(others))
 
 
 def _merged(group: list[Nothing]) -> Nothing:

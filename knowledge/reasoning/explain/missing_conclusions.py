@@ -19,40 +19,26 @@ _SETTLED = ("given", "assumed", "unknown", "knowledge", "derived", "not asked")
 """Origins, those first that are nearest to what the architect answered."""
 
 
-class MissingConclusions:
-    """Finds the facts that block rules, for the subjects of one advice."""
+def facts_about(advice: Advice, subject: str, name: str) -> Mapping[str, Fact]:
+    """Every field of a site or workload; workloads described alike share those of the first."""
+    return facts_of(advice, subject, advice.alike(subject, name)[0])
 
-    def __init__(self, advice: Advice) -> None:
-        """Read the advice."""
-        self._advice = advice
-        self._origins: dict[tuple[str, str], Mapping[str, Fact]] = {}
 
-    def origins(self, subject: str, name: str) -> Mapping[str, Fact]:
-        """Every field of a site, or of the first workload of a profile."""
-        first = self._advice.alike(subject, name)[0]
-        if (subject, first) not in self._origins:
-            self._origins[subject, first] = facts_of(self._advice, subject, first)
-        return self._origins[subject, first]
-
-    def of(self, subject: str, names: tuple[str, ...], kind: str, **slots: str) -> Nothing:
-        """The facts that block a conclusion about the first of some alike subjects."""
-        about = tuple(sorted(slots.items()))
-        facts = self._in_the_way(subject, names[0], kind, about)
-        return Nothing(subject, names, kind, about, facts)
-
-    def _in_the_way(self, subject: str, name: str, kind: str, slots: Slots) -> tuple[Fact, ...]:
-        """A small set of facts that blocks every rule; the one that blocks most comes first."""
-        origins = self.origins(subject, name)
-        left = []
-        for conditions in _conditions(subject, kind, slots):
-            missed = [
-                field
-                for field, test in conditions.items()
-                if field in origins and not test.possibly(origins[field].value)
-            ]
-            if missed:
-                left.append(missed)
-        return tuple(origins[key] for key in fewest(left, lambda key: _nearness(origins[key])))
+def not_concluded(
+    advice: Advice, subject: str, names: tuple[str, ...], kind: str, **slots: str
+) -> Nothing:
+    """A small set of facts that blocks a conclusion; the one that blocks most rules is first."""
+    about, facts = tuple(sorted(slots.items())), facts_about(advice, subject, names[0])
+    missed = (
+        [
+            field
+            for field, test in conditions.items()
+            if field in facts and not test.possibly(facts[field].value)
+        ]
+        for conditions in _conditions(subject, kind, about)
+    )
+    blocking = fewest(missed, lambda field: _nearness(facts[field]))
+    return Nothing(subject, names, kind, about, tuple(facts[field] for field in blocking))
 
 
 def fewest(missed: Iterable[list[str]], rank: Callable[[str], int]) -> list[str]:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from knowledge.advice import Advice, DecisionTaken, Option
 from knowledge.decisions import DECISIONS
-from knowledge.reasoning.advisor import facts_of
+from knowledge.reasoning.explain.missing_conclusions import facts_about
 from knowledge.terms import BARRING, Severity
 from knowledge.verdicts import FIRM
 
@@ -99,5 +99,4 @@ def _settled_layer(advice: Advice, decision: DecisionTaken) -> str:
     """The guest layer that a stated deployment brings with it, if this decision is about it."""
     if decision.topic != "guest_layer":
         return ""
-    first = advice.alike("workload", decision.name)[0]
-    return str(facts_of(advice, "workload", first)["product_settled_layer"].value)
+    return str(facts_about(advice, "workload", decision.name)["product_settled_layer"].value)

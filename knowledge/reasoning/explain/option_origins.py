@@ -12,7 +12,7 @@ from functools import cached_property
 from facts.question_bank import UNKNOWN
 from knowledge.advice import Advice, Fact, Reason
 from knowledge.decisions import DECISIONS, GUEST_LAYERS
-from knowledge.reasoning.explain.missing_conclusions import MissingConclusions
+from knowledge.reasoning.explain.missing_conclusions import facts_about, not_concluded
 from knowledge.reasoning.explain.reason_links import Because, Link
 from knowledge.terms import BARRING
 from knowledge.verdicts import FIRM, OVERRULED, all_of
@@ -24,10 +24,9 @@ IN_GUESTS = tuple(layer for layer in GUEST_LAYERS if layer != "nothing")
 class OptionOrigins:
     """Finds the objections behind such facts in one advice."""
 
-    def __init__(self, advice: Advice, absence: MissingConclusions) -> None:
+    def __init__(self, advice: Advice) -> None:
         """Read the advice."""
         self._advice = advice
-        self._missing = absence
 
     def _against(self, fact: Fact, topic: str, option: str) -> list[Reason]:
         """The objections to an option that a fact refers to, except overruled ones."""
@@ -65,7 +64,9 @@ class OptionOrigins:
         """The absence of objections to an option, after any that were overruled."""
         first = self._advice.alike(subject, name)[0]
         yield from map(Because, self._overruled.get((subject, first, topic, option), ()))
-        yield self._missing.of(subject, (name,), "Objection", decision=topic, option=option)
+        yield not_concluded(
+            self._advice, subject, (name,), "Objection", decision=topic, option=option
+        )
 
     @cached_property
     def _overruled(self) -> dict[tuple[str, str, str, str], list[str]]:
@@ -86,7 +87,7 @@ class OptionOrigins:
 
     def met(self, name: str, failure: str, fact: Fact) -> Iterator[Link]:
         """Each protection in the guests that decides whether there is one against a failure."""
-        origins = self._missing.origins("workload", name)
+        origins = facts_about(self._advice, "workload", name)
         for option in IN_GUESTS:
             carried = [origins.get(f"{option.replace('-', '_')}_covers_{failure}")]
             if option == "guest-cluster":

@@ -52,20 +52,14 @@ def shared_ports(advice: Advice, site: str) -> tuple[SharedPorts, ...]:
     )
 
 
-def networks_by_ports(advice: Advice, site: str) -> tuple[tuple[str, tuple[str, ...]], ...]:
-    """Networks that a site surely has: those on ``shared`` ports, and those on their ``own``."""
-    shared = [
-        kind
-        for group in shared_ports(advice, site)
-        for kind in group.kinds
-        if kind not in group.open
-    ]
-    own = [
+def sure_networks(advice: Advice, site: str) -> set[str]:
+    """The kinds of networks that a site surely has, on shared ports or on their own."""
+    shared = {kind for kind, group in sharing(advice, site).items() if kind not in group.open}
+    return shared | {
         kind
         for kind in may_be_on_their_own(advice, site)
         if advice.decision(f"network.{kind}", site).chosen == OWN
-    ]
-    return tuple((how, tuple(kinds)) for how, kinds in (("shared", shared), ("own", own)) if kinds)
+    }
 
 
 def role_on_shared_ports(advice: Advice, site: str, kind: str) -> str:

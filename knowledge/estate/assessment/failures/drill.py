@@ -13,7 +13,7 @@ from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.offsite import FROM_IMAGE, OFFSITE_WAYS
 from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Cluster, Event, Workload
 from knowledge.estate.capacity import failures, packing
-from knowledge.estate.capacity.failure_drill import platform_failures
+from knowledge.estate.capacity.failure_drill import Platform
 from knowledge.estate.capacity.failures import Failure, Fate
 from knowledge.estate.capacity.site_capacity import Case
 from knowledge.estate.capacity.votes import NO, YES
@@ -74,7 +74,7 @@ def _failures(estate: Estate, cluster: Cluster) -> Iterator[Failure]:
     blueprint, capacity = estate.blueprint, estate.capacities[cluster.name]
     running = {vm.workload for vm in blueprint.machines_on(cluster.name) if not vm.copied}
     controller = any(blueprint.workloads[name].product == CONTROLLER for name in running)
-    yield from platform_failures(cluster, capacity, runs_controller=controller)
+    yield from Platform(cluster, capacity).failures(runs_controller=controller)
     asked = {
         need.event for workload in blueprint.workloads.values() for need in workload.requirements
     }

@@ -14,7 +14,6 @@ from knowledge.estate.assessment.offsite import OFFSITE_WAYS
 from knowledge.estate.blueprint.model import CONTROLLER, Dependency, Workload
 from knowledge.estate.capacity.failures import Failure
 from knowledge.estate.capacity.replication import Replication
-from knowledge.estate.capacity.votes import Loss
 
 MAX_CHAIN_STEPS = 24
 """Of a long line of dependants, the first and the last steps are kept."""
@@ -82,10 +81,10 @@ class Aftermath:
         return slowest.losing_as(lossiest)
 
     def _alone(self, workload: Workload) -> Outcome:
-        situation = self.estate.situation(workload, self.failure, worst=self.worst)
-        if not situation.facts:
+        facts, votes = self.estate.situation(workload, self.failure, worst=self.worst)
+        if not facts:
             return _UNAFFECTED
-        chain, clusters = derive(situation.facts), self.estate.blueprint.clusters
+        chain, clusters = derive(facts), self.estate.blueprint.clusters
         way = next((rule.name for rule in chain if rule.name in _WAYS), "")
         target = clusters[workload.copy.target].site if workload.copy else ""
         line = self.lines.get((workload.site, target))
@@ -93,7 +92,7 @@ class Aftermath:
         outage, outage_record = timing.outage(way, workload, self.failure, work)
         loss, loss_record = timing.loss(way, workload, cluster, self.failure, line)
         loss_reason = ""
-        if loss[1] and way in _BY_PARTNER and (later := _way_of_its_own(situation.facts)):
+        if loss[1] and way in _BY_PARTNER and (later := _way_of_its_own(facts)):
             own = timing.loss(later, workload, cluster, self.failure, line)
             if own[0][1] < loss[1] and _merges_changes(workload):
                 loss, loss_record = own
@@ -110,12 +109,9 @@ class Aftermath:
         time = inf if down else outage[self.worst]
         # without a copy, what was on a lost host or site is gone with it
         gone = down and not way and workload.stateful and self.failure.id not in IN_GUEST
+        counted = (("left", votes.fewest), ("before", votes.before)) if votes else ()
         steps = tuple(
-            Step(
-                rule.name,
-                rule.records[0],
-                _votes(situation.votes) if "quorum-" in rule.name else (),
-            )
+            Step(rule.name, rule.records[0], counted if "quorum-" in rule.name else ())
             for rule in chain
             if rule.name not in _VERDICTS
         )
@@ -123,7 +119,7 @@ class Aftermath:
             gone = self.estate.capacities[workload.copy.target].space.suffices == "no"
         lost, loss_record = (inf, "") if gone else (loss[self.worst], loss_record)
         return Outcome(
-            situation.facts,
+            facts,
             way,
             time,
             time,
@@ -186,7 +182,3 @@ def _way_of_its_own(facts: frozenset[str]) -> str | None:
     chain = derive(facts - {"controller-left", "partner-left", "standby-left"})
     ways = (rule.name for rule in chain if rule.name in _WAYS.difference(OFFSITE_WAYS))
     return None if is_down(chain) else next(ways, None)
-
-
-def _votes(votes: Loss | None) -> tuple[tuple[str, int], ...]:
-    return (("left", votes.fewest), ("before", votes.before)) if votes else ()

@@ -18,12 +18,10 @@ from knowledge.estate.blueprint.model import (
     Requirement,
     Workload,
 )
-from knowledge.estate.capacity.failures import Failure
+from knowledge.estate.capacity.failures import SITE_LOSSES, Failure
 from knowledge.estate.capacity.guest_votes import votes_after
 from knowledge.estate.capacity.votes import YES
 from knowledge.rules import State
-
-_SITE_LOSS = ("site", "place", "larger-place", "smaller-place")
 
 
 class Recoveries:
@@ -110,7 +108,7 @@ def _trials_of_event(
         ]
     leaves = bool(workload.offsite or (workload.copy and workload.copy.remote))
     own, of_providers = [], []
-    for trial in (trial for kind in _SITE_LOSS for trial in by_kind.get(kind, ())):
+    for trial in (trial for kind in SITE_LOSSES for trial in by_kind.get(kind, ())):
         cluster = blueprint.clusters[trial.failure.cluster]
         at_home = cluster.name == workload.cluster
         if trial.failure.id == "site":

@@ -35,14 +35,6 @@ IN_GUEST = (Event.GUEST, Event.SERVICE)
 _TOTAL = {"site-lost", "no-host-left", "hosts-in-minority", "pool-short", "storage-lost"}
 
 
-@dataclass(frozen=True, slots=True)
-class Situation:
-    """The given facts, and the votes behind those on quorum."""
-
-    facts: frozenset[str]
-    votes: Loss | None = None
-
-
 @dataclass(frozen=True)
 class Estate:
     """A blueprint with its capacities; ``unfit`` are (workload, cluster) where it cannot start."""
@@ -62,13 +54,15 @@ class Estate:
         whole_site = failure.id == "site" and self.blueprint.clusters[cluster].site == failure.site
         return whole_site or cluster == failure.cluster
 
-    def situation(self, workload: Workload, failure: Failure, *, worst: bool) -> Situation:
-        """The facts about a workload after a failure; what is in doubt goes by ``worst``."""
+    def situation(
+        self, workload: Workload, failure: Failure, *, worst: bool
+    ) -> tuple[frozenset[str], Loss | None]:
+        """The facts about a workload after a failure, and its votes; doubts go by ``worst``."""
         facts = set(failure.causes)
         if failure.id == "domain-controller" and workload.product == CONTROLLER:
             facts.add("guest-failed")
         if not facts or not self.is_hit(workload.cluster, failure):
-            return Situation(frozenset())
+            return frozenset(), None
         if worst and failure.pool == DISPUTED:
             facts.add("pool-short")
         total = not facts.isdisjoint(_TOTAL)
@@ -88,7 +82,7 @@ class Estate:
             votes = self._votes(workload, failure, total)
         if votes:
             facts.add("votes-in-majority" if votes.survived == YES else "votes-in-minority")
-        return Situation(frozenset(facts), votes)
+        return frozenset(facts), votes
 
     def _can_run(self, workload: Workload, cluster: str) -> bool:
         """Whether its machines start on a cluster; a standby also needs room beside the others."""

@@ -15,7 +15,7 @@ from knowledge.estate.blueprint.model import (
     Origin,
     Workload,
 )
-from knowledge.estate.capacity.failures import Failure, Span
+from knowledge.estate.capacity.failures import SITE_LOSSES, Failure, Span
 from knowledge.estate.capacity.replica_line import backlog
 from knowledge.estate.capacity.replication import Replication
 from knowledge.guidance import figure
@@ -38,10 +38,7 @@ BY_COPY = ("copy-takeover", "forced-copy", "manual-switch", "start-replica")
 """Ways that go on with the second copy."""
 _AUTOMATIC = ("other-controller", "takeover", "copy-takeover")
 _DATABASES = ("sql-server", "oracle-database", "exchange")
-_TESTED = {
-    "host": Event.HOST,
-    **dict.fromkeys(("site", "place", "larger-place", "smaller-place"), Event.SITE),
-}
+_TESTED = {"host": Event.HOST, **dict.fromkeys(SITE_LOSSES, Event.SITE)}
 _NONE: Span = (0, 0)
 
 
