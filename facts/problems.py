@@ -16,8 +16,8 @@ class Problem:
     """
 
     code: str
-    line: int
-    column: int
+    line: int = 1
+    column: int = 1
     expected: str = ""
     found: str = ""
     path: str = ""

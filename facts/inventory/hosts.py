@@ -55,10 +55,10 @@ def collected_hosts(rows: Rows) -> Iterator[ListedHost]:
         name = rows.text(row, "host")
         if name and is_collected(rows, row):
             if rows.text(row, "power") == "HostUnreachable":
-                rows.report("inventory-unreachable", line, rows.layout.columns["host"], name)
+                rows.report("inventory-unreachable", line, "host", name)
             azure_local = rows.text(row, "host_sku") == _AZURE_LOCAL_SKU
             if azure_local and name not in reported:
-                rows.report("inventory-azure-local", line, rows.layout.columns["host"], name)
+                rows.report("inventory-azure-local", line, "host", name)
                 reported.add(name)
             yield ListedHost(
                 name,

@@ -72,8 +72,8 @@ class MachineRows:
 
     def read(self) -> list[ListedMachine]:
         """Every row that is or may be a machine."""
-        rows, name_column = self.rows, self.columns["name"]
-        heading = " ".join(name_column.heading.split())
+        rows = self.rows
+        heading = " ".join(self.columns["name"].heading.split())
         names: set[str | int] = set()
         for line, row in rows:
             name = rows.text(row, "name")[:MAX_NAME_LENGTH].strip()
@@ -83,7 +83,7 @@ class MachineRows:
                 self._check_repeated_headings(line, row)
                 continue
             if rows.layout.headings and any(row[len(rows.layout.headings) :]):
-                rows.report("inventory-extra-cells", line, name_column, name)
+                rows.report("inventory-extra-cells", line, "name", name)
                 rows.doubt(line)
             has_power = _is_on(rows.text(row, "power")) is not None
             reason = self._kinds.reason(row, name, has_power=has_power)
@@ -104,15 +104,13 @@ class MachineRows:
 
     def _check_row(self, line: int, row: Row, name: str) -> None:
         """Report a row that counts as one machine, but may stand for several or for none."""
-        rows, column = self.rows, self.columns["name"]
+        rows = self.rows
         counted = folded(rows.text(row, "quantity")).rstrip("台式") not in ("", "1")
         if counted or _SEVERAL_NAMES.fullmatch(folded(name)):
-            rows.report(
-                "inventory-quantity", line, self.columns["quantity"] if counted else column, name
-            )
+            rows.report("inventory-quantity", line, "quantity" if counted else "name", name)
             rows.doubt(line)
-        if (line, column.place) in rows.table.struck:
-            rows.report("inventory-struck", line, column, name)
+        if (line, self.columns["name"].place) in rows.table.struck:
+            rows.report("inventory-struck", line, "name", name)
         for question in rows.layout.questions:
             if re.search("[1-9]", folded(str(row[question.place]))):
                 rows.doubt(line, question.figure)
@@ -156,7 +154,7 @@ class MachineRows:
 
     def _add_disk(self, index: int, row: ListedMachine) -> None:
         owner = self.machines[index]
-        self.rows.report("inventory-further-disk", row.line, self.columns["name"], owner.name)
+        self.rows.report("inventory-further-disk", row.line, "name", owner.name)
         self.rows.doubts[owner.line] |= self.rows.doubts.get(row.line, set())
         self.machines[index] = replace(
             owner,
@@ -195,9 +193,7 @@ class MachineRows:
             self.machines.append(replace(machine, left_out="total"))
             return
         if is_sum and len(figures) > 1 and len(self.machines) >= _MIN_SUMMED:
-            self.rows.report(
-                "inventory-like-total", machine.line, self.columns["name"], machine.name
-            )
+            self.rows.report("inventory-like-total", machine.line, "name", machine.name)
             self.rows.doubt(machine.line)
         if reason != "example":
             self._sums.update(figures)
@@ -282,7 +278,7 @@ class MachineRows:
         text = self.rows.text(row, "power")
         on = _is_on(text)
         if on is None and _label(text):
-            self.rows.report("inventory-power", line, self.columns["power"], text)
+            self.rows.report("inventory-power", line, "power", text)
         return on
 
     def _processors(self, line: int, row: Row) -> int | None:
@@ -291,7 +287,7 @@ class MachineRows:
         if count and cores and cores > count:
             if re.search("^v|仮想", folded(self.columns["processors"].heading)):
                 return count
-            rows.report("inventory-cores", line, self.columns["cores"], str(cores))
+            rows.report("inventory-cores", line, "cores", str(cores))
             rows.doubt(line, "processors")
             return cores
         sockets = rows.count(line, row, "sockets") or 0
@@ -310,8 +306,7 @@ class MachineRows:
         """The size of all disks, and whether it includes swap files and snapshots."""
         rows = self.rows
         if rows.yes(row, "unread_disks"):
-            name = rows.text(row, "name")
-            rows.report("inventory-unread-disks", line, self.columns["unread_disks"], name)
+            rows.report("inventory-unread-disks", line, "unread_disks", rows.text(row, "name"))
             rows.doubt(line, "disk")
         sizes = [rows.amount(line, row, disk, rows.unit(disk)) for disk in rows.layout.disks]
         single, total = _total(*sizes), rows.gigabytes(line, row, "disk")
@@ -324,10 +319,10 @@ class MachineRows:
             if not total and any(unread):
                 rows.doubt(line, "disk")
             return max(single, total or 0), False
-        if total or "provisioned" not in self.columns:
-            return total, bool(total) and bool(
-                _PROVISIONED.search(self.columns["disk"].heading.lower())
-            )
+        if total:
+            return total, bool(_PROVISIONED.search(self.columns["disk"].heading.lower()))
+        if "provisioned" not in self.columns:
+            return total, False
         return rows.gigabytes(line, row, "provisioned"), True
 
     def _stated_product(self, row: Row, name: str, system: str) -> tuple[str, str]:

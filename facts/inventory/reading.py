@@ -52,7 +52,9 @@ def read(
     """
     if sum(len(content) for _, content in files) > MAX_INPUT_BYTES:
         limit = f"{MAX_INPUT_BYTES // 10**6} MB"
-        return Inventory(problems=(Problem("inventory-too-large", 1, 1, limit, path=files[0][0]),))
+        return Inventory(
+            problems=(Problem("inventory-too-large", expected=limit, path=files[0][0]),)
+        )
     builder = _InventoryBuilder(mapping or {})
     for name, content in files:
         for table in tables(visible(name), content, encoding=encoding, language=language):
@@ -101,7 +103,8 @@ class _InventoryBuilder:
         self.places[table.place] += 1
         if self.places[table.place] > 1:  # files of one name from several folders
             table = replace(table, file=f"{table.file} ({self.places[table.place]})")
-        if table.tab in RVTOOLS_TABS - {"vInfo"}:
+        other_tab = table.tab in RVTOOLS_TABS - {"vInfo"}
+        if other_tab:
             self.other_tabs.append(
                 Problem("inventory-other-tab", 1, 1, "vInfo", table.tab, table.place)
             )
@@ -109,7 +112,7 @@ class _InventoryBuilder:
         chosen = self.mapping.get(table.place)
         layout = mapped(table, chosen) if chosen else find_layout(table)
         if layout is None or chosen == {}:
-            if table.tab not in RVTOOLS_TABS - {"vInfo"} and any(map(any, table.rows)):
+            if not other_tab and any(map(any, table.rows)):
                 self.unread.append(_preview(table, partial_layout(table)))
                 self._note_nameless(table, skipped=chosen == {})
             return
@@ -149,7 +152,7 @@ class _InventoryBuilder:
         self._add_deferred_tables()
         if self.is_over_limit:
             path = self.too_many or (self.lists[-1].key if self.lists else "")
-            too_many = Problem("inventory-too-many", 1, 1, f"{MAX_MACHINES:,}", path=path)
+            too_many = Problem("inventory-too-many", expected=f"{MAX_MACHINES:,}", path=path)
             return Inventory(problems=(*self.problems, too_many))
         listed, hosts = as_running([*self.side_tables.added_to(self.machines)], self.hosts)
         lost_rows = any(problem.code in LOSING_ROWS for problem in self.problems)
@@ -164,12 +167,12 @@ class _InventoryBuilder:
         self.problems += self._missing_columns(machines)
         if listed and all(machine.left_out == "unnamed" for machine in listed):
             self.problems.append(
-                Problem("inventory-no-names", listed[0].line, 1, path=listed[0].table)
+                Problem("inventory-no-names", listed[0].line, path=listed[0].table)
             )
         if not listed and not unknown:
             self.problems += [] if self.lists else self.other_tabs
             if all(problem.code == "inventory-encoding-guessed" for problem in self.problems):
-                self.problems.append(Problem("inventory-no-machines", 1, 1))
+                self.problems.append(Problem("inventory-no-machines"))
         return Inventory(
             machines=machines,
             hosts=tuple(dict.fromkeys(hosts)),
@@ -191,26 +194,24 @@ class _InventoryBuilder:
             else:
                 self._add_machines(rows)
         for table, nameless in self.nameless.values():
-            if all(listed.file != table.file for listed in self.lists) and not self._exceeds_limit(
-                table, nameless
-            ):
+            has_list = any(listed.file == table.file for listed in self.lists)
+            if not has_list and not self._exceeds_limit(table, nameless):
                 self.unread = [other for other in self.unread if other.key != table.place]
                 name = nameless.columns["name"].heading
                 self.problems.append(
-                    Problem("inventory-numbered", 1, 1, path=table.place)
+                    Problem("inventory-numbered", path=table.place)
                     if nameless.numbered
-                    else Problem("inventory-names-guessed", 1, 1, found=name, path=table.place)
+                    else Problem("inventory-names-guessed", found=name, path=table.place)
                 )
                 self._add_machines(Rows(table, nameless))
-        other_files = {table.file for table in self.unread} - {
-            table.file for table in self.host_tables
-        }
+        host_files = {table.file for table in self.host_tables}
+        other_files = any(table.file not in host_files for table in self.unread)
         if self.lists or other_files or any(host.vsphere for host in self.hosts):
             return
         for table in self.host_tables:
             if table.tab not in RVTOOLS_TABS and (layout := find_layout(table, MACHINES)):
                 self.hosts = []
-                self.problems.append(Problem("inventory-perhaps-hosts", 1, 1, path=table.place))
+                self.problems.append(Problem("inventory-perhaps-hosts", path=table.place))
                 self._add_machines(Rows(table, layout))
 
     def _add_machines(self, rows: Rows) -> None:
@@ -221,10 +222,10 @@ class _InventoryBuilder:
         cells = dict(rows)
         heading_id = self.heading_ids.setdefault(tuple(rows.layout.headings), len(self.heading_ids))
         for machine in MachineRows(rows).read():
-            repeated = not machine.left_out and self._is_repeated(
-                machine, heading_id, cells[machine.line]
-            )
-            self.machines.append(replace(machine, left_out="duplicate") if repeated else machine)
+            if not machine.left_out and self._is_repeated(machine, heading_id, cells[machine.line]):
+                self.machines.append(replace(machine, left_out="duplicate"))
+            else:
+                self.machines.append(machine)
         self.hosts += collected_hosts(rows)
         self.problems += rows.all_problems()
 
@@ -248,12 +249,7 @@ class _InventoryBuilder:
             lacking = used - {machine.table for machine in machines if getattr(machine, name)}
             for table in self.lists:
                 if table.key in lacking and field not in table.proposed:
-                    yield Problem(
-                        "inventory-no-memory" if field == "memory" else "inventory-no-processors",
-                        1,
-                        1,
-                        path=table.key,
-                    )
+                    yield Problem(f"inventory-no-{field}", path=table.key)
 
 
 def _with_sites(machines: Sequence[ListedMachine]) -> Sequence[ListedMachine]:

@@ -109,7 +109,7 @@ class Rows:
             count = figures.count(text)
             if count is None or count <= MAX_COUNT:
                 return count
-        self.report("inventory-number", line, self.layout.columns[field], text)
+        self.report("inventory-number", line, field, text)
         return None
 
     def gigabytes(self, line: int, row: Row, field: str) -> float | None:
@@ -202,9 +202,10 @@ class Rows:
         yield
         self._quiet = False
 
-    def report(self, code: str, line: int, column: Column, text: str) -> None:
-        """Note a problem with a cell."""
+    def report(self, code: str, line: int, field: str | Column, text: str) -> None:
+        """Note a problem with a cell, given by its field or its column."""
         if not self._quiet:
+            column = self.layout.columns[field] if isinstance(field, str) else field
             self._problem(code, line, column, text)
 
     def doubt(self, line: int, *figures: str) -> None:

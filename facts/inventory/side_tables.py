@@ -61,9 +61,8 @@ class SideTables:
             if kind == DISKS:
                 _take_disk(details, rows, line, row)
             elif kind == PARTITIONS:
-                details.used[rows.text(row, "label") or line] = (
-                    rows.gigabytes(line, row, "used") or 0
-                )
+                partition = rows.text(row, "label") or line
+                details.used[partition] = rows.gigabytes(line, row, "used") or 0
             elif kind == SNAPSHOTS:
                 details.obstacles |= {"snapshot"}
             else:
@@ -88,13 +87,11 @@ class SideTables:
             for key in by_name.get(machine.name, ()) if unique else _keys(machine):
                 if details := self._details.get(key):
                     # of namesakes that cannot be told apart, each may have the obstacle
-                    certain = unique or owners[key] == 1
-                    machine = _with_details(
-                        machine,
-                        details
-                        if certain
-                        else _Details(obstacles=details.obstacles, datastores=details.datastores),
-                    )
+                    if not unique and owners[key] != 1:
+                        details = _Details(
+                            obstacles=details.obstacles, datastores=details.datastores
+                        )
+                    machine = _with_details(machine, details)
             if any(self._is_vsan.get(name, "vsan" in name.lower()) for name in machine.datastores):
                 machine = replace(machine, obstacles=machine.obstacles | {"vsan"})
             yield _count_shared_once(machine, counted) if machine.shared_disks else machine

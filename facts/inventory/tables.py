@@ -173,10 +173,10 @@ def _archive_tables(
         try:
             content = archive.read(file)
         except (zipfile.BadZipFile, zlib.error, OSError, EOFError, NotImplementedError):
-            yield Problem("inventory-broken", 1, 1, path=name)
+            yield Problem("inventory-broken", path=name)
         except RuntimeError:
             # it asks for a password
-            yield Problem("inventory-protected", 1, 1, path=name)
+            yield Problem("inventory-protected", path=name)
         else:
             yield from tables(name, content, inside=True, encoding=encoding, language=language)
 

@@ -68,11 +68,8 @@ def add_workloads(
     language: str,
 ) -> Design:
     """The design with these workloads and their sites; ``sites`` is what ``site_names`` gives."""
-    sites = (
-        sites
-        if all(proposal.site in sites for proposal in proposals)
-        else {**sites, "": min(sites.values())}
-    )
+    if any(proposal.site not in sites for proposal in proposals):
+        sites = {**sites, "": min(sites.values())}
     machines = [machine for proposal in proposals for machine in proposal.machines]
     existing = {site.name for site in design.sites}
     needed = dict.fromkeys(
@@ -89,9 +86,7 @@ def add_workloads(
     workloads = []
     for proposal, name in zip(proposals, names, strict=True):
         known = {"site": sites[proposal.site], "tier": _tier(proposal, design)}
-        workloads.append(
-            _workload(proposal, name, {**known, **_existing_protection(proposal, sites)})
-        )
+        workloads.append(_workload(proposal, name, _existing_protection(proposal, sites) | known))
     return replace(design, sites=(*design.sites, *new), workloads=(*design.workloads, *workloads))
 
 

@@ -67,12 +67,9 @@ def _by_group(
         values: dict[object, set[str]] = {}
         for index, group in groups.items():
             values.setdefault((group, details[index]), set()).add(facets[index][position])
-        details = {
-            index: (*details[index], facets[index][position])
-            if len(values[group, details[index]]) > 1
-            else details[index]
-            for index, group in groups.items()
-        }
+        for index, group in groups.items():
+            if len(values[group, details[index]]) > 1:
+                details[index] += (facets[index][position],)
     return {
         index: _with_details(group, details[index], language) for index, group in groups.items()
     }

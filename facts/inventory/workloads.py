@@ -63,8 +63,6 @@ class ProposedWorkload:
     guest_system: str
     site: str
     machines: tuple[ListedMachine, ...]
-    evidence: tuple[Evidence, ...] = ()
-    hints: tuple[Hint, ...] = ()
     distinction: tuple[str, ...] = ()
     """What sets it apart from others of its site and product."""
 
@@ -77,6 +75,21 @@ class ProposedWorkload:
     def sites(self) -> tuple[str, ...]:
         """Its own site, and those of its replicas."""
         return self.site, *(vm.replica_site for vm in self.machines if vm.replica_site)
+
+    @property
+    def evidence(self) -> tuple[Evidence, ...]:
+        """The distinct reasons for its product."""
+        reasons = (
+            Evidence("name" if vm.guessed else "stated" if vm.because else "confirmed", vm.because)
+            for vm in self.machines
+            if vm.product
+        )
+        return tuple(dict.fromkeys(reasons))
+
+    @property
+    def hints(self) -> tuple[Hint, ...]:
+        """Signs that some of its machines work together."""
+        return tuple(_hints(self.machines, self.product))
 
 
 def propose(
@@ -170,20 +183,8 @@ def _distinction(machine: ListedMachine) -> tuple[str, ...]:
 
 def _proposal(machines: Sequence[ListedMachine], distinction: tuple[str, ...]) -> ProposedWorkload:
     product = max(machine.product for machine in machines)
-    evidence = dict.fromkeys(
-        Evidence("name" if vm.guessed else "stated" if vm.because else "confirmed", vm.because)
-        for vm in machines
-        if vm.product
-    )
-    return ProposedWorkload(
-        product,
-        common_system(machine.guest_system for machine in machines),
-        machines[0].site,
-        tuple(machines),
-        tuple(evidence),
-        tuple(_hints(machines, product)),
-        distinction,
-    )
+    system = common_system(machine.guest_system for machine in machines)
+    return ProposedWorkload(product, system, machines[0].site, tuple(machines), distinction)
 
 
 def confirmed(inventory: Inventory, products: Mapping[int, str]) -> Inventory:
@@ -196,7 +197,7 @@ def confirmed(inventory: Inventory, products: Mapping[int, str]) -> Inventory:
 
 
 def _hints(machines: Sequence[ListedMachine], product: str) -> Iterator[Hint]:
-    """Signs that some of these machines work together; names count only with a product."""
+    """Names count only with a product."""
     if machines[0].guest_cluster:
         yield Hint("guest-cluster", machines[0].shared[0], tuple(vm.name for vm in machines))
         return
@@ -239,14 +240,6 @@ def merged(proposals: Sequence[ProposedWorkload]) -> tuple[ProposedWorkload, ...
     by_key: dict[object, ProposedWorkload] = {}
     for proposal in proposals:
         key = (proposal.site, proposal.product, proposal.guest_system, proposal.distinction)
-        by_key[key] = _merge(by_key[key], proposal) if key in by_key else proposal
+        earlier = by_key[key].machines if key in by_key else ()
+        by_key[key] = replace(proposal, machines=(*earlier, *proposal.machines))
     return tuple(by_key.values())
-
-
-def _merge(first: ProposedWorkload, other: ProposedWorkload) -> ProposedWorkload:
-    return replace(
-        first,
-        machines=(*first.machines, *other.machines),
-        evidence=tuple(dict.fromkeys((*first.evidence, *other.evidence))),
-        hints=(*first.hints, *other.hints),
-    )

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from facts.files.own_yaml import read_own
 from facts.inventory.columns.meanings import MAX_HEADING, REMARK, meaning, named
-from facts.inventory.columns.size_columns import size_columns
+from facts.inventory.columns.size_columns import SizeColumns
 from facts.inventory.guest_systems import guest_system
 from facts.inventory.records import Column, ColumnQuestion
 from facts.inventory.tables import RVTOOLS_TABS, Cell, Table
@@ -274,7 +274,7 @@ def _layout(
         return Layout(kind, row, columns, (), headings)
     taken = {column.place for column in columns.values()}
     free = {place: heading for place, heading in enumerate(headings) if place not in taken}
-    sizes = size_columns(free, below)
+    sizes = SizeColumns(free, below)
     columns = sizes.columns | columns
     virtual = "processors" in columns and "vcpu" in columns["processors"].heading.lower()
     if virtual and "name" not in columns and "host" in columns:

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import math
+from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from functools import cached_property, lru_cache
 from itertools import islice
 from statistics import median_low
@@ -26,15 +27,6 @@ _LABEL = {"disk", "filler", "virtual"}
 """The words above a column that names the disk of each row."""
 _TOLERANCE = 0.02
 _FIRST_CELLS = 5
-
-
-@dataclass
-class SizeColumns:
-    """The column for each size, the single disks that are added up, and what stays unclear."""
-
-    columns: dict[str, Column] = field(default_factory=dict)
-    disks: list[Column] = field(default_factory=list)
-    questions: list[ColumnQuestion] = field(default_factory=list)
 
 
 class _Candidate:
@@ -108,21 +100,6 @@ class _Candidate:
         return 4 * equal > 3 * len(self.values)
 
 
-def size_columns(headings: Mapping[int, str], rows: Sequence[Sequence[Cell]]) -> SizeColumns:
-    """Choose size columns among the unassigned ones; without rows, by their headings alone."""
-    by_resource: dict[str, list[_Candidate]] = {"processors": [], "memory": [], "disk": [], "": []}
-    for place, heading in headings.items():
-        candidate = _Candidate(place, heading, rows)
-        if heading and not candidate.has("no_size"):
-            by_resource[candidate.meaning.resource].append(candidate)
-    chooser = _ColumnChooser(maximum_counts=any(map(_is_use_beside_maximum, by_resource.values())))
-    chooser.processors(by_resource["processors"])
-    chooser.memory(by_resource["memory"])
-    chooser.disks(by_resource["disk"])
-    chooser.others(by_resource[""], handmade=len(headings) <= _MAX_HANDMADE)
-    return chooser.result
-
-
 def _having(columns: Iterable[_Candidate], *kinds: str) -> list[_Candidate]:
     return [column for column in columns if column.has(*kinds)]
 
@@ -142,13 +119,27 @@ def _is_use_beside_maximum(candidates: Sequence[_Candidate]) -> bool:
     )
 
 
-class _ColumnChooser:
-    def __init__(self, *, maximum_counts: bool) -> None:
-        self.result = SizeColumns()
-        self.maximum_counts = maximum_counts
-        self.has_total = False
+class SizeColumns:
+    """The column for each size, the single disks that are added up, and what stays unclear."""
 
-    def processors(self, candidates: Sequence[_Candidate]) -> None:
+    def __init__(self, headings: Mapping[int, str], rows: Sequence[Sequence[Cell]]) -> None:
+        """Choose among the unassigned columns; without rows, by their headings alone."""
+        self.columns: dict[str, Column] = {}
+        self.disks: list[Column] = []
+        self.questions: list[ColumnQuestion] = []
+        by_resource: defaultdict[str, list[_Candidate]] = defaultdict(list)
+        for place, heading in headings.items():
+            candidate = _Candidate(place, heading, rows)
+            if heading and not candidate.has("no_size"):
+                by_resource[candidate.meaning.resource].append(candidate)
+        self._maximum_counts = any(map(_is_use_beside_maximum, by_resource.values()))
+        self._has_total = False
+        self._processors(by_resource["processors"])
+        self._memory(by_resource["memory"])
+        self._disks(by_resource["disk"])
+        self._others(by_resource[""], handmade=len(headings) <= _MAX_HANDMADE)
+
+    def _processors(self, candidates: Sequence[_Candidate]) -> None:
         counts = [column for column in _lacking(candidates, "use") if not column.source.unit]
         sockets = [column for column in counts if column.has("sockets") and column.understood]
         self._take("sockets", sockets)
@@ -168,7 +159,7 @@ class _ColumnChooser:
         rivals = [column for column in others if column.typical <= _MAX_PROCESSORS]
         self._choose("processors", ranked[:1] + rivals)
 
-    def memory(self, candidates: Sequence[_Candidate]) -> None:
+    def _memory(self, candidates: Sequence[_Candidate]) -> None:
         amounts = (column for column in candidates if column.has_unit or not column.has("count"))
         ranked = sorted(
             (column for column in amounts if column.is_pair or not column.has("use")),
@@ -184,7 +175,7 @@ class _ColumnChooser:
         limits = _having(ranked[1:], "maximum") if _having(ranked, "startup", "assigned") else []
         self._choose("memory", [column for column in ranked if column not in (*assigned, *limits)])
 
-    def disks(self, candidates: Sequence[_Candidate]) -> None:
+    def _disks(self, candidates: Sequence[_Candidate]) -> None:
         sizes = [column for column in candidates if not _counts_disks(column)]
         uses = [column for column in sizes if column.has("use", "physical") and not column.is_pair]
         sizes = [column for column in sizes if column not in uses]
@@ -204,7 +195,7 @@ class _ColumnChooser:
         )
         if wholes and parts and _is_first_disk(wholes[0], parts):
             parts.insert(0, wholes.pop(0))
-        self.result.disks = [column.source for column in parts]
+        self.disks = [column.source for column in parts]
         self._choose_disk(wholes, parts)
         if parts or wholes[1:]:
             texts = (column for column in wholes[not parts :] if column.cells and not column.values)
@@ -215,9 +206,9 @@ class _ColumnChooser:
         used = (column for column in used if not column.is_part)
         self._take("used", sorted(used, key=lambda column: not column.has("guest")))
         if wholes and wholes[0].is_pair:
-            self.result.columns.setdefault("used", replace(wholes[0].source, half=0))
+            self.columns.setdefault("used", replace(wholes[0].source, half=0))
         for column in sizes:
-            if column.is_part and not column.understood and not self.has_total:
+            if column.is_part and not column.understood and not self._has_total:
                 self._ask("disk", column)
         if not (wholes or parts):  # "Storage: 2" may as well be terabytes
             for column in _lacking(candidates, "count", "plural"):
@@ -233,10 +224,10 @@ class _ColumnChooser:
             for column in wholes:
                 self._ask("disk", column)
             return
-        self.has_total = summed or best.has("total", "maximum", "provisioned")
+        self._has_total = summed or best.has("total", "maximum", "provisioned")
         others = _lacking(others, "provisioned")
         self._choose("disk", [best, *others])
-        for column in () if self.has_total else others:
+        for column in () if self._has_total else others:
             if not column.has("guest") and not column.equals([best]):
                 self._ask("disk", column)  # smaller, so it may be a further disk
 
@@ -246,22 +237,22 @@ class _ColumnChooser:
         several = (column for column in counts if max(column.values.values(), default=0) > 1)
         if len(further) == 1 and not further[0].has("total") and (count := next(several, None)):
             place = further[0].source.place
-            self.result.questions.append(ColumnQuestion("disk", place, True, count.source.place))
+            self.questions.append(ColumnQuestion("disk", place, True, count.source.place))
 
-    def others(self, candidates: Sequence[_Candidate], *, handmade: bool) -> None:
+    def _others(self, candidates: Sequence[_Candidate], *, handmade: bool) -> None:
         """Ask about amounts under headings that do not say of what."""
         for column in _lacking(candidates, "use", "count"):
             if column.source.unit or column.begins_with_amounts():
-                if "memory" not in self.result.columns and column.typical <= _TYPICAL_MEMORY_GB:
+                if "memory" not in self.columns and column.typical <= _TYPICAL_MEMORY_GB:
                     self._ask("memory", column)
-                elif not self.has_total:
+                elif not self._has_total:
                     self._ask("disk", column)
-            elif handmade and not self.has_total and _looks_like_disks(column):
+            elif handmade and not self._has_total and _looks_like_disks(column):
                 self._ask("disk", column)
 
     def _rank(self, column: _Candidate, *, fits: bool = True) -> tuple[bool, ...]:
         usable = fits and column.is_numeric
-        wanted = column.has("maximum") == self.maximum_counts
+        wanted = column.has("maximum") == self._maximum_counts
         return not usable, not column.understood, not wanted, column.has("physical")
 
     def _choose(self, name: str, ranked: Sequence[_Candidate]) -> None:
@@ -279,12 +270,12 @@ class _ColumnChooser:
     def _take(self, name: str, ranked: Iterable[_Candidate]) -> None:
         """Use the first column, if there is one."""
         for column in islice(ranked, 1):
-            self.result.columns[name] = replace(column.source, half=1 if column.is_pair else None)
+            self.columns[name] = replace(column.source, half=1 if column.is_pair else None)
 
     def _ask(self, name: str, column: _Candidate, *, taken: bool = False) -> None:
         question = ColumnQuestion(name, column.source.place, taken)
-        if column.is_numeric and question not in self.result.questions:
-            self.result.questions.append(question)
+        if column.is_numeric and question not in self.questions:
+            self.questions.append(question)
 
 
 def _counts_disks(column: _Candidate) -> bool:
