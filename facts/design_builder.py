@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
+from functools import partial
 
 import yaml
 
@@ -14,7 +15,7 @@ from facts.machines import MAX_MACHINES, Machine, MachineProblem, read_table
 from facts.overrides import read_overrides
 from facts.prices import read_prices
 from facts.question_bank import UNKNOWN, Question, Value, by_id, questions
-from facts.scalars import ScalarProblem, narrow, nearest, several
+from facts.scalars import narrow, nearest, several
 from facts.signatures import MAX_SIGNATURES, read_signatures
 from facts.visible_text import excerpt
 
@@ -58,22 +59,13 @@ class Builder:
         lists = {
             key: self.reader.sequence(top.pop(key, None), limit) for key, limit in LISTS.items()
         }
-        site_nodes = [self.reader.mapping(node) for node in lists["sites"]]
-        for node, fields in zip(lists["sites"], site_nodes, strict=True):
-            name = self._name(node, fields, self.site_names)
-            if fields is not None and name is not None and same_name(name) in _RESERVED:
-                self.reader.problem("reserved-name", fields["name"])
+        sites = [*self._named(lists["sites"], self.site_names, reserved=_RESERVED)]
         workload_names: dict[str, str] = {}
-        prices = read_prices(self.reader, top.pop("prices", None))
         design = Design(
+            prices=read_prices(self.reader, top.pop("prices", None)),
             tiers=tuple(self._tiers(lists["tiers"])),
-            prices=prices,
-            answers=self._answers("design", top, self.reader.root),
-            sites=tuple(
-                self._site(fields, node)
-                for node, fields in zip(lists["sites"], site_nodes, strict=True)
-                if fields is not None and "name" in fields
-            ),
+            answers=self._answers("design", top, root),
+            sites=tuple(self._site(*entry) for entry in sites),
             links=tuple(self._links(lists["links"])),
             workloads=tuple(self._workloads(lists["workloads"], workload_names)),
             signed=tuple(read_signatures(self.reader, lists["signed"])),
@@ -84,13 +76,32 @@ class Builder:
             self.reader.problem(fault.code, node, excerpt(close) or several(names), fault.names)
         return tiers.expand(design)
 
-    def _tiers(self, nodes: list[Node]) -> Iterator[Entity]:
+    def _named(
+        self, nodes: list[Node], taken: dict[str, str], reserved: Collection[str] = ()
+    ) -> Iterator[tuple[str, dict[str, Node], Node]]:
+        """The name, other fields and node of each entry; valid names are added to ``taken``."""
         for node in nodes:
             fields = self.reader.mapping(node)
-            name = self._name(node, fields, self.tier_names)
-            if fields is None or name is None:
+            if fields is None:
                 continue
-            del fields["name"]
+            if "name" not in fields:
+                self.reader.problem("missing", node, expected="name", found="")
+                continue
+            written = fields.pop("name")
+            name = self.reader.name(written) or ""
+            key = same_name(name)
+            if key in taken:
+                self.reader.problem("duplicate-name", written, excerpt(taken[key]))
+            if key in reserved:
+                self.reader.problem("reserved-name", written)
+            if name:
+                taken.setdefault(key, name)
+            yield name, fields, node
+
+    def _tiers(self, nodes: list[Node]) -> Iterator[Entity]:
+        for name, fields, _ in self._named(nodes, self.tier_names):
+            if not name:
+                continue
             answers = {}
             for path, child in self._flattened("workload", fields):
                 if path not in tiers.OBJECTIVES:
@@ -105,17 +116,13 @@ class Builder:
         elif not isinstance(node, yaml.ScalarNode) or narrow(node.value) != str(SCHEMA):
             self.reader.problem("schema", node, expected=str(SCHEMA))
 
-    def _site(self, fields: dict[str, Node], node: Node) -> Entity:
-        name = str(fields.pop("name").value)
+    def _site(self, name: str, fields: dict[str, Node], node: Node) -> Entity:
         overrides = tuple(read_overrides(self.reader, fields.pop("overrides", None)))
         return Entity(name, self._answers("site", fields, node), overrides=overrides)
 
     def _workloads(self, nodes: list[Node], names: dict[str, str]) -> Iterator[Entity]:
-        for node in nodes:
-            fields = self.reader.mapping(node)
-            name = self._name(node, fields, names)
-            if fields is not None and name is not None:
-                fields.pop("name")
+        for name, fields, node in self._named(nodes, names):
+            if name:
                 machines = self._machines(fields.pop("machines", None))
                 overrides = tuple(read_overrides(self.reader, fields.pop("overrides", None)))
                 self.dependency_nodes[name] = fields.get(dependencies.QUESTION, node)
@@ -164,36 +171,16 @@ class Builder:
                 seen.add(pair)
                 yield Link((sites[0], sites[1]), self._answers("link", fields, node))
 
-    def _name(
-        self, node: Node, fields: dict[str, Node] | None, taken: dict[str, str]
-    ) -> str | None:
-        if fields is None:
-            return None
-        if "name" not in fields:
-            self.reader.problem("missing", node, expected="name", found="")
-            return None
-        name = self.reader.name(fields["name"])
-        if name is None:
-            return None
-        if same_name(name) in taken:
-            self.reader.problem("duplicate-name", fields["name"], excerpt(taken[same_name(name)]))
-        taken.setdefault(same_name(name), name)
-        return name
-
     def _answers(
         self, entity: str, fields: dict[str, Node], where: Node | None
     ) -> dict[str, Value]:
         bank = by_id(entity)
         written = dict(self._flattened(entity, fields))
-        answers: dict[str, Value] = {}
-        for path, node in written.items():
-            value = self._value(bank[path], node)
-            if value is not None:
-                answers[path] = value
+        values = {path: self._value(bank[path], node) for path, node in written.items()}
         for question in questions(entity):
             if question.required and question.id not in written:
                 self.reader.problem("missing", where, expected=question.id, found="")
-        return {path: answers[path] for path in bank if path in answers}
+        return {path: value for path in bank if (value := values.get(path)) is not None}
 
     def _flattened(
         self, entity: str, fields: dict[str, Node], prefix: str = ""
@@ -217,25 +204,17 @@ class Builder:
             return host_catalogue.to_answer(host_catalogue.read_models(self.reader, node))
         if question.id == dependencies.QUESTION and isinstance(node, yaml.SequenceNode):
             names = map(self.reader.name, self.reader.sequence(node, MAX_WORKLOADS))
-            text: str | None = dependencies.join_names(filter(None, names))
-        else:
-            text = self.reader.text(node)
+            joined = dependencies.join_names(filter(None, names))
+            node = yaml.ScalarNode(node.tag, joined, node.start_mark, node.end_mark)
+        text = self.reader.text(node)
         if text is None:
             return None
         if question.id == tiers.QUESTION and same_name(text) not in self.tier_names:
             self.reader.problem("no-such-tier", node, several([*self.tier_names.values()]) or "-")
             return None
         if question.kind == "site":
-            if text in question.words:
-                return text
-            return self._site_name(node)
-        try:
-            return read_scalar(question, text)
-        except ScalarProblem as problem:
-            self.reader.problem(
-                problem.code, node, problem.expected, path=question.id, nearest=problem.nearest
-            )
-            return None
+            return text if text in question.words else self._site_name(node)
+        return self.reader.value(node, partial(read_scalar, question), question.id)
 
     def _site_name(self, node: Node) -> str | None:
         text = self.reader.text(node)

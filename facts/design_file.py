@@ -19,13 +19,12 @@ from facts import host_catalogue
 from facts.answer_text import write_scalar
 from facts.design import SCHEMA, Design, Entity, Link
 from facts.design_builder import Builder
-from facts.files.strict_yaml import MAX_BYTES, StrictReader
+from facts.files.strict_yaml import MAX_BYTES, StrictReader, text_node
 from facts.files.text_edit import append_item, set_block
 from facts.machines import write_table
-from facts.overrides import Override
 from facts.problems import Problem
 from facts.question_bank import Value, questions
-from facts.signatures import MAX_SIGNATURES, Signature
+from facts.signatures import MAX_SIGNATURES, Signature, write_results
 from facts.tiers import condense
 
 __all__ = [
@@ -70,14 +69,14 @@ def load(path: Path) -> Loaded:
 
 def _unreadable(path: Path, error: OSError | ValueError) -> Problem:
     if isinstance(error, FileNotFoundError):
-        return Problem("no-such-file", 1, 1)
+        return Problem("no-such-file")
     if isinstance(error, IsADirectoryError):
-        return Problem("folder", 1, 1)
+        return Problem("folder")
     if isinstance(error, PermissionError):
         # Windows raises this for a folder too.
-        return Problem("folder" if path.is_dir() else "not-permitted", 1, 1)
+        return Problem("folder" if path.is_dir() else "not-permitted")
     reason = error.strerror if isinstance(error, OSError) else None
-    return Problem("unreadable", 1, 1, found=reason or str(error))
+    return Problem("unreadable", found=reason or str(error))
 
 
 def parse(content: bytes | str) -> Loaded:
@@ -96,25 +95,18 @@ def parse(content: bytes | str) -> Loaded:
 
 def write(design: Design) -> str:
     """The design as the text of a file that ``parse`` reads back as an equal design."""
-    top: list[tuple[str, yaml.Node]] = [("schema", _scalar(str(SCHEMA)))]
-    top += _fields("design", design.answers)
-    if design.tiers:
-        design = condense(design)
-        top.append(("tiers", _list([_entity("workload", tier) for tier in design.tiers])))
-    if design.prices:
-        prices = [(code, _scalar(f"{price:f}")) for code, price in sorted(design.prices.items())]
-        top.append(("prices", _mapping(prices)))
-    if design.sites:
-        top.append(("sites", _list([_entity("site", site) for site in design.sites])))
-    if design.links:
-        top.append(("links", _list([_link(link) for link in design.links])))
-    if design.workloads:
-        top.append(
-            ("workloads", _list([_entity("workload", workload) for workload in design.workloads]))
-        )
-    if design.signed:
-        top.append(("signed", _list([_signature(version) for version in design.signed])))
-    return _serialize(_mapping(top))
+    design = condense(design)
+    sections = {
+        "schema": str(SCHEMA),
+        **_fields("design", design.answers),
+        "tiers": [_entity("workload", tier) for tier in design.tiers],
+        "prices": {code: f"{price:f}" for code, price in sorted(design.prices.items())},
+        "sites": [_entity("site", site) for site in design.sites],
+        "links": [_link(link) for link in design.links],
+        "workloads": [_entity("workload", workload) for workload in design.workloads],
+        "signed": [_signature(version) for version in design.signed],
+    }
+    return _serialize(_node(sections))
 
 
 def within_limits(design: Design) -> bool:
@@ -159,11 +151,10 @@ def insert_signature(content: bytes, design: Design) -> bytes | None:
 
     None if the result would not read back as the design.
     """
-    block = _list([_signature(design.signed[-1])])
-    quoted = _signature(design.signed[-1])
-    for key, value in quoted.value:
+    block = _node([_signature(design.signed[-1])])
+    flow = _node(_signature(design.signed[-1]), flow=True)
+    for key, value in flow.value:
         key.style = value.style = '"'
-    flow = yaml.MappingNode(quoted.tag, quoted.value, flow_style=True)
     # The second attempt escapes what the file's code page cannot hold.
     for allow_unicode in (True, False):
         block_text, flow_text = (
@@ -206,35 +197,31 @@ def _escaped_by_libyaml(node: yaml.Node) -> bool:
     return any(map(_escaped_by_libyaml, node.value))
 
 
-def _entity(kind: str, entity: Entity) -> yaml.Node:
-    pairs = [("name", _scalar(entity.name)), *_fields(kind, entity.answers)]
-    if entity.overrides:
-        pairs.append(("overrides", _list([_override(override) for override in entity.overrides])))
-    if entity.machines:
-        pairs.append(("machines", _scalar(write_table(entity.machines), style="|")))
-    return _mapping(pairs)
+def _entity(kind: str, entity: Entity) -> dict[str, object]:
+    return {
+        "name": text_node(entity.name),
+        **_fields(kind, entity.answers),
+        "overrides": [asdict(override) for override in entity.overrides],
+        "machines": entity.machines and text_node(write_table(entity.machines), style="|"),
+    }
 
 
-def _link(link: Link) -> yaml.Node:
-    ends = _list([_scalar(name) for name in link.between], flow=True)
-    return _mapping([("between", ends), *_fields("link", link.answers)])
+def _link(link: Link) -> dict[str, object]:
+    return {"between": _node([*link.between], flow=True), **_fields("link", link.answers)}
 
 
-def _override(override: Override) -> yaml.Node:
-    return _mapping([(key, _scalar(text)) for key, text in asdict(override).items() if text])
+def _signature(signature: Signature) -> dict[str, object]:
+    return {
+        "name": text_node(signature.name),
+        "date": text_node(signature.date),
+        "signer": signature.signer,
+        "assessed": signature.assessed and text_node(write_results(signature.assessed), style="|"),
+        "advised": text_node(write_results(signature.advised), style="|"),
+        "design": text_node(signature.design, style="|"),
+    }
 
 
-def _signature(signature: Signature) -> yaml.Node:
-    signed = [("name", _scalar(signature.name)), ("date", _scalar(signature.date))]
-    if signature.signer:
-        signed.append(("signer", _scalar(signature.signer)))
-    if signature.assessed:
-        signed.append(("assessed", _scalar(signature.assessed_text, style="|")))
-    signed.append(("advised", _scalar(signature.advised_text, style="|")))
-    return _mapping([*signed, ("design", _scalar(signature.design, style="|"))])
-
-
-def _fields(kind: str, given: Mapping[str, Value]) -> list[tuple[str, yaml.Node]]:
+def _fields(kind: str, given: Mapping[str, Value]) -> dict[str, yaml.Node]:
     """One key for each answer; dotted ids become nested mappings."""
     tree: dict[str, Any] = {}
     for question in questions(kind):
@@ -243,30 +230,26 @@ def _fields(kind: str, given: Mapping[str, Value]) -> list[tuple[str, yaml.Node]
             branch = tree
             for group in groups:
                 branch = branch.setdefault(group, {})
-            branch[last] = _scalar(write_scalar(question, given[question.id]))
-            if question.id == host_catalogue.QUESTION and given[question.id]:
-                branch[last] = _list(
-                    next(yaml.compose_all(branch[last].value, yaml.BaseLoader)).value
-                )
-    return [(key, _nested(branch)) for key, branch in tree.items()]
+            text = write_scalar(question, given[question.id])
+            branch[last] = text_node(text)
+            if question.id == host_catalogue.QUESTION and text:
+                branch[last] = next(yaml.compose_all(text, yaml.BaseLoader)).value
+    return {key: _nested(branch) for key, branch in tree.items()}
 
 
 def _nested(branch: Any) -> yaml.Node:
-    if isinstance(branch, yaml.Node):
-        return branch
+    """The innermost groups of answers stand on one line."""
+    if not isinstance(branch, dict):
+        return _node(branch)
     deeper = any(isinstance(child, dict) for child in branch.values())
-    return _mapping([(key, _nested(child)) for key, child in branch.items()], flow=not deeper)
+    return _node({key: _nested(child) for key, child in branch.items()}, flow=not deeper)
 
 
-def _scalar(text: str, *, style: str | None = None) -> yaml.Node:
-    # str(): the C emitter refuses subclasses, such as the enum of verdicts
-    return yaml.ScalarNode("tag:yaml.org,2002:str", str(text), style=style)
-
-
-def _mapping(pairs: list[tuple[str, yaml.Node]], *, flow: bool = False) -> yaml.Node:
-    value = [(_scalar(key), node) for key, node in pairs]
-    return yaml.MappingNode("tag:yaml.org,2002:map", value, flow_style=flow)
-
-
-def _list(nodes: list[yaml.Node], *, flow: bool = False) -> yaml.Node:
-    return yaml.SequenceNode("tag:yaml.org,2002:seq", nodes, flow_style=flow)
+def _node(data: object, *, flow: bool = False) -> yaml.Node:
+    """Texts, lists and dictionaries as nodes, without the keys whose values are empty."""
+    if isinstance(data, dict):
+        pairs = [(text_node(key), _node(value)) for key, value in data.items() if value]
+        return yaml.MappingNode("tag:yaml.org,2002:map", pairs, flow_style=flow)
+    if isinstance(data, list):
+        return yaml.SequenceNode("tag:yaml.org,2002:seq", [*map(_node, data)], flow_style=flow)
+    return data if isinstance(data, yaml.Node) else text_node(str(data))

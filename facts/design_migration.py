@@ -14,7 +14,7 @@ import yaml
 from facts import dependencies
 from facts.design import Design
 from facts.design_file import Problem, parse
-from facts.files.strict_yaml import StrictReader
+from facts.files.strict_yaml import StrictReader, position, text_node
 from facts.question_bank import UNKNOWN, questions
 
 _MAX_ROUNDS = 10
@@ -39,10 +39,10 @@ class Salvaged:
 
 def salvaged(text: str) -> Salvaged | None:
     """Recover a design file; None if that fails or leaves neither sites nor workloads."""
-    problems = parse(text).problems
+    loaded = parse(text)
+    problems = loaded.problems
     unanswered: list[Unanswered] = []
     for _ in range(_MAX_ROUNDS):
-        loaded = parse(text)
         if loaded.design is not None:
             has_content = loaded.design.sites or loaded.design.workloads
             return Salvaged(loaded.design, problems, tuple(unanswered)) if has_content else None
@@ -50,17 +50,15 @@ def salvaged(text: str) -> Salvaged | None:
         if not isinstance(root, yaml.MappingNode):
             return None
         cut = _remove_faulty(root, loaded.problems)
-        added = (
-            list(_add_required(root))
-            if any(problem.code == "missing" for problem in loaded.problems)
-            else []
-        )
+        incomplete = any(problem.code == "missing" for problem in loaded.problems)
+        added = [*_add_required(root)] if incomplete else []
         if not cut and not added:
             return None
         unanswered += added
         text = yaml.serialize(
             root, Dumper=yaml.BaseDumper, allow_unicode=True, width=10**6, line_break="\n"
         )
+        loaded = parse(text)
     return None
 
 
@@ -73,65 +71,50 @@ def _remove_faulty(root: yaml.MappingNode, problems: tuple[Problem, ...]) -> boo
     }:
         for _, node in _entities(root):
             node.value = [
-                (key, value) for key, value in node.value if _position(value) not in cycles
+                (key, value)
+                for key, value in node.value
+                if position(value.start_mark) not in cycles
             ]
         return True
+    mappings = [*_mappings(root)]
     faults = {
-        _fault_key(path, value)
-        for path, key, value in _entries(root)
-        if path[-1] not in _ESSENTIAL_KEYS
-        and not places.isdisjoint((_position(key), _position(value)))
-    }
-    return _remove_entries(root, (), faults)
-
-
-def _remove_entries(node: yaml.Node, path: Path, faults: set[tuple[Path, str | None]]) -> bool:
-    if isinstance(node, yaml.SequenceNode):
-        changed = [_remove_entries(child, path, faults) for child in node.value]
-        return any(changed)
-    if not isinstance(node, yaml.MappingNode):
-        return False
-    before = len(node.value)
-    node.value = [
-        (key, value)
+        _fault_key(path, key, value)
+        for path, node in mappings
         for key, value in node.value
-        if _fault_key((*path, str(key.value)), value) not in faults
-    ]
-    deeper = [_remove_entries(value, (*path, str(key.value)), faults) for key, value in node.value]
-    return len(node.value) < before or any(deeper)
+        if key.value not in _ESSENTIAL_KEYS
+        and not places.isdisjoint((position(key.start_mark), position(value.start_mark)))
+    }
+    for path, node in mappings:
+        node.value = [entry for entry in node.value if _fault_key(path, *entry) not in faults]
+    return bool(faults)
 
 
-def _fault_key(path: Path, value: yaml.Node) -> tuple[Path, str | None]:
+def _fault_key(path: Path, key: yaml.Node, value: yaml.Node) -> tuple[Path, str | None]:
     """What an entry has in common with those that have the same fault elsewhere."""
-    return path, value.value if isinstance(value, yaml.ScalarNode) else None
+    return (*path, str(key.value)), value.value if isinstance(value, yaml.ScalarNode) else None
 
 
-def _entries(node: yaml.Node, path: Path = ()) -> Iterator[tuple[Path, yaml.Node, yaml.Node]]:
-    """Every key with its value, and the path to it without the positions in lists."""
+def _mappings(node: yaml.Node, path: Path = ()) -> Iterator[tuple[Path, yaml.MappingNode]]:
+    """Every mapping, and the path to it without the positions in lists."""
     if isinstance(node, yaml.SequenceNode):
         for child in node.value:
-            yield from _entries(child, path)
+            yield from _mappings(child, path)
     elif isinstance(node, yaml.MappingNode):
+        yield path, node
         for key, value in node.value:
-            here = (*path, str(key.value))
-            yield here, key, value
-            yield from _entries(value, here)
-
-
-def _position(node: yaml.Node) -> tuple[int, int]:
-    return (node.start_mark.line + 1, node.start_mark.column + 1)
+            yield from _mappings(value, (*path, str(key.value)))
 
 
 def _add_required(root: yaml.MappingNode) -> Iterator[Unanswered]:
-    """Enter "unknown" wherever a required question is not answered."""
-    sites = (_scalar_at(node, ("name",)) for kind, node in _entities(root) if kind == "site")
+    """Enter "unknown" wherever a required question is not answered; none of them is nested."""
+    sites = (_text_at(node, "name") for kind, node in _entities(root) if kind == "site")
     site = next(filter(None, sites), "")
     for kind, node in _entities(root):
-        name = _scalar_at(node, ("name",))
+        name = _text_at(node, "name")
         for question in questions(kind):
-            path = tuple(question.id.split("."))
-            if question.required and _scalar_at(node, path) is None:
-                _set_scalar(node, path, UNKNOWN if question.may_be_unknown else site)
+            if question.required and _text_at(node, question.id) is None:
+                answer = UNKNOWN if question.may_be_unknown else site
+                node.value.append((text_node(question.id), text_node(answer)))
                 yield (kind, *([name] if name else []), question.id)
 
 
@@ -144,26 +127,9 @@ def _entities(root: yaml.MappingNode) -> Iterator[tuple[str, yaml.MappingNode]]:
                     yield _LISTS[key.value], child
 
 
-def _scalar_at(node: yaml.MappingNode, path: Path) -> str | None:
-    """The text at a path; empty if the node is not a scalar, None if there is no node."""
+def _text_at(node: yaml.MappingNode, name: str) -> str | None:
+    """The text under a key; empty if its value is not a scalar, None if there is no such key."""
     for key, value in node.value:
-        if key.value == path[0]:
-            if len(path) > 1 and isinstance(value, yaml.MappingNode):
-                return _scalar_at(value, path[1:])
+        if key.value == name:
             return str(value.value) if isinstance(value, yaml.ScalarNode) else ""
     return None
-
-
-def _set_scalar(node: yaml.MappingNode, path: Path, text: str) -> None:
-    for key, value in node.value:
-        if key.value == path[0] and isinstance(value, yaml.MappingNode):
-            return _set_scalar(value, path[1:], text)
-    new = _scalar(text)
-    for part in reversed(path[1:]):
-        new = yaml.MappingNode("tag:yaml.org,2002:map", [(_scalar(part), new)], flow_style=True)
-    node.value.append((_scalar(path[0]), new))
-    return None
-
-
-def _scalar(text: str) -> yaml.Node:
-    return yaml.ScalarNode("tag:yaml.org,2002:str", text)

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+import dataclasses
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -46,19 +46,17 @@ _FILES = {
 }
 """The question files of each entity, in the order of asking."""
 
-_KEYS = {
-    *("id", "kind", "label", "title", "help", "words", "formerly", "synonyms", "choices_for"),
-    *("default", "default_from", "default_for", "required", "unknown", "propose", "open"),
-    *("ask_when", "least", "most", "change", "rare"),
-}
+_FIELD_OF_KEY = {"unknown": "may_be_unknown", "propose": "may_be_proposed", "open": "is_open"}
+"""The keys of a question file that differ from the names of their fields."""
 CHANGES = ("settings", "house-rule", "purchase", "release", "requirement")
 """The effort of changing an answer; ``requirement`` means giving up a requirement."""
 
 Text = Mapping[str, str]
 Value = str | int
+_Words = Mapping[str, tuple[str, ...]]
 
 
-@dataclass(frozen=True)
+@dataclasses.dataclass(frozen=True)
 class Question:
     """One question as the bank states it; ``id`` is also the path of its key in the design file.
 
@@ -76,21 +74,21 @@ class Question:
     label: Text
     title: Text
     help: Text
-    words: Mapping[str, Text]
-    formerly: Mapping[str, tuple[str, ...]]
-    choices_for: Mapping[str, Mapping[str, tuple[str, ...]]]
-    default: Value | None
-    default_from: str | None
-    default_for: Mapping[str, Mapping[str, tuple[str, ...]]]
-    required: bool
-    may_be_unknown: bool
-    may_be_proposed: bool
-    is_open: bool
-    ask_when: tuple[Mapping[str, tuple[str, ...]], ...]
-    least: int
-    most: int
-    change: str
-    rare: bool
+    words: Mapping[str, Text] = dataclasses.field(default_factory=dict)
+    formerly: _Words = dataclasses.field(default_factory=dict)
+    choices_for: Mapping[str, _Words] = dataclasses.field(default_factory=dict)
+    default: Value | None = None
+    default_from: str | None = None
+    default_for: Mapping[str, _Words] = dataclasses.field(default_factory=dict)
+    required: bool = False
+    may_be_unknown: bool = True
+    may_be_proposed: bool = False
+    is_open: bool = False
+    ask_when: tuple[_Words, ...] = ()
+    least: int = 0
+    most: int = NO_LIMIT
+    change: str = ""
+    rare: bool = False
     synonyms: tuple[tuple[str, ...], ...] = ()
 
     @property
@@ -144,57 +142,30 @@ def field_of(question_id: str) -> str:
 
 
 def _question(entity: str, raw: Mapping[str, Any]) -> Question:
-    if unexpected := set(raw) - _KEYS:
+    values = {_FIELD_OF_KEY.get(key, key): _with_tuples(value) for key, value in raw.items()}
+    if unexpected := values.keys() - Question.__annotations__.keys():
         raise ValueError(f"question {raw.get('id')}: unexpected keys {sorted(unexpected)}")
     kind = raw["kind"]
     if kind not in KINDS:
         raise ValueError(f"question {raw['id']}: unknown kind {kind}")
     if raw.get("change", CHANGES[0]) not in CHANGES:
         raise ValueError(f"question {raw['id']}: unknown change {raw['change']}")
-    conditions = raw.get("ask_when", [])
-    if isinstance(conditions, Mapping):
-        conditions = [conditions]
-    default: Value | None = raw.get("default")
-    if kind in ("duration", "count") and default in ("any", "as-needed", NOT_STATED):
-        default = NO_LIMIT
+    if isinstance(raw.get("ask_when"), dict):
+        values["ask_when"] = (values["ask_when"],)
+    if raw.get("propose"):
+        values["is_open"] = True
+    if kind in ("duration", "count") and raw.get("default") in ("any", "as-needed", NOT_STATED):
+        values["default"] = NO_LIMIT
     if kind in ("text", "date"):
-        default = ""
-    return Question(
-        id=raw["id"],
-        entity=entity,
-        kind=kind,
-        label=raw["label"],
-        title=raw["title"],
-        help=raw["help"],
-        words=raw.get("words", {}),
-        formerly={word: tuple(texts) for word, texts in raw.get("formerly", {}).items()},
-        choices_for=_words_by_answer(raw.get("choices_for", {})),
-        default=default,
-        default_from=raw.get("default_from"),
-        default_for=_words_by_answer(raw.get("default_for", {})),
-        required=raw.get("required", False),
-        may_be_unknown=raw.get("unknown", kind not in ("text", "date")),
-        may_be_proposed=raw.get("propose", False),
-        is_open=raw.get("propose", False) or raw.get("open", False),
-        ask_when=tuple(
-            {other: tuple(values) for other, values in condition.items()}
-            for condition in conditions
-        ),
-        least=raw.get("least", 0),
-        most=raw.get("most", NO_LIMIT),
-        change=raw.get("change", ""),
-        rare=raw.get("rare", False),
-        synonyms=tuple(map(tuple, raw.get("synonyms", ()))),
-    )
+        values["default"] = ""
+        values.setdefault("may_be_unknown", False)
+    return Question(entity=entity, **values)
 
 
-def _words_by_answer(
-    raw: Mapping[str, Mapping[str, list[str]]],
-) -> dict[str, dict[str, tuple[str, ...]]]:
-    return {
-        other: {value: tuple(words) for value, words in table.items()}
-        for other, table in raw.items()
-    }
+def _with_tuples(data: Any) -> Any:
+    if isinstance(data, dict):
+        return {key: _with_tuples(value) for key, value in data.items()}
+    return tuple(map(_with_tuples, data)) if isinstance(data, list) else data
 
 
 def questions(entity: str) -> tuple[Question, ...]:

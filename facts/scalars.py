@@ -37,7 +37,7 @@ def narrow(text: str) -> str:
     return text if text.isascii() and text == text.strip() else text.translate(_NARROW).strip()
 
 
-def check_text(text: str, max_length: int) -> str:
+def check_text(text: str, max_length: int = MAX_TEXT_LENGTH) -> str:
     """The text itself; raises ScalarProblem when it is too long or holds control characters."""
     if len(text) > max_length:
         raise ScalarProblem("too-long", str(max_length))

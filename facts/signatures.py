@@ -6,7 +6,7 @@ a signed version stays readable when the rules change.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, fields
 from typing import Any
 
@@ -35,16 +35,6 @@ class Signature:
     signer: str = ""
     assessed: tuple[tuple[str, str], ...] = ()
 
-    @property
-    def assessed_text(self) -> str:
-        """The assessment as a file holds it: a line for each requirement."""
-        return "".join(f"{key}{_SEPARATOR}{result}\n" for key, result in self.assessed)
-
-    @property
-    def advised_text(self) -> str:
-        """What was advised, as a file holds it: a line for each decision and finding."""
-        return "".join(f"{key}{_SEPARATOR}{result}\n" for key, result in self.advised)
-
 
 KEYS = tuple(field.name for field in fields(Signature))
 REQUIRED_KEYS = ("name", "date", "advised", "design")
@@ -53,20 +43,13 @@ REQUIRED_KEYS = ("name", "date", "advised", "design")
 def read_signatures(reader: StrictReader, nodes: list[Node]) -> Iterator[Signature]:
     """Read the signed versions of a file; problems go to the reader."""
     for node in nodes:
-        entries = reader.mapping(node) or {}
-        reader.check_keys(entries, KEYS)
-        texts = {key: reader.text(entries[key]) or "" for key in KEYS if key in entries}
-        for key in REQUIRED_KEYS:
-            if not texts.get(key, "").strip():
-                reader.problem("missing", node, expected=key, found="")
-        values = {}
-        for key, text in texts.items():
-            try:
-                values[key] = _READERS[key](text)
-            except ScalarProblem as problem:
-                reader.problem(problem.code, entries[key], problem.expected, path=key)
-        if all(key in values for key in REQUIRED_KEYS):
+        if values := reader.record(node, _READERS, REQUIRED_KEYS):
             yield Signature(**values)
+
+
+def write_results(results: Iterable[tuple[str, str]]) -> str:
+    """What was advised or assessed, as a file holds it: a line for each result."""
+    return "".join(f"{key}{_SEPARATOR}{result}\n" for key, result in results)
 
 
 def _read_results(text: str) -> tuple[tuple[str, str], ...]:

@@ -43,10 +43,14 @@ _FIRST_RARE_KANJI = b"\x98\x9f"
 
 @dataclass(frozen=True)
 class Decoded:
-    """A text and its encoding, ``guessed`` if the file does not identify it."""
+    """A text and its encoding, ``guessed`` if the file does not identify it.
+
+    ``codec`` is Python's name for the encoding, without a byte order mark.
+    """
 
     text: str
     encoding: str
+    codec: str
     guessed: bool = False
 
 
@@ -68,14 +72,13 @@ def decoded(content: bytes, *, encoding: str = "", language: str = "") -> Decode
     """
     for mark, codec, name in _BYTE_ORDER_MARKS:
         if content.startswith(mark):
-            return Decoded(content[len(mark) :].decode(codec), name)
+            return Decoded(content[len(mark) :].decode(codec), name, codec)
     if encoding:
-        return Decoded(content.decode(codec_of(encoding)), encoding)
-    unmarked = _utf_16_without_mark(content)
-    if unmarked is not None:
-        return Decoded(unmarked, UTF_16)
+        return Decoded(content.decode(codec_of(encoding)), encoding, codec_of(encoding))
+    if unmarked := _utf_16_without_mark(content):
+        return unmarked
     try:
-        return Decoded(content.decode("utf-8"), UTF_8)
+        return Decoded(content.decode("utf-8"), UTF_8, "utf-8")
     except UnicodeDecodeError as error:
         guess = _guess_code_page(content, error, language)
         if guess is None:
@@ -91,14 +94,15 @@ def encoded_like(original: bytes, text: str) -> bytes:
     return text.encode("utf-8")
 
 
-def _utf_16_without_mark(content: bytes) -> str | None:
+def _utf_16_without_mark(content: bytes) -> Decoded | None:
     """Detect UTF-16 by the NUL bytes of ASCII letters, all at even or all at odd offsets."""
     sample = content[:_SAMPLE]
     first, second = sample[::2].count(0), sample[1::2].count(0)
     if 4 * max(first, second) < len(sample) or 4 * min(first, second) >= max(first, second, 1):
         return None
+    codec = "utf-16-be" if first > second else "utf-16-le"
     try:
-        return content.decode("utf-16-be" if first > second else "utf-16-le")
+        return Decoded(content.decode(codec), UTF_16, codec)
     except UnicodeDecodeError:
         return None
 
@@ -117,7 +121,7 @@ def _guess_code_page(content: bytes, error: UnicodeDecodeError, language: str) -
         except UnicodeDecodeError:
             continue
         if not _UNPRINTABLE.search(text):
-            readings.append(Decoded(text, name, guessed=True))
+            readings.append(Decoded(text, name, codec, guessed=True))
     best = min(readings, key=_mojibake_score, default=None)
     if best and best.encoding == WESTERN:
         # nearly any bytes are Windows-1252, so it has to look like Western text too

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 from collections import deque
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from typing import Any, TypeVar
 
 import yaml
 
@@ -24,6 +25,7 @@ MAX_PROBLEMS = 100
 """Problems reported for one file; further ones are only counted."""
 
 Node = yaml.Node
+_T = TypeVar("_T")
 _PLAIN_TAGS = ("tag:yaml.org,2002:str", "tag:yaml.org,2002:map", "tag:yaml.org,2002:seq")
 _OPENING = (yaml.MappingStartEvent, yaml.SequenceStartEvent)
 _CLOSING = (yaml.MappingEndEvent, yaml.SequenceEndEvent)
@@ -85,8 +87,7 @@ class StrictReader:
         ``found`` defaults to the node's text. ``below`` is the offset in lines from the start of
         the node.
         """
-        mark = node.start_mark if node is not None else None
-        line, column = (mark.line + 1, mark.column + 1) if mark is not None else (1, 1)
+        line, column = position(node.start_mark if node else None)
         line, column = (line + below, 1) if below else (line, column)
         shown = written_as(node) if found is None else found
         self._add(Problem(code, line, column, expected, shown, path, nearest))
@@ -141,16 +142,33 @@ class StrictReader:
             return None
         return str(node.value)
 
+    def value(self, node: Node, read: Callable[[str], _T], path: str = "") -> _T | None:
+        """What ``read`` makes of a scalar; None, with a problem noted, if it is invalid."""
+        text = self.text(node)
+        try:
+            return None if text is None else read(text)
+        except ScalarProblem as problem:
+            self.problem(problem.code, node, problem.expected, path=path, nearest=problem.nearest)
+            return None
+
     def name(self, node: Node) -> str | None:
         """A text fit to be a name: not blank, not too long, without control characters."""
-        text = self.text(node)
-        if text is None:
-            return None
-        try:
-            return check_name(text)
-        except ScalarProblem as problem:
-            self.problem(problem.code, node, expected=problem.expected)
-            return None
+        return self.value(node, check_name)
+
+    def record(
+        self, node: Node, readers: Mapping[str, Callable[[str], Any]], required: Collection[str]
+    ) -> dict[str, Any] | None:
+        """The valid values of a mapping of scalars; None unless all required ones are there."""
+        entries = self.mapping(node) or {}
+        self.check_keys(entries, [*readers])
+        values = {}
+        for key, read in readers.items():
+            entry = entries.get(key)
+            if key in required and not (isinstance(entry, yaml.ScalarNode) and entry.value.strip()):
+                self.problem("missing", node, expected=key, found="")
+            if entry is not None and (value := self.value(entry, read, key)) is not None:
+                values[key] = value
+        return values if all(key in values for key in required) else None
 
     def _compose(self, text: str) -> None:
         events = self._parse(text) if self._check_printable(text) else []
@@ -204,9 +222,7 @@ class StrictReader:
             except (yaml.YAMLError, ValueError) as error:
                 place = getattr(error, "problem_mark", None)
                 if place and len(text) > _REPARSE_UP_TO:
-                    self._report_syntax_error(
-                        text[place.index :], (place.line + 1, place.column + 1)
-                    )
+                    self._report_syntax_error(text, place)
                     return []
         loader = yaml.BaseLoader(text)
         try:
@@ -218,17 +234,16 @@ class StrictReader:
             mark = loader.get_mark()
         finally:
             loader.dispose()
-        self._report_syntax_error(text[mark.index :], (mark.line + 1, mark.column + 1))
+        self._report_syntax_error(text, mark)
         return []
 
-    def _report_syntax_error(self, rest: str, place: tuple[int, int]) -> None:
-        """Report a syntax error at the start of ``rest``."""
+    def _report_syntax_error(self, text: str, mark: yaml.Mark) -> None:
+        rest, place = text[mark.index :], position(mark)
         if rest.startswith("\t"):
             self._add(Problem("tab", *place))
         elif rest.strip("\0 \r\n"):
-            self._add(
-                Problem("syntax", *place, found=LINE_BREAK.split(rest, maxsplit=1)[0] or "''")
-            )
+            rest_of_line = LINE_BREAK.split(rest, maxsplit=1)[0]
+            self._add(Problem("syntax", *place, found=rest_of_line or "''"))
         else:
             self._add(Problem("syntax-end", *place))
 
@@ -242,9 +257,7 @@ class StrictReader:
             documents += isinstance(event, yaml.DocumentStartEvent)
             code, expected, found = _fault(event, depth, nodes, documents)
             if code:
-                mark = event.start_mark
-                line, column = (mark.line + 1, mark.column + 1) if mark else (1, 1)
-                self._add(Problem(code, line, column, expected, found))
+                self._add(Problem(code, *position(event.start_mark), expected, found))
                 return []
             events.append(event)
         return events
@@ -289,6 +302,17 @@ def written_as(node: Node | None) -> str:
     if isinstance(node, yaml.SequenceNode):
         return "[...]"
     return str(node.value) or "''" if node is not None else ""
+
+
+def text_node(text: str, *, style: str | None = None) -> Node:
+    """A scalar to be written."""
+    # str(): the C emitter refuses subclasses, such as the enum of verdicts
+    return yaml.ScalarNode("tag:yaml.org,2002:str", str(text), style=style)
+
+
+def position(mark: Any) -> tuple[int, int]:
+    """Line and column, both from 1, of a mark of either parser; without one, the file's start."""
+    return (mark.line + 1, mark.column + 1) if mark else (1, 1)
 
 
 def place_in(before: str) -> tuple[int, int]:

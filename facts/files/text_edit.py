@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import codecs
 import re
 from collections import Counter
 from itertools import islice
@@ -12,9 +11,6 @@ import yaml
 from facts.files.decoding import decoded
 from facts.files.strict_yaml import LINE_BREAK, StrictReader
 from facts.scalars import narrow
-
-_BYTE_ORDER_MARKS = (codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
-_CODECS = ("utf-8", "utf-16-le", "utf-16-be", "cp932", "cp1252")
 
 
 def append_item(content: bytes, key: str, block: str, flow: str) -> bytes:
@@ -43,7 +39,7 @@ def set_block(content: bytes, key: str, block: str) -> bytes:
 def _spliced(content: bytes, text: str, start: int, end: int, addition: str) -> bytes:
     line_ends = Counter(re.findall("\r\n|\r|\n", text)).most_common(1)
     addition = addition.replace("\n", line_ends[0][0] if line_ends else "\n")
-    codec = _codec(content, text)
+    codec = decoded(content).codec
     # Splice the bytes: code page 932 has two encodings for some characters.
     first, last = (len(content) - len(text[index:].encode(codec)) for index in (start, end))
     return content[:first] + addition.encode(codec) + content[last:]
@@ -73,11 +69,3 @@ def _insertion(
 def _line_start(text: str, line: int) -> int:
     line_break = next(islice(LINE_BREAK.finditer(text), max(line - 1, 0), None), None)
     return line_break.end() if line_break else len(text)
-
-
-def _codec(content: bytes, text: str) -> str:
-    mark = next((mark for mark in _BYTE_ORDER_MARKS if content.startswith(mark)), b"")
-    for codec in _CODECS:
-        if content[len(mark) :].decode(codec, "replace") == text:
-            return codec
-    raise ValueError("unknown encoding")
