@@ -42,6 +42,11 @@ class Invocation:
         """The exception for a wording key."""
         return UnusableInput(phrase(key, self.language, **values))
 
+    def file_error(self, key: str, path: str, error: OSError | ValueError) -> UnusableInput:
+        """The exception for a failed file operation, with the system's explanation."""
+        reason = getattr(error, "strerror", None) or str(error)
+        return self.error(key, file=visible(path), reason=visible(reason))
+
     def note(self, *lines: str) -> None:
         """Print lines on standard error."""
         sys.stderr.write("".join(f"{line}\n" for line in lines))
@@ -59,7 +64,7 @@ class Invocation:
                 too_large = os.fstat(file.fileno()).st_size > MAX_INPUT_BYTES
                 content = b"" if too_large else file.read(MAX_INPUT_BYTES + 1)
         except (OSError, ValueError) as error:
-            raise self.error("cli.unreadable", file=visible(path), reason=reason(error)) from None
+            raise self.file_error("cli.unreadable", path, error) from None
         if too_large or len(content) > MAX_INPUT_BYTES:
             raise self.error("cli.too-large", file=visible(path), limit=MAX_INPUT_BYTES // 10**6)
         return content
@@ -102,7 +107,7 @@ class Invocation:
         except OutputIsInput:
             raise self.error("cli.output-is-input", file=file) from None
         except (OSError, ValueError) as error:
-            raise self.error("cli.unwritable", file=file, reason=reason(error)) from None
+            raise self.file_error("cli.unwritable", path, error) from None
         if copy:
             self.note(phrase("cli.backup", self.language, file=file, backup=visible(str(copy))))
 
@@ -110,8 +115,3 @@ class Invocation:
         from documents.summaries.design_check import notice_lines
 
         return list(notice_lines(path, problems, self.language))
-
-
-def reason(error: OSError | ValueError) -> str:
-    """The system's explanation of a failed file operation."""
-    return visible(getattr(error, "strerror", None) or str(error))

@@ -6,9 +6,10 @@ import errno
 import os
 import stat
 import sys
+from contextlib import suppress
 from pathlib import Path
 
-from cli.invocation import Invocation, reason
+from cli.invocation import Invocation
 from cli.model import Result
 from facts.visible_text import visible
 
@@ -25,7 +26,8 @@ def deliver(call: Invocation, result: Result) -> None:
     """Write the result where the user asked for it."""
     path = call.options.output
     if path is None or result.saved:
-        _print(call, str(result.content))
+        content = result.content
+        _print(call, content if isinstance(content, str) else content.decode("utf-8"))
         return
     suffix = Path(path).suffix.lower()
     call.write(path, result.content, backup=result.backup or suffix in _DESIGN_SUFFIXES)
@@ -52,7 +54,7 @@ def _print(call: Invocation, text: str) -> None:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         # A reader such as `head` may stop early; Windows reports that as EINVAL.
         if error.errno not in (errno.EPIPE, errno.EINVAL):
-            raise call.error("cli.unwritable", file="stdout", reason=reason(error)) from None
+            raise call.file_error("cli.unwritable", "stdout", error) from None
         return
     code_page = pipe_code_page()
     if code_page not in (0, _UTF_8_CODE_PAGE) and not text.isascii():
@@ -61,15 +63,10 @@ def _print(call: Invocation, text: str) -> None:
 
 def pipe_code_page() -> int:
     """The code page with which PowerShell would decode our output; 0 where it would not."""
-    if sys.platform == "win32" and _writes_to_pipe():
+    if sys.platform == "win32":
         import ctypes
 
-        return int(ctypes.windll.kernel32.GetConsoleOutputCP())
+        with suppress(OSError):
+            if stat.S_ISFIFO(os.fstat(sys.stdout.fileno()).st_mode):
+                return int(ctypes.windll.kernel32.GetConsoleOutputCP())
     return 0
-
-
-def _writes_to_pipe() -> bool:
-    try:
-        return stat.S_ISFIFO(os.fstat(sys.stdout.fileno()).st_mode)
-    except OSError:
-        return False

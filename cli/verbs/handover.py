@@ -22,14 +22,9 @@ TEMPLATE = Option("--template", metavar="FILE", refusal_key="cli.template-unwant
 PARAMETERS = Option("--parameters", metavar="FILE", refusal_key="cli.parameters-unwanted")
 
 
-def _drawio(call: Invocation) -> Result:
+def _file(call: Invocation) -> Result:
     advice = judge(call)
-    return Result(make_file("drawio", advice, call.language).decode("utf-8"), advice)
-
-
-def _decisions(call: Invocation) -> Result:
-    advice = judge(call)
-    return Result(make_file("decisions", advice, call.language), advice)
+    return Result(make_file(call.verb, advice, call.language), advice)
 
 
 def write_form(call: Invocation) -> Result:
@@ -114,8 +109,8 @@ VERBS = (
     Verb("parameters", write_form, (DESIGN,), JUDGING, binary=True),
     Verb("build", _build, (DESIGN,), (PARAMETERS, *JUDGING), binary=True),
     Verb("tests", write_form, (DESIGN,), JUDGING, binary=True),
-    Verb("drawio", _drawio, (DESIGN,), JUDGING),
-    Verb("decisions", _decisions, (DESIGN,), JUDGING, binary=True),
+    Verb("drawio", _file, (DESIGN,), JUDGING),
+    Verb("decisions", _file, (DESIGN,), JUDGING, binary=True),
     Verb("sarif", _sarif, (DESIGN,), JUDGING),
     Verb("bundle", _bundle, (DESIGN,), (PARAMETERS, *JUDGING), binary=True),
 )

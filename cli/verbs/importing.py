@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 
-from cli.invocation import Invocation, UnusableInput, reason
+from cli.invocation import Invocation, UnusableInput
 from cli.model import Operand, Option, Result, Verb
 from facts.files.decoding import MAX_INPUT_BYTES, decoded, encoded_like
 from facts.visible_text import visible
@@ -35,9 +35,7 @@ def _files(call: Invocation) -> Iterator[tuple[str, bytes]]:
                     path for path in paths[0].iterdir() if is_list(path.name) and path.is_file()
                 )
             except OSError as error:
-                raise call.error(
-                    "cli.unreadable", file=visible(operand), reason=reason(error)
-                ) from None
+                raise call.file_error("cli.unreadable", operand, error) from None
             if not paths:
                 raise call.error("cli.no-lists", folder=visible(operand))
         for path in paths:
