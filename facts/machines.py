@@ -105,12 +105,15 @@ def read_table(text: str) -> tuple[Machine, ...]:
         raise MachineProblem("machines-heading", 0, HEADING, lines[0])
     table = csv.reader(lines[1:])
     machines = []
-    for cells in filter(None, table):
+    try:
+        for cells in filter(None, table):
+            # a line added by hand may omit the details
+            if len(cells) not in (len(COLUMNS), len(columns)):
+                raise csv.Error("wrong number of cells")
+            machines.append(from_cells(dict(zip(columns, cells, strict=False)), table.line_num))
+    except csv.Error:
         line = table.line_num
-        # a line added by hand may omit the details
-        if len(cells) not in (len(COLUMNS), len(columns)):
-            raise MachineProblem("machines-cells", line, ",".join(columns), lines[line])
-        machines.append(from_cells(dict(zip(columns, cells, strict=False)), line))
+        raise MachineProblem("machines-cells", line, ",".join(columns), lines[line]) from None
     return tuple(machines)
 
 

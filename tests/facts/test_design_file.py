@@ -239,6 +239,7 @@ def test_a_fault_in_the_table_of_machines_is_told_with_its_line() -> None:
     faults = {
         "SQL02,8,64 GB,": ("machines-figure", 13),
         "SQL02,8,64": ("machines-cells", 13),
+        "S" * 140_000 + ",8,64,": ("machines-cells", 13),
         ",8,64,": ("blank-name", 13),
         '"SQL\tA",8,64,': ("control-character", 13),
     }
