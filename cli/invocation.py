@@ -70,7 +70,7 @@ class Invocation:
         return content
 
     def read_design(self, path: str) -> tuple[Design, tuple[Problem, ...]]:
-        """A design, and notices about what had to be guessed to read it."""
+        """A design with the models of --catalogue, and notices about what had to be guessed."""
         self._inputs.append(Path(path))
         loaded = load(Path(path))
         if loaded.design is None:
@@ -78,7 +78,13 @@ class Invocation:
             if Path(path).suffix.lower() in _IMPORTED_SUFFIXES:
                 lines = [phrase("cli.import-first", self.language, file=visible(path))]
             raise UnusableInput(*lines)
-        return loaded.design, loaded.notices
+        design = loaded.design
+        if file := self.options.catalogue:
+            models, problems = parse_catalogue(self.read_bytes(file))
+            if problems:
+                raise UnusableInput(*self._problem_lines(file, problems))
+            design = with_catalogue(design, models)
+        return design, loaded.notices
 
     def load_design(self, path: str | None = None) -> Design:
         """A design, by default that of the first operand; notices go to standard error."""
@@ -88,11 +94,6 @@ class Invocation:
         design, notices = self.read_design(path)
         if notices:
             self.note(*self._problem_lines(path, notices))
-        if file := self.options.catalogue:
-            models, problems = parse_catalogue(self.read_bytes(file))
-            if problems:
-                raise UnusableInput(*self._problem_lines(file, problems))
-            design = with_catalogue(design, models)
         return design
 
     def write(

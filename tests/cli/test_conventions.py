@@ -103,6 +103,13 @@ def test_an_option_without_effect_draws_a_warning(run, line, option):
     assert errors.startswith(f"Warning: {option.split()[0]} ")
 
 
+def test_check_reads_the_catalogue(run):
+    Path("models.yaml").write_bytes(b"[{name: R1}]")
+    status, _, errors = run("check d.yaml --catalogue models.yaml")
+    assert status == 2
+    assert "models.yaml" in errors
+
+
 def test_markdown_in_a_word_file_points_to_the_verb_word(run):
     assert "use: word" in run("report d.yaml -o x.docx")[2]
 
