@@ -10,7 +10,7 @@ from documents.writing.markdown import table
 from facts.question_bank import by_id
 from knowledge.tables.vsphere_terms import VsphereWord, matches, search_words
 from knowledge.text.catalogue import glossary
-from screens.common.summary_text import comma_list
+from knowledge.text.sentences import comma_list
 from screens.common.verdict_badge import badge
 from screens.streamlit_support.escape_markdown import escaped, link, small, with_code
 from screens.streamlit_support.language import current, ui_text
@@ -66,13 +66,15 @@ def _counterpart(word: VsphereWord) -> str:
 def _entry(word: VsphereWord) -> str:
     """A term with its counterpart, its pitfall, the related questions and the sources."""
     lines = [
-        f"**{escaped(word.name)}** {small(escaped(comma_list(word.others(current()))))}",
+        f"**{escaped(word.name)}** {small(escaped(comma_list(word.others(current()), current())))}",
         _counterpart(word),
         with_code(word.catch[current()]),
     ]
     paths = (path.partition("/") for path in word.asked)
     if labels := [escaped(by_id(entity)[name].label[current()]) for entity, _, name in paths]:
-        lines.append(small(ui_text("screens.glossary.asked", questions=comma_list(labels))))
+        lines.append(
+            small(ui_text("screens.glossary.asked", questions=comma_list(labels, current())))
+        )
     links = "; ".join(link(source.title, source.url) for source in word.behind())
     lines.append(small(f"{ui_text('screens.source')} {links}"))
     return "  \n".join(lines)

@@ -14,9 +14,10 @@ from facts.files import strict_yaml
 from facts.machines import Machine
 from facts.question_bank import questions
 from facts.signatures import Signature
-from screens.session.draft_format import as_text, from_text
+from screens.session.draft_format import as_text
 from tests.documents.test_workbooks import with_names
 from tests.support.hostile_texts import HOSTILE_TEXTS
+from tests.support.screen_driver import intact_draft
 from tests.support.structured_answers import STRUCTURED
 
 
@@ -53,7 +54,7 @@ def largest_design():
 
 ROUND_TRIPS = {
     "file": lambda design: parse(write(design).encode("utf-8")).design,
-    "draft": lambda design: from_text(as_text(design)),
+    "draft": lambda design: intact_draft(as_text(design)),
     "workbook": lambda design: (
         read_questionnaire("h.xlsx", hearing_workbook("ja", design), "ja").design
     ),

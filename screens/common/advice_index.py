@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 
+from documents.writing.grouping import grouped
 from facts.design import Design
 from facts.question_bank import Question
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.reasoning.explain.dependents import DecisionDependencies
 from knowledge.reasoning.explain.fact_origins import FactOrigins
-from screens.common.grouping import group_by
 from screens.session import state
 from screens.session.design_edits import Place, entity_places, missing
 from screens.streamlit_support.session_cache import cached
@@ -33,14 +33,12 @@ class Index:
     def decisions(self) -> Mapping[Subject, list[DecisionTaken]]:
         """The decisions that are shown, by subject."""
         shown = (decision for decision in self.advice.decisions if decision.shown)
-        return group_by(shown, lambda decision: (decision.subject, decision.name))
+        return grouped(((decision.subject, decision.name), decision) for decision in shown)
 
     @cached_property
     def waiting(self) -> Mapping[Place, list[Question]]:
         """The unanswered required questions that block each site or workload."""
-        own: dict[Place, list[Question]] = {}
-        for place, question in missing(self.design):
-            own.setdefault(place, []).append(question)
+        own = grouped(missing(self.design))
         if not own:
             return {}
         waiting = {}
@@ -60,13 +58,11 @@ class Index:
         A site has none while all of its workloads lack required answers.
         """
         waiting = {(place.entity, place.names[0]) for place in self.waiting}
-        runs: dict[str, set[bool]] = {}
-        for workload in self.design.workloads:
-            site = str(workload.answers.get("site", ""))
-            runs.setdefault(site, set()).add(("workload", workload.name) in waiting)
-        return frozenset(
-            waiting | {("site", site) for site, all_wait in runs.items() if all_wait == {True}}
+        runs = grouped(
+            (str(workload.answers.get("site", "")), ("workload", workload.name) in waiting)
+            for workload in self.design.workloads
         )
+        return frozenset(waiting | {("site", site) for site, waits in runs.items() if all(waits)})
 
     @cached_property
     def ready(self) -> bool:

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from knowledge.text.fields import in_words
+from knowledge.text.sentences import comma_list
 from screens.session.design_edits import Place
 from screens.streamlit_support.escape_markdown import escaped
-from screens.streamlit_support.language import ui_text
+from screens.streamlit_support.language import current, ui_text
 
 MAX_NAMED = 3
 """Up to this many names are listed in full; of more, the first two and a count."""
@@ -26,20 +28,10 @@ def short_list(parts: Sequence[str], count: int = 0) -> str:
     """Markdown parts as "A, B and C" or "A, B and 5 more"; ``count`` overrides their number."""
     count = count or len(parts)
     if count > MAX_NAMED:
-        return ui_text("screens.names.more", names=comma_list(parts[:2]), count=count - 2)
-    return full_list(parts)
-
-
-def full_list(parts: Sequence[str]) -> str:
-    """All Markdown parts as "A, B and C"."""
-    if len(parts) == 1:
-        return parts[0]
-    return ui_text("screens.names.last", names=comma_list(parts[:-1]), last=parts[-1])
-
-
-def comma_list(parts: Iterable[str]) -> str:
-    """The parts joined by the comma of the current language."""
-    return ui_text("screens.list-comma").join(parts)
+        return ui_text(
+            "screens.names.more", names=comma_list(parts[:2], current()), count=count - 2
+        )
+    return in_words(parts, current(), "and")
 
 
 def truncated(lines: Iterable[str], limit: int, more_key: str) -> list[str]:

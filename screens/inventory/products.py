@@ -10,7 +10,8 @@ from documents.summaries.inventory_summary import evidence_text, hint_line
 from facts.machines import MAX_MACHINES
 from facts.question_bank import by_id
 from facts.visible_text import visible
-from screens.common.summary_text import comma_list, name_list
+from knowledge.text.sentences import comma_list
+from screens.common.summary_text import name_list
 from screens.inventory import findings, intake
 from screens.inventory.review import Group, Review, groups, ticked, with_product, without_product
 from screens.streamlit_support.controlled import switch
@@ -51,7 +52,7 @@ def _show_group(review: Review, group: Group) -> None:
     machines = review.inventory.machines
     names = name_list([machines[place].name for place in group.places])
     product = by_id("workload")["product"].words[group.product][current()]
-    why = comma_list(evidence_text(evidence, current()) for evidence in group.evidence)
+    why = comma_list((evidence_text(evidence, current()) for evidence in group.evidence), current())
     label = f"**{escaped(product)}**: {names} {small(f'({escaped(why)})') if why else ''}"
     key = f"inventory-tick\n{group.product}"
     switch(st.checkbox, label, key, group.ticked, partial(_on_tick, group.product))

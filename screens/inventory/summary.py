@@ -9,7 +9,8 @@ import streamlit as st
 
 from documents.summaries.inventory_summary import problem_line, taken_lines
 from documents.writing.markdown import bullets
-from screens.common.summary_text import comma_list, truncated
+from knowledge.text.sentences import comma_list
+from screens.common.summary_text import truncated
 from screens.inventory import intake
 from screens.inventory.intake import Intake
 from screens.streamlit_support.controlled import choice, switch
@@ -36,7 +37,7 @@ def show(pending: Intake) -> None:
     review = pending.review
     st.markdown("##### " + ui_text("screens.inventory.read"))
     names = [name or ui_text("screens.inventory.pasted") for name, _ in pending.files]
-    st.markdown(small(comma_list(map(escaped, names))))
+    st.markdown(small(comma_list(map(escaped, names), current())))
     if review.inventory.machines:
         lines = taken_lines(review.inventory, current(), with_off=review.with_off)
         st.markdown("\n".join(f"- {escaped(line)}" for line in lines))

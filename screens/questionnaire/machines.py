@@ -5,7 +5,7 @@ from __future__ import annotations
 from documents.summaries.inventory_summary import obstacles_text
 from facts.design import Entity
 from facts.machines import Machine, columns_of
-from screens.common.summary_text import comma_list
+from knowledge.text.sentences import comma_list
 from screens.questionnaire.sections import MACHINES, details
 from screens.session.design_edits import Place
 from screens.streamlit_support.language import current, ui_text
@@ -35,5 +35,7 @@ def _cell(machine: Machine, column: str) -> object:
     if column == "clustered":
         return ui_text(f"inventory.clustered.{machine.clustered or 'yes'}")
     if column == "doubts":
-        return comma_list(ui_text(f"screens.columns.{figure}") for figure in machine.doubts)
+        return comma_list(
+            (ui_text(f"screens.columns.{figure}") for figure in machine.doubts), current()
+        )
     return getattr(machine, column)

@@ -9,7 +9,8 @@ import streamlit as st
 from facts.answers import Answer
 from knowledge.search.what_if.open_questions import OpenQuestions
 from knowledge.text.questions import because, not_asked, why_needless
-from screens.common.summary_text import comma_list, name_list
+from knowledge.text.sentences import comma_list
+from screens.common.summary_text import name_list
 from screens.questionnaire import sections
 from screens.session.design_edits import Place
 from screens.streamlit_support.escape_markdown import escaped, small
@@ -59,7 +60,7 @@ def _needless_lines(questions: OpenQuestions) -> Iterator[str]:
 
 def _entry(questions: Iterable[str], reason: str) -> str:
     """Questions in one line, and below them the reason that they share."""
-    return f"- {small(comma_list(questions))}  \n  {small(escaped(reason))}"
+    return f"- {small(comma_list(questions, current()))}  \n  {small(escaped(reason))}"
 
 
 def _title(label: str, names: Sequence[str] = ()) -> str:

@@ -9,16 +9,18 @@ from itertools import groupby
 import streamlit as st
 from streamlit.delta_generator import DeltaGenerator
 
+from documents.writing.grouping import grouped
 from facts.answers import Answer, is_asked, resolve
 from facts.design import Design, same_name
 from facts.question_bank import Question, Value, by_id
 from facts.visible_text import visible
+from knowledge.text.explanation import network_asked
+from knowledge.text.sentences import capitalised
 from screens.common.summary_text import name_list, place_title
 from screens.questionnaire import (
     duplicate_workload,
     goto_question,
     machines,
-    networks,
     not_asked,
     progress,
     sections,
@@ -32,19 +34,18 @@ from screens.questionnaire.sections import (
     TITLE_BLOCK,
     part_of,
 )
-from screens.questionnaire.widgets import choices_of, name_key, name_widget, question_widget
+from screens.questionnaire.widgets import name_key, name_widget, question_widget, remove_button
 from screens.session import selection, state
 from screens.session.design_edits import (
     WHOLE,
     Place,
     answers_at,
-    link_places,
     places_of,
     with_site,
     with_workload,
     workloads_at,
 )
-from screens.streamlit_support.escape_markdown import small
+from screens.streamlit_support.escape_markdown import escaped, small
 from screens.streamlit_support.language import current, ui_text
 
 _GROUPS = (
@@ -112,7 +113,7 @@ def _show_matches(design: Design, query: str) -> None:
             if hits:
                 shown.update((entity, answer.question.id) for answer in hits)
                 st.markdown(f"##### {place_title(place)}")
-                _show_questions(design, place, answers, hits, headings=False)
+                _show_questions(place, answers, hits, headings=False)
     if not shown:
         st.markdown(ui_text("screens.search.nothing"))
 
@@ -157,7 +158,7 @@ def _show_forms(design: Design) -> None:
         details = sections.details(WHOLE, part, ui_text(f"screens.{part}"))
         if details.open:
             with details:
-                _show_questions(design, WHOLE, answers.design, chosen)
+                _show_questions(WHOLE, answers.design, chosen)
 
 
 def choose_place(
@@ -191,7 +192,7 @@ def _show_entity(design: Design, place: Place, answers: Mapping[str, Answer]) ->
         first = [answer for answer in first if answer.question.kind != "site"]
     with st.container(border=True):
         name_widget(place)
-        _show_questions(design, place, answers, first, headings=False)
+        _show_questions(place, answers, first, headings=False)
         for part in (MORE, NETWORKS):
             in_part = [answer for answer in asked if part_of(answer.question) == part]
             if in_part:
@@ -212,9 +213,9 @@ def _show_section(
         given = sum(answer.question.id in answers_at(design, place) for answer in in_part)
         st.markdown(small(ui_text("screens.answered", given=given, count=len(in_part))))
         if part == NETWORKS:
-            networks.show(place, in_part, choices_by_question(design, answers, in_part))
+            _show_networks(place, answers, in_part)
         else:
-            _show_questions(design, place, answers, in_part)
+            _show_questions(place, answers, in_part)
 
 
 def _show_heading(entity: str, *, disabled: bool = False) -> None:
@@ -234,38 +235,23 @@ def _show_heading(entity: str, *, disabled: bool = False) -> None:
 
 def _show_buttons(design: Design, place: Place) -> None:
     """Show the buttons to copy and to remove; the last site or workload cannot be removed."""
+    residents = workloads_at(design, place.names[0]) if place.entity == "site" else ()
+    in_use = ui_text("screens.site-in-use", workloads=name_list(residents)) if residents else None
     with st.container(horizontal=True):
         if place.entity == "workload":
             duplicate_workload.show(design, place)
         if len(design.sites if place.entity == "site" else design.workloads) > 1:
-            _remove_button(design, place)
-
-
-def _remove_button(design: Design, place: Place) -> None:
-    residents = workloads_at(design, place.names[0]) if place.entity == "site" else ()
-    st.button(
-        ui_text("screens.remove"),
-        key=f"{place.key}\nremove",
-        disabled=bool(residents),
-        help=ui_text("screens.site-in-use", workloads=name_list(residents)) if residents else None,
-        on_click=selection.remove,
-        args=(place,),
-        icon=":material/delete:",
-        type="tertiary",
-    )
+            remove_button(place, disabled=bool(residents), help=in_use, icon=":material/delete:")
 
 
 def _show_links(design: Design) -> None:
-    if not link_places(design):
-        return
-    st.markdown("##### " + ui_text("screens.links"))
-    place = choose_place(design, "link")
-    assert place is not None
-    answers = answers_for(place)
-    details = sections.details(place, LINK, place_title(place))
-    if details.open:
-        with details:
-            _show_questions(design, place, answers, _asked(answers))
+    if len(design.sites) > 1:
+        st.markdown("##### " + ui_text("screens.links"))
+    if place := choose_place(design, "link"):
+        answers = answers_for(place)
+        with sections.details(place, LINK, place_title(place)) as details:
+            if details.open:
+                _show_questions(place, answers, _asked(answers))
 
 
 def _asked(answers: Mapping[str, Answer]) -> list[Answer]:
@@ -275,64 +261,50 @@ def _asked(answers: Mapping[str, Answer]) -> list[Answer]:
 
 
 def _show_questions(
-    design: Design,
-    place: Place,
-    answers: Mapping[str, Answer],
-    asked: list[Answer],
-    *,
-    headings: bool = True,
+    place: Place, answers: Mapping[str, Answer], asked: list[Answer], *, headings: bool = True
 ) -> None:
-    choices = choices_by_question(design, answers, asked)
+    names = {answer.question.id for answer in asked}
     parts_asked = {part_of(answer.question) for answer in asked}
-    possible = [answer for answer in answers.values() if part_of(answer.question) in parts_asked]
+    possible = [name for name in answers if part_of(answers[name].question) in parts_asked]
     heading = ""
     for group, members in groupby(_sorted_by_heading(possible), _heading_of):
         # Even an empty group keeps its container: the browser rebuilds every widget that moves.
         with st.container():
-            for answer in (member for member in members if member.question.id in choices):
+            for name in filter(names.__contains__, members):
                 if headings and group != heading:
                     named = group or "other"
                     st.markdown(f"**{ui_text(f'screens.group.{named}')}**")
                 heading = group
-                question_widget(place, answer, choices[answer.question.id])
+                question_widget(place, answers, name)
 
 
-def _sorted_by_heading(asked: list[Answer]) -> list[Answer]:
-    """The answers in the bank's order, with those of one heading kept together."""
-    first: dict[str, int] = {}
-    for position, answer in enumerate(asked):
-        first.setdefault(_heading_of(answer), position)
-    places = {
-        answer.question.id: first[_heading_of(answer)] if _heading_of(answer) else position
-        for position, answer in enumerate(asked)
-    }
-    return sorted(asked, key=lambda answer: places[answer.question.id])
+def _show_networks(place: Place, answers: Mapping[str, Answer], asked: list[Answer]) -> None:
+    """Show the questions on all networks, then those on each; the first is named after it."""
+    networks: dict[str, dict[str, str]] = {}
+    for answer in asked:
+        if network := network_asked(answer.question):
+            networks.setdefault(network[0], {})[network[1]] = answer.question.id
+        else:
+            question_widget(place, answers, answer.question.id)
+    for kind, parts in networks.items():
+        # layout.css sets the title in bold; Markdown would be read out in the field's name
+        title = escaped(capitalised(ui_text(f"network.{kind}")))
+        with st.container(key=f"network-questions-{kind}", gap="xsmall"):
+            for part, name in parts.items():
+                label = title if part == "plan" else ui_text(f"screens.network.{part}")
+                question_widget(place, answers, name, label)
 
 
-def _heading_of(answer: Answer) -> str:
+def _sorted_by_heading(names: list[str]) -> list[str]:
+    """The questions in the bank's order, with those of one heading kept together."""
+    groups = grouped((_heading_of(name) or (name,), name) for name in names)
+    return [name for group in groups.values() for name in group]
+
+
+def _heading_of(question: str) -> str:
     """The group of a question; empty if it has no heading."""
-    question = answer.question.id
     group = _GROUP_OF.get(question, question.split(".", 1)[0])
     return group if group in (*_GROUPS, "layout") else ""
-
-
-def choices_by_question(
-    design: Design, answers: Mapping[str, Answer], asked: list[Answer]
-) -> dict[str, tuple[str, ...]]:
-    """The current options of each question, by its id."""
-    values = {name: answer.value for name, answer in answers.items()}
-    return {
-        answer.question.id: choices_of(
-            answer.question, values, _site_choices(design, answer, values)
-        )
-        for answer in asked
-    }
-
-
-def _site_choices(design: Design, answer: Answer, values: Mapping[str, object]) -> tuple[str, ...]:
-    """Sites that a question may name: for a second copy, any but the workload's own."""
-    own = values.get("site") if answer.question.words else None
-    return tuple(site.name for site in design.sites if site.name != own)
 
 
 def _add(entity: str) -> None:

@@ -6,8 +6,8 @@ import re
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from functools import cache
-from typing import Literal
+from functools import cache, partial
+from typing import Any, Literal
 
 import streamlit as st
 
@@ -41,7 +41,7 @@ from screens.streamlit_support.language import current, ui_text
 
 _MAX_BUTTONS = 3
 """A question with up to this many options gets buttons instead of a list."""
-_USUAL_DURATIONS = ("0", "30 s", "5 min", "15 min", "1 h", "4 h", "1 d", "any")
+USUAL_DURATIONS = ("0", "30 s", "5 min", "15 min", "1 h", "4 h", "1 d", "any")
 _UNIT = re.compile(r"\((GB|TB|Mbps|MB/s|%)\)")
 _NOT_ON_SCREEN = object()
 
@@ -63,32 +63,31 @@ SIDEBAR = Style()
 
 
 def question_widget(
-    place: Place, answer: Answer, choices: tuple[str, ...], short: str = "", style: Style = SIDEBAR
+    place: Place, answers: Mapping[str, Answer], name: str, short: str = "", style: Style = SIDEBAR
 ) -> None:
-    """Show a question with its answer; ``choices`` are its current options.
+    """Show the question with this id; ``answers`` are all resolved answers of the place.
 
     A ``short`` label replaces the title and makes the field a compact list.
     """
-    question = answer.question
-    given = answers_at(state.design(), place).get(question.id)
+    answer, question = answers[name], answers[name].question
+    given = answers_at(state.design(), place).get(name)
     if question.synonyms and answer.status == GIVEN:
         given = answer.value  # the stored word may be a synonym that is not among the choices
     shown = None if given is None else write_scalar(question, given)
-    key = key_of(place, question, style.scope)
-    if style.advised and given in (None, UNKNOWN, PROPOSE):
-        answer = _with_proposal(place, answer)
+    key, choices = key_of(place, question, style.scope), _choices(question, answers)
     if style.scope and answer.proposed and given in (UNKNOWN, PROPOSE):
         shown = None
-    if question.id == dependencies.QUESTION:
+    options = [*choices, *([UNKNOWN] if question.may_be_unknown else [])]
+    if name == dependencies.QUESTION:
         _show_providers(place, question, key)
     elif question.kind in ("text", "date"):
         _show_text(place, question, shown or "", key, short)
     elif question.kind == "count":
         _show_number(place, answer, given, short, style)
     elif len(choices) <= _MAX_BUTTONS and question.kind == "word" and not short:
-        _show_buttons(place, answer, choices, shown, key)
+        _show_buttons(place, answer, options, shown, key)
     else:
-        _show_list(place, answer, choices, shown, short, style)
+        _show_list(place, answer, options, shown, short, style)
     if answer.set_aside is not None:
         aside = answer_text(question, answer.set_aside, current())
         st.markdown(small(ui_text("screens.set-aside", answer=escaped(aside))))
@@ -110,6 +109,13 @@ def name_widget(place: Place, style: Style = SIDEBAR) -> None:
         args=(place, key),
     )
     _show_refusal(key)
+
+
+def remove_button(place: Place, scope: str = "", **options: Any) -> None:
+    """Show the button that removes a site or workload."""
+    key = "\n".join(filter(None, (place.key, scope, "remove")))
+    remove = partial(selection.remove, place)
+    st.button(ui_text("screens.remove"), key=key, type="tertiary", on_click=remove, **options)
 
 
 def key_of(place: Place, question: Question, scope: str = "") -> str:
@@ -141,33 +147,23 @@ def _refused() -> dict[str, Problem]:
 
 
 def _show_buttons(
-    place: Place, answer: Answer, choices: tuple[str, ...], shown: str | None, key: str
+    place: Place, answer: Answer, options: list[str], shown: str | None, key: str
 ) -> None:
     question = answer.question
-    options = [*choices, *([UNKNOWN] if question.may_be_unknown else [])]
     seed(key, shown if shown in options else None)
     st.segmented_control(
         _title(answer, shown, _default_text(answer)),
         options,
         wrap=True,
         format_func=option_labels(question),
-        key=key,
-        help=_help(question),
-        on_change=_on_change,
-        args=(place, question, key),
+        **_binding(place, question, key),
     )
 
 
 def _show_list(
-    place: Place,
-    answer: Answer,
-    choices: tuple[str, ...],
-    shown: str | None,
-    short: str,
-    style: Style,
+    place: Place, answer: Answer, options: list[str], shown: str | None, short: str, style: Style
 ) -> None:
     question = answer.question
-    options = [*choices, *([UNKNOWN] if question.may_be_unknown else [])]
     if shown is not None and shown not in options and answer.set_aside is None:
         options.insert(0, shown)
     neutral = "none" if question.id in WISHES else NOT_STATED
@@ -191,10 +187,7 @@ def _show_list(
         accept_new_options=question.kind == "duration",
         filter_mode="prefix" if question.kind == "duration" else "contains",
         label_visibility=style.label,
-        key=key,
-        help=_help(question, titled=bool(short)),
-        on_change=_on_change,
-        args=(place, question, key),
+        **_binding(place, question, key, titled=bool(short)),
     )
 
 
@@ -219,11 +212,8 @@ def _show_number(
         value=None,
         step=1,
         placeholder=hint if style.label == "visible" else "",
-        key=key,
-        help=_help(question, titled=bool(short)),
         label_visibility=style.label,
-        on_change=_on_change,
-        args=(place, question, key),
+        **_binding(place, question, key, titled=bool(short)),
     )
     if question.may_be_unknown and not style.scope:
         unknown_key = f"unknown\n{key}"
@@ -240,12 +230,9 @@ def _show_text(place: Place, question: Question, shown: str, key: str, short: st
     seed(key, shown)
     st.text_input(
         short or question.title[current()],
-        key=key,
         max_chars=MAX_TEXT_LENGTH if len(shown) <= MAX_TEXT_LENGTH else None,  # a host catalogue
         placeholder="YYYY-MM-DD" if question.kind == "date" else "",
-        help=_help(question),
-        on_change=_on_change,
-        args=(place, question, key),
+        **_binding(place, question, key),
     )
 
 
@@ -274,16 +261,6 @@ def _providers_text(place: Place, chosen: list[str]) -> str:
     return dependency_text(names, {same_name(workload.name) for workload in design.workloads})
 
 
-def _with_proposal(place: Place, answer: Answer) -> Answer:
-    """The answer that the advice proposes for an open question, if it proposes one."""
-    proposals = state.proposed_answers()
-    if proposals is None or place.entity not in ("site", "workload"):
-        return answer
-    entities = proposals.sites if place.entity == "site" else proposals.workloads
-    proposal = entities.get(place.names[0], {}).get(answer.question.id, answer)
-    return proposal if proposal.proposed else answer
-
-
 def _title(answer: Answer, shown: str | None, default: str = "", short: str = "") -> str:
     """The label of a question, with a badge unless it is answered."""
     title = short or escaped(answer.question.title[current()])
@@ -298,13 +275,15 @@ def _title(answer: Answer, shown: str | None, default: str = "", short: str = ""
     return f"{title} :violet-badge[{ui_text('screens.unknown')}]"
 
 
-def _help(question: Question, *, titled: bool = False) -> str:
-    """The tooltip of a question: its terms and why it is asked; ``titled`` adds its title."""
-    return _cached_help(current(), question.entity, question.id, titled)
+def _binding(place: Place, question: Question, key: str, *, titled: bool = False) -> dict[str, Any]:
+    """The arguments that make a widget the field of a question."""
+    tooltip = _help(current(), question.entity, question.id, titled)
+    return {"key": key, "help": tooltip, "on_change": _on_change, "args": (place, question, key)}
 
 
 @cache
-def _cached_help(language: str, entity: str, name: str, titled: bool) -> str:
+def _help(language: str, entity: str, name: str, titled: bool) -> str:
+    """The tooltip of a question: its terms and why it is asked; ``titled`` adds its title."""
     question = by_id(entity)[name]
     explained = [question.title[language]] if titled else []
     explained += [question.help[language], reason(entity, name, language)]
@@ -342,13 +321,15 @@ def option_labels(question: Question) -> Callable[[str], str]:
     return label
 
 
-def choices_of(
-    question: Question, answers: Mapping[str, Value], sites: tuple[str, ...]
-) -> tuple[str, ...]:
+def _choices(question: Question, answers: Mapping[str, Answer]) -> tuple[str, ...]:
     """The options of a question, as the design file spells them."""
     if question.kind == "site":
-        return (*question.words, *sites)
-    return _USUAL_DURATIONS if question.kind == "duration" else question.choices(answers)
+        # a second copy may be at any site but the workload's own
+        own = answers["site"].value if question.words else None
+        return (*question.words, *(site.name for site in state.design().sites if site.name != own))
+    if question.kind == "duration":
+        return USUAL_DURATIONS
+    return question.choices({other: answers[other].value for other in question.choices_for})
 
 
 def _on_change(place: Place, question: Question, key: str) -> None:

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 
 import streamlit as st
 
+from documents.writing.grouping import grouped
 from documents.writing.markdown import bullets
 from facts.design import Design
 from facts.question_bank import Value
@@ -19,7 +20,6 @@ from knowledge.search.comparison.names import Names
 from knowledge.text.estate.order import item_text
 from knowledge.text.explanation import answer_text, decision_label, option_label
 from screens.common.advice_index import Index
-from screens.common.grouping import group_by
 from screens.common.summary_text import name_list, truncated
 from screens.session import state
 from screens.session.design_edits import missing
@@ -67,9 +67,9 @@ def _section(title: str, lines: Sequence[str]) -> str:
 
 
 def _edit_lines(before: Design, after: Design) -> Iterator[str]:
-    groups = group_by(
-        edits(before, after),
-        lambda edit: (edit.kind, edit.question and edit.question.id, edit.was, edit.now),
+    groups = grouped(
+        ((edit.kind, edit.question and edit.question.id, edit.was, edit.now), edit)
+        for edit in edits(before, after)
     )
     for group in groups.values():
         edit = group[0]

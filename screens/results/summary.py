@@ -12,10 +12,11 @@ from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.choices import Firmness
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.reasoning.resolved_answers import answers_of
-from knowledge.text.fields import value_words
+from knowledge.text.fields import in_words, value_words
+from knowledge.text.sentences import comma_list
 from screens.common import status
 from screens.common.advice_index import Index, current_index
-from screens.common.summary_text import comma_list, full_list, name_list, plural_text
+from screens.common.summary_text import name_list, plural_text
 from screens.common.verdict_badge import badge
 from screens.results import last_change
 from screens.session import open_tab
@@ -48,7 +49,9 @@ def _waiting_lines(index: Index) -> Iterator[str]:
     """The sites and workloads without a recommendation, and the answers they need."""
     alike: dict[str, list[str]] = {}
     for place, questions in index.waiting.items():
-        labels = comma_list(escaped(question.label[current()]) for question in questions)
+        labels = comma_list(
+            (escaped(question.label[current()]) for question in questions), current()
+        )
         alike.setdefault(labels, []).append(place.names[0])
     for labels, names in alike.items():
         needed = ui_text("screens.still-needed", questions=labels)
@@ -70,7 +73,7 @@ def _headline(index: Index, blueprint: Blueprint) -> str:
     hosts = [
         ui_text(
             f"screens.lead.{kind}.{'many' if names[1:] or divided else 'one'}",
-            names=full_list(names),
+            names=in_words(names, current(), "and"),
         )
         for kind, names in alike.items()
     ]
@@ -80,7 +83,7 @@ def _headline(index: Index, blueprint: Blueprint) -> str:
         if ("workload", name) not in index.silent
         for vm in workload.machines
     )
-    return plural_text("screens.lead", machines, hosts=full_list(hosts))
+    return plural_text("screens.lead", machines, hosts=in_words(hosts, current(), "and"))
 
 
 def _site_text(index: Index, blueprint: Blueprint, site: str, kind: str) -> str:
@@ -94,4 +97,4 @@ def _site_text(index: Index, blueprint: Blueprint, site: str, kind: str) -> str:
         known.append(ui_text(f"screens.storage.{storage}"))
     if not known:
         return escaped(site)
-    return ui_text("screens.lead.site-with", name=escaped(site), known=comma_list(known))
+    return ui_text("screens.lead.site-with", name=escaped(site), known=comma_list(known, current()))

@@ -5,17 +5,16 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
+from documents.writing.grouping import grouped
 from facts.dependencies import QUESTION, join_names, resolve_dependencies
 from facts.design import Design, Entity, same_name
-from facts.question_bank import Value, by_id
+from knowledge.search.changes import edited
 
 
 def possible_providers(design: Design, name: str) -> list[str]:
     """The other workloads that do not depend on this one, directly or indirectly."""
-    dependants: dict[str, list[str]] = {}
-    for dependant, providers in resolve_dependencies(design.workloads)[0].items():
-        for provider in providers:
-            dependants.setdefault(provider, []).append(dependant)
+    graph = resolve_dependencies(design.workloads)[0]
+    dependants = grouped((provider, owner) for owner in graph for provider in graph[owner])
     excluded, pending = {name}, [name]
     while pending:
         reached = set(dependants.get(pending.pop(), ())) - excluded
@@ -55,12 +54,7 @@ def with_dependencies(workload: Entity, text: str) -> Entity:
     """The workload with another ``depends_on``; an empty text removes the answer."""
     if workload.answers.get(QUESTION, "") == text:
         return workload
-    answers: dict[str, Value] = {**workload.answers, QUESTION: text}
-    if not text:
-        del answers[QUESTION]
-    return replace(
-        workload, answers={key: answers[key] for key in by_id("workload") if key in answers}
-    )
+    return edited(workload, {QUESTION: text or None})
 
 
 def rename_workloads(design: Design, changes: Mapping[str, str | None]) -> Design:

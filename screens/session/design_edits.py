@@ -11,6 +11,7 @@ from facts.design_builder import MAX_SITES, MAX_WORKLOADS
 from facts.design_file import Problem, parse, write
 from facts.question_bank import UNKNOWN, Question, Value, by_id, questions
 from facts.scalars import MAX_NAME_LENGTH, ScalarProblem, check_name
+from knowledge.search.changes import Point, changed, edited
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.session.dependency_edits import rename_workloads
 
@@ -27,8 +28,13 @@ class Place:
         """A unique text for widget keys; names cannot contain a line break."""
         return "\n".join((self.entity, *self.names))
 
+    def point(self, question: str) -> Point:
+        """The address of its answer to a question."""
+        return Point(self.entity, self.names, question)
+
 
 WHOLE = Place("design")
+COPY_SITE = "second_copy.site"
 _MAX_DIGITS = 9
 """At most this many trailing digits of a name count as its number."""
 
@@ -48,18 +54,12 @@ def is_blank(design: Design) -> bool:
 def is_placeholder(workload: Entity) -> bool:
     """Whether this is the untouched workload of a blank design."""
     names = (blank(language).workloads[0].name for language in LANGUAGES)
-    return set(workload.answers) == {"site"} and workload.name in names
+    return set(workload.answers) <= {"site"} and workload.name in names
 
 
 def with_open_release(site: Entity) -> Entity:
     """The site with its release left to be proposed, unless that is answered."""
-    return replace(site, answers=_normalised("site", {"host_release": UNKNOWN, **site.answers}))
-
-
-def link_places(design: Design) -> tuple[Place, ...]:
-    """Every pair of sites."""
-    names = [site.name for site in design.sites]
-    return tuple(Place("link", pair) for pair in combinations(names, 2))
+    return replace(site, answers={"host_release": UNKNOWN, **site.answers})
 
 
 def named_place(design: Design, entity: str, name: str) -> Place:
@@ -89,38 +89,20 @@ def answered(design: Design, place: Place, question: Question, value: Value | No
 
 def with_answers(design: Design, place: Place, edits: Mapping[str, Value | None]) -> Design:
     """The design with answers set by question id; None removes an answer."""
-    merged = {**answers_at(design, place), **edits}
-    answers = _normalised(
-        place.entity, {key: new for key, new in merged.items() if new is not None}
+    return with_changes(design, ((place.point(key), value) for key, value in edits.items()))
+
+
+def with_changes(design: Design, changes: Iterable[tuple[Point, Value | None]]) -> Design:
+    """The design with other answers, without empty links and copies at a workload's own site."""
+    design = changed(design, changes)
+    workloads = (
+        edited(workload, {COPY_SITE: None})
+        if workload.answers.get("site") == workload.answers.get(COPY_SITE) is not None
+        else workload
+        for workload in design.workloads
     )
-    if place.entity == "design":
-        return replace(design, answers=answers)
-    if place.entity == "link":
-        return replace(design, links=_links_with(design, place, answers))
-
-    def edited(entity: Entity) -> Entity:
-        return replace(entity, answers=answers) if (entity.name,) == place.names else entity
-
-    if place.entity == "site":
-        return replace(design, sites=tuple(map(edited, design.sites)))
-    return replace(design, workloads=tuple(map(edited, design.workloads)))
-
-
-def _normalised(entity: str, given: Mapping[str, Value]) -> Mapping[str, Value]:
-    """The answers in the bank's order, without a second copy at the workload's own site."""
-    same_site = "site" in given and given["site"] == given.get("second_copy.site")
-    left_out = "second_copy.site" if same_site else ""
-    return {path: given[path] for path in by_id(entity) if path in given and path != left_out}
-
-
-def _links_with(design: Design, place: Place, answers: Mapping[str, Value]) -> tuple[Link, ...]:
-    old = design.link(*place.names)
-    new = (replace(old, answers=answers),) if answers else ()
-    if old not in design.links:
-        return (*design.links, *new)
-    return tuple(
-        link for existing in design.links for link in (new if existing == old else (existing,))
-    )
+    links = (link for link in design.links if link.answers)
+    return replace(design, links=tuple(links), workloads=tuple(workloads))
 
 
 def with_site(design: Design, language: str) -> Design:
@@ -293,25 +275,16 @@ def places_of(design: Design, entity: str) -> tuple[Place, ...]:
     return tuple(Place(entity, (member.name,)) for member in named)
 
 
+def link_places(design: Design) -> tuple[Place, ...]:
+    """Every pair of sites."""
+    names = [site.name for site in design.sites]
+    return tuple(Place("link", pair) for pair in combinations(names, 2))
+
+
 def completed(design: Design) -> Design:
     """The design with "unknown" for each required answer that is missing."""
-    if not missing(design):
-        return design
-    return replace(
-        design,
-        sites=tuple(_completed(design, "site", site) for site in design.sites),
-        workloads=tuple(_completed(design, "workload", workload) for workload in design.workloads),
-    )
-
-
-def _completed(design: Design, entity: str, member: Entity) -> Entity:
-    unknown = {
-        question.id: UNKNOWN if question.may_be_unknown else design.sites[0].name
-        for question in questions(entity)
-        if question.required and question.id not in member.answers
-    }
-    return (
-        replace(member, answers=_normalised(entity, {**member.answers, **unknown}))
-        if unknown
-        else member
-    )
+    changes = [
+        (place.point(question.id), UNKNOWN if question.may_be_unknown else design.sites[0].name)
+        for place, question in missing(design)
+    ]
+    return with_changes(design, changes) if changes else design

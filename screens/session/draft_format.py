@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from typing import Any
 
@@ -11,7 +11,13 @@ from facts.design import Design
 from facts.design_file import Problem, parse, write
 from facts.design_migration import salvaged
 from facts.question_bank import questions
-from screens.session.design_edits import answered, completed, entity_places, is_blank, missing
+from screens.session.design_edits import (
+    completed,
+    entity_places,
+    is_blank,
+    missing,
+    with_changes,
+)
 
 
 @dataclass(frozen=True)
@@ -44,65 +50,41 @@ def pasted_as_text(rows: str) -> str:
     return json.dumps({"pasted": rows})
 
 
-def from_text(text: str) -> Design | None:
-    """The design of a draft; None unless it can be read without problems."""
-    try:
-        file, unanswered = _parts(text)
-    except ValueError:
-        return None
-    design = parse(file).design
-    return None if design is None else _without_answers(design, unanswered)
-
-
 def read(text: str) -> Draft:
     """Whatever can be read of a draft, even one written by another version."""
-    rows = _pasted(text)
-    if rows:
-        return Draft(None, pasted=rows)
-    design = from_text(text)
-    if design is not None:
-        return Draft(design)
     try:
-        file, unanswered = _parts(text)
-    except ValueError:
+        data = json.loads(text)
+        if isinstance(data, dict) and isinstance(rows := data.get("pasted"), str) and rows:
+            return Draft(None, pasted=rows)
+        file, unanswered = _parts(data)
+    except (ValueError, TypeError, KeyError, RecursionError):
         loaded = parse(text)
         return Draft(loaded.design, loaded.problems, text)
-    problems = parse(file).problems
+    loaded = parse(file)
+    if loaded.design is not None:
+        return Draft(_without_answers(loaded.design, unanswered))
     saved = salvaged(file)
     if saved is None:
-        return Draft(None, problems, file)
-    return Draft(_without_answers(saved.design, {*unanswered, *saved.unanswered}), problems, file)
+        return Draft(None, loaded.problems, file)
+    design = _without_answers(saved.design, {*unanswered, *saved.unanswered})
+    return Draft(design, loaded.problems, file)
 
 
-def _pasted(text: str) -> str:
-    """The rows of a draft; empty if it holds a design."""
-    try:
-        data: Any = json.loads(text)
-    except (ValueError, RecursionError):
-        return ""
-    rows = data.get("pasted") if isinstance(data, dict) else None
-    return rows if isinstance(rows, str) else ""
+def _parts(data: Any) -> tuple[str, set[tuple[str, ...]]]:
+    """The design file of a draft and its missing answers; raises TypeError or KeyError."""
+    if not isinstance(data["file"], str):
+        raise TypeError("no draft")
+    return data["file"], {tuple(map(str, entry)) for entry in data["unanswered"]}
 
 
-def _parts(text: str) -> tuple[str, set[tuple[str, ...]]]:
-    """The design file of a draft and its missing answers; raises ValueError."""
-    try:
-        data: Any = json.loads(text)
-        file = data["file"]
-        unanswered = {tuple(str(part) for part in entry) for entry in data["unanswered"]}
-    except (TypeError, KeyError, RecursionError) as error:
-        raise ValueError("no draft") from error
-    if not isinstance(file, str):
-        raise ValueError("no draft")
-    return file, unanswered
-
-
-def _without_answers(design: Design, unanswered: Iterable[tuple[str, ...]]) -> Design:
-    for place in entity_places(design):
-        for question in questions(place.entity):
-            if question.required and (place.entity, *place.names, question.id) in unanswered:
-                design = answered(design, place, question, None)
-    return design
+def _without_answers(design: Design, unanswered: Collection[tuple[str, ...]]) -> Design:
+    changes = (
+        (place.point(question.id), None)
+        for place in entity_places(design)
+        for question in questions(place.entity)
+        if question.required and (place.entity, *place.names, question.id) in unanswered
+    )
+    return with_changes(design, changes)
 
 
 def name_of(design: Design) -> str:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from dataclasses import replace
 
+from documents.writing.grouping import grouped
 from facts import tiers
 from facts.answer_text import parse_duration
 from facts.dependencies import resolve_dependencies
@@ -17,6 +18,7 @@ from facts.machines import Machine
 from facts.question_bank import NO_LIMIT, Value
 from facts.scalars import MAX_NAME_LENGTH
 from knowledge.estate.blueprint.model import CONTROLLER
+from knowledge.search.changes import edited
 from knowledge.search.proposals.open_points import TWO_PLACES
 from knowledge.text.catalogue import phrase
 from screens.session.dependency_edits import dependency_text, rename_workloads, with_dependencies
@@ -68,8 +70,7 @@ def with_site_protection(design: Design) -> Design:
     """Let the first two tiers survive the loss of the site, unless some tier does."""
     if all(tier.answers.get(tiers.SURVIVE_SITE) != "yes" for tier in design.tiers):
         for tier in design.tiers[:2]:
-            protected = replace(tier, answers={**tier.answers, tiers.SURVIVE_SITE: "yes"})
-            design = tiers.redefine(design, tier, protected)
+            design = tiers.redefine(design, tier, edited(tier, {tiers.SURVIVE_SITE: "yes"}))
     return design
 
 
@@ -99,12 +100,10 @@ def move(design: Design, selected: Collection[Selection], tier: Entity) -> Desig
 
     Raises ValueError if that makes more workloads than a design holds.
     """
-    positions: dict[str, set[int | None]] = {}
-    for name, position in selected:
-        positions.setdefault(name, set()).add(position)
+    positions = grouped(selected)
     names = set()
     for workload in design.workloads:
-        chosen = positions.get(workload.name, set())
+        chosen = set(positions.get(workload.name, ()))
         if None in chosen or 0 < len(chosen) == len(workload.machines):
             names.add(workload.name)
         elif chosen and tiers.tier_of(design, workload) != tier:

@@ -8,7 +8,7 @@ import streamlit as st
 
 from facts.answers import NOT_ASKED
 from facts.question_bank import Value, by_id
-from screens.questionnaire.questionnaire import answers_for, choices_by_question
+from screens.questionnaire.questionnaire import answers_for
 from screens.questionnaire.widgets import Style, question_widget
 from screens.session import state
 from screens.session.design_edits import Place, answers_at
@@ -24,9 +24,7 @@ ADVISED = Style(scope="main")
 
 def field(place: Place, question: str, label: str = "", style: Style = ADVISED) -> None:
     """Show one question, under its full title unless a label is given."""
-    answers = answers_for(place, advised=style.advised)
-    choices = choices_by_question(state.design(), answers, [answers[question]])
-    question_widget(place, answers[question], choices[question], label, style)
+    question_widget(place, answers_for(place, advised=style.advised), question, label, style)
 
 
 def short_field(place: Place, question: str, style: Style = ADVISED) -> None:

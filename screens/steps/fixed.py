@@ -10,11 +10,11 @@ from facts.answers import site_answers
 from facts.question_bank import PROPOSE, by_id
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.open_points import STORAGE, storage_is_open
-from screens.common.summary_text import comma_list
+from knowledge.text.sentences import comma_list
 from screens.questionnaire.questionnaire import choose_place
 from screens.questionnaire.widgets import Style, seed
 from screens.session import selection, state
-from screens.session.design_edits import WHOLE, Place, answered
+from screens.session.design_edits import WHOLE, Place, with_answers
 from screens.steps import host_models
 from screens.steps.fields import ADVISED, checkbox, grid, short_field
 from screens.streamlit_support.language import current, ui_text
@@ -79,7 +79,7 @@ def show_storage(place: Place) -> None:
     labels = {kind: ui_text(f"screens.storage.{kind}") for kind in ("propose", *_kinds(), "local")}
     stated = [kind for kind in _kinds() if site_answers(site).get(STORAGE + kind) == "yes"]
     shown = ",".join(stated) or ("propose" if storage_is_open(site) else "local")
-    labels.setdefault(shown, comma_list(labels[kind] for kind in stated))
+    labels.setdefault(shown, comma_list((labels[kind] for kind in stated), current()))
     key = f"{place.key}\nstorage\n{current()}"
     seed(key, shown)
     st.selectbox(
@@ -101,8 +101,8 @@ def _set_storage(place: Place, key: str) -> None:
     if present := selection.resolve(design, place):
         for kind in _kinds():
             value = None if "propose" in chosen else "yes" if kind in chosen else "no"
-            design = answered(design, present, by_id("site")[STORAGE + kind], value)
+            design = with_answers(design, present, {STORAGE + kind: value})
             if value is None and STORAGE + kind in site_answers(design.site(*present.names)):
                 # its details stay, and would otherwise go on implying it
-                design = answered(design, present, by_id("site")[STORAGE + kind], PROPOSE)
+                design = with_answers(design, present, {STORAGE + kind: PROPOSE})
         state.commit(design)

@@ -16,7 +16,8 @@ from knowledge.estate.blueprint.model import DAILY_CHANGE
 from knowledge.search.cures import MISSED
 from knowledge.search.proposals.open_points import STORAGE, TWO_PLACES, are_to_be_bought
 from knowledge.text.explanation import areas
-from screens.common.summary_text import MAX_NAMED, full_list, place_title
+from knowledge.text.fields import in_words
+from screens.common.summary_text import MAX_NAMED, place_title
 from screens.questionnaire.progress import PendingQuestion, most_valuable
 from screens.questionnaire.questionnaire import answers_for
 from screens.session import selection, state
@@ -49,7 +50,10 @@ def show() -> None:
         if pending.kind == _PURCHASE:
             why = ui_text(f"screens.step.why.{pending.question.id}")
         elif topics:
-            why = ui_text("screens.settle.can-change", decisions=full_list(topics[:MAX_NAMED]))
+            why = ui_text(
+                "screens.settle.can-change",
+                decisions=in_words(topics[:MAX_NAMED], current(), "and"),
+            )
         else:
             why = ui_text("screens.step.needed")
         about.markdown(f"**{place_title(pending.place)}**  \n{small(why)}")

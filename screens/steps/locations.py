@@ -13,15 +13,15 @@ from facts.question_bank import UNKNOWN, Value, by_id
 from knowledge.estate.blueprint.model import DAILY_CHANGE
 from knowledge.search.proposals.open_points import TWO_PLACES
 from screens.questionnaire.questionnaire import choose_place
-from screens.questionnaire.widgets import name_widget
+from screens.questionnaire.widgets import name_widget, remove_button
 from screens.session import selection, state
 from screens.session.design_edits import (
     WHOLE,
     Place,
-    answered,
     answers_at,
     places_of,
     unused_name,
+    with_answers,
     workloads_at,
 )
 from screens.session.tier_edits import has_second_location, with_site_protection
@@ -119,20 +119,13 @@ def _show_site(design: Design, place: Place) -> None:
             ui_text("screens.distant.redundant.how"),
         )
     if len(design.sites) > 1 and not workloads_at(design, *place.names):
-        st.button(
-            ui_text("screens.remove"),
-            key=f"{place.key}\nmain\nremove",
-            icon=":material/delete:",
-            type="tertiary",
-            on_click=selection.remove,
-            args=(place,),
-        )
+        remove_button(place, PLAIN.scope, icon=":material/delete:")
 
 
 def _on_change(place: Place, question: str, entry: bool | str) -> None:
     design, value = state.design(), "yes" if entry in (True, "yes") else "no"
     if present := selection.resolve(design, place):
-        _commit(answered(design, present, by_id("site")[question], value))
+        _commit(with_answers(design, present, {question: value}))
 
 
 def _add_distant_site() -> None:

@@ -11,7 +11,7 @@ from facts.design_builder import MAX_WORKLOADS
 from facts.question_bank import UNKNOWN, by_id
 from knowledge.tables.typical_sizes import COMMON, TYPICAL, has_typical_size
 from screens.inventory import upload
-from screens.questionnaire.widgets import key_of, name_widget, option_labels, seed
+from screens.questionnaire.widgets import key_of, name_widget, option_labels, remove_button, seed
 from screens.session import role_edits, selection, state
 from screens.session.design_edits import Place, is_placeholder
 from screens.session.tier_edits import machine_count
@@ -135,13 +135,7 @@ def _show_row(workload: Entity) -> None:
     ):
         if has_typical_size(workload):
             st.markdown(f":gray-badge[{ui_text('screens.step.typical')}]", width="content")
-        st.button(
-            ui_text("screens.remove"),
-            key=f"{place.key}\nmain\nremove",
-            type="tertiary",
-            on_click=selection.remove,
-            args=(place,),
-        )
+        remove_button(place, CELL.scope)
 
 
 def _show_product(place: Place, workload: Entity) -> None:

@@ -11,8 +11,9 @@ from facts.answer_text import read_scalar, write_scalar
 from facts.design import Design, Entity
 from facts.question_bank import NO_LIMIT, by_id
 from facts.scalars import MAX_NAME_LENGTH, ScalarProblem, check_name
+from knowledge.search.changes import edited
 from screens.common.summary_text import name_list
-from screens.questionnaire.widgets import choices_of, option_labels, seed
+from screens.questionnaire.widgets import USUAL_DURATIONS, option_labels, seed
 from screens.session import state
 from screens.session.design_edits import unused_name
 from screens.session.tier_edits import (
@@ -76,7 +77,7 @@ def show_limits(position: int, group: str) -> None:
         seed(key, shown)
         cell.selectbox(
             ui_text(f"screens.tier.{question.id}"),
-            list(dict.fromkeys((*choices_of(question, {}, ()), shown))),
+            list(dict.fromkeys((*USUAL_DURATIONS, shown))),
             format_func=option_labels(question),
             accept_new_options=True,
             filter_mode="prefix",  # or "1 min" would find "15 min"
@@ -138,7 +139,7 @@ def _on_change(position: int, question: str, key: str) -> None:
         st.session_state[_ERROR] = ui_text("screens.tier.bad-duration", text=escaped(text))
         return
     tier = design.tiers[position]
-    changed = replace(tier, answers={**tier.answers, question: value})
+    changed = edited(tier, {question: value})
     state.commit(tiers.redefine(design, tier, changed))
     if question == tiers.SURVIVE_SITE:
         tier_picker.warn_of_lost_site(tiers.members(design, tier), changed)

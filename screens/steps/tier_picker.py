@@ -8,16 +8,17 @@ from collections.abc import Callable, Iterable, Sequence
 
 import streamlit as st
 
+from documents.writing.grouping import grouped
 from facts import tiers
 from facts.design import Design, Entity, same_name
 from facts.design_builder import MAX_WORKLOADS
 from facts.question_bank import NO_LIMIT
 from facts.visible_text import visible
-from screens.common.summary_text import comma_list
+from knowledge.text.sentences import comma_list
 from screens.session import state
 from screens.session.tier_edits import Selection, is_divisible, machine_count, move
 from screens.streamlit_support.escape_markdown import escaped, small
-from screens.streamlit_support.language import ui_text
+from screens.streamlit_support.language import current, ui_text
 
 _SELECTED, _MESSAGES = "tier-machines", "tier-messages"
 _MAX_NAMES = 30
@@ -134,12 +135,10 @@ def _search(design: Design) -> None:
 
 
 def _parts(design: Design, selected: Iterable[Selection]) -> list[Part]:
-    indexes: dict[str, set[int | None]] = {}
-    for name, index in selected:
-        indexes.setdefault(name, set()).add(index)
+    indexes = grouped(selected)
     parts = []
     for workload in design.workloads:
-        chosen = indexes.get(workload.name, set())
+        chosen = set(indexes.get(workload.name, ()))
         if None in chosen:
             parts.append(_all_machines(workload))
         elif chosen:
@@ -164,7 +163,7 @@ def _sentence(key: str, parts: Sequence[Part]) -> str:
     names = [name for _, names, _ in parts for name in names]
     shown = [*map(escaped, names[:_MAX_NAMES]), *(["…"] if names[_MAX_NAMES:] else [])]
     count = sum(count for _, _, count in parts)
-    return ui_text(key, count=f"{count:,}", names=comma_list(shown))
+    return ui_text(key, count=f"{count:,}", names=comma_list(shown, current()))
 
 
 def _survives(entity: Entity) -> bool:

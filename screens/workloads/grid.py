@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 import streamlit as st
 
 from facts.question_bank import by_id
-from screens.common.summary_text import comma_list
+from knowledge.text.sentences import comma_list
 from screens.session import selection, state
 from screens.session.design_edits import Place
 from screens.streamlit_support.escape_markdown import escaped, small
@@ -109,7 +109,9 @@ def _column_config() -> dict[str, ColumnConfig]:
         question = by_id("workload").get(column)
         explained = ui_text("screens.workloads.answers-name")
         if question is not None:
-            answers = comma_list(map(escaped, accepted_entries(question, language, sites)))
+            answers = comma_list(
+                map(escaped, accepted_entries(question, language, sites)), current()
+            )
             title = escaped(question.title[language])
             explained = ui_text("screens.workloads.answers", title=title, answers=answers)
         configured[column] = st.column_config.TextColumn(

@@ -8,7 +8,8 @@ from documents.writing.markdown import bullets
 from facts.problems import Problem
 from knowledge.text.catalogue import catalogue
 from knowledge.text.explanation import problem_text
-from screens.common.summary_text import comma_list, truncated
+from knowledge.text.sentences import comma_list
+from screens.common.summary_text import truncated
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current, ui_text
 from screens.workloads.cells import heading
@@ -47,4 +48,6 @@ def message_list(lines: Iterable[str]) -> str:
 
 def workload_names(names: Iterable[str]) -> str:
     """The first names in one line, with the number of the rest."""
-    return comma_list(truncated(map(escaped, names), _MAX_LISTED, "screens.workloads.more"))
+    return comma_list(
+        truncated(map(escaped, names), _MAX_LISTED, "screens.workloads.more"), current()
+    )

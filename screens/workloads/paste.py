@@ -5,8 +5,8 @@ from __future__ import annotations
 import streamlit as st
 
 from facts.design import Design
+from knowledge.text.sentences import comma_list
 from screens.common.native_features import require_tables
-from screens.common.summary_text import comma_list
 from screens.inventory import intake
 from screens.session import open_tab, state
 from screens.session.design_edits import is_blank
@@ -135,7 +135,7 @@ def _show_columns_read(pasted: Pasted) -> None:
     """Show how the columns were read, and which are ignored."""
     titles = (escaped(heading(column, current())) for column in _shown_columns(pasted) if column)
     key = "screens.workloads.headings" if pasted.heading else "screens.workloads.no-headings"
-    st.markdown(ui_text(key, columns=comma_list(titles)))
+    st.markdown(ui_text(key, columns=comma_list(titles, current())))
     warnings = [
         ui_text(
             "screens.workloads.unknown-column-near" if near else "screens.workloads.unknown-column",
@@ -213,7 +213,7 @@ def _button_label(pasted: Pasted) -> str:
         )
     if left:
         parts.append(ui_text("screens.workloads.do.leave", count=left))
-    return comma_list(parts)
+    return comma_list(parts, current())
 
 
 def _on_apply() -> None:

@@ -13,12 +13,13 @@ from functools import cache
 
 from facts.design import Design, same_name
 from facts.problems import Problem
-from facts.question_bank import by_id, questions
+from facts.question_bank import by_id
 from facts.scalars import nearest
 from facts.visible_text import folded
-from knowledge.text.catalogue import LANGUAGES, catalogue, phrase
-from screens.workloads.cells import COLUMNS, NAME, cell_text, heading
-from screens.workloads.rows import Reading, Remark, Row, read, rows, site_names
+from knowledge.text.catalogue import LANGUAGES, catalogue
+from screens.session.design_edits import is_placeholder
+from screens.workloads.cells import COLUMNS, NAME, heading
+from screens.workloads.rows import Reading, Remark, Row, read, rows
 
 _SEPARATORS = "\t;,"
 _FORMULA = re.compile(r"'*[=+\-@]")
@@ -78,7 +79,8 @@ def read_text(text: str, design: Design, language: str) -> Pasted:
     header = lines.pop(0) if lines and _is_heading(lines[0].cells) else Line(0, "", ())
     columns = _columns(header.cells) if header.cells else COLUMNS
     unknown, twice = _ignored_headings(header.cells, columns, language)
-    placeholder = _placeholder_name(design)
+    alone = len(design.workloads) == 1 and is_placeholder(design.workloads[0])
+    placeholder = design.workloads[0].name if alone else ""
     base = replace(design, workloads=()) if placeholder else design
     checked = [_checked(line, columns, language) for line in lines]
     changed, outcomes = _apply_lines(checked, columns, base, language)
@@ -87,30 +89,13 @@ def read_text(text: str, design: Design, language: str) -> Pasted:
     return Pasted(changed, columns, outcomes, header.text, unknown, twice, placeholder)
 
 
-def _placeholder_name(design: Design) -> str:
-    """The name of the blank design's workload, if it is still alone and unanswered."""
-    names = [phrase("screens.new-workload", language, number=1) for language in LANGUAGES]
-    if len(design.workloads) == 1 and design.workloads[0].name in names:
-        return design.workloads[0].name if set(design.workloads[0].answers) <= {"site"} else ""
-    return ""
-
-
 def as_csv(design: Design, language: str, *, separator: str = ",") -> str:
     """All workloads with every answer given, as a text that ``read_text`` reads back."""
     given = {path for workload in design.workloads for path in workload.answers}
-    others = [
-        question.id
-        for question in questions("workload")
-        if question.id in given and question.id not in COLUMNS
-    ]
+    others = [path for path in by_id("workload") if path in given and path not in COLUMNS]
     columns = (*COLUMNS, *others)
-    sites = site_names(design)
     table = [[heading(column, language) for column in columns]]
-    for workload in design.workloads:
-        texts = [
-            cell_text(path, workload.answers.get(path), language, sites) for path in columns[1:]
-        ]
-        table.append([workload.name, *texts])
+    table += [[row.origin, *row.cells.values()] for row in rows(design, language, columns[1:])]
     return "".join(separator.join(_quoted(cell) for cell in row) + "\n" for row in table)
 
 
@@ -230,16 +215,11 @@ def _checked(line: Line, columns: Sequence[str], language: str) -> Line:
     beyond = [cell for cell in line.cells[len(columns) :] if cell.strip()]
     if beyond:
         problems.append(Problem("more-cells", line.number, 1, str(len(columns)), beyond[0]))
-    name = _cell(line, columns, NAME).strip()
+    name = dict(zip(columns, line.cells, strict=False)).get(NAME, "").strip()
     if not name:
         path = heading(NAME, language)
         problems.append(Problem("missing-name", line.number, 1, path))
     return replace(line, name=name, problems=tuple(problems))
-
-
-def _cell(line: Line, columns: Sequence[str], column: str) -> str:
-    position = columns.index(column) if column in columns else len(line.cells)
-    return line.cells[position] if position < len(line.cells) else ""
 
 
 def _apply_lines(

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from facts.answer_text import MAX_NAME_LIST
-from facts.answers import NOT_ASKED, Answer, resolve
+from facts.answers import NOT_ASKED, resolve
 from facts.dependencies import QUESTION, resolve_dependencies
 from facts.design import Design, Entity, same_name
 from facts.design_builder import MAX_WORKLOADS
@@ -19,9 +19,10 @@ from facts.question_bank import Value, by_id
 from facts.scalars import ScalarProblem, check_name, several
 from knowledge.text.explanation import answer_text
 from screens.session.dependency_edits import updated_answers, with_dependencies
+from screens.session.design_edits import COPY_SITE
 from screens.workloads.cells import COLUMNS, NAME, cell_text, heading, read_cell
 
-_SITE, _COPY_SITE = "site", "second_copy.site"
+_SITE = "site"
 _EMPTY = ("", *"-－–—―")
 
 
@@ -253,8 +254,7 @@ class _Reader:
             self._read_cell(number, column, row.cells[column], answers)
         self._refuse_copy_at_own_site(number, row, changed, answers, original.answers)
         self._add_remarks(number, changed, answers)
-        in_order = {path: answers[path] for path in self.bank if path in answers}
-        return replace(original, name=name, answers=in_order)
+        return replace(original, name=name, answers=answers)
 
     def _original(self, row: Row) -> Entity:
         """The row's workload before the edit; for a new row an empty one at the only site."""
@@ -282,8 +282,8 @@ class _Reader:
         before: Mapping[str, Value],
     ) -> None:
         """Refuse a copy at the workload's own site, whichever of the two cells was changed."""
-        for column in (_COPY_SITE, _SITE):
-            if column in changed and answers.get(_SITE) == answers.get(_COPY_SITE) is not None:
+        for column in (COPY_SITE, _SITE):
+            if column in changed and answers.get(_SITE) == answers.get(COPY_SITE) is not None:
                 self._refuse(number, column, "copy-at-own-site", row.cells[column])
                 answers.pop(column)
                 answers.update({column: before[column]} if column in before else {})
@@ -294,8 +294,10 @@ class _Reader:
         """Record the answers of a changed row that have no effect."""
         for column, answer in resolve("workload", answers).items():
             given = answers.get(column)
-            kind = _remark_kind(answer)
-            if given is not None and (kind == "set-aside" or (kind and column in changed)):
+            set_aside = answer.set_aside is not None
+            idle = answer.status == NOT_ASKED and column in changed
+            if given is not None and (set_aside or idle):
+                kind = "set-aside" if set_aside else "not-asked"
                 shown = answer_text(self.bank[column], given, self.language)
                 self.remarks.append(Remark(number, column, kind, shown))
 
@@ -311,9 +313,3 @@ class _Reader:
         path = heading(column, self.language)
         problem = Problem(code, number + 1, 1, expected, found, path, nearest)
         self.refused.append(Refusal(number, column, problem))
-
-
-def _remark_kind(answer: Answer) -> str:
-    if answer.set_aside is not None:
-        return "set-aside"
-    return "not-asked" if answer.status == NOT_ASKED else ""

@@ -16,11 +16,11 @@ from facts.design_file import parse
 from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.explanation import problem_text
 from screens.inventory import upload
-from screens.session import draft, draft_format
+from screens.session import draft
 from screens.streamlit_support.escape_markdown import escaped
 from tests.support.bad_input import BAD_INPUT, SOON_READ, BadInput, small
 from tests.support.each import each
-from tests.support.screen_driver import design_of, example, opened
+from tests.support.screen_driver import design_of, example, intact_draft, opened
 
 _SHOWN = 20
 THROUGH_THE_PAGE = (
@@ -107,9 +107,9 @@ def written(file: object, unanswered: object = ()) -> str:
 @each("case", SOON_READ, ids=lambda case: case.name)
 def test_a_draft_with_bad_input_is_no_draft(case: BadInput) -> None:
     text = case.content.decode("utf-8", "replace")
-    assert draft_format.from_text(text) is None
+    assert intact_draft(text) is None
     if parse(text).problems:
-        assert draft_format.from_text(written(text)) is None
+        assert intact_draft(written(text)) is None
 
 
 @pytest.mark.parametrize(
@@ -128,7 +128,7 @@ def test_a_draft_with_bad_input_is_no_draft(case: BadInput) -> None:
     ids=lambda text: repr(text[:20]),
 )
 def test_a_draft_that_is_none_does_no_harm(text: str) -> None:
-    assert draft_format.from_text(text) is None
+    assert intact_draft(text) is None
 
 
 @pytest.mark.parametrize(
@@ -150,7 +150,7 @@ def test_a_draft_that_is_none_does_no_harm(text: str) -> None:
     ids=lambda value: repr(value)[:40],
 )
 def test_a_list_of_missing_answers_takes_away_nothing_but_those(unanswered: object) -> None:
-    result = draft_format.from_text(written(small(), unanswered))
+    result = intact_draft(written(small(), unanswered))
     whole = parse(small()).design
     assert whole is not None
     assert result is not None
@@ -172,7 +172,7 @@ def test_a_list_of_missing_answers_takes_away_nothing_but_those(unanswered: obje
     )
 )
 def test_any_draft_at_all(value: object) -> None:
-    result = draft_format.from_text(json.dumps(value))
+    result = intact_draft(json.dumps(value))
     assert result is None or isinstance(result, Design)
 
 

@@ -22,6 +22,7 @@ from tests.support.screen_driver import (
     asking,
     design_of,
     example,
+    intact_draft,
     key,
     look_at,
     markdown,
@@ -315,4 +316,4 @@ def test_a_required_answer_can_be_taken_back() -> None:
         if splitline.split("**")[1] == "SQL"
     ]
     assert line.rstrip("] ").endswith(": Site")
-    assert draft_format.from_text(draft_format.as_text(design_of(at))) == design_of(at)
+    assert intact_draft(draft_format.as_text(design_of(at))) == design_of(at)

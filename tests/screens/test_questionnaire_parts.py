@@ -64,7 +64,7 @@ def test_the_networks_of_a_site_are_asked_apart(language: str) -> None:
         f"networks.{kind}.plan" for kind in NETWORKS
     ]
     assert not [key for key in keys if key.endswith((".redundancy", ".role", ".metric"))]
-    names = {plain(element.label).strip("*") for element in networks.selectbox}
+    names = {plain(element.label) for element in networks.selectbox}
     for kind in NETWORKS:
         name = phrase(f"network.{kind}", language)
         assert name[:1].upper() + name[1:] in names

@@ -17,6 +17,7 @@ from screens.streamlit_support.escape_markdown import escaped, link, with_code
 from tests.support.screen_driver import (
     EXAMPLES,
     example,
+    intact_draft,
     plain,
 )
 
@@ -68,14 +69,14 @@ def test_a_draft_gives_back_exactly_what_was_answered(language: str) -> None:
     once = design_edits.answered(blank, place, release, UNKNOWN)
     twice = design_edits.answered(once, place, count, 2)
     for design in (once, twice, *(example(path.stem) for path in EXAMPLES)):
-        assert draft_format.from_text(draft_format.as_text(design)) == design
+        assert intact_draft(draft_format.as_text(design)) == design
 
 
 @pytest.mark.parametrize(
     "text", ["", "x", "[]", "{}", '{"file": "x", "unanswered": []}', "[" * 99999]
 )
 def test_a_draft_that_cannot_be_read_is_no_draft(text: str) -> None:
-    assert draft_format.from_text(text) is None
+    assert intact_draft(text) is None
 
 
 def test_what_is_missing_counts_as_unknown_in_a_file() -> None:

@@ -14,6 +14,7 @@ from facts.design import Design
 from facts.design_file import load
 from knowledge.advice import Advice
 from knowledge.search.proposals.variants import recommended
+from screens.session import draft_format
 from screens.session.design_edits import (
     WHOLE,
     Place,
@@ -110,6 +111,12 @@ def design_of(at: AppTest) -> Design:
     found = at.session_state["design"]
     assert isinstance(found, Design)
     return found
+
+
+def intact_draft(text: str) -> Design | None:
+    """The design of a draft that is read without any repair."""
+    draft = draft_format.read(text)
+    return None if draft.problems or draft.file else draft.design
 
 
 def key(language: str, question: str, *place: str) -> str:

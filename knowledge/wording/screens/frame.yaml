@@ -1,6 +1,5 @@
 # Texts around all screens. What is filled in ({...}) is escaped before.
 title: {en: Hyper-V HA design advisor, ja: Hyper-V 高可用性設計アドバイザー}
-list-comma: {en: ", ", ja: "、"}
 tab.overview: {en: Overview, ja: 概要}
 tab.failures: {en: Failures, ja: 障害時の動作}
 tab.advice: {en: Verdicts and reasons, ja: 判定と理由}

@@ -4,7 +4,6 @@ nothing-described: {en: "Add machines under “Questions” to begin.", ja: "「
 waiting: {en: waiting, ja: 回答待ち}
 still-needed: {en: "missing: {questions}", ja: "未回答の必須項目: {questions}"}
 
-names.last: {en: "{names} and {last}", ja: "{names}、{last}"}
 names.more: {en: "{names} and {count} more", ja: "{names}、ほか{count}件"}
 
 # the whole design in one sentence; {hosts} are those of its sites, with their names

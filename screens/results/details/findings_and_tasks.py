@@ -8,16 +8,17 @@ from operator import attrgetter
 
 import streamlit as st
 
+from documents.writing.grouping import grouped
 from knowledge.advice import Assumption, Noted, OpenPoint
 from knowledge.estate.assessment.findings import findings_of, tasks_of
 from knowledge.reasoning.explain.working_order import PHASES, phase_of
 from knowledge.terms import SERIOUS, Severity
 from knowledge.text.explanation import answer_text, areas, noted_name, noted_texts, question_of
+from knowledge.text.sentences import comma_list
 from knowledge.verdicts import FIRM, OPEN
 from screens.common.advice_index import Index, current_index
-from screens.common.grouping import group_by
 from screens.common.reasons import record_list
-from screens.common.summary_text import MAX_NAMED, comma_list, name_list, plural_text, short_list
+from screens.common.summary_text import MAX_NAMED, name_list, plural_text, short_list
 from screens.common.verdict_badge import badge, severity_badge
 from screens.questionnaire import goto_question
 from screens.questionnaire.goto_question import leave_fragment_for_jump
@@ -37,35 +38,35 @@ Group = list[Noted]
 
 def show() -> None:
     """Show the notes on every site and workload that has a recommendation."""
-    _findings_fragment()
-    _show_section("notes-open-questions", _show_open_questions)
-    _tasks_fragment()
-    _assumptions_fragment()
+    _show_fragment("notes-findings", _show_findings)
+    with st.container(key="notes-open-questions", gap="xsmall"):
+        _show_open_questions(current_index())
+    _show_fragment("notes-tasks", _show_tasks)
+    _show_fragment("notes-assumptions", _show_assumptions)
 
 
-def _show_section(key: str, show_content: Callable[[Index], None]) -> None:
+@st.fragment
+def _show_fragment(key: str, show_content: Callable[[Index], None]) -> None:
+    leave_fragment_for_jump()
     with st.container(key=key, gap="xsmall"):
         show_content(current_index())
 
 
 def _groups(index: Index, notes: Iterable[Noted]) -> list[Group]:
     shown = (note for note in notes if (note.subject, note.name) not in index.silent)
-    return list(group_by(shown, lambda note: (note.id, note.severity, note.subject)).values())
-
-
-@st.fragment
-def _findings_fragment() -> None:
-    leave_fragment_for_jump()
-    _show_section("notes-findings", _show_findings)
+    return list(grouped(((note.id, note.severity, note.subject), note) for note in shown).values())
 
 
 def _show_findings(index: Index) -> None:
     groups = _groups(index, findings_of(index.advice))
     counts = Counter(group[0].severity for group in groups)
     summary = comma_list(
-        plural_text(f"screens.findings.{level}", counts[level])
-        for level in SERIOUS
-        if counts[level]
+        (
+            plural_text(f"screens.findings.{level}", counts[level])
+            for level in SERIOUS
+            if counts[level]
+        ),
+        current(),
     )
     st.markdown(
         f"## {ui_text('screens.findings')}\n\n{summary or ui_text('screens.findings.none-grave')}",
@@ -106,7 +107,7 @@ def _show_finding(index: Index, group: Group) -> None:
     """Show the text of a finding, all its subjects if the label omits some, and its reasons."""
     parts = [*_texts(index, group)]
     if len(group) > MAX_NAMED:
-        listed = comma_list(escaped(note.whom) for note in group)
+        listed = comma_list((escaped(note.whom) for note in group), current())
         parts.append(small(ui_text("screens.concerns", names=listed)))
     st.markdown("\n\n".join([*parts, record_list(_record_ids(index, group))]))
     _show_reasons(index, group, "finding")
@@ -144,12 +145,6 @@ def _record_ids(index: Index, group: Group) -> list[str]:
     return list(dict.fromkeys((*cited, *(record for note in group for record in note.records))))
 
 
-@st.fragment
-def _tasks_fragment() -> None:
-    leave_fragment_for_jump()
-    _show_section("notes-tasks", _show_tasks)
-
-
 def _show_tasks(index: Index) -> None:
     """List the tasks needed before ordering; those of the build plan are collapsed."""
     groups = _groups(index, tasks_of(index.advice))
@@ -182,9 +177,10 @@ def _task_line(index: Index, group: Group) -> str:
 
 
 def _show_open_questions(index: Index) -> None:
-    groups = group_by(
-        (point for point in index.advice.open_questions if _is_shown(index, point)),
-        lambda point: (point.entity, point.question),
+    groups = grouped(
+        ((point.entity, point.question), point)
+        for point in index.advice.open_questions
+        if _is_shown(index, point)
     )
     if groups:
         st.markdown(f"## {ui_text('screens.open-questions')}", anchors=False)
@@ -209,11 +205,6 @@ def _is_shown(index: Index, point: OpenPoint | Assumption) -> bool:
     return (point.entity, point.name) not in index.silent
 
 
-@st.fragment
-def _assumptions_fragment() -> None:
-    _show_section("notes-assumptions", _show_assumptions)
-
-
 def _show_assumptions(index: Index) -> None:
     assumed = [point for point in index.advice.assumptions if _is_shown(index, point)]
     if not assumed:
@@ -226,7 +217,7 @@ def _show_assumptions(index: Index) -> None:
 
 def _assumption_lines(index: Index, assumed: Iterable[Assumption]) -> Iterator[str]:
     key = attrgetter("entity", "question", "value", "set_aside")
-    for points in group_by(assumed, key).values():
+    for points in grouped((key(point), point) for point in assumed).values():
         first = points[0]
         question = question_of(first.entity, first.question)
         value = escaped(answer_text(question, first.value, current()))

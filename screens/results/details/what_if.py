@@ -8,18 +8,17 @@ from functools import partial
 
 import streamlit as st
 
+from documents.writing.grouping import grouped
 from facts.question_bank import CHANGES, Value
 from knowledge.advice import DecisionTaken, Option
 from knowledge.search.what_if.analysis import inquiries
 from knowledge.search.what_if.search import GOOD, Lift, SearchResult
 from knowledge.text.catalogue import listed
 from knowledge.text.search.changes import answered_words, change_words, effort_words
-from knowledge.text.sentences import capitalised
+from knowledge.text.sentences import capitalised, comma_list
 from knowledge.verdicts import VERDICTS
 from screens.common.advice_index import Index
-from screens.common.grouping import group_by
 from screens.common.search_progress import showing_progress
-from screens.common.summary_text import comma_list
 from screens.results.apply_changes import apply, key_of_changes
 from screens.streamlit_support.escape_markdown import escaped, small
 from screens.streamlit_support.language import current, ui_text
@@ -82,7 +81,9 @@ class _Ways:
 
     def show(self, lifts: Iterable[Lift]) -> None:
         """Show the ways grouped by the effort they take."""
-        for kinds, group in group_by(lifts, lambda lift: tuple(dict.fromkeys(lift.effort))).items():
+        for kinds, group in grouped(
+            (tuple(dict.fromkeys(lift.effort)), lift) for lift in lifts
+        ).items():
             efforts = [effort_words(CHANGES[effort], current()) for effort in kinds]
             heading = listed(efforts, current(), "inquiry.efforts.and", "rule_words.list.next")
             st.markdown(f"**{escaped(capitalised(heading))}**")
@@ -94,7 +95,7 @@ class _Ways:
         with st.container(horizontal=True, wrap=False, vertical_alignment="center", gap="small"):
             st.markdown(_lines(self._describe(lift, lift.values)), width="stretch")
             points = "\n".join(str(point) for point in sorted(lift.points))
-            exactly = escaped(comma_list(self._describe(lift)))
+            exactly = escaped(comma_list(self._describe(lift), current()))
             st.button(
                 ui_text("screens.inquiry.apply"),
                 key=f"{self.key}\n{self.decision.id}\n{self.option}\n{points}",

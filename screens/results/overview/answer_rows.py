@@ -7,6 +7,7 @@ from dataclasses import replace
 from html import escape
 from math import inf
 
+from documents.writing.grouping import grouped
 from facts.design import Design
 from facts.prices import Kind
 from facts.question_bank import by_id
@@ -23,9 +24,9 @@ from knowledge.text.estate.assessment import achieved_text, reason_text, require
 from knowledge.text.estate.order import quantity, summary
 from knowledge.text.estate.outline import hosts_text, storage_text
 from knowledge.text.explanation import duration_text, option_label
-from screens.common.grouping import group_by
+from knowledge.text.sentences import comma_list
 from screens.common.status import status_badge
-from screens.common.summary_text import comma_list, name_list, plural_text
+from screens.common.summary_text import name_list, plural_text
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current, ui_text
 
@@ -93,9 +94,7 @@ def cluster_name(assessment: Assessment, cluster: Cluster) -> str:
 
 
 def _lines_by_text(texts: Iterable[tuple[str, str]]) -> list[str]:
-    names: dict[str, list[str]] = {}
-    for name, text in texts:
-        names.setdefault(text, []).append(name)
+    names = grouped((text, name) for name, text in texts)
     return [f"**{_short_names(group)}**: {text}" for text, group in names.items()]
 
 
@@ -111,7 +110,7 @@ def _short_names(names: Sequence[str], typical: Sequence[str] = ()) -> str:
 
 
 def _joined(parts: Iterable[str]) -> str:
-    return escaped(comma_list(filter(None, parts)))
+    return escaped(comma_list(filter(None, parts), current()))
 
 
 def _storage(cluster: Cluster) -> str:
@@ -210,9 +209,7 @@ def _protection(blueprint: Blueprint, workload: Workload) -> str:
 
 def _recovery(design: Design, assessment: Assessment, event: Event) -> list[str]:
     """The worst case for each tier, or for each group of workloads with the same outcome."""
-    by_workload = group_by(
-        (row for row in assessment.rows if row.event is event), lambda row: row.workload
-    )
+    by_workload = grouped((row.workload, row) for row in assessment.rows if row.event is event)
     shared = [row for row in by_workload.pop("", ()) if row.status is not Status.MET]
     if not by_workload:
         blueprint = assessment.blueprint
