@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from functools import partial
+from typing import Any
 
 import streamlit as st
 
@@ -35,17 +36,19 @@ def _hearing_sheet(language: str, design: Design | None) -> bytes:
     return hearing_workbook(language, design)
 
 
-def file_button(verb: str, make: Callable[[], bytes], *, primary: bool = False) -> None:
-    """Show the download button of a handover file; ``make`` runs when it is clicked."""
+def file_button(verb: str, make: Callable[[], bytes], **options: Any) -> None:
+    """Show the download button of a handover file."""
+    label, file = capitalised(ui_text(f"handover.file.{verb}")), FILES[verb]
+    download_button(label, make, file.name, file.media_type, f"download-{verb}", **options)
+
+
+def download_button(
+    label: str, make: Callable[[], bytes], ending: str, mime: str, key: str, **options: Any
+) -> None:
+    """Show the download of a file that is named after the project; ``make`` runs on the click."""
+    name, options = f"{file_stem(state.design())}.{ending}", {"width": "stretch", **options}
     st.download_button(
-        capitalised(ui_text(f"handover.file.{verb}")),
-        make,
-        file_name=f"{file_stem(state.design())}.{FILES[verb].name}",
-        mime=FILES[verb].media_type,
-        key=f"download-{verb}",
-        on_click="ignore",
-        type="primary" if primary else "secondary",
-        width="stretch",
+        label, make, file_name=name, mime=mime, key=key, on_click="ignore", **options
     )
 
 

@@ -22,11 +22,6 @@ _UNITS = {UNITS[name.lower()]: name for name in ("MB", "GB", "TB")}
 
 def show(table: TablePreview) -> None:
     """Ask which column holds what; names suffice, and so do processors and memory."""
-    with st.container(key="inventory-columns", gap="small"):
-        _show_form(table)
-
-
-def _show_form(table: TablePreview) -> None:
     with st.container(horizontal=True, horizontal_alignment="distribute"):
         st.markdown("## " + ui_text("screens.columns.title"), width="content")
         with st.container(horizontal=True, width="content"):

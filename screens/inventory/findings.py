@@ -14,6 +14,7 @@ from documents.summaries.inventory_summary import (
     question_text,
     tiers_text,
 )
+from documents.writing.markdown import bullets
 from facts.inventory.columns.assignments import ADD, IGNORE
 from facts.inventory.customer_tiers import offered
 from facts.inventory.records import ColumnQuestion, ListedMachine, TablePreview
@@ -35,7 +36,7 @@ def show_doubts(review: Review) -> None:
     for table, question in asked[:_MAX_QUESTIONS]:
         _show_question(table, question)
     if lines := [*doubt_lines(review.inventory, current(), with_off=review.with_off)]:
-        st.warning("\n".join(f"- {escaped(line)}" for line in lines))
+        st.warning(bullets(map(escaped, lines)))
 
 
 def _show_question(table: TablePreview, question: ColumnQuestion) -> None:

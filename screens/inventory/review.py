@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
 
+from documents.writing.grouping import grouped
 from facts.design import Design
 from facts.inventory.customer_tiers import with_tiers
 from facts.inventory.records import Inventory
@@ -91,9 +91,7 @@ def reread(review: Review, inventory: Inventory) -> Review:
 
 def groups(review: Review) -> Iterator[Group]:
     """The machines by product, proposed products first; rejected ones stay listed."""
-    assigned: defaultdict[str, list[int]] = defaultdict(list)
-    for position, product in review.assigned.items():
-        assigned[product].append(position)
+    assigned = grouped((product, position) for position, product in review.assigned.items())
     for group in review.proposed:
         refused = group.product in review.refused
         others = () if refused and group.product in assigned else group.places
@@ -109,19 +107,12 @@ def groups(review: Review) -> Iterator[Group]:
 
 def without_product(review: Review) -> dict[str, tuple[int, ...]]:
     """The machines without a product; names that differ only in a number are grouped."""
-    known = {
-        position
-        for group in review.proposed
-        if group.product not in review.refused
-        for position in group.places
-    }
-    unnamed = set(range(len(review.inventory.machines))) - known - set(review.assigned)
-    by_stem: defaultdict[str, list[int]] = defaultdict(list)
-    for position in _imported(review, unnamed):
-        by_stem[_DIGITS.sub("…", review.inventory.machines[position].name, count=1)].append(
-            position
-        )
     machines = review.inventory.machines
+    known = {position for group in groups(review) if group.ticked for position in group.places}
+    unnamed = _imported(review, set(range(len(machines))) - known - set(review.assigned))
+    by_stem = grouped(
+        (_DIGITS.sub("…", machines[position].name, count=1), position) for position in unnamed
+    )
     return {
         machines[places[0]].name if len(places) == 1 else stem: tuple(places)
         for stem, places in by_stem.items()

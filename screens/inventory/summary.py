@@ -40,7 +40,7 @@ def show(pending: Intake) -> None:
     st.markdown(small(comma_list(map(escaped, names), current())))
     if review.inventory.machines:
         lines = taken_lines(review.inventory, current(), with_off=review.with_off)
-        st.markdown("\n".join(f"- {escaped(line)}" for line in lines))
+        st.markdown(bullets(map(escaped, lines)))
     if review.off:
         label = ui_text("screens.inventory.with-off", count=review.off)
         switch(st.toggle, label, _OFF, review.with_off, _on_toggle_off)

@@ -17,7 +17,7 @@ from documents.json_text import json_text
 from documents.report import report
 from facts.design_file import write
 from knowledge.advice import Advice
-from screens.common.file_buttons import file_button, file_stem
+from screens.common.file_buttons import download_button, file_button
 from screens.common.native_features import require_word
 from screens.results import filled_parameters
 from screens.results.details.sensitivity import show_all_checks
@@ -45,7 +45,7 @@ def show() -> None:
         st.markdown("## " + ui_text("screens.files.people"))
         for verb in _FOR_PEOPLE:
             if verb != "word" or require_word():
-                _handover_button(verb, advice, primary=verb == _FOR_PEOPLE[0])
+                _handover_button(verb, advice)
         if renderer() == "none":
             st.warning(ui_text("native.drawings"))
     with later.container(key="files-later", gap="xsmall"):
@@ -59,8 +59,7 @@ def show() -> None:
         st.markdown(small(ui_text("screens.sheet-explained")))
     with tools.container(key="files-tools", gap="xsmall"):
         st.markdown("## " + ui_text("screens.files.tools"))
-        report_text = partial(_report, advice, language)
-        _download_button("report", f"{language}.md", "text/markdown", report_text, explained=False)
+        report_button("report")
         for verb in _FOR_ENGINEERS:
             _handover_button(verb, advice)
         filled_parameters.show(advice)
@@ -76,41 +75,33 @@ def show() -> None:
     if preview.open:
         # the copy button inside the box lets the keyboard reach and scroll it
         with preview.container(height=_PREVIEW_HEIGHT):
-            st.code(report_text(), language=None, wrap_lines=True)
+            st.code(_report(advice, language), language=None, wrap_lines=True)
 
 
-def rationale_button() -> None:
+def report_button(name: str) -> None:
     """Show the download of the report as Markdown."""
     report_text = partial(_report, state.advice(), current())
-    _download_button("rationale", f"{current()}.md", "text/markdown", report_text, explained=False)
+    _download_button(name, f"{current()}.md", "text/markdown", report_text, explained=False)
 
 
 def _report(advice: Advice, language: str) -> str:
     return advice.once(f"screen report {language}", lambda: report(advice, language))
 
 
-def _handover_button(verb: str, advice: Advice, *, primary: bool = False) -> None:
-    make = partial(
-        make_file, verb, advice, current(), parameters=filled_parameters.uploaded(advice)
-    )
-    file_button(verb, make, primary=primary)
+def _handover_button(verb: str, advice: Advice) -> None:
+    values = filled_parameters.uploaded(advice)
+    make = partial(make_file, verb, advice, current(), parameters=values)
+    file_button(verb, make, type="primary" if verb == _FOR_PEOPLE[0] else "secondary")
 
 
 def _download_button(
     name: str, extension: str, mime: str, make: Callable[[], str | bytes], *, explained: bool = True
 ) -> None:
     """Show a button that generates a file when clicked, with a line on its purpose."""
+    label, key = ui_text(f"screens.download.{name}"), f"download-{name}"
+    kind = "primary" if name == "rationale" else "secondary"
     with st.container(gap=None):
-        st.download_button(
-            ui_text(f"screens.download.{name}"),
-            partial(_as_bytes, make),
-            file_name=f"{file_stem(state.design())}.{extension}",
-            mime=mime,
-            key=f"download-{name}",
-            type="primary" if name == "rationale" else "secondary",
-            on_click="ignore",
-            width="stretch",
-        )
+        download_button(label, partial(_as_bytes, make), extension, mime, key, type=kind)
         if explained:
             st.markdown(small(ui_text(f"screens.{name}-explained")))
 

@@ -6,7 +6,7 @@ import streamlit as st
 
 from documents.handover.build.parameters import NOTHING, Parameters
 from documents.handover.parameters.reading import parameters
-from documents.writing.markdown import visible
+from documents.writing.markdown import bullets, visible
 from knowledge.advice import Advice
 from screens.inventory.upload import MAX_MB
 from screens.streamlit_support.escape_markdown import escaped
@@ -46,7 +46,7 @@ def show(advice: Advice) -> None:
     # Outside the box: a later change of the design can leave values unused.
     if values.problems:
         report = st.warning if values.readable else st.error
-        report("\n".join(f"- {escaped(problem)}" for problem in values.problems))
+        report(bullets(map(escaped, values.problems)))
 
 
 def _on_upload() -> None:

@@ -16,7 +16,7 @@ from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.licensing.windows import EDITIONS
 from knowledge.text.estate.order import SiteOrder, closing_notes, site_orders, total_text
-from screens.common.file_buttons import file_stem
+from screens.common.file_buttons import download_button
 from screens.inventory.upload import MAX_MB
 from screens.session import state
 from screens.session.design_edits import Place
@@ -47,34 +47,33 @@ def _show_actions(advice: Advice, orders: list[SiteOrder]) -> None:
     language, assessment = current(), assessment_of(advice)
     if total := total_text(assessment.order, advice.design.prices, language):
         st.markdown(escaped(total))
-    st.download_button(
+    download_button(
         ui_text("order.screen.download"),
         partial(make_file, "order", advice, language),
-        file_name=f"{file_stem(advice.design)}.{FILES['order'].name}",
-        mime=FILES["order"].media_type,
-        key="order-workbook",
-        on_click="ignore",
+        FILES["order"].name,
+        FILES["order"].media_type,
+        "order-workbook",
         icon=":material/download:",
         type="primary",
-        width="stretch",
     )
     basis = details(ui_text("order.screen.basis"), "order-basis")
     if basis.open:
         with basis:
             for order in orders:
-                _show_calculation(order)
+                show_calculation(order, f"{order.site}: ")
+                # The questionnaire asks for the edition only where a rule depends on it.
+                for site in state.design().sites:
+                    if site.name == order.site:
+                        _show_edition(site)
             st.markdown(small(escaped(" ".join(closing_notes(language)))))
     _show_prices(advice)
 
 
-def _show_calculation(order: SiteOrder) -> None:
+def show_calculation(order: SiteOrder, prefix: str = "") -> None:
+    """Show how the quantities of a site were worked out; ``prefix`` leads each title."""
     for title, sentences in order.explanations:
         steps = bullets(escaped(sentence.text) for sentence in sentences)
-        st.markdown(f"**{escaped(f'{order.site}: {title}')}**\n\n{steps}")
-    # The questionnaire asks for the edition only where a rule depends on it.
-    for site in state.design().sites:
-        if site.name == order.site:
-            _show_edition(site)
+        st.markdown(f"**{escaped(prefix + title)}**\n\n{steps}")
 
 
 def _show_edition(site: Entity) -> None:

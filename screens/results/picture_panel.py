@@ -15,10 +15,11 @@ from diagrams.dot import as_dot
 from diagrams.rendering import lacks_glyphs
 from diagrams.views import network_pages
 from documents import native
+from documents.writing.markdown import bullets
 from facts.visible_text import visible
 from knowledge.estate.capacity.failures import Failure
 from knowledge.text.estate.failures import failure_text
-from screens.common.file_buttons import file_stem
+from screens.common.file_buttons import download_button
 from screens.results import drawings
 from screens.results.drawings import Drawing
 from screens.session import state
@@ -107,19 +108,13 @@ def _show_buttons(drawing: Drawing) -> None:
         _download_button(drawing, "dot", drawing.dot.encode, "text/vnd.graphviz")
     text = popover(ui_text("screens.picture.text"), "picture-text")
     if text.open:
-        text.markdown("\n".join(f"- {escaped(line)}" for line in drawing.words.splitlines()))
+        text.markdown(bullets(map(escaped, drawing.words.splitlines())))
 
 
 def _download_button(drawing: Drawing, kind: str, data: Callable[[], bytes], mime: str) -> None:
-    st.download_button(
-        kind.upper(),
-        data,
-        file_name=f"{file_stem(state.design())}.{drawing.stem}.{current()}.{kind}",
-        mime=mime,
-        key=f"download-{kind}",
-        icon=":material/download:",
-        on_click="ignore",
-    )
+    ending, key = f"{drawing.stem}.{current()}.{kind}", f"download-{kind}"
+    icon = ":material/download:"
+    download_button(kind.upper(), data, ending, mime, key, icon=icon, width="content")
 
 
 def _show_framed(drawing: Drawing) -> None:

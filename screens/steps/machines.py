@@ -16,8 +16,8 @@ from screens.session import role_edits, selection, state
 from screens.session.design_edits import Place, is_placeholder
 from screens.session.tier_edits import machine_count
 from screens.steps.fields import CELL, field
+from screens.streamlit_support.controlled import keep_choice
 from screens.streamlit_support.escape_markdown import escaped, small
-from screens.streamlit_support.kept_choice import keep_choice
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
 from screens.workloads import paste

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 import streamlit as st
@@ -33,3 +33,14 @@ def choice(
     """Like ``switch`` for a list, radio buttons or pills; ``labels`` names the options."""
     options |= {"options": list(labels), "format_func": labels.__getitem__}
     return switch(widget, label, key, value, on_change, **options)
+
+
+def keep_choice(key: str, offered: Sequence[str]) -> None:
+    """Restore a widget's selection if it is still offered, else select the first option.
+
+    Streamlit forgets a widget during a visit to another screen. Call it before the widget is built.
+    """
+    chosen = st.session_state.get(key, st.session_state.get(f"{key}-kept"))
+    st.session_state[key] = st.session_state[f"{key}-kept"] = (
+        chosen if chosen in offered else offered[0]
+    )

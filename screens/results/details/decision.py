@@ -15,7 +15,7 @@ from knowledge.text.explanation import decision_label, option_label
 from screens.common.advice_index import Index
 from screens.common.verdict_badge import badge, outcome_badge, verdict_badge
 from screens.results.apply_changes import show_applied
-from screens.results.details.option_row import has_lost, option_line, ordered_options
+from screens.results.details.option_row import option_line, ordered_options
 from screens.results.details.what_if import show_changes
 from screens.results.details.why_tree import WhyTree
 from screens.session import open_tab
@@ -70,7 +70,7 @@ def show_collapsed(index: Index, decision: DecisionTaken) -> None:
     if decision.provisional:
         line += f" ({ui_text('screens.mark.provisional')})"
     for option in decision.options:
-        if option.wished and option.id != built and has_lost(decision, option):
+        if option.wished and option.id not in (built, *decision.racing):
             key = "screens.plan-lost" if DECISIONS[topic].planned else "screens.wish-lost"
             mark = badge(ui_text(key), "orange")
             line += f" {mark} {escaped(option_label(topic, option.id, language))}"
@@ -120,7 +120,7 @@ def show_option(index: Index, decision: DecisionTaken, option: Option) -> None:
 
 def _is_minor(decision: DecisionTaken, option: Option) -> bool:
     """Whether an option is too unimportant for a line of its own."""
-    if not has_lost(decision, option) or option.wished:
+    if option.id in decision.racing or option.wished:
         return False
     if len(decision.options) >= _MANY_OPTIONS:
         return option.verdict not in (Verdict.RECOMMENDED, Verdict.SUITABLE, Verdict.UNDETERMINED)

@@ -28,8 +28,8 @@ from screens.common.status import coloured_fates
 from screens.common.summary_text import name_list
 from screens.common.verdict_badge import badge
 from screens.results import picture_panel
+from screens.streamlit_support.controlled import keep_choice
 from screens.streamlit_support.escape_markdown import escaped, small
-from screens.streamlit_support.kept_choice import keep_choice
 from screens.streamlit_support.language import current, ui_text
 
 _SITE, _FAILURE = "failure-site", "failure-what"

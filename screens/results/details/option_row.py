@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from knowledge.advice import DecisionTaken, Option
+from knowledge.advice import Advice, DecisionTaken, Option
 from knowledge.decisions import DECISIONS
-from knowledge.reasoning.explain.overridden import override_of
+from knowledge.reasoning.explain.rejected_options import lost
 from knowledge.text.explanation import option_label
 from knowledge.verdicts import FIRM
 from screens.common.advice_index import Index
@@ -15,6 +15,7 @@ from screens.streamlit_support.language import current, ui_text
 
 LAYERS = ("guest_layer", "host_layer")
 """The decisions on the two halves of the ``pair`` decision."""
+_DEFEATS = {"overridden": "overridden", "wished": "wish", "planned": "wish"}
 
 
 def ordered_options(decision: DecisionTaken) -> list[Option]:
@@ -37,37 +38,22 @@ def option_line(index: Index, decision: DecisionTaken, option: Option) -> str:
         planned = DECISIONS[decision.topic].planned
         marks.append(f"({ui_text('screens.mark.planned' if planned else 'screens.mark.wished')})")
     text = " ".join(marks)
-    why = _why_lost(index, decision, option)
+    why = _why_lost(index.advice, decision, option)
     return f"{text} \u2013 {why}" if why else text
 
 
-def _why_lost(index: Index, decision: DecisionTaken, option: Option) -> str:
+def _why_lost(advice: Advice, decision: DecisionTaken, option: Option) -> str:
     """Why an option lost, in one sentence; empty if it has not."""
-    leading = decision.leading
-    if not has_lost(decision, option):
+    if option.id in decision.racing:
         return ""
-    against = objection_summary(index.advice, option)
-    if against or not leading:
+    if against := objection_summary(advice, option):
         return against
-    first = decision.option(leading)
-    if override_of(index.advice, decision):
-        return ui_text("screens.short.overridden")
-    if _merit_count(index, first) > _merit_count(index, option):
-        shared = {index.advice.reasons[key].guidance for key in option.merits}
-        merits = [index.advice.reasons[key] for key in first.merits]
+    defeat = lost(advice, decision, option.id)
+    if defeat is None or not defeat.to:
+        return ""
+    merits = [advice.reasons[key] for key in decision.option(defeat.to).merits]
+    if defeat.criterion == "merits" and merits:
+        shared = {advice.reasons[key].guidance for key in option.merits}
         best = min(merits, key=lambda merit: (merit.guidance in shared, merit.status != FIRM))
         return ui_text("screens.short.fewer-merits", why=reason_summary(best))
-    return ui_text(
-        "screens.short.wish" if first.wished and not option.wished else "screens.short.order"
-    )
-
-
-def _merit_count(index: Index, option: Option) -> int:
-    # as in the choice itself, merits that cite the same records count once
-    merits = (index.advice.reasons[key] for key in option.merits)
-    return len({merit.guidance for merit in merits if merit.status == FIRM})
-
-
-def has_lost(decision: DecisionTaken, option: Option) -> bool:
-    """Whether an option is neither leading nor able to overtake the leading one."""
-    return option.id not in decision.racing
+    return ui_text(f"screens.short.{_DEFEATS.get(defeat.criterion, 'order')}")

@@ -38,7 +38,7 @@ def show() -> Callable[[], None] | None:
         return None
     with st.container(key="result", gap="xsmall"):
         with st.container(key="result-rationale", width="content"):
-            downloads.rationale_button()
+            downloads.report_button("rationale")
         with st.container(key="result-cure", gap="xsmall"):
             since.show_line()
             cure.show_applied(assessment_of(index.advice))

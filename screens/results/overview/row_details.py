@@ -7,7 +7,6 @@ from math import inf
 
 import streamlit as st
 
-from documents.writing.markdown import bullets
 from facts import tiers
 from facts.visible_text import columns
 from knowledge.estate.assessment.evaluate import Assessment, assessment_of
@@ -29,6 +28,7 @@ from screens.common.status import status_badge
 from screens.common.summary_text import name_list, truncated
 from screens.questionnaire.questionnaire import choose_place
 from screens.results.details.decision import show_decision
+from screens.results.order import show_calculation
 from screens.results.overview import answer_rows, row_reasons
 from screens.session import open_tab
 from screens.session.design_edits import Place
@@ -135,7 +135,8 @@ def _show_explanation(index: Index, name: str, place: Place) -> None:
     if name == "databases":
         st.markdown(row_reasons.of_workload(index.advice, subject))
     elif name == "order":
-        _show_calculation(assessment, subject)
+        orders = site_orders(assessment, current())
+        show_calculation(next(order for order in orders if order.site == subject))
     elif name == "load":
         for cluster in assessment.blueprint.clusters_at(subject):
             st.markdown(f"**{escaped(answer_rows.cluster_name(assessment, cluster))}**")
@@ -144,13 +145,6 @@ def _show_explanation(index: Index, name: str, place: Place) -> None:
             _show_reasons(assessment, (row for row in rows if row.measure in RESOURCES))
     else:
         st.markdown(row_reasons.of_site(index.advice, subject, _TOPICS[name]))
-
-
-def _show_calculation(assessment: Assessment, site: str) -> None:
-    order = next(order for order in site_orders(assessment, current()) if order.site == site)
-    for title, sentences in order.explanations:
-        steps = bullets(escaped(sentence.text) for sentence in sentences)
-        st.markdown(f"**{escaped(title)}**\n\n{steps}")
 
 
 def _show_fields(index: Index, name: str, place: Place) -> None:
