@@ -18,7 +18,7 @@ from facts.question_bank import by_id
 from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES, catalogue, phrase
-from screens.results import downloads
+from screens.common.file_buttons import file_stem
 from screens.session import undo
 from screens.session.design_edits import WHOLE, Place, answered, blank, renamed
 from screens.session.open_design import EXAMPLES as OFFERED
@@ -222,7 +222,7 @@ def test_what_is_downloaded(language: str, monkeypatch: pytest.MonkeyPatch) -> N
 )
 def test_the_project_gives_the_name_of_a_file(project: str, stem: str) -> None:
     design = answered(blank("en"), WHOLE, by_id("design")["project"], project)
-    assert downloads.file_stem(design) == stem
+    assert file_stem(design) == stem
 
 
 def test_the_title_of_the_page_tells_nothing_of_the_design(
