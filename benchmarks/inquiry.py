@@ -32,8 +32,8 @@ from benchmarks.figures import Figure
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import Point, changeable, changed
+from knowledge.search.trials import Trials
 from knowledge.search.what_if.analysis import inquiries
-from knowledge.search.what_if.evaluation import Trials
 from knowledge.search.what_if.open_questions import open_questions
 from knowledge.search.what_if.question_ranking import ranked
 from knowledge.search.what_if.search import GOOD, SearchResult, WhatIf

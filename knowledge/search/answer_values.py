@@ -22,10 +22,24 @@ _LONGEST = 365 * 86_400
 def values_of(entity: str, question_id: str) -> tuple[Value, ...]:
     """The values that rules can tell apart: each threshold, its neighbours, the range's ends."""
     question = by_id(entity)[question_id]
-    fields = fields_of(question)
-    return values_around(
-        question, {bound for name in fields for bound in _thresholds().get(name, ())}
-    )
+    return values_around(question, {n for test in _tests_of(question) for n in bounds_in(test)})
+
+
+def representative(question: Question, value: Value) -> Value:
+    """The first value that leads to the same verdicts: only rules read a duration."""
+    return _alike_durations(question.entity, question.id).get(value, value)
+
+
+@cache
+def _alike_durations(entity: str, question_id: str) -> Mapping[Value, Value]:
+    question = by_id(entity)[question_id]
+    if question.kind != "duration":
+        return {}
+    first: dict[tuple[bool, ...], Value] = {}
+    return {
+        value: first.setdefault(tuple(test.holds(value) for test in _tests_of(question)), value)
+        for value in values_of(entity, question_id)
+    }
 
 
 def values_around(question: Question, bounds: Iterable[int]) -> tuple[Value, ...]:
@@ -45,15 +59,19 @@ def fields_of(question: Question) -> tuple[str, ...]:
     return _CARRIED_BY.get(question.id, (question.field,))
 
 
+def _tests_of(question: Question) -> list[Predicate]:
+    """Every condition of a rule on the answer to a question."""
+    return [test for field in fields_of(question) for test in _tests().get(field, ())]
+
+
 @cache
-def _thresholds() -> Mapping[str, frozenset[int]]:
-    """Every number that some rule compares a field with."""
-    result: dict[str, set[int]] = {}
+def _tests() -> Mapping[str, list[Predicate]]:
+    tests: dict[str, list[Predicate]] = {}
     for reasoner in reasoners().values():
         for conditions in reasoner.conditions.values():
             for field, test in conditions.items():
-                result.setdefault(field, set()).update(bounds_in(test))
-    return {field: frozenset(numbers) for field, numbers in result.items()}
+                tests.setdefault(field, []).append(test)
+    return tests
 
 
 def bounds_in(test: Predicate) -> Iterator[int]:

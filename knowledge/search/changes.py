@@ -1,4 +1,4 @@
-"""Changes to the answers of a design: what every search varies, applies and tries."""
+"""Changes to the answers of a design: what every search varies."""
 
 from __future__ import annotations
 
@@ -11,7 +11,6 @@ from facts.answers import Answer, resolve
 from facts.design import Design, Entity, Link
 from facts.question_bank import Question, Value, by_id, questions
 from knowledge.advice import Advice
-from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.resolved_answers import answers_of
 from knowledge.search.answer_values import values_of
 
@@ -39,6 +38,11 @@ class Point:
     def label(self) -> str:
         """The owner's name as open questions and assumptions give it."""
         return " - ".join(self.names)
+
+    @property
+    def key(self) -> tuple[str, str, str]:
+        """Entity, name and question, as open questions and assumptions give them."""
+        return self.entity, self.label, self.question
 
     @property
     def values(self) -> tuple[Value, ...]:
@@ -91,11 +95,6 @@ def changed(design: Design, changes: Iterable[tuple[Point, Value | None]]) -> De
     )
 
 
-def advice_after(advice: Advice, changes: Iterable[Change]) -> Advice:
-    """The advice on the changed design; only what the changes touch is worked out again."""
-    return advise(changed(advice.design, changes), advice.as_of, advice)
-
-
 def owners(design: Design) -> Iterator[Owner]:
     """Everything that has answers, sorted by name; every two sites have a link."""
     sites = sorted(site.name for site in design.sites)
@@ -131,3 +130,9 @@ def answers_in(advice: Advice, entity: str, names: tuple[str, ...]) -> Mapping[s
 def answer_at(advice: Advice, point: Point) -> Answer:
     """The resolved answer at a point, with its status."""
     return answers_in(advice, point.entity, point.names)[point.question]
+
+
+def fitting_words(advice: Advice, point: Point) -> tuple[str, ...]:
+    """The choices at a point that fit the other answers."""
+    answers = answers_in(advice, point.entity, point.names)
+    return point.asks.exact_choices({name: answer.value for name, answer in answers.items()})

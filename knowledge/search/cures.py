@@ -2,29 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterable, Iterator
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from functools import partial
 from heapq import heappop, heappush
 from itertools import count
 from math import ceil, inf
 
-from facts.design import Design
 from knowledge.advice import Advice
 from knowledge.estate.assessment.denials import is_denied
 from knowledge.estate.assessment.evaluate import Assessment, assessment_of
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.planning.workloads import limit_question
 from knowledge.reasoning.advisor import advise
-from knowledge.search.changes import Change, Point, advice_after, answer_at
+from knowledge.search.changes import Change, Point, answer_at
 from knowledge.search.remedies import Changes, is_shortage, remedies
+from knowledge.search.trials import MISSED, advice_after, excerpt, is_small, worse_than
 from knowledge.tables.worthwhile_answers import is_ruled_out
 
 MAX_TRIALS = 10
 """Changed designs that are assessed for one row."""
-MAX_WHOLE_WORKLOADS, MAX_WHOLE_MACHINES = 20, 300
-"""Beyond either, a remedy is tried on the workload and its providers alone."""
-MISSED = (Status.NOT_MET, Status.AT_RISK)
 _MINUTE_S, _HOUR_S = 60, 3600
 _EFFORT = {
     **dict.fromkeys(("offsite.backup", "offsite.azure"), 6),
@@ -62,34 +59,13 @@ def waits_for_refusal(advice: Advice, row: Row) -> bool:
     return refused and bool(row.chain) and not is_shortage(row) and not is_small(advice)
 
 
-def is_small(advice: Advice) -> bool:
-    """Whether there is time to try changes on the whole design."""
-    workloads = assessment_of(advice).blueprint.workloads.values()
-    machines = sum(len(workload.machines) for workload in workloads)
-    return len(workloads) <= MAX_WHOLE_WORKLOADS and machines <= MAX_WHOLE_MACHINES
-
-
-def worse_than(rows: Iterable[Row], key: Callable[[Row], Hashable]) -> Callable[[Row], bool]:
-    """A test of whether a row is worse than all of ``rows`` with its key; none counts as met."""
-    ranks: dict[Hashable, int] = {}
-    for row in rows:
-        ranks[key(row)] = min(row.status.rank, ranks.get(key(row), row.status.rank))
-    return lambda row: row.status.rank < ranks.get(key(row), Status.MET.rank)
-
-
 def _cure(advice: Advice, row: Row) -> Cure | None:
-    changes = next(_untried(advice, row), None)
     if waits_for_refusal(advice, row):
         return None
+    changes = next(_untried(advice, row), None)
     if changes and is_small(advice):
         changes = _search(advice, row)
-    elif (
-        changes
-        and row.chain
-        and not is_shortage(row)
-        and all(point.question != "replica_mbps" for point in changes)
-    ):
-        # the remedy for a shortage or a limit is arithmetic, and stands without a trial
+    elif changes and _needs_trial(row, changes):
         changes = _search(advise(excerpt(advice, row.workload), advice.as_of, advice), row)
     if changes:
         return Cure(tuple(changes.items()))
@@ -100,14 +76,10 @@ def _cure(advice: Advice, row: Row) -> Cure | None:
     return None
 
 
-def excerpt(advice: Advice, workload: str) -> Design:
-    """The design reduced to one workload and its providers."""
-    blueprint, needed = assessment_of(advice).blueprint, {workload}
-    for name in reversed(list(blueprint.workloads)):
-        if name in needed:
-            needed.update(*(dependency.providers for dependency in blueprint.dependencies[name]))
-    kept = tuple(workload for workload in advice.design.workloads if workload.name in needed)
-    return replace(advice.design, workloads=kept)
+def _needs_trial(row: Row, changes: Changes) -> bool:
+    """The remedy for a shortage or a limit is arithmetic, and stands without a trial."""
+    widens_line = any(point.question == "replica_mbps" for point in changes)
+    return bool(row.chain) and not is_shortage(row) and not widens_line
 
 
 def _untried(advice: Advice, row: Row) -> Iterator[Changes]:

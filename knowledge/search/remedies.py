@@ -11,7 +11,7 @@ from facts.question_bank import Value, by_id
 from facts.releases import HOST_RELEASES, is_release, order
 from knowledge.decisions import BACKUP_RESTORE, RESTARTING
 from knowledge.estate.assessment.evaluate import Assessment
-from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.assessment.offsite import throughput_needed
 from knowledge.estate.assessment.support import CANNOT_START
 from knowledge.estate.blueprint.model import (
@@ -28,6 +28,7 @@ from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.estate.planning.offsite import AGE, BANDWIDTH, HOUR_S, THROUGHPUT
 from knowledge.guidance import guidance
 from knowledge.search.changes import Point
+from knowledge.search.trials import MISSED
 from knowledge.tables.storage_space import GIB
 
 Changes = dict[Point, Value]
@@ -163,8 +164,7 @@ def _room(assessment: Assessment, workload: Workload, *, line: bool) -> Iterator
     changes: Changes = {}
     for row in assessment.rows:
         own = row.workload == workload.name and row.reason in CANNOT_START and not line
-        missed = row.status in (Status.NOT_MET, Status.AT_RISK)
-        if missed and row.cluster in clusters and (own or row.measure in measures):
+        if row.status in MISSED and row.cluster in clusters and (own or row.measure in measures):
             for key, value in next(remedies(assessment, row), {}).items():
                 changes[key] = _larger(value, changes.get(key, value))
     if changes:

@@ -13,7 +13,7 @@ from contextlib import contextmanager
 import streamlit as st
 from streamlit.delta_generator import DeltaGenerator
 
-from knowledge.search.what_if.evaluation import Progress
+from knowledge.search.trials import Progress
 from screens.streamlit_support import scheduler
 from screens.streamlit_support.escape_markdown import small
 from screens.streamlit_support.language import ui_text

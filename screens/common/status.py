@@ -9,7 +9,7 @@ from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Status, worst
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.capacity.failures import BY_HAND, CUT_OFF, DOWN, OPEN, OWN_COPY, Failure, Fate
-from knowledge.search.cures import MISSED
+from knowledge.search.trials import MISSED
 from knowledge.text.estate.assessment import (
     achieved_text,
     required_text,

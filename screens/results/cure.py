@@ -15,8 +15,9 @@ from knowledge.estate.assessment.as_found import IN_DOUBT
 from knowledge.estate.assessment.evaluate import Assessment, assessment_of
 from knowledge.estate.assessment.model import Row, Status, worst
 from knowledge.estate.blueprint.model import DAILY_CHANGE
-from knowledge.search.cures import MISSED, Cure, cure_of
+from knowledge.search.cures import Cure, cure_of
 from knowledge.search.proposals.variants import adopted, recommended
+from knowledge.search.trials import MISSED
 from knowledge.text.estate.assessment import cure_groups, cure_text, reason_text
 from screens.common.advice_index import Index
 from screens.common.status import status_badge

@@ -14,7 +14,7 @@ from knowledge.estate.assessment.evaluate import Assessment, assessment_of
 from knowledge.estate.assessment.grouping import group_rows
 from knowledge.estate.assessment.model import Row
 from knowledge.guidance import guidance
-from knowledge.search.cures import MISSED
+from knowledge.search.trials import MISSED
 from knowledge.text.estate.assessment import (
     COLUMNS,
     TableRow,

@@ -13,8 +13,8 @@ from facts.question_bank import by_id
 from facts.tiers import OBJECTIVES
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.model import DAILY_CHANGE
-from knowledge.search.cures import MISSED
 from knowledge.search.proposals.open_points import STORAGE, TWO_PLACES, are_to_be_bought
+from knowledge.search.trials import MISSED
 from knowledge.text.explanation import areas
 from knowledge.text.fields import in_words
 from screens.common.summary_text import MAX_NAMED, place_title

@@ -8,7 +8,7 @@ from knowledge.decisions import DECISIONS
 from knowledge.reasoning.advisor import advise
 from knowledge.rules import Stage
 from knowledge.search.changes import points_of
-from knowledge.search.what_if.evaluation import Trials
+from knowledge.search.trials import Trials
 
 EXAMPLE = Path(__file__).parents[2] / "examples" / "reference-design-2022.yaml"
 AS_OF = "2026-11-22"

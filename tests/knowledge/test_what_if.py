@@ -21,8 +21,8 @@ from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.rule_base import reasoners
 from knowledge.search.answer_values import values_around, values_of
 from knowledge.search.changes import Change, Point, answer_at, changeable, changed, points_of
+from knowledge.search.trials import Trials
 from knowledge.search.what_if.analysis import Inquiries, inquiries
-from knowledge.search.what_if.evaluation import Trials
 from knowledge.search.what_if.search import ALWAYS, GOOD, SearchResult, WhatIf
 from knowledge.search.what_if.sensitivity import Flip, flips
 from knowledge.verdicts import VERDICTS

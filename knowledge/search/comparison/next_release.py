@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from facts.design import Design, Entity
 from facts.releases import HOST_RELEASES
 from knowledge.advice import Advice, Noted
-from knowledge.search.changes import Point, advice_after, at_site, changed
+from knowledge.search.changes import Point, at_site, changed
+from knowledge.search.trials import advice_after
 
 _ON_THE_WAY = ("upgrade_", "in_place_")
 """Prefixes of the fields that describe a move to another release."""

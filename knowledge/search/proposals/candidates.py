@@ -52,6 +52,11 @@ class Candidate:
     lean: frozenset[str] = frozenset()
     branches: frozenset[str] = frozenset()
 
+    @property
+    def name(self) -> str:
+        """The id of its pattern; empty if it has none."""
+        return self.pattern.id if self.pattern else ""
+
 
 def prepared(design: Design, as_of: str) -> Design:
     """The design with what is proposed on any platform: releases, copies, implied deployments."""

@@ -22,6 +22,7 @@ from knowledge.estate.capacity.limits import CLUSTER
 from knowledge.estate.planning.guest_groups import supports
 from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure, guidance
+from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals import hosts_to_buy
 from knowledge.search.proposals.candidates import BRANCH, SMALL_ESTATE
 from knowledge.search.proposals.open_points import (
@@ -30,7 +31,6 @@ from knowledge.search.proposals.open_points import (
     answers_with_proposals,
     are_to_be_bought,
     is_open,
-    proposed_for,
     workloads_at,
 )
 from knowledge.search.proposals.shared_disks import shared_disks
@@ -38,36 +38,47 @@ from knowledge.search.proposals.shared_disks import shared_disks
 _ALONE = "two-hosts-alone-have-no-other-server"
 _RDMA = "s2d-rdma-from-4-servers"
 _LOCAL_ACCOUNT = "share-with-a-local-account-from-2019"
+_STEPS = "advices before sizing"
 RECORDS = (_ALONE, BRANCH, *hosts_to_buy.RECORDS)
 """Records that the proposals rest on, besides those of the patterns."""
 
 
-def completed(advice: Advice, design: Design) -> Proposed:
-    """All that is proposed for a design: besides its pattern also sizes, disks and the witness.
+def completed(
+    design: Design, as_of: str, before: Advice | None, *, sized: bool, like: Advice | None = None
+) -> Advice:
+    """The advice on a design with these proposals added; without host sizes unless ``sized``.
 
-    ``advice`` may be about another pattern of the same design.
+    ``before`` only saves work. So does ``like``, an advice with the same machines on other hosts.
     """
-    sizes = {}
-    for site in design.sites:
-        minimum = proposed_for(design, "site", site.name).get(
-            "host_count", figure(CLUSTER, "hosts")
-        )
-        sizes[site.name] = hosts_to_buy.fitted(advice, design, site, int(minimum))
-    return _proposed(advice, design, sizes)
+    # Proposed answers change every workload of a site, so a step starts from the earlier
+    # advice that had the same ones, if there is one.
+    earlier = [*(before.worked_out(_STEPS) or ()), before] if before else []
+    steps: list[Advice] = []
+
+    def step(basis: Advice | None, *, sized: bool = False) -> Advice:
+        proposed = _proposed(basis, design, sized=sized)
+        if not steps or steps[-1].design.proposed != proposed:
+            alike = (advice for advice in earlier if advice.design.proposed == proposed)
+            start = next(alike, steps[-1] if steps else before)
+            steps.append(advise(replace(design, proposed=proposed), as_of, start))
+        return steps[-1]
+
+    advice = step(like, sized=sized) if like else step(step(None))
+    if sized:
+        advice = step(advice, sized=True)
+        advice.once(_STEPS, lambda: steps[:-1])
+    return advice
 
 
-def unsized(advice: Advice | None, design: Design) -> Proposed:
-    """All proposals except host sizes; without an advice, also without shared disks."""
-    return _proposed(advice, design, {})
-
-
-def _proposed(
-    advice: Advice | None, design: Design, sizes: Mapping[str, Mapping[str, Value]]
-) -> Proposed:
+def _proposed(advice: Advice | None, design: Design, *, sized: bool) -> Proposed:
+    """All that is proposed for a design; sizes and shared disks follow from an advice."""
     proposed: Proposed = {name: dict(answers) for name, answers in design.proposed.items()}
     for site in design.sites:
         name = f"site:{site.name}"
-        answers = {**proposed.get(name, {}), **sizes.get(site.name, {})}
+        answers = proposed.get(name, {})
+        if advice and sized:
+            fewest = int(answers.get("host_count", figure(CLUSTER, "hosts")))
+            answers.update(hosts_to_buy.fitted(advice, design, site, fewest))
         known = {**site.answers, **answers}
         if plan := read_plan(str(known.get(QUESTION, ""))):
             answers.pop("host_count", None)

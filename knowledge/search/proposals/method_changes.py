@@ -1,4 +1,4 @@
-"""The answers that change when a workload is to be protected by another method."""
+"""The design in which a workload is protected by another method: its answers and proposals."""
 
 from __future__ import annotations
 
@@ -6,21 +6,40 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
 from itertools import count
 
-from facts.dependencies import QUESTION, join_names, resolve_dependencies
+from facts import cluster_plan, dependencies
+from facts.cluster_plan import FIGURES, read_plan, write_plan
+from facts.dependencies import join_names, resolve_dependencies
 from facts.design import Design, Entity, same_name
+from facts.overrides import Override
 from facts.question_bank import UNKNOWN, Value
 from facts.scalars import MAX_NAME_LENGTH
+from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE, RESTARTING, SITE_RECOVERY
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Event, Workload
+from knowledge.estate.capacity.limits import CLUSTER
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.workloads import MEASURED
-from knowledge.search.changes import at_site, changed, edited
+from knowledge.guidance import figure
+from knowledge.search.changes import Change, Point, at_site, changed, edited
+from knowledge.search.proposals.candidates import STANDALONE, prepared, with_pattern_at
+from knowledge.search.proposals.completion import completed
 from knowledge.search.proposals.deployments import (
     DEPLOYMENT,
     deployments_for,
     deployments_with_own_copy,
     support_by_deployment,
 )
-from knowledge.search.proposals.protection import WITH_OWN_DATA, are_unrelated
+from knowledge.search.proposals.open_points import (
+    STORAGE,
+    Proposed,
+    proposed_for,
+    storage_is_open,
+    with_proposed,
+)
+from knowledge.search.proposals.protection import WITH_OWN_DATA, are_unrelated, needed_protection
+from knowledge.search.proposals.search import VOLUME_COPIES
 from knowledge.search.proposals.site_loss import SURVIVE, TARGET
 
 HOST_CLUSTER = "host-cluster"
@@ -33,6 +52,7 @@ _GUEST_WISH, _HOST_WISH, _COPY_WISH = (
 _OFFSITE_ANSWERS = {SITE_RECOVERY: "offsite.azure", BACKUP_RESTORE: "offsite.backup"}
 _OF_A_DEPLOYMENT = (DEPLOYMENT, "wishes.guest_storage", "guest_witness", "second_copy.instances")
 _OF_A_REPLICA = ("wishes.replica_interval", "wishes.replica_authentication")
+_SIZES = set(FIGURES.values()) - {"host_count"}
 Edits = dict[str, Value | None]
 """Answers by question; None takes one back."""
 
@@ -57,13 +77,15 @@ def with_method(
     method: str,
     new_site: str,
     *,
-    sample: bool = False,
+    trial: bool = False,
 ) -> MethodDesign:
     """Prefer a method, and take back the answers that belong to the one that it replaces.
 
     ``blueprint`` is that of the design. A copy that has nowhere to go gets a recovery site called
-    ``new_site``. Unrelated servers that each get a partner become workloads of their own; of
-    many, a ``sample`` keeps only the largest.
+    ``new_site``. Unrelated servers that each get a partner become workloads of their own.
+
+    A ``trial`` keeps only the largest of many such servers, and builds the method even if it
+    misses a requirement, to learn by how much.
     """
     design, workload = replace(design, proposed={}), blueprint.workloads[name]
     entity = design.workload(name)
@@ -77,15 +99,25 @@ def with_method(
     # a time that was measured belongs to the method that it replaces
     protected = edited(design.workload(name), edits | {MEASURED[event]: None})
     kept = tuple(override for override in entity.overrides if override.decision not in decisions)
-    protected = replace(protected, overrides=kept)
+    protected = replace(protected, overrides=(*kept, *_forcing(event, method)) if trial else kept)
     partners = method == "application" or (event is Event.HOST and method == "guest-cluster")
     standalone = protected.answers.get(DEPLOYMENT, "standalone") == "standalone"
     divide = partners and standalone and not workload.group and are_unrelated(protected)
     parts = tuple(_single_servers(design, protected)) if divide else (protected,)
-    if sample and len(parts) > MAX_SERVERS_TRIED:
+    if trial and len(parts) > MAX_SERVERS_TRIED:
         largest = replace(max(parts, key=_size), name=name)
         return MethodDesign(_replaced(design, name, (largest,)), (name,), len(parts) - 1)
     return MethodDesign(_replaced(design, name, parts), tuple(part.name for part in parts))
+
+
+def _forcing(event: Event, method: str) -> list[Override]:
+    if event is Event.SITE:
+        options = {"second_copy": method}
+    elif method == HYPER_V_REPLICA:
+        options = {"second_copy": method, "guest_layer": "nothing", "host_layer": "nothing"}
+    else:
+        options = {"guest_layer": "nothing" if method == HOST_CLUSTER else method}
+    return [Override(topic, option, "", "") for topic, option in options.items()]
 
 
 def _size(server: Entity) -> list[tuple[float, float]]:
@@ -153,13 +185,13 @@ def _surviving_the_site(
             design = changed(design, at_site(home.name, {question: "yes"}))
     elif method != STRETCHED:
         design, target = _with_target(design, blueprint, workload, new_site)
-    edits: dict[str, Edits] = {}
+    changes: list[Change] = []
     for needed in _with_providers(blueprint, workload):
-        edits[needed.name] = {} if _survives(needed) else {SURVIVE: "yes"}
+        if not _survives(needed):
+            changes.append((Point("workload", (needed.name,), SURVIVE), "yes"))
         if target and not (needed.copy and needed.copy.remote):
-            edits[needed.name][TARGET] = target
-    workloads = (edited(entity, edits.get(entity.name, {})) for entity in design.workloads)
-    return replace(design, workloads=tuple(workloads))
+            changes.append((Point("workload", (needed.name,), TARGET), target))
+    return changed(design, changes)
 
 
 def _survives(workload: Workload) -> bool:
@@ -238,7 +270,67 @@ def _replaced(design: Design, name: str, parts: tuple[Entity, ...]) -> Design:
             workloads += parts
         elif name in (needed := providers.get(workload.name, [])):
             names = [other for other in needed if other != name] + [part.name for part in parts]
-            workloads.append(edited(workload, {QUESTION: join_names(names)}))
+            workloads.append(edited(workload, {dependencies.QUESTION: join_names(names)}))
         else:
             workloads.append(workload)
     return replace(design, workloads=tuple(workloads))
+
+
+def advice_keeping_proposals(design: Design, before: Advice, names: Collection[str]) -> Advice:
+    """The advice on a design that differs from an advised one in the workloads of some names.
+
+    All other proposals are kept. Hosts that are still to be sized get no size: they would be sized
+    anew, so they have room for whatever is added.
+    """
+    design = _with_present_proposals(prepared(design, before.as_of), before, names)
+
+    def judge(protection: Proposed) -> Advice:
+        return completed(with_proposed(design, protection), before.as_of, before, sized=False)
+
+    advice = judge({})
+    missing = {row.workload for row in assessment_of(advice).rows if row.status is not Status.MET}
+    groups = {name for name in names if blueprint_of(advice).workloads[name].group}
+    if groups & missing and (layouts := needed_protection(advice, judge, groups)):
+        return judge(layouts)
+    return advice
+
+
+def _with_present_proposals(design: Design, before: Advice, names: Collection[str]) -> Design:
+    new_sites = frozenset(site.name for site in design.sites[len(before.design.sites) :])
+    design = with_pattern_at(design, new_sites, STANDALONE)
+    kept = {f"site:{site.name}": _unsized(before.design, site.name) for site in before.design.sites}
+    for workload in design.workloads:
+        if workload.name not in names:
+            kept[f"workload:{workload.name}"] = dict(
+                proposed_for(before.design, "workload", workload.name)
+            )
+    design = with_proposed(design, kept)
+    for name in names:
+        design = _with_storage_for_copy(design, before, name)
+    return design
+
+
+def _unsized(design: Design, site: str) -> dict[str, Value]:
+    proposed = proposed_for(design, "site", site)
+    answers = {question: proposed[question] for question in proposed if question not in _SIZES}
+    if plan := read_plan(str(answers.get(cluster_plan.QUESTION, ""))):
+        answers[cluster_plan.QUESTION] = write_plan(
+            cluster.with_figures({"hosts": cluster.hosts}) for cluster in plan
+        )
+    return answers
+
+
+def _with_storage_for_copy(design: Design, before: Advice, name: str) -> Design:
+    """Copies of a cluster's volumes need a cluster on like storage at the other site."""
+    answers = {**proposed_for(design, "workload", name), **design.workload(name).answers}
+    home = blueprint_of(before).clusters_at(str(answers["site"]))[0]
+    target = str(answers.get("second_copy.site", "none"))
+    if answers.get("wishes.second_copy") not in VOLUME_COPIES or target == "none":
+        return design
+    if not (home.clustered and storage_is_open(design.site(target))):
+        return design
+    there = proposed_for(design, "site", target)
+    hosts = max(int(there.get("host_count", 0)), figure(CLUSTER, "hosts"))
+    storage = {key: "no" for key in there if key.startswith(STORAGE)}
+    storage[STORAGE + home.storage.kind] = "yes"
+    return with_proposed(design, {f"site:{target}": {**storage, "host_count": hosts}})

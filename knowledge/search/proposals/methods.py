@@ -10,7 +10,6 @@ from math import inf
 
 from facts.design import Design
 from facts.design_builder import MAX_WORKLOADS
-from facts.overrides import Override
 from knowledge.advice import Advice, Reason
 from knowledge.decisions import DECISIONS, RESTARTING, pair
 from knowledge.estate.assessment.evaluate import Assessment, assessment_of
@@ -18,7 +17,6 @@ from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Event, Workload
 from knowledge.estate.capacity.failures import Span
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.cures import MISSED, excerpt, is_small, worse_than
 from knowledge.search.proposals.deployments import (
     BALANCERS,
     deployments_for,
@@ -29,12 +27,13 @@ from knowledge.search.proposals.method_changes import (
     HOST_CLUSTER,
     STRETCHED,
     MethodDesign,
+    advice_keeping_proposals,
     with_method,
 )
 from knowledge.search.proposals.ranking import requirement_key
 from knowledge.search.proposals.search import REFUSED
-from knowledge.search.proposals.trial import advice_keeping_proposals
 from knowledge.search.proposals.variants import adopted, recommended
+from knowledge.search.trials import MISSED, excerpt, is_small, worse_than
 from knowledge.terms import BARRING, ReasonStatus, Verdict
 from knowledge.verdicts import VERDICTS
 
@@ -198,7 +197,7 @@ class MethodTable:
     def design_with(self, method: Method) -> Design:
         """The answers that make a method the chosen one, with the figures that its row shows."""
         advice = self.advice
-        change = self._change(advice, method.event, method.id)
+        change = self._change(advice, method.event, method.id, trial=False)
         fresh = recommended(change.design, advice.as_of, advice)
         figures = _figures(assessment_of(fresh), change.names, method.event)
         if tuple(row.achieved for row in figures) == method.figures:
@@ -214,11 +213,9 @@ class MethodTable:
             replace(excerpt(self.advice, self.name), proposed={}), self.advice, ()
         )
 
-    def _change(
-        self, base: Advice, event: Event, method: str, *, sample: bool = False
-    ) -> MethodDesign:
+    def _change(self, base: Advice, event: Event, method: str, *, trial: bool) -> MethodDesign:
         blueprint, site = blueprint_of(base), self._new_site
-        return with_method(base.design, blueprint, self.name, event, method, site, sample=sample)
+        return with_method(base.design, blueprint, self.name, event, method, site, trial=trial)
 
     def _judge(self, event: Event, method: str) -> Method:
         if method == chosen_method(self.workload, event):
@@ -230,8 +227,8 @@ class MethodTable:
         if objection and self._nothing_would_lift(event, method, objection):
             verdict = _level(objection)
             return Method(event, method, verdict, False, self.advice, choices, objection)
-        change = self._change(self._base, event, method, sample=True)
-        trial = self._build(self._base, _forced(change, event, method), method)
+        change = self._change(self._base, event, method, trial=True)
+        trial = self._build(self._base, change, method)
         judged = self._assessed(trial, change, event, method, chosen=False)
         return replace(judged, need=self._need(event)) if judged.holds else judged
 
@@ -318,22 +315,6 @@ class MethodTable:
             servers=servers,
             sampled=bool(change.left_out),
         )
-
-
-def _forced(change: MethodDesign, event: Event, method: str) -> MethodDesign:
-    """The design with the method built even if it misses a requirement, to learn by how much."""
-    options = {"second_copy": method} if event is Event.SITE or method == HYPER_V_REPLICA else {}
-    if event is Event.HOST:
-        options["guest_layer"] = "nothing" if options or method == HOST_CLUSTER else method
-        options |= {"host_layer": "nothing"} if method == HYPER_V_REPLICA else {}
-    overrides = tuple(Override(topic, option, "", "") for topic, option in options.items())
-    workloads = (
-        replace(entity, overrides=entity.overrides + overrides)
-        if entity.name in change.names
-        else entity
-        for entity in change.design.workloads
-    )
-    return replace(change, design=replace(change.design, workloads=tuple(workloads)))
 
 
 def _choices(advice: Advice, name: str, event: Event, method: str) -> tuple[Choice, ...]:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Iterator
+from dataclasses import replace
 from math import inf
 
 from facts.design import Design, Entity
@@ -16,48 +16,41 @@ from knowledge.estate.assessment.offsite import azure_lines, deadlines, throughp
 from knowledge.estate.blueprint.model import Blueprint, Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import AGE, BANDWIDTH, HOUR_S, LEAD_TIME, THROUGHPUT
-from knowledge.search.changes import Change, advice_after, at_site, changed
+from knowledge.search.changes import Change, at_site, changed
 from knowledge.search.proposals.open_points import (
     TWO_PLACES,
     is_open,
     proposed_for,
     storage_is_open,
 )
+from knowledge.search.trials import advice_after
 
 SECOND_BUILDING, ONE_CAMPUS = "second-building", "one-campus"
 MAX_OTHER_MISSES = 20
 _DAY_HOURS = 24
-_CAMPUS = {TWO_PLACES: "yes", "places.round_trip": "up-to-1"}
+_CAMPUS: dict[str, Value] = {TWO_PLACES: "yes", "places.round_trip": "up-to-1"}
 _OF_ANY_SITE = ("role", "host_release")
+_BySite = dict[str, dict[str, Value]]
 
 
-@dataclass(frozen=True)
-class Offer:
-    """A design with the answers that the user would give by confirming the ``condition``."""
+def offers(design: Design, best: Advice) -> Iterator[tuple[str, Design]]:
+    """What is worth offering beside the best design that the answers allow.
 
-    condition: str
-    design: Design
-
-
-def offers(design: Design, best: Advice) -> Iterator[Offer]:
-    """What is worth offering beside the best design that the answers allow."""
+    Each offer is a condition, and the design with the answers that confirming it would give.
+    """
     if merged := _as_one_campus(design, best):
-        yield Offer(ONE_CAMPUS, merged)
+        yield ONE_CAMPUS, merged
     exposed = _without_second_place(best)
     if not exposed or _misses_more_besides(best, exposed):
         return
     homes = {str(design.workload(name).answers["site"]) for name in exposed}
-    yield from _backup(design, best, homes)
-    yield from _azure(design, best, homes)
-    campuses = {
-        site.name: _CAMPUS
-        for site in map(design.site, homes)
-        if storage_is_open(site) and TWO_PLACES not in site.answers
-    }
-    yield from _offer(SECOND_BUILDING, design, campuses)
+    ways = {BACKUP_RESTORE: _backup, SITE_RECOVERY: _azure, SECOND_BUILDING: _second_building}
+    for condition, answers in ways.items():
+        if changes := _additions(design, answers(best, homes)):
+            yield condition, changed(design, changes)
 
 
-def _additions(design: Design, answers: Mapping[str, Mapping[str, Value]]) -> list[Change]:
+def _additions(design: Design, answers: _BySite) -> list[Change]:
     """The changes that give answers by site, except where the design has one already."""
     return [
         (point, value)
@@ -67,34 +60,35 @@ def _additions(design: Design, answers: Mapping[str, Mapping[str, Value]]) -> li
     ]
 
 
-def _offer(
-    condition: str, design: Design, answers: Mapping[str, Mapping[str, Value]]
-) -> Iterator[Offer]:
-    if changes := _additions(design, answers):
-        yield Offer(condition, changed(design, changes))
-
-
 def _trial(best: Advice, homes: set[str], question: str) -> Blueprint:
     changes = _additions(best.design, {site: {question: "yes"} for site in homes})
     return blueprint_of(advice_after(best, changes))
 
 
-def _azure(design: Design, best: Advice, homes: set[str]) -> Iterator[Offer]:
-    answers: dict[str, dict[str, Value]] = {}
-    for line in azure_lines(_trial(best, homes, "offsite.azure")):
-        answers[line.source] = {"offsite.azure": "yes", **_in_range(BANDWIDTH, line.line_needed)}
-    yield from _offer(SITE_RECOVERY, design, answers)
+def _second_building(best: Advice, homes: set[str]) -> _BySite:
+    return {
+        site.name: _CAMPUS
+        for site in map(best.design.site, homes)
+        if storage_is_open(site) and TWO_PLACES not in site.answers
+    }
 
 
-def _backup(design: Design, best: Advice, homes: set[str]) -> Iterator[Offer]:
+def _azure(best: Advice, homes: set[str]) -> _BySite:
+    return {
+        line.source: {"offsite.azure": "yes", **_in_range(BANDWIDTH, line.line_needed)}
+        for line in azure_lines(_trial(best, homes, "offsite.azure"))
+    }
+
+
+def _backup(best: Advice, homes: set[str]) -> _BySite:
     """A backup with the figures that the requirements ask of it, where there is time for one."""
     due = deadlines(blueprint_of(best))
     workloads = blueprint_of(best).workloads.values()
     soonest = min(due[workload.name] for workload in workloads if workload.site in homes)
     if soonest < _DAY_HOURS * HOUR_S:
-        return
+        return {}
     trial = _trial(best, homes, "offsite.backup")
-    answers: dict[str, dict[str, Value]] = {}
+    answers: _BySite = {}
     for site in homes:
         needs = (
             need
@@ -108,7 +102,7 @@ def _backup(design: Design, best: Advice, homes: set[str]) -> Iterator[Offer]:
             lead = int(soonest) // HOUR_S // 2  # half for finding hosts, half for the restore
             answers[site] |= _in_range(LEAD_TIME, lead)
             answers[site] |= _in_range(THROUGHPUT, throughput_needed(trial, site, lead * HOUR_S))
-    yield from _offer(BACKUP_RESTORE, design, answers)
+    return answers
 
 
 def _in_range(question: str, value: int | None) -> dict[str, Value]:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Protocol, TypeVar
+from typing import TypeVar
 
 from knowledge.advice import Advice
 from knowledge.decisions import RESTARTING
@@ -22,26 +22,14 @@ from knowledge.search.proposals.candidates import (
     is_recovery_site,
     pattern_at,
 )
-from knowledge.search.proposals.open_points import (
-    storage_is_open,
-)
+from knowledge.search.proposals.open_points import storage_is_open
 from knowledge.tables.design_patterns import design_patterns
 from knowledge.terms import ReasonStatus, Severity
 
 Measures = Mapping[str, float | None]
 """Less is better. A measure that one of the variants lacks is not compared."""
 _OPEN_QUESTIONS = "open questions"
-
-
-class Measured(Protocol):
-    """Anything that can be ranked."""
-
-    @property
-    def measures(self) -> Measures:
-        """Its measures by their names."""
-
-
-_M = TypeVar("_M", bound=Measured)
+_T = TypeVar("_T")
 
 
 @dataclass(frozen=True)
@@ -115,28 +103,27 @@ def shortfall(advice: Advice) -> tuple[int, int, int]:
     return _overruled(whole), _missed(whole), _at_risk(whole)
 
 
-def ranked(variants: Iterable[_M]) -> list[_M]:
-    """The variants, the best one first; equal ones keep their order."""
-    result = list(variants)
-    if len(result) > 1:
-        names = [
-            preference.measure
-            for preference in PREFERENCES
-            if all(variant.measures[preference.measure] is not None for variant in result)
-        ]
-        result.sort(key=lambda variant: [variant.measures[name] for name in names])
-    return result
+def ranked(variants: Sequence[_T], measures: Callable[[_T], Measures]) -> list[_T]:
+    """The variants, the best one first; equal ones keep their order. One alone is not measured."""
+    if len(variants) < 2:
+        return list(variants)
+    names = [
+        preference.measure
+        for preference in PREFERENCES
+        if all(measures(variant)[preference.measure] is not None for variant in variants)
+    ]
+    return sorted(variants, key=lambda variant: [measures(variant)[name] for name in names])
 
 
-def standing(first: Measured, second: Measured) -> Standing | None:
+def standing(first: Measures, second: Measures) -> Standing | None:
     """Why the first variant ranks before the second; None if it does not."""
     for preference in PREFERENCES:
-        left, right = first.measures[preference.measure], second.measures[preference.measure]
+        left, right = first[preference.measure], second[preference.measure]
         if left is not None and right is not None and left != right:
             doubts = (
                 ["unknown", _OPEN_QUESTIONS] if preference.measure == "warnings" else ["unknown"]
             )
-            in_doubt = any(variant.measures[name] for variant in (first, second) for name in doubts)
+            in_doubt = any(first[name] or second[name] for name in doubts)
             return Standing(preference, not in_doubt) if left < right else None
     return None
 

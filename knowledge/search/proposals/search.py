@@ -8,14 +8,13 @@ from dataclasses import replace
 from facts.design import Design
 from knowledge.advice import Advice
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals.candidates import (
     STANDALONE,
     Candidate,
     is_recovery_site,
     with_pattern_at,
 )
-from knowledge.search.proposals.completion import completed, unsized
+from knowledge.search.proposals.completion import completed
 from knowledge.search.proposals.open_points import (
     STORAGE,
     Proposed,
@@ -31,7 +30,6 @@ REFUSED = (Verdict.NOT_APPLICABLE, Verdict.NOT_SUPPORTED)
 VOLUME_COPIES = ("storage-replica", "array-replication")
 _WITHOUT_POOL = "iscsi"
 MAX_WORKLOADS_SEARCHED_TWICE = 50
-_STEPS = "advices before sizing"
 MAX_WHOLE_MACHINES, MAX_GROUP = 500, 17
 """Beyond the first, protection is searched with each list of machines cut to the second."""
 
@@ -99,26 +97,10 @@ class Completer:
         return judge(self._protection[topology])
 
     def _size(self, design: Design) -> Advice:
-        """The advice with the proposals that need an advice first: host sizes, shared disks."""
-        other, last = self._sized, self._latest
-        # Proposed answers change every workload of a site, so a step starts from the earlier
-        # advice that had the same ones, if there is one.
-        earlier = [*(last.worked_out(_STEPS) or ()), last] if last else []
-        steps: list[Advice] = []
-
-        def step(proposed: Proposed) -> Advice:
-            if not steps or steps[-1].design.proposed != proposed:
-                alike = (advice for advice in earlier if advice.design.proposed == proposed)
-                before = next(alike, steps[-1] if steps else last)
-                steps.append(advise(replace(design, proposed=proposed), self._as_of, before))
-            return steps[-1]
-
-        if other is not None and _same_machines(other.design, design):
-            trial = step(completed(other, design))
-        else:
-            trial = step(unsized(step(unsized(None, design)), design))
-        self._sized = self._latest = step(completed(trial, design))
-        self._sized.once(_STEPS, lambda: steps[:-1])
+        like = self._sized if self._sized and _same_machines(self._sized.design, design) else None
+        self._sized = self._latest = completed(
+            design, self._as_of, self._latest, sized=True, like=like
+        )
         return self._sized
 
 
@@ -144,9 +126,9 @@ def _same_machines(first: Design, second: Design) -> bool:
     return same_answers and deployments(first) == deployments(second)
 
 
-def can_be_built(advice: Advice, pattern: DesignPattern, sites: Iterable[str]) -> bool:
+def can_be_built(advice: Advice, pattern: DesignPattern | None, sites: Iterable[str]) -> bool:
     """Whether the releases and numbers of hosts of some sites allow the storage of a pattern."""
-    return all(
+    return pattern is None or all(
         advice.decision("host_storage", site).option(question.removeprefix(STORAGE)).high
         not in REFUSED
         for site in sites

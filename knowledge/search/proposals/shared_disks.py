@@ -10,9 +10,7 @@ from facts.releases import is_release, order
 from knowledge.advice import Advice
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import facts_of
-from knowledge.search.proposals.open_points import (
-    is_open,
-)
+from knowledge.search.proposals.open_points import is_open
 
 _OF_GUESTS = "guest_storage."
 _KINDS = ("vhd-set", "shared-vhdx")

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from operator import itemgetter
 
 from facts.design import Design
 from knowledge.advice import Advice
@@ -21,15 +21,9 @@ from knowledge.search.proposals.candidates import (
     surveys,
     takes,
 )
-from knowledge.search.proposals.ranking import Measures, measured, ranked
+from knowledge.search.proposals.ranking import measured, ranked
 from knowledge.search.proposals.search import VOLUME_COPIES, Completer, can_be_built
 from knowledge.tables.design_patterns import DesignPattern
-
-
-@dataclass(frozen=True)
-class _Option:
-    pattern: DesignPattern
-    measures: Measures
 
 
 def own_patterns(design: Design, as_of: str, before: Advice | None) -> OwnPatterns:
@@ -47,13 +41,14 @@ def own_patterns(design: Design, as_of: str, before: Advice | None) -> OwnPatter
     own: dict[str, DesignPattern] = {}
     for group in _groups(design, sites, (advice for _, advice in tried)):
         options = [
-            _Option(pattern, measured(advice, pattern.id, group))
+            (pattern, measured(advice, pattern.id, group))
             for pattern, advice in tried
             if all(takes(design.site(name), pattern) for name in group.intersection(sites))
             and can_be_built(advice, pattern, group)
         ]
         if options and sites[0] not in group:
-            own |= dict.fromkeys(group, ranked(options)[0].pattern)
+            best, _ = ranked(options, itemgetter(1))[0]
+            own |= dict.fromkeys(group, best)
     return own
 
 

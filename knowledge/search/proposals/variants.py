@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from itertools import islice
+from operator import attrgetter
 
 from facts.design import Design, Entity
 from knowledge.advice import Advice
@@ -86,17 +87,19 @@ def _search(
     refused: list[Variant] = []
     search, earlier = Completer(as_of, before), _by_pattern(before)
     for candidate in platforms:
-        pattern = candidate.pattern
-        name, family = (pattern.id, pattern.family) if pattern else ("", "")
+        pattern, name = candidate.pattern, candidate.name
+        family = pattern.family if pattern else ""
         if pattern and _is_beaten(pattern, families.get(family, ())):
             continue
         variant = Variant(name, search.complete(candidate, earlier.get(name)))
-        if pattern is None or _can_be_built(variant, pattern, own):
+        if can_be_built(variant.advice, pattern, _following(variant.design, own)):
             families.setdefault(family, []).append(variant)
         else:
             refused.append(variant)
             search.forget()
-    return ranked(ranked(members)[0] for members in families.values()) or refused[:1]
+    measures = attrgetter("measures")
+    best = [ranked(members, measures)[0] for members in families.values()]
+    return ranked(best, measures) or refused[:1]
 
 
 def _offered(design: Design, best: Variant, own: OwnPatterns) -> Iterator[Variant]:
@@ -104,31 +107,27 @@ def _offered(design: Design, best: Variant, own: OwnPatterns) -> Iterator[Varian
     if not any(map(storage_is_open, design.sites)):
         return
     as_of = best.advice.as_of
-    for offer in offers(design, best.advice):
+    for condition, offered in offers(design, best.advice):
         # a site that is offered a second building is searched anew
         kept = {
             site.name: own[site.name]
-            for site in offer.design.sites
+            for site in offered.sites
             if site.name in own and takes(site, own[site.name])
         }
-        platforms = list(candidates(offer.design, as_of, kept))
-        same = [
-            platform
-            for platform in platforms
-            if platform.pattern and platform.pattern.id == best.pattern
-        ]
+        platforms = list(candidates(offered, as_of, kept))
+        same = [platform for platform in platforms if platform.name == best.pattern]
         for platform in same or platforms[:2]:
-            (variant,) = _search([platform], as_of, best.advice, kept)
-            after, before = shortfall(variant.advice), shortfall(best.advice)
-            built = platform.pattern is None or _can_be_built(variant, platform.pattern, kept)
-            if built and (after < before or (after == before and offer.condition == ONE_CAMPUS)):
-                yield replace(variant, condition=offer.condition)
+            advice = Completer(as_of, best.advice).complete(platform)
+            after, before = shortfall(advice), shortfall(best.advice)
+            better = after < before or (after == before and condition == ONE_CAMPUS)
+            if better and can_be_built(advice, platform.pattern, _following(offered, kept)):
+                yield Variant(platform.name, advice, condition)
                 break
 
 
-def _can_be_built(variant: Variant, pattern: DesignPattern, own: OwnPatterns) -> bool:
-    following = (site.name for site in variant.design.sites if site.name not in own)
-    return can_be_built(variant.advice, pattern, following)
+def _following(design: Design, own: OwnPatterns) -> list[str]:
+    """The sites that take the pattern of a variant."""
+    return [site.name for site in design.sites if site.name not in own]
 
 
 def _by_pattern(advice: Advice | None) -> dict[str, Advice]:

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Iterable, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from functools import cached_property, partial
+from typing import Any, TypeVar
 
 from knowledge.advice import Advice, Assumption, DecisionTaken
 from knowledge.guidance import guidance
 from knowledge.search.changes import Change, Point, answer_at, changeable, points_of
-from knowledge.search.what_if.evaluation import Progress, Trials
+from knowledge.search.trials import Progress, Trials
+from knowledge.search.what_if.open_questions import shown_decisions
 from knowledge.search.what_if.search import ANY_OPTION, Interim, Lift, SearchResult, WhatIf
 from knowledge.search.what_if.sensitivity import Flip, flips
 from knowledge.tables.worthwhile_answers import is_ruled_out
@@ -23,6 +24,7 @@ _MIN_RUNS = 60
 """With a budget of fewer variations, that search would find too little and is skipped."""
 Flips = Mapping[str, tuple[Flip, ...]]
 """The answers that flip each decision, by decision id."""
+_T = TypeVar("_T")
 
 
 class Inquiries:
@@ -34,10 +36,7 @@ class Inquiries:
 
     def __init__(self, advice: Advice) -> None:
         self._advice, self._trials = advice, Trials(advice)
-        self._lifts: dict[tuple[str, str], SearchResult] = {}
-        self._ways_out: dict[tuple[str, str], SearchResult] = {}
-        self._flips: dict[str, tuple[Flip, ...]] = {}
-        self._assumed: Flips | None = None
+        self._results: dict[Hashable, Any] = {}
         self._lock = threading.RLock()
 
     def lifts(
@@ -48,12 +47,12 @@ class Inquiries:
         interim: Interim | None = None,
     ) -> SearchResult:
         """The smallest sets of answers an architect can change that make an option suitable."""
-        key = (decision.id, option)
-        with self._reporting_to(progress):
-            if key not in self._lifts:
-                search = WhatIf(self._trials, decision, option)
-                self._lifts[key] = search.answer(changeable(self._advice.design), interim=interim)
-            return self._lifts[key]
+
+        def search() -> SearchResult:
+            points = changeable(self._advice.design)
+            return WhatIf(self._trials, decision, option).answer(points, interim=interim)
+
+        return self._once(("lifts", decision.id, option), progress, search)
 
     def ways_out(
         self, decision: DecisionTaken, option: str, progress: Progress | None = None
@@ -68,14 +67,14 @@ class Inquiries:
         budget = _MAX_JUDGED // (len(self._advice.design.sites) + len(self._advice.profiles))
         if budget < _MIN_RUNS:
             return SearchResult((), 0, never=False)
-        key = (decision.id, option)
-        with self._reporting_to(progress):
-            if key not in self._ways_out:
-                search = WhatIf(self._trials, decision, option)
-                harmless = partial(self._keeps_platform, decision)
-                answered = search.nearest(self._open_to_change, budget, harmless)
-                self._ways_out[key] = self._plainest_first(answered, decision, option)
-            return self._ways_out[key]
+
+        def search() -> SearchResult:
+            harmless = partial(self._keeps_platform, decision)
+            what_if = WhatIf(self._trials, decision, option)
+            answered = what_if.nearest(self._open_to_change, budget, harmless)
+            return self._plainest_first(answered, decision, option)
+
+        return self._once(("ways out", decision.id, option), progress, search)
 
     def outcome_after(self, decision: DecisionTaken, changes: Iterable[Change]) -> str:
         """The leading option of a decision after some changes; empty if it does not arise."""
@@ -121,7 +120,7 @@ class Inquiries:
         }
 
         def place(lift: Lift) -> tuple[bool, bool, tuple[float, ...], bool]:
-            behind = {(point.entity, point.label, point.question) for point in lift.points}
+            behind = {point.key for point in lift.points}
             offsite = any(point.question.startswith("offsite.") for point in lift.points)
             return lift.gives_up, offsite, lift.cost, not behind <= named
 
@@ -129,65 +128,44 @@ class Inquiries:
 
     def flips(self, decision: DecisionTaken, progress: Progress | None = None) -> tuple[Flip, ...]:
         """The single answers that flip a choice, assumed ones first; none if open or hidden."""
-        if decision.provisional or not decision.shown:
+        if not decision.shown:
             return ()
-        with self._reporting_to(progress):
-            if decision.id not in self._flips:
-                self._flips |= flips(self._trials, [decision], self._points)
-            return self._flips[decision.id]
+        search = partial(self._flips, [decision], points_of(self._advice.design))
+        return self._once(("flips", decision.id), progress, search)[decision.id]
 
-    def flips_of_all(self, progress: Progress | None = None) -> Flips:
+    def flips_of_all(self) -> Flips:
         """The flips of every shown decision by id; the first of like workloads stands for all."""
-        with self._reporting_to(progress):
-            left = [decision for decision in self._settled if decision.id not in self._flips]
-            if left:
-                self._flips |= flips(self._trials, left, self._points)
-            return {
-                decision.id: self._flips.get(decision.id, ()) for decision in self._shown_decisions
-            }
+        decisions, points = shown_decisions(self._advice), points_of(self._advice.design)
+        return self._once("flips", None, partial(self._flips, decisions, points))
 
     def assumed_flips(self, progress: Progress | None = None) -> Flips:
         """Like ``flips_of_all``, but varying only the assumed answers."""
-        with self._reporting_to(progress):
-            if self._assumed is None:
-                assumed = {
-                    (assumption.entity, assumption.name, assumption.question)
-                    for assumption in assumptions(self._advice)
-                }
-                points = [
-                    point
-                    for point in self._points
-                    if (point.entity, point.label, point.question) in assumed
-                ]
-                self._assumed = flips(self._trials, self._settled, points)
-            return self._assumed
 
-    @contextmanager
-    def _reporting_to(self, progress: Progress | None) -> Iterator[None]:
+        def search() -> Flips:
+            assumed = {
+                (assumption.entity, assumption.name, assumption.question)
+                for assumption in assumptions(self._advice)
+            }
+            points = (point for point in points_of(self._advice.design) if point.key in assumed)
+            return self._flips(shown_decisions(self._advice), points)
+
+        return self._once("assumed flips", progress, search)
+
+    def _flips(self, decisions: list[DecisionTaken], points: Iterable[Point]) -> Flips:
+        settled = [decision for decision in decisions if not decision.provisional]
+        turning = flips(self._trials, settled, list(points)) if settled else {}
+        return {decision.id: turning.get(decision.id, ()) for decision in decisions}
+
+    def _once(self, key: Hashable, progress: Progress | None, search: Callable[[], _T]) -> _T:
         with self._lock:
-            before, self._trials.progress = self._trials.progress, progress
-            try:
-                yield
-            finally:
-                self._trials.progress = before
-
-    @cached_property
-    def _points(self) -> tuple[Point, ...]:
-        return tuple(points_of(self._advice.design))
-
-    @cached_property
-    def _shown_decisions(self) -> list[DecisionTaken]:
-        """The shown decisions; the first of like workloads stands for all."""
-        return [
-            decision
-            for decision in self._advice.decisions
-            if decision.shown
-            and self._advice.alike(decision.subject, decision.name)[0] == decision.name
-        ]
-
-    @property
-    def _settled(self) -> list[DecisionTaken]:
-        return [decision for decision in self._shown_decisions if not decision.provisional]
+            if key not in self._results:
+                self._trials.progress = progress
+                try:
+                    self._results[key] = search()
+                finally:
+                    self._trials.progress = None
+            result: _T = self._results[key]
+            return result
 
 
 def inquiries(advice: Advice) -> Inquiries:

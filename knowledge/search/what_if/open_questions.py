@@ -94,6 +94,15 @@ def are_sorted(advice: Advice) -> bool:
     return advice.worked_out(_KEPT) is not None
 
 
+def shown_decisions(advice: Advice) -> list[DecisionTaken]:
+    """The decisions that are shown; the first of like workloads stands for all."""
+    return [
+        decision
+        for decision in advice.decisions
+        if decision.shown and advice.alike(decision.subject, decision.name)[0] == decision.name
+    ]
+
+
 def counts(question: Question) -> bool:
     """Whether a question is about a requirement or the estate; wishes and titles are not."""
     varies = question.kind in _KINDS and not (question.required and question.kind == "site")
@@ -170,18 +179,12 @@ class _QuestionSorter:
 
     def __init__(self, opened: Advice) -> None:
         self._opened = opened
-        shown = [decision for decision in opened.decisions if decision.shown]
-        firsts = [
-            decision
-            for decision in shown
-            if opened.alike(decision.subject, decision.name)[0] == decision.name
-        ]
         self._next: dict[str, list[str]] = {}
-        for decision in shown:
-            for above in decision.rests_on:
+        for decision in opened.decisions:
+            for above in decision.rests_on if decision.shown else ():
                 self._next.setdefault(above, []).append(decision.id)
         # sets of decisions as bits: an answer about a site bears on each workload there
-        self._firsts = [decision for decision in firsts if decision.is_open]
+        self._firsts = [decision for decision in shown_decisions(opened) if decision.is_open]
         self._bits = {decision.id: 1 << place for place, decision in enumerate(self._firsts)}
         self._beneath: dict[str, int] = {}
         self._named: dict[int, tuple[tuple[str, ...], tuple[str, ...]]] = {}

@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from fractions import Fraction
 
 from facts.question_bank import Value
-from knowledge.search.changes import advice_after, answers_in
+from knowledge.search.changes import answers_in, fitting_words
+from knowledge.search.trials import advice_after
 from knowledge.search.what_if.open_questions import OpenQuestions, Unanswered
 
 BUDGET = 6000
@@ -76,11 +77,11 @@ def values_in(questions: OpenQuestions, unanswered: Unanswered) -> tuple[Value, 
     point, question = unanswered.point, unanswered.point.asks
     if question.kind in ("count", "duration"):
         return point.values
-    answers = answers_in(questions.opened, point.entity, point.names)
     if question.kind == "site":
+        home = answers_in(questions.opened, point.entity, point.names)["site"].value
         sites = (site.name for site in questions.opened.design.sites)
-        return (*question.words, *sorted(name for name in sites if name != answers["site"].value))
-    return question.exact_choices({name: answer.value for name, answer in answers.items()})
+        return (*question.words, *sorted(name for name in sites if name != home))
+    return fitting_words(questions.opened, point)
 
 
 def _outcome(questions: OpenQuestions, unanswered: Unanswered, value: Value) -> tuple[int, int]:

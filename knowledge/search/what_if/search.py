@@ -15,7 +15,7 @@ from facts.answers import gates
 from facts.question_bank import CHANGES, UNKNOWN, Value, by_id
 from knowledge.advice import DecisionTaken
 from knowledge.search.changes import Change, Point, answer_at, points_of
-from knowledge.search.what_if.evaluation import Trials, halved
+from knowledge.search.trials import Trials, halved, narrowed
 from knowledge.tables.worthwhile_answers import worthwhile
 from knowledge.terms import Verdict
 from knowledge.verdicts import VERDICTS
@@ -183,16 +183,10 @@ class WhatIf:
     ) -> Iterator[Lift]:
         """Sets of that size that contain no ``smaller`` one, each with its first good values."""
         if size == 1:
-            for changes in self._sets((), points, 1, ()):
-                ((point, _),) = changes
-                yield Lift(
-                    changes,
-                    tuple(
-                        value
-                        for value in self._alternatives(point)
-                        if self._is_lifted_by(((point, value),))
-                    ),
-                )
+            for ((point, first),) in self._last_changes((), points):
+                values = self._alternatives(point)
+                lifting = (value for value in values if self._is_lifted_by(((point, value),)))
+                yield Lift(((point, first),), tuple(lifting))
             return
         single = {point for subset in smaller if len(subset) == 1 for point in subset}
         left = [point for point in points if point not in single]
@@ -237,30 +231,22 @@ class WhatIf:
         if len(points) == 1 or not self._hopeless(fixed, ()):
             return [*points]
         others: list[Point] = []
-        result: list[Point] = []
 
-        def divide(part: Sequence[Point]) -> None:
-            for half in halved(part):
-                if self._hopeless(fixed, (*others, *half)):
-                    others.extend(half)
-                elif len(half) == 1:
-                    result.extend(half)
-                else:
-                    divide(half)
+        def may_help(group: Sequence[Point]) -> bool:
+            hopeless = self._hopeless(fixed, (*others, *group))
+            if hopeless:
+                others.extend(group)
+            return not hopeless
 
-        divide(points)
-        return result
+        return [point for half in halved(points) for point in narrowed(half, may_help)]
 
     def _last_changes(
         self, fixed: tuple[Change, ...], points: Sequence[Point]
     ) -> Iterator[tuple[Change, ...]]:
         """The ways to lift the option with one more change: each point's first good value."""
-        if len(points) > 1:
-            if not self._hopeless(fixed, points):
-                for half in halved(points):
-                    yield from self._last_changes(fixed, half)
-            return
-        for point in points:
+        for point in narrowed(
+            points, lambda group: len(group) == 1 or not self._hopeless(fixed, group)
+        ):
             for value in self._alternatives(point):
                 if self._is_lifted_by((*fixed, (point, value))):
                     yield (*fixed, (point, value))

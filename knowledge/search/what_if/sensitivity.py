@@ -6,9 +6,12 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from facts.question_bank import UNKNOWN, Value
-from knowledge.advice import DecisionTaken
-from knowledge.search.changes import Point, answer_at
-from knowledge.search.what_if.evaluation import Trials, halved
+from knowledge.advice import Advice, DecisionTaken
+from knowledge.search.changes import Point, answer_at, answers_in
+from knowledge.search.trials import Trials, narrowed
+
+_FEW_VALUES = 2
+"""A group of answers with no more other values is tried value by value at once."""
 
 
 @dataclass(frozen=True)
@@ -28,32 +31,40 @@ def flips(
     No decision may be open: each is chosen or has no acceptable option.
     """
     result: dict[str, list[Flip]] = {decision.id: [] for decision in decisions}
-    for point, turned in _flipping_points(trials, decisions, points):
+    at_stake = dict.fromkeys(points, decisions)
+
+    def may_flip(group: Sequence[Point]) -> bool:
+        if sum(len(point.values) - 1 for point in group) <= _FEW_VALUES:
+            return True
+        turned = [entry for entry, _ in _differing(trials, at_stake[group[0]], group, UNKNOWN)]
+        at_stake.update(dict.fromkeys(group, turned))
+        return bool(turned)
+
+    for point in narrowed(points, may_flip):
         answer = answer_at(trials.advice, point)
-        outcomes: dict[str, dict[Value, str]] = {decision.id: {} for decision in turned}
-        for value in point.values:
-            if value != answer.value:
-                for decision, outcome in _differing(trials, turned, [point], value):
-                    outcomes[decision.id][value] = outcome
+        outcomes: dict[str, dict[Value, str]] = {}
+        for value, tried in _other_values(trials.advice, point).items():
+            for decision, outcome in _differing(trials, at_stake[point], [point], tried):
+                outcomes.setdefault(decision.id, {})[value] = outcome
         for key, brought in outcomes.items():
-            if brought:
-                result[key].append(Flip(point, answer.status, brought))
+            result[key].append(Flip(point, answer.status, brought))
     return {
         key: tuple(sorted(unsorted, key=lambda flip: flip.status != "assumed"))
         for key, unsorted in result.items()
     }
 
 
-def _flipping_points(
-    trials: Trials, decisions: Collection[DecisionTaken], points: Sequence[Point]
-) -> Iterator[tuple[Point, list[DecisionTaken]]]:
-    """Each point that may flip some of the decisions, with those; found by halving."""
-    turned = [decision for decision, _ in _differing(trials, decisions, points, UNKNOWN)]
-    if turned and len(points) == 1:
-        yield points[0], turned
-    elif turned:
-        for half in halved(points):
-            yield from _flipping_points(trials, turned, half)
+def _other_values(advice: Advice, point: Point) -> dict[Value, Value]:
+    """The value to try for each other one.
+
+    Words that do not fit the other answers are all set aside alike, so one stands for all.
+    """
+    question, answers = point.asks, answers_in(advice, point.entity, point.names)
+    others = {name: answers[name].value for name in question.choices_for}
+    values = [value for value in point.values if value != answers[question.id].value]
+    meant = {value: question.meaning(value, others) for value in values}
+    unfit = [value for value in values if question.fits(meant[value], others) == "no"]
+    return {value: unfit[0] if value in unfit else value for value in values}
 
 
 def _differing(

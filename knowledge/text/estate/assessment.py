@@ -20,7 +20,8 @@ from knowledge.estate.capacity.failures import Span
 from knowledge.estate.capacity.replica_changes import RANGE
 from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.guidance import guidance
-from knowledge.search.cures import MISSED, cure_of, waits_for_refusal
+from knowledge.search.cures import cure_of, waits_for_refusal
+from knowledge.search.trials import MISSED
 from knowledge.text.catalogue import first_phrase, listed, phrase
 from knowledge.text.estate.capacity import bandwidth_text, names_text
 from knowledge.text.explanation import answer_text, decision_label, duration_text, option_label

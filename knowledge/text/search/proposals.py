@@ -289,7 +289,7 @@ def _why(variant: Variant, variants: Sequence[Variant], language: str) -> tuple[
         return (
             phrase(f"proposals.why.{'offered' if variant.condition else 'as-answered'}", language),
         )
-    result = standing(variant, behind[0]) if behind else None
+    result = standing(variant.measures, behind[0].measures) if behind else None
     if result is None:
         return ()
     measure = result.preference.measure
@@ -314,7 +314,7 @@ def _is_campus(variant: Variant) -> bool:
 def _reasons(variant: Variant, variants: Sequence[Variant], language: str) -> Iterator[str]:
     """The guidance behind a variant's rank and its operating effort."""
     behind = variants[variants.index(variant) + 1 :]
-    lead = standing(variant, behind[0]) if behind else None
+    lead = standing(variant.measures, behind[0].measures) if behind else None
     cited = lead.preference.cites if lead else ()
     if variant.condition:
         # it ranks by its condition, not by a preference

@@ -14,9 +14,9 @@ from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.causes import ONLY_ISCSI, causes, is_not_offered, missing_cluster
 from knowledge.reasoning.explain.obstacles import Obstacle, may_be_in_force, obstacles
 from knowledge.reasoning.resolved_answers import answers_of, other_site
-from knowledge.search.changes import Point, advice_after
+from knowledge.search.changes import Point
+from knowledge.search.trials import Progress, advice_after
 from knowledge.search.what_if.analysis import inquiries
-from knowledge.search.what_if.evaluation import Progress
 from knowledge.search.what_if.search import ANY_OPTION, Lift, SearchResult
 from knowledge.terms import BARRING, Verdict
 from knowledge.text.catalogue import phrase

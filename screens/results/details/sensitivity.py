@@ -9,8 +9,8 @@ import streamlit as st
 
 from knowledge.advice import DecisionTaken
 from knowledge.search.changes import Point, answer_at
+from knowledge.search.trials import Progress
 from knowledge.search.what_if.analysis import inquiries
-from knowledge.search.what_if.evaluation import Progress
 from knowledge.search.what_if.sensitivity import Flip
 from knowledge.text.explanation import decision_label
 from knowledge.text.search.changes import point_words, turn_words

@@ -14,8 +14,8 @@ import pytest
 from documents.schemas.assessment_json import assessment_json
 from knowledge.estate.assessment.evaluate import assessment_of, evaluate
 from knowledge.reasoning.advisor import advise
-from knowledge.search.changes import advice_after
 from knowledge.search.cures import cure_of
+from knowledge.search.trials import advice_after
 from knowledge.text.estate import assessment as words
 from tests.support.failure_simulation import Drill, parts, place
 from tests.support.sized_designs import AS_OF, SITES, sized_design

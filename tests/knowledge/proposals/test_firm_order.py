@@ -5,7 +5,6 @@ from __future__ import annotations
 import random
 from collections.abc import Sequence
 from itertools import pairwise
-from types import SimpleNamespace
 
 from facts.design import Design
 from facts.question_bank import Value
@@ -45,13 +44,13 @@ def test_firm_order_holds_for_every_value_of_what_is_unknown() -> None:
             for _ in range(COMPLETIONS)
         ]
         for one, other in pairwise(found):
-            stands = standing(one, other)
+            stands = standing(one.measures, other.measures)
             if stands is None or not stands.firm:
                 continue
             firm += 1
             for known in drawn:
                 ends = _completed(one, known), _completed(other, known)
-                assert standing(*(SimpleNamespace(measures=end) for end in ends)), (
+                assert standing(*ends), (
                     seed,
                     stands.preference.measure,
                     known,

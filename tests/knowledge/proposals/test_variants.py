@@ -110,7 +110,7 @@ def test_few_designs_are_judged_for_three_answers(monkeypatch: pytest.MonkeyPatc
         judged.append(design)
         return advise(design, as_of, before)
 
-    monkeypatch.setattr("knowledge.search.proposals.search.advise", counted)
+    monkeypatch.setattr("knowledge.search.proposals.completion.advise", counted)
     _, found = _first("three answers")
     assert len(judged) <= len(found) + 2
 

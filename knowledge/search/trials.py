@@ -1,22 +1,33 @@
-"""The verdicts of a design after some changes, without assembling a whole advice."""
+"""Design + change -> advice -> assessment: how every search tries a change and judges the result.
+
+``advice_after`` gives the advice, from which the assessment follows on demand. ``Trials`` runs the
+same stages but stops at the verdicts, for searches that try thousands of changes.
+"""
 
 from __future__ import annotations
 
 from collections import OrderedDict, deque
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
+from facts.design import Design
 from facts.question_bank import UNKNOWN
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.decisions import DECISIONS
+from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import guidance
 from knowledge.incremental_cache import IncrementalCache
-from knowledge.reasoning.advisor import concluded, runners
+from knowledge.reasoning.advisor import advise, concluded, runners
 from knowledge.reasoning.explain.dependents import DecisionDependencies
 from knowledge.rules import Stage, range_conditions
-from knowledge.search.changes import Change, Point, advice_after, changed
+from knowledge.search.answer_values import representative
+from knowledge.search.changes import Change, Point, changed
 from knowledge.verdicts import Judgement
 
+MAX_WHOLE_WORKLOADS, MAX_WHOLE_MACHINES = 20, 300
+"""Beyond either, a change is tried on the workload and its providers alone."""
+MISSED = (Status.NOT_MET, Status.AT_RISK)
 Judgements = Mapping[tuple[str, str], Mapping[str, Judgement]]
 """For each site and workload, by kind and name, the judgement on each topic."""
 Progress = Callable[[int], None]
@@ -25,6 +36,36 @@ _MAX_REMEMBERED = 512
 """Variations whose judgements are remembered: several decisions ask for the same."""
 _MAX_RECENT = 8
 """Variations whose sites and workloads the next one may reuse: a search changes few at a time."""
+
+
+def advice_after(advice: Advice, changes: Iterable[Change]) -> Advice:
+    """The advice on the changed design; only what the changes touch is worked out again."""
+    return advise(changed(advice.design, changes), advice.as_of, advice)
+
+
+def worse_than(rows: Iterable[Row], key: Callable[[Row], Hashable]) -> Callable[[Row], bool]:
+    """A test of whether a row is worse than all of ``rows`` with its key; none counts as met."""
+    ranks: dict[Hashable, int] = {}
+    for row in rows:
+        ranks[key(row)] = min(row.status.rank, ranks.get(key(row), row.status.rank))
+    return lambda row: row.status.rank < ranks.get(key(row), Status.MET.rank)
+
+
+def is_small(advice: Advice) -> bool:
+    """Whether there is time to try changes on the whole design."""
+    workloads = blueprint_of(advice).workloads.values()
+    machines = sum(len(workload.machines) for workload in workloads)
+    return len(workloads) <= MAX_WHOLE_WORKLOADS and machines <= MAX_WHOLE_MACHINES
+
+
+def excerpt(advice: Advice, workload: str) -> Design:
+    """The design reduced to one workload and its providers."""
+    blueprint, needed = blueprint_of(advice), {workload}
+    for name in reversed(list(blueprint.workloads)):
+        if name in needed:
+            needed.update(*(dependency.providers for dependency in blueprint.dependencies[name]))
+    kept = tuple(workload for workload in advice.design.workloads if workload.name in needed)
+    return replace(advice.design, workloads=kept)
 
 
 class Trials:
@@ -46,7 +87,8 @@ class Trials:
         self, changes: Iterable[Change], decisions: Iterable[DecisionTaken] | None = None
     ) -> Judgements:
         """The judgements after the changes; given ``decisions``, only theirs are reliable."""
-        changes, asked = tuple(changes), None
+        changes = tuple((point, representative(point.asks, value)) for point, value in changes)
+        asked = None
         if decisions is not None:
             asked = frozenset(
                 (decision.subject, decision.name)
@@ -96,11 +138,7 @@ class Trials:
             for point in resting.points_behind(advice.decision(decision.topic, decision.name))
         }
         weighed = _fields_of_conflicts()
-        return [
-            point
-            for point in points
-            if (point.entity, point.label, point.question) in behind or point.asks.field in weighed
-        ]
+        return [point for point in points if point.key in behind or point.asks.field in weighed]
 
 
 def _fields_of_conflicts() -> set[str]:
@@ -111,6 +149,19 @@ def _fields_of_conflicts() -> set[str]:
         if record.conflicts_with
         for field, _ in range_conditions(record, "own")
     }
+
+
+def narrowed(
+    points: Sequence[Point], may_matter: Callable[[Sequence[Point]], bool]
+) -> Iterator[Point]:
+    """The points that may matter, found by halving: a group that does not is dropped whole."""
+    if not points or not may_matter(points):
+        return
+    if len(points) == 1:
+        yield points[0]
+        return
+    for half in halved(points):
+        yield from narrowed(half, may_matter)
 
 
 def halved(points: Sequence[Point]) -> tuple[Sequence[Point], Sequence[Point]]:
