@@ -11,18 +11,8 @@ from knowledge.search.comparison.next_release import Way
 from knowledge.search.comparison.signing import Since
 from knowledge.text.catalogue import phrase
 from knowledge.text.releases import date_words
-from knowledge.text.search.comparison import (
-    Markup,
-    Table,
-    along_with_it,
-    cautions_words,
-    steps_words,
-    tables,
-    unchanged,
-)
+from knowledge.text.search.comparison import Table, migration_lines, remarks, tables
 from knowledge.text.search.since_signed import causes, heading_words, in_brief, records
-
-_MARKUP = Markup(prose, escape)
 
 
 def comparison(
@@ -68,8 +58,7 @@ def _table(content: Table) -> str:
 
 def _way(way: Way, language: str) -> Iterator[str]:
     yield heading(2, phrase("comparison.way", language))
-    cautions = cautions_words(way, language, _MARKUP)
-    steps = steps_words(way, language, _MARKUP)
+    cautions, steps = migration_lines(way, language, prose, escape)
     if not steps and not cautions:
         yield phrase("comparison.no-way", language)
     yield bullets(cautions)
@@ -92,7 +81,4 @@ def _sections(difference: Comparison, ends: tuple[str, str], language: str) -> I
     for content in tables(difference, ends, language):
         yield heading(2, content.title)
         yield _table(content)
-    yield bullets(
-        prose(entry)
-        for entry in (*along_with_it(difference, language), unchanged(difference, language))
-    )
+    yield bullets(prose(entry) for entry in remarks(difference, language))

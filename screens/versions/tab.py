@@ -19,16 +19,7 @@ from knowledge.search.comparison.advices import compared, of_variant
 from knowledge.search.comparison.next_release import Way, moved, way_there
 from knowledge.search.comparison.signing import Since, signed
 from knowledge.search.proposals.variants import recommended, variants_of
-from knowledge.text.search.comparison import (
-    Markup,
-    Table,
-    along_with_it,
-    cautions_words,
-    steps_words,
-    tables,
-    unchanged,
-    what_if_name,
-)
+from knowledge.text.search.comparison import Table, migration_lines, remarks, tables, what_if_name
 from knowledge.text.search.proposals import names
 from knowledge.text.search.since_signed import causes, heading_words, in_brief, records
 from screens.session import state
@@ -40,7 +31,6 @@ from screens.versions.since import DETAILS_KEY, since_signed
 
 _CHOICE, _FILE, _NAME = "compare-with", "compare-file", "sign-name"
 _SIGNER = "sign-signer"
-_MARKUP = Markup(with_code, escaped)
 _YEARS = (1, 3, 5)
 """The future dates offered for comparison, in years from today."""
 
@@ -161,12 +151,11 @@ def _show_comparison(before: Advice, after: Advice, name: str, way: Way | None =
     if not comparison:
         st.markdown(ui_text("comparison.same"))
     _show_tables(tables(comparison, (ui_text("comparison.as-it-is"), name), language))
-    rest = (*along_with_it(comparison, language), unchanged(comparison, language))
+    rest = remarks(comparison, language)
     st.markdown("  \n".join(small(escaped(line)) for line in rest))
     if way is not None:
         st.markdown(f"### {ui_text('comparison.way')}", anchors=False)
-        cautions = cautions_words(way, language, _MARKUP)
-        steps = steps_words(way, language, _MARKUP)
+        cautions, steps = migration_lines(way, language, with_code, escaped)
         text = "\n\n".join((bullets(cautions), bullets(steps, "1.")))
         st.markdown(text if cautions or steps else ui_text("comparison.no-way"))
 

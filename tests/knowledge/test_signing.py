@@ -11,6 +11,7 @@ from facts.design_file import parse, write
 from facts.question_bank import PROPOSE
 from knowledge.search.comparison.signing import Since, signed, since_signed
 from knowledge.search.proposals.variants import recommended
+from knowledge.text.search.since_signed import causes
 from tests.support.example_advice import changed, designed
 from tests.support.random_designs import random_design
 
@@ -103,3 +104,14 @@ def test_a_version_signed_with_questions_of_another_time_can_still_be_compared()
     assert parse(older).design is None
     found = opened(replace(design, signed=(replace(version, design=older),)))
     assert not found
+
+
+def test_a_signed_choice_with_an_open_verdict_is_not_called_the_closest_option() -> None:
+    design = sign(REFERENCE)
+    (version,) = design.signed
+    advised = dict(version.advised) | {"host_storage/site:Okayama": "fc-san undetermined"}
+    since = opened(replace(design, signed=(replace(version, advised=tuple(advised.items())),)))
+    ((_, (table,)),) = causes(since, "en")
+    ((_, was, _),) = table.rows
+    assert "FC-SAN" in was
+    assert "closest" not in was

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from itertools import filterfalse
 
@@ -34,7 +34,6 @@ class KnowledgeChange:
     """
 
     about: str
-    subject: str
     name: str
     was: str
     now: str
@@ -99,12 +98,15 @@ def since_signed(
     later = changed if date == signature.date else advise(present, date, advice)
     answers, calendar = compared(then, changed), compared(changed, later)
     answers = _with_proposals_apart(answers, advice.design)
-    if not signature.assessed:
+    reassessed: tuple[tuple[str, str, str], ...] = ()
+    if signature.assessed:
+        reassessed = tuple(_differing(dict(signature.assessed), dict(recorded_rows(then))))
+    else:
         answers, calendar = (
             replace(part, machines=(), requirements=()) for part in (answers, calendar)
         )
     knowledge = tuple(_knowledge_changes(signature, then))
-    return Since(signature, knowledge, answers, calendar, advice, _reassessed(signature, then))
+    return Since(signature, knowledge, answers, calendar, advice, reassessed)
 
 
 def _with_proposals_apart(comparison: Comparison, design: Design) -> Comparison:
@@ -126,15 +128,11 @@ def _with_proposals_apart(comparison: Comparison, design: Design) -> Comparison:
     )
 
 
-def _reassessed(signature: Signature, then: Advice) -> tuple[tuple[str, str, str], ...]:
-    if not signature.assessed:
-        return ()
-    was, now = dict(signature.assessed), dict(recorded_rows(then))
-    return tuple(
-        (key, was.get(key, ""), now.get(key, ""))
-        for key in now | was
-        if was.get(key) != now.get(key)
-    )
+def _differing(was: Mapping[str, str], now: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
+    """Key, signed and present value of the entries that differ; an absent one is empty."""
+    for key in {**now, **was}:
+        if was.get(key) != now.get(key):
+            yield key, was.get(key, ""), now.get(key, "")
 
 
 def _signed_design(signature: Signature) -> Design | None:
@@ -154,13 +152,13 @@ def _as_signed(design: Design) -> Design:
 def _advised(advice: Advice) -> Iterator[tuple[str, str]]:
     """What a signature stores of an advice: each choice, and the serious firm findings."""
     for decision in choices(advice):
-        yield decision.id, _choice_ids(decision)
+        yield decision.id, choice_ids(decision)
     for noted in advice.findings:
         if noted.severity in SERIOUS and noted.status == FIRM:
             yield f"{noted.id}/{noted.subject}:{noted.name}", noted.severity
 
 
-def _choice_ids(decision: DecisionTaken) -> str:
+def choice_ids(decision: DecisionTaken) -> str:
     """A choice in ids: the option and its verdict."""
     stands = standing(decision)
     if not stands.firm:
@@ -170,14 +168,11 @@ def _choice_ids(decision: DecisionTaken) -> str:
 
 def _knowledge_changes(signature: Signature, then: Advice) -> Iterator[KnowledgeChange]:
     """Where today's knowledge judges the signed design differently, as of the same date."""
-    was, now = dict(signature.advised), dict(_advised(then))
-    for key in dict.fromkeys((*now, *was)):
-        if was.get(key) != now.get(key):
-            about, _, who = key.partition("/")
-            subject, _, name = who.partition(":")
-            ends = (was.get(key, ""), now.get(key, ""))
-            records = tuple(_records_behind(then, about, subject, name, ends[0]))
-            yield KnowledgeChange(about, subject, name, *ends, records)
+    for key, was, now in _differing(dict(signature.advised), dict(_advised(then))):
+        about, _, who = key.partition("/")
+        subject, _, name = who.partition(":")
+        records = tuple(_records_behind(then, about, subject, name, was))
+        yield KnowledgeChange(about, name, was, now, records)
 
 
 def _records_behind(advice: Advice, about: str, subject: str, name: str, was: str) -> Iterator[str]:

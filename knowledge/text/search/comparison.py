@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from functools import partial
+from itertools import chain
 from typing import TypeVar
 
 from facts.answers import ASSUMED, NOT_ASKED, Answer
@@ -13,11 +14,11 @@ from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.order_item import Item
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.overridden import override_of
-from knowledge.reasoning.explain.standing import standing
 from knowledge.reasoning.explain.working_order import in_working_order
+from knowledge.search.comparison import signing
 from knowledge.search.comparison.advices import SEVERITIES, Comparison, Difference, cause_of_change
 from knowledge.search.comparison.next_release import Way
-from knowledge.terms import Severity
+from knowledge.terms import Severity, Verdict
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.order import item_text
 from knowledge.text.explanation import (
@@ -37,7 +38,7 @@ from knowledge.text.search.estate_changes import (
     merged_rows,
     requirement_rows,
 )
-from knowledge.text.sentences import comma_list, deciding_sentence, sentences
+from knowledge.text.sentences import comma_list, deciding_sentence, sentences, with_separators
 from knowledge.verdicts import OPEN
 
 _T = TypeVar("_T")
@@ -86,46 +87,28 @@ def what_if_name(release: str | None, variant: str | None, as_of: str | None, la
     return comma_list(texts, language)
 
 
-@dataclass(frozen=True)
-class Markup:
-    """How a page escapes our texts and the user's names for Markdown."""
+def migration_lines(
+    way: Way, language: str, escape_text: Callable[[str], str], escape_name: Callable[[str], str]
+) -> tuple[list[str], list[str]]:
+    """The cautions of a migration, and its steps in working order, as Markdown."""
 
-    text: Callable[[str], str]
-    name: Callable[[str], str]
+    def lines(notes: Iterable[Noted]) -> list[str]:
+        return [
+            phrase(
+                "comparison.step",
+                language,
+                what=f"**{escape_text(noted_name(alike[0], language))}**",
+                names=escape_name(names_words([note.name for note in alike], language)),
+                how=escape_text(text),
+            )
+            for text, alike in noted_texts(notes, language, way.advice.reasons).items()
+        ]
 
-
-def steps_words(way: Way, language: str, markup: Markup) -> list[str]:
-    """The steps of a migration, in working order."""
-    ordered = [note for phase in in_working_order(way.tasks).values() for note in phase]
-    return _note_texts(ordered, way, language, markup)
-
-
-def cautions_words(way: Way, language: str, markup: Markup) -> list[str]:
-    """The cautions of a migration."""
-    return _note_texts(way.findings, way, language, markup)
-
-
-def _note_texts(notes: Iterable[Noted], way: Way, language: str, markup: Markup) -> list[str]:
-    return [
-        phrase(
-            "comparison.step",
-            language,
-            what=f"**{markup.text(noted_name(alike[0], language))}**",
-            names=markup.name(names_words([note.name for note in alike], language)),
-            how=markup.text(text),
-        )
-        for text, alike in noted_texts(notes, language, way.advice.reasons).items()
-    ]
+    return lines(way.findings), lines(chain.from_iterable(in_working_order(way.tasks).values()))
 
 
-def unchanged(comparison: Comparison, language: str) -> str:
-    """How many things are the same, in one sentence."""
-    counts = {f"{kind}": f"{count:,}" for kind, count in comparison.unchanged.items()}
-    return phrase("comparison.unchanged", language, **counts)
-
-
-def along_with_it(comparison: Comparison, language: str) -> Iterator[str]:
-    """A sentence for each kind of minor difference that the tables leave out."""
+def remarks(comparison: Comparison, language: str) -> Iterator[str]:
+    """A sentence for each kind of difference that the tables leave out; then what is the same."""
     for kind, count in (
         ("assumed", len(comparison.assumed)),
         ("no-longer-arising", len(comparison.choices) - len(_arising(comparison))),
@@ -133,6 +116,7 @@ def along_with_it(comparison: Comparison, language: str) -> Iterator[str]:
     ):
         if count:
             yield phrase(f"comparison.{kind}", language, count=count)
+    yield phrase("comparison.unchanged", language, **with_separators(comparison.unchanged.items()))
 
 
 def _arising(comparison: Comparison) -> list[Difference[DecisionTaken]]:
@@ -175,24 +159,27 @@ def _choice_row(
     comparison: Comparison, difference: Difference[DecisionTaken], language: str
 ) -> _Row:
     topic = difference.ends[-1].topic
-    cells = (_choice(end, language) for end in (difference.was, difference.now))
+    cells = (
+        choice_text(topic, signing.choice_ids(end), language) if end else NOTHING
+        for end in (difference.was, difference.now)
+    )
     return decision_label(topic, language), *cells, _why(difference, topic, comparison, language)
 
 
-def _choice(decision: DecisionTaken | None, language: str) -> str:
-    if decision is None:
-        return NOTHING
-    stands = standing(decision)
-    option = option_label(decision.topic, stands.option, language)
-    if not stands.firm:
-        return phrase("comparison.first-for-now", language, option=option)
-    if decision.fallback:
-        closest = option_label(decision.topic, decision.fallback, language)
-        return phrase("comparison.closest", language, option=closest)
-    if not stands.verdict:
-        return option
-    verdict = phrase(f"verdict.{stands.verdict}", language)
-    return phrase("comparison.option", language, option=option, verdict=verdict)
+def choice_text(topic: str, ids: str, language: str) -> str:
+    """A choice that is given in ids, as a signature stores it; an unknown option keeps its id."""
+
+    def label(option: str) -> str:
+        known = option in (*DECISIONS[topic].options, "none")
+        return option_label(topic, option, language) if known else option
+
+    first, _, rest = ids.partition(" ")
+    if first == signing.OPEN:
+        return phrase("comparison.first-for-now", language, option=label(rest))
+    if rest in tuple(Verdict):
+        verdict = phrase(f"verdict.{rest}", language)
+        return phrase("comparison.option", language, option=label(first), verdict=verdict)
+    return phrase("comparison.closest", language, option=label(rest)) if rest else label(first)
 
 
 def _why(

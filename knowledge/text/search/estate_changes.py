@@ -12,6 +12,7 @@ from knowledge.search.comparison.estate import PlacedMachine
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate import assessment
 from knowledge.text.reasons import names_words
+from knowledge.text.sentences import comma_list
 
 NOTHING = "–"
 """In the cell of an advice that has no such thing."""
@@ -25,7 +26,7 @@ def result_text(row: Row, language: str) -> str:
         figures.append(phrase("comparison.achieved", language, value=achieved))
     status = phrase(f"assessment.status.{row.status}", language)
     if figures:
-        status += f" ({phrase('documents.join.items', language).join(figures)})"
+        status += f" ({comma_list(figures, language)})"
     return phrase("comparison.result", language, result=status)
 
 
@@ -104,4 +105,4 @@ def _machine_text(placed: PlacedMachine | None, other: PlacedMachine | None, lan
             for column in columns
             if (text := cell_text(placed.listed, column)) != cell_text(other.listed, column)
         )
-    return phrase("documents.join.items", language).join(dict.fromkeys(parts))
+    return comma_list(dict.fromkeys(parts), language)

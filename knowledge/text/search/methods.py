@@ -45,7 +45,13 @@ from knowledge.text.estate.protection import (
 )
 from knowledge.text.explanation import option_label
 from knowledge.text.grounds import facts_sentence, no_guest_storage_named, with_proposals
-from knowledge.text.sentences import capitalised, deciding_sentence, first_sentence, sentences
+from knowledge.text.sentences import (
+    capitalised,
+    deciding_sentence,
+    first_sentence,
+    sentences,
+    series,
+)
 
 COLUMNS = ("verdict", "outage", "loss", "inside", "adds", "why")
 _DESCRIBED_BY = {
@@ -108,7 +114,7 @@ def method_text(method: Method, language: str) -> MethodText:
         _figure(method.outage, "outage", language),
         _figure(method.loss, "loss", language),
         inside,
-        phrase("documents.join.parts", language).join(_additions(method, language)) or "–",
+        series(_additions(method, language), language) or "–",
         reason,
         record,
     )

@@ -10,7 +10,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.guidance import guidance
 from knowledge.search.comparison.estate import OVERALL
-from knowledge.search.comparison.signing import OPEN, KnowledgeChange, Since
+from knowledge.search.comparison.signing import KnowledgeChange, Since
 from knowledge.terms import Severity
 from knowledge.text.catalogue import catalogue, phrase
 from knowledge.text.estate.assessment import verdict_text
@@ -18,15 +18,13 @@ from knowledge.text.explanation import (
     decision_label,
     guidance_text,
     noted_name,
-    option_label,
     source_text,
 )
 from knowledge.text.reasons import names_words
 from knowledge.text.releases import date_words
-from knowledge.text.search.comparison import Table, tables, that_matter
+from knowledge.text.search.comparison import Table, choice_text, tables, that_matter
 from knowledge.text.search.estate_changes import NOTHING
 from knowledge.text.sentences import capitalised, comma_list, first_sentence, sentences
-from knowledge.verdicts import VERDICTS
 
 _MAX_RECORDS = 3
 """Records cited for one changed judgement: the most recently checked."""
@@ -175,19 +173,4 @@ def _signed_text(about: str, text: str, language: str) -> str:
         return NOTHING
     if f"severity.{text}" in catalogue():
         return phrase(f"severity.{text}", language)
-    first, _, rest = text.partition(" ")
-    if about not in DECISIONS:
-        return text
-    if first == OPEN:
-        return phrase("comparison.first-for-now", language, option=_option(about, rest, language))
-    if rest in VERDICTS:
-        option, verdict = _option(about, first, language), phrase(f"verdict.{rest}", language)
-        return phrase("comparison.option", language, option=option, verdict=verdict)
-    if rest:
-        return phrase("comparison.closest", language, option=_option(about, rest, language))
-    return _option(about, first, language)
-
-
-def _option(topic: str, option: str, language: str) -> str:
-    known = option in (*DECISIONS[topic].options, "none")
-    return option_label(topic, option, language) if known else option
+    return choice_text(about, text, language) if about in DECISIONS else text

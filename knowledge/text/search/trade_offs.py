@@ -16,11 +16,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import OFFSITE_FIGURES
 from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure
-from knowledge.search.proposals.ranking import (
-    equipment,
-    manual_workloads,
-    requirement_key,
-)
+from knowledge.search.proposals.ranking import equipment, manual_workloads, requirement_key
 from knowledge.search.proposals.variants import Variant
 from knowledge.search.trials import MISSED, worse_than
 from knowledge.text.catalogue import catalogue, phrase
