@@ -174,10 +174,10 @@ def in_full(context: Context) -> Iterator[str]:
 
 
 def _flips(context: Context, decision: DecisionTaken, flips: Sequence[Flip]) -> str:
-    design, language = context.advice.design, context.language
+    advice, language = context.advice, context.language
     what = context.layers_or_topic(decision.topic)
     option = escape(outcome_words(decision.topic, decision.outcome, language))
-    lines = [escape(flip_words(flip, decision, design, language, instead=False)) for flip in flips]
+    lines = [escape(flip_words(flip, decision, advice, language, instead=False)) for flip in flips]
     return "\n  - ".join(
         [context.text("documents.checks.decision", what=what, option=option), *lines]
     )

@@ -49,9 +49,7 @@ def _option_lines(
     else:
         search = inquiries(advice).lifts(decision, option.id)
         lines.append(context.text("documents.what-if.found", said=answered_words(search, language)))
-        lines += [
-            f"- {visible(lift_words(lift, advice.design, language))}" for lift in search.lifts
-        ]
+        lines += [f"- {visible(lift_words(lift, advice, language))}" for lift in search.lifts]
     label = option_label(decision.topic, option.id, language)
     return _block(context.text("documents.checks.title", what=title, option=label), lines)
 
@@ -89,9 +87,9 @@ def hangs_on(advice: Advice, language: str, only: str = "") -> str:
 
 
 def _flip_lines(context: Context, choice: Sensitivity, assumed: bool) -> list[str]:
-    design, language = context.advice.design, context.language
+    advice, language = context.advice, context.language
     lines = [
-        f"  {visible(flip_words(flip, choice.decision, design, language, instead=False))}"
+        f"  {visible(flip_words(flip, choice.decision, advice, language, instead=False))}"
         for flip in choice.flips
         if (flip.status == ASSUMED) == assumed
     ]

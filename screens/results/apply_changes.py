@@ -7,7 +7,7 @@ from dataclasses import dataclass
 import streamlit as st
 
 from facts.design import Design
-from knowledge.advice import DecisionTaken
+from knowledge.advice import Advice, DecisionTaken
 from knowledge.search.changes import Change
 from knowledge.text.explanation import option_label
 from knowledge.text.search.changes import change_words
@@ -26,18 +26,20 @@ _UNDO = "applied-undo"
 class Applied:
     """Changes that were applied to make an option of a decision suitable."""
 
-    before: Design
+    before: Advice
     changes: tuple[Change, ...]
     decision: DecisionTaken
     option: str
 
 
-def apply(decision: DecisionTaken, option: str, changes: tuple[Change, ...]) -> None:
+def apply(
+    before: Advice, decision: DecisionTaken, option: str, changes: tuple[Change, ...]
+) -> None:
     """Callback: change the answers in one step, and focus the undo button.
 
     Changes to a site or workload that no longer exists are skipped.
     """
-    before = design = state.design()
+    design = state.design()
     for point, value in changes:
         place = selection.resolve(design, Place(point.entity, point.names))
         if place is not None:

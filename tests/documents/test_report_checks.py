@@ -94,8 +94,7 @@ def test_nothing_assumed_that_turns_a_choice_is_left_out() -> None:
         decision = next(each for each in advice.decisions if each.id == one)
         if decision.topic not in ("guest_layer", "host_layer"):  # told together, as the pair
             expected += [
-                escape(flip_words(flip, decision, advice.design, "en", instead=False))
-                for flip in flips
+                escape(flip_words(flip, decision, advice, "en", instead=False)) for flip in flips
             ]
     assert sorted(lines) == sorted(expected)
     assert len(lines) > 5

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 
 import pytest
 
@@ -43,6 +44,7 @@ DESIGN = Design(
         ),
     ),
 )
+ADVICE = advise(DESIGN, AS_OF)
 RELEASE = Point("site", ("Main",), "host_release")
 HOSTS = Point("site", ("Main",), "host_count")
 SAN = Point("site", ("Main",), "shared_storage.fc-san")
@@ -122,35 +124,46 @@ _LIMITS = [value for value in values_of("workload", "tolerated.loss") if value !
 def test_values_are_told_as_a_person_would(
     point: Point, values: list[Value], english: str, japanese: str
 ) -> None:
-    told = {one: change_words((point, values[0]), DESIGN, one, values) for one in LANGUAGES}
+    told = {one: change_words((point, values[0]), ADVICE, one, values) for one in LANGUAGES}
     assert told["en"].partition(": ")[2].partition(" instead of ")[0] == english
     assert japanese in told["ja"]
 
 
 def test_a_change_names_what_stands_and_whether_it_was_assumed() -> None:
-    assert change_words((HOSTS, 5), DESIGN, "en") == "Number of hosts (Main): 5 instead of 4"
-    assert change_words((HOSTS, 5), DESIGN, "ja") == "ホストの台数 (Main): 4 を 5 に変更"
-    assert change_words((SAN, "yes"), DESIGN, "en") == (
+    assert change_words((HOSTS, 5), ADVICE, "en") == "Number of hosts (Main): 5 instead of 4"
+    assert change_words((HOSTS, 5), ADVICE, "ja") == "ホストの台数 (Main): 4 を 5 に変更"
+    assert change_words((SAN, "yes"), ADVICE, "en") == (
         "Shared FC-SAN (Main): “Yes” instead of “No” (assumed)"
     )
-    assert change_words((SAN, "yes"), DESIGN, "ja") == (
+    assert change_words((SAN, "yes"), ADVICE, "ja") == (
         "共有 FC-SAN (Main): 「いいえ」 (仮定) を「はい」に変更"
     )
     # asked only of a workload that must survive the loss of its site
-    assert change_words((DISASTER, 900), DESIGN, "en").endswith(
+    assert change_words((DISASTER, 900), ADVICE, "en").endswith(
         ": 15 min (does not apply at present)"
+    )
+
+
+def test_a_proposed_answer_is_named_in_place_of_the_default() -> None:
+    advice = advise(replace(DESIGN, proposed={"site:Main": {SAN.question: "yes"}}), AS_OF)
+    assert change_words((SAN, "no"), advice, "en") == (
+        "Shared FC-SAN (Main): “No” instead of “Yes” (assumed)"
+    )
+    flip = Flip(SAN, "assumed", {"no": "standalone"})
+    assert flip_words(flip, advice.decision("platform", "Main"), advice, "en") == (
+        "Shared FC-SAN (Main), assumed “Yes”: with “No”, standalone hosts instead of host cluster"
     )
 
 
 def test_a_set_of_changes_says_what_it_takes_the_worst_first() -> None:
     both = Lift(((TRUST, "same-domain"), (SAN, "yes")))
-    assert lift_words(both, DESIGN, "en") == (
+    assert lift_words(both, ADVICE, "en") == (
         "Domains of the sites (DR - Main): “Same domain” instead of “Domains that trust each "
         "other”, and Shared FC-SAN (Main): “Yes” instead of “No” (assumed) "
         "(requires other equipment or licences and other settings)"
     )
     alone = Lift(((RELEASE, "2016"),), ("2016", "2019", "2022", "2025"))
-    assert lift_words(alone, DESIGN, "ja") == (
+    assert lift_words(alone, ADVICE, "ja") == (
         "ホストのバージョン (Main): 「Windows Server 2012 R2」を Windows Server 2016 以降に変更"
         " (バージョンの変更が必要)"
     )
@@ -176,35 +189,35 @@ def test_what_was_searched_is_said() -> None:
 
 
 def test_a_flip_says_how_the_answer_stands_and_what_comes_instead() -> None:
-    platform = advise(DESIGN, AS_OF).decision("platform", "Main")
+    platform = ADVICE.decision("platform", "Main")
     assert platform.outcome == "standalone"  # no shared storage
     assumed = Flip(SAN, "assumed", {"yes": "host-cluster"})
-    assert flip_words(assumed, platform, DESIGN, "en") == (
+    assert flip_words(assumed, platform, ADVICE, "en") == (
         "Shared FC-SAN (Main), assumed “No”: with “Yes”, host cluster instead of standalone hosts"
     )
-    assert flip_words(assumed, platform, DESIGN, "ja") == (
+    assert flip_words(assumed, platform, ADVICE, "ja") == (
         "共有 FC-SAN (Main) は「いいえ」と仮定: 「はい」の場合は「スタンドアロン ホスト」ではなく"
         "「ホスト クラスター」"
     )
     given = Flip(HOSTS, "given", {1: "none", 2: "host-cluster", 3: "host-cluster"})
-    assert flip_words(given, platform, DESIGN, "en") == (
+    assert flip_words(given, platform, ADVICE, "en") == (
         "Number of hosts (Main), answered 4: with 1, no acceptable option instead of standalone "
         "hosts; with 2 to 3, host cluster"
     )
 
 
 def test_a_word_that_does_not_fit_the_other_answers_is_not_told() -> None:
-    decision = advise(DESIGN, AS_OF).decision("pair", "SQL")
+    decision = ADVICE.decision("pair", "SQL")
     deployment = Point("workload", ("SQL",), "deployment")
     found = Flip(deployment, "assumed", {"fci": "none", "dag": "none"})  # a DAG is Exchange's
-    told = flip_words(found, decision, DESIGN, "en")
+    told = flip_words(found, decision, ADVICE, "en")
     assert "“Failover cluster instance (FCI)”" in told
     assert "DAG" not in told
 
 
 def test_what_nobody_thought_of_is_told_all_the_same() -> None:
     """Every status and every kind of question gives a sentence without gaps."""
-    decision = advise(DESIGN, AS_OF).decision("pair", "SQL")
+    decision = ADVICE.decision("pair", "SQL")
     target = Point("workload", ("SQL",), "second_copy.site")
     cases: list[tuple[Point, dict[Value, str]]] = [
         (target, {"DR": "unknown"}),
@@ -214,6 +227,6 @@ def test_what_nobody_thought_of_is_told_all_the_same() -> None:
     for language in LANGUAGES:
         for status in ("given", "assumed", "unknown", "not asked"):
             for point, outcomes in cases:
-                told = flip_words(Flip(point, status, outcomes), decision, DESIGN, language)
+                told = flip_words(Flip(point, status, outcomes), decision, ADVICE, language)
                 assert told
                 assert not re.search(r"[{}]|\bNone\b|\x00|2147483647", told)

@@ -6,13 +6,12 @@ ranges, words joined by "or".
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
-from facts.answers import ASSUMED, GIVEN, NOT_ASKED, Answer, resolve, site_answers
-from facts.design import Design
+from facts.answers import ASSUMED, GIVEN, NOT_ASKED
 from facts.question_bank import CHANGES, Value
-from knowledge.advice import DecisionTaken
-from knowledge.search.changes import Change, Point
+from knowledge.advice import Advice, DecisionTaken
+from knowledge.search.changes import Change, Point, answer_at, fitting_words
 from knowledge.search.what_if.search import Lift, SearchResult
 from knowledge.search.what_if.sensitivity import Flip
 from knowledge.text.catalogue import listed, phrase
@@ -30,18 +29,17 @@ def point_words(point: Point, language: str) -> str:
 
 
 def change_words(
-    change: Change, design: Design, language: str, values: Sequence[Value] = ()
+    change: Change, advice: Advice, language: str, values: Sequence[Value] = ()
 ) -> str:
     """The new value of an answer beside the present one, which is marked if assumed.
 
     ``values`` are all values that would do, if more than one is known.
     """
     point, value = change
-    answers = _answers(point, design)
-    present, fitting = answers[point.question], _fitting(point, answers)
+    present = answer_at(advice, point)
     fields = {
         "point": point_words(point, language),
-        "value": some_words(point.asks, values or (value,), present.value, language, fitting),
+        "value": _values_words(point, values or (value,), advice, language),
     }
     if present.status == NOT_ASKED:
         return phrase("inquiry.change.not-asked", language, **fields)
@@ -51,10 +49,10 @@ def change_words(
     return phrase("inquiry.change", language, **fields, present=stands)
 
 
-def lift_words(lift: Lift, design: Design, language: str) -> str:
+def lift_words(lift: Lift, advice: Advice, language: str) -> str:
     """All changes of a lift in one line, with their effort."""
     values = _range_of(lift)
-    changes = [change_words(change, design, language, values) for change in lift.changes]
+    changes = [change_words(change, advice, language, values) for change in lift.changes]
     names = [
         CHANGES[effort] if effort < len(CHANGES) else "" for effort in dict.fromkeys(lift.effort)
     ]
@@ -76,7 +74,7 @@ def _range_of(lift: Lift) -> tuple[Value, ...]:
     return () if point.asks.kind == "count" and has_gaps else lift.values
 
 
-def cure_words(lift: Lift, design: Design, language: str) -> str:
+def cure_words(lift: Lift, advice: Advice, language: str) -> str:
     """A set of changes as an instruction, without a full stop."""
     values = _range_of(lift)
     alike: dict[tuple[str, Value], list[Point]] = {}
@@ -84,9 +82,7 @@ def cure_words(lift: Lift, design: Design, language: str) -> str:
         alike.setdefault((point.question, value), []).append(point)
     actions, settings = [], []
     for (question, value), points in alike.items():
-        answers = _answers(points[0], design)
-        present, fitting = answers[question].value, _fitting(points[0], answers)
-        target = some_words(points[0].asks, values or (value,), present, language, fitting)
+        target = _values_words(points[0], values or (value,), advice, language)
         name = target.strip("“”「」")
         if not values and question == "host_release" and value != points[0].values[-1]:
             name = phrase("remedies.or-later", language, value=name)
@@ -128,36 +124,34 @@ def answered_words(answered: SearchResult, language: str) -> str:
 
 
 def flip_words(
-    flip: Flip, decision: DecisionTaken, design: Design, language: str, *, instead: bool = True
+    flip: Flip, decision: DecisionTaken, advice: Advice, language: str, *, instead: bool = True
 ) -> str:
     """An answer that flips a choice: its present value, and the outcome of other values.
 
     ``instead`` is false if the present choice has already been named.
     """
-    present = _answers(flip.point, design)[flip.point.question].value
+    present = answer_at(advice, flip.point).value
     is_stated = flip.status in (GIVEN, ASSUMED)
     return phrase(
         f"inquiry.flip.{flip.status}",
         language,
         point=point_words(flip.point, language),
-        outcomes=turn_words(flip, decision, design, language, instead=instead),
+        outcomes=turn_words(flip, decision, advice, language, instead=instead),
         value=value_words(flip.point.asks, present, language) if is_stated else "",
     )
 
 
 def turn_words(
-    flip: Flip, decision: DecisionTaken, design: Design, language: str, *, instead: bool = True
+    flip: Flip, decision: DecisionTaken, advice: Advice, language: str, *, instead: bool = True
 ) -> str:
     """The outcome of each group of values; with ``instead``, the present choice too."""
-    answers = _answers(flip.point, design)
-    present, fitting = answers[flip.point.question].value, _fitting(flip.point, answers)
     by_outcome: dict[str, list[Value]] = {}
     for value, outcome in flip.outcomes.items():
         by_outcome.setdefault(outcome, []).append(value)
     texts: list[str] = []
     for outcome, values in by_outcome.items():
         parts = {
-            "values": some_words(flip.point.asks, values, present, language, fitting),
+            "values": _values_words(flip.point, values, advice, language),
             "option": outcome_words(decision.topic, outcome, language),
         }
         if instead and not texts:
@@ -175,20 +169,7 @@ def outcome_words(topic: str, outcome: str, language: str) -> str:
     return option_label(topic, outcome, language)
 
 
-def _answers(point: Point, design: Design) -> Mapping[str, Answer]:
-    """The answers of the entity that is asked about; nothing else is resolved."""
-    if point.entity == "link":
-        return resolve("link", design.link(*point.names).answers)
-    if point.entity == "design":
-        return resolve("design", design.answers)
-    if point.entity == "site":
-        return resolve("site", site_answers(design.site(*point.names)))
-    workload = design.workload(*point.names)
-    site = resolve("site", site_answers(design.site(str(workload.answers["site"]))))
-    around = {name: answer.value for name, answer in site.items()}
-    return resolve("workload", workload.answers, around)
-
-
-def _fitting(point: Point, answers: Mapping[str, Answer]) -> tuple[str, ...]:
-    """The choices that fit the other answers."""
-    return point.asks.exact_choices({name: answer.value for name, answer in answers.items()})
+def _values_words(point: Point, values: Sequence[Value], advice: Advice, language: str) -> str:
+    """Other answers than the present one; words that do not fit the design are left out."""
+    present = answer_at(advice, point).value
+    return some_words(point.asks, values, present, language, fitting_words(advice, point))

@@ -169,7 +169,7 @@ def _of_decision(
         ways = (iscsi, phrase("refusals.later-hosts", language))
         return Refusal((), what, because, joined_actions(ways, "or", language))
     sought, answered = search_way_out(advice, decision, obstacle.option)
-    others = tuple(cure_words(lift, advice.design, language) for lift in answered.lifts[1:])
+    others = tuple(cure_words(lift, advice, language) for lift in answered.lifts[1:])
     way_out = way_out_text(advice, decision, sought, answered, language)
     return Refusal((), what, because, way_out, others)
 
@@ -319,7 +319,7 @@ def way_out_text(
     lifts += [lift for lift in answered.lifts if _kind(lift) not in kinds and not lift.gives_up][:1]
     ways = []
     for lift in lifts:
-        text = cure_words(lift, advice.design, language)
+        text = cure_words(lift, advice, language)
         enabled = "" if sought else inquiries(advice).outcome_after(decision, lift.changes)
         if enabled not in ("", "nothing", decision.fallback) and decision.topic != "platform":
             label = option_label(decision.topic, enabled, language)

@@ -98,7 +98,7 @@ def _effects_text(index: Index, point: Point, effects: Sequence[DecisionFlip]) -
     lines = [_answer_text(index, point), ""]
     for decision, flip in effects[:_MAX_DECISIONS]:
         what = escaped(decision_label(decision.topic, current()))
-        turns = escaped(turn_words(flip, decision, index.advice.design, current()))
+        turns = escaped(turn_words(flip, decision, index.advice, current()))
         names = index.advice.alike(decision.subject, decision.name)
         key = "screens.inquiry.turns" if names == (point.label,) else "screens.inquiry.turns-of"
         line = ui_text(key, decision=what, names=name_list(names), turns=turns)

@@ -100,13 +100,15 @@ class _Ways:
                 ui_text("screens.inquiry.apply"),
                 key=f"{self.key}\n{self.decision.id}\n{self.option}\n{points}",
                 help=ui_text("screens.inquiry.apply-explained", changes=exactly),
-                on_click=partial(apply, self.decision, self.option, lift.changes),
+                on_click=partial(
+                    apply, self.index.advice, self.decision, self.option, lift.changes
+                ),
             )
 
     def _describe(self, lift: Lift, values: Sequence[Value] = ()) -> list[str]:
         """The changes in words: as they would be made, or with all ``values`` that would do."""
-        design = self.index.advice.design
-        return [change_words(change, design, current(), values) for change in lift.changes]
+        advice = self.index.advice
+        return [change_words(change, advice, current(), values) for change in lift.changes]
 
 
 def _lines(changes: Iterable[str]) -> str:

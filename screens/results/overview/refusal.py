@@ -73,5 +73,5 @@ def _show_way_out(
                 ui_text("screens.inquiry.apply"),
                 key="way-out",
                 on_click=apply,
-                args=(decision, after, changes),
+                args=(advice, decision, after, changes),
             )
