@@ -133,7 +133,7 @@ def proposed(context: Context) -> Iterator[str]:
 
 
 def _has_share(context: Context, site: str) -> bool:
-    return context.advice.decision("witness", site).chosen in ("file-share", "usb-share")
+    return context.blueprint.choice("witness", site).option in ("file-share", "usb-share")
 
 
 def _refused(context: Context) -> Iterator[str]:

@@ -29,9 +29,12 @@ class CableRow:
 def cable_rows(advice: Advice, site: str, language: str) -> tuple[CableRow, ...]:
     """The cables of a site, host by host; none while the number of hosts is unknown."""
     blueprint = blueprint_of(advice)
-    role, on_s2d = blueprint.sites[site].role, advice.decision("host_storage", site).chosen == "s2d"
-    cables = (cable for cluster in blueprint.clusters_at(site) for cable in cluster.cables)
-    return tuple(cable_row(cable, role, language, on_s2d=on_s2d) for cable in cables)
+    role = blueprint.sites[site].role
+    return tuple(
+        cable_row(cable, role, language, on_s2d=cluster.storage.kind == "s2d")
+        for cluster in blueprint.clusters_at(site)
+        for cable in cluster.cables
+    )
 
 
 def cable_row(cable: Cable, role: str, language: str, *, on_s2d: bool) -> CableRow:

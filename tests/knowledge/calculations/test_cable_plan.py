@@ -61,3 +61,12 @@ def test_there_are_as_many_cables_as_adapters_are_needed(seed: int) -> None:
         if isinstance(needed, int) and site.answers.get("standing") != "yes":
             assert len(ports(advice, site.name)) == needed
             assert len(cable_plan(advice, site.name)) == needed * len(hosts)
+
+
+def test_cables_name_the_storage_that_is_built_while_its_choice_is_open():
+    site = {"host_release": "2022", "host_count": 3, "shared_storage.s2d": "yes"}
+    site |= {"s2d.attachment": "unknown", "adapters": 6, "wishes.network_pattern": "converged"}
+    workload = Entity("APP", {"site": "Main", "product": "other"})
+    advice = advise(Design(sites=(Entity("Main", site),), workloads=(workload,)), AS_OF)
+    assert advice.decision("host_storage", "Main").provisional == "s2d"
+    assert any(row.use.startswith("S2D") for row in cable_rows(advice, "Main", "en"))
