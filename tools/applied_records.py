@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 import ast
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import cache
 from pathlib import Path
 
 from knowledge.guidance import guidance
-from knowledge.search.proposals import completion
-from knowledge.search.proposals.candidates import RECOVERY_SITE, SMALL_ESTATE
-from knowledge.search.proposals.ranking import PREFERENCES
 from knowledge.tables.design_patterns import design_patterns
 
 CALCULATION, VARIANTS, BUILD_PLAN = "calculation", "variants", "build-plan"
@@ -27,19 +24,23 @@ _ROLLBACK = "source-machine-is-the-way-back"
 
 @cache
 def calculated() -> frozenset[str]:
-    """The records whose ids stand in the source of the calculations."""
-    trees = (ast.parse(path.read_text(encoding="utf-8")) for path in _CALCULATIONS)
+    """The records that the calculations name."""
+    return _named_in(_CALCULATIONS)
+
+
+def _named_in(paths: Iterable[Path]) -> frozenset[str]:
+    """The records whose ids stand in some source files."""
+    trees = (ast.parse(path.read_text(encoding="utf-8")) for path in paths)
     nodes = (node for tree in trees for node in ast.walk(tree))
     literals = {node.value for node in nodes if isinstance(node, ast.Constant)}
     return frozenset(record for record in guidance() if record in literals)
 
 
+@cache
 def applied_otherwise() -> Mapping[str, str]:
     """What applies a record, by its id: a ``calculation``, ``variants`` or the ``build-plan``."""
-    cited = [record for preference in PREFERENCES for record in preference.cites]
-    cited += [record for pattern in design_patterns() for record in pattern.records]
-    cited += (*completion.RECORDS,)
-    cited += (RECOVERY_SITE, SMALL_ESTATE)
+    cited = [record for pattern in design_patterns() for record in pattern.records]
+    cited += sorted(_named_in((_ROOT / "knowledge/search").rglob("*.py")))
     return {
         **dict.fromkeys(cited, VARIANTS),
         **dict.fromkeys((*calculated(), _ROLLBACK), CALCULATION),

@@ -24,7 +24,7 @@ from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure, guidance
 from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals import hosts_to_buy
-from knowledge.search.proposals.candidates import BRANCH, SMALL_ESTATE
+from knowledge.search.proposals.candidates import SMALL_ESTATE
 from knowledge.search.proposals.open_points import (
     STORAGE,
     Proposed,
@@ -39,8 +39,6 @@ _ALONE = "two-hosts-alone-have-no-other-server"
 _RDMA = "s2d-rdma-from-4-servers"
 _LOCAL_ACCOUNT = "share-with-a-local-account-from-2019"
 _STEPS = "advices before sizing"
-RECORDS = (_ALONE, BRANCH, *hosts_to_buy.RECORDS)
-"""Records that the proposals rest on, besides those of the patterns."""
 
 
 def completed(

@@ -25,7 +25,6 @@ from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.blueprint.placement import batches_at
 from knowledge.estate.capacity import limits
 from knowledge.estate.capacity.configurations import Wanted
-from knowledge.estate.capacity.site_capacity import RESERVE
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure, guidance
@@ -50,8 +49,6 @@ RELEASE = "latest-release-is-recommended"
 SIZE = "house-size-of-a-host"
 MAX_HOSTS = "clusters.max_hosts"
 _S2D = "s2d-at-most-16-servers"
-RECORDS = (RELEASE, SIZE, RESERVE, DIVISION)
-"""Records that the proposals rest on."""
 _WITHOUT_UPDATES = ("esu", "ended")
 
 
