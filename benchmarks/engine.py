@@ -19,7 +19,7 @@ from benchmarks.clips_rules import ClipsRules
 from benchmarks.figures import Figure
 from facts.design_file import load
 from facts.question_bank import Value
-from knowledge.reasoning.advisor import advise, runners
+from knowledge.reasoning.advisor import advise, forget, runners
 from knowledge.reasoning.engine.reasoner import Derivation, Reasoner
 from knowledge.rules import Stage
 
@@ -45,12 +45,6 @@ def facts_of(files: Iterable[Path]) -> Mapping[Stage, list[Values]]:
             if design := load(file).design:
                 advise(design, _AS_OF)
     return {stage: [*found[one.reasoner]] for stage, one in runners().items()}
-
-
-def forget() -> None:
-    """Forget all runs of the rules."""
-    for runner in runners().values():
-        runner.reasoner.forget()
 
 
 def differing(reasoner: Reasoner, clips: ClipsRules, facts: Iterable[Values]) -> int:

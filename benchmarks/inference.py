@@ -31,7 +31,7 @@ from facts.design import Design
 from facts.question_bank import Value
 from knowledge.advice import Advice
 from knowledge.guidance import guidance
-from knowledge.reasoning.advisor import infer, runners
+from knowledge.reasoning.advisor import forget, infer, runners
 from knowledge.reasoning.engine.experta_compat import DepthStrategy, ReteMatcher
 from knowledge.reasoning.engine.reasoner import Derivation, Reasoner
 from knowledge.reasoning.engine.stage_runner import StageRunner
@@ -79,12 +79,6 @@ def measured(case: str, count: int, repeats: int) -> Measured:
             forget()
             times.append(_timed(lambda: _advise(design)))
     return Measured(tuple(times), megabytes, made)
-
-
-def forget() -> None:
-    """Forget all runs of the rules."""
-    for runner in runners().values():
-        runner.reasoner.forget()
 
 
 def runs() -> int:

@@ -10,7 +10,7 @@ from types import ModuleType
 import pytest
 from hypothesis import settings
 
-from knowledge.reasoning.advisor import runners
+from knowledge.reasoning.advisor import forget
 from tests.support import each
 
 FULL = os.environ.get("ADVISOR_FULL") == "1"
@@ -138,8 +138,3 @@ def nothing_remembered_of_patches(request: pytest.FixtureRequest) -> Iterator[No
     yield
     if patched:
         forget()
-
-
-def forget() -> None:
-    for runner in runners().values():
-        runner.reasoner.forget()

@@ -169,6 +169,12 @@ def runners() -> Mapping[Stage, StageRunner]:
     }
 
 
+def forget() -> None:
+    """Forget all runs of the rules; for tests and benchmarks."""
+    for runner in runners().values():
+        runner.forget()
+
+
 def warm_up() -> None:
     """Load and compile what the first advice needs. Safe to run while an advice is made."""
     knowledge_version()

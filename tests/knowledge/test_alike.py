@@ -10,7 +10,7 @@ import pytest
 from documents.explanations.why import why
 from facts.design import Design, Entity
 from knowledge.advice import Advice, Assumption, DecisionTaken, OpenPoint, as_data
-from knowledge.reasoning.advisor import advise, runners
+from knowledge.reasoning.advisor import advise, forget
 from knowledge.reasoning.engine.reasoner import Reasoner
 from tests.support.random_designs import asked_places, random_design, unknown_at
 
@@ -126,8 +126,7 @@ def test_a_site_and_a_workload_of_one_name_are_not_mistaken_for_each_other() -> 
 
 def test_what_is_remembered_changes_no_byte_in_any_thread() -> None:
     designs = [opened(seed) for seed in range(12)]
-    for runner in runners().values():
-        runner.reasoner.forget()
+    forget()
 
     def told(design: Design) -> bytes:
         return json.dumps(as_data(advise(design, AS_OF)), ensure_ascii=False).encode()
@@ -135,8 +134,7 @@ def test_what_is_remembered_changes_no_byte_in_any_thread() -> None:
     afresh = []
     for design in designs:
         afresh.append(told(design))
-        for runner in runners().values():
-            runner.reasoner.forget()
+        forget()
     with ThreadPoolExecutor(4) as threads:
         assert list(threads.map(told, [*designs, *reversed(designs)])) == [*afresh, *afresh[::-1]]
     assert [told(one) for one in designs] == afresh

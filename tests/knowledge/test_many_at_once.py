@@ -17,7 +17,7 @@ from facts.design import Design
 from facts.once import Once
 from facts.question_bank import Value
 from knowledge.advice import as_data
-from knowledge.reasoning.advisor import advise, runners, warm_up
+from knowledge.reasoning.advisor import advise, forget, warm_up
 from knowledge.reasoning.engine import reasoner as reasoner_module
 from knowledge.reasoning.engine.reasoner import Reasoner
 from knowledge.reasoning.rule_base import reasoners
@@ -43,11 +43,6 @@ ROOMS = ("facts", "knowledge", "diagrams", "documents", "screens")
 
 def told(design: Design) -> bytes:
     return json.dumps(as_data(advise(design, AS_OF)), ensure_ascii=False).encode()
-
-
-def forget() -> None:
-    for runner in runners().values():
-        runner.reasoner.forget()
 
 
 def test_sixteen_at_once_are_told_what_each_alone_is_told() -> None:

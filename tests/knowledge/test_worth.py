@@ -18,7 +18,7 @@ from facts.design_file import parse
 from facts.question_bank import UNKNOWN, Question, Value
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.decisions import DECISIONS
-from knowledge.reasoning.advisor import advise, runners
+from knowledge.reasoning.advisor import advise, forget
 from knowledge.reasoning.resolved_answers import resolve_all
 from knowledge.search.changes import Change, Point, changed, points_of
 from knowledge.search.what_if import open_questions as worth
@@ -264,12 +264,6 @@ def test_a_house_rule_that_is_simply_not_read_would_be_missed(
     found = [asks(one, HOUSE_RULE) for one in designs]
     forget()
     assert not all(found)
-
-
-def forget() -> None:
-    """Forget what was weighed before or while a part of it was replaced."""
-    for runner in runners().values():
-        runner.reasoner.forget()
 
 
 # --- by hand ---

@@ -67,6 +67,10 @@ class Citations:
             )
         return self._weighed[key]
 
+    def forget(self) -> None:
+        """Forget what was weighed."""
+        self._weighed.clear()
+
 
 def _alternatives(named: Iterable[Value]) -> list[str]:
     """The records cited through fields; several if an unknown answer leaves that open."""

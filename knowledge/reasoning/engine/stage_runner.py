@@ -230,6 +230,12 @@ class StageRunner:
             for derivation in firmest:
                 self._add_reason(findings, derivation, firmest, prefix)
 
+    def forget(self) -> None:
+        """Forget all earlier runs, as when code was replaced or time is measured."""
+        self.reasoner.forget()
+        for rule in self._rules.values():
+            rule.citations.forget()
+
     def _premise(self, pattern: Conclusion, run: Iterable[Derivation], prefix: str) -> Fact:
         """A premise concluded in this run, as a fact like those of earlier stages."""
         sources = [derivation for derivation in run if derivation.conclusion.matches(pattern)]
