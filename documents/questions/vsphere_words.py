@@ -5,6 +5,7 @@ from __future__ import annotations
 from documents.writing.markdown import prose, table
 from knowledge.tables.vsphere_terms import VsphereWord, vsphere_words
 from knowledge.text.catalogue import phrase
+from knowledge.text.sentences import comma_list
 
 
 def vsphere_table(language: str) -> str:
@@ -22,7 +23,7 @@ def row(word: VsphereWord, language: str) -> list[str]:
     """The cells of a word as Markdown."""
     name = prose(word.name)
     if word.others(language):
-        others = phrase("screens.list-comma", language).join(map(prose, word.others(language)))
+        others = comma_list(map(prose, word.others(language)), language)
         name = phrase("vsphere.also", language, name=name, others=others)
     fits = phrase(f"vsphere.fits.{word.fits}", language)
     counterpart = f"**{fits}**"

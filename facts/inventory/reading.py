@@ -245,11 +245,14 @@ class _InventoryBuilder:
 
     def _missing_columns(self, machines: Sequence[ListedMachine]) -> Iterator[Problem]:
         used = {machine.table for machine in machines}
-        for field, name in (("processors", "processors"), ("memory", "memory_gb")):
+        for field, name, problem in (
+            ("processors", "processors", Problem("inventory-no-processors")),
+            ("memory", "memory_gb", Problem("inventory-no-memory")),
+        ):
             lacking = used - {machine.table for machine in machines if getattr(machine, name)}
             for table in self.lists:
                 if table.key in lacking and field not in table.proposed:
-                    yield Problem(f"inventory-no-{field}", path=table.key)
+                    yield replace(problem, path=table.key)
 
 
 def _with_sites(machines: Sequence[ListedMachine]) -> Sequence[ListedMachine]:

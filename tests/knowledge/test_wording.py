@@ -251,15 +251,21 @@ def test_every_problem_that_facts_raise_has_words() -> None:
     assert {code for code in worded - codes if f'"{code}"' not in elsewhere} == set()
 
 
+LOOKUPS = ("phrase", "ui_text", "text")
+
+
 def test_no_key_is_used_that_has_no_words() -> None:
     """Keys that stand in the code as they are; those put together are met by the other tests."""
-    rooms = {key.split(".", 1)[0] for key in catalogue() if "." in key}
+    used = {}
     for room in ROOMS:
         for path in (ROOT / room).rglob("*.py"):
             for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
                 if not isinstance(node, ast.Call) or not node.args:
                     continue
                 called = getattr(node.func, "attr", getattr(node.func, "id", ""))
-                for key in constants(node.args[0]) if called in ("word", "warn", "error") else ():
-                    if key.split(".", 1)[0] in rooms:
-                        assert key in catalogue(), f"{path}:{node.lineno}: {key}"
+                for key in constants(node.args[0]) if called in LOOKUPS else ():
+                    if re.fullmatch(r"[\w-]+(\.[\w-]+)+", key):
+                        short = called == "text" and path.parent.name == "picture"
+                        used[f"picture.{key}" if short else key] = f"{path}:{node.lineno}"
+    assert len(used) > 500  # fails if the lookups are renamed
+    assert {key: place for key, place in used.items() if key not in catalogue()} == {}

@@ -117,3 +117,8 @@ def test_the_examples_on_the_start_page_have_sizes_and_no_empty_tier(path):
     assert all(tiers.members(design, tier) for tier in design.tiers)
     assert not tiers.members(design, None)
     assert all(workload.machines or "memory" in workload.answers for workload in design.workloads)
+
+
+def test_every_product_has_a_typical_size():
+    """Without one, "Add another product" would not offer it."""
+    assert set(by_id("workload")["product"].words) - set(TYPICAL) == set()
