@@ -265,7 +265,8 @@ def test_no_key_is_used_that_has_no_words() -> None:
                 called = getattr(node.func, "attr", getattr(node.func, "id", ""))
                 for key in constants(node.args[0]) if called in LOOKUPS else ():
                     if re.fullmatch(r"[\w-]+(\.[\w-]+)+", key):
-                        short = called == "text" and path.parent.name == "picture"
-                        used[f"picture.{key}" if short else key] = f"{path}:{node.lineno}"
+                        used[key] = f"{path}:{node.lineno}"
     assert len(used) > 500  # fails if the lookups are renamed
-    assert {key: place for key, place in used.items() if key not in catalogue()} == {}
+    # the drawings look their texts up without the name of the file
+    known = {key.removeprefix(start) for key in catalogue() for start in ("picture.", "network.")}
+    assert {key: place for key, place in used.items() if key not in known} == {}
