@@ -268,5 +268,7 @@ def test_no_key_is_used_that_has_no_words() -> None:
                         used[key] = f"{path}:{node.lineno}"
     assert len(used) > 500  # fails if the lookups are renamed
     # the drawings look their texts up without the name of the file
-    known = {key.removeprefix(start) for key in catalogue() for start in ("picture.", "network.")}
+    known = {
+        key.removeprefix(start) for key in catalogue() for start in ("picture.", "network_picture.")
+    }
     assert {key: place for key, place in used.items() if key not in known} == {}

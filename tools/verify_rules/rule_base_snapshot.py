@@ -146,4 +146,3 @@ def _forget() -> None:
     reason.cache_clear()
     absence._conditions.cache_clear()
     answer_values.values_of.cache_clear()
-    answer_values._thresholds.cache_clear()
