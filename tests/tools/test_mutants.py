@@ -19,6 +19,7 @@ from tools.mutation_testing.selection import drawn, every
 from tools.mutation_testing.survivors import new_survivors, survivors
 from tools.verify_rules.rule_base_snapshot import in_place, present, topics
 from tools.verify_rules.run import verified
+from tools.verify_rules.static_checks import structural_faults
 
 
 @cache
@@ -67,6 +68,13 @@ def test_the_baseline_excuses_findings_but_no_verdicts(monkeypatch, tmp_path) ->
     known.write_baseline([finding, verdict])
     assert new_survivors([finding, verdict]) == [verdict]
     assert known.BASELINE.read_text(encoding="utf-8").startswith("# 1 survivors")
+
+
+def test_a_circle_of_findings_is_named_although_it_cannot_be_run() -> None:
+    circles = (mutant for mutant in every_one() if mutant.kind == "circle added")
+    mutant = next(mutant for mutant in circles if mutant.added[0].then[0].kind == "Finding")
+    with in_place(broken := mutant.of(present())):
+        assert "cyclic" in {fault.kind for fault in structural_faults(broken)}
 
 
 def test_today_nobody_objects() -> None:

@@ -13,7 +13,7 @@ from tools.verify_rules.fault import Fault
 from tools.verify_rules.field_values import fields_at
 from tools.verify_rules.rule_base_snapshot import RuleBase
 from tools.verify_rules.unsupported_claims import unfounded
-from tools.verify_rules.unused_items import orphans
+from tools.verify_rules.unused_items import orphans, unread_questions
 
 _DERIVED_OTHERWISE = ("stateful", "cluster_aware")
 """Fields of a workload that an answer and the support table both write."""
@@ -29,7 +29,8 @@ def structural_faults(base: RuleBase) -> list[Fault]:
         kept = tuple(rule for rule in base.rules if rule.name not in unreadable)
         base = RuleBase(kept, base.records, base.rows)
     checks = (unsound, unfounded, _dead, _dead_patterns, _dead_together, _subsumed, _cyclic)
-    return [*faults, *chain.from_iterable(check(base) for check in checks)]
+    faults += chain.from_iterable(check(base) for check in checks)
+    return faults or list(unread_questions(base))
 
 
 def _names(base: RuleBase) -> Iterator[Fault]:

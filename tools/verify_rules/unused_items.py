@@ -48,8 +48,6 @@ def orphans(base: RuleBase) -> Iterator[Fault]:
     yield from _records(base)
     if whole:
         yield from _rows(base)
-    if whole and all(row.record in base.records for row in base.rows):
-        yield from _questions(base)
 
 
 def _loose(rule: Rule, base: RuleBase, fields: _Fields) -> Iterator[str]:
@@ -149,7 +147,8 @@ def _records(base: RuleBase) -> Iterator[Fault]:
                 yield Fault("orphaned", (), f"{record.id} conflicts with {other}, not vice versa")
 
 
-def _questions(base: RuleBase) -> Iterator[Fault]:
+def unread_questions(base: RuleBase) -> Iterator[Fault]:
+    """Questions that no rule reads. This runs the rules, so they must have no other fault."""
     for question in all_questions():
         read_by_rules = question.kind in _KINDS_ASKED and question.id not in CALCULATED
         if read_by_rules and not asking.bearings(question, base.rules):
