@@ -79,6 +79,14 @@ def _in_the_other_language(item: pytest.Item) -> bool:
     return language == ("en", "ja")[turn]
 
 
+@pytest.fixture(autouse=True, scope="module")
+def survivors_frozen() -> Iterator[None]:
+    """What a module's tests leave in caches stays to the end, so it is not searched again."""
+    yield
+    gc.collect()
+    gc.freeze()
+
+
 @pytest.fixture(scope="session")
 def full() -> bool:
     """Whether the long properties are wanted."""

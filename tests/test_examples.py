@@ -15,6 +15,7 @@ from facts.design import Design
 from facts.design_file import parse
 from knowledge.text.catalogue import LANGUAGES
 from tests.conftest import FULL
+from tests.support.long_proofs import thinned
 from tools.docs import drawing_digests
 from tools.docs.__main__ import FIGURE, SHOWN, stale, texts
 
@@ -101,7 +102,9 @@ def test_the_command_line_says_the_same_on_a_console_of_old() -> None:
 
 
 @pytest.mark.parametrize("seed", range(SHUFFLES))
-@pytest.mark.parametrize("path", EXAMPLES if FULL else UNSIZED, ids=lambda path: path.stem)
+@pytest.mark.parametrize(
+    "path", EXAMPLES if FULL else thinned(UNSIZED, 2), ids=lambda path: path.stem
+)
 def test_the_order_of_sites_and_workloads_does_not_matter(path: Path, seed: int) -> None:
     text = path.read_text(encoding="utf-8")
     assert texts("name", in_another_order(_design(text), seed)) == _told(text)

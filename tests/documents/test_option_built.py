@@ -13,6 +13,7 @@ from knowledge.estate.blueprint.choices import Firmness
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
 from knowledge.text.explanation import option_label
+from tests.support.long_proofs import thinned
 from tests.support.random_designs import random_design, unknown_at, unknown_places
 from tests.support.sized_designs import sized_design
 from tests.support.workbook_cells import cells_of
@@ -38,7 +39,8 @@ def test_the_closest_option_is_named_everywhere():
     assert re.search("^WEB: .*; restart on another host", drawn, re.MULTILINE)
 
 
-@pytest.mark.parametrize("seed", range(16))
+@pytest.mark.parametrize("seed", thinned(range(16), 3))
+@pytest.mark.usefixtures("nothing_searched")
 def test_all_outputs_name_the_option_built(seed):
     design = random_design(seed)
     if seed % 2:

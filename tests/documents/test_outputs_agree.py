@@ -21,6 +21,7 @@ from facts.design_file import parse
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals.variants import recommended
+from tests.support.long_proofs import thinned
 from tests.support.random_designs import random_design
 from tests.support.workbook_cells import cells_of
 
@@ -138,7 +139,8 @@ def test_member_without_quorum_is_not_drawn_as_taking_over():
     assert "takes over" not in text
 
 
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", thinned(range(12), 2))
+@pytest.mark.usefixtures("nothing_searched")
 def test_outputs_agree_on_hosts_machines_and_copies(seed):
     design = random_design(seed)
     sites = tuple(

@@ -21,7 +21,7 @@ from tests.documents.test_report import SITE, advised, chapter, example
 from tests.support.example_advice import ROOT
 from tests.support.scenario_files import dated_advice, scenarios
 
-PARTS = 40
+PARTS = 96
 CLUSTER = SITE % "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}"
 FAULTS = {
     "stock phrase": r"As above|Possibly:|more advantages|simpler or more common|other ways:"

@@ -9,6 +9,7 @@ from documents.report import in_one, report
 from knowledge.guidance import guidance
 from knowledge.reasoning.rule_base import all_rules
 from knowledge.text.catalogue import LANGUAGES, phrase
+from tests.conftest import FULL
 from tests.documents.test_report import SITE, advised, chapter, example
 from tests.support.example_advice import ROOT
 from tests.support.scenario_files import dated_advice, scenarios
@@ -124,7 +125,7 @@ def test_the_report_refers_to_nothing_that_it_does_not_contain(language):
     advices = [
         advised(many),
         *(example(path.stem) for path in sorted((ROOT / "examples").glob("*.yaml"))),
-        *(dated_advice(scenario.design) for scenario in scenarios()[::40]),
+        *(dated_advice(scenario.design) for scenario in scenarios()[:: 40 if FULL else 200]),
     ]
     assert [found for advice in advices if (found := dangling(report(advice, language)))] == []
     assert dangling(in_one(advices[0], language)) == []

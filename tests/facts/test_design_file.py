@@ -141,7 +141,7 @@ def designs(draw: st.DrawFn) -> Design:
     return define_missing(design)
 
 
-@settings(max_examples=500 if FULL else 70, deadline=None, suppress_health_check=list(HealthCheck))
+@settings(max_examples=500 if FULL else 35, deadline=None, suppress_health_check=list(HealthCheck))
 @given(designs())
 def test_written_and_read_back_it_is_the_same_design(design: Design) -> None:
     text = write(design)

@@ -23,6 +23,7 @@ from knowledge.reasoning.rule_base import all_rules
 from knowledge.rules import Rule
 from knowledge.rules import as_data as rule_as_data
 from tests.support.each import each
+from tests.support.long_proofs import thinned
 from tests.support.random_designs import asked_places, random_design, unknown_at
 
 ROOT = Path(__file__).parents[2]
@@ -132,7 +133,7 @@ def test_the_schema_of_designs_says_what_the_loader_says(
         assert (parse(json.dumps(data)).problems == ()) is good
 
 
-@pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_advice_on_examples(path: Path) -> None:
     design = load(path).design
     assert design is not None
@@ -140,7 +141,7 @@ def test_advice_on_examples(path: Path) -> None:
     assert faults("advice", data) == []
 
 
-@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize("seed", thinned(range(8), 3))
 def test_advice_on_random_designs(seed: int) -> None:
     design = random_design(seed)
     opened = unknown_at(design, asked_places(design)[seed % 5 :: 5])

@@ -10,6 +10,7 @@ from facts.design_file import parse
 from knowledge.advice import Advice
 from knowledge.reasoning.advisor import advise
 from tests.support.each import each
+from tests.support.long_proofs import thinned
 from tests.support.random_designs import random_design
 
 RANDOM_DESIGNS = 40
@@ -48,7 +49,7 @@ def _advice(release: str, shared: str, storage: str, names: tuple[str, ...], rul
     return advise(design, "2026-11-22")
 
 
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize("release", thinned(RELEASES, 2))
 @pytest.mark.parametrize("names", MIXTURES, ids="+".join)
 def test_layers_agree_with_the_platform_of_the_same_design(
     release: str, names: tuple[str, ...]

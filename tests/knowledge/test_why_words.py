@@ -31,7 +31,7 @@ def told_of(name: str, language: str) -> str:
     return why(advice_on(name), language)
 
 
-@each("name", SOME if FULL else SOME[::2])
+@each("name", SOME if FULL else SOME[::4])
 def test_no_name_of_a_field_and_no_id_is_told(name: str) -> None:
     advice = advice_on(name)
     subjects = {(one.subject, one.name) for one in advice.decisions}

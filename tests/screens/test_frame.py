@@ -23,6 +23,7 @@ from screens.session import undo
 from screens.session.design_edits import WHOLE, Place, answered, blank, renamed
 from screens.session.open_design import EXAMPLES as OFFERED
 from screens.tabs import _SCREENS
+from tests.support.long_proofs import thinned
 from tests.support.screen_driver import (
     EXAMPLES,
     answer,
@@ -39,7 +40,7 @@ MARK = "Zaphod"
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-@pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_every_screen_of_every_example(path: Path, language: str) -> None:
     at = opened(language, example(path.stem))
     for name in _SCREENS:
@@ -131,7 +132,7 @@ def marked() -> Any:
     return answered(design, WHOLE, by_id("design")["project"], MARK)
 
 
-@pytest.mark.parametrize("tab", _SCREENS)
+@pytest.mark.parametrize("tab", thinned(_SCREENS, 2))
 def test_after_clearing_the_server_knows_nothing_of_the_design(tab: str) -> None:
     at = opened("en", marked(), tab, unfold=True)
     at.session_state["report-preview"] = True

@@ -16,6 +16,7 @@ from knowledge.reasoning.resolved_answers import resolve_all
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.session import design_edits, draft_format, open_design
 from screens.session.design_edits import Place
+from tests.support.long_proofs import thinned
 from tests.support.screen_driver import (
     EXAMPLES,
     answer,
@@ -73,7 +74,7 @@ def questions_asked(design: Design) -> Iterator[tuple[Question, tuple[str, ...]]
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-@pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_every_question_that_is_asked_is_shown_and_no_other(path: Path, language: str) -> None:
     design = example(path.stem)
     at = opened(language, design, unfold=True)

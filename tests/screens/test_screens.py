@@ -18,6 +18,7 @@ from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.explanation import option_label, source_text
 from screens.session import design_edits
 from screens.session.design_edits import Place
+from tests.support.long_proofs import thinned
 from tests.support.random_designs import random_design
 from tests.support.screen_driver import (
     EXAMPLES,
@@ -47,7 +48,7 @@ def test_the_recommendation_follows_each_answer_at_once() -> None:
     assert clustered not in markdown(at)
 
 
-@pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_the_language_can_be_switched_without_losing_an_answer(path: Path) -> None:
     design = example(path.stem)
     at = opened("ja", design)
@@ -68,7 +69,7 @@ def test_the_language_is_the_browsers_at_first() -> None:
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-@pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_every_option_is_shown_with_its_verdict_in_words(path: Path, language: str) -> None:
     design = example(path.stem)
     at = opened(language, design, details=True)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 import pytest
 from hypothesis import settings
 
@@ -11,6 +13,14 @@ from tests.conftest import FULL
 def groups(count: int) -> list[object]:
     """Numbers for the groups of a long proof; all but the first belong to the slow suite."""
     return [0, *(pytest.param(one, marks=pytest.mark.slow) for one in range(1, count))]
+
+
+def thinned(values: Iterable[object], every: int) -> list[object]:
+    """Parameters of which every so many are tried each time, and the others by the slow suite."""
+    return [
+        pytest.param(value, marks=[pytest.mark.slow] if place % every else [])
+        for place, value in enumerate(values)
+    ]
 
 
 def examples(count: int) -> settings:

@@ -300,7 +300,10 @@ def test_a_row_of_the_table_that_never_decides_and_a_question_that_nobody_reads(
     faults = found_in(replace(present(), rows=(*present().rows, shadowed)))
     assert len(faults) == 1
     assert "always decide" in faults[0].what
-    faults = found_in(without("backup_uses_the_management_network"))
+    base = without("backup_uses_the_management_network")
+    unused = rule("backup_uses_the_management_network").records
+    records = {key: record for key, record in base.records.items() if key not in unused}
+    faults = found_in(replace(base, records=records))
     assert ("orphaned", "no rule reads the question site backup_over_management") in [
         (one.kind, one.what) for one in faults
     ]

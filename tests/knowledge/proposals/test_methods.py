@@ -26,6 +26,7 @@ from knowledge.tables import product_support
 from knowledge.text.search.methods import caveats, inside_guest, method_text
 from knowledge.text.search.refusals import refusals
 from tests.support.each import each
+from tests.support.long_proofs import thinned
 
 AS_OF = "2026-12-26"
 PRODUCTS = tuple(by_id("workload")["product"].words)
@@ -320,7 +321,7 @@ def check_product(product, release):
                 assert_row_comes_true(methods, method)
 
 
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize("release", thinned(RELEASES, 3))
 @each("product", ("sql-server", "exchange", "web-server"))
 def test_every_row_agrees_with_the_records_and_comes_true_for_the_main_products(release, product):
     check_product(product, release)
@@ -363,13 +364,13 @@ def check_random(seed):
         assert_row_comes_true(methods, method)
 
 
-@each("seed", range(5))
+@each("seed", range(3))
 def test_rows_of_random_designs_come_true(seed):
     check_random(seed)
 
 
 @pytest.mark.slow
-@each("seed", range(5, 30))
+@each("seed", range(3, 30))
 def test_rows_of_many_random_designs_come_true(seed):
     check_random(seed)
 

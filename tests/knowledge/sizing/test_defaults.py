@@ -14,6 +14,7 @@ from knowledge.estate.assessment.utilisation import utilisation
 from knowledge.search.changes import Point, changed
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.estate.order import site_orders
+from tests.support.long_proofs import thinned
 from tests.support.open_estates import AS_OF, S2D, SAN, clusters, estate, machines, proposed
 
 DESIGNS = Path(__file__).with_name("designs")
@@ -96,7 +97,7 @@ def test_only_a_real_constraint_on_the_witness_takes_a_third_host(answers, hosts
     assert cluster.hosts == hosts
 
 
-@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize("seed", thinned(range(8), 2))
 def test_an_unrelated_small_site_changes_no_other_proposal(seed):
     source = random.Random(seed)
     count, disk = source.choice((3, 10, 30, 120)), source.choice((100, 1500, 9000))
@@ -126,7 +127,7 @@ def proposals(*parts):
     return recommended(Design(sites=sites, workloads=workloads), AS_OF).design.proposed
 
 
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", thinned(range(6), 2))
 def test_an_unrelated_large_site_changes_no_other_proposal(seed):
     source = random.Random(seed)
     first, second = site_of("A", source), site_of("B", source)
