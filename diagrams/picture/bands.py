@@ -159,7 +159,7 @@ def _named(scene: Scene, band: Band, has_chips: bool) -> tuple[Texts, Texts]:
         parts += [service.copy.detail] if in_site and service.copy.detail else []
         if band.held and not has_chips:
             parts.append(scene.texts("rest.held", count=band.held))
-    return service.title, _joined(scene, parts)
+    return service.title, (*_joined(scene, parts), *service.method[2:])
 
 
 def _joined(scene: Scene, parts: Sequence[Texts]) -> Texts:

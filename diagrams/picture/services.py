@@ -76,11 +76,10 @@ def _service(blueprint: Blueprint, workload: Workload, language: str) -> Service
     disks = ""
     if kind == "guest-cluster" and (way := blueprint.choice("guest_storage", workload.name).option):
         disks = option_label("guest_storage", way, language)
-    method = f"method.{workload.deployment}" if kind in ("database", "servers") else ""
     return Service(
         kind,
         title,
-        texts(method, language) or texts(f"method.{kind}", language),
+        _method(workload, kind, len(here), language),
         (workload.name,),
         workload.cluster,
         tuple(_members(workload, kind, here, language)),
@@ -98,6 +97,14 @@ def _kind(workload: Workload) -> str:
         return _BY_LAYER.get(workload.guest_layer, plain)
     managed = not any(vm.unclustered for vm in workload.machines)
     return "restart" if managed and workload.host_layer in RESTARTING else "unprotected"
+
+
+def _method(workload: Workload, kind: str, members: int, language: str) -> Texts:
+    """How it is protected on its own cluster; the mode of a remote replica belongs to its copy."""
+    if workload.deployment == "ag" and workload.guest_layer == "application" and members > 1:
+        return texts("method.ag-synchronous", language)
+    key = f"method.{workload.deployment}" if kind in ("database", "servers") else ""
+    return texts(key, language) or texts(f"method.{kind}", language)
 
 
 def _title(name: str, language: str) -> Texts:

@@ -108,6 +108,9 @@ method.directory.2: {en: "{count} DCs", ja: "DC {count} 台"}
 method.directory.2.one: {en: 1 DC, ja: DC 1 台}
 method.ag: {en: availability group, ja: 可用性グループ}
 method.ag.2: {en: AG, ja: AG}
+method.ag-synchronous: {en: "availability group, locally synchronous", ja: 可用性グループ (サイト内は同期)}
+method.ag-synchronous.2: {en: "AG, local sync", ja: AG (サイト内同期)}
+method.ag-synchronous.3: {en: AG, ja: AG}
 method.ag-asynchronous: {en: asynchronous availability group, ja: 非同期の可用性グループ}
 method.ag-asynchronous.2: {en: AG, ja: AG}
 method.dhcp-failover: {en: DHCP failover, ja: DHCP フェールオーバー}

@@ -10,6 +10,7 @@ import pytest
 
 from diagrams.canvas import HEIGHT, WIDTH, Line, Rect, Shape, Text
 from diagrams.dot import as_dot
+from diagrams.picture.description import describe
 from diagrams.picture.paging import Overview, Page
 from diagrams.picture.picture import Picture
 from diagrams.rendering import render
@@ -238,6 +239,26 @@ def test_groups_that_find_no_row_continue_on_another_page():
     assert len(picture.pages) == 2
     named = " ".join(word for index in (0, 1) for word in words(picture.canvas(index), "band"))
     assert all(f"DB{n}" in named for n in range(7))
+
+
+@pytest.mark.parametrize(
+    ("answers", "synchronous"),
+    [
+        ("deployment: ag", True),
+        ("deployment: ag, survive: {site: yes}", True),
+        ("deployment: ag, instances: 1, survive: {host: no, site: yes}", False),
+        ("deployment: ag-asynchronous", False),
+    ],
+)
+def test_an_availability_group_says_whether_its_local_replicas_are_synchronous(
+    answers, synchronous
+):
+    sites = f"sites: [{SAN % ''}, {{name: Far, role: dr, host_release: 2022, host_count: 1}}]"
+    workloads = f"workloads: [{{name: DB, site: Main, product: sql-server, {answers}}}]"
+    picture = Picture(assessed(f"{sites}\n{workloads}"), "en")
+    for text in (describe(picture), words(picture.canvas(), "band")[0]):
+        assert "availability group" in text
+        assert ("locally synchronous" in text) == synchronous
 
 
 def test_only_what_the_blueprint_has_is_drawn():
