@@ -13,9 +13,11 @@
   "The record that it conflicts with is about other releases, so the two are never weighed."
 "range shifted: csv-is-the-premise: host >=2008R2 to >=2008":
   "No host is older than 2008 R2."
-"condition dropped: paired_pool_loses_more_than_tolerated: product":
-  "The record that the rule cites applies to this product alone, which is the same condition."
 "range shifted: skype-no-pool-of-two: deployment lost":
   "The only rule that cites the record asks for this deployment itself."
 "condition dropped: s2d_is_set_up_on_one_switch: host_cluster_chosen":
   "The rule also asks for S2D as the chosen storage, and none is chosen without a host cluster."
+"certainty changed: guest-cluster-iscsi-only: implied to stated":
+  "The record that it conflicts with is about other releases, so the two are never weighed."
+"certainty changed: dc-replica-under-verification: unconfirmed to judgement":
+  "Both records that it conflicts with are stated and outrank it either way; the certainty changes the wording alone."

@@ -150,3 +150,13 @@
   expect:
     tasks: [hotpatch-the-guest of New]
     absent_tasks: [hotpatch-the-guest of Old, hotpatch-the-guest of Stops]
+
+- name: Servers behind a load balancer on two hosts keep the soft rule of their class name.
+  covers: [enforced-anti-affinity-leaves-a-machine-off, anti-affinity-class-names]
+  design: |
+    sites:
+      - {name: Main, host_release: 2019, host_count: 2, shared_storage: {fc-san: yes}, wishes: {platform: host-cluster}}
+    workloads:
+      - {name: WEB, site: Main, product: other, stateful: no, wishes: {guest_layer: load-balancer}}
+  expect:
+    findings: [keep-anti-affinity-soft of WEB]

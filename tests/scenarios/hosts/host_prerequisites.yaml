@@ -126,3 +126,13 @@
   expect:
     tasks: [confirm-optimization-over-two-places of Rooms, set-dynamic-optimization of Room]
     absent_tasks: [confirm-optimization-over-two-places of Room]
+
+- name: A cluster of 2012 can update itself already, and needs a computer object for that.
+  covers: [self-updating-needs-a-computer-object]
+  design: |
+    sites:
+      - {name: Main, host_release: 2012, host_count: 2, host_trust: same-domain, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: APP, site: Main, product: other}
+  expect:
+    tasks: [confirm-update-source of Main]

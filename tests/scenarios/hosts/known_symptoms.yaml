@@ -6,16 +6,18 @@
       - {name: Old, host_release: 2012, host_count: 4, shared_storage: {fc-san: yes}, witness: {two_places: yes}, places: {replication: array}}
       - {name: New, host_release: 2022, host_count: 4, shared_storage: {fc-san: yes}, witness: {two_places: yes}, places: {replication: array}}
       - {name: Running, host_release: 2012R2, host_count: 2, shared_storage: {fc-san: yes}, standing: yes}
+      - {name: Planned, host_release: 2012R2, host_count: 2, shared_storage: {fc-san: yes}, standing: no}
     workloads:
       - {name: APP1, site: Old, product: other}
       - {name: APP2, site: New, product: other}
       - {name: APP3, site: Running, product: other}
+      - {name: APP4, site: Planned, product: other}
   expect:
     severities: {short-interruption-evicts-hosts of Old: warning}
     findings: [short-interruption-evicts-hosts of Old]
     tasks: [check-heartbeat-thresholds of Old, check-heartbeat-thresholds of Running]
     absent_findings: [short-interruption-evicts-hosts of New, short-interruption-evicts-hosts of Running]
-    absent_tasks: [check-heartbeat-thresholds of New]
+    absent_tasks: [check-heartbeat-thresholds of New, check-heartbeat-thresholds of Planned]
 
 - name: A cluster in operation is checked for failing moves and interrupted CSVs, a planned one is not.
   covers: [live-migration-fails-by-the-machine, live-migration-fails-by-the-host, event-5120-reports-an-interrupted-csv]

@@ -76,10 +76,16 @@
       network_redundancy.guest-service of Early: lbfo-team
       network_redundancy.management of Late: set
       virtual_switch.management of Late: host-switch
+      virtual_switch.live-migration of Late: host-switch
     verdicts:
       set of network_redundancy.guest-service of Early: not-supported
       set of network_redundancy.management of Early: not-supported
       no-switch of virtual_switch.management of Late: not-applicable
+      no-switch of virtual_switch.live-migration of Late: not-applicable
+      host-switch of virtual_switch.management of Early: not-applicable
+    reasons:
+      set of network_redundancy.live-migration of Late: [workable-network-plan-is-kept, set-from-2016]
+    not_applied: [management_network_keeps_its_planned_set_team of Early]
     findings: [set-for-a-host-network of Late]
     absent_findings: [set-for-a-host-network of Early]
 

@@ -173,3 +173,15 @@
     severities: {oracle-licences-across-hosts of CLUSTERED: warning}
     findings: [oracle-licences-across-hosts of CLUSTERED, oracle-licences-across-hosts of COPIED]
     absent_findings: [oracle-licences-across-hosts of ALONE, oracle-licences-across-hosts of APP]
+
+- name: Oracle on volumes that Storage Replica copies may need licences at the other site too.
+  covers: [oracle-licenses-copies]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 1}
+      - {name: Sub, role: dr, host_release: 2022, host_count: 1}
+    workloads:
+      - {name: DB, site: Main, product: oracle-database, survive: {host: no, site: yes}, second_copy: {site: Sub}, wishes: {second_copy: storage-replica}}
+  expect:
+    decisions: {second_copy of DB: storage-replica}
+    findings: [oracle-licences-across-hosts of DB]

@@ -206,3 +206,13 @@
   expect:
     tasks: [manage-without-vmm of Main]
     absent_tasks: [manage-without-vmm of Alone]
+
+- name: Two controllers on one host cluster of 2019 are kept on different hosts, so that the directory outlives a host.
+  covers: [dc-several-controllers, anti-affinity-class-names]
+  design: |
+    sites:
+      - {name: Main, host_release: 2019, host_count: 3, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: DC, site: Main, product: ad-domain-controller, deployment: standalone, instances: 2}
+  expect:
+    tasks: [set-anti-affinity of DC]

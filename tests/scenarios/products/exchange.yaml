@@ -128,3 +128,14 @@
     findings: [exchange-on-a-file-share of MAIL]
     tasks: [fixed-disks-for-exchange of MAIL]
     absent_findings: [exchange-on-a-file-share of POST, exchange-on-a-file-share of SQL]
+
+- name: What Site Recovery lists is of no concern to an Exchange server that need not survive its site.
+  covers: [exchange-dag]
+  design: |
+    sites:
+      - {name: Main, host_release: 2019, host_count: 2, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: MAIL, site: Main, product: exchange, deployment: standalone, survive: {site: no}}
+  expect:
+    findings: [exchange-without-dag of MAIL]
+    absent_findings: [exchange-listed-for-replica of MAIL]

@@ -180,3 +180,16 @@
   expect:
     tasks: [confirm-sql-service-pack of OLD]
     absent_tasks: [confirm-sql-service-pack of NEW]
+
+- name: The prerequisites of SQL Server Setup do not concern the guest cluster of another application.
+  covers: [fci-setup-needs-dns-and-plain-disks]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 4, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: FCI, site: Main, product: sql-server, deployment: fci, guest_storage: {vhd-set: yes}}
+      - {name: APP, site: Main, product: other, cluster_aware: yes, guest_storage: {vhd-set: yes}, wishes: {guest_layer: guest-cluster}}
+  expect:
+    decisions: {guest_layer of APP: guest-cluster}
+    tasks: [confirm-fci-prerequisites of FCI]
+    absent_tasks: [confirm-fci-prerequisites of APP]

@@ -95,3 +95,15 @@
       - plan-hosts-for-restore of A
       - confirm-site-recovery-limits of C
       - plan-site-recovery-access of C
+
+- name: Shutting down a replica server of 2012 R2 can suspend replication, even if the primary is younger.
+  covers: [shutdown-suspends-replication]
+  design: |
+    sites:
+      - {name: Main, host_release: 2016, host_count: 1}
+      - {name: Sub, role: dr, host_release: 2012R2, host_count: 1}
+    workloads:
+      - {name: APP, site: Main, product: other, survive: {host: no, site: yes}, second_copy: {site: Sub}, wishes: {second_copy: hyper-v-replica}}
+  expect:
+    decisions: {second_copy of APP: hyper-v-replica}
+    tasks: [watch-suspended-replication of APP]

@@ -224,3 +224,17 @@
     severities: {recovery-site-of-one-host of APP: warning}
     findings: [recovery-site-of-one-host of APP, recovery-site-of-one-host of DB]
     absent_findings: [recovery-site-of-one-host of SAFE, recovery-site-of-one-host of LOCAL]
+
+- name: One host that receives volumes by Storage Replica has no reserve either, and without a recovery site the question does not arise.
+  covers: [one-recovery-host-has-no-reserve]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 1}
+      - {name: Sub, role: dr, host_release: 2022, host_count: 1}
+    workloads:
+      - {name: APP, site: Main, product: other, survive: {host: no, site: yes}, second_copy: {site: Sub}, wishes: {second_copy: storage-replica}}
+      - {name: LOCAL, site: Main, product: other, survive: {host: no, site: yes}, second_copy: {other_host: yes}}
+  expect:
+    decisions: {second_copy of APP: storage-replica}
+    findings: [recovery-site-of-one-host of APP]
+    not_applied: [one-recovery-host-has-no-reserve of LOCAL]

@@ -264,3 +264,29 @@
   expect:
     tasks: [set-file-share-witness of Main]
     absent_findings: [witness-needs-local-account of Main]
+
+- name: A machine with a virtual TPM that is restored at another site needs its keys there.
+  covers: [virtual-tpm-keys-on-every-host]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 1, offsite: {backup: yes}}
+    workloads:
+      - {name: APP, site: Main, product: other, virtual_tpm: yes, survive: {host: no, site: yes}}
+  expect:
+    decisions: {second_copy of APP: backup-restore}
+    findings: [virtual-tpm-needs-keys of APP]
+    tasks: [share-virtual-tpm-keys of APP]
+
+- name: Deduplicating at the source of Storage Replica is a matter for 2016, and not yet for 2012 R2.
+  covers: [storage-replica-is-deduplicated-at-the-source]
+  design: |
+    sites:
+      - {name: Main, host_release: 2016, host_count: 2, shared_storage: {fc-san: yes}, volumes: {deduplication: vdi}}
+      - {name: Old, host_release: 2012R2, host_count: 2, shared_storage: {fc-san: yes}, volumes: {deduplication: vdi}}
+      - {name: Sub, role: dr, host_release: 2016, host_count: 2, shared_storage: {fc-san: yes}, wishes: {platform: host-cluster}}
+    workloads:
+      - {name: APP, site: Main, product: other, survive: {site: yes}, second_copy: {site: Sub}, wishes: {second_copy: storage-replica}}
+      - {name: EARLY, site: Old, product: other, survive: {site: yes}, second_copy: {site: Sub}, wishes: {second_copy: storage-replica}}
+  expect:
+    tasks: [deduplicate-source-volumes of APP]
+    not_applied: [storage-replica-is-deduplicated-at-the-source of EARLY]

@@ -193,7 +193,7 @@
       - balance-by-hand of Alone
 
 - name: Before 2016 and without VMM, dynamic placement means that somebody moves machines.
-  covers: [cluster-balances-machines-from-2016]
+  covers: [cluster-balances-machines-from-2016, machine-is-moved-by-command]
   design: |
     sites:
       - {name: Main, host_release: 2012R2, host_count: 2, shared_storage: {fc-san: yes}}

@@ -43,3 +43,30 @@
   expect:
     tasks: [encrypt-the-copy of APP]
     absent_findings: [copy-may-be-in-the-clear of APP]
+
+- name: Shipped logs may travel in the clear where nobody asks for encryption.
+  covers: [other-copies-are-encrypted-separately]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}}
+      - {name: Sub, role: dr, host_release: 2022, host_count: 1}
+    workloads:
+      - {name: SQL, site: Main, product: sql-server, deployment: standalone, survive: {site: yes}, second_copy: {site: Sub}, wishes: {second_copy: log-shipping}}
+  expect:
+    decisions: {second_copy of SQL: log-shipping}
+    findings: [copy-may-be-in-the-clear of SQL]
+    absent_tasks: [encrypt-the-copy of SQL]
+
+- name: Required encryption is turned on for log shipping too.
+  covers: [other-copies-are-encrypted-separately]
+  design: |
+    replication_encryption: yes
+    sites:
+      - {name: Main, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}}
+      - {name: Sub, role: dr, host_release: 2022, host_count: 1}
+    workloads:
+      - {name: SQL, site: Main, product: sql-server, deployment: standalone, survive: {site: yes}, second_copy: {site: Sub}, wishes: {second_copy: log-shipping}}
+  expect:
+    decisions: {second_copy of SQL: log-shipping}
+    tasks: [encrypt-the-copy of SQL]
+    absent_findings: [copy-may-be-in-the-clear of SQL]

@@ -97,3 +97,16 @@
       - plan-access-between-clusters of WEB
       - confirm-latency-with-s2d-cache of ERP
       - confirm-latency-with-s2d-cache of WEB
+
+- name: Disks and addresses are prepared for a cluster stretched by Storage Replica on 2016, and 2012 R2 has no such cluster.
+  covers: [stretched-cluster-needs-disks-and-addresses]
+  design: |
+    sites:
+      - {name: Main, host_release: 2016, host_count: 4, shared_storage: {fc-san: yes}, witness: {two_places: yes}, places: {replication: storage-replica}}
+      - {name: Old, host_release: 2012R2, host_count: 4, shared_storage: {fc-san: yes}, witness: {two_places: yes}, places: {replication: storage-replica}}
+    workloads:
+      - {name: APP1, site: Main, product: other}
+      - {name: APP2, site: Old, product: other}
+  expect:
+    tasks: [define-stretched-cluster-resources of Main]
+    absent_tasks: [define-stretched-cluster-resources of Old]
