@@ -257,6 +257,7 @@ PREREQUISITES = (
 )
 
 _PLAIN_COPIES = tuple(About("second_copy", option) for option in (_LOGS, _VOLUMES, _ARRAYS))
+_SHIPS_LOGS = {"deployment": one_of(_LOGS), "target_kind": one_of("other-site")}
 
 ENCRYPTION = (
     rule(
@@ -269,6 +270,18 @@ ENCRYPTION = (
         "other_copies_are_encrypted_where_that_is_required",
         when(replication_encryption=YES),
         then=tuple(copy.task("encrypt-the-copy") for copy in _PLAIN_COPIES),
+        cites="other-copies-are-encrypted-separately",
+    ),
+    rule(
+        "deployment_that_ships_logs_may_send_them_in_the_clear",
+        when(replication_encryption=NO, **_SHIPS_LOGS),
+        then=About("second_copy", "application").finding("copy-may-be-in-the-clear", WARNING),
+        cites="other-copies-are-encrypted-separately",
+    ),
+    rule(
+        "deployment_that_ships_logs_encrypts_them_where_that_is_required",
+        when(replication_encryption=YES, **_SHIPS_LOGS),
+        then=About("second_copy", "application").task("encrypt-the-copy"),
         cites="other-copies-are-encrypted-separately",
     ),
 )

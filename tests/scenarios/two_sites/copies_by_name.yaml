@@ -70,3 +70,35 @@
     decisions: {second_copy of SQL: log-shipping}
     tasks: [encrypt-the-copy of SQL]
     absent_findings: [copy-may-be-in-the-clear of SQL]
+
+- name: A deployment that ships its logs to another site may send them in the clear.
+  covers: [other-copies-are-encrypted-separately]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}}
+      - {name: Sub, role: dr, host_release: 2022, host_count: 1}
+    workloads:
+      - {name: LOGS, site: Main, product: sql-server, deployment: log-shipping, survive: {site: yes}, second_copy: {site: Sub}}
+      - {name: NEAR, site: Main, product: sql-server, deployment: log-shipping, survive: {site: no}}
+      - {name: GROUP, site: Main, product: sql-server, deployment: ag, survive: {site: yes}, second_copy: {site: Sub}}
+  expect:
+    decisions: {second_copy of LOGS: application}
+    findings: [copy-may-be-in-the-clear of LOGS]
+    absent_findings: [copy-may-be-in-the-clear of NEAR, copy-may-be-in-the-clear of GROUP]
+    absent_tasks: [encrypt-the-copy of LOGS]
+
+- name: A deployment that ships its logs to another site encrypts them where that is required.
+  covers: [other-copies-are-encrypted-separately]
+  design: |
+    replication_encryption: yes
+    sites:
+      - {name: Main, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}}
+      - {name: Sub, role: dr, host_release: 2022, host_count: 1}
+    workloads:
+      - {name: LOGS, site: Main, product: sql-server, deployment: log-shipping, survive: {site: yes}, second_copy: {site: Sub}}
+      - {name: NEAR, site: Main, product: sql-server, deployment: log-shipping, survive: {site: no}}
+      - {name: GROUP, site: Main, product: sql-server, deployment: ag, survive: {site: yes}, second_copy: {site: Sub}}
+  expect:
+    tasks: [encrypt-the-copy of LOGS]
+    absent_tasks: [encrypt-the-copy of NEAR, encrypt-the-copy of GROUP]
+    absent_findings: [copy-may-be-in-the-clear of LOGS]
