@@ -9,6 +9,7 @@ from hashlib import sha256
 from knowledge.guidance import Guidance
 from knowledge.rules import Rule
 from knowledge.tables.product_support import SupportRow
+from tools.applied_records import calculated
 from tools.verify_rules.rule_base_snapshot import RuleBase
 
 SEED = "20261123"
@@ -35,9 +36,14 @@ class Mutant:
         """By what it is known again, also when other rules come and go."""
         return f"{self.kind}: {self.about}"
 
+    @property
+    def changes_a_calculation(self) -> bool:
+        """Whether it changes a record that the assessment reads, which no rule need cite."""
+        return not calculated().isdisjoint(self.records)
+
     def decides_verdicts(self, base: RuleBase) -> bool:
         """Whether it changes a rule, or a record behind one, that bears on a verdict."""
-        if self.rows is not None:
+        if self.rows is not None or self.changes_a_calculation:
             return True
         changed = [
             rule

@@ -111,7 +111,7 @@ class Reach:
 
     def of(self, mutant: Mutant, broken: RuleBase) -> set[int]:
         """The designs, by their places, to whose advice the mutant can make a difference."""
-        if _values_that_code_reads(mutant, self.base):
+        if mutant.changes_a_calculation or _values_that_code_reads(mutant, self.base):
             return {*range(len(self.designs))}
         result: set[int] = set()
         touched = _touched_records(mutant, self.base, broken)
