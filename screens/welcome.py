@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from functools import cache
 from html import escape
 from pathlib import Path
 
@@ -67,7 +66,6 @@ def _ways_to_start() -> None:
     st.markdown(small(ui_text("screens.start-vsphere")))
 
 
-@cache
 def _picture(language: str) -> str:
     svg = (_PICTURES / f"welcome.{language}.svg").read_bytes()
     return "data:image/svg+xml;base64," + b64encode(svg).decode("ascii")

@@ -84,7 +84,7 @@
   expect:
     decisions: {second_copy of LOGS: application}
     findings: [copy-may-be-in-the-clear of LOGS]
-    absent_findings: [copy-may-be-in-the-clear of NEAR, copy-may-be-in-the-clear of GROUP]
+    absent_findings: [copy-may-be-in-the-clear of NEAR, copy-may-be-in-the-clear of GROUP, fci-copied-by-availability-group of GROUP]
     absent_tasks: [encrypt-the-copy of LOGS]
 
 - name: A deployment that ships its logs to another site encrypts them where that is required.
