@@ -30,6 +30,7 @@ def representative(question: Question, value: Value) -> Value:
     return _alike_durations(question.entity, question.id).get(value, value)
 
 
+@cache
 def _alike_durations(entity: str, question_id: str) -> Mapping[Value, Value]:
     question = by_id(entity)[question_id]
     if question.kind != "duration":

@@ -145,5 +145,5 @@ def _forget() -> None:
     asking._graph.cache_clear()
     reason.cache_clear()
     absence._conditions.cache_clear()
-    answer_values.values_of.cache_clear()
-    answer_values._tests.cache_clear()
+    for cached in (answer_values.values_of, answer_values._alike_durations, answer_values._tests):
+        cached.cache_clear()
