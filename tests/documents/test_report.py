@@ -26,7 +26,9 @@ from tests.support.example_advice import AS_OF
 from tests.support.random_designs import asked_places, random_design, unknown_at
 from tests.support.screen_driver import example as example_design
 
-LONGEST, LONGEST_APPENDICES = 25_000, 60_000
+LONGEST = {"ja": 25_000, "en": 36_000}
+"""Characters; the same content takes about 1.4 times as many in English."""
+LONGEST_APPENDICES = 60_000
 SITE = "schema: 1\nsites: [{name: S, %s}]\nworkloads:\n"
 ESTATE = """
 schema: 1
@@ -79,7 +81,7 @@ def chapter(text: str, title: str) -> str:
 def test_two_sites_and_six_workloads_stay_readable(design: str, language: str) -> None:
     reference = design == "reference"
     advice = example("reference-design-2022") if reference else advised(ESTATE % design)
-    assert len(report(advice, language)) <= LONGEST
+    assert len(report(advice, language)) <= LONGEST[language]
     beside = appendices(advice, language)
     assert tuple(beside) == APPENDICES
     if reference:
@@ -220,12 +222,17 @@ def test_tasks_stand_in_working_order() -> None:
 
 
 def given_answers(advice: Advice) -> Iterator[str]:
-    """Every answer that counts, as its row of the appendix begins, with its value."""
-    answers = answers_of(advice)
-    for resolved in (answers.design, *answers.sites.values(), *answers.workloads.values()):
+    """Every written answer that counts, as its row of the appendix begins, with its value."""
+    answers, design = answers_of(advice), advice.design
+    for owner, resolved in (
+        (design, answers.design),
+        *((site, answers.sites[site.name]) for site in design.sites),
+        *((workload, answers.workloads[workload.name]) for workload in design.workloads),
+    ):
         for one in resolved.values():
             told = one.question.kind == "word" and not one.question.id.startswith("networks.")
-            if one.status == GIVEN and told:
+            # an answer that others imply has the status of a given one
+            if one.status == GIVEN and told and one.question.id in owner.answers:
                 yield f"{one.question.label['en']}\t{answer_text(one.question, one.value, 'en')}"
 
 

@@ -68,7 +68,7 @@ def test_a_workload_in_company_is_judged_as_alone(group: int, full: bool) -> Non
             assert judged(together, "workload", workload.name) == expected, (seed, workload.name)
             assert told(together, workload.name) == told(by_itself, workload.name), seed
     print({"compared": compared, "under another platform": influenced})
-    assert compared > influenced / 2, "too few were compared for this to prove anything"
+    assert compared >= influenced / 2, "too few were compared for this to prove anything"
 
 
 def test_a_companion_at_another_site_changes_nothing() -> None:

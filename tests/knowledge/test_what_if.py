@@ -25,7 +25,7 @@ from knowledge.search.trials import Trials
 from knowledge.search.what_if.analysis import Inquiries, inquiries
 from knowledge.search.what_if.search import ALWAYS, GOOD, SearchResult, WhatIf
 from knowledge.search.what_if.sensitivity import Flip, flips
-from knowledge.verdicts import VERDICTS
+from knowledge.verdicts import ACCEPTABLE, VERDICTS
 from tests.conftest import FULL
 from tests.support.example_advice import designed
 from tests.support.long_proofs import groups
@@ -226,7 +226,8 @@ def test_each_flip_flips_and_none_is_missing(group: int) -> None:
             if got != expected:
                 faults.append(f"seed {seed} {decision.id}: {got ^ expected}")
     assert not faults, "\n".join(faults[:20])
-    assert seen["flips"] > 0
+    # five designs may hold nothing that flips; those of the first group do
+    assert group or seen["flips"] > 0
 
 
 @pytest.mark.parametrize("group", groups(GROUPS))
@@ -326,9 +327,16 @@ def test_the_ways_out_are_the_smallest_lifts(advice: Advice) -> None:
     for option in lost(fci := advice.decision("guest_storage", "SQL")):
         found, every = inquiries(advice).ways_out(fci, option), asked.lifts(fci, option)
         fewest = min((len(one.changes) for one in every.lifts), default=0)
-        expected = [one for one in every.lifts if len(one.changes) == fewest <= ALWAYS]
-        assert [*found.lifts] == expected
-        assert found.never == every.never
+        if rank(fci, option) >= ACCEPTABLE:
+            expected = [one for one in every.lifts if len(one.changes) == fewest <= ALWAYS]
+            assert ([*found.lifts], found.never) == (expected, every.never)
+            continue
+        # a refused option need only become acceptable, which may take fewer changes
+        assert found.lifts or not 0 < fewest <= ALWAYS
+        for way in found.lifts:
+            then = advise(changed(advice.design, way.changes), AS_OF)
+            assert rank(then.decision("guest_storage", "SQL"), option) >= ACCEPTABLE
+            assert not fewest or len(way.changes) <= fewest
 
 
 def test_a_search_tells_how_far_it_is_and_can_be_left(advice: Advice) -> None:

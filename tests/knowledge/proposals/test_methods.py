@@ -307,7 +307,13 @@ def check_product(product, release):
         if sayings & {"recommended", "supported"} and product != "other":
             assert verdict in ("suitable", "discouraged"), option
         elif "not-supported" in sayings and "discouraged" not in sayings:
-            assert verdict == "not-supported", option
+            # a deployment that takes this option, and of which nothing is said, is still possible
+            possible = any(
+                published(advice, deployment, "settled-layer") == option
+                and published(advice, deployment, option) == "silent"
+                for deployment in deployments
+            )
+            assert (verdict == "not-supported") != possible, option
     replica = methods.method(SITE, "hyper-v-replica").verdict
     says = published(advice, "standalone", "hyper-v-replica")
     if release == "2008R2" or says == "not-supported":
