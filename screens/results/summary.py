@@ -68,15 +68,8 @@ def _headline(index: Index, blueprint: Blueprint) -> str:
         if ("site", site.name) not in index.silent:
             option, firmness = blueprint.choice("platform", site.name)
             kind = "open" if firmness is Firmness.OPEN else option or "none"
-            alike.setdefault(kind, []).append(_site_text(index, blueprint, site.name, kind))
-    divided = len(blueprint.clusters) > len(blueprint.sites)
-    hosts = [
-        ui_text(
-            f"screens.lead.{kind}.{'many' if names[1:] or divided else 'one'}",
-            names=in_words(names, current(), "and"),
-        )
-        for kind, names in alike.items()
-    ]
+            alike.setdefault(kind, []).append(site.name)
+    hosts = [_hosts_text(index, blueprint, sites, kind) for kind, sites in alike.items()]
     machines = sum(
         vm.certain and not vm.copied
         for name, workload in blueprint.workloads.items()
@@ -84,6 +77,14 @@ def _headline(index: Index, blueprint: Blueprint) -> str:
         for vm in workload.machines
     )
     return plural_text("screens.lead", machines, hosts=in_words(hosts, current(), "and"))
+
+
+def _hosts_text(index: Index, blueprint: Blueprint, sites: list[str], kind: str) -> str:
+    """The sites with one kind of platform; singular for one cluster, or one standalone host."""
+    first, *others = (cluster for site in sites for cluster in blueprint.clusters_at(site))
+    single = not others and (first.clustered or first.hosts == 1)
+    names = in_words([_site_text(index, blueprint, site, kind) for site in sites], current(), "and")
+    return ui_text(f"screens.lead.{kind}.{'one' if single else 'many'}", names=names)
 
 
 def _site_text(index: Index, blueprint: Blueprint, site: str, kind: str) -> str:

@@ -144,6 +144,7 @@ def test_a_network_can_be_planned(open_page: OpenPage) -> None:
     name = phrase("network.csv", "ja")
     speed = csv["adapters_speed"]  # fast ones would be shared
     choose(page, speed.title["ja"], speed.words["below-10"]["ja"])
+    expect(networks.get_by_text(name, exact=True)).to_have_css("font-weight", "600")
     choose(page, name, csv["networks.csv.plan"].words["own-network"]["ja"])
     expect(networks.locator("details")).to_have_attribute("open", "")  # an answer closes nothing
     metric = phrase("screens.network.metric", "ja")

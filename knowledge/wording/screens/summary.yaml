@@ -12,8 +12,8 @@ lead.one: {en: "1 virtual machine on {hosts}.", ja: "仮想マシン 1 台を、
 lead.many: {en: "{count} virtual machines on {hosts}.", ja: "仮想マシン{count}台を、{hosts}で運用します。"}
 lead.host-cluster.one: {en: "a host cluster at {names}", ja: "{names}のホスト クラスター"}
 lead.host-cluster.many: {en: "host clusters at {names}", ja: "{names}のホスト クラスター"}
-lead.standalone.one: &standalone {en: "standalone hosts at {names}", ja: "{names}のスタンドアロン ホスト"}
-lead.standalone.many: *standalone
+lead.standalone.one: {en: "a standalone host at {names}", ja: "{names}のスタンドアロン ホスト"}
+lead.standalone.many: {en: "standalone hosts at {names}", ja: "{names}のスタンドアロン ホスト"}
 lead.open.one: &open {en: "hosts at {names} (cluster not decided yet)", ja: "{names}のホスト (クラスター構成は未定)"}
 lead.open.many: *open
 lead.none.one: &none {en: "hosts at {names} (no acceptable configuration)", ja: "{names}のホスト (採用できる構成なし)"}
