@@ -6,6 +6,7 @@ browser (which needs Chromium); all without a name.
 
 from __future__ import annotations
 
+import subprocess
 import sys
 from collections.abc import Callable, Iterable, Mapping
 
@@ -43,11 +44,15 @@ def main(names: list[str]) -> int:
     if unknown:
         print(f"No part {', '.join(unknown)}: there are {', '.join(PARTS)}.", file=sys.stderr)
         return 2
-    for name in names or PARTS:
-        found = [*PARTS[name]()]
-        put(name, [figure for figure in found if figure.listed or figure.most is not None])
-        for one in found:
-            print(name, *one.cells(), sep=" | ", flush=True)
+    if len(names) != 1:
+        # a process for each part, since children report their parent's memory as their own peak
+        for name in names or PARTS:
+            subprocess.run([sys.executable, "-m", "benchmarks", name], check=True)
+        return 0
+    figures = [*PARTS[names[0]]()]
+    put(names[0], [figure for figure in figures if figure.listed or figure.most is not None])
+    for figure in figures:
+        print(names[0], *figure.cells(), sep=" | ", flush=True)
     return 0
 
 

@@ -69,7 +69,7 @@ class Results:
                 _MAX_RATIO,
             )
             for one in self.clicks
-            if one.design == "reference"
+            if one.has_target
             for kind, series in (("known", one.known), ("new", one.fresh))
         ]
         ours, bare = self.starts["advisor"].medians(), self.starts["bare"].medians()
@@ -110,7 +110,8 @@ def figures() -> list[Figure]:
             f"click, {one.design}, tab {one.tab}, of a bare page's",
             max(one.known.median, one.fresh.median) / one.bare.median,
             " times",
-            _MAX_RATIO,
+            _MAX_RATIO if one.has_target else None,
+            listed=True,
         )
         for one in found.clicks
     ]

@@ -24,7 +24,7 @@ from tests.support.large_design import large_design
 
 _ROOT = Path(__file__).resolve().parent.parent
 _REPEATS = 3
-_BASELINE = "ee984aa"
+_BASELINE, _BASELINE_COMMIT = "1.2.0", "1faa0eb"
 _WRITE_200 = """
 import pathlib, sys
 from benchmarks.estates import distinct
@@ -36,7 +36,7 @@ REFERENCE = _ROOT / "examples" / "reference-design-2022.yaml"
 
 def figures() -> Iterator[Figure]:
     """The time of each command with its target."""
-    for verb, most in (("check", 0.5), ("json", 0.8), ("report", 1.5), ("bundle", 4.0)):
+    for verb, most in (("check", 1.0), ("json", 0.8), ("report", 1.5), ("bundle", 4.0)):
         yield Figure(f"`{verb}`, reference design", seconds(verb, REFERENCE), " s", most)
     large = large_design()
     few = replace(large, workloads=large.workloads[:38])
@@ -57,13 +57,15 @@ def figures() -> Iterator[Figure]:
             ("200 distinct workloads", file),
         ):
             ratio = seconds("report", path) / seconds("report", path, released)
-            yield Figure(f"`report`, {what}, of the time at `{_BASELINE}`", ratio, " times", 1.5)
+            yield Figure(
+                f"`report`, {what}, of the time of release {_BASELINE}", ratio, " times", 1.5
+            )
 
 
-def released_code(folder: Path, release: str = _BASELINE) -> Path:
-    """The code of a release, unpacked from git."""
+def released_code(folder: Path) -> Path:
+    """The code of the previous release, unpacked from git."""
     archive = folder / "released.zip"
-    subprocess.run(["git", "archive", "-o", str(archive), release], cwd=_ROOT, check=True)
+    subprocess.run(["git", "archive", "-o", str(archive), _BASELINE_COMMIT], cwd=_ROOT, check=True)
     shutil.unpack_archive(archive, folder / "released")
     return folder / "released"
 

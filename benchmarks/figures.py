@@ -58,9 +58,10 @@ def page(rows: Sequence[str]) -> str:
     lines = [
         "# Figures",
         "",
-        "`python -m benchmarks` measures everything anew (some 13 minutes); with the name of a "
+        "`python -m benchmarks` measures everything anew (some 15 minutes); with the name of a "
         "part it measures that part. The head of each file in `benchmarks/` says how. Seconds of "
-        "commands are processor time of the whole process, start included.",
+        "commands are processor time of the whole process, start included. Searches, and clicks "
+        "that judge trial designs or many workloads, grow with the design and have no target.",
         "",
         *(f"- {name}: {value}" for name, value in machine.described().items()),
         "",

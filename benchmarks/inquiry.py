@@ -40,7 +40,7 @@ from knowledge.search.what_if.search import GOOD, SearchResult, WhatIf
 from knowledge.verdicts import VERDICTS
 
 _HERE = Path(__file__).resolve().parent
-_MAX_LIFT, _MAX_FLIPS = 1000.0, 3000.0
+_MAX_LIFT = 1000.0
 _EVERY = 5
 """Of so many lost options one is searched; all of them take ten minutes."""
 _T = TypeVar("_T")
@@ -167,7 +167,7 @@ def figures() -> list[Figure]:
             listed=True,
         ),
         Figure("its first result, 95 %", percentile(found.first_results, 95), " ms", _MAX_LIFT),
-        Figure("what all choices hang on", found.flips, " ms", _MAX_FLIPS),
+        Figure("what all choices hang on", found.flips, " ms", listed=True),
         Figure("which open questions are worth asking", found.questions, " ms"),
     ]
 

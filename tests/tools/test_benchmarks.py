@@ -156,7 +156,7 @@ def _series(whole: float) -> Series:
 
 def test_the_page_on_the_browser_says_which_goals_are_met() -> None:
     def measured(click: float, start: float) -> browser.Results:
-        compared = Compared("reference", "advice", 50, (900, 700))
+        compared = Compared("reference", "overview", 50, (900, 700))
         compared.bare, compared.known, compared.fresh = map(_series, (100, click, 100))
         begun = {"advisor": Starts([start], [1.0]), "bare": Starts([1.0], [1.0])}
         crowd = Crowd(20, 60, [200.0, 300.0], [], 100.0, 140.0, 150.0)
@@ -167,7 +167,7 @@ def test_the_page_on_the_browser_says_which_goals_are_met() -> None:
     bad = measured(201, 2.01).verdicts()
     assert [one.endswith(": met.") for one in bad] == [False, True, False, True]
     text = browser.page(measured(120, 1.3), 90.0)
-    assert "| reference | advice | known | 120 | 120 | 1.20 | 60 | 1 | 10 | 0 |" in text
+    assert "| reference | overview | known | 120 | 120 | 1.20 | 60 | 1 | 10 | 0 |" in text
     assert "100 MB with one user, 140 MB with 20 more (2.0 MB each)" in text
 
 
