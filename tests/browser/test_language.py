@@ -91,11 +91,11 @@ def test_no_name_for_screen_readers_holds_markdown(open_page: OpenPage, language
 
 def test_the_words_of_the_page_follow_the_switch_and_back(open_page: OpenPage) -> None:
     page = open_page("ja")
-    opened = popover(page, "open", "ja")
     for language in ("ja", "en", "ja"):
         page.get_by_role("radio", name=OWN_NAMES[language]).evaluate("one => one.click()")
         settle(page)
         expect(page.locator("html")).to_have_attribute("lang", language)
+        opened = popover(page, "open", language)  # a click on the switch closes it
         upload = phrase("screens.built-in.upload", language)
         expect(opened.get_by_test_id("stFileUploaderDropzone")).to_contain_text(upload)
 
