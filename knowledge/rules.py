@@ -67,6 +67,7 @@ __all__ = [
     "Stage",
     "State",
     "Subject",
+    "Tag",
     "Task",
     "Unlike",
     "When",
@@ -109,6 +110,16 @@ class Stage(Enum):
     def position(self) -> int:
         """Place of the stage in the order of inference."""
         return list(Stage).index(self)
+
+
+class Tag(Enum):
+    """What code may know of a rule. A name is a sentence, which anybody may reword."""
+
+    PRODUCT = "what a vendor says of its product"
+    NO_SHARED_STORAGE = "sums up the objections to every kind of shared storage"
+    NO_ROOM = "a recovery finds no room"
+    QUORUM = "counts the votes of a group"
+    PROVIDER = "passes the outcome of a provider on"
 
 
 @dataclass(frozen=True)
@@ -209,6 +220,7 @@ class Rule:
     phase: int = 0
     host_of: str = "own"
     settled: tuple[Settled, ...] = ()
+    tag: Tag | None = None
 
     def __hash__(self) -> int:
         return hash(self.name)  # whole rule bases are keys of caches
@@ -264,6 +276,7 @@ def rule(
     cites: Citation | tuple[Citation, ...],
     phase: int = 0,
     host_of: str = "own",
+    tag: Tag | None = None,
 ) -> Draft:
     """A rule for ``in_stage``. Without conditions it holds wherever its records apply."""
     return partial(
@@ -274,6 +287,7 @@ def rule(
         cites=cites if isinstance(cites, tuple) else (cites,),
         phase=phase,
         host_of=host_of,
+        tag=tag,
     )
 
 

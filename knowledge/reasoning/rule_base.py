@@ -8,10 +8,11 @@ from importlib import import_module
 
 from facts.once import Once
 from knowledge import topics
+from knowledge.advice import Reason
 from knowledge.guidance import Guidance, guidance, sources
 from knowledge.reasoning.engine.reasoner import Reasoner
 from knowledge.reasoning.premises import link
-from knowledge.rules import Rule, Stage
+from knowledge.rules import Rule, Stage, Tag
 from knowledge.tables.denials import effects
 from knowledge.tables.product_lifecycle import product_spans
 from knowledge.tables.product_support import rows
@@ -42,6 +43,11 @@ def reasoners() -> Mapping[Stage, Reasoner]:
 def rules_by_name() -> Mapping[str, Rule]:
     """Every rule by its name, which is unique in the whole rule base."""
     return {rule.name: rule for rule in all_rules()}
+
+
+def is_tagged(reason: Reason, tag: Tag) -> bool:
+    """Whether a reason comes from a rule with this tag."""
+    return rules_by_name()[reason.rule].tag is tag
 
 
 @Once

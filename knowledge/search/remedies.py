@@ -11,6 +11,7 @@ from facts.question_bank import Value, by_id
 from facts.releases import HOST_RELEASES, is_release, order
 from knowledge.decisions import BACKUP_RESTORE, RESTARTING
 from knowledge.estate.assessment.evaluate import Assessment
+from knowledge.estate.assessment.failures.consequences import has_tag
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.assessment.offsite import throughput_needed
 from knowledge.estate.assessment.support import CANNOT_START
@@ -27,6 +28,7 @@ from knowledge.estate.capacity.site_capacity import cores_to_start
 from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.estate.planning.offsite import AGE, BANDWIDTH, HOUR_S, THROUGHPUT
 from knowledge.guidance import guidance
+from knowledge.rules import Tag
 from knowledge.search.changes import Point
 from knowledge.search.trials import MISSED
 from knowledge.tables.storage_space import GIB
@@ -51,7 +53,7 @@ def remedies(assessment: Assessment, row: Row) -> Iterator[Changes]:
 
 def is_shortage(row: Row) -> bool:
     """Whether a row is missed for want of a resource that all workloads share."""
-    no_room = any(step.rule.startswith("no-room") for step in row.chain)
+    no_room = any(has_tag(step, Tag.NO_ROOM) for step in row.chain)
     return row.measure in _SIZES or no_room or row.reason == "copy-falls-behind"
 
 
@@ -67,7 +69,7 @@ def _remedies(assessment: Assessment, row: Row) -> Iterator[Changes]:
             (
                 step.provider
                 for step in reversed(row.chain)
-                if step.provider and "provider" not in step.rule
+                if step.provider and not has_tag(step, Tag.PROVIDER)
             ),
             row.workload,
         )

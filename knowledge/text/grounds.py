@@ -8,13 +8,14 @@ from facts.answers import ASSUMED, GIVEN
 from facts.question_bank import NO_LIMIT, NOT_APPLICABLE
 from knowledge.advice import Advice, Fact, Option, Reason
 from knowledge.decisions import DECISIONS
+from knowledge.reasoning.rule_base import is_tagged
+from knowledge.rules import Tag
 from knowledge.terms import Verdict
 from knowledge.text.catalogue import phrase
 from knowledge.text.reasons import fact_words, facts_together
 from knowledge.verdicts import FIRM
 
 MAX_FACTS = 2
-_NO_GUEST_STORAGE = "guest_cluster_has_no_storage_that_it_could_share"
 
 
 def facts_sentence(reason: Reason, language: str) -> str:
@@ -75,11 +76,15 @@ def is_unanswered(advice: Advice, option: Option) -> bool:
 
 def no_guest_storage_named(advice: Advice, reason: Reason) -> bool:
     """Whether a guest cluster fails because nobody has said what storage it could share."""
-    if reason.rule != _NO_GUEST_STORAGE:
+    if not _lacks_guest_storage(reason):
         return False
     given = advice.design.workload(reason.name).answers
     values = {given.get(f"guest_storage.{kind}") for kind in DECISIONS["guest_storage"].options}
     return None in values and "yes" not in values
+
+
+def _lacks_guest_storage(reason: Reason) -> bool:
+    return reason.subject == "workload" and is_tagged(reason, Tag.NO_SHARED_STORAGE)
 
 
 def _bars(reason: Reason) -> bool:
@@ -87,7 +92,7 @@ def _bars(reason: Reason) -> bool:
 
 
 def _is_assumed(advice: Advice, reason: Reason) -> bool:
-    if reason.rule == _NO_GUEST_STORAGE:
+    if _lacks_guest_storage(reason):
         return no_guest_storage_named(advice, reason)
     keys = (key for fact in reason.facts for key in fact.reference)
     premises = [advice.reasons[key] for key in keys if key in advice.reasons]

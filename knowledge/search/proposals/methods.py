@@ -17,6 +17,8 @@ from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Event, Workload
 from knowledge.estate.capacity.failures import Span
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.rule_base import is_tagged
+from knowledge.rules import Tag
 from knowledge.search.proposals.deployments import (
     BALANCERS,
     deployments_for,
@@ -51,8 +53,6 @@ METHODS: Mapping[Event, tuple[str, ...]] = {
 _DFS = "dfs-replication"
 MAIN_COPIES = (HYPER_V_REPLICA, "application", _DFS)
 """The methods for the loss of a site that are shown wherever room is short."""
-PRODUCT_RULES = "product_says_"
-_NO_STORAGE_RULES = "_has_no_storage_that_it_could_share"
 _TOO_FEW_HOSTS = ("too-many-machines", "too-many-in-use")
 Choice = tuple[str, str, str]
 """Topic, subject and option of a decision."""
@@ -265,9 +265,7 @@ class MethodTable:
             return own or all(fact.field in ("product", "guest_system") for fact in objection.facts)
         if self.workload.product in ("other", "print-server"):
             # they form guest clusters without a deployment
-            return in_guests and (
-                method != "guest-cluster" or objection.rule.startswith(PRODUCT_RULES)
-            )
+            return in_guests and (method != "guest-cluster" or is_tagged(objection, Tag.PRODUCT))
         return in_guests and not deployments_for(design, entity, method)
 
     def _build(self, base: Advice, change: MethodDesign, method: str) -> Advice:
@@ -346,14 +344,14 @@ def _objection(
         if (reason := advice.reasons[key]).status == ReasonStatus.FIRM
     ]
     # storage is lacking wherever something more basic is, such as a second host
-    basic = [reason for reason in reasons if not reason.rule.endswith(_NO_STORAGE_RULES)]
+    basic = [reason for reason in reasons if not is_tagged(reason, Tag.NO_SHARED_STORAGE)]
     if any(_level(reason) in REFUSED for reason in basic):
         reasons = basic
 
     def weight(reason: Reason) -> tuple[object, ...]:
         level = _level(reason)
         levels = (Verdict.NOT_SUPPORTED, *[Verdict.DISCOURAGED] * lasting)
-        by_product = reason.rule.startswith(PRODUCT_RULES) and level in levels
+        by_product = is_tagged(reason, Tag.PRODUCT) and level in levels
         by_deployment = lasting and reason.slots.get("misses") == "deployment"
         on_copy = reason.slots["decision"] == "second_copy"
         return not by_product, by_deployment, _rank(level), on_copy, len(reason.facts), reason.id

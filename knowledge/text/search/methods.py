@@ -16,11 +16,12 @@ from knowledge.guidance import Guidance, guidance
 from knowledge.reasoning.advisor import facts_of
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.causes import ONLY_ISCSI, cause_of
+from knowledge.reasoning.rule_base import is_tagged
+from knowledge.rules import Tag
 from knowledge.search.proposals.deployments import BALANCERS
 from knowledge.search.proposals.method_changes import HOST_CLUSTER, MAX_SERVERS_TRIED, STRETCHED
 from knowledge.search.proposals.methods import (
     MAIN_COPIES,
-    PRODUCT_RULES,
     Method,
     MethodTable,
     Need,
@@ -285,7 +286,7 @@ def _against(method: Method, reason: Reason, language: str) -> tuple[str, Guidan
         phrase(own, language) if own in catalogue() else deciding_sentence(record, cause, language)
     )
     facts = with_proposals(method.advice, cause).facts
-    if cause.rule.startswith(PRODUCT_RULES):
+    if is_tagged(cause, Tag.PRODUCT):
         known = facts_of(method.advice, cause.subject, cause.name)
         facts = tuple(known[field] for key, field in _RANGES.items() if key in record.applies)
     elif own in catalogue() and method.id not in BALANCERS:

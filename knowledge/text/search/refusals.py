@@ -14,6 +14,8 @@ from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.causes import ONLY_ISCSI, causes, is_not_offered, missing_cluster
 from knowledge.reasoning.explain.obstacles import Obstacle, may_be_in_force, obstacles
 from knowledge.reasoning.resolved_answers import answers_of, other_site
+from knowledge.reasoning.rule_base import is_tagged
+from knowledge.rules import Tag
 from knowledge.search.changes import Point
 from knowledge.search.trials import Progress, advice_after
 from knowledge.search.what_if.analysis import inquiries
@@ -36,7 +38,6 @@ from knowledge.verdicts import VERDICTS
 
 _REMEDIES = {"platform": "divide-into-two-clusters"}
 """Findings that say what to do where no answer would lift the refusal of a decision."""
-_NO_HOST_STORAGE = "host_cluster_has_no_storage_that_it_could_share"
 _ISCSI = "guest_storage.iscsi"
 _LAYERS = ("guest_layer", "host_layer")
 _NOT_SEARCHED = SearchResult((), 0, never=False)
@@ -288,7 +289,7 @@ def _explained(advice: Advice, reasons: list[Reason], language: str) -> str:
     parts: dict[str, str] = {}
     for reason in reasons:
         facts = facts_sentence(with_proposals(advice, reason), language)
-        if reason.rule == _NO_HOST_STORAGE:
+        if reason.subject == "site" and is_tagged(reason, Tag.NO_SHARED_STORAGE):
             facts = phrase("refusals.no-storage", language)
         parts.setdefault(deciding_sentence(decisive(reason), reason, language), facts)
     ordered = (sentence for text, facts in parts.items() for sentence in (facts, text))

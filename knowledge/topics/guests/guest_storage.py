@@ -12,6 +12,7 @@ from knowledge.rules import (
     ReleaseBefore,
     ReleaseFrom,
     Stage,
+    Tag,
     in_stage,
     one_of,
     rule,
@@ -212,6 +213,7 @@ NOTHING_LEFT = in_stage(
         when(guest_storage_best=one_of("not-applicable", "not-supported")),
         then=About("guest_layer", "guest-cluster").objection(NOT_SUPPORTED),
         cites="guest-cluster-needs-shared-storage",
+        tag=Tag.NO_SHARED_STORAGE,
     ),
 )
 

@@ -15,6 +15,7 @@ from knowledge.rules import (
     FromRecord,
     Predicate,
     Stage,
+    Tag,
     in_stage,
     one_of,
     rule,
@@ -60,6 +61,7 @@ def _objections(options: dict[str, About]) -> tuple[Draft, ...]:
             when(**{field_of(option): one_of(level.value)}),
             then=about.objection(level),
             cites=FieldRecord(record_field_of(option)),
+            tag=Tag.PRODUCT,
         )
         for option, about in options.items()
         for level in _OBJECTING

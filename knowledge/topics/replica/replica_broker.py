@@ -7,7 +7,7 @@ choices of all workloads that run at a site or keep their replicas there.
 from __future__ import annotations
 
 from knowledge.decisions import HYPER_V_REPLICA, About
-from knowledge.rules import NO, YES, FieldRecord, Need, Stage, in_stage, one_of, rule, when
+from knowledge.rules import NO, YES, FieldRecord, Need, Stage, Tag, in_stage, one_of, rule, when
 from knowledge.tables.product_support import field_of, record_field_of, rows
 from knowledge.terms import DISCOURAGED, INAPPLICABLE, NOT_SUPPORTED, WARNING
 
@@ -26,6 +26,7 @@ BEFORE_THE_CHOICE = in_stage(
             when(**{_SUPPORT: one_of(level.value)}),
             then=HYPER_V_REPLICA.objection(level),
             cites=_SUPPORT_RECORD,
+            tag=Tag.PRODUCT,
         )
         for level in (INAPPLICABLE, NOT_SUPPORTED, DISCOURAGED)
         if level in _IN_THE_TABLE

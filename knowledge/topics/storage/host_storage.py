@@ -10,6 +10,7 @@ from knowledge.rules import (
     FromRecord,
     ReleaseBefore,
     Stage,
+    Tag,
     in_stage,
     one_of,
     rule,
@@ -96,6 +97,7 @@ NO_STORAGE_LEFT = in_stage(
         when(host_storage_best=one_of("not-applicable", "not-supported")),
         then=About("platform", "host-cluster").objection(NOT_SUPPORTED),
         cites="host-cluster-shared-storage",
+        tag=Tag.NO_SHARED_STORAGE,
     ),
 )
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from functools import lru_cache
 
+from knowledge.estate.assessment.model import Step
 from knowledge.reasoning.engine.reasoner import Reasoner
 from knowledge.rules import (
     NO,
@@ -19,6 +20,7 @@ from knowledge.rules import (
     Rule,
     Stage,
     State,
+    Tag,
     When,
     in_stage,
     rule,
@@ -95,9 +97,19 @@ MEMBERS = _rules(
         cites="fci-can-hold-an-availability-replica",
     ),
     rule(
-        "quorum-is-lost", when(MEMBER_DOWN, votes_in_minority=YES), then=QUORUM_LOST, cites=_QUORUM
+        "quorum-is-lost",
+        when(MEMBER_DOWN, votes_in_minority=YES),
+        then=QUORUM_LOST,
+        cites=_QUORUM,
+        tag=Tag.QUORUM,
     ),
-    rule("quorum-holds", when(MEMBER_DOWN, votes_in_majority=YES), then=QUORUM_HELD, cites=_QUORUM),
+    rule(
+        "quorum-holds",
+        when(MEMBER_DOWN, votes_in_majority=YES),
+        then=QUORUM_HELD,
+        cites=_QUORUM,
+        tag=Tag.QUORUM,
+    ),
 )
 WAYS = _rules(
     _way(
@@ -168,10 +180,28 @@ OUTCOMES = _rules(
         then=DOWN,
         cites="workload-without-a-standby-stays-down",
     ),
-    rule("no-room", when(NEEDS_HOST, hosts_full=YES), then=DOWN, cites=_ROOM),
-    rule("no-room-at-target", when(NEEDS_TARGET, target_full=YES), then=DOWN, cites=_ROOM),
-    rule("provider-is-down", when(Absent(DOWN), provider_down=YES), then=DOWN, cites=_NEEDS),
-    rule("waits-for-provider", when(Absent(DOWN), provider_later=YES), then=DELAYED, cites=_NEEDS),
+    rule("no-room", when(NEEDS_HOST, hosts_full=YES), then=DOWN, cites=_ROOM, tag=Tag.NO_ROOM),
+    rule(
+        "no-room-at-target",
+        when(NEEDS_TARGET, target_full=YES),
+        then=DOWN,
+        cites=_ROOM,
+        tag=Tag.NO_ROOM,
+    ),
+    rule(
+        "provider-is-down",
+        when(Absent(DOWN), provider_down=YES),
+        then=DOWN,
+        cites=_NEEDS,
+        tag=Tag.PROVIDER,
+    ),
+    rule(
+        "waits-for-provider",
+        when(Absent(DOWN), provider_later=YES),
+        then=DELAYED,
+        cites=_NEEDS,
+        tag=Tag.PROVIDER,
+    ),
 )
 REQUIREMENTS = _rules(
     rule("does-not-survive", when(DOWN), then=(SURVIVAL_MISSED, RTO_MISSED), cites=_RANGE),
@@ -201,6 +231,11 @@ def derive(given: frozenset[str]) -> tuple[Rule, ...]:
     values = {name: "yes" if name.replace("_", "-") in given else "no" for name in _REASONER.read}
     fired = dict.fromkeys(derivation.rule for derivation in _REASONER.run(values))
     return tuple(_REASONER.rules[name] for name in fired)
+
+
+def has_tag(step: Step, tag: Tag) -> bool:
+    """Whether a step was taken by a rule with this tag."""
+    return _REASONER.rules[step.rule].tag is tag
 
 
 def is_down(fired: Iterable[Rule]) -> bool:

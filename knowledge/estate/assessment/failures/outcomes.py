@@ -14,6 +14,7 @@ from knowledge.estate.assessment.offsite import OFFSITE_WAYS
 from knowledge.estate.blueprint.model import CONTROLLER, Dependency, Workload
 from knowledge.estate.capacity.failures import Failure
 from knowledge.estate.capacity.replication import Replication
+from knowledge.rules import Tag
 
 MAX_CHAIN_STEPS = 24
 """Of a long line of dependants, the first and the last steps are kept."""
@@ -111,7 +112,7 @@ class Aftermath:
         gone = down and not way and workload.stateful and self.failure.id not in IN_GUEST
         counted = (("left", votes.fewest), ("before", votes.before)) if votes else ()
         steps = tuple(
-            Step(rule.name, rule.records[0], counted if "quorum-" in rule.name else ())
+            Step(rule.name, rule.records[0], counted if rule.tag is Tag.QUORUM else ())
             for rule in chain
             if rule.name not in _VERDICTS
         )

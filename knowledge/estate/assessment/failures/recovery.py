@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import inf
 
-from knowledge.estate.assessment.failures.consequences import derive
+from knowledge.estate.assessment.failures.consequences import derive, has_tag
 from knowledge.estate.assessment.failures.drill import Trial
 from knowledge.estate.assessment.failures.outcomes import Outcome
 from knowledge.estate.assessment.model import Measure, Row, Status, Step
@@ -21,7 +21,7 @@ from knowledge.estate.blueprint.model import (
 from knowledge.estate.capacity.failures import SITE_LOSSES, Failure
 from knowledge.estate.capacity.guest_votes import votes_after
 from knowledge.estate.capacity.votes import YES
-from knowledge.rules import State
+from knowledge.rules import State, Tag
 
 
 class Recoveries:
@@ -153,7 +153,7 @@ def _row(
     if measure is Measure.RPO:
         low, high = sorted((best.loss, worst.loss))
         steps = tuple(
-            step for step in shown.steps if not step.provider and "provider" not in step.rule
+            step for step in shown.steps if not step.provider and not has_tag(step, Tag.PROVIDER)
         )
         record = shown.loss_record
     else:
