@@ -80,19 +80,26 @@ def joined(facts: Mapping[str, Value], guidance: Mapping[str, Guidance]) -> dict
     """
     fields: dict[str, str] = {}
     for option in OPTIONS:
-        left: list[SupportRow] = []
-        sayings = {SILENT}
-        for row in (row for row in rows() if row.option == option):
-            outcome = matches(row, facts, guidance)
-            if outcome != "no":
-                left.append(row)
-            if outcome == "yes":
-                sayings = set()
-                break
+        left = rows_left(option, facts, guidance)
+        sayings = set() if left and matches(left[-1], facts, guidance) == "yes" else {SILENT}
         sayings |= {row.says for row in left}
         fields[field_of(option)] = sayings.pop() if len(sayings) == 1 else UNKNOWN
         fields[record_field_of(option)] = ",".join(sorted({row.record for row in left}))
     return fields
+
+
+def rows_left(
+    option: str, facts: Mapping[str, Value], guidance: Mapping[str, Guidance]
+) -> list[SupportRow]:
+    """The rows on an option that may speak of a workload, up to the first that certainly does."""
+    left: list[SupportRow] = []
+    for row in (row for row in rows() if row.option == option):
+        outcome = matches(row, facts, guidance)
+        if outcome != "no":
+            left.append(row)
+        if outcome == "yes":
+            break
+    return left
 
 
 def matches(row: SupportRow, facts: Mapping[str, Value], guidance: Mapping[str, Guidance]) -> str:

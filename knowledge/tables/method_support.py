@@ -1,0 +1,332 @@
+"""Whether the vendor supports a method for a product and its releases, whatever a site has."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
+from enum import StrEnum
+from functools import partial
+
+from facts.question_bank import UNKNOWN, Value, by_id
+from knowledge.guidance import guidance
+from knowledge.rules import FromRecord, ReleaseBefore, applies_to
+from knowledge.tables.product_support import SupportRow, matches, rows_left
+
+Facts = Mapping[str, Value]
+DISKS = "disks."
+"""Start of the conditions that name one kind of shared disk; any one of them will do."""
+BY_RELEASE = "depends-on-the-release"
+VENDOR_CONFIRMS = "vendor-confirms"
+NO_STATEMENT = "no-statement"
+_FIELDS = ("product_release", "guest_system", "host_release", "host_edition", "sql_edition")
+_OTHER_VENDORS = ("other", "oracle-database")
+_WINDOWS_ROLES = (
+    *("print-server", "dns-server", "dhcp-server", "file-server", "application-file-server"),
+    *("web-server", "remote-desktop-broker", "remote-desktop-session-host", "message-queuing"),
+    "ad-domain-controller",
+)
+"""Parts of Windows Server: what it supports for any machine holds, unless a row says otherwise."""
+_KINDS = "guest-storage-kinds-by-release"
+_SHARING_GUESTS = FromRecord("shared-disk-guests-from-2012", "from_release")
+_DISKS_FROM: Mapping[str, tuple[FromRecord | None, FromRecord | None]] = {
+    "iscsi": (None, None),
+    "virtual-fibre-channel": (
+        FromRecord("guest-storage-virtual-fibre-channel", "from_release"),
+        None,
+    ),
+    "smb3": (FromRecord(_KINDS, "smb3"), FromRecord(_KINDS, "smb3")),
+    "shared-vhdx": (FromRecord(_KINDS, "shared_vhdx"), _SHARING_GUESTS),
+    "vhd-set": (FromRecord(_KINDS, "vhd_set"), _SHARING_GUESTS),
+    "s2d": (FromRecord(_KINDS, "s2d"), FromRecord(_KINDS, "s2d")),
+}
+"""The first release of the hosts and of the guests with each kind of shared disk."""
+_FIRST_HOSTS = {
+    "hyper-v-replica": "replica-from-2012",
+    "storage-replica": "storage-replica-from-2016",
+    "azure-site-recovery": "site-recovery-needs-azure",
+}
+_OF_THE_PLATFORM = {
+    "host-cluster": "host-cluster-fails-over-guests",
+    "stretched-cluster": "array-replication-is-the-vendors",
+    "hyper-v-replica": "replica-copies-to-another-host",
+    "storage-replica": "storage-replica-between-clusters",
+    "array-replication": "array-replication-is-the-vendors",
+    "azure-site-recovery": "site-recovery-to-azure",
+    "backup-restore": "host-backup-of-csv",
+    "guest-cluster": "guest-cluster-needs-aware-application",
+    "guest-nlb": "guest-nlb-balances-stateless",
+    "load-balancer": "load-balancer-outside-the-guests",
+}
+"""The record that describes a method for any machine."""
+_LIMITS_OF_THE_PLATFORM = {
+    "storage-replica": ("storage-replica-2016-datacenter", "storage-replica-standard-from-2019"),
+    "array-replication": ("array-replication-is-the-vendors",),
+    "stretched-cluster": ("array-replication-is-the-vendors",),
+}
+_SQL_EDITIONS = ("sql-standard-has-basic-groups", "sql-basic-groups-not-before-2016")
+
+
+class SupportLevel(StrEnum):
+    """How far the vendor stands behind a method."""
+
+    SUPPORTED = "supported"
+    CONDITIONAL = "conditional"
+    NOT_SUPPORTED = "not-supported"
+    NOT_DOCUMENTED = "not-documented"
+
+
+@dataclass(frozen=True)
+class Support:
+    """The vendor's statement: ``record`` is the one to cite, None if nothing was found.
+
+    ``conditions`` are record ids or keys of this module. They also say as what a method is
+    supported, or why it is not.
+    """
+
+    level: SupportLevel
+    record: str | None
+    conditions: tuple[str, ...] = ()
+
+
+_NOTHING_FOUND = Support(SupportLevel.NOT_DOCUMENTED, None)
+
+
+def support_of(facts: Facts, method: str, *, remote: bool) -> Support:
+    """What the vendor says of a method for the product as a whole; ``remote`` for a second site.
+
+    A field that ``facts`` lacks counts as unknown.
+    """
+    facts = {**dict.fromkeys(_FIELDS, UNKNOWN), "deployment": UNKNOWN, **facts}
+    first = _FIRST_HOSTS.get(method)
+    if first and _is_before(facts["host_release"], FromRecord(first, "from_release")):
+        return Support(SupportLevel.NOT_SUPPORTED, first, (first,))
+    if method == "application":
+        return _own_copy(facts) if remote else _own_availability(facts)
+    limits = _applying(_LIMITS_OF_THE_PLATFORM.get(method, ()), facts)
+    return _provided(_METHODS[method](facts), *limits)
+
+
+def _is_before(release: Value, bound: FromRecord | None) -> bool:
+    return bound is not None and ReleaseBefore(bound).resolved(guidance()).holds(release)
+
+
+def _applying(records: Iterable[str], facts: Facts) -> list[str]:
+    return [record for record in records if applies_to(guidance()[record], "own", facts) != "no"]
+
+
+def _provided(support: Support, *conditions: str) -> Support:
+    """A statement with further conditions, which matter only where there is support."""
+    if not conditions or support.level not in (SupportLevel.SUPPORTED, SupportLevel.CONDITIONAL):
+        return support
+    merged = tuple(dict.fromkeys((*support.conditions, *conditions)))
+    return Support(SupportLevel.CONDITIONAL, support.record, merged)
+
+
+def _deployments(facts: Facts) -> list[Facts]:
+    """The workload in each deployment of its product, the present one first."""
+    choices = by_id("workload")["deployment"].choices_for["product"]
+    names = choices.get(str(facts["product"]), ("standalone",))
+    ordered = sorted(names, key=lambda name: name != facts["deployment"])
+    return [{**facts, "deployment": name} for name in ordered]
+
+
+def _of_row(row: SupportRow) -> Support:
+    record = guidance()[row.record]
+    if record.certainty in ("judgement", "unconfirmed"):
+        level = SupportLevel.NOT_DOCUMENTED
+    elif row.says == "not-supported":
+        level = SupportLevel.NOT_SUPPORTED
+    elif row.says == "not-applicable":
+        level = SupportLevel.NOT_DOCUMENTED
+    elif row.says == "discouraged" or record.strength == "required":
+        level = SupportLevel.CONDITIONAL
+    else:
+        level = SupportLevel.SUPPORTED
+    return Support(level, row.record, (row.record,))
+
+
+def _said(facts: Facts, option: str) -> Support | None:
+    """What the support table says of an option in one deployment; None if it is silent."""
+    left = rows_left(option, facts, guidance())
+    if not left:
+        return None
+    statements = [_of_row(row) for row in left]
+    certain = matches(left[-1], facts, guidance()) == "yes"
+    if certain and len({statement.level for statement in statements}) == 1:
+        return statements[-1]
+    return Support(SupportLevel.CONDITIONAL, statements[-1].record, (BY_RELEASE,))
+
+
+def _best(statements: Iterable[Support | None]) -> Support | None:
+    """The first of the most favourable statements."""
+    known = (statement for statement in statements if statement)
+    return min(known, key=lambda statement: list(SupportLevel).index(statement.level), default=None)
+
+
+def _settling_on(facts: Facts, layer: str) -> list[Facts]:
+    """The deployments that provide a guest layer; only the present one if it does."""
+    found = [
+        deployed
+        for deployed in _deployments(facts)
+        if any(row.says == layer for row in rows_left("settled-layer", deployed, guidance()))
+    ]
+    return [deployed for deployed in found if deployed == facts] or found
+
+
+def _of_the_platform(facts: Facts, method: str) -> Support:
+    """The statement for a product of which no row speaks."""
+    record = _OF_THE_PLATFORM[method]
+    if facts["product"] in _OTHER_VENDORS:
+        return Support(SupportLevel.CONDITIONAL, record, (VENDOR_CONFIRMS,))
+    if facts["product"] in _WINDOWS_ROLES or method in ("host-cluster", "stretched-cluster"):
+        return Support(SupportLevel.SUPPORTED, record)
+    return Support(SupportLevel.NOT_DOCUMENTED, record, (NO_STATEMENT,))
+
+
+def _of_whole_machines(option: str, method: str, facts: Facts) -> Support:
+    """A method that works below the product, and that some of its deployments may exclude."""
+    said = [_said(deployed, option) for deployed in _deployments(facts)]
+    refusals = [one for one in said if one and one.level is SupportLevel.NOT_SUPPORTED]
+    if len(refusals) == len(said):
+        return refusals[0]
+    allowed = [one or _of_the_platform(facts, method) for one in said if one not in refusals]
+    return _provided(allowed[0], *(key for refusal in refusals for key in refusal.conditions))
+
+
+def _host_cluster(method: str, facts: Facts) -> Support:
+    moves = _said(facts, "live-migration")
+    support = _of_the_platform(facts, method)
+    if moves and moves.level is SupportLevel.SUPPORTED:
+        support = moves
+    limits = [
+        key
+        for option in ("live-migration", "saved-state")
+        if (said := _said(facts, option)) and said.level is not SupportLevel.SUPPORTED
+        for key in said.conditions
+    ]
+    if limits and moves:
+        support = Support(support.level, moves.record)
+    return _provided(support, *limits)
+
+
+def _with_sql_edition(facts: Facts, support: Support) -> Support:
+    if facts["sql_edition"] in ("enterprise", "developer"):
+        return support
+    return _provided(support, *_applying(_SQL_EDITIONS, {**facts, "deployment": "ag"}))
+
+
+def _own_availability(facts: Facts) -> Support:
+    deployments = _settling_on(facts, "application") or _deployments(facts)
+    best = _best(_said(deployed, "application") for deployed in deployments)
+    return _with_sql_edition(facts, best) if best else _NOTHING_FOUND
+
+
+def _own_copy(facts: Facts) -> Support:
+    keeping = [
+        deployed
+        for deployed in _deployments(facts)
+        if any(row.says != "not-applicable" for row in rows_left("own-copy", deployed, guidance()))
+    ]
+    present = [deployed for deployed in keeping if deployed == facts]
+    best = _best(_said(deployed, "own-copy") for deployed in present or keeping)
+    return _if_it_runs(facts, best) if best else _NOTHING_FOUND
+
+
+def _if_it_runs(facts: Facts, support: Support) -> Support:
+    """A function of a product is not supported on a guest system that the product is not."""
+    system = _said(facts, "guest-system")
+    if system and system.level is SupportLevel.NOT_SUPPORTED:
+        return system
+    return _provided(support, *system.conditions) if system else support
+
+
+def _guest_cluster(facts: Facts) -> Support:
+    old = "guest-cluster-2003-not-supported"
+    if applies_to(guidance()[old], "own", facts) == "yes":
+        return Support(SupportLevel.NOT_SUPPORTED, old, (old,))
+    if facts["guest_system"] in ("linux", "other"):
+        return _for_windows_only("guest-cluster-is-windows-failover-clustering")
+    if clustered := _settling_on(facts, "guest-cluster"):
+        support = _best(_said(deployed, "guest-cluster") for deployed in clustered)
+    elif facts["product"] in _OTHER_VENDORS:
+        support = _of_the_platform(facts, "guest-cluster")
+    else:
+        return _not_on_shared_disks(facts)
+    return _provided(support or _NOTHING_FOUND, *_shared_disks(facts))
+
+
+def _not_on_shared_disks(facts: Facts) -> Support:
+    """The guest cluster of a product that has no deployment for one."""
+    for deployed in _deployments(facts):
+        if deployed["deployment"] == "clustered":  # its nodes share no disk
+            return _said(deployed, "application") or _NOTHING_FOUND
+    said = _said(facts, "guest-cluster")
+    if said and said.level is SupportLevel.NOT_SUPPORTED:
+        return said
+    if said and said.level is SupportLevel.CONDITIONAL:
+        return said
+    aware = _said(facts, "cluster-aware")
+    return _provided(aware, *_shared_disks(facts)) if aware else _NOTHING_FOUND
+
+
+def _shared_disks(facts: Facts) -> list[str]:
+    host, guest = facts["host_release"], facts["guest_system"]
+    kinds = [
+        kind
+        for kind, (first_host, first_guest) in _DISKS_FROM.items()
+        if not _is_before(host, first_host) and not _is_before(guest, first_guest)
+    ]
+    channel = partial(FromRecord, "virtual-fibre-channel-guests")
+    on_a_share = facts["product"] == "sql-server" and not _applying(
+        ("sql-fci-on-smb-not-before-2012",), {**facts, "deployment": "fci"}
+    )
+    left_out = {
+        "virtual-fibre-channel": _is_before(guest, channel("guest_release"))
+        and not _is_before(host, channel("host_release")),
+        "smb3": not on_a_share,
+        "shared-vhdx": "vhd-set" in kinds,  # its successor
+    }
+    return [DISKS + kind for kind in kinds if not left_out.get(kind)]
+
+
+def _for_windows_only(record: str) -> Support:
+    return Support(SupportLevel.NOT_DOCUMENTED, record, (record,))
+
+
+def _balancer(method: str, facts: Facts) -> Support:
+    if method == "guest-nlb" and facts["guest_system"] in ("linux", "other"):
+        return _for_windows_only("guest-nlb-is-windows")
+    if facts["product"] == "other" or _settling_on(facts, "guest-nlb"):
+        support = _provided(_of_the_platform(facts, method), "guest-nlb-stateless-only")
+    else:
+        support = _NOTHING_FOUND
+    if method == "guest-nlb" and support.level is SupportLevel.CONDITIONAL:
+        deprecated = "nlb-deprecated-2025"
+        if applies_to(guidance()[deprecated], "own", facts) == "yes":
+            return _provided(support, deprecated)
+    return support
+
+
+def _of_one_product(product: str, record: str, facts: Facts) -> Support:
+    if facts["product"] != product:
+        return _NOTHING_FOUND
+    return Support(SupportLevel.SUPPORTED, record, (record,))
+
+
+_METHODS: Mapping[str, Callable[[Facts], Support]] = {
+    **{method: partial(_host_cluster, method) for method in ("host-cluster", "stretched-cluster")},
+    **{method: partial(_balancer, method) for method in ("guest-nlb", "load-balancer")},
+    **{
+        method: partial(_of_whole_machines, option, method)
+        for method, option in (
+            ("hyper-v-replica", "hyper-v-replica"),
+            ("storage-replica", "copied-volumes"),
+            ("array-replication", "copied-volumes"),
+            ("azure-site-recovery", "replica-statement"),
+            ("backup-restore", "host-backup"),
+        )
+    },
+    "guest-cluster": _guest_cluster,
+    "log-shipping": partial(_of_one_product, "sql-server", "log-shipping-sends-backups"),
+    "dfs-replication": partial(_of_one_product, "file-server", "dfs-replication-keeps-copies"),
+}

@@ -1,0 +1,36 @@
+"""The vendor's statement on a method, in words."""
+
+from __future__ import annotations
+
+from knowledge.guidance import guidance
+from knowledge.tables.method_support import DISKS, Support, SupportLevel
+from knowledge.text.catalogue import first_phrase, listed, phrase
+from knowledge.text.sentences import first_sentence, sentences
+
+
+def support_conditions(support: Support, language: str) -> list[str]:
+    """Short sentences: as what and on which conditions a method is supported, or why it is not."""
+    texts = [_sentence(key, language) for key in support.conditions if not key.startswith(DISKS)]
+    disks = [
+        phrase(f"support.{key}", language) for key in support.conditions if key.startswith(DISKS)
+    ]
+    if disks:
+        kinds = listed(disks, language, "support.or")
+        texts.append(phrase("support.shared-disks", language, kinds=kinds))
+    return list(dict.fromkeys(texts))
+
+
+def support_text(support: Support, language: str) -> str:
+    """The level and its conditions, for one cell of a table."""
+    level: str = support.level
+    inferred = support.record and guidance()[support.record].certainty == "implied"
+    if support.level is SupportLevel.NOT_SUPPORTED and inferred:
+        level = "treated-as-not-supported"
+    head = phrase(f"support.level.{level}", language)
+    return sentences((head, *support_conditions(support, language)), language)
+
+
+def _sentence(key: str, language: str) -> str:
+    """The short form of a condition; a record without one speaks for itself."""
+    short = first_phrase((f"support.{key}",), language)
+    return short or first_sentence(guidance()[key].text[language], language)
