@@ -17,7 +17,9 @@ from types import CodeType, ModuleType
 
 from hyperv_ha_advisor.moved_modules import MOVED
 
-PARTS = ("facts", "knowledge", "diagrams", "documents", "screens", "cli", "advise", "start")
+LIBRARIES = ("facts", "knowledge", "diagrams", "documents")
+"""The parts that programs import. Once installed, only they have short names."""
+PARTS = (*LIBRARIES, "screens", "cli", "advise", "start")
 QUALIFIER = "hyperv_ha_advisor."
 _FOLDER = Path(__file__).resolve().parent
 _INSTALLED = (_FOLDER / "facts").is_dir()
@@ -59,8 +61,9 @@ class _AliasFinder:
         self, name: str, path: Sequence[str] | None = None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
         short_name = name.removeprefix(QUALIFIER)
-        part = short_name.partition(".")[0]
-        if part not in PARTS or (name == short_name and not self._is_ours(part)):
+        if short_name.partition(".")[0] not in PARTS:
+            return None
+        if _INSTALLED and name == short_name and not self._is_free(name, path):
             return None
         real_name = (QUALIFIER if _INSTALLED else "") + current_name(short_name)
         real = None if real_name == name else find_spec(real_name)
@@ -70,21 +73,29 @@ class _AliasFinder:
         loader = _AliasLoader(real.name, real.origin)
         return ModuleSpec(name, loader, origin=real.origin, is_package=is_package)
 
-    def _is_ours(self, part: str) -> bool:
-        """Whether a short name is free: the caller's own modules and packages come first."""
-        if not _INSTALLED:
-            return True
-        if part in sys.modules:
-            return sys.modules[part] is sys.modules.get(QUALIFIER + part)
-        specs = (finder.find_spec(part, None) for finder in sys.meta_path if finder is not self)
+    def _is_free(self, name: str, path: Sequence[str] | None) -> bool:
+        """Whether a short name may be ours: whatever the caller can import comes first.
+
+        Python takes any folder for a namespace package, also one with Word files. It stays the
+        caller's, and like any other portion of such a package we only add the modules it lacks.
+        """
+        if name.partition(".")[0] not in LIBRARIES:
+            return False
+        if parent := sys.modules.get(name.rpartition(".")[0]):
+            if parent.__name__.startswith(QUALIFIER):
+                return True
+            if getattr(parent, "__file__", None):
+                return False
+        specs = (
+            finder.find_spec(name, path)
+            for finder in sys.meta_path
+            if not isinstance(finder, _AliasFinder) and hasattr(finder, "find_spec")
+        )
         spec = next(filter(None, specs), None)
-        if spec is None:
-            return True
-        if spec.origin:
-            return Path(spec.origin).resolve().is_relative_to(ROOT)
-        # Python takes any folder for a package, such as one with the user's documents.
-        folders = spec.submodule_search_locations or ()
-        return not any(any(Path(folder).glob("*.py")) for folder in folders)
+        # Streamlit puts the folder of the app on the path.
+        return spec is None or bool(
+            spec.origin and Path(spec.origin).resolve().is_relative_to(ROOT)
+        )
 
 
 def install() -> None:

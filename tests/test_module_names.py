@@ -1,17 +1,20 @@
 """Released, short and qualified names of a module give one and the same object."""
 
+import shutil
 import subprocess
 import sys
 from importlib import import_module
 from pathlib import Path
+
+import pytest
 
 from hyperv_ha_advisor.moved_modules import MOVED
 
 ROOT = Path(__file__).parents[1]
 
 
-def python(*arguments):
-    return subprocess.check_output([sys.executable, *arguments], cwd=ROOT, encoding="utf-8")
+def python(*arguments, folder=ROOT):
+    return subprocess.check_output([sys.executable, *arguments], cwd=folder, encoding="utf-8")
 
 
 def test_a_moved_module_is_the_same_object_under_each_name():
@@ -39,3 +42,38 @@ print(of_advice.drill.__name__, advise.__name__, knowledge.proposals.variants.ad
 
 def test_a_released_maintainer_command_still_runs():
     assert "--share" in python("-m", "knowledge.inquiry.verify", "--help")
+
+
+OURS = "hyperv_ha_advisor.documents.report"
+PRINT_MODULES = """
+import importlib, sys
+sys.path.append("../site")
+import hyperv_ha_advisor
+for name in sys.argv[1:]:
+    try:
+        print(importlib.import_module(name).__name__)
+    except ImportError:
+        print("missing")
+"""
+
+
+@pytest.mark.parametrize(
+    ("own_file", "modules"),
+    [
+        ("main.py", {"documents.report": OURS, "cli": "missing"}),
+        ("documents/offer.docx", {"documents": "documents", "documents.report": OURS}),
+        ("documents/invoices/pdf.py", {"documents.invoices.pdf": "documents.invoices.pdf"}),
+        ("documents/report.py", {"documents.report": "documents.report", OURS: OURS}),
+        ("documents/report/pdf.py", {"documents.report.pdf": "documents.report.pdf"}),
+        ("documents/__init__.py", {"documents": "documents", "documents.report": "missing"}),
+        ("documents.py", {"documents": "documents", OURS: OURS}),
+    ],
+)
+def test_the_installed_package_takes_only_names_that_are_free(tmp_path, own_file, modules):
+    package, caller = tmp_path / "site/hyperv_ha_advisor", tmp_path / "caller"
+    shutil.copytree(ROOT / package.name, package)
+    parts = ("facts/__init__.py", "cli/__init__.py", "documents/__init__.py", "documents/report.py")
+    for file in (caller / own_file, *(package / name for name in parts)):
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.touch()
+    assert python("-c", PRINT_MODULES, *modules, folder=caller).split() == [*modules.values()]

@@ -30,6 +30,15 @@ from hyperv_ha_advisor.knowledge.reasoning.advisor import advise
 import facts.design, knowledge.advisor
 assert facts.design.Design is Design and knowledge.advisor.advise is advise
 """
+BESIDE_A_NAMESPACE = """
+from importlib.util import find_spec
+import hyperv_ha_advisor
+import documents.invoices.pdf
+from documents.report import report
+assert documents.invoices.pdf.OWN and documents.__file__ is None
+assert report.__module__ == "hyperv_ha_advisor.documents.report"
+assert not any(map(find_spec, ("cli", "screens", "advise", "start")))
+"""
 TYPED_PROGRAM = """
 from hyperv_ha_advisor import assess, load
 from hyperv_ha_advisor.knowledge.advisor import advise
@@ -64,8 +73,11 @@ def check_documented_programs(folder: Path, python: Path) -> None:
 def check_names(folder: Path, python: Path) -> None:
     """Short and qualified names give the same objects, and leave the caller's modules alone."""
     run(folder, python, "-c", SAME_OBJECTS)
+    (folder / "documents/invoices").mkdir(parents=True)
+    (folder / "documents/invoices/pdf.py").write_bytes(b"OWN = True")
+    run(folder, python, "-c", BESIDE_A_NAMESPACE)
     for name in ("diagrams", "facts"):
-        (folder / f"{name}.py").write_text("OWN = True\n", encoding="utf-8", newline="\n")
+        (folder / f"{name}.py").write_bytes(b"OWN = True")
     run(folder, python, "-c", "import hyperv_ha_advisor, diagrams, facts; diagrams.OWN, facts.OWN")
 
 

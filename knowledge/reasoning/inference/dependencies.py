@@ -70,8 +70,7 @@ class OwnGrounds:
     ) -> None:
         """Take the findings, the options of each decision by its id, and the ids shown."""
         self.subject = subject
-        self.decisions = options.keys()
-        self._options = options
+        self.decisions = options
         self._shown = frozenset(shown)
         self._asked: dict[Asked, Asked] = {}
         self._fields: dict[str, Ground] = {}
@@ -86,7 +85,7 @@ class OwnGrounds:
         if judged not in self._decisions:
             reasons = {
                 reason
-                for option in self._options[judged]
+                for option in self.decisions[judged]
                 for reason in (*option.objections, *option.merits)
             }
             wishes = Ground(frozenset(self._unknown_wishes(judged.partition("/")[0])))
