@@ -173,7 +173,7 @@ class Incident:
             key = "effect.by-hand" if fate.what in (OWN_COPY, BY_HAND) else "effect.back"
             effects = [text(key, language, time=span_text((longest, longest), language))]
             loss = max((fate.loss[1] for fate in fates if fate.loss), default=inf)
-            if loss < inf and (loss or not any(fate.from_image for fate in fates)):
+            if loss < inf and (loss or not any(fate.stateless_image for fate in fates)):
                 time = span_text((loss, loss), language)
                 lost = text("effect.loss" if loss else "effect.no-loss", language, time=time)
                 effects.insert(0, effects[0] + text("comma", language) + lost)

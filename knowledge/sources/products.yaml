@@ -253,6 +253,12 @@
   edition: "2016-08-24"
   read_on: 2026-12-25
 
+- id: log-shipping-with-availability-groups
+  title: Prerequisites to convert log shipping to Always On availability groups
+  url: https://learn.microsoft.com/sql/database-engine/availability-groups/windows/prereqs-migrating-log-shipping-to-always-on-availability-groups
+  edition: "2016-05-17"
+  read_on: 2026-12-25
+
 - id: configure-log-shipping
   title: Configure Log Shipping (SQL Server)
   url: https://learn.microsoft.com/sql/database-engine/log-shipping/configure-log-shipping-sql-server

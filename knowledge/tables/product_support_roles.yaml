@@ -15,6 +15,7 @@
 - {product: dhcp-server, deployment: [dhcp-failover], option: own-copy, says: not-supported, record: dhcp-failover-not-before-2012}
 - {product: dhcp-server, deployment: [clustered], option: settled-layer, says: guest-cluster, record: dhcp-is-a-clustered-role}
 - {product: dhcp-server, deployment: [clustered], option: guest-cluster, says: supported, record: dhcp-is-a-clustered-role}
+- {product: dhcp-server, deployment: [clustered], option: own-copy, says: supported, record: dhcp-cluster-is-one-partner}
 - {product: dhcp-server, deployment: [pool], option: settled-layer, says: application, record: dhcp-scopes-can-be-split}
 - {product: dhcp-server, deployment: [pool], option: application, says: supported, record: dhcp-scopes-can-be-split}
 - {product: dhcp-server, deployment: [pool], option: own-copy, says: supported, record: dhcp-scopes-can-be-split}

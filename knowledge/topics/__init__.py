@@ -76,6 +76,7 @@ ORDER = (
     "hosts.live_migration",
     "hosts.host_prerequisites",
     "products.workload_prerequisites",
+    "products.log_shipping",
     "hosts.leaving_vsphere",
     "hosts.virtualization_mode",
     "storage.feature_pairs",

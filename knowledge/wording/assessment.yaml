@@ -196,6 +196,7 @@ reason.too-much-memory: {en: "A machine has {needed} GB; this release of Hyper-V
 reason.gpu-needs-release: {en: The release of these hosts cannot share a GPU., ja: このバージョンのホストでは GPU を共有できない。}
 reason.gpu-needs-datacenter: {en: A shared GPU in a cluster needs the Datacenter edition., ja: クラスターで GPU を共有するには、Datacenter エディションが必要である。}
 reason.too-many-members: {en: "The group has {needed} members; {limit} are supported.", ja: "メンバー {needed} 台は、上限 ({limit} 台) を超える。"}
+reason.too-many-partners: {en: "DHCP failover joins {limit} servers for a scope, not {needed}. Keep one partner at each site, or enter each pair as a workload of its own.", ja: "DHCP フェールオーバーで 1 つのスコープを共有できるのは {limit} 台までで、{needed} 台では構成できない。各サイトに 1 台ずつ置くか、ペアごとに別のワークロードとして入力する。"}
 reason.edition-too-small: {en: "The group has {needed} members; this edition of SQL Server allows {limit}.", ja: "メンバー {needed} 台は、この SQL Server エディションの上限 ({limit} 台) を超える。"}
 reason.witness-unsupported: {en: These guests cannot use this kind of witness., ja: このゲストでは、指定した種類のクォーラム監視を使用できない。}
 reason.witness-unavailable: {en: "The answers about the site leave no place for this witness: no connection to Azure, or no shared disk.", ja: Azure への接続または共有ディスクがないため、指定した種類のクォーラム監視を配置できない。}

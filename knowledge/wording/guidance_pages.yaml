@@ -141,6 +141,7 @@ topic.leaving_vsphere: {en: Moving from VMware vSphere, ja: VMware vSphere か�
 topic.product_support_dates: {en: Support dates of products, ja: 製品のサポート期限}
 topic.graphics_processors: {en: GPUs, ja: GPU}
 topic.host_prerequisites: {en: Prerequisites of hosts and storage, ja: ホストとストレージの前提条件}
+topic.log_shipping: {en: Log shipping, ja: ログ配布}
 topic.workload_prerequisites: {en: Prerequisites of guests and products, ja: ゲストと製品の前提条件}
 topic.virtualization_mode: {en: Virtualization mode of Windows Admin Center, ja: Windows Admin Center の仮想化モード}
 topic.usb_devices: {en: USB devices, ja: USB デバイス}

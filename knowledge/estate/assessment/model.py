@@ -74,6 +74,8 @@ class Row:
 
     Where the daily change is only assumed, ``assumed_change_at`` is the site that could state it,
     and the demand on a line lies between ``least_required`` and ``required``.
+
+    A ``stateless_image`` comes back as it was at its last copy, and has no data of its own to lose.
     """
 
     workload: str
@@ -96,6 +98,7 @@ class Row:
     needed_sites: tuple[str, ...] = ()
     assumed_change_at: str = ""
     least_required: int | None = None
+    stateless_image: bool = False
 
     @property
     def turns_on_daily_change(self) -> bool:

@@ -106,7 +106,10 @@ def offsite_rows(blueprint: Blueprint) -> Iterator[Row | Unchecked]:
 def with_gaps(
     blueprint: Blueprint, plans: Mapping[str, Recovery], rows: Sequence[Row]
 ) -> Iterator[Row]:
-    """Mark a row as unknown while its own off-site recovery or a provider's lacks a figure."""
+    """Mark a row as unknown while its own off-site recovery or a provider's lacks a figure.
+
+    A limit that even the lower bound misses stays missed, but nothing is known of the upper one.
+    """
     gaps = _inherited_gaps(blueprint, plans) if plans else {}
     for row in rows:
         missing = gaps.get((row.workload, row.measure), ())
@@ -117,7 +120,7 @@ def with_gaps(
             yield replace(
                 row, status=Status.UNKNOWN, reason="figure-missing", achieved=None, missing=missing
             )
-        elif (
+        elif (concerned and row.achieved) or (
             row.measure is Measure.SURVIVAL
             and row.event is Event.SITE
             and row.achieved

@@ -26,6 +26,7 @@ from knowledge.estate.capacity.limits import scale_record
 from knowledge.estate.capacity.site_capacity import LOGICAL_PROCESSORS, cores_to_start, growth_of
 from knowledge.estate.licensing import sql
 from knowledge.estate.planning.guest_groups import KINDS_BY_RELEASE, supports
+from knowledge.estate.planning.machines import DHCP_PAIR
 from knowledge.guidance import applies_to_host, figure, guidance
 from knowledge.tables.windows_releases import span_of
 
@@ -72,6 +73,7 @@ def support_rows(blueprint: Blueprint) -> Iterator[Row]:
         yield from _machine_rows(blueprint, workload)
         for fault in (
             *_group_faults(workload),
+            *_pair_faults(workload),
             *_sql_edition_faults(blueprint, workload),
             *_copy_faults(blueprint, workload),
         ):
@@ -199,12 +201,17 @@ def _gpu_faults(workload: Workload, cluster: Cluster) -> Iterator[_Fault]:
         yield _Fault("gpu-needs-datacenter", "shared-gpu-in-a-cluster")
 
 
+def _pair_faults(workload: Workload) -> Iterator[_Fault]:
+    servers, limit = len(workload.group_machines), figure(DHCP_PAIR, "servers")
+    if workload.deployment == "dhcp-failover" and servers > limit:
+        yield _exceeded("too-many-partners", DHCP_PAIR, servers, limit)
+
+
 def _group_faults(workload: Workload) -> Iterator[_Fault]:
     group = workload.group
     if group is None:
         return
-    running = workload.machines_as(Role.MEMBER, Role.STANDBY)
-    nodes = group.members if group.kind == "fci" else len(running)
+    nodes = group.members if group.kind == "fci" else len(workload.group_machines)
     if group.kind == "dag" and nodes > (limit := figure(_DAG, "members")):
         yield _exceeded("too-many-members", _DAG, nodes, limit)
     if group.kind == "ag" and nodes > (limit := figure(_EDITION, "replicas")):

@@ -255,7 +255,8 @@ class Copy:
 
     ``kind`` is an option of the decision ``second_copy``. An ``automatic`` copy takes over without
     an operator if it has quorum. ``changed_gb`` is per machine and day; without it,
-    ``changed_percent`` of the disks change.
+    ``changed_percent`` of the disks change. Its standbys are members of the workload's group only
+    if it ``joins_group``: a server that restores shipped logs has no vote and needs no quorum.
     """
 
     kind: str
@@ -269,6 +270,7 @@ class Copy:
     history_hours: int
     certain: bool
     changed_percent: int | None = None
+    joins_group: bool = False
 
     @property
     def remote(self) -> bool:
@@ -352,6 +354,12 @@ class Workload:
     def machines_as(self, *roles: Role) -> tuple[Machine, ...]:
         """Its machines in these roles, without those that depend on unknown answers."""
         return tuple(vm for vm in self.machines if vm.role in roles and vm.certain)
+
+    @property
+    def group_machines(self) -> tuple[Machine, ...]:
+        """Its members, with the standbys that belong to the same group."""
+        joined = self.copy is not None and self.copy.joins_group
+        return self.machines_as(Role.MEMBER, *[Role.STANDBY] * joined)
 
 
 @dataclass(frozen=True, slots=True)

@@ -51,6 +51,8 @@ class Fate:
     waits_for: tuple[str, ...] = ()
     from_image: str = ""
     """The way by which they come back as they were at their last copy, if they do."""
+    stateless_image: bool = False
+    """Whether they come back in that way and have no data of their own to lose."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -71,9 +71,9 @@ def edition_of(workload: Workload, terms: SqlTerms) -> str:
 def enterprise_reason(workload: Workload, terms: SqlTerms) -> str:
     """Why Standard does not suffice, as a key of ``ENTERPRISE_REASONS``; empty if it does."""
     group = workload.deployment in GROUPS
-    running = workload.machines_as(Role.MEMBER, Role.STANDBY)
+    replicas = len(workload.group_machines)
     nodes = workload.group.members if workload.group and workload.group.kind == "fci" else 0
-    if (len(running) if group else nodes) > figure(ENTERPRISE_REASONS["members"], "members"):
+    if (replicas if group else nodes) > figure(ENTERPRISE_REASONS["members"], "members"):
         return "members"
     if group and (terms.readable or workload.deployment in _ALL_ACTIVE):
         return "readable"

@@ -39,7 +39,7 @@ def build_group(
     kind = _KINDS.get(
         reader.require("deployment"), "cluster" if layer == "guest-cluster" else "farm"
     )
-    remote = standbys if copy and copy.kind == "application" else 0
+    remote = standbys if copy and copy.joins_group else 0
     if layer == "nothing" and not (kind in ("ag", "dag") and remote):
         return None
     if kind == "farm":

@@ -25,6 +25,7 @@ from knowledge.guidance import figure
 
 WITNESS_SIZE = "witness-machine-is-small"
 NODE_SIZE = "added-node-needs-a-system-disk"
+DHCP_PAIR = "dhcp-failover-has-two-servers"
 ROLE_WISH = "wishes.host_layer"
 """At a site in operation, says whether the machines are clustered roles; overrides an inventory."""
 DIRECTORY = "Active Directory"
@@ -93,8 +94,14 @@ def build_members(reader: Reader, cluster: Cluster) -> list[Machine]:
     return members
 
 
-def with_copies(reader: Reader, members: Sequence[Machine], copy: Copy) -> list[Machine]:
+def with_copies(
+    reader: Reader, cluster: Cluster, members: Sequence[Machine], copy: Copy
+) -> list[Machine]:
     """The members and the machines that hold their second copy."""
+    if _is_pair_over_two_sites(reader, cluster, members, copy):
+        first, second = members
+        partner = replace(second, role=Role.STANDBY, cluster=copy.target, unclustered=False)
+        return [first, replace(partner, certain=second.certain and copy.certain)]
     copies = _copies(reader, members, copy)
     if copy.remote or copy.kind != "application" or not copies:
         return [*members, *copies]
@@ -102,6 +109,16 @@ def with_copies(reader: Reader, members: Sequence[Machine], copy: Copy) -> list[
     if members[1:] and members[-1].certain and (members[0].apart or not members[2:]):
         members, copies = members[:-1], [replace(members[-1], role=Role.STANDBY)]
     return [replace(vm, apart=vm.apart or reader.name) for vm in (*members, *copies)]
+
+
+def _is_pair_over_two_sites(
+    reader: Reader, cluster: Cluster, members: Sequence[Machine], copy: Copy
+) -> bool:
+    """Whether the second of two DHCP partners stands at the other site, as there is no third."""
+    if reader.value("deployment") != "dhcp-failover" or not (copy.joins_group and copy.remote):
+        return False
+    found_here = cluster.existing and members[-1].origin is Origin.IMPORTED
+    return len(members) == figure(DHCP_PAIR, "servers") and not found_here
 
 
 def _copies(reader: Reader, members: Sequence[Machine], copy: Copy) -> list[Machine]:

@@ -68,7 +68,7 @@ def build_workload(
             members = [replace(vm, unclustered=False) for vm in members]  # its replica protects it
         elif not copy.remote:
             copy = None  # that would be the cure, not its state
-    machines = with_copies(reader, members, copy) if copy else members
+    machines = with_copies(reader, cluster, members, copy) if copy else members
     members = [vm for vm in machines if vm.role is Role.MEMBER]
     standbys = sum(vm.role is Role.STANDBY for vm in machines)
     group = build_group(reader, cluster, sum(vm.certain for vm in members), copy, standbys)
@@ -135,6 +135,7 @@ def _copy(reader: Reader, cluster: Cluster, target: str, link: Link | None) -> C
     synchronous = near and can_wait
     automatic = own in (*_ALWAYS_ACTIVE, "dag") or (own == "ag" and near)
     automatic |= bool(own) and reader.value("product") == CONTROLLER
+    automatic |= own == "clustered" and reader.value("product") == "dhcp-server"
     if kind == "stretched-cluster":
         target = cluster.name
         automatic = synchronous = not cluster.storage.replication.endswith("asynchronous")
@@ -155,6 +156,8 @@ def _copy(reader: Reader, cluster: Cluster, target: str, link: Link | None) -> C
         history_hours=history if kind == HYPER_V_REPLICA else 0,
         certain="second_copy" not in reader.undecided,
         changed_percent=daily_change(reader, cluster.site),
+        # a clustered role is one partner of its copy, which stands outside the cluster
+        joins_group=own not in ("", "clustered"),
     )
 
 

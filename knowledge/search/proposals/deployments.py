@@ -71,6 +71,17 @@ def deployments_with_own_copy(design: Design, workload: Entity) -> list[str]:
     return sorted(ranks, key=ranks.__getitem__)
 
 
+def starts_with_local_pair(design: Design, workload: Entity) -> bool:
+    """Whether a group over two sites has two members here before it makes do with one.
+
+    A DAG would move all mailboxes across the line with every host failure. A basic availability
+    group needs both its replicas here to fail over quickly, and ships its logs to the other site.
+    """
+    answers = workload.answers
+    wanted = answers.get("product") == "exchange" or answers.get("sql_edition") == "standard"
+    return wanted and design.site(str(answers["site"])).answers.get("host_count") != 1
+
+
 def _rank(statement: str) -> int:
     return _RANKS.index(statement) if statement in _RANKS else len(_RANKS)
 
@@ -118,6 +129,7 @@ def _implied(design: Design, workload: Entity) -> Mapping[str, Value]:
         # the partner stands at the other site, so one server here will do
         alone = target not in (None, "none") and len(workload.machines) <= 1
         alone &= deployment not in deployments_for(design, workload, BALANCERS[0])
+        alone &= not (deployment == "dag" and starts_with_local_pair(design, workload))
         return {DEPLOYMENT: deployment, **({"instances": 1} if alone else {})} if deployment else {}
     if layer in ("none", "nothing"):
         return {}

@@ -22,7 +22,12 @@ from knowledge.estate.blueprint.model import (
 from knowledge.estate.planning.guest_groups import supports
 from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure
-from knowledge.search.proposals.deployments import BALANCERS, deployments_for, presupposed_layer
+from knowledge.search.proposals.deployments import (
+    BALANCERS,
+    deployments_for,
+    presupposed_layer,
+    starts_with_local_pair,
+)
 from knowledge.search.proposals.open_points import (
     Proposed,
     answers_with_proposals,
@@ -178,7 +183,10 @@ def _agrees(workload: Entity, layer: str) -> bool:
         "guest_layer": layers,
         "pair": layers,
         "guest_storage": DECISIONS["guest_storage"].options * (layer == "guest-cluster"),
-        "second_copy": ("application", "stretched-cluster", "backup-restore", "nothing"),
+        "second_copy": (
+            *("application", "log-shipping", "stretched-cluster"),
+            *("backup-restore", "nothing"),
+        ),
         "replica_interval": (),
         "replica_authentication": (),
     }
@@ -249,12 +257,12 @@ def _layouts(design: Design, workload: Workload, deployment: str) -> Iterator[An
     by_hand = figure("manual-failover-within-an-hour", "longest_s")
     urgent = need.rto is not None and need.rto < by_hand
     witness = _neutral_witness(design, workload, deployment) if urgent else {}
-    if len(entity.machines) <= 1:
-        yield {"instances": 1, **witness}
-    yield {}
-    if witness:
-        members = number(answers.get("instances", "")) or max(_PAIR, len(entity.machines))
-        yield {"second_copy.instances": members, **witness}
+    alone: list[Answers] = [{"instances": 1, **witness}] if len(entity.machines) <= 1 else []
+    members = number(answers.get("instances", "")) or max(_PAIR, len(entity.machines))
+    paired: list[Answers] = [{}]
+    if witness and workload.edition != "standard":
+        paired.append({"second_copy.instances": members, **witness})
+    yield from paired + alone if starts_with_local_pair(design, entity) else alone + paired
 
 
 def _neutral_witness(design: Design, workload: Workload, deployment: str) -> Answers:

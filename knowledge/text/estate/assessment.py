@@ -14,7 +14,6 @@ from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.failures.timing import MEASURED
 from knowledge.estate.assessment.grouping import group_rows
 from knowledge.estate.assessment.model import Measure, Row, Status, Step, Values
-from knowledge.estate.assessment.offsite import FROM_IMAGE
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Event, Workload
 from knowledge.estate.capacity.failures import Span
 from knowledge.estate.capacity.replica_changes import RANGE
@@ -265,7 +264,7 @@ def achieved_text(row: Row, language: str) -> str:
 def reverts_without_data(row: Row) -> bool:
     """Whether a server loses nothing only because it keeps no data: it is as old as its copy."""
     lossless = row.measure is Measure.RPO and row.achieved == (0, 0)
-    return lossless and any(step.rule in FROM_IMAGE for step in row.chain)
+    return lossless and row.stateless_image
 
 
 def span_text(span: Span, language: str) -> str:

@@ -61,7 +61,7 @@ def outage_text(fate: Fate, language: str) -> str:
 
 def loss_text(fate: Fate, language: str) -> str:
     """What these workloads lose; empty where nothing is known of it."""
-    if fate.from_image and fate.loss == (0, 0):
+    if fate.stateless_image and fate.loss == (0, 0):
         return phrase("assessment.span.stateless", language)
     return span_text(fate.loss, language) if fate.loss else ""
 

@@ -10,7 +10,7 @@ from knowledge.decisions import OFFSITE
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row, Status
 from knowledge.estate.assessment.utilisation import utilisation
-from knowledge.estate.blueprint.model import Location, Origin, Role, Workload
+from knowledge.estate.blueprint.model import Location, Origin, Workload
 from knowledge.estate.capacity.site_capacity import RESERVE, reserve_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import OFFSITE_FIGURES
@@ -38,8 +38,8 @@ def architecture(variant: Variant, language: str) -> Iterator[str]:
         yield phrase(f"proposals.builds.{kind}", language, site=name, hosts=cluster.hosts or "?")
     alike: dict[tuple[str, str], list[str]] = {}
     for workload in _redeployed(variant):
-        counts = (len(workload.machines_as(role)) for role in (Role.MEMBER, Role.STANDBY))
-        members = " + ".join(str(count) for count in counts if count)
+        counts = Counter(vm.role for vm in workload.group_machines)
+        members = " + ".join(map(str, counts.values()))
         alike.setdefault((workload.deployment, members), []).append(workload.name)
     for (deployment, members), names in alike.items():
         yield phrase(
@@ -70,7 +70,7 @@ def conditions(variant: Variant, language: str) -> Iterator[str]:
         keys.append("witness")
     for workload in _redeployed(variant):
         if workload.deployment == "ag" and workload.edition != "enterprise":
-            replicas = len(workload.machines_as(Role.MEMBER, Role.STANDBY))
+            replicas = len(workload.group_machines)
             basic = replicas <= figure("sql-standard-has-two-members", "members")
             keys.append("basic-group" if basic else "enterprise")
     yield from (phrase(f"proposals.takes.{key}", language) for key in dict.fromkeys(keys))

@@ -76,6 +76,16 @@ NAMES_AND_ADDRESSES = in_stage(
     ),
 )
 
+DHCP_CLUSTER = in_stage(
+    Stage.COPIES,
+    rule(
+        "dhcp_failover_is_set_up_with_the_cluster",
+        when(**_deployed("dhcp-server", "clustered")),
+        then=About("second_copy", "application").task("set-up-dhcp-failover"),
+        cites="dhcp-cluster-is-one-partner",
+    ),
+)
+
 SHARED_WORK = in_stage(
     Stage.OPTIONS,
     rule(
@@ -110,4 +120,4 @@ SHARED_WORK = in_stage(
     ),
 )
 
-RULES = (*DEPLOYED, *CONTROLLERS, *NAMES_AND_ADDRESSES, *SHARED_WORK)
+RULES = (*DEPLOYED, *CONTROLLERS, *NAMES_AND_ADDRESSES, *DHCP_CLUSTER, *SHARED_WORK)

@@ -98,6 +98,27 @@
   certainty: stated
   checked: 2026-12-25
 
+- id: dhcp-failover-has-two-servers
+  en: DHCP failover shares a scope between 2 servers and no more. A server can have other partners for other scopes.
+  ja: DHCP フェールオーバーで 1 つのスコープを共有できるサーバーは、2 台までである。別のスコープであれば、別のサーバーをパートナーにできる。
+  sources:
+    - {id: dhcp-failover, section: DHCP failover specifications}
+  applies: {product: {dhcp-server: any}}
+  strength: required
+  certainty: stated
+  values: {servers: 2}
+  checked: 2026-12-25
+
+- id: dhcp-cluster-is-one-partner
+  en: A DHCP cluster counts as one server in DHCP failover, so it can have a partner at another site.
+  ja: DHCP フェールオーバーでは、DHCP クラスターを 1 台のサーバーとして扱う。このため、別サイトのサーバーをパートナーにできる。
+  sources:
+    - {id: dhcp-failover, section: DHCP failover and Windows Failover Clustering}
+  applies: {guest: ">=2012", product: {dhcp-server: any}}
+  strength: optional
+  certainty: stated
+  checked: 2026-12-25
+
 - id: dhcp-failover-not-before-2012
   en: DHCP failover is available from Windows Server 2012 on; earlier DHCP servers cannot be failover partners.
   ja: DHCP フェールオーバーは、Windows Server 2012 以降で使用できる。それより前のバージョンの DHCP サーバーは、フェールオーバー パートナーにできない。

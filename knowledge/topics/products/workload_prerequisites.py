@@ -6,7 +6,6 @@ from knowledge.decisions import GUEST_CLUSTER, RESTARTING, About
 from knowledge.rules import Stage, Task, in_stage, one_of, rule, when
 
 _GROUPS = ("ag", "ag-asynchronous")
-_LOG_SHIPPING = About("second_copy", "log-shipping")
 
 RULES = in_stage(
     Stage.COPIES,
@@ -58,25 +57,9 @@ RULES = in_stage(
     ),
     rule(
         "sql_copies_omit_logins_and_jobs",
-        when(deployment=one_of(*_GROUPS, "log-shipping")),
+        when(deployment=one_of(*_GROUPS)),
         then=Task(id="copy-sql-logins-and-jobs"),
         cites="sql-copies-omit-logins-and-jobs",
-    ),
-    rule(
-        "shipped_logs_omit_logins_and_jobs",
-        then=_LOG_SHIPPING.task("copy-sql-logins-and-jobs"),
-        cites="sql-copies-omit-logins-and-jobs",
-    ),
-    rule(
-        "log_shipping_needs_a_logged_database",
-        then=_LOG_SHIPPING.task("prepare-log-shipping"),
-        cites="log-shipping-needs-a-logged-database",
-    ),
-    rule(
-        "deployed_log_shipping_needs_a_logged_database",
-        when(deployment=one_of("log-shipping")),
-        then=Task(id="prepare-log-shipping"),
-        cites="log-shipping-needs-a-logged-database",
     ),
     rule(
         "fci_needs_matching_nodes",
@@ -117,6 +100,12 @@ RULES = in_stage(
         "dhcp_clients_reach_both_partners",
         when(deployment=one_of("dhcp-failover")),
         then=Task(id="relay-to-both-dhcp-servers"),
+        cites=("dhcp-clients-reach-both-partners", "dhcp-partners-keep-time-and-addresses"),
+    ),
+    rule(
+        "dhcp_clients_reach_the_cluster_and_its_partner",
+        when(product=one_of("dhcp-server"), deployment=one_of("clustered")),
+        then=About("second_copy", "application").task("relay-to-both-dhcp-servers"),
         cites=("dhcp-clients-reach-both-partners", "dhcp-partners-keep-time-and-addresses"),
     ),
     rule(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from knowledge.decisions import About
-from knowledge.rules import YES, Below, FromRecord, Predicate, Stage, in_stage, rule, when
+from knowledge.rules import YES, Below, FromRecord, Predicate, Stage, in_stage, one_of, rule, when
 from knowledge.terms import INSUFFICIENT, WARNING
 
 _OWN_COPY = About("second_copy", "application")
@@ -69,4 +69,16 @@ LATE = (
     ),
 )
 
-RULES = in_stage(Stage.COPIES, *LOSING_NOTHING, *LATE)
+ACROSS_THE_LINE = (
+    rule(
+        "dag_with_one_member_here_fails_over_across_the_line",
+        when(
+            instances=Below(FromRecord("own-replication-needs-second-server", "machines")),
+            target_kind=one_of("other-site"),
+        ),
+        then=_OWN_COPY.finding("dag-partner-at-other-site", WARNING),
+        cites=(_DIAL, "own-replication-needs-second-server"),
+    ),
+)
+
+RULES = in_stage(Stage.COPIES, *LOSING_NOTHING, *LATE, *ACROSS_THE_LINE)

@@ -24,15 +24,10 @@ _FROM_HOST = one_of("from-host", "server-backup")
 _BACKED_UP = one_of("from-host", "server-backup", "in-guests")
 _RESTORE = About("second_copy", BACKUP_RESTORE)
 _BY_FILES = About("second_copy", "dfs-replication")
-_BY_LOGS = About("second_copy", "log-shipping")
 _BY_VOLUMES = About("second_copy", "storage-replica")
 _DFS_MEMBER: dict[str, Predicate] = {
     "product": one_of("file-server"),
     "deployment": one_of("multi-master"),
-}
-_SHIPS_LOGS: dict[str, Predicate] = {
-    "product": one_of("sql-server"),
-    "deployment": one_of("log-shipping"),
 }
 _STRETCHED_BY_STORAGE_REPLICA: dict[str, Predicate] = {
     "witness_two_places": YES,
@@ -64,22 +59,6 @@ DFS_REPLICATION = in_stage(
         when(**_DFS_MEMBER),
         then=HYPER_V_REPLICA.objection(NOT_SUPPORTED),
         cites="dfs-members-are-never-rolled-back",
-    ),
-)
-
-LOG_SHIPPING = in_stage(
-    Stage.COPIES,
-    rule(
-        "backup_leaves_the_logs_to_stated_log_shipping",
-        when(machine_backup=_BACKED_UP, **_SHIPS_LOGS),
-        then=Finding(id="backup-breaks-log-shipping", severity=WARNING),
-        cites="log-shipping-owns-the-log-backups",
-    ),
-    rule(
-        "backup_leaves_the_logs_to_a_copy_by_log_shipping",
-        when(machine_backup=_BACKED_UP),
-        then=_BY_LOGS.finding("backup-breaks-log-shipping", WARNING),
-        cites="log-shipping-owns-the-log-backups",
     ),
 )
 
@@ -257,7 +236,6 @@ DIRECTORY = (
 
 RULES = (
     *DFS_REPLICATION,
-    *LOG_SHIPPING,
     *STORAGE_REPLICA,
     *HYPER_V_REPLICA_AND_BACKUP,
     *VSS,

@@ -24,10 +24,9 @@ from knowledge.terms import DISCOURAGED, INAPPLICABLE, INSUFFICIENT, NOT_SUPPORT
 
 _LOGS, _FILES = "log-shipping", "dfs-replication"
 _VOLUMES, _ARRAYS = "storage-replica", "array-replication"
-_COPYING = (
-    *("ag", "ag-asynchronous", "ag-read-scale"),
-    *("mirroring", "log-shipping", "replication"),
-)
+_ONLY_COPYING = ("ag-asynchronous", "ag-read-scale", "mirroring", "log-shipping", "replication")
+"""Deployments of SQL Server whose partner is the second copy."""
+_COPYING = ("ag", *_ONLY_COPYING)
 """Deployments of SQL Server that keep copies already."""
 _RECORDS = {
     _LOGS: "log-shipping-sends-backups",
@@ -43,7 +42,7 @@ _NO_CONNECTION: dict[str, Predicate] = {"copy_connected": NO}
 _NO_OTHER_SITE: dict[str, Predicate] = {"target_kind": unlike("other-site")}
 _OF_THIS_KIND: tuple[tuple[str, str, dict[str, Predicate]], ...] = (
     ("is_for_sql_server", _LOGS, {"product": unlike("sql-server")}),
-    ("comes_after_copies_of_the_deployment", _LOGS, {"deployment": one_of(*_COPYING)}),
+    ("comes_after_copies_of_the_deployment", _LOGS, {"deployment": one_of(*_ONLY_COPYING)}),
     ("is_for_file_servers", _FILES, {"product": unlike("file-server")}),
     (
         "comes_after_copies_of_the_deployment",
@@ -256,8 +255,7 @@ PREREQUISITES = (
     ),
 )
 
-_PLAIN_COPIES = tuple(About("second_copy", option) for option in (_LOGS, _VOLUMES, _ARRAYS))
-_SHIPS_LOGS = {"deployment": one_of(_LOGS), "target_kind": one_of("other-site")}
+_PLAIN_COPIES = tuple(About("second_copy", option) for option in (_VOLUMES, _ARRAYS))
 
 ENCRYPTION = (
     rule(
@@ -270,18 +268,6 @@ ENCRYPTION = (
         "other_copies_are_encrypted_where_that_is_required",
         when(replication_encryption=YES),
         then=tuple(copy.task("encrypt-the-copy") for copy in _PLAIN_COPIES),
-        cites="other-copies-are-encrypted-separately",
-    ),
-    rule(
-        "deployment_that_ships_logs_may_send_them_in_the_clear",
-        when(replication_encryption=NO, **_SHIPS_LOGS),
-        then=About("second_copy", "application").finding("copy-may-be-in-the-clear", WARNING),
-        cites="other-copies-are-encrypted-separately",
-    ),
-    rule(
-        "deployment_that_ships_logs_encrypts_them_where_that_is_required",
-        when(replication_encryption=YES, **_SHIPS_LOGS),
-        then=About("second_copy", "application").task("encrypt-the-copy"),
         cites="other-copies-are-encrypted-separately",
     ),
 )

@@ -183,6 +183,14 @@ task.prepare-log-shipping:
   name: {en: Prepare the databases for log shipping, ja: ログ配布用のデータベースの準備}
   en: "Set the full or bulk-logged recovery model, and share the folder of the log backups with the secondary. Switching to simple recovery stops log shipping. Decide on a monitor server now: to add one later, log shipping has to be set up again."
   ja: 復旧モデルを完全または一括ログに設定し、ログのバックアップ先のフォルダーをセカンダリと共有する。単純復旧モデルに切り替えると、ログ配布は停止する。監視サーバーを後から追加するにはログ配布の再構成が必要なため、要否を先に決める。
+task.ship-logs-from-every-replica:
+  name: {en: Ship the logs from whichever replica is primary, ja: プライマリ レプリカの切り替えに追従するログ配布の構成}
+  en: Set up the backup job of log shipping on every replica, with one shared folder outside them, and let backups run on the primary replica only. Do not join the server at the other site to the group or its cluster. After a failover within the group, check that logs still arrive.
+  ja: ログ配布のバックアップ ジョブをすべてのレプリカに構成し、出力先をレプリカ以外の同じ共有フォルダーにそろえる。バックアップはプライマリ レプリカだけで実行する。複製先のサーバーは、可用性グループにもそのクラスターにも参加させない。グループ内でフェールオーバーした後も、ログが届くことを確認する。
+finding.dag-partner-at-other-site:
+  name: {en: The only DAG partner is at the other site, ja: DAG の引き継ぎ先が別サイトにしかない構成}
+  en: With one member at this site, the failure or maintenance of that server moves all mailboxes across the line, and a failure can lose the logs that had not arrived there. Run two members at this site.
+  ja: このサイトのメンバーが 1 台のため、そのサーバーの障害や保守のたびに、すべてのメールボックスが回線越しに別サイトへ切り替わる。障害時には、未転送のログが失われるおそれもある。このサイトに 2 台のメンバーを置く。
 task.prepare-fci-nodes:
   name: {en: Prepare the nodes of the failover cluster instance, ja: フェールオーバー クラスター インスタンスのノードの準備}
   en: Use the same drive letters on all nodes, and let the cluster's account create computer objects. If tempdb is on a local disk, create its folder on every node; otherwise SQL Server does not start after a failover.

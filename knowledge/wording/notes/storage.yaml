@@ -325,8 +325,8 @@ finding.controllers-on-encrypted-csv:
   ja: このバージョンでは、暗号化した CSV のロック解除にドメイン コントローラーが必要であるが、すべてのドメイン コントローラーがその CSV 上にある。全停止の後は、どちらも自動では起動できない。クラスターの外でドメイン コントローラーを稼働させる。
 task.back-up-sql-logs-inside:
   name: {en: Back up the logs of SQL Server separately, ja: SQL Server のログ バックアップの別途取得}
-  en: Neither a VSS backup from the host nor a recovery point of a replica backs up the transaction log. Schedule log backups for databases in the full recovery model, or their logs keep growing. If SQL Server also takes differential backups, set the backup from the host to copy-only.
-  ja: ホスト側の VSS バックアップやレプリカの回復ポイントでは、トランザクション ログはバックアップされない。完全復旧モデルのデータベースではログが増え続けるため、ログ バックアップを定期的に実行する。SQL Server でも差分バックアップを取得する場合は、ホスト側のバックアップをコピーのみに設定する。
+  en: Neither a VSS backup from the host nor a recovery point of a replica backs up the transaction log. Schedule log backups for databases in the full recovery model, unless log shipping takes them, or their logs keep growing. If SQL Server also takes differential backups, set the backup from the host to copy-only.
+  ja: ホスト側の VSS バックアップやレプリカの回復ポイントでは、トランザクション ログはバックアップされない。完全復旧モデルのデータベースではログが増え続けるため、ログ配布の対象を除き、ログ バックアップを定期的に実行する。SQL Server でも差分バックアップを取得する場合は、ホスト側のバックアップをコピーのみに設定する。
 task.check-exchange-backup:
   name: {en: Check that the backup supports Exchange, ja: バックアップの Exchange 対応の確認}
   en: Use a backup that calls the VSS writer of Exchange, and check that the logs are truncated after it. Let only one product take full or incremental backups; any other takes copy backups.

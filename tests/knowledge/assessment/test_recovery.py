@@ -197,7 +197,8 @@ FORGONE = "takeover-forgoes-changes"
 @pytest.mark.parametrize(
     ("group", "site", "status", "reason"),
     [
-        (GROUPS[5], {}, "met", "changes-arrive-later"),
+        (GROUPS[0], {}, "met", "changes-arrive-later"),
+        (GROUPS[5], {}, "not-met", FORGONE),
         (GROUPS[5], {"shared_storage": NO_STORAGE}, "not-met", "copy-lags"),
         (GROUPS[6], {}, "at-risk", FORGONE),
         (GROUPS[6], {"shared_storage": NO_STORAGE}, "at-risk", "copy-lags"),
@@ -227,8 +228,8 @@ def test_a_redundant_member_with_room_worsens_no_row_unless_the_row_says_why(see
     def ranks(members):
         design = sized_design({**parts, "GROUP": {**group, "instances": members}})
         rows = assess(design, AS_OF).assessment.rows
-        # a database that goes on from a lagging copy cannot take the last changes in afterwards
-        excused = FORGONE if group["product"] == "exchange" else ""
+        # databases and files that go on from a lagging copy cannot merge the last changes
+        excused = FORGONE if group["product"] in ("exchange", "file-server") else ""
         return {row.key: row.status.rank for row in rows if row.reason != excused}
 
     for before, after in pairwise(map(ranks, (1, 2, 3))):

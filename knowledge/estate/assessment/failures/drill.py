@@ -160,6 +160,7 @@ def _fate(workload: Workload, trial: Trial, estate: Estate) -> Fate:
         (min(best.loss, worst.loss), inf if gaps.get(Measure.RPO) else max(best.loss, worst.loss)),
         waits_for,
         best.way if best.way in FROM_IMAGE else "",
+        best.way in FROM_IMAGE and not workload.stateful,
     )
 
 

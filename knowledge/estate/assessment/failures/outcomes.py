@@ -171,9 +171,12 @@ class Aftermath:
 
 
 def _merges_changes(workload: Workload) -> bool:
-    """Whether a member that comes back passes on what it had not replicated; a database cannot."""
-    equals = workload.deployment == "multi-master" and workload.product != "other"
-    return equals or workload.product == CONTROLLER
+    """Whether a member that comes back passes on what it had not replicated.
+
+    A directory merges single attributes. A database cannot, and of a file that users have changed
+    on the partner meanwhile, one version is dropped.
+    """
+    return workload.product in (CONTROLLER, "dns-server")
 
 
 def _way_of_its_own(facts: frozenset[str]) -> str | None:

@@ -10,6 +10,7 @@ from knowledge.estate.assessment.failures.consequences import derive, has_tag
 from knowledge.estate.assessment.failures.drill import Trial
 from knowledge.estate.assessment.failures.outcomes import Outcome
 from knowledge.estate.assessment.model import Measure, Row, Status, Step
+from knowledge.estate.assessment.offsite import FROM_IMAGE
 from knowledge.estate.blueprint.model import (
     AnswerKey,
     Blueprint,
@@ -174,6 +175,7 @@ def _row(
         chain=(*steps, *verdict),
         records=tuple(filter(None, [record or last.record])),
         stated=need.origin is Origin.GIVEN or limit is not None,
+        stateless_image=shown.way in FROM_IMAGE and not workload.stateful,
     )
     return _with_lost_site(row, trial.failure)
 

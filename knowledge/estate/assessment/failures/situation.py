@@ -78,7 +78,8 @@ class Estate:
         if "replica-left" in facts and self._target_full(workload, failure, worst):
             facts.add("target-full")
         votes = None
-        if facts & {"partner-left", "standby-left"}:
+        joined = workload.copy is not None and workload.copy.joins_group
+        if "partner-left" in facts or ("standby-left" in facts and joined):
             votes = self._votes(workload, failure, total)
         if votes:
             facts.add("votes-in-majority" if votes.survived == YES else "votes-in-minority")

@@ -1,0 +1,101 @@
+"""What follows wherever SQL Server ships logs: as its deployment, or as its second copy."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from knowledge.decisions import About
+from knowledge.rules import (
+    NO,
+    YES,
+    Below,
+    Conclusion,
+    Draft,
+    Finding,
+    FromRecord,
+    Predicate,
+    Stage,
+    Task,
+    in_stage,
+    one_of,
+    rule,
+    when,
+)
+from knowledge.terms import INAPPLICABLE, WARNING, Severity
+
+_BY_LOGS = About("second_copy", "log-shipping")
+_OWN_COPY = About("second_copy", "application")
+_FROM_A_GROUP = "availability-group-can-ship-logs"
+_ENCRYPTED = "other-copies-are-encrypted-separately"
+_SERVERS = FromRecord("own-replication-needs-second-server", "machines")
+
+
+def _about(copy: About, note: Conclusion) -> Conclusion:
+    """A finding or task that counts only if that copy is chosen."""
+    if note.kind == "Task":
+        return copy.task(note["id"])
+    return copy.finding(note["id"], Severity(note["severity"]))
+
+
+def _shipping(
+    name: str, note: Conclusion, cites: str, *, over_a_line: bool = False, **conditions: Predicate
+) -> Iterator[Draft]:
+    """The rules that give a finding or task to a workload that ships logs, in either way."""
+    yield rule(f"shipped_logs_{name}", when(**conditions), then=_about(_BY_LOGS, note), cites=cites)
+    line = {"target_kind": one_of("other-site")} if over_a_line else {}
+    yield rule(
+        f"logs_shipped_by_the_deployment_{name}",
+        when(deployment=one_of("log-shipping"), **line, **conditions),
+        then=_about(_OWN_COPY, note) if over_a_line else note,
+        cites=cites,
+    )
+
+
+SHIPPING = (
+    *_shipping(
+        "omit_logins_and_jobs",
+        Task(id="copy-sql-logins-and-jobs"),
+        "sql-copies-omit-logins-and-jobs",
+    ),
+    *_shipping(
+        "need_a_logged_database",
+        Task(id="prepare-log-shipping"),
+        "log-shipping-needs-a-logged-database",
+    ),
+    *_shipping(
+        "are_left_alone_by_the_backup",
+        Finding(id="backup-breaks-log-shipping", severity=WARNING),
+        "log-shipping-owns-the-log-backups",
+        machine_backup=one_of("from-host", "server-backup", "in-guests"),
+    ),
+    *_shipping(
+        "may_travel_in_the_clear",
+        Finding(id="copy-may-be-in-the-clear", severity=WARNING),
+        _ENCRYPTED,
+        over_a_line=True,
+        replication_encryption=NO,
+    ),
+    *_shipping(
+        "are_encrypted_where_that_is_required",
+        Task(id="encrypt-the-copy"),
+        _ENCRYPTED,
+        over_a_line=True,
+        replication_encryption=YES,
+    ),
+)
+
+FROM_A_GROUP = (
+    rule(
+        "log_backups_follow_the_primary_replica",
+        then=_BY_LOGS.task("ship-logs-from-every-replica"),
+        cites=_FROM_A_GROUP,
+    ),
+    rule(
+        "group_of_one_server_has_its_partner_at_the_other_site",
+        when(instances=Below(_SERVERS)),
+        then=_BY_LOGS.objection(INAPPLICABLE),
+        cites=(_FROM_A_GROUP, "own-replication-needs-second-server"),
+    ),
+)
+
+RULES = in_stage(Stage.COPIES, *SHIPPING, *FROM_A_GROUP)

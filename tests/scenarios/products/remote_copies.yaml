@@ -1,0 +1,43 @@
+# Copies at another site beside a group at home.
+- name: An availability group of two may ship its logs; a group of one has its partner at the other site.
+  covers: [availability-group-can-ship-logs]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}}
+      - {name: Sub, role: dr, host_release: 2022, host_count: 2}
+    workloads:
+      - {name: PAIR, site: Main, product: sql-server, deployment: ag, survive: {site: yes}, second_copy: {site: Sub}, wishes: {second_copy: log-shipping}}
+      - {name: ONE, site: Main, product: sql-server, deployment: ag, instances: 1, survive: {site: yes}, second_copy: {site: Sub}}
+  expect:
+    decisions: {second_copy of PAIR: log-shipping, second_copy of ONE: application}
+    verdicts: {log-shipping of second_copy of ONE: not-applicable}
+    tasks: [ship-logs-from-every-replica of PAIR, prepare-log-shipping of PAIR]
+    absent_tasks: [set-up-group-over-two-sites of PAIR, ship-logs-from-every-replica of ONE]
+
+- name: A DHCP cluster can have a failover partner at another site from 2012 on.
+  covers: [dhcp-cluster-is-one-partner]
+  design: |
+    sites:
+      - {name: Main, host_release: 2012R2, host_count: 3, shared_storage: {iscsi: yes}}
+      - {name: Sub, role: dr, host_release: 2012R2, host_count: 2}
+    workloads:
+      - {name: DHCP, site: Main, product: dhcp-server, deployment: clustered, guest_storage: {iscsi: yes}, survive: {site: yes}, second_copy: {site: Sub}}
+      - {name: OLD, site: Main, product: dhcp-server, guest_system: 2008R2, deployment: clustered, guest_storage: {iscsi: yes}, survive: {site: yes}, second_copy: {site: Sub}}
+  expect:
+    decisions: {second_copy of DHCP: application}
+    verdicts: {application of second_copy of OLD: not-applicable}
+    tasks: [set-up-dhcp-failover of DHCP, relay-to-both-dhcp-servers of DHCP]
+
+- name: A DAG with one member at its site is warned that every failover crosses the line.
+  covers: [dag-may-lose-logs]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}}
+      - {name: Sub, role: dr, host_release: 2022, host_count: 2}
+    workloads:
+      - {name: ONE, site: Main, product: exchange, deployment: dag, instances: 1, survive: {site: yes}, second_copy: {site: Sub}}
+      - {name: TWO, site: Main, product: exchange, deployment: dag, instances: 2, survive: {site: yes}, second_copy: {site: Sub}}
+  expect:
+    severities: {dag-partner-at-other-site of ONE: warning}
+    findings: [dag-partner-at-other-site of ONE]
+    absent_findings: [dag-partner-at-other-site of TWO]
