@@ -33,7 +33,7 @@ class Option:
 
 @dataclass(frozen=True)
 class Operand:
-    """A positional argument; ``nargs`` is None, "?" or "+", as in argparse."""
+    """A positional argument; ``nargs`` is None, "?", "*" or "+", as in argparse."""
 
     metavar: str
     help_key: str

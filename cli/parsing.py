@@ -101,7 +101,7 @@ def _expand_operands(verb: Verb, operands: list[str]) -> list[str]:
 
 
 def _check_operands(verb: Verb, call: Invocation) -> None:
-    if not call.operands and verb.operands and verb.operands[0].nargs != "?":
+    if not call.operands and verb.operands and verb.operands[0].nargs not in ("?", "*"):
         key = "cli.files-missing" if verb.operands[0].nargs else "cli.design-missing"
         raise call.error(key, command=verb.name)
     for operand in verb.operands[len(call.operands) :]:
@@ -109,7 +109,7 @@ def _check_operands(verb: Verb, call: Invocation) -> None:
             what = phrase(operand.help_key, call.language)
             raise call.error("cli.operand-missing", command=verb.name, what=what)
     surplus = call.operands[len(verb.operands) :]
-    if surplus and not any(operand.nargs == "+" for operand in verb.operands):
+    if surplus and not any(operand.nargs in ("*", "+") for operand in verb.operands):
         text = visible(", ".join(surplus))
         if len(call.operands) <= 2 and _is_tolerant(call):
             call.warn("cli.no-effect", option=text, command=verb.name)

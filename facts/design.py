@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 
+from facts.left_out import LeftOut
 from facts.machines import Machine
 from facts.overrides import Override
 from facts.prices import Prices
@@ -54,7 +55,8 @@ class Design:
     ``proposed`` holds the advisor's answers to open questions, by entity (``site:Main``). They take
     precedence over defaults and are never written to a file.
 
-    ``signed`` are the versions that somebody signed, the latest one last.
+    ``signed`` are the versions that somebody signed, the latest one last. ``left_out`` are
+    the machines of an inventory that belong to no workload, so that nothing is sized for them.
     """
 
     answers: Mapping[str, Value] = field(default_factory=dict)
@@ -65,6 +67,7 @@ class Design:
     signed: tuple[Signature, ...] = ()
     tiers: tuple[Entity, ...] = ()
     prices: Prices = field(default_factory=dict)
+    left_out: tuple[LeftOut, ...] = ()
 
     def tier(self, name: str) -> Entity | None:
         """The tier of that name (``facts.tiers``), if there is one."""

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections import Counter
+from collections.abc import Callable, Collection, Iterator
 from functools import partial
+from typing import TypeVar
 
 import yaml
 
@@ -11,7 +13,8 @@ from facts import dependencies, host_catalogue, tiers
 from facts.answer_text import read_scalar
 from facts.design import SCHEMA, Design, Entity, Link, same_name
 from facts.files.strict_yaml import Node, StrictReader, written_as
-from facts.machines import MAX_MACHINES, Machine, MachineProblem, read_table
+from facts.left_out import read_left_out
+from facts.machines import MAX_MACHINES, MachineProblem, read_table
 from facts.overrides import read_overrides
 from facts.prices import read_prices
 from facts.question_bank import UNKNOWN, Question, Value, by_id, questions
@@ -30,12 +33,13 @@ LISTS = {
 }
 """The lists of a design and how long they may be."""
 OTHER_KEYS = {
-    "design": ("schema", "prices", *LISTS),
+    "design": ("schema", "prices", "left_out", *LISTS),
     "link": ("between",),
     "site": ("name", "overrides"),
     "workload": ("name", "overrides", "machines"),
 }
 """The keys of each entity that are not question ids; the default is ``name`` alone."""
+_Row = TypeVar("_Row")
 _RESERVED = {same_name(word) for word in ("none", UNKNOWN)}
 
 
@@ -46,7 +50,7 @@ class Builder:
         self.reader = reader
         self.site_names: dict[str, str] = {}
         self.tier_names: dict[str, str] = {}
-        self.machines = 0
+        self.rows: Counter[str] = Counter()
         self.dependency_nodes: dict[str, Node] = {}
 
     def design(self) -> Design | None:
@@ -63,6 +67,7 @@ class Builder:
         workload_names: dict[str, str] = {}
         design = Design(
             prices=read_prices(self.reader, top.pop("prices", None)),
+            left_out=self._table("left_out", top, read_left_out),
             tiers=tuple(self._tiers(lists["tiers"])),
             answers=self._answers("design", top, root),
             sites=tuple(self._site(*entry) for entry in sites),
@@ -123,7 +128,7 @@ class Builder:
     def _workloads(self, nodes: list[Node], names: dict[str, str]) -> Iterator[Entity]:
         for name, fields, node in self._named(nodes, names):
             if name:
-                machines = self._machines(fields.pop("machines", None))
+                machines = self._table("machines", fields, read_table)
                 overrides = tuple(read_overrides(self.reader, fields.pop("overrides", None)))
                 self.dependency_nodes[name] = fields.get(dependencies.QUESTION, node)
                 copy = fields.get("second_copy", node)
@@ -132,24 +137,27 @@ class Builder:
                     self.reader.problem("copy-at-own-site", copy, found=str(answers["site"]))
                 yield Entity(name, answers, machines, overrides)
 
-    def _machines(self, node: Node | None) -> tuple[Machine, ...]:
-        """Parse the table of a workload's machines."""
+    def _table(
+        self, key: str, fields: dict[str, Node], read: Callable[[str], tuple[_Row, ...]]
+    ) -> tuple[_Row, ...]:
+        """Take a table of machines out of the fields; all under one key share the limit."""
+        node = fields.pop(key, None)
         text = self.reader.text(node) if node is not None else None
         if text is None:
             return ()
-        total = self.machines + sum(map(bool, text.split("\n"))) - 1
+        total = self.rows[key] + sum(map(bool, text.split("\n"))) - 1
         if total > MAX_MACHINES:
             self.reader.problem("too-many-entries", node, f"{MAX_MACHINES:,}", f"{total:,}")
             return ()
         try:
-            machines = read_table(text)
+            machines = read(text)
         except MachineProblem as problem:
             below = problem.line + 1 if getattr(node, "style", None) == "|" else 0
             self.reader.problem(
-                problem.code, node, problem.expected, problem.found, path="machines", below=below
+                problem.code, node, problem.expected, problem.found, path=key, below=below
             )
             return ()
-        self.machines += len(machines)
+        self.rows[key] += len(machines)
         return machines
 
     def _links(self, nodes: list[Node]) -> Iterator[Link]:

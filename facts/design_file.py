@@ -21,6 +21,7 @@ from facts.design import SCHEMA, Design, Entity, Link
 from facts.design_builder import Builder
 from facts.files.strict_yaml import MAX_BYTES, StrictReader, text_node
 from facts.files.text_edit import append_item, set_block
+from facts.left_out import LeftOut, write_left_out
 from facts.machines import write_table
 from facts.problems import Problem
 from facts.question_bank import Value, questions
@@ -104,6 +105,7 @@ def write(design: Design) -> str:
         "sites": [_entity("site", site) for site in design.sites],
         "links": [_link(link) for link in design.links],
         "workloads": [_entity("workload", workload) for workload in design.workloads],
+        "left_out": design.left_out and text_node(write_left_out(design.left_out), style="|"),
         "signed": [_signature(version) for version in design.signed],
     }
     return _serialize(_node(sections))
@@ -119,14 +121,19 @@ class IncrementalWriter:
 
     def __init__(self) -> None:
         self._written: dict[str, tuple[Entity, str]] = {}
+        self._left_out: tuple[tuple[LeftOut, ...], str] = (), ""
 
     def write(self, design: Design) -> str:
         """The same text as ``write`` gives."""
         written = [(workload, self._text(workload)) for workload in condense(design).workloads]
         self._written = {workload.name: (workload, text) for workload, text in written}
-        parts = [write(replace(design, workloads=(), signed=()))]
+        parts = [write(replace(design, workloads=(), left_out=(), signed=()))]
         if written:
             parts += ["workloads:\n", *(text for _, text in written)]
+        if design.left_out is not self._left_out[0]:
+            text = write(Design(left_out=design.left_out)).partition("\n")[2]
+            self._left_out = design.left_out, text
+        parts.append(self._left_out[1])
         if design.signed:
             parts.append(write(Design(signed=design.signed)).partition("\n")[2])
         return "".join(parts)

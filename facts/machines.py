@@ -8,7 +8,7 @@ from __future__ import annotations
 import csv
 import io
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from facts.question_bank import by_id
@@ -17,7 +17,7 @@ from facts.scalars import ScalarProblem, check_name
 COLUMNS = ("name", "processors", "memory_gb", "disk_gb")
 DETAIL_COLUMNS = (
     *("used_gb", "power", "cluster", "guest_system", "system", "obstacles"),
-    *("host", "clustered", "doubts"),
+    *("host", "clustered", "doubts", "purpose", "group"),
 )
 """Columns that may follow, in any order; each is written only if some machine has a value."""
 OBSTACLES = ("vsan", "snapshot", "raw-disk", "shared-disk", "ide-disk", "unsupported-guest")
@@ -30,6 +30,7 @@ WORDS = {"power": ("off",), "obstacles": OBSTACLES, "clustered": ("no",), "doubt
 HEADING = ",".join(COLUMNS)
 MAX_MACHINES = 20_000
 """The limit for all workloads of a design together."""
+_TEXTS = ("cluster", "system", "host", "purpose", "group")
 _WHOLE = re.compile(r"[0-9]{1,6}")
 _AMOUNT = re.compile(r"[0-9]{1,9}(\.[0-9]{1,3})?")
 
@@ -45,6 +46,9 @@ class Machine:
 
     ``host`` is the Hyper-V host that it was found on, and ``clustered`` is ``no`` if it is no
     clustered role there. ``doubts`` name what may be wrong or incomplete.
+
+    ``purpose`` is what the customer's list says it is for, and ``group`` the customer's system that
+    it is part of.
     """
 
     name: str
@@ -60,6 +64,8 @@ class Machine:
     host: str = ""
     clustered: str = ""
     doubts: tuple[str, ...] = ()
+    purpose: str = ""
+    group: str = ""
 
 
 class MachineProblem(ScalarProblem):
@@ -89,42 +95,47 @@ def cell_text(machine: Machine, column: str) -> str:
 def write_table(machines: Sequence[Machine]) -> str:
     """The table as text; ``read_table`` is its inverse."""
     columns = columns_of(machines)
+    return table_text(columns, ([cell_text(vm, column) for column in columns] for vm in machines))
+
+
+def table_text(columns: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
+    """Rows below their heading, with commas."""
     text = io.StringIO()
     table = csv.writer(text, lineterminator="\n")
     table.writerow(columns)
-    table.writerows([cell_text(machine, column) for column in columns] for machine in machines)
+    table.writerows(rows)
     return text.getvalue()
 
 
 def read_table(text: str) -> tuple[Machine, ...]:
     """Parse a table; raises MachineProblem for the first invalid line."""
+    return tuple(from_cells(cells, line) for line, cells in table_rows(text, DETAIL_COLUMNS))
+
+
+def table_rows(text: str, optional: Collection[str]) -> Iterator[tuple[int, dict[str, str]]]:
+    """Each line of a table with its cells by column; ``optional`` ones may follow COLUMNS."""
     lines = text.split("\n")
     columns = tuple(lines[0].replace(" ", "").split(","))
     details = columns[len(COLUMNS) :]
-    if columns[: len(COLUMNS)] != COLUMNS or len({*details} & {*DETAIL_COLUMNS}) < len(details):
+    if columns[: len(COLUMNS)] != COLUMNS or len({*details} & {*optional}) < len(details):
         raise MachineProblem("machines-heading", 0, HEADING, lines[0])
     table = csv.reader(lines[1:])
-    machines = []
     try:
         for cells in filter(None, table):
             # a line added by hand may omit the details
             if len(cells) not in (len(COLUMNS), len(columns)):
                 raise csv.Error("wrong number of cells")
-            machines.append(from_cells(dict(zip(columns, cells, strict=False)), table.line_num))
+            yield table.line_num, dict(zip(columns, cells, strict=False))
     except csv.Error:
         line = table.line_num
         raise MachineProblem("machines-cells", line, ",".join(columns), lines[line]) from None
-    return tuple(machines)
 
 
 def from_cells(cells: Mapping[str, str], line: int = 0) -> Machine:
     """The machine of one row, given by column; raises MachineProblem."""
     details = {column: cells.get(column, "").strip() for column in DETAIL_COLUMNS}
-    for text in (cells["name"], *filter(None, map(details.get, ("cluster", "system", "host")))):
-        try:
-            check_name(text)
-        except ScalarProblem as problem:
-            raise MachineProblem(problem.code, line, problem.expected, text) from None
+    for text in (cells["name"], *filter(None, map(details.get, _TEXTS))):
+        checked_name(text, line)
     processors = _figure(cells.get("processors", ""), _WHOLE, line)
     return Machine(
         name=cells["name"],
@@ -132,18 +143,33 @@ def from_cells(cells: Mapping[str, str], line: int = 0) -> Machine:
         memory_gb=_figure(cells.get("memory_gb", ""), _AMOUNT, line),
         disk_gb=_figure(cells.get("disk_gb", ""), _AMOUNT, line),
         used_gb=_figure(details["used_gb"], _AMOUNT, line),
-        power=_word(details["power"], WORDS["power"], line),
+        power=checked_word(details["power"], WORDS["power"], line),
         cluster=details["cluster"],
-        guest_system=_word(details["guest_system"], by_id("workload")["guest_system"].words, line),
+        guest_system=checked_word(
+            details["guest_system"], by_id("workload")["guest_system"].words, line
+        ),
         system=details["system"],
-        obstacles=tuple(_word(word, OBSTACLES, line) for word in details["obstacles"].split()),
+        obstacles=tuple(
+            checked_word(word, OBSTACLES, line) for word in details["obstacles"].split()
+        ),
         host=details["host"],
-        clustered=_word(details["clustered"], WORDS["clustered"], line),
-        doubts=tuple(_word(word, DOUBTS, line) for word in details["doubts"].split()),
+        clustered=checked_word(details["clustered"], WORDS["clustered"], line),
+        doubts=tuple(checked_word(word, DOUBTS, line) for word in details["doubts"].split()),
+        purpose=details["purpose"],
+        group=details["group"],
     )
 
 
-def _word(text: str, allowed: Collection[str], line: int) -> str:
+def checked_name(text: str, line: int) -> str:
+    """The text of a cell that holds a name; raises MachineProblem."""
+    try:
+        return check_name(text)
+    except ScalarProblem as problem:
+        raise MachineProblem(problem.code, line, problem.expected, text) from None
+
+
+def checked_word(text: str, allowed: Collection[str], line: int) -> str:
+    """The text of a cell that is empty or holds one of some words; raises MachineProblem."""
     if text and text not in allowed:
         raise MachineProblem("machines-word", line, ", ".join(allowed), text)
     return text

@@ -10,13 +10,14 @@ from cli.model import Operand, Option, Result, Verb
 from facts.files.decoding import MAX_INPUT_BYTES, decoded, encoded_like
 from facts.visible_text import visible
 
-FILES = Operand("FILE", "cli.help.inventories", "+")
+FILES = Operand("FILE", "cli.help.inventories", "*")
 OPTIONS = (
     Option("--update", metavar="DESIGN"),
     Option("--column", metavar="FIELD=COLUMN", action="append"),
     Option("--encoding", metavar="NAME"),
     Option("--without-off", action="store_true"),
     Option("--include", metavar="NAME", action="append"),
+    Option("--exclude", metavar="NAME", action="append"),
     Option("--tiers", metavar="COLUMN", choices=("importance", "environment")),
     Option("--list", action="store_true"),
 )
@@ -50,6 +51,8 @@ def _import(call: Invocation) -> Result:
     from documents.summaries.imported_inventory import ImportOptions, imported
 
     given = call.options
+    if not call.operands and not (given.update and (given.include or given.exclude)):
+        raise call.error("cli.files-missing", command=call.verb)
     files = [*_files(call)]
     existing, original = None, b""
     if given.update is not None:
@@ -63,6 +66,7 @@ def _import(call: Invocation) -> Result:
         existing,
         given.tiers or "",
         with_off=not given.without_off,
+        exclude=given.exclude or (),
     )
     outcome = imported(files, call.language, options)
     if outcome.design is None:

@@ -12,6 +12,8 @@ from cli.options import DESIGN, JUDGING, RELEASE, VARIANT
 from facts.design import Design
 from facts.design_file import insert_signature, parse, write
 from facts.files.safe_write import same_file
+from facts.scalars import MAX_NAME_LENGTH, ScalarProblem, check_text
+from facts.signatures import MAX_SIGNATURES
 from facts.visible_text import visible
 from knowledge.text.catalogue import phrase
 
@@ -27,7 +29,14 @@ def _sign(call: Invocation) -> Result:
     options, source = call.options, call.operands[0]
     if not options.name.strip():
         raise call.error("cli.name-missing")
+    try:
+        for name in (options.name, options.signer.strip()):
+            check_text(name, MAX_NAME_LENGTH)
+    except ScalarProblem:
+        raise call.error("cli.not-signed-name", most=MAX_NAME_LENGTH) from None
     design = call.load_design()
+    if len(design.signed) >= MAX_SIGNATURES:
+        raise call.error("cli.not-signed-count", most=MAX_SIGNATURES)
     date = parse_date(call, "--date", options.date) or today()
     advice = judge(call, design, date)
     # --release and --variant go into the signed version; the answers in the file stay.

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from math import inf
 
-from documents.chapters import protection, requirements, risks
+from documents.chapters import protection, requirements, risks, scope
 from documents.chapters.purchase import purchases
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
@@ -52,6 +52,7 @@ def title_block(context: Context, draft: str = "") -> str:
 def summary(context: Context) -> Iterator[str]:
     """What somebody who reads nothing else has to know."""
     yield escape(verdict_text(context.assessment, context.language))
+    yield from scope.paragraph(context)
     yield from _refused(context)
     built = context.text("report.summary.built")
     yield heading(3, built)

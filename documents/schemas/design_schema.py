@@ -8,6 +8,7 @@ from typing import Any
 
 from facts.design import SCHEMA
 from facts.design_builder import LISTS
+from facts.left_out import OWN_COLUMNS, REASONS
 from facts.machines import DETAIL_COLUMNS, HEADING
 from facts.overrides import MAX_OVERRIDES, OVERRIDE_KEYS, REQUIRED_OVERRIDE_KEYS
 from facts.prices import CODE_PATTERN
@@ -59,6 +60,15 @@ _MACHINES = {
     "type": "string",
     "pattern": f"^{HEADING}(,({'|'.join(DETAIL_COLUMNS)}))*(\\n|$)",
 }
+_LEFT_OUT = {
+    "title": "Machines that are left out",
+    "description": (
+        "Machines for which nothing is sized: a table like that of a workload, with the column "
+        f"`reason` ({', '.join(REASONS)})."
+    ),
+    "type": "string",
+    "pattern": f"^{HEADING}(,({'|'.join((*OWN_COLUMNS, *DETAIL_COLUMNS))}))*(\\n|$)",
+}
 _PRICES = {
     "description": "Unit prices in one currency, by the item codes of the order list.",
     "type": "object",
@@ -82,7 +92,12 @@ def design_schema() -> dict[str, Any]:
         "title": "Design",
         "$comment": _COMMENT,
         **_object(
-            {"schema": {"enum": [str(SCHEMA), SCHEMA]}, "prices": _PRICES, **_lists()},
+            {
+                "schema": {"enum": [str(SCHEMA), SCHEMA]},
+                "prices": _PRICES,
+                "left_out": _LEFT_OUT,
+                **_lists(),
+            },
             "design",
             ["schema"],
         ),

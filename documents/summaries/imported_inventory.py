@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from operator import attrgetter
 
 from documents.handover.questionnaire.reading import read_questionnaire
 from documents.summaries import inventory_summary
@@ -13,14 +14,17 @@ from facts.design_file import parse, write
 from facts.files.decoding import codec_of
 from facts.files.design_comments import with_comments
 from facts.inventory.columns.assignments import ADD, BadAssignment, column_mapping
-from facts.inventory.customer_tiers import MAX_TIERS, offered, with_tiers
+from facts.inventory.customer_tiers import MAX_TIERS, offered, values_of, with_tiers
 from facts.inventory.reading import read
 from facts.inventory.records import Inventory
-from facts.inventory.selection import left_out, matching, take_back
+from facts.inventory.scope import bring_back, leave_out
+from facts.inventory.selection import excluding, left_out, matching, named, take_back
 from facts.inventory.to_design import exceeds_limits, to_design
-from facts.inventory.updating import update, with_known_machines
+from facts.inventory.updating import update, with_known_exclusions, with_known_machines
 from facts.inventory.workloads import propose
+from facts.left_out import CHOSEN
 from facts.problems import Problem
+from facts.scalars import several
 from facts.visible_text import visible
 from knowledge.text.catalogue import LANGUAGES, phrase
 
@@ -47,6 +51,7 @@ class ImportOptions:
     existing: tuple[Design, str] | None = None
     tiers: str = ""
     with_off: bool = True
+    exclude: Sequence[str] = ()
 
 
 class _Refused(Exception):
@@ -56,12 +61,15 @@ class _Refused(Exception):
 def imported(files: Files, language: str, options: ImportOptions | None = None) -> Imported:
     """The design for some inventory files; a comment at its head lists what is only proposed.
 
-    A filled questionnaire is imported alone and without options.
+    A filled questionnaire is imported alone and without options. Without files, the options apply
+    to the existing design.
     """
     options = options or ImportOptions()
     questionnaire = _from_questionnaire(files, language)
     if questionnaire is None:
         try:
+            if options.existing and not files:
+                return _edited(*options.existing, language, options)
             return _from_inventory(files, language, options)
         except _Refused as refusal:
             return Imported(None, refusal.args)
@@ -89,14 +97,8 @@ def _from_questionnaire(files: Files, language: str) -> Imported | None:
 
 def _from_inventory(files: Files, language: str, options: ImportOptions) -> Imported:
     inventory, with_off = _read(files, language, options), options.with_off
-    omitted = left_out(inventory, with_off=with_off)
     lines = [*_problem_lines(inventory, language)]
-    for pattern in options.include:
-        if not (chosen := matching(omitted, pattern)):
-            lines.append(phrase("inventory.include-unmatched", language, pattern=visible(pattern)))
-        inventory = take_back(inventory, chosen)
-    if options.existing:
-        inventory = with_known_machines(inventory, options.existing[0])
+    inventory = _selected(inventory, language, options, lines)
     if inventory.machines or inventory.excluded:
         lines += _summary_lines(inventory, language, options)
     if not any(machine.counts(with_off) for machine in inventory.machines):
@@ -111,6 +113,27 @@ def _from_inventory(files: Files, language: str, options: ImportOptions) -> Impo
     else:
         outcome = _updated(*options.existing, inventory, language, with_off)
     return Imported(outcome.design, (*lines, *outcome.summary))
+
+
+def _selected(
+    inventory: Inventory, language: str, options: ImportOptions, lines: list[str]
+) -> Inventory:
+    """Apply what the design and the options leave out and take back; ``lines`` get the misses."""
+    if options.existing:
+        inventory = with_known_machines(inventory, options.existing[0])
+        inventory = with_known_exclusions(inventory, options.existing[0])
+    for pattern in options.exclude:
+        if not (chosen := named(inventory.machines, pattern, attrgetter("name"))):
+            lines.append(phrase("inventory.exclude-unmatched", language, pattern=visible(pattern)))
+        inventory = excluding(inventory, {machine.origin: CHOSEN for machine in chosen})
+    omitted = left_out(inventory, with_off=options.with_off)
+    returned = [machine for machine in inventory.machines if machine.taken_back]
+    for pattern in options.include:
+        chosen = matching(omitted, pattern)
+        if not chosen and not matching(returned, pattern):
+            lines.append(phrase("inventory.include-unmatched", language, pattern=visible(pattern)))
+        inventory = take_back(inventory, chosen)
+    return inventory
 
 
 def _read(files: Files, language: str, options: ImportOptions) -> Inventory:
@@ -167,7 +190,9 @@ def _summary_lines(inventory: Inventory, language: str, options: ImportOptions) 
 def _tier_lines(inventory: Inventory, chosen: str, language: str) -> Iterator[str]:
     columns = offered(inventory)
     if chosen and chosen not in columns:
-        raise _Refused(phrase("inventory.tiers.none", language, column=chosen, most=MAX_TIERS))
+        count = len(values_of(inventory, chosen))
+        key = "inventory.tiers.count" if count else "inventory.tiers.none"
+        raise _Refused(phrase(key, language, column=chosen, most=MAX_TIERS, count=count))
     for column in [chosen] if chosen else columns:
         values = inventory_summary.tiers_text(columns[column], language)
         key = "inventory.tiers.made" if chosen else "inventory.tiers.offered"
@@ -181,6 +206,7 @@ def _created(inventory: Inventory, language: str, with_off: bool) -> Imported:
         language,
         hosts=inventory.hosts,
         tiers=[Entity(name) for name, _ in inventory.tiers],
+        left_out=left_out(inventory, with_off=with_off),
     )
     proposed = [phrase("inventory.proposed", language)]
     for proposal, workload in zip(proposals, design.workloads, strict=True):
@@ -204,12 +230,48 @@ def _updated(
         who = f"{name} ({owner})" if owner not in ("", name) else name
         lines.append("- " + ": ".join(filter(None, (kind, who, details))))
     lines += inventory_summary.update_warnings(result, language)
-    if result.design == design:
+    return _rewritten(design, text, result.design, language, lines)
+
+
+def _edited(design: Design, text: str, language: str, options: ImportOptions) -> Imported:
+    """Leave machines of a design out and bring others back."""
+    result, lines = design, []
+    for pattern in options.exclude:
+        names = {
+            workload.name: [machine.name for machine in chosen]
+            for workload in result.workloads
+            if (chosen := named(workload.machines, pattern, attrgetter("name")))
+        }
+        if not names:
+            lines.append(phrase("inventory.exclude-unmatched", language, pattern=visible(pattern)))
+        result = leave_out(result, names) or result
+    for pattern in options.include:
+        entries = named(result.left_out, pattern, attrgetter("machine.name"))
+        entries = entries or [entry for entry in result.left_out if entry.reason == pattern]
+        if not entries:
+            lines.append(phrase("inventory.include-unmatched", language, pattern=visible(pattern)))
+        result = bring_back(result, entries, language)
+    if design.workloads and not result.workloads:
+        raise _Refused(phrase("inventory.none-left", language))
+    lines += inventory_summary.scope_lines(
+        result, language, None if options.list_all else _MAX_NAMES
+    )
+    known = {workload.name for workload in design.workloads}
+    if new := [workload.name for workload in result.workloads if workload.name not in known]:
+        lines.append(phrase("inventory.check-new", language, names=several(new)))
+    return _rewritten(design, text, result, language, lines)
+
+
+def _rewritten(
+    design: Design, text: str, changed: Design, language: str, lines: list[str]
+) -> Imported:
+    """The text of a changed design with the comments of the old text."""
+    if changed == design:
         return Imported(text, tuple(lines))
     # the list of proposals at the head of the file no longer describes it
     titles = "|".join(re.escape(phrase("inventory.proposed", name)) for name in LANGUAGES)
     old = re.sub(rf"(?m)^# ({titles})\r?\n(# - .*\n)*", "", text)
-    plain = _text(result.design, language)
+    plain = _text(changed, language)
     new = with_comments(old, plain)
     loaded = parse(plain)
     if loaded.design is None:

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from facts.design import Design
 from facts.inventory.doubts import doubts
+from facts.inventory.guest_systems import is_desktop
 from facts.inventory.records import LEFT_OUT, ColumnQuestion, Inventory, ListedMachine, TablePreview
 from facts.inventory.selection import left_out
 from facts.inventory.updating import Change, Update
@@ -14,6 +16,7 @@ from facts.machines import OBSTACLES
 from facts.problems import Problem
 from facts.question_bank import by_id
 from facts.visible_text import excerpt, visible
+from knowledge.estate.planning.scope import is_desktop_estate, scope_of
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import answer_text, problem_text
 from knowledge.text.sentences import series
@@ -88,13 +91,30 @@ def taken_lines(
         yield phrase("inventory.hosts", language, hosts=len(inventory.hosts))
     if any(machine.vsphere for machine in taken) or any(host.vsphere for host in inventory.hosts):
         yield phrase("inventory.vsphere", language)
+    desktops = sum(is_desktop(machine.system) for machine in taken)
+    if is_desktop_estate(desktops, len(taken)):
+        yield phrase("inventory.desktops", language, count=f"{desktops:,}")
     omitted = left_out(inventory, with_off=with_off)
     for reason in LEFT_OUT:
         if names := [machine.name for machine in omitted if machine.left_out == reason]:
-            text = phrase(f"inventory.reason.{reason}", language)
-            yield phrase("inventory.left-out", language, reason=text, **_named(names, limit))
+            yield _left_out_line(reason, names, language, limit)
     if sheets := [table.sheet or table.file for table in inventory.unread]:
         yield phrase("inventory.unread", language, **_named(sheets, None))
+
+
+def scope_lines(design: Design, language: str, limit: int | None = MAX_NAMES) -> Iterator[str]:
+    """How many machines a design plans for, and which it leaves out."""
+    scope = scope_of(design)
+    yield phrase(
+        "inventory.scope", language, planned=f"{scope.planned:,}", found=f"{scope.found:,}"
+    )
+    for reason, names in scope.left_out.items():
+        yield _left_out_line(reason, names, language, limit)
+
+
+def _left_out_line(reason: str, names: Sequence[str], language: str, limit: int | None) -> str:
+    text = phrase(f"inventory.reason.{reason}", language)
+    return phrase("inventory.left-out", language, reason=text, **_named(names, limit))
 
 
 def doubt_lines(

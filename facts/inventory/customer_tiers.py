@@ -26,14 +26,16 @@ _SCALE = (
 
 def offered(inventory: Inventory) -> dict[str, dict[str, int]]:
     """For each column that can give tiers, the machine count of each value, highest first."""
-    result = {}
-    for column in COLUMNS:
-        spellings: dict[str, str] = {}
-        values = filter(None, (getattr(machine, column) for machine in inventory.machines))
-        counts = Counter(spellings.setdefault(folded(value), value) for value in values)
-        if 1 < len(counts) <= MAX_TIERS:
-            result[column] = {value: counts[value] for value in sorted(counts, key=_rank)}
-    return result
+    columns = ((column, values_of(inventory, column)) for column in COLUMNS)
+    return {column: values for column, values in columns if 1 < len(values) <= MAX_TIERS}
+
+
+def values_of(inventory: Inventory, column: str) -> dict[str, int]:
+    """The machine count of each value of a column, highest first."""
+    spellings: dict[str, str] = {}
+    values = filter(None, (getattr(machine, column) for machine in inventory.machines))
+    counts = Counter(spellings.setdefault(folded(value), value) for value in values)
+    return {value: counts[value] for value in sorted(counts, key=_rank)}
 
 
 def with_tiers(inventory: Inventory, column: str) -> Inventory:

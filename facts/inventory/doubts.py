@@ -35,7 +35,9 @@ def doubts(machines: Sequence[ListedMachine], hosts: Sequence[ListedHost]) -> It
     installed = [host.memory_gb or 0 for host in hosts]
     if installed and all(installed) and memory > _MAX_MEMORY_OVERCOMMIT * sum(installed):
         yield Doubt("exceeds-hosts")
-    names = Counter((vm.site, vm.group, vm.environment, vm.name) for vm in machines)
+    names = Counter(
+        (vm.site, "" if vm.group_derived else vm.group, vm.environment, vm.name) for vm in machines
+    )
     sites = [*dict.fromkeys(machine.site for machine in machines)]
     concerned = {
         "same-name": [name for (*_, name), count in names.items() if count > 1],

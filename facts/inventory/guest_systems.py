@@ -83,6 +83,12 @@ def is_unsupported(text: str) -> bool:
     return system == "2003" or (system == "other" and bool(_UNSUPPORTED.search(folded(text))))
 
 
+@lru_cache(4096)
+def is_desktop(text: str) -> bool:
+    """Whether a system is a client release of Windows."""
+    return guest_system(text) == "other" and bool(_CLIENT.search(folded(text)))
+
+
 def common_system(systems: Iterable[str]) -> str:
     """The guest system for a group of machines: of several releases, the oldest."""
     distinct = sorted({*systems})

@@ -16,6 +16,7 @@ from facts.inventory.guest_systems import best_description, guest_system, is_uns
 from facts.inventory.records import ListedMachine, SharedDisk
 from facts.inventory.row_kinds import RowKinds
 from facts.inventory.rows import MAX_COUNT, Row, Rows
+from facts.inventory.system_names import system_names
 from facts.machines import MAX_MACHINES
 from facts.scalars import MAX_NAME_LENGTH, MAX_TEXT_LENGTH
 from facts.visible_text import folded
@@ -39,6 +40,8 @@ _PROVISIONED = re.compile("provisioned|プロビジョニング")
 _SEVERAL_NAMES = re.compile(r".*\d ?([~〜,、・]|\.\.+) ?[\w#-]*\d")
 """WEB01～03 and AP01, AP02."""
 _APPLICATION = re.compile("application|service|アプリケーション")
+_DESCRIPTION = re.compile("description|説明|概要")
+_ROLES = ("role", "role_else", "software")
 _PLAIN_CORES = re.compile("(cpu)?(cores?|コア)数?")
 _SUMMED = {"processors": "processors", "memory": "memory_gb", "disk": "disk_gb"}
 ROW_NUMBER = re.compile("no|#|項番|番号|連番")
@@ -96,7 +99,14 @@ class MachineRows:
             names.update(() if reason else (name or line,))
             if len(self.machines) > MAX_ROWS or len(names) > MAX_MACHINES + _MAX_TOTALS:
                 break
-        return [self._with_doubts(machine) for machine in self.machines]
+        return [*map(self._with_doubts, self._with_systems())]
+
+    def _with_systems(self) -> list[ListedMachine]:
+        """Without a column of systems, the purposes name them."""
+        if "role" not in self.columns or any(machine.group for machine in self.machines):
+            return self.machines
+        names = system_names(machine.purpose for machine in self.machines)
+        return [replace(vm, group=names[vm.purpose], group_derived=True) for vm in self.machines]
 
     def _with_doubts(self, machine: ListedMachine) -> ListedMachine:
         doubts = self.rows.doubts[0].union(self.rows.doubts.get(machine.line, ()))
@@ -257,6 +267,7 @@ class MachineRows:
             disk_with_overhead=with_overhead,
             changed_gb=self._daily_change(line, row),
             group=self._group(row),
+            purpose=self._purpose(row),
             importance=_label(rows.text(row, "importance")),
             environment=_label(rows.text(row, "environment")),
             unclustered=rows.text(row, "clustered").lower() in ("false", "no"),
@@ -273,6 +284,14 @@ class MachineRows:
             role and "group" not in self.columns and _APPLICATION.match(named(role.heading)[0])
         )
         return _label(self.rows.text(row, "role" if by_role else "group"))
+
+    def _purpose(self, row: Row) -> str:
+        """What it is for. Remarks and annotations are not kept: they may hold anything."""
+        notes = self.columns.get("notes")
+        if "role" not in self.columns and notes and _DESCRIPTION.match(named(notes.heading)[0]):
+            return _label(self.rows.text(row, "notes"))
+        texts = (_label(self.rows.text(row, field)) for field in ("role", "role_else"))
+        return _label(" / ".join(dict.fromkeys(filter(None, texts))))
 
     def _power(self, line: int, row: Row) -> bool | None:
         text = self.rows.text(row, "power")
@@ -336,7 +355,7 @@ class MachineRows:
                 return products.SQL_SERVER, self.columns[field].heading
         if rows.yes(row, "web_found") and products.runs_on("web-server", system):
             return "web-server", self.columns["web_found"].heading
-        role = f"{rows.text(row, 'role')};{rows.text(row, 'software')}"[:MAX_TEXT_LENGTH]
+        role = ";".join(rows.text(row, field) for field in _ROLES)[:MAX_TEXT_LENGTH]
         stated = products.by_role(role, "" if system == "other" else system)
         note = rows.text(row, "notes")[:MAX_TEXT_LENGTH]
         if stated[0] or not note or products.by_name(name, system)[0]:
@@ -349,7 +368,9 @@ class MachineRows:
             for field in ("sql_release", "sql_edition")
             if (text := self.rows.text(row, field))
         ]
-        texts += [self.rows.text(row, field) for field in ("software", "role", "notes")]
+        texts += [
+            self.rows.text(row, field) for field in ("software", "role", "role_else", "notes")
+        ]
         return "; ".join(filter(None, texts))[:MAX_TEXT_LENGTH]
 
     def _on_vsphere(self, row: Row, system: str) -> bool:

@@ -32,6 +32,15 @@ _EDITIONS = {
     "web": "web",
 }
 _PRODUCT_NAMES = {SQL_SERVER: "sql", "exchange": "exchange", "sharepoint": "sharepoint"}
+_ID = re.compile(
+    r"[0-9a-f]{8}(?:[-_][0-9a-f]{4}){1,3}(?:[-_][0-9a-f]{12})?(?![0-9a-z])"
+    r"|(?<![0-9a-z])(?=(?:[0-9a-f]*?[0-9][a-f]){2}|[0-9a-f]{12})[0-9a-f]{7,}(?![0-9a-z])",
+    re.IGNORECASE,
+)
+"""A GUID or a hash, whose letters spell "ad" or "dc" by chance."""
+_OTHER_ORACLE = re.compile(
+    r"oracle ?(enterprise )?(linux|solaris|vm|java|jdk|client|weblogic|http|クライアント)"
+)
 _SITE_CODE = range(2, 8)
 """Possible lengths of the site code in a name such as NYCDC01."""
 _Parts = Sequence[tuple[str, str]]
@@ -39,7 +48,7 @@ _Parts = Sequence[tuple[str, str]]
 
 def by_name(name: str, guest_system: str) -> tuple[str, str]:
     """The product that a part of the name hints at, and that part; empty texts where none does."""
-    plain = _SERVICE_PACK.sub(r"\1", _OTHER_SQL.sub("-db", narrow(name)))
+    plain = _SERVICE_PACK.sub(r"\1", _OTHER_SQL.sub("-db", _ID.sub("-", narrow(name))))
     if guest_system == "linux":
         plain = re.sub("(?i)psql", "-db", plain)
     for part in _hinting_parts(_parts(plain)):
@@ -103,7 +112,7 @@ def _is_role(parts: _Parts, index: int) -> bool:
 @lru_cache(4096)
 def by_role(role: str, guest_system: str = "") -> tuple[str, str]:
     """The product that a description names, and the words that do; empty texts where none does."""
-    text = _OTHER_SQL.sub("", folded(role))
+    text = _OTHER_ORACLE.sub("", _OTHER_SQL.sub("", folded(role)))
     text = re.sub(r"(azure|entra) ?ad|\bad[ -]?(fs|cs|connect|hoc)|(data|file) exchange", "", text)
     for pattern, word, product in _role_patterns():
         if word[:2] in text and pattern.search(text) and runs_on(product, guest_system):
@@ -134,6 +143,19 @@ def release_and_edition(product: str, text: str) -> tuple[str, str]:
     return release if release in releases else "", edition if product == SQL_SERVER else ""
 
 
+def platform_reason(name: str, system: str) -> str:
+    """``platform``, ``controller`` or ``clone`` for a machine of the old platform itself."""
+    if match := _own_names().fullmatch(name.casefold()):
+        return match.lastgroup or ""
+    return "platform" if of_platform(name, system) else ""
+
+
+@cache
+def _own_names() -> re.Pattern[str]:
+    names: Mapping[str, Sequence[str]] = _tables()["own_names"]
+    return re.compile("|".join(f"(?P<{reason}>{'|'.join(own)})" for reason, own in names.items()))
+
+
 def of_platform(name: str, system: str) -> bool:
     """Whether name and operating system are those of one of VMware's own appliances."""
     plain = system.lower()
@@ -144,7 +166,9 @@ def of_platform(name: str, system: str) -> bool:
         return True
     known = words & (_words("platform") | _words("platform_products"))
     # a fragment of a name is not enough: the system, or all of the name, has to agree
-    others = words - known - _words("platform_roles") - _words("qualifiers")
+    others = words - known - _words("platform_roles")
+    if words & (_words("platform") | _words("platform_roles")):
+        others -= _words("qualifiers")
     appliance = "photon" in plain or "vcls" in words or not others
     if words & _words("platform") and not re.search("cent ?os|ubuntu|debian|rocky|alma", plain):
         appliance = appliance or not any(map(_is_application, others))

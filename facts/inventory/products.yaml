@@ -47,7 +47,7 @@ roles:
   virtual-machine-manager: [virtual machine manager, scvmm]
   configuration-manager: [configuration manager, sccm, mecm]
   dynamics: [dynamics]
-  oracle-database: [oracle database, oracle db]
+  oracle-database: [oracle database, oracle db, oracle, オラクル]
 # Products that also run on Linux; any other one is not meant by the name of a Linux machine.
 on_linux: [sql-server, oracle-database]
 # Machines of the platform that is left behind.
@@ -55,3 +55,11 @@ platform: [vcls, vcsa, vcenter, nsxmgr, vrops, vrli, vrslcm]
 # Names that customers use too: they count on Photon OS, or with no other word than platform_roles.
 platform_products: [nsx, nsxt, hcx]
 platform_roles: [manager, mgr, edge, controller, ctrl, connector, cloud, ix, ne, wo, vmware]
+# Whole names, as regular expressions, that a platform gives its own machines, by the reason for
+# leaving them out. The file servers of Nutanix (FSVM) hold the customer's data and are not here.
+own_names:
+  # Nutanix, Cisco HyperFlex, HPE SimpliVity and StoreVirtual, Dell PowerFlex, StorMagic
+  controller: ['ntnx-.*-cvm', 'stctlvm([-_ ].*)?', 'omnistackvc.*', 'storevirtual[-_ ]?vsa.*', 'scaleio-[0-9][0-9.-]*', '(stormagic[-_ ]?)?svsan[-_ ]?(vsa)?[-_ ]?[0-9]*']
+  # Horizon instant and linked clones, Citrix Machine Creation Services
+  clone: ['cp-(template|replica|parent)-[0-9a-f-]{8,}', '(replica|source)-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}', 'preparation - .+', '.+-basedisk-datastore-[0-9]+']
+  platform: ['ntnx-.*-pcvm(-[0-9]+)?', 'prism[-_ ]?central.*', 'vxrail[-_ ]?manager.*', 'z-vrah?-.+', 'supervisorcontrolplanevm.*']

@@ -13,6 +13,8 @@ LEFT_OUT = (
     "template",
     "placeholder",
     "platform",
+    "controller",
+    "clone",
     "host",
     "physical",
     "replica",
@@ -23,13 +25,15 @@ LEFT_OUT = (
     "bare",
     "hidden",
     "off",
+    "unsupported",
+    "chosen",
 )
 """The reasons for excluding a row from the import."""
 LOSING_ROWS = {
     f"inventory-{cause}"
     for cause in (
         *("empty", "broken", "format", "far-out", "protected", "too-large", "too-many-files"),
-        *("too-many-lines", "too-many-cells", "json"),
+        *("too-many-lines", "too-many-cells", "too-many-columns", "json"),
         *("no-table", "no-reader", "encoding", "quotation", "joined-lines", "unreachable"),
     )
 }
@@ -115,6 +119,9 @@ class ListedMachine:
     taken_back: bool = False
     group: str = ""
     """The customer's name for the system or application that it is part of."""
+    group_derived: bool = False
+    """Whether ``group`` is taken from ``purpose``."""
+    purpose: str = ""
     importance: str = ""
     environment: str = ""
     tier: str = ""
@@ -162,6 +169,8 @@ class ListedMachine:
             host=self.host[:MAX_NAME_LENGTH].strip() if self.on_hyper_v else "",
             clustered="no" if self.on_hyper_v and self.unclustered else "",
             doubts=tuple(word for word in DOUBTS if word in self.doubts),
+            purpose=self.purpose,
+            group=self.group,
         )
 
 

@@ -84,9 +84,10 @@ class RowKinds:
             "bare": not known and self._is_label(row, name),
             "host": kind == "host" or (kind != "virtual" and self._is_host(row, name, system)),
             "physical": kind == "physical" and self._has_virtual,
-            "platform": products.of_platform(name, system),
+            "controller": rows.yes(row, "controller_vm"),
         }
-        return next((reason for reason, applies in reasons.items() if applies), "")
+        reason = next((reason for reason, applies in reasons.items() if applies), "")
+        return reason or products.platform_reason(name, system)
 
     def _reason_from_label(
         self, row: Row, name: str, system: str, *, has_power: bool = False

@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from fnmatch import translate
+from typing import TypeVar
 
 from facts.inventory.records import Inventory, ListedMachine
+from facts.left_out import REASONS, LeftOut
 from facts.visible_text import folded
+
+_Named = TypeVar("_Named")
 
 
 def left_out(inventory: Inventory, *, with_off: bool = True) -> list[ListedMachine]:
@@ -19,9 +23,34 @@ def left_out(inventory: Inventory, *, with_off: bool = True) -> list[ListedMachi
 
 def matching(machines: Sequence[ListedMachine], pattern: str) -> list[ListedMachine]:
     """The machines of that name, else of that reason; ``*`` and ``?`` are wildcards."""
+    found = named(machines, pattern, lambda machine: machine.name)
+    return found or [machine for machine in machines if machine.left_out == pattern]
+
+
+def named(entries: Iterable[_Named], pattern: str, name: Callable[[_Named], str]) -> list[_Named]:
+    """The entries whose name matches a pattern with ``*`` and ``?``."""
     expression = re.compile(translate(folded(pattern).replace("[", "[[]")))
-    named = [machine for machine in machines if expression.match(folded(machine.name))]
-    return named or [machine for machine in machines if machine.left_out == pattern]
+    return [entry for entry in entries if expression.match(folded(name(entry)))]
+
+
+def excluding(inventory: Inventory, reasons: Mapping[tuple[str, int], str]) -> Inventory:
+    """Leave out the machines of these origins, each for its reason."""
+    leaving = (
+        replace(machine, left_out=reasons[machine.origin], taken_back=False)
+        for machine in inventory.machines
+        if machine.origin in reasons
+    )
+    machines = tuple(machine for machine in inventory.machines if machine.origin not in reasons)
+    return replace(inventory, machines=machines, excluded=(*inventory.excluded, *leaving))
+
+
+def for_design(omitted: Iterable[ListedMachine], sites: Mapping[str, str]) -> tuple[LeftOut, ...]:
+    """The excluded rows that are machines, as a design keeps them; ``sites`` gives their sites."""
+    return tuple(
+        LeftOut(vm.kept, vm.left_out, sites.get(vm.site, vm.site), product=vm.product)
+        for vm in omitted
+        if vm.left_out in REASONS
+    )
 
 
 def take_back(inventory: Inventory, chosen: Iterable[ListedMachine]) -> Inventory:

@@ -313,7 +313,9 @@ def _json_table(name: str, text: str) -> Table:
     keys = [*{key: 0 for entry in objects for key in entry if isinstance(entry[key], plain)}]
     if len(objects) > MAX_LINES:
         raise Unreadable("inventory-too-many-lines", f"{MAX_LINES:,}")
-    if len(keys) > _MAX_COLUMNS or len(keys) * len(objects) > _MAX_TEXT_CELLS:
+    if len(keys) > _MAX_COLUMNS:
+        raise Unreadable("inventory-too-many-columns", f"{_MAX_COLUMNS:,}", f"{len(keys):,}")
+    if len(keys) * len(objects) > _MAX_TEXT_CELLS:
         raise Unreadable("inventory-too-many-cells", f"{_MAX_TEXT_CELLS:,}")
     rows = [[_json_cell(key, entry.get(key)) for key in keys] for entry in objects]
     return Table(name, "", [keys, *rows], range(1, len(rows) + 2), separator=",")
@@ -335,7 +337,8 @@ def _csv_table(name: str, text: str) -> Iterator[Table | Problem]:
     try:
         for row in reader:
             if len(row) > _MAX_COLUMNS:
-                raise Unreadable("inventory-too-many-cells", f"{_MAX_COLUMNS:,}", line=line)
+                counts = f"{_MAX_COLUMNS:,}", f"{len(row):,}"
+                raise Unreadable("inventory-too-many-columns", *counts, line)
             if any(row) and not _is_remark(row):
                 rows.append(row)
                 lines.append(line)

@@ -21,8 +21,9 @@ from facts.design_file import within_limits
 from facts.inventory.guest_systems import common_system
 from facts.inventory.products import CONTROLLER
 from facts.inventory.records import ListedHost, ListedMachine
+from facts.inventory.selection import for_design
 from facts.inventory.workload_names import workload_names
-from facts.inventory.workloads import OTHER, ProposedWorkload, merged
+from facts.inventory.workloads import OTHER, ProposedWorkload, identified, merged
 from facts.machines import MAX_MACHINES, Machine
 from facts.question_bank import UNKNOWN, Value, by_id
 from facts.scalars import MAX_NAME_LENGTH
@@ -44,12 +45,14 @@ def to_design(
     hosts: Iterable[ListedHost] = (),
     into: Design | None = None,
     tiers: Sequence[Entity] = (),
+    left_out: Iterable[ListedMachine] = (),
 ) -> Design:
     """A design with a workload for each proposal, or ``into`` with these added to its own.
 
     Machines without a product get ``other``; with ``unknown``, the rules of every product would
     apply to them. Hosts still to be planned stay unknown, and ``hosts`` are used if they run
-    Windows Server. ``tiers`` are those that the machines name, the highest first.
+    Windows Server. ``tiers`` are those that the machines name, the highest first. The
+    machines that are ``left_out`` are kept apart from the workloads.
     """
     design = into or Design()
     added = (tier for tier in tiers if design.tier(tier.name) is None)
@@ -57,6 +60,8 @@ def to_design(
     proposals = merged(proposals)
     listed = [site for proposal in proposals for site in proposal.sites]
     sites = site_names(listed, design, language)
+    omitted = for_design(map(identified, left_out), sites)
+    design = replace(design, left_out=(*design.left_out, *omitted))
     return expand(add_workloads(design, proposals, sites, [*hosts], language))
 
 
@@ -94,7 +99,7 @@ def exceeds_limits(design: Design) -> bool:
     """Whether an import has added more than a design file holds."""
     machines = sum(len(workload.machines) for workload in design.workloads)
     return (
-        machines > MAX_MACHINES
+        max(machines, len(design.left_out)) > MAX_MACHINES
         or len(design.workloads) > MAX_WORKLOADS
         or not within_limits(design)
     )

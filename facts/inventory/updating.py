@@ -12,9 +12,10 @@ from facts.design import Design, Entity, same_name
 from facts.design_builder import MAX_WORKLOADS
 from facts.inventory.products import CONTROLLER
 from facts.inventory.records import Inventory, ListedMachine
-from facts.inventory.selection import take_back
+from facts.inventory.selection import excluding, for_design, left_out, take_back
 from facts.inventory.to_design import add_workloads, machine_answers, site_answers, site_names
 from facts.inventory.workloads import OTHER, identified, kind_of, propose, series_of
+from facts.left_out import CHOSEN, OFF, UNSUPPORTED, LeftOut
 from facts.machines import COLUMNS, DETAIL_COLUMNS, OBSTACLES, Machine
 from facts.question_bank import UNKNOWN, Value
 
@@ -63,14 +64,32 @@ def with_known_machines(inventory: Inventory, design: Design) -> Inventory:
     return take_back(inventory, chosen)
 
 
+def with_known_exclusions(inventory: Inventory, design: Design) -> Inventory:
+    """The inventory without the machines that the architect has left out of the design."""
+    decided = [entry for entry in design.left_out if entry.reason in (CHOSEN, UNSUPPORTED, OFF)]
+    if not decided:
+        return inventory
+    # matched together with the others, so that namesakes are told apart
+    entries = (Entity("", {"site": entry.site}, (entry.machine,)) for entry in decided)
+    matches, _ = _match((*entries, *design.workloads), inventory.machines)
+    reasons = {
+        machine.origin: decided[index].reason
+        for (index, _), machine in matches.items()
+        if index < len(decided)
+        and not machine.taken_back
+        and not (decided[index].reason == OFF and machine.on)
+    }
+    return excluding(inventory, reasons)
+
+
 def update(design: Design, inventory: Inventory, language: str, *, with_off: bool = True) -> Update:
     """Apply an inventory. Machines are recognised by name and stay in their workloads."""
-    design = tiers.condense(design)
+    design, inventory = tiers.condense(design), with_known_exclusions(inventory, design)
     listed = [identified(machine) for machine in inventory.machines if machine.counts(with_off)]
-    matches, added = _match(design, listed)
+    matches, added = _match(design.workloads, listed)
     sites = _site_names(design, matches, listed, language)
     covered = {*sites.values(), *(_site(design.workloads[owner]) for owner, _ in matches)}
-    joining, remaining = _assign_new_machines(design, added, sites, matches)
+    joining, remaining = _assign_new_machines(design, _recalled(design, added), sites, matches)
     changes: list[Change] = []
     providers = set().union(*resolve_dependencies(design.workloads)[0].values())
     workloads = []
@@ -96,7 +115,13 @@ def update(design: Design, inventory: Inventory, language: str, *, with_off: boo
         answers = site_answers(site.name, sites, listed, inventory.hosts)
         source = {key: value for key, value in answers.items() if key.startswith("vsphere.")}
         updated_sites.append(_fill_answers(site, source, changes))
-    kept = replace(design, sites=tuple(updated_sites), workloads=tuple(workloads))
+    omitted = for_design(map(identified, left_out(inventory, with_off=with_off)), sites)
+    kept = replace(
+        design,
+        sites=tuple(updated_sites),
+        workloads=tuple(workloads),
+        left_out=_updated_left_out(design, omitted, covered, listed),
+    )
     proposals = propose(Inventory(tuple(remaining)), limit=MAX_WORKLOADS - len(workloads))
     result = add_workloads(kept, proposals, sites, inventory.hosts, language)
     for workload in result.workloads[len(workloads) :]:
@@ -109,17 +134,75 @@ def update(design: Design, inventory: Inventory, language: str, *, with_off: boo
     return Update(tiers.expand(result), (*others, *untouched), len(matches))
 
 
+def _recalled(design: Design, added: Sequence[ListedMachine]) -> list[ListedMachine]:
+    """New machines with what the design knew of those that it had left out."""
+    known = {same_name(entry.machine.name): entry for entry in design.left_out}
+    return [
+        replace(
+            vm,
+            purpose=vm.purpose or entry.machine.purpose,
+            group=vm.group or entry.machine.group,
+            product=entry.product if entry.workload else vm.product,
+        )
+        if (entry := known.get(same_name(vm.name)))
+        else vm
+        for vm in added
+    ]
+
+
+def _updated_left_out(
+    design: Design, omitted: Sequence[LeftOut], covered: set[str], listed: Sequence[ListedMachine]
+) -> tuple[LeftOut, ...]:
+    """Those of the inventory with what the design knew of them, and those of other sites."""
+    known: dict[object, LeftOut] = {}
+    earlier = (entry_of(owner, vm, "") for owner in design.workloads for vm in owner.machines)
+    for entry in (*design.left_out, *earlier):
+        for key in (entry.site, ""):
+            known.setdefault((same_name(entry.machine.name), key), entry)
+    entries = []
+    for new in omitted:
+        name = same_name(new.machine.name)
+        if old := known.get((name, new.site)) or known.get((name, "")):
+            machine = _carried_over(old.machine, new.machine)
+            site = new.site if (name, new.site) in known else old.site
+            entries.append(replace(old, machine=machine, reason=new.reason, site=site))
+        else:
+            entries.append(new)
+    names = {same_name(vm.name) for vm in (*listed, *(entry.machine for entry in omitted))}
+    elsewhere = (
+        entry
+        for entry in design.left_out
+        if entry.site not in covered and same_name(entry.machine.name) not in names
+    )
+    return (*elsewhere, *entries)
+
+
+def _carried_over(old: Machine, new: Machine) -> Machine:
+    """The machine with the old values of what the inventory does not state."""
+    fields = (name for name in (*SIZES, *DETAIL_COLUMNS) if name not in ("power", "clustered"))
+    silent = (name for name in fields if getattr(new, name) in (None, ""))
+    return replace(new, **{name: getattr(old, name) for name in silent})
+
+
+def entry_of(workload: Entity, machine: Machine, reason: str) -> LeftOut:
+    """A machine as it is left out of its workload."""
+    product = str(workload.answers.get("product", UNKNOWN))
+    tier = str(workload.answers.get(tiers.QUESTION, ""))
+    product = "" if product == UNKNOWN else product
+    return LeftOut(machine, reason, _site(workload), workload.name, product, tier)
+
+
 def _site(workload: Entity) -> str:
     return str(workload.answers.get("site", ""))
 
 
 def _match(
-    design: Design, listed: Sequence[ListedMachine]
+    workloads: Sequence[Entity], listed: Sequence[ListedMachine]
 ) -> tuple[dict[_Slot, ListedMachine], list[ListedMachine]]:
     """Pair machines by name; namesakes by site, cluster and size first. The rest are new."""
     known = {
         (index, place): _keys(machine, _site(workload))
-        for index, workload in enumerate(design.workloads)
+        for index, workload in enumerate(workloads)
         for place, machine in enumerate(workload.machines)
     }
     waiting = {index: _keys(machine.kept, machine.site) for index, machine in enumerate(listed)}
@@ -190,6 +273,12 @@ def _assign_new_machines(
             homes.setdefault((*kind_of(machine), machine.guest_system), index)
     joining: dict[int, list[ListedMachine]] = {}
     remaining: list[ListedMachine] = []
+    positions = {workload.name: index for index, workload in enumerate(design.workloads)}
+    former = {
+        same_name(own.machine.name): positions[own.workload]
+        for own in design.left_out
+        if own.workload in positions
+    }
     for machine in added:
         site = sites[machine.site]
         keys: list[tuple[object, ...]] = [(same_name(machine.name),), (site, machine.product)]
@@ -202,10 +291,10 @@ def _assign_new_machines(
         own = kind_of(machine)[2:]
         indices = (homes[key] for key in keys if key in homes)
         candidates = (index for index in indices if own in structures.get(index, {own}))
-        home = next(
-            (index for index in candidates if _is_compatible(machine, design.workloads[index])),
-            None,
+        fitting = (
+            index for index in candidates if _is_compatible(machine, design.workloads[index])
         )
+        home = former.get(same_name(machine.name), next(fitting, None))
         (remaining if home is None else joining.setdefault(home, [])).append(machine)
     return joining, remaining
 
@@ -238,10 +327,12 @@ def _refresh(
         new = listed.kept
         if "product" not in old.doubts:  # it has been confirmed
             new = replace(new, doubts=tuple(word for word in new.doubts if word != "product"))
-        silent = [name for name in (*SIZES, *DETAIL_COLUMNS) if getattr(new, name) in (None, "")]
-        stated = {"power": listed.on, "clustered": listed.on_hyper_v}
-        carried = {name: getattr(old, name) for name in silent if not stated.get(name)}
-        new = replace(new, **carried, obstacles=tuple(filter(obstacles.__contains__, OBSTACLES)))
+        new = replace(
+            _carried_over(old, new),
+            power=old.power if listed.on is None else new.power,
+            clustered=new.clustered if listed.on_hyper_v else old.clustered,
+            obstacles=tuple(filter(obstacles.__contains__, OBSTACLES)),
+        )
         details = [name for name in ("cluster", "guest_system") if getattr(old, name)]
         for kind, fields in (
             ("resized", SIZES),
@@ -275,6 +366,11 @@ def _fill_answers(entity: Entity, stated: Mapping[str, Value], changes: list[Cha
             changes.append(Change(kind, key, entity.name, ((key, answers.get(key), value),)))
             answers.setdefault(key, value)
     return replace(entity, answers=answers)
+
+
+def with_machines(workload: Entity, machines: tuple[Machine, ...]) -> Entity:
+    """The workload with other machines, at least one; answers that repeated the old ones follow."""
+    return _with_machines(workload, machines, [], needed=True)[0]
 
 
 def _with_machines(

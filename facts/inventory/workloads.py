@@ -107,9 +107,13 @@ def propose(
     machines = [identified(machine) for machine in inventory.machines if machine.counts(with_off)]
     if len({machine.site for machine in machines}) > MAX_SITES:
         machines = [replace(machine, site="") for machine in machines]
-    machines = _limit_grouping(machines, min(limit, MAX_BY_GROUP))
-    kinds = [kind_of(machine) for machine in machines]
-    distinctions = [_distinction(machine) for machine in machines]
+    limited = _limit_grouping(machines, min(limit, MAX_BY_GROUP))
+    kinds = [kind_of(machine) for machine in limited]
+    distinctions = [_distinction(machine) for machine in limited]
+    machines = [
+        vm if vm.group == listed.group else replace(vm, group=listed.group)
+        for vm, listed in zip(limited, machines, strict=True)
+    ]
     groups: defaultdict[tuple[str, ...], list[ListedMachine]] = defaultdict(list)
     for level, name in enumerate((*_DISTINCTIONS, "")):
         groups.clear()
@@ -174,7 +178,7 @@ def identified(machine: ListedMachine) -> ListedMachine:
 def _distinction(machine: ListedMachine) -> tuple[str, ...]:
     if machine.product == products.CONTROLLER or machine.guest_cluster:
         return ()
-    series = "" if machine.group else series_of(machine.name)
+    series = "" if machine.group and not machine.group_derived else series_of(machine.name)
     derived = {"series": series, "off": "off" if machine.on is False else ""}
     return tuple(
         derived[name] if name in derived else getattr(machine, name) for name in _DISTINCTIONS

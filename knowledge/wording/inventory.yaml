@@ -15,12 +15,22 @@ question.options: {en: "{question} If so, add --column \"{scope}{field}={number}
 tiers.offered: {en: "--tiers {column} makes a tier of each of these: {values}", ja: "--tiers {column} を指定すると、次の値ごとに区分を作成します: {values}"}
 tiers.made: {en: "Tiers: {values}. State the RPO and RTO of each under tiers in the design.", ja: "区分: {values}。それぞれの RPO と RTO を、設計ファイルの tiers に記入してください。"}
 tiers.none: {en: "--tiers {column}: expected such a column with 2 to {most} different values, found none. Assign it with --column {column}=COLUMN.", ja: "--tiers {column}: 2～{most} 種類の値を持つ該当の列がありません。--column {column}= に続けて列を指定してください。"}
+tiers.count: {en: "--tiers {column}: expected 2 to {most} different values in this column, found {count}. Change them in the list, or make the tiers in the design.", ja: "--tiers {column}: この列の値は {count} 種類です。区分にできるのは 2～{most} 種類の場合です。一覧の値を整理するか、設計ファイルで区分を作成してください。"}
 tiers.no-update: {en: "--tiers applies to a new design. An update keeps the tiers that the design has.", ja: "--tiers は、設計を新規に作成する場合に使用します。更新では、設計の区分をそのまま維持します。"}
 hosts: {en: "Hosts in the files: {hosts}.", ja: "ファイル内のホスト: {hosts} 台"}
 left-out: {en: "Left out, {reason} ({count}): {names}", ja: "除外 - {reason} ({count} 件): {names}"}
 reason.template: {en: templates, ja: テンプレート}
 reason.placeholder: {en: placeholders of Site Recovery Manager, ja: Site Recovery Manager のプレースホルダー}
-reason.platform: {en: virtual machines of the VMware platform itself, ja: VMware 基盤の管理用仮想マシン}
+reason.platform: {en: virtual machines of the old platform itself, ja: 移行元基盤の管理用仮想マシン}
+reason.controller: {en: storage controllers of a hyperconverged platform, ja: HCI のストレージ コントローラー}
+reason.clone: {en: internal clones of a desktop broker, ja: VDI 製品が内部で使うクローン}
+reason.unsupported: {en: guest OS not supported on the new hosts, ja: 移行先でサポートされないゲスト OS}
+reason.chosen: {en: by the architect's decision, ja: 設計者の判断による除外}
+desktops: {en: "This is a desktop estate: {count} virtual machines run a client release of Windows. They are sized like servers; the broker and the licences for desktops are not designed.", ja: "仮想デスクトップ (VDI) が中心の環境です ({count} 台がクライアント版の Windows)。サーバーと同じ方法でサイジングします。接続ブローカーとデスクトップのライセンスは設計しません。"}
+scope: {en: "Machines in the design: {planned} of {found}.", ja: "設計の対象: {found} 台中 {planned} 台"}
+check-new: {en: "Check the requirements of the new workloads: {names}", ja: "追加したワークロードの要件を確認してください: {names}"}
+none-left: {en: "Nothing is changed: no virtual machine would be left in the design.", ja: "設計の対象となる仮想マシンがなくなるため、変更しません。"}
+exclude-unmatched: {en: "--exclude {pattern} has no effect: no virtual machine has that name.", ja: "--exclude {pattern} に該当する仮想マシンはありません。"}
 reason.host: {en: virtualisation hosts, ja: 仮想化ホスト}
 reason.physical: {en: physical servers, ja: 物理サーバー}
 reason.replica: {en: replicas of Hyper-V Replica, ja: Hyper-V レプリカによる複製}

@@ -83,6 +83,7 @@ inventory-numbered: {en: "There is no column with names, so the virtual machines
 inventory-names-guessed: {en: "{found} is taken as the name, because it differs in every line.", ja: "行ごとに値が異なる列 {found} を、仮想マシン名として扱います。"}
 inventory-json: {en: "The JSON is not valid from here on. Export it again with ConvertTo-Json or Export-Csv.", ja: "この位置以降の JSON を解釈できません。ConvertTo-Json または Export-Csv で、もう一度出力してください。"}
 inventory-too-many-lines: {en: "Expected at most {expected} lines in a table, found more. Export the virtual machines cluster by cluster.", ja: "表の行数が上限の {expected} 行を超えています。クラスターごとにエクスポートしてください。"}
+inventory-too-many-columns: {en: "Expected at most {expected} columns, found {found}. Export only the columns that are needed.", ja: "列が {found} 個あり、上限の {expected} 個を超えています。必要な列だけをエクスポートしてください。"}
 inventory-too-many-cells: {en: "Expected at most {expected} values, found more. Export only the columns that are needed.", ja: "値の数が上限の {expected} 個を超えています。必要な列だけをエクスポートしてください。"}
 inventory-perhaps-hosts: {en: "This table may list hosts. As there is no other list, its lines are imported as virtual machines.", ja: "この表はホストの一覧の可能性があります。ほかに一覧がないため、仮想マシンとして取り込みます。"}
 inventory-columns: {en: "The columns cannot be recognised by their headings ({expected}). Assign them, as in --column name=1 --column processors=2 --column memory=3:GB.", ja: "見出しから列の内容を判断できません ({expected})。--column name=1 --column processors=2 --column memory=3:GB のように列を指定してください。"}

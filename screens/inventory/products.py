@@ -13,12 +13,22 @@ from facts.visible_text import visible
 from knowledge.text.sentences import comma_list
 from screens.common.summary_text import name_list
 from screens.inventory import findings, intake
-from screens.inventory.review import Group, Review, groups, ticked, with_product, without_product
+from screens.inventory.review import (
+    Group,
+    Review,
+    groups,
+    search,
+    ticked,
+    with_product,
+    without,
+    without_product,
+)
 from screens.streamlit_support.controlled import switch
 from screens.streamlit_support.escape_markdown import escaped, small
 from screens.streamlit_support.language import current, ui_text
 
 _CHOSEN, _PRODUCT = "inventory-chosen", "inventory-product"
+_QUERY = "inventory-search"
 _MAX_PILLS = 60
 """With more names than this, a searchable list replaces the pills."""
 
@@ -39,13 +49,25 @@ def show(review: Review) -> None:
             st.error(ui_text("inventory.too-large"))
         findings.show_doubts(review)
         findings.offer_tiers(review)
+        label = ui_text("screens.products.search")
+        st.text_input(
+            label,
+            key=_QUERY,
+            placeholder=label,
+            label_visibility="collapsed",
+            icon=":material/search:",
+            width=380,
+        )
         known = [*groups(review)]
+        if _query():
+            found = {place for places in _choices(review).values() for place in places}
+            known = [group for group in known if not found.isdisjoint(group.places)]
         if known:
             st.markdown(ui_text("screens.products.explained"))
             with st.container(key="inventory-known", gap=None):
                 for group in known:
                     _show_group(review, group)
-        _show_unassigned(review)
+        _show_choices(review)
 
 
 def _show_group(review: Review, group: Group) -> None:
@@ -61,16 +83,26 @@ def _show_group(review: Review, group: Group) -> None:
         st.markdown("\n".join(f"- {small(escaped(hint_line(hint, current())))}" for hint in hints))
 
 
-def _show_unassigned(review: Review) -> None:
-    """Let the user select machines without a product and assign one."""
-    unknown = without_product(review)
+def _query() -> str:
+    return str(st.session_state.get(_QUERY, "")).strip()
+
+
+def _choices(review: Review) -> dict[str, tuple[int, ...]]:
+    """The machines that can be selected: those searched for, else those without a product."""
+    return search(review, _query()) if _query() else without_product(review)
+
+
+def _show_choices(review: Review) -> None:
+    """Let the user select machines, and assign a product to them or leave them out."""
+    unknown, key = _choices(review), "found" if _query() else "unknown"
+    if unknown or _query():
+        count = sum(map(len, unknown.values()))
+        st.markdown(
+            f"## {ui_text(f'screens.products.{key}', count=count)}\n\n"
+            f"{ui_text(f'screens.products.{key}-explained')}"
+        )
     if not unknown:
         return
-    count = sum(map(len, unknown.values()))
-    st.markdown(
-        f"## {ui_text('screens.products.unknown', count=count)}\n\n"
-        f"{ui_text('screens.products.unknown-explained')}"
-    )
     chosen = [name for name in st.session_state.get(_CHOSEN) or () if name in unknown]
     st.session_state[_CHOSEN] = chosen
 
@@ -117,6 +149,12 @@ def _show_unassigned(review: Review) -> None:
                 on_change=partial(intake.edit_review, _assign_product),
                 width=380,
             )
+            st.button(
+                ui_text("screens.products.leave-out"),
+                key="inventory-leave-out",
+                on_click=intake.edit_review,
+                args=(lambda review: without(review, _take_selection(review)),),
+            )
 
 
 def _on_tick(product: str, right: bool) -> None:
@@ -129,10 +167,12 @@ def _select(names: list[str]) -> None:
 
 def _assign_product(review: Review) -> Review:
     """Assign the selected product to the selected machines."""
-    if not (product := st.session_state[_PRODUCT]):
-        return review
-    machines, names = without_product(review), st.session_state.get(_CHOSEN) or ()
+    product = st.session_state[_PRODUCT]
+    return with_product(review, _take_selection(review), product) if product else review
+
+
+def _take_selection(review: Review) -> list[int]:
+    """The positions of the selected machines; the selection is cleared."""
+    machines, names = _choices(review), st.session_state.get(_CHOSEN) or ()
     st.session_state[_CHOSEN] = []
-    return with_product(
-        review, [index for name in names for index in machines.get(name, ())], product
-    )
+    return [index for name in names for index in machines.get(name, ())]

@@ -10,9 +10,11 @@ from documents.writing.grouping import grouped
 from facts.design import Design
 from facts.inventory.customer_tiers import with_tiers
 from facts.inventory.records import Inventory
-from facts.inventory.selection import take_back
+from facts.inventory.selection import excluding, left_out, take_back
 from facts.inventory.to_design import to_design
 from facts.inventory.workloads import OTHER, Evidence, Hint, confirmed, propose
+from facts.left_out import CHOSEN
+from facts.visible_text import folded
 from screens.session.tier_edits import with_default_tiers
 
 _DIGITS = re.compile(r"\d+")
@@ -77,7 +79,16 @@ def new_review(inventory: Inventory) -> Review:
 def reread(review: Review, inventory: Inventory) -> Review:
     """The review with its corrections applied to a new reading of the same files."""
     old = review.inventory.machines
-    inventory = take_back(inventory, (machine for machine in old if machine.taken_back))
+    # a machine is left out or taken back in one of the two; the later decision is in the new one
+    decided = {vm.origin for vm in inventory.excluded if vm.left_out == CHOSEN}
+    inventory = take_back(
+        inventory, (vm for vm in old if vm.taken_back and vm.origin not in decided)
+    )
+    returned = {vm.origin for vm in inventory.machines if vm.taken_back}
+    chosen = (vm for vm in review.inventory.excluded if vm.left_out == CHOSEN)
+    inventory = excluding(
+        inventory, {vm.origin: CHOSEN for vm in chosen if vm.origin not in returned}
+    )
     products = {old[position].origin: product for position, product in review.assigned.items()}
     assigned = {
         position: products[vm.origin]
@@ -119,6 +130,24 @@ def without_product(review: Review) -> dict[str, tuple[int, ...]]:
     }
 
 
+def search(review: Review, query: str) -> dict[str, tuple[int, ...]]:
+    """The machines whose name, purpose or system holds every word of the query, by their label."""
+    machines, words = review.inventory.machines, folded(query).split()
+    found = (
+        (f"{vm.name}: {vm.purpose}" if vm.purpose else vm.name, position)
+        for position, vm in enumerate(machines)
+        if vm.counts(review.with_off)
+        and all(word in folded(f"{vm.name} {vm.purpose} {vm.group}") for word in words)
+    )
+    return {label: tuple(places) for label, places in grouped(found).items()}
+
+
+def without(review: Review, places: Collection[int]) -> Review:
+    """The review with some machines left out."""
+    origins = {review.inventory.machines[position].origin: CHOSEN for position in places}
+    return reread(review, excluding(review.inventory, origins))
+
+
 def with_product(review: Review, places: Collection[int], product: str) -> Review:
     """The review with a product assigned to some machines."""
     return replace(review, assigned={**review.assigned, **dict.fromkeys(places, product)})
@@ -149,7 +178,8 @@ def reviewed_design(review: Review, language: str) -> Design:
     defaults = with_default_tiers(Design(), language).tiers
     tiers = [replace(defaults[level], name=name) for name, level in inventory.tiers]
     proposals = propose(inventory, with_off=review.with_off)
-    return to_design(proposals, language, hosts=inventory.hosts, tiers=tiers)
+    omitted = left_out(inventory, with_off=review.with_off)
+    return to_design(proposals, language, hosts=inventory.hosts, tiers=tiers, left_out=omitted)
 
 
 def _imported(review: Review, places: Collection[int]) -> tuple[int, ...]:

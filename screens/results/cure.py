@@ -9,6 +9,8 @@ import streamlit as st
 from streamlit.delta_generator import DeltaGenerator
 
 from facts.design import Design, Entity
+from facts.inventory.scope import leave_out
+from facts.left_out import UNSUPPORTED
 from facts.question_bank import by_id
 from knowledge.advice import Advice
 from knowledge.estate.assessment.as_found import IN_DOUBT
@@ -31,7 +33,6 @@ from screens.session.design_edits import (
     completed,
     named_place,
     places_of,
-    without_machines,
 )
 from screens.steps.fields import field, short_field
 from screens.streamlit_support.escape_markdown import escaped, small
@@ -96,7 +97,7 @@ def _offer_to_leave_out(index: Index, assessment: Assessment) -> bool:
     machines: dict[str, set[str]] = {}
     for row in rows:  # a workload has a row for each reason, and for each cluster that may run it
         machines.setdefault(row.workload, set()).update(row.machines)
-    remaining = without_machines(index.design, machines)
+    remaining = leave_out(index.design, machines, UNSUPPORTED)
     if not rows or remaining is None or not remaining.workloads:
         return False
     names = name_list(

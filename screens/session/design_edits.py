@@ -193,7 +193,8 @@ def _replace_site_references(design: Design, old: str, new: str | None) -> Desig
         }
         kept = {path: value for path, value in answers.items() if value is not None}
         workloads.append(replace(workload, answers=kept))
-    return replace(design, links=tuple(links), workloads=tuple(workloads))
+    left_out = (replace(vm, site=new or "") if vm.site == old else vm for vm in design.left_out)
+    return replace(design, links=tuple(links), workloads=tuple(workloads), left_out=tuple(left_out))
 
 
 def naming_problem(design: Design, place: Place, name: str) -> Problem | None:
@@ -222,23 +223,6 @@ def without(design: Design, place: Place) -> Design:
         return rename_workloads(design, {name: None})
     sites = tuple(site for site in design.sites if site.name != name)
     return _replace_site_references(replace(design, sites=sites), name, None)
-
-
-def without_machines(design: Design, names: Mapping[str, Collection[str]]) -> Design | None:
-    """The design without some machines, by workload; None if a name is unknown or ambiguous.
-
-    A workload is removed with its last machine, or as a whole if it lists none.
-    """
-    workloads, emptied = [], []
-    for workload in design.workloads:
-        leaving = set(names.get(workload.name, ()))
-        staying = tuple(vm for vm in workload.machines if vm.name not in leaving)
-        if workload.name in names and not staying:
-            emptied.append(workload.name)
-        if staying and len(workload.machines) - len(staying) != len(leaving):
-            return None
-        workloads.append(replace(workload, machines=staying))
-    return rename_workloads(replace(design, workloads=tuple(workloads)), dict.fromkeys(emptied))
 
 
 def workloads_at(design: Design, site: str) -> tuple[str, ...]:

@@ -9,8 +9,9 @@ import streamlit as st
 from facts.design import Entity
 from facts.design_builder import MAX_WORKLOADS
 from facts.question_bank import UNKNOWN, by_id
+from facts.visible_text import folded
 from knowledge.tables.typical_sizes import COMMON, TYPICAL, has_typical_size
-from screens.inventory import upload
+from screens.inventory import scope, upload
 from screens.questionnaire.widgets import key_of, name_widget, option_labels, remove_button, seed
 from screens.session import role_edits, selection, state
 from screens.session.design_edits import Place, is_placeholder
@@ -33,6 +34,7 @@ _WIDTHS = {
     "disk_gb": 2.5,
 }
 _PAGE, _PAGE_SIZE = "machines-page", 8
+_QUERY = "machines-search"
 
 
 def show() -> None:
@@ -41,11 +43,12 @@ def show() -> None:
     _show_role_buttons(full=len(workloads) >= MAX_WORKLOADS)
     with st.container(key="machine-table", gap="xsmall"):
         if workloads:
-            _show_table(workloads)
+            _show_table(_searched(workloads))
         else:
             st.container(border=True, key="no-machines").markdown(
                 ui_text("screens.step.machines.none")
             )
+    scope.show()
     left, right = st.columns(2)
     with left, details(ui_text("screens.open-file"), "machines-upload") as expander:
         if expander.open:
@@ -85,8 +88,31 @@ def _workloads() -> list[Entity]:
     return [workload for workload in state.design().workloads if not is_placeholder(workload)]
 
 
+def _searched(workloads: list[Entity]) -> list[Entity]:
+    """The workloads that a search box finds; it is shown if they fill several pages."""
+    if len(workloads) <= _PAGE_SIZE:
+        return workloads
+    label = ui_text("screens.products.search")
+    query = st.text_input(
+        label,
+        key=_QUERY,
+        placeholder=label,
+        label_visibility="collapsed",
+        icon=":material/search:",
+        width=380,
+    )
+    words = folded(query).split()
+
+    def matches(workload: Entity) -> bool:
+        texts = (f"{vm.name} {vm.purpose} {vm.group}" for vm in workload.machines)
+        text = folded(" ".join((workload.name, *texts)))
+        return all(word in text for word in words)
+
+    return [*filter(matches, workloads)] if words else workloads
+
+
 def _show_table(workloads: list[Entity]) -> None:
-    pages = [str(number + 1) for number in range(-(-len(workloads) // _PAGE_SIZE))]
+    pages = [str(number + 1) for number in range(max(1, -(-len(workloads) // _PAGE_SIZE)))]
     keep_choice(_PAGE, pages)
     start = (int(st.session_state[_PAGE]) - 1) * _PAGE_SIZE
     head = st.container(key="machine-head").columns([*_WIDTHS.values(), 3], gap="xsmall")
@@ -192,6 +218,7 @@ def _imported_figure(workload: Entity, question: str) -> str:
 
 
 def _add(product: str) -> None:
+    st.session_state[_QUERY] = ""
     st.session_state[_PAGE] = str(len(_workloads()) // _PAGE_SIZE + 1)
     state.commit(role_edits.with_role(state.design(), product, current()))
 

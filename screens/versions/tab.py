@@ -13,6 +13,7 @@ from documents.writing.markdown import bullets, table
 from facts.design_file import parse, within_limits
 from facts.releases import HOST_RELEASES
 from facts.scalars import MAX_NAME_LENGTH
+from facts.signatures import MAX_SIGNATURES
 from knowledge.advice import Advice
 from knowledge.search.comparison import signing
 from knowledge.search.comparison.advices import compared, of_variant
@@ -186,7 +187,9 @@ def _show_sign_form() -> None:
 def _on_sign() -> None:
     """Put the signature into the design; this can be undone."""
     name = str(st.session_state.get(_NAME, "")).strip()
-    if name:
+    if len(state.design().signed) >= MAX_SIGNATURES:
+        st.toast(ui_text("cli.not-signed-count", most=MAX_SIGNATURES))
+    elif name:
         signer = str(st.session_state.get(_SIGNER, "")).strip()
         latest = signed(state.advice(), name, datetime.date.today().isoformat(), signer).signed
         design = replace(state.design(), signed=latest)

@@ -101,7 +101,7 @@ def test_limits_are_told_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
         ("a.zip", archive({"a.csv": (GOOD + "B,2,8\n" * 99).encode()}), "lines"),
         ("a.xlsx", workbook({"list": [["A", 2, 8]] * 99}), "lines"),
         ("a.json", b"[" + b'{"Name": "A"},' * 99 + b"{}]", "lines"),
-        ("a.csv", (GOOD + "a," * 20_000).encode(), "cells"),
+        ("a.csv", (GOOD + "a," * 20_000).encode(), "columns"),
     ],
     ids=["archive", "workbook", "json", "wide"],
 )

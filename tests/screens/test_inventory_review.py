@@ -112,3 +112,24 @@ def test_the_page_proposes_products_where_some_are_known(listed: str, known: boo
 def test_the_server_lets_in_what_can_be_read() -> None:
     config = tomllib.loads((ROOT / ".streamlit" / "config.toml").read_text(encoding="utf-8"))
     assert config["server"]["maxUploadSize"] == upload.MAX_MB == MAX_INPUT_BYTES // 10**6
+
+
+def test_a_search_finds_machines_by_purpose_to_correct_or_leave_out() -> None:
+    listed = (
+        "Name,Purpose,vCPU,Memory (GB)\nSQL01,Payroll DB,4,8\nX1,payroll batch,2,4\nX2,Fax,2,4\n"
+    )
+    at = opened("en")
+    at.session_state["inventory"] = Intake([("", listed.encode())], new_review(read_text(listed)))
+    at.run().text_input(key="inventory-search").set_value("PAYROLL").run()
+    assert "Search results (2)" in markdown(at)
+    at.button(key="inventory-all").click().run().button(key="inventory-leave-out").click().run()
+    design = reviewed_design(at.session_state["inventory"].review, "en")
+    assert [entry.machine.name for entry in design.left_out] == ["SQL01", "X1"]
+
+    at = opened("en", design, "machines", answers=False)
+    at.session_state["machines-left-out"] = True
+    at.run().selectbox(key="scope-bring-back").set_value(("chosen", "SQL01"))
+    at.session_state["machines-left-out"] = True
+    design = at.run().session_state["design"]
+    assert [entry.machine.name for entry in design.left_out] == ["X1"]
+    assert design.workload("Payroll").answers["product"] == "sql-server"

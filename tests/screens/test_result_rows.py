@@ -7,9 +7,10 @@ import pytest
 
 from facts.design import Link
 from facts.design_file import parse
+from facts.inventory.scope import leave_out
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.results.overview.answer_rows import ROWS
-from screens.session.design_edits import Place, renamed, without_machines
+from screens.session.design_edits import Place, renamed
 from tests.support.screen_driver import answer, design_of, key, markdown, opened, plain
 
 CAMPUS = parse("""\
@@ -129,11 +130,12 @@ def test_unsupported_guests_are_left_out_by_one_click_and_taken_back():
     assert [[vm.name for vm in workload.machines] for workload in design_of(at).workloads] == [
         ["NEW"]
     ]
+    assert {entry.reason for entry in design_of(at).left_out} == {"unsupported"}
     assert design_of(at.button(key="cure-undo").click().run()) == OLD_GUESTS
 
 
 def test_no_machine_is_left_out_by_a_name_that_is_not_its_own():
-    assert without_machines(OLD_GUESTS, {"Apps": ["OLD", "OLD (2)"]}) is None
+    assert leave_out(OLD_GUESTS, {"Apps": ["OLD", "OLD (2)"]}) is None
 
 
 def test_follow_up_questions_are_those_that_change_the_order():

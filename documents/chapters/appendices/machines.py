@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from documents.chapters import scope
 from documents.writing.context import Context
 from documents.writing.markdown import bullets, escape, heading, sparse_table, table
 from knowledge.estate.assessment.model import Measure, Status
@@ -35,6 +36,7 @@ def machines(context: Context) -> Iterator[str]:
     if unsupported:
         yield heading(2, context.text("rationale.unsupported"))
         yield table(context.columns("workload", "verdict", "why", "machines"), unsupported)
+    yield from scope.appendix(context)
     if context.lists:
         yield heading(2, context.text("rationale.lists"))
         yield from full_lists(context)

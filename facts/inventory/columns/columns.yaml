@@ -8,6 +8,7 @@ machines:
   power: [powerstate, state, "(vm)?power(stat[es]|status)?", "電源(状態)?", "(稼働|稼動|運用|起動|利用)?(状態|状況)", "(vm|virtualmachine)stat(e|us)", status, ステータス, "isrunning|poweredon|稼働"]
   template: ["(is)?template", テンプレート]
   placeholder: [srmplaceholder]
+  controller_vm: ["(is)?(controllervm|cvm)"]
   replica: [replicationmode]
   clustered: ["(is)?clustered"]
   quantity: ["qty|quantity|台数|数量"]
@@ -21,7 +22,9 @@ machines:
   group: ["(business)?(system|application|app|service)(name|group)", "(業務|所属|対象)?システム(名称?)?|業務名?|サービス名|アプリケーション名", "businesssystem|system|app|vapp(name)?"]
   importance: ["(business)?(criticality|importance|priority)|(service|sla|dr|recovery)?tier|servicelevel|sla", "(システム|業務)?(重要度|優先度|重要性)(ランク|区分|レベル)?|ランク"]
   environment: ["env(ironment)?(type|name)?|stage|landscape", "(利用|稼働|運用)?環境(区分|種別|名)?"]
-  role: [application, "(server)?role", product, purpose, function, service, "(主な|サーバー)?(用途|役割|機能)+", 製品, アプリケーション]
+  role: [application, "(server)?role", product, "(server|vm|business)?(purpose|function)", service, "(主な|サーバー)?(用途|役割|機能|(利用|使用)目的)+(概要|名)?", 製品, アプリケーション]
+  # where a list has two such columns
+  role_else: [purpose, "(主な|サーバー)?(用途|役割|機能)+", function, "(server)?role"]
   software: ["(installed)?software|middleware|database|dbms|db|(導入|主要)?(ソフトウェア|ソフト|ミドルウェア)|データベース"]
   notes: [annotation, "notes?", description, "comments?|remarks?", "備考|説明|メモ|注釈|概要"]
   sql_release: ["sql(server)?(version|release|バージョン)"]

@@ -71,6 +71,7 @@ _SUPPLEMENTS = {
     "memory": ("assigned_memory",),
     "disk": ("provisioned",),
     "system": ("system_else",),
+    "role": ("role_else",),
 }
 """Fields that no longer count once the user has chosen another column for the main one."""
 

@@ -6,6 +6,7 @@ help.update: {en: "apply the inventories to this design, keeping answers, overri
 help.column: {en: "assign a column by heading, number or letter, as in memory=C:MB; repeatable. Fields: name, processors, memory, disk, used, system, power, role, site, cluster, group, importance, environment. disk+=COLUMN adds a disk, ignore=COLUMN says that it holds no size", ja: "列を見出し、番号、または列記号で指定 (例: memory=C:MB、複数指定可)。項目: name、processors、memory、disk、used、system、power、role、site、cluster、group、importance、environment。disk+=列 でディスクに加算し、ignore=列 で無視"}
 help.encoding: {en: "encoding of text files, such as shift_jis or windows-1252", ja: "テキスト ファイルの文字コード (例: shift_jis、windows-1252)"}
 help.include: {en: "take back machines that are left out, by name (* and ? allowed) or by reason, such as template; repeatable", ja: "除外された仮想マシンを、名前 (* と ? を使用可) または template などの理由で指定して取り込む (複数指定可)"}
+help.exclude: {en: "leave out machines by name (* and ? allowed); repeatable. With --update, this and --include need no inventory", ja: "仮想マシンを名前 (* と ? を使用可) で指定して除外 (複数指定可)。--update と併用する場合、このオプションと --include ではインベントリを省略可"}
 help.list: {en: "name every machine that is left out, questioned or has an obstacle to migration", ja: "除外、要確認、移行の阻害要因に該当する仮想マシンをすべて表示"}
 help.tiers: {en: "make tiers of the list's own column: importance or environment", ja: "一覧の列から区分を作成 (importance: 重要度、environment: 環境)"}
 no-lists: {en: "{folder}: expected CSV, XLSX or JSON files in this folder, found none.", ja: "{folder}: このフォルダーには、CSV、XLSX、JSON のファイルがありません。"}

@@ -36,6 +36,8 @@ hearing.column.system: {en: Operating system as listed, ja: インベントリ�
 hearing.column.obstacles: {en: Obstacles to migration, ja: 移行の阻害要因}
 hearing.column.host: {en: Present host, ja: 現在のホスト}
 hearing.column.clustered: {en: "Clustered role (no, or empty)", ja: クラスターの役割 (未登録は no)}
+hearing.column.purpose: {en: Purpose, ja: 用途}
+hearing.column.group: {en: "Business system as listed", ja: インベントリ上のシステム名}
 hearing.column.doubts: {en: To confirm, ja: 要確認の項目}
 hearing.about.1:
   en: Fill in the yellow cells. Many of them offer a list to choose from.

@@ -14,6 +14,13 @@ products.are: {en: "Product of the selected virtual machines ({count})", ja: "�
 products.choose: {en: Choose a product, ja: 製品を選択}
 products.all: {en: Select all, ja: すべて選択}
 products.none: {en: Clear selection, ja: 選択を解除}
+products.search: {en: "Search by name or purpose", ja: 名前や用途で検索}
+products.found: {en: "Search results ({count})", ja: "検索結果 ({count} 台)"}
+products.found-explained: {en: "Select virtual machines to give them another product, or to leave them out.", ja: "仮想マシンを選択すると、製品の変更や設計からの除外ができます。"}
+products.leave-out: {en: Leave out, ja: 設計の対象から外す}
+scope.title: {en: "Left out of the design ({count})", ja: "設計の対象外 ({count} 台)"}
+scope.leave-out: {en: "Leave a virtual machine out", ja: "仮想マシンを対象から外す"}
+scope.all-of: {en: "All: {reason} ({count})", ja: "すべて: {reason} ({count} 台)"}
 products.machines: {en: Virtual machines without a product, ja: 製品が不明な仮想マシン}
 
 columns.title: {en: Assign the columns, ja: 列の割り当て}
@@ -46,6 +53,8 @@ machines.system: {en: "Guest OS", ja: "ゲスト OS"}
 machines.obstacles: {en: "Obstacles to migration", ja: "移行の阻害要因"}
 machines.host: {en: "Host", ja: "ホスト"}
 machines.clustered: {en: "Clustered role", ja: "クラスターの役割"}
+machines.purpose: {en: "Purpose", ja: "用途"}
+machines.group: {en: "System", ja: "システム名"}
 machines.doubts: {en: "To confirm", ja: "要確認"}
 columns.cluster: {en: "Source cluster", ja: "移行元クラスター"}
 columns.group: {en: "System or application", ja: "システム名"}

@@ -1,0 +1,125 @@
+"""Leaves machines out of a design, and brings them back."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from facts import tiers
+from facts.dependencies import QUESTION, join_names, resolve_dependencies
+from facts.design import Design, Entity, same_name
+from facts.design_builder import MAX_SITES
+from facts.inventory.records import ListedMachine
+from facts.inventory.to_design import machine_answers
+from facts.inventory.updating import entry_of, with_machines
+from facts.inventory.workload_names import workload_names
+from facts.inventory.workloads import OTHER, ProposedWorkload
+from facts.left_out import CHOSEN, LeftOut
+from facts.machines import Machine
+from facts.question_bank import NO_LIMIT, UNKNOWN, by_id
+from facts.scalars import MAX_NAME_LENGTH
+
+
+def leave_out(
+    design: Design, names: Mapping[str, Collection[str]], reason: str = CHOSEN
+) -> Design | None:
+    """The design with machines, by workload, left out; None if a name is unknown or ambiguous.
+
+    A workload goes with its last machine, or as a whole if it lists none.
+    """
+    workloads, entries = [], list(design.left_out)
+    for workload in design.workloads:
+        if workload.name not in names:
+            workloads.append(workload)
+            continue
+        chosen = set(names[workload.name])
+        staying = tuple(vm for vm in workload.machines if vm.name not in chosen)
+        leaving = [vm for vm in workload.machines if vm.name in chosen]
+        if staying and len(leaving) != len(chosen):
+            return None
+        entries += [entry_of(workload, vm, reason) for vm in leaving]
+        if staying:
+            workloads.append(with_machines(workload, staying))
+        elif not leaving:
+            entries += [entry_of(workload, vm, reason) for vm in _unlisted(workload)]
+    remaining = _without_lost_providers(workloads, design.workloads)
+    return replace(design, workloads=tuple(remaining), left_out=tuple(entries))
+
+
+def _unlisted(workload: Entity) -> Iterator[Machine]:
+    """The machines of a workload that only states their number and size."""
+    count, *sizes = (
+        value if isinstance(value := workload.answers.get(key), int) and value != NO_LIMIT else None
+        for key in ("instances", "processors", "memory", "disk_gb")
+    )
+    system = str(workload.answers.get("guest_system", UNKNOWN))
+    for number in range(1, (count or 1) + 1):
+        name = f"{workload.name[: MAX_NAME_LENGTH - 5]}-{number}" if count else workload.name
+        machine = Machine(name, sizes[0], sizes[1], sizes[2])
+        yield machine if system == UNKNOWN else replace(machine, guest_system=system)
+
+
+def _without_lost_providers(
+    staying: Sequence[Entity], before: Sequence[Entity]
+) -> Iterator[Entity]:
+    providers, names = resolve_dependencies(before)[0], {workload.name for workload in staying}
+    for workload in staying:
+        own = providers.get(workload.name, ())
+        if names.issuperset(own):
+            yield workload
+        else:
+            answers = {**workload.answers, QUESTION: join_names(filter(names.__contains__, own))}
+            if not answers[QUESTION]:
+                del answers[QUESTION]
+            yield replace(workload, answers=answers)
+
+
+def bring_back(design: Design, chosen: Iterable[LeftOut], language: str) -> Design:
+    """The design with these machines in their workloads again, or in new ones."""
+    returning = set(chosen)
+    design = tiers.condense(design)
+    workloads = {same_name(workload.name): workload for workload in design.workloads}
+    groups: dict[object, list[LeftOut]] = {}
+    for entry in filter(returning.__contains__, design.left_out):
+        kind = (entry.site, entry.product, entry.machine.guest_system, entry.machine.power)
+        groups.setdefault(same_name(entry.workload) or kind, []).append(entry)
+    for entries in groups.values():
+        key, machines = same_name(entries[0].workload), tuple(entry.machine for entry in entries)
+        if key in workloads:
+            workloads[key] = with_machines(workloads[key], (*workloads[key].machines, *machines))
+        else:
+            design, site = _with_site(design, entries[0].site)
+            name = entries[0].workload or _name(entries, workloads, language)
+            workloads[same_name(name)] = _workload(name, site, entries, design)
+    left_out = tuple(entry for entry in design.left_out if entry not in returning)
+    return tiers.expand(replace(design, workloads=tuple(workloads.values()), left_out=left_out))
+
+
+def _with_site(design: Design, name: str) -> tuple[Design, str]:
+    """The design with a site for machines that were found at this one, and its name."""
+    known = {same_name(site.name): site.name for site in design.sites}
+    if same_name(name) in known:
+        return design, known[same_name(name)]
+    if known and (same_name(name) in ("", "none", UNKNOWN) or len(known) >= MAX_SITES):
+        return design, design.sites[0].name
+    site = Entity(name or "Main", {"host_release": UNKNOWN})
+    return replace(design, sites=(*design.sites, site)), site.name
+
+
+def _name(entries: Sequence[LeftOut], taken: Iterable[str], language: str) -> str:
+    listed = tuple(
+        ListedMachine(vm.name, on=not vm.power, guest_system=vm.guest_system, group=vm.group)
+        for vm in (entry.machine for entry in entries)
+    )
+    proposal = ProposedWorkload(entries[0].product, "", "", listed)
+    return workload_names([proposal], {"": ""}, taken, language)[0]
+
+
+def _workload(name: str, site: str, entries: Sequence[LeftOut], design: Design) -> Entity:
+    machines, product = tuple(entry.machine for entry in entries), entries[0].product or OTHER
+    answers = machine_answers(product, machines) | {"site": site, "product": product}
+    if tier := design.tier(entries[0].tier) or tiers.largest(design):
+        answers[tiers.QUESTION] = tier.name
+    return Entity(
+        name, {key: answers[key] for key in by_id("workload") if key in answers}, machines
+    )

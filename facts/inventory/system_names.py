@@ -1,0 +1,62 @@
+"""Derives the name of the customer's system from the purpose of a machine."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections import defaultdict
+from collections.abc import Iterable
+
+from facts.scalars import MAX_NAME_LENGTH
+from facts.visible_text import folded
+
+_SIGNS = " -_:/,.・、"
+_REMARK = re.compile(r"\([^()]*\)|\[[^\]]*\]|※.*| / .*")
+_INSTANCE = re.compile(
+    r"(?:#\d+|\bno\.? ?\d+|(?:(?<![a-z0-9.])|(?<=db)|(?<=ap)|(?<=web))\d{1,2}(?:号機|台目|系)?"
+    r"|\b(?:node|primary|secondary|active|passive|standby|[ab])|(?:現用|待機|稼働)[系機]|[正副主]系"
+    r"|(?<= )[正副]|プライマリー?|セカンダリー?|ノード)$",
+    re.IGNORECASE | re.ASCII,
+)
+"""What tells the machines of one role apart."""
+_ROLE = re.compile(
+    r"(?:(?<![a-z])(?:db|ap|app|application|web|database|batch|front[ -]?end|back[ -]?end|api"
+    r"|(?:ms ?|my|postgre)?sql(?: server)?(?: 20\d\d)?|oracle(?: \d+[cg])?|iis)"
+    r"|データベース|アプリケーション|アプリ|バッチ|ウェブ|フロント(?:エンド)?|バックエンド)"
+    r" ?(?:servers?|tier|サーバー?)?$",
+    re.IGNORECASE,
+)
+"""The part that a machine plays in any system."""
+_NO_SYSTEM = re.compile(r"(servers?|vm|other|misc|サーバー?|その他|仮想マシン|業務|汎用)?")
+_WHOLE_NAME = re.compile(r".*(システム|[ _:/・-])用?")
+"""What stands before a role is a name by itself, unlike 公開 in 公開Webサーバ."""
+
+
+def system_names(purposes: Iterable[str]) -> dict[str, str]:
+    """The system for each purpose of a list; empty where it names only a role, such as "DB"."""
+    titles = {purpose: _title(purpose) for purpose in dict.fromkeys(purposes)}
+    stems = {title: _without(_ROLE, title) for title in titles.values()}
+    sharing: defaultdict[str, set[str]] = defaultdict(set)
+    for title, stem in stems.items():
+        sharing[folded(stem)].add(folded(title))
+    names, spellings = {}, dict[str, str]()
+    for purpose, title in titles.items():
+        stem = stems[title]
+        stands_alone = (
+            not stem or _WHOLE_NAME.fullmatch(title[: len(stem) + 1]) or "システム" in stem
+        )
+        name = stem if stands_alone or len(sharing[folded(stem)]) > 1 else title
+        name = "" if _NO_SYSTEM.fullmatch(folded(name)) else name[:MAX_NAME_LENGTH].strip()
+        names[purpose] = spellings.setdefault(folded(name), name)
+    return names
+
+
+def _title(purpose: str) -> str:
+    text = _REMARK.sub(" ", unicodedata.normalize("NFKC", purpose))
+    return _without(_INSTANCE, " ".join(text.split()))
+
+
+def _without(ending: re.Pattern[str], text: str) -> str:
+    while (shorter := re.sub("(?<=システム)用$", "", ending.sub("", text).rstrip(_SIGNS))) != text:
+        text = shorter
+    return text
