@@ -518,3 +518,23 @@
   url: https://learn.microsoft.com/troubleshoot/windows-server/virtualization/network-connectivity-lost-on-hyper-v-vms
   edition: "2023-12-26"
   read_on: 2026-12-26
+
+- id: two-node-file-server-guide
+  title: Deploying a two-node clustered file server
+  url: https://learn.microsoft.com/windows-server/failover-clustering/deploy-two-node-clustered-file-server
+  edition: "2021-10-20"
+  read_on: 2026-12-26
+
+- id: hardening-against-duplicate-sids
+  title: "Hardening administrative actions: What IT pros need to know"
+  url: https://techcommunity.microsoft.com/blog/windows-itpro-blog/hardening-administrative-actions-what-it-pros-need-to-know/4503956
+  edition: "2026"
+  read_on: 2026-12-26
+  note: Windows IT Pro blog; the opening was read. The releases and the end of the workaround are from a copy of Microsoft's notice MC1275343.
+
+- id: secure-boot-playbook
+  title: Windows Server Secure Boot playbook for certificates expiring in 2026
+  url: https://techcommunity.microsoft.com/blog/windowsservernewsandbestpractices/windows-server-secure-boot-playbook-for-certificates-expiring-in-2026/4495789
+  edition: "2026-02-23"
+  read_on: 2026-12-26
+  note: Blog of the Windows Server team; the opening was read.

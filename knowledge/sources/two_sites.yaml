@@ -83,3 +83,17 @@
   edition: "2025"
   read_on: 2026-12-26
   note: The page bears no date; the year is that of the release.
+
+- id: storage-replica-enhanced-log
+  title: Storage Replica Enhanced Log
+  url: https://learn.microsoft.com/windows-server/storage/storage-replica/storage-replica-enhanced-log
+  edition: "2023-06-23"
+  read_on: 2026-12-26
+  note: This edition is about Azure Stack HCI 23H2 and the preview of Windows Server 2025.
+
+- id: rack-local-reads-blog
+  title: Rack-Local Reads in Storage Spaces Direct Campus Cluster / Rack Aware Cluster
+  url: https://techcommunity.microsoft.com/blog/failoverclustering/rack-local-reads-in-storage-spaces-direct-campus-cluster--rack-aware-cluster/4505381
+  edition: "2026"
+  read_on: 2026-12-26
+  note: Blog of the Failover Clustering team; the opening was read.

@@ -188,6 +188,7 @@ def test_the_command_takes_a_filled_sheet(
         ({("adapter", "2"): "〃"}, "Ports!D4", "the value itself"),
         ({"chap-user": "未定"}, "Site and cluster!C", "the value itself"),
         ({"domain": "本社ドメイン"}, "Site and cluster!C", "a DNS name"),
+        ({"organizational-unit": "example.test/Hosts"}, "Site and cluster!C", "distinguished name"),
         ({"dns-servers": "10.0.0"}, "Site and cluster!C", "expected an IP address"),
         ({"witness": "lun1"}, "Volumes!H4", "already taken"),
         ({("address", "1", "iscsi-host", "4"): "10.1.41.99"}, "Addresses!G", "shares a subnet"),
@@ -226,6 +227,21 @@ def test_cells_are_read_as_engineers_write_them():
     assert (management["PrefixLength"], management["Vlan"]) == (24, 0)
     assert main["ReplicaServer"]["Storage"] == r"C:\ClusterStorage\Volume2"
     assert main["ReplicaServer"]["Thumbprint"] == "AB12CD"
+
+
+@pytest.mark.parametrize(
+    ("written", "unit"),
+    [
+        ("", None),
+        ("OU=Ｈ棟,ou=Hosts, DC=example,DC=test", "OU=Ｈ棟,ou=Hosts, DC=example,DC=test"),
+        ("OU=A¥, B,DC=test", "OU=A\\, B,DC=test"),
+    ],
+)
+def test_the_organizational_unit_is_optional_and_kept_as_written(written, unit):
+    advice = design_advice("iscsi")
+    result = read_filled(advice, {"organizational-unit": written})
+    (site,) = sites_of(build_plan(advice, "en", result))
+    assert (result.problems, site["OrganizationalUnit"]) == ((), unit)
 
 
 def test_proposals_give_way_to_entries():

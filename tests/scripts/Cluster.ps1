@@ -11,6 +11,7 @@ $commands += @{
         if ($p.List) { return $categories | ForEach-Object { @{ Category = $_ } } }
         if ($p.Include | Where-Object { $_ -and $_ -notin $categories }) { throw 'no such test' }
         $H.Validated = $p.Include
+        $H.TestedDisks = @($S.Disks.Values.Where({ $_.PartitionStyle -ne 'RAW' }).UniqueId | Sort-Object)
         @{ FullName = 'Bericht.htm' }
     }
     'Get-Cluster' = { $C }
@@ -26,6 +27,7 @@ $commands += @{
                 $C.Networks[$subnet] = @{ Name = "Netzwerk $subnet"; Id = $subnet; Address = $subnet; AddressMask = '255.255.255.0'; Role = 1; State = 'Up' }
             }
         }
+        $C.Unit = $H.Unit
         $C.Groups.Core = @{ Name = 'Clustergruppe'; GroupType = 'Cluster'; State = 'Online' }
         Add-Resource Address 'Cluster-IP-Adresse' 'IP Address' @{ Address = $p.StaticAddress } 'Clustergruppe'
         Add-Entry $S.Clusters $H.Site $C
@@ -42,7 +44,11 @@ $commands += @{
     'Add-ClusterResourceDependency' = { Add-Entry (Get-Named $C.Resources $p.Resource) DependencyExpression "([$($p.Provider)])" }
     'Get-ClusterGroup' = { $p.VMId ? $C.Groups[$p.VMId] : $C.Groups.Values }
     'Add-ClusterGroup' = { Add-Entry $C.Groups $p.Name ($p + @{ State = 'Offline' }) }
-    'Start-ClusterGroup' = { $C.Groups[$p.Name].State = 'Online' }
+    'Start-ClusterGroup' = {
+        # The cluster's own account creates the computer object of a role, whoever starts it.
+        if ($C.Unit -and -not $C.MayCreateComputers) { throw 'the computer object could not be created' }
+        $C.Groups[$p.Name].State = 'Online'
+    }
     'Add-ClusterVirtualMachineRole' = { Add-Entry $C.Groups $p.VMId @{ Name = $p.Name; Priority = 2000; Owners = @() } }
     'Get-ClusterOwnerNode' = { @{ OwnerNodes = @{ Name = (Get-Named $C.Groups $p.Group).Owners } } }
     'Set-ClusterOwnerNode' = { (Get-Named $C.Groups $p.Group).Owners = $p.Owners }

@@ -37,6 +37,19 @@ function Get-Addressee {
     $target
 }
 function Get-Receiver { $S.Clusters[$H.Site] ?? $H }
+function Assert-AllowedPrimary {
+    $anyServer = (Get-Receiver).Receiver.ReplicationAllowedFromAnyServer
+    if (-not $anyServer -and $p.AllowedPrimaryServer -notin (Get-Receiver).Primaries.Keys) { throw 'no such authorization entry' }
+}
+function Assert-Connection([string] $Server, [string] $Thumbprint) {
+    $name = $Server.Split('.')[0]
+    $target = $S.Hosts[$name] ?? ($S.Clusters.Values | Where-Object { $_.Groups[$name].State -eq 'Online' })
+    $own = $C ? ($C.Groups.Values | Where-Object { $_.GroupType -eq 'VMReplicaBroker' }).Name : $H.Name
+    if (-not $target.Receiver.ReplicationEnabled -or $name -in $H.Name, $own) { throw 'connection refused' }
+    if ($own -notin ($target.Primaries.Keys | ForEach-Object { $_.Split('.')[0] })) { throw "$own is not allowed to replicate" }
+    # A sender presents the certificate in its own name, with which it also receives.
+    if ($Thumbprint -and $Thumbprint -ne (Get-Receiver).Receiver.CertificateThumbprint) { throw "not the certificate of $own" }
+}
 
 $commands += @{
     'Start-Sleep' = { foreach ($name in @($linkDelays.Keys)) { $linkDelays[$name] -= $p.Seconds } }
@@ -58,6 +71,7 @@ $commands += @{
     'Add-Computer' = {
         if (-not (Test-Controller)) { throw 'the domain could not be contacted' }
         $H.Pending.Domain = $p.DomainName
+        $H.Pending.Unit = $p.OUPath
         $H.Pending.Name = $p.NewName ?? $H.Name
     }
     'Rename-Computer' = { $H.Pending.Name = $p.NewName }
@@ -158,17 +172,18 @@ $commands += @{
     'Set-VMReplicationServer' = { (Get-Receiver).Receiver = $p }
     'Get-VMReplicationAuthorizationEntry' = { (Get-Receiver).Primaries.Values }
     'New-VMReplicationAuthorizationEntry' = { Add-Entry (Get-Receiver).Primaries $p.AllowedPrimaryServer $p }
-    'Test-VMReplicationConnection' = {
-        $name = $p.ReplicaServerName.Split('.')[0]
-        $target = $S.Hosts[$name] ?? ($S.Clusters.Values | Where-Object { $_.Groups[$name].State -eq 'Online' })
-        if (-not $target.Receiver.ReplicationEnabled -or $name -eq $H.Name) { throw 'connection refused' }
-        $own = $C ? ($C.Groups.Values | Where-Object { $_.GroupType -eq 'VMReplicaBroker' }).Name : $H.Name
-        if ($own -notin ($target.Primaries.Keys | ForEach-Object { $_.Split('.')[0] })) { throw "$own is not allowed to replicate" }
-        'Erfolgreich'
+    'Test-VMReplicationConnection' = { Assert-Connection $p.ReplicaServerName $p.CertificateThumbprint; 'Erfolgreich' }
+    'Set-VMReplication' = {
+        if ($p.AsReplica) { return Assert-AllowedPrimary }
+        # What is not given stays as the old primary had it.
+        $copy = $S.Machines[$p.VMName].Copy
+        foreach ($key in 'ReplicaServerName', 'CertificateThumbprint') { $copy[$key] = $p[$key] ?? $copy[$key] }
+        Assert-Connection $copy.ReplicaServerName $copy.CertificateThumbprint
     }
     'Get-VMReplication' = { $p.VM.Copy ?? @() }
     'Measure-VMReplication' = { @{ AverageReplicationSize = 1mb } }
     'Enable-VMReplication' = {
+        if ($p.AsReplica) { Assert-AllowedPrimary; $S.Machines[$p.VMName].Restored = $true; return }
         $vm = $p.VM
         $p.Remove('VM')
         $vm.ReplicationMode = 'Primary'
@@ -182,6 +197,7 @@ $commands += @{
         $replica.NetworkAdapters = @(@{ SwitchName = $null })
     }
     'Start-VMInitialReplication' = {
+        if ($p.UseBackup -and -not $p.VM.Restored) { throw 'no restored machine is marked as its replica' }
         $copy = $p.VM.Copy
         foreach ($key in 'InitialReplicationStartTime', 'DestinationPath', 'UseBackup') { if ($p[$key]) { $copy[$key] = $p[$key] } }
         if (-not $p.InitialReplicationStartTime) { $copy.ReplicationState = $p.DestinationPath ? 'InitialReplicationInProgress' : 'Replicating' }

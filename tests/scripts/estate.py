@@ -74,6 +74,8 @@ class Estate:
             machines = state["Machines"]
         elif entry.tasks and entry.tasks[0].id == "connect-replica-adapters":
             machines = state["Replicas"]
+        elif entry.tasks and entry.tasks[0].id == "prepare-broker-account":
+            state["Clusters"][state["Hosts"][hosts[0]]["Site"]]["MayCreateComputers"] = True
         for vm in machines.values():
             if vm["ComputerName"] in hosts:
                 switch = values["Switches"][0]["Name"]

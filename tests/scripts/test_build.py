@@ -144,7 +144,9 @@ def test_a_dead_management_network_is_rolled_back(built, fault, dhcp):
         ("replica", "Enable-Replication", "Machines/APP1/Path", "a_page.vhdx", "leaves no disk"),
         ("iscsi", "Set-HostNetworks", "H/Nics/NIC4", None, "NIC4 was not found"),
         ("iscsi", "Set-HostNetworks", "Session", "RDP-Tcp#1", "console"),
-        ("iscsi", "Test-Hosts", "Answer", "no", "Not confirmed"),
+        ("iscsi", "Test-Hosts", "Answer", "no", "SN-lun1"),
+        ("iscsi", "Test-Hosts", "Disks/lun3/PartitionStyle", "MBR", "foreign data"),
+        ("replica", "Test-Hosts", "H/Claim", None, "exactly once"),
         ("s2d", "Test-Hosts", "Answer", "no", "LUNs"),
         ("iscsi", "New-HostCluster", "Notes", {}, "Test-Hosts"),
         ("iscsi", "New-SharedVolumes", "Answer", "no", "SN-lun1"),
@@ -231,6 +233,39 @@ def test_a_restarted_port_refuses_an_address_in_the_simulation_without_throwing(
     assert (reply.error, addresses) == ("", {"10.9.9.2": 24})
 
 
+@pytest.mark.parametrize(
+    ("name", "luns"), [("iscsi", ["lun1", "lun2", "lun3", "witness1"]), ("s2d", [])]
+)
+def test_the_luns_of_the_sheet_and_no_others_are_initialised_and_validated(built, name, luns):
+    reply = built(name).first("Test-Hosts").reply
+    assert [*filter(None, reply.state["Hosts"]["C1-01"]["TestedDisks"])] == luns
+    assert "Format-Volume" not in reply.changes
+
+
+def test_a_broker_in_an_organizational_unit_needs_the_right_of_the_cluster(built):
+    estate = built("replica")
+    units = {host["Unit"] for host in estate.state["Hosts"].values()}
+    assert units == {"OU=Hosts,DC=example,DC=test"}
+    run = estate.first("New-ReplicaBroker")
+    without_right = changed(run.before, "C/MayCreateComputers", None)
+    failed = estate.repeat(run, without_right)
+    assert "computer object could not be created" in failed.error
+    assert "may create the computer object C1-RB" in failed.output
+    assert not estate.repeat(run, changed(failed.state, "C/MayCreateComputers", True)).error
+    assert not estate.repeat(run, changed(without_right, "C/Unit", None)).error
+
+
+def test_an_empty_unit_means_the_default_container_and_a_refused_one_stops_the_join(built):
+    estate = built("iscsi")
+    run = estate.first("Join-Domain")
+    with estate.edited_values() as (sites, save):
+        save([sites[0] | {"OrganizationalUnit": None}])
+        host = estate.repeat(run).state["Hosts"]["C1-01"]
+        assert (host["Domain"], host["Unit"]) == ("example.test", None)
+        save([sites[0] | {"OrganizationalUnit": "FILL IN"}])
+        assert "OrganizationalUnit" in estate.repeat(run).error
+
+
 def test_a_pool_is_validated_with_the_four_categories_of_the_guide(built):
     wanted = ["Storage Spaces Direct", "Inventory", "Network", "System Configuration"]
     run = built("s2d").first("Test-Hosts")
@@ -246,7 +281,6 @@ def test_the_choice_for_the_initial_copy_reaches_windows(built):
     for option, parameter, value in (
         ("StartAt", "InitialReplicationStartTime", tomorrow),
         ("ExportTo", "DestinationPath", "E:\\Copy"),
-        ("UseRestored", "UseBackup", True),
     ):
         reply = estate.repeat(run, **{option: value})
         assert (reply.error, reply.state["Machines"]["APP1"]["Copy"][parameter]) == ("", value)

@@ -135,6 +135,7 @@ def usual(changes=None) -> Filler:
             text = {
                 "name-pattern": f"C{cluster}-##",
                 "domain": "example.test",
+                "organizational-unit": "OU=Hosts,DC=example,DC=test",
                 "dns-suffix": "example.test",
                 "dns-servers": "10.0.0.53, 10.0.0.54",
                 "adapter": f"NIC{key[-1]}",

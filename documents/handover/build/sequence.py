@@ -52,6 +52,7 @@ _TASK_SLOTS = {
     "pool": ("define-",),
     "machines": ("convert-from-vsphere",),
     "broker": (
+        "prepare-broker-account",
         "issue-replica-certificates",
         "let-replication-",
         "spare-replication-",

@@ -79,6 +79,7 @@ class ClusterValues(ClusterScope):
             "Name": visible(self.label),
             "Site": visible(self.site),
             "Domain": None if self.workgroup else self.filled("domain"),
+            "OrganizationalUnit": None if self.workgroup else self.optional("organizational-unit"),
             "Workgroup": {"DnsSuffix": suffix("dns-suffix")} if self.workgroup else None,
             "DnsServers": dns.split(",") if dns else None,
             "Hardware": self._hardware(),

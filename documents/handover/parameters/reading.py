@@ -31,7 +31,17 @@ from facts.visible_text import excerpt
 from knowledge.advice import Advice
 from knowledge.text.catalogue import LANGUAGES, phrase
 
-_WITH_DEFAULT = ("volume", "dns-", "room", "second-", "vlan", "chap-", "mpio-", "excluded-")
+_WITH_DEFAULT = (
+    "volume",
+    "dns-",
+    "room",
+    "second-",
+    "vlan",
+    "chap-",
+    "mpio-",
+    "excluded-",
+    "organizational-",
+)
 
 
 @dataclass(frozen=True)

@@ -157,7 +157,10 @@ class _Parameters:
         for kind, port in values.networks.segments():
             network = self.text(f"network.short.{kind}")
             yield item("subnet", kind, port, required=False, network=network, number=port)
-        yield item("dns-suffix", required=values.clustered) if values.workgroup else item("domain")
+        if values.workgroup:
+            yield item("dns-suffix", required=values.clustered)
+        else:
+            yield from (item("domain"), item("organizational-unit", required=False))
         yield item("dns-servers")
         for kind in values.networks.vendor_teams():
             yield item("team-interface", kind, network=self.text(f"network.short.{kind}"))

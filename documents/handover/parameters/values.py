@@ -20,6 +20,7 @@ _EXPECTED = {
     "name-pattern": "pattern",
     "subnet": "subnet",
     **dict.fromkeys(("domain", "dns-suffix"), "domain"),
+    "organizational-unit": "unit",
     "replica-certificate": "thumbprint",
 }
 _EMPTY = {*"-‐–—―−ー", "--", "n/a", "none", "なし", "無し", "不要"}
@@ -31,6 +32,7 @@ _FORMS = {
     "name": re.compile(r"(?!\d+$|-)[\w-]{1,15}(?<!-)", re.ASCII),
     "pattern": re.compile(r"(?=.{2,15}$)[\w-]*#+[\w-]*", re.ASCII),
     "domain": re.compile(r"[\w-]{1,63}(\.[\w-]{1,63})*", re.ASCII),
+    "unit": re.compile(r"(OU=(\\.|[^,\\\n])+, ?)+DC=[\w-]+(, ?DC=[\w-]+)*", re.IGNORECASE),
 }
 
 
@@ -57,6 +59,8 @@ def parse_value(kind: str, text: str) -> str | int:
             return str(ipaddress.ip_network(narrow))
         case "name" | "pattern" | "domain" if _FORMS[expected].fullmatch(narrow):
             return narrow
+        case "unit" if _FORMS[expected].fullmatch(name := text.translate(_YEN_AS_BACKSLASH)):
+            return name  # not narrowed: the name of a unit may have full-width letters
         case "number" if _RANGES[kind][0] <= (number := _number(kind, narrow)) <= _RANGES[kind][1]:
             return number
         case "thumbprint":

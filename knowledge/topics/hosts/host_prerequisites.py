@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from knowledge.decisions import HOST_CLUSTER, About
-from knowledge.rules import YES, Stage, Task, in_stage, one_of, rule, unlike, when
+from knowledge.rules import NO, YES, Stage, Task, in_stage, one_of, rule, unlike, when
 
-RULES = in_stage(
+HOSTS = in_stage(
     Stage.LAYOUT,
     rule(
         "hyper_v_needs_firmware_settings",
@@ -110,3 +110,52 @@ RULES = in_stage(
         cites="dynamic-optimization-ignores-sites",
     ),
 )
+
+INSTALLATION = in_stage(
+    Stage.LAYOUT,
+    rule(
+        "new_nodes_get_the_current_update",
+        when(standing=NO),
+        then=HOST_CLUSTER.task("install-current-updates"),
+        cites="new-nodes-get-the-current-update",
+    ),
+    rule(
+        "luns_are_initialised_before_validation",
+        when(host_storage_chosen=one_of("fc-san", "iscsi", "shared-sas")),
+        then=HOST_CLUSTER.task("mask-luns"),
+        cites="luns-are-initialised-before-validation",
+    ),
+    rule(
+        "cloned_hosts_need_sysprep",
+        then=Task(id="confirm-host-sids"),
+        cites="cloned-hosts-cannot-authenticate",
+    ),
+    rule(
+        "secure_boot_needs_the_certificates_of_2023",
+        then=Task(id="confirm-secure-boot-certificates"),
+        cites="secure-boot-certificates-of-2011-expired",
+    ),
+)
+
+ACCOUNTS = (
+    *in_stage(
+        Stage.COPIES,
+        rule(
+            "cloned_partners_need_sysprep",
+            when(guest_layer_chosen=one_of("guest-cluster", "application")),
+            then=Task(id="confirm-guest-sids"),
+            cites="cloned-guests-cannot-authenticate",
+        ),
+    ),
+    *in_stage(
+        Stage.SETTLEMENT,
+        rule(
+            "cluster_creates_the_object_of_the_broker",
+            when(host_trust=unlike("workgroup")),
+            then=About("replica_broker", "broker").task("prepare-broker-account"),
+            cites="cluster-creates-the-objects-of-its-roles",
+        ),
+    ),
+)
+
+RULES = (*HOSTS, *INSTALLATION, *ACCOUNTS)

@@ -234,3 +234,76 @@
   strength: required
   certainty: stated
   checked: 2026-12-25
+
+- id: new-nodes-get-the-current-update
+  en: >-
+    The nodes of a cluster should have the same updates. Bring new hosts to the current update before the cluster is
+    validated.
+  ja: クラスターのノードは、更新プログラムの適用状況をそろえることが推奨される。新規のホストは、クラスターを検証する前に最新の状態にする。
+  sources:
+    - {id: two-node-file-server-guide, section: Requirements for a two-node failover cluster}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: The guide asks only for equal updates. Installation media lack later fixes, and before the cluster exists a restart interrupts nothing.
+    ja: 文書が求めているのは、適用状況の統一だけである。インストール メディアにはその後の修正が含まれず、クラスターの作成前であれば再起動しても業務に影響しないためである。
+  checked: 2026-12-26
+
+- id: luns-are-initialised-before-validation
+  en: Microsoft's guide gives the shared disks a partition style (MBR or GPT) before the cluster is validated.
+  ja: Microsoft の手順では、クラスターを検証する前に、共有ディスクのパーティション スタイル (MBR または GPT) を設定する。
+  sources:
+    - {id: two-node-file-server-guide, section: "Step 1: Connect the cluster servers to the networks and storage"}
+  strength: recommended
+  certainty: implied
+  checked: 2026-12-26
+
+- id: cloned-hosts-cannot-authenticate
+  en: >-
+    Since the updates of August and September 2025 (KB5064081, KB5065426), Windows Server 2025 blocks authentication
+    between computers with the same SID. Hosts that were cloned without Sysprep have to be rebuilt; a temporary
+    workaround expires at the end of 2027.
+  ja: 2025 年 8 月と 9 月の更新プログラム (KB5064081、KB5065426) 以降、Windows Server 2025 は、SID が同じコンピューター間の認証を拒否する。Sysprep を実行せずに複製したホストは、再構築が必要である。一時的な回避策は、2027 年末で使用できなくなる。
+  sources:
+    - {id: hardening-against-duplicate-sids, section: Introduction; Why administrative action hardening is necessary for security}
+  applies: {host: ">=2025"}
+  strength: required
+  certainty: stated
+  checked: 2026-12-26
+
+- id: cloned-guests-cannot-authenticate
+  en: >-
+    Virtual machines with Windows Server 2025 that come from one template without Sysprep have the same SID. Since the
+    updates of August and September 2025 they cannot authenticate to each other.
+  ja: Sysprep を実行せずに同じテンプレートから作成した Windows Server 2025 の仮想マシンは、SID が同じになる。2025 年 8 月と 9 月の更新プログラム以降、これらの間では認証できない。
+  sources:
+    - {id: hardening-against-duplicate-sids, section: Introduction}
+  applies: {guest: ">=2025"}
+  strength: required
+  certainty: stated
+  checked: 2026-12-26
+
+- id: secure-boot-certificates-of-2011-expired
+  en: >-
+    The Secure Boot certificates of 2011 began to expire in June 2026, and a computer that has only these is less well
+    protected. Windows Server does not get those of 2023 by itself. Servers certified for Windows Server 2025 have them
+    in their firmware; generation 1 virtual machines are not affected.
+  ja: 2011 年版のセキュア ブート証明書は、2026 年 6 月から順次有効期限を迎えた。この証明書しかないコンピューターは、保護の水準が下がる。Windows Server には、2023 年版の証明書は自動では配布されない。Windows Server 2025 の認定サーバーは、ファームウェアに格納済みである。第 1 世代の仮想マシンは影響を受けない。
+  sources:
+    - {id: secure-boot-playbook, section: Introduction}
+  applies: {host: ">=2012"}
+  strength: recommended
+  certainty: stated
+  checked: 2026-12-26
+
+- id: cluster-creates-the-objects-of-its-roles
+  en: >-
+    The computer object of a clustered role is created by the cluster's own account, in the organizational unit of the
+    cluster. That account needs the right to create computer objects there, or full control of a prestaged object. In
+    the default container Computers it can create ten without either.
+  ja: クラスターの役割のコンピューター オブジェクトは、クラスター自身のアカウントが、クラスターと同じ OU に作成する。このアカウントには、その OU でのコンピューター オブジェクトの作成権限か、事前設定したオブジェクトのフル コントロールが必要である。既定の Computers コンテナーでは、どちらもなしに 10 個まで作成できる。
+  sources:
+    - {id: prestage-cluster-objects, section: Step 2; Step 3}
+  strength: required
+  certainty: stated
+  checked: 2026-12-26

@@ -44,6 +44,7 @@ RULES = in_stage(
         cites=(
             "replica-planned-swaps-roles",
             "replica-planned-failover-in-steps",
+            "reversing-names-server-and-certificate",
             "replica-drills-are-regular",
         ),
     ),
@@ -55,7 +56,7 @@ RULES = in_stage(
     rule(
         "unplanned_failover_is_followed_by_reverse_replication",
         then=HYPER_V_REPLICA.task("plan-reverse-replication"),
-        cites="replica-reverses-after-unplanned",
+        cites=("replica-reverses-after-unplanned", "reversing-names-server-and-certificate"),
     ),
     rule(
         "running_machine_is_backed_up_and_not_its_replica",

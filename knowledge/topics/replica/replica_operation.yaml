@@ -129,3 +129,15 @@
     ja: Microsoft は 1 台のホストを複製先として認めている。処理を引き継ぐホストがないことは、台数から導かれる。
   values: {hosts: 2}
   checked: 2026-12-26
+
+- id: reversing-names-server-and-certificate
+  en: >-
+    `Set-VMReplication` takes the server that receives and, with certificates, the certificate of the host or broker that
+    sends. For a virtual machine that is marked as a replica, it takes the primary server that may send to it.
+  ja: '`Set-VMReplication` には、受信側のサーバーと、証明書認証の場合は送信側のホストまたはブローカーの証明書を指定する。仮想マシンをレプリカとして設定する際は、送信を許可するプライマリ サーバーを指定する。'
+  sources:
+    - {id: replica-settings-cmdlet, section: AllowedPrimaryServer; CertificateThumbprint}
+    - {id: fail-over-virtual-machine, section: Reverse replication after unplanned failover using PowerShell}
+  strength: recommended
+  certainty: implied
+  checked: 2026-12-26

@@ -52,9 +52,8 @@
 - id: replica-broker-needs-name-and-address
   en: >-
     The Hyper-V Replica Broker needs a NetBIOS name of up to 15 characters that is unique in the domain, an IP address
-    in the management network (static or DHCP), and a computer object in Active Directory, created by a domain
-    administrator or prestaged.
-  ja: Hyper-V レプリカ ブローカーには、ドメイン内で一意な 15 文字以内の NetBIOS 名と、管理用ネットワークの IP アドレス (固定または DHCP) が必要である。Active Directory のコンピューター オブジェクトも必要であり、ドメイン管理者の権限で作成するか、事前に作成しておく。
+    in the management network (static or DHCP), and a computer object in Active Directory.
+  ja: Hyper-V レプリカ ブローカーには、ドメイン内で一意な 15 文字以内の NetBIOS 名と、管理用ネットワークの IP アドレス (固定または DHCP) が必要である。Active Directory のコンピューター オブジェクトも必要である。
   sources:
     - {id: replica-on-failover-cluster, section: Prerequisites}
     - {id: replica-on-failover-cluster, section: Enable the Hyper-V Replica Broker role}

@@ -132,6 +132,12 @@ SETTING_UP = in_stage(
         cites="four-copies-are-asked-for-by-name",
     ),
     rule(
+        "campus_cluster_reads_in_its_own_room",
+        when(**_CAMPUS),
+        then=Finding(id="reads-stay-in-the-room", severity=INFO),
+        cites="campus-cluster-reads-the-nearest-copy",
+    ),
+    rule(
         "rooms_of_a_campus_are_near",
         when(places_round_trip=unlike("up-to-1"), **_CAMPUS),
         then=Finding(id="rooms-too-far-apart", severity=WARNING),

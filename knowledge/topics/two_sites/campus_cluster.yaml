@@ -169,6 +169,18 @@
   values: {hosts: 4}
   checked: 2026-12-25
 
+- id: campus-cluster-reads-the-nearest-copy
+  en: >-
+    A campus cluster reads mirrored data from the nearest healthy copy, where possible in the same room. This spares the
+    link between the rooms for reads only.
+  ja: キャンパス クラスターは、ミラーのデータを最も近い正常なコピー (可能であれば同じ部屋のコピー) から読み取る。部屋間の回線の負荷が減るのは、読み取りだけである。
+  sources:
+    - {id: rack-local-reads-blog, section: Introduction}
+  applies: {host: ">=2025"}
+  strength: optional
+  certainty: stated
+  checked: 2026-12-26
+
 - id: cluster-sets-join-clusters
   en: >-
     A cluster set groups several clusters, tested with up to 64 nodes in all. Virtual machines can be live-migrated

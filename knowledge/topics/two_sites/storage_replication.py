@@ -159,6 +159,11 @@ OF_A_COPY = in_stage(
         then=About("second_copy", "stretched-cluster").objection(INSUFFICIENT, "disaster-loss"),
         cites="asynchronous-replication-loses-writes",
     ),
+    rule(
+        "storage_replica_between_sites_has_options",
+        then=About("second_copy", "storage-replica").task("choose-storage-replica-options"),
+        cites="storage-replica-of-2025-has-two-options",
+    ),
 )
 
 SETTING_UP = in_stage(
@@ -192,6 +197,12 @@ SETTING_UP = in_stage(
         when(**_BETWEEN_DISKS | {"places_replication": one_of("storage-replica-asynchronous")}),
         then=Task(id="rehearse-reversing-the-partnership"),
         cites="asynchronous-disks-of-2016-move-by-a-cmdlet",
+    ),
+    rule(
+        "stretched_storage_replica_has_options",
+        when(**_BETWEEN_DISKS),
+        then=Task(id="choose-storage-replica-options"),
+        cites="storage-replica-of-2025-has-two-options",
     ),
     rule(
         "storage_replica_is_set_up",

@@ -188,3 +188,16 @@
   certainty: implied
   values: {sector_kb: 4}
   checked: 2026-12-25
+
+- id: storage-replica-of-2025-has-two-options
+  en: >-
+    In Windows Server 2025, Storage Replica can compress its traffic and use a faster, enhanced log. Both have to be
+    asked for, and the kind of log cannot be changed once the partnership exists. These pages give no figure for either gain.
+  ja: Windows Server 2025 の記憶域レプリカでは、通信の圧縮と、より高速な拡張ログを使用できる。どちらも明示的な指定が必要であり、ログの種類はパートナーシップの作成後には変更できない。これらの文書に、効果を示す数値はない。
+  sources:
+    - {id: whats-new-2025, section: Storage Replica compression; Storage Replica Enhanced Log}
+    - {id: storage-replica-enhanced-log, section: Enhanced vs. Traditional Log; Enhanced Log Deployment Steps}
+  applies: {host: ">=2025"}
+  strength: optional
+  certainty: stated
+  checked: 2026-12-26

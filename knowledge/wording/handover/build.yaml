@@ -46,8 +46,8 @@ build.rest: {en: "Your part:", ja: "手作業で行うこと:"}
 
 step.accounts: {en: Domain and accounts, ja: ドメインとアカウント}
 step.accounts.text:
-  en: Joins the host to the domain. Microsoft's guides do this first, over an existing connection; a new host has its connection only now. Restart the host afterwards. From then on, sign in with a domain account that is an administrator of every host.
-  ja: ホストをドメインに参加させます。Microsoft の手順では接続済みのホストを最初に参加させますが、新規のホストはネットワークを構成するまで通信できないため、この順序にしています。実行後にホストを再起動し、以降は全ホストの管理者権限を持つドメイン アカウントでサインインしてください。
+  en: Joins the host to the domain, in the organizational unit of the parameter sheet, which must exist; without one, in the default container. A host that has joined already is not moved. Microsoft's guides do this first, over an existing connection; a new host has its connection only now. Restart the host afterwards. From then on, sign in with a domain account that is an administrator of every host.
+  ja: ホストをドメインに参加させます。参加先は、パラメーターシートの OU (事前に作成が必要) です。未記入の場合は既定のコンテナーになります。参加済みのホストは移動しません。Microsoft の手順では接続済みのホストを最初に参加させますが、新規のホストはネットワークを構成するまで通信できないため、この順序にしています。実行後にホストを再起動し、以降は全ホストの管理者権限を持つドメイン アカウントでサインインしてください。
 step.features:
   en: Name, roles and features
   ja: コンピューター名、役割と機能
@@ -78,8 +78,8 @@ step.storage.text:
   ja: iSCSI ターゲットにすべてのパスで接続します。CHAP シークレットは実行時に入力し、ログには残りません。
 step.validation: {en: Validation, ja: クラスターの検証}
 step.validation.text:
-  en: Correct every failure, check every warning, and keep the report, because support requires it.
-  ja: 不合格の項目はすべて解消し、警告も確認してください。レポートはサポートを受ける際に必要なため、保管します。
+  en: If the parameter sheet lists LUNs, the blank ones are first initialised after you confirm, as validation may pass over a blank disk. Correct every failure, check every warning, and keep the report, because support requires it.
+  ja: 未初期化のディスクは検証されないことがあるため、パラメーターシートに LUN がある場合は、確認のうえ先に初期化します。不合格の項目はすべて解消し、警告も確認してください。レポートはサポートを受ける際に必要なため、保管します。
 step.cluster: {en: Cluster, ja: クラスターの作成}
 step.cluster.text: {en: Run it on the host that ran the validation. Disks are added in a later step., ja: 検証を実行したホストで実行します。ディスクは後の手順で個別に追加します。}
 step.cluster-networks: {en: Networks of the cluster, ja: クラスター ネットワーク}
@@ -181,8 +181,8 @@ rest.set-up-workgroup-nodes:
   en: Create the same local administrator with the same password on every host, and use it from now on. Unless it is the built-in one, set `LocalAccountTokenFilterPolicy` to 1. A host that has been in a domain needs a new name.
   ja: 全ホストに、名前とパスワードが同じローカル管理者を作成し、以降の作業に使用する。組み込みの管理者でなければ、`LocalAccountTokenFilterPolicy` を 1 にする。ドメインに参加していたホストには、別の名前を付ける。
 rest.mask-luns:
-  en: "Present the LUNs only to the nodes of this cluster, by masking or zoning. Leave them blank: the scripts initialise and format them."
-  ja: LUN マスキングまたはゾーニングにより、このクラスターのノードからだけ LUN にアクセスできるようにする。初期化とフォーマットはスクリプトが行うため、LUN は未初期化のままにする。
+  en: "Present the LUNs only to the nodes of this cluster, by masking or zoning. The scripts initialise and format those of the parameter sheet. Initialise any other, such as a spare one for validation, as GPT yourself before the validation."
+  ja: LUN マスキングまたはゾーニングにより、このクラスターのノードからだけ LUN にアクセスできるようにする。パラメーターシートの LUN は、スクリプトが初期化とフォーマットを行う。検証用の予備など、それ以外の LUN は、検証の前に手作業で GPT として初期化する。
 rest.balance-votes:
   en: Every node gets a vote, so that the cluster can fail over automatically; keep the same number at both locations. If operators are to switch over by hand instead, set `NodeWeight` of the backup nodes to 0 afterwards, and their `Vote` in `values.json` too.
   ja: 自動でフェールオーバーできるように、全ノードに票を与える。両方の場所に同数のノードを配置する。運用担当者が手動で切り替える場合は、作成後に予備側のノードの `NodeWeight` を 0 にし、`values.json` の `Vote` も 0 にする。
@@ -211,14 +211,14 @@ rest.leave-s2d-reserve:
   en: The proposed sizes leave the reserve for repairs free. If you enter your own, keep to the same total, and to 10 TB for a volume that backup reads through VSS snapshots.
   ja: 自動で補完される容量は、修復用の予備容量を除いた値である。容量を記入する場合は、この合計を超えないようにする。バックアップにボリュームの VSS スナップショットを使用する場合は、1 個を 10 TB 以下とする。
 rest.create-replica-broker:
-  en: Unless a domain administrator runs the step, prestage the computer account of the broker. For Kerberos, check afterwards that its SPNs are registered.
-  ja: ドメイン管理者以外が実行する場合は、ブローカーのコンピューター アカウントを事前に作成しておく。Kerberos 認証では、実行後に SPN の登録を確認する。
+  en: For Kerberos, check afterwards that the SPNs of the broker are registered.
+  ja: Kerberos 認証では、実行後にブローカーの SPN の登録を確認する。
 rest.open-replica-https:
   en: First install the certificate; the script checks it on each host. `Thumbprint` is that of the host's own certificate or, on a cluster, of the broker's.
   ja: 事前に証明書をインストールする。スクリプトが、各ホストで証明書を確認する。`Thumbprint` には、ホスト名義 (クラスターではブローカー名義) の証明書の拇印を記入する。
 rest.plan-initial-replication:
-  en: Choose how the initial copy travels. Add `-StartAt '22:00'` for a later start, within seven days. For external media add `-ExportTo 'E:\Copy'`, then run `Import-VMInitialReplication` at the other side. If the machine has been restored from a backup there, mark it with `Enable-VMReplication -AsReplica` first and add `-UseRestored`. `-NoInitialCopy` postpones the copy, and `-Machine 'A', 'B'` limits a run to these machines.
-  ja: 初回のコピーの方法を選ぶ。開始時刻 (7 日以内) を指定する場合は `-StartAt '22:00'` を付ける。外部メディアで運ぶ場合は `-ExportTo 'E:\Copy'` を付け、相手側で `Import-VMInitialReplication` を実行する。相手側にバックアップから復元した仮想マシンを使う場合は、先にその仮想マシンに `Enable-VMReplication -AsReplica` を実行し、`-UseRestored` を付ける。`-NoInitialCopy` を付けるとコピーを後回しにでき、`-Machine 'A', 'B'` で対象を限定できる。
+  en: Choose how the initial copy travels. Add `-StartAt '22:00'` for a later start, within seven days. For external media add `-ExportTo 'E:\Copy'`, then run `Import-VMInitialReplication` at the other side. If the machine has been restored from a backup there, first mark it there with `Enable-VMReplication -AsReplica -AllowedPrimaryServer <primary>`, where `<primary>` is this side as it stands in that side's `PrimaryServers`, and add `-UseRestored`. `-NoInitialCopy` postpones the copy, and `-Machine 'A', 'B'` limits a run to these machines.
+  ja: 初回のコピーの方法を選ぶ。開始時刻 (7 日以内) を指定する場合は `-StartAt '22:00'` を付ける。外部メディアで運ぶ場合は `-ExportTo 'E:\Copy'` を付け、相手側で `Import-VMInitialReplication` を実行する。相手側にバックアップから復元した仮想マシンを使う場合は、先にその仮想マシンに `Enable-VMReplication -AsReplica -AllowedPrimaryServer <primary>` を実行し、`-UseRestored` を付ける。`<primary>` には、相手側の `PrimaryServers` にあるこちら側の名前を指定する。`-NoInitialCopy` を付けるとコピーを後回しにでき、`-Machine 'A', 'B'` で対象を限定できる。
 rest.choose-disks-to-replicate:
   en: If page files or temporary data change a lot, first move them to a separate disk, and enter its file name in the parameter sheet (`ExcludedDisks` in `values.json`). The script asks before it leaves a disk out. Record which disks must be added to a replica before it is started.
   ja: ページ ファイルや一時データの変更が多い場合は、事前に専用のディスクへ移し、そのファイル名をパラメーターシート (`values.json` では `ExcludedDisks`) に記入する。除外するディスクは、実行時に確認を求められる。レプリカを起動する前に追加が必要なディスクを、記録しておく。

@@ -90,6 +90,9 @@ column.due: {en: Due, ja: 期限}
 volume.witness: {en: Disk witness, ja: ディスク監視}
 volume.machines: {en: Virtual machines, ja: 仮想マシン}
 item.domain: {en: Domain, ja: ドメイン}
+item.organizational-unit:
+  en: Organizational unit of the hosts (optional; such as OU=Hyper-V,DC=corp,DC=example,DC=com)
+  ja: "ホストの OU (任意。例: OU=Hyper-V,DC=corp,DC=example,DC=com)"
 item.cluster-name: {en: Name of the cluster, ja: クラスター名}
 item.cluster-address: {en: IP address of the cluster, ja: クラスターの IP アドレス}
 item.witness-disk: {en: Disk of the witness, ja: ディスク監視のディスク}
@@ -112,6 +115,7 @@ parameters.unfit:
 parameters.expected.address: {en: an IP address, ja: IP アドレス}
 parameters.expected.text: {en: the value itself, ja: 確定した値}
 parameters.expected.domain: {en: a DNS name such as corp.example.com, ja: DNS 名 (corp.example.com など) }
+parameters.expected.unit: {en: "a distinguished name such as OU=Hyper-V,DC=corp,DC=example,DC=com", ja: "識別名 (OU=Hyper-V,DC=corp,DC=example,DC=com など)"}
 parameters.expected.thumbprint: {en: the hexadecimal thumbprint of a certificate, ja: 証明書の拇印 (16 進数) }
 parameters.expected.number: {en: a number within the range, ja: 範囲内の数値}
 parameters.expected.prefix: {en: a prefix length that fits the address, ja: IP アドレスに合うプレフィックス長}

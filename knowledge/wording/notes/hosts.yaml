@@ -129,8 +129,8 @@ task.keep-nodes-alike:
   ja: ノードには同じ構成のサーバーを使用する。Windows Server のバージョン、更新プログラム、ストレージ用アダプター、ドライバー、ファームウェアを、全ノードでそろえる。
 task.mask-luns:
   name: {en: Restrict the LUNs to this cluster, ja: LUN へのアクセス制限}
-  en: Use LUN masking or zoning to present the LUNs only to the nodes of this cluster. Initialise them as basic disks.
-  ja: LUN マスキングまたはゾーニングにより、このクラスターのノードからだけ LUN にアクセスできるようにする。ディスクはベーシック ディスクとして初期化する。
+  en: Use LUN masking or zoning to present the LUNs only to the nodes of this cluster. Initialise them as basic disks before the cluster is validated.
+  ja: LUN マスキングまたはゾーニングにより、このクラスターのノードからだけ LUN にアクセスできるようにする。ディスクは、クラスターを検証する前にベーシック ディスクとして初期化する。
 task.set-processor-compatibility:
   name: {en: Enable processor compatibility mode, ja: プロセッサ互換モードの設定}
   en: While each virtual machine is off, set `Set-VMProcessor -CompatibilityForMigrationEnabled $true`, so that it can be live-migrated between processors of different generations. Test the effect on performance.
@@ -197,8 +197,8 @@ task.plan-cluster-account:
   ja: 全ノードの管理者権限を持つドメイン アカウントを用意する。ノードが属する OU でのコンピューター オブジェクトの作成権限を与えるか、ドメイン管理者にクラスター名オブジェクトの事前作成を依頼する。ノードのタイム ゾーンは、拠点のドメイン コントローラーに合わせる。オブジェクトを事前設定する場合は、無効にしたうえで、作業用のアカウントにフル コントロールを付与する。
 task.confirm-host-policies:
   name: {en: Check the group policies of the hosts, ja: ホストに適用されるグループ ポリシーの確認}
-  en: Put the hosts in their own organizational unit. If a policy sets "Log on as a service", include `NT Virtual Machine\Virtual Machines`; otherwise starts and live migrations can fail with error 0x80070569.
-  ja: ホストは専用の OU に置く。ポリシーで「サービスとしてログオン」を設定する場合は、`NT Virtual Machine\Virtual Machines` を含める。含めないと、起動やライブ マイグレーションがエラー 0x80070569 で失敗することがある。
+  en: Create an organizational unit for the hosts, and enter it in the parameter sheet. If a policy sets "Log on as a service", include `NT Virtual Machine\Virtual Machines`; otherwise starts and live migrations can fail with error 0x80070569.
+  ja: ホスト専用の OU を作成し、パラメーターシートに記入する。ポリシーで「サービスとしてログオン」を設定する場合は、`NT Virtual Machine\Virtual Machines` を含める。含めないと、起動やライブ マイグレーションがエラー 0x80070569 で失敗することがある。
 task.plan-mac-ranges:
   name: {en: Plan the MAC address ranges, ja: MAC アドレスの範囲の計画}
   en: Give each host its own range of dynamic MAC addresses. Widen it if the host may run more than 256 virtual network adapters after a failover. Keep static addresses outside these ranges.
@@ -419,3 +419,23 @@ task.check-vmq-for-live-migration:
   name: {en: Check VMQ before live migration, ja: ライブ マイグレーションに備えた VMQ の確認}
   en: If virtual machines in a VLAN lose their connections while they move, disable VMQ on the adapters of the hosts, or give each adapter its own processors (`*RssBaseProcNumber`, `*MaxRssProcessors`).
   ja: VLAN を使用する仮想マシンの接続が移行中に切れる場合は、ホストのアダプターで VMQ を無効にするか、アダプターごとに別のプロセッサを割り当てる (`*RssBaseProcNumber`、`*MaxRssProcessors`)。
+task.install-current-updates:
+  name: {en: Bring the hosts to the current update, ja: ホストへの最新の更新プログラムの適用}
+  en: Before the cluster is validated, install the current Windows updates on every host and restart it. Check with `Get-HotFix` that all hosts have the same ones.
+  ja: クラスターを検証する前に、全ホストに Windows の最新の更新プログラムを適用して再起動する。適用状況が全ホストで同じであることを、`Get-HotFix` で確認する。
+task.confirm-host-sids:
+  name: {en: Clone hosts only with Sysprep, ja: ホストの複製時の Sysprep の実行}
+  en: Install each host from media, or from an image generalised with Sysprep. Hosts with the same SID cannot authenticate to each other (LsaSrv event 6167) and have to be rebuilt.
+  ja: 各ホストは、インストール メディアか、Sysprep で一般化したイメージから構築する。SID が同じホストの間では認証に失敗し (LsaSrv のイベント 6167)、再構築が必要になる。
+task.confirm-guest-sids:
+  name: {en: Clone virtual machines only with Sysprep, ja: 仮想マシンの複製時の Sysprep の実行}
+  en: Generalise the template with Sysprep, and check that migrated virtual machines have different SIDs. Members with the same SID cannot authenticate to each other and have to be rebuilt.
+  ja: テンプレートは Sysprep で一般化する。移行する仮想マシンは、SID が重複していないことを確認する。SID が同じメンバーの間では認証に失敗し、再構築が必要になる。
+task.confirm-secure-boot-certificates:
+  name: {en: Check the Secure Boot certificates, ja: セキュア ブート証明書の確認}
+  en: Check that hosts, generation 2 virtual machines and templates with Secure Boot have the certificates of 2023, as those of 2011 began to expire in June 2026. Windows Server does not get them by itself; servers certified for Windows Server 2025 have them already.
+  ja: 2011 年版の証明書は 2026 年 6 月から順次有効期限を迎えたため、セキュア ブートを使用するホスト、第 2 世代の仮想マシン、テンプレートに、2023 年版の証明書があることを確認する。Windows Server には自動では配布されない。Windows Server 2025 の認定サーバーには格納済みである。
+task.prepare-broker-account:
+  name: {en: Let the cluster create the broker's computer object, ja: ブローカーのコンピューター オブジェクトの準備}
+  en: The cluster's own account creates this object, even if a domain administrator adds the broker. Give that account the right "Create Computer objects" in the cluster's organizational unit, or prestage the broker there with full control for it. In the default container Computers neither is normally needed.
+  ja: ドメイン管理者がブローカーを追加する場合も、このオブジェクトはクラスター自身のアカウントが作成する。クラスターが属する OU で、このアカウントに [コンピューター オブジェクトの作成] の権限を与える。または、同じ OU にブローカーのオブジェクトを事前に作成し、フル コントロールを与える。既定の Computers コンテナーでは、通常どちらも不要である。

@@ -53,20 +53,20 @@ task.write-failover-runbook:
   ja: フェールオーバーの判断者、仮想マシンごとの実施者、起動順序 (ドメイン コントローラーと DNS、データベース、それらに依存するサーバーの順)、クライアントの接続先の切り替え方法を、手順書に記載する。
 task.rehearse-planned-failover:
   name: {en: Rehearse the planned failover, ja: 計画フェールオーバーの訓練}
-  en: Every six months, or as often as compliance rules require, rehearse a planned failover and failing back. On the primary, shut down the virtual machine and run `Start-VMFailover -Prepare`; on the replica, run `Start-VMFailover`, `Set-VMReplication -Reverse` and `Start-VM`. No data is lost, and the roles are swapped.
-  ja: 計画フェールオーバーと切り戻しの訓練を、6 か月に 1 回、または規制などで求められる頻度で実施する。プライマリ側で仮想マシンをシャットダウンして `Start-VMFailover -Prepare` を、レプリカ側で `Start-VMFailover`、`Set-VMReplication -Reverse`、`Start-VM` を実行する。データは失われず、プライマリとレプリカの役割が入れ替わる。
+  en: Every six months, or as often as compliance rules require, rehearse a planned failover and failing back. On the primary, shut down the virtual machine and run `Start-VMFailover -Prepare`; on the replica, run `Start-VMFailover`, `Set-VMReplication -Reverse -ReplicaServerName <primary>` and `Start-VM`. `<primary>` is the FQDN of the old primary's broker or standalone host. With certificates, add `-CertificateThumbprint <own>` for the side that now sends. No data is lost, and the roles are swapped.
+  ja: 計画フェールオーバーと切り戻しの訓練を、6 か月に 1 回、または規制などで求められる頻度で実施する。プライマリ側で仮想マシンをシャットダウンして `Start-VMFailover -Prepare` を、レプリカ側で `Start-VMFailover`、`Set-VMReplication -Reverse -ReplicaServerName <primary>`、`Start-VM` を実行する。`<primary>` は、元のプライマリ側のブローカー (スタンドアロンではホスト) の FQDN である。証明書認証では、`-CertificateThumbprint <own>` で新しい送信側の証明書も指定する。データは失われず、プライマリとレプリカの役割が入れ替わる。
 task.plan-full-copy-after-failover:
   name: {en: Plan a new initial replication after a failover, ja: フェールオーバー後の初期レプリケーションの計画}
   en: According to the wiki page of 2012, an unplanned failover discards the old primary. Plan the time and bandwidth for a new initial replication.
   ja: 2012 年の Wiki ページによれば、計画外フェールオーバーの後、元のプライマリは破棄する。初期レプリケーションをやり直すための時間と帯域幅を見込んでおく。
 task.plan-reverse-replication:
   name: {en: Plan reverse replication, ja: レプリケーションの反転の計画}
-  en: After an unplanned failover, run `Set-VMReplication -AsReplica` for the old primary on its host (not possible in Hyper-V Manager). Then run `Set-VMReplication -Reverse` and `Start-VMInitialReplication` for the failed-over virtual machine. Allow time for this transfer.
-  ja: 計画外フェールオーバーの後、元のホストで、元のプライマリに対して `Set-VMReplication -AsReplica` を実行する (Hyper-V マネージャーでは実行できない)。続いて、フェールオーバーした仮想マシンに対して `Set-VMReplication -Reverse` と `Start-VMInitialReplication` を実行する。この転送にかかる時間も見込んでおく。
+  en: After an unplanned failover, run `Set-VMReplication -AsReplica -AllowedPrimaryServer <replica>` for the old primary on its host (not possible in Hyper-V Manager). Then run `Set-VMReplication -Reverse -ReplicaServerName <primary>` and `Start-VMInitialReplication` for the failed-over virtual machine. `<primary>` and `<replica>` are the FQDNs of each side's broker or standalone host. With certificates, reverse with `-CertificateThumbprint <own>` for the side that now sends. Allow time for this transfer.
+  ja: 計画外フェールオーバーの後、元のホストで、元のプライマリに対して `Set-VMReplication -AsReplica -AllowedPrimaryServer <replica>` を実行する (Hyper-V マネージャーでは実行できない)。続いて、フェールオーバーした仮想マシンに対して `Set-VMReplication -Reverse -ReplicaServerName <primary>` と `Start-VMInitialReplication` を実行する。`<primary>` と `<replica>` は、それぞれの側のブローカー (スタンドアロンではホスト) の FQDN である。証明書認証では、反転の際に `-CertificateThumbprint <own>` で新しい送信側の証明書も指定する。この転送にかかる時間も見込んでおく。
 task.create-replica-broker:
   name: {en: Create the Hyper-V Replica Broker, ja: Hyper-V レプリカ ブローカーの構成}
-  en: Reserve a name of up to 15 characters and an IP address in the management network. Unless a domain administrator adds the broker, prestage its computer account in Active Directory. Add the role to this site's cluster and, for Kerberos, check that its SPNs are registered. At the other side, enter its name as the replica server.
-  ja: 15 文字以内の名前と、管理用ネットワークの IP アドレスを確保する。ドメイン管理者以外がブローカーを作成する場合は、Active Directory のコンピューター アカウントを事前に作成しておく。このサイトのクラスターに役割を追加し、Kerberos 認証では SPN の登録を確認する。相手側では、ブローカーの名前をレプリカ サーバーとして指定する。
+  en: Reserve a name of up to 15 characters and an IP address in the management network. Add the role to this site's cluster and, for Kerberos, check that its SPNs are registered. At the other side, enter its name as the replica server.
+  ja: 15 文字以内の名前と、管理用ネットワークの IP アドレスを確保する。このサイトのクラスターに役割を追加し、Kerberos 認証では SPN の登録を確認する。相手側では、ブローカーの名前をレプリカ サーバーとして指定する。
 finding.test-machine-beside-replica:
   name: {en: Keep the test virtual machine with its replica, ja: テスト用の仮想マシンとレプリカの同一ノード配置}
   en: During a test failover, keep the test virtual machine on the node of its replica. If they are separated, the link between them is lost, and another test creates a second test virtual machine.

@@ -175,3 +175,11 @@ task.encrypt-the-copy:
   name: {en: Encrypt the copy between the sites, ja: サイト間の複製の暗号化}
   en: For Storage Replica use `New-SRPartnership -EnableEncryption`, for log shipping an encrypted share, and for a storage system the method of its vendor. Otherwise encrypt the line.
   ja: 記憶域レプリカでは `New-SRPartnership -EnableEncryption`、ログ配布では暗号化した共有、ストレージ装置ではベンダーが提供する方式を使用する。使用できない場合は、回線を暗号化する。
+task.choose-storage-replica-options:
+  name: {en: Choose log and compression of Storage Replica, ja: 記憶域レプリカのログと圧縮の選択}
+  en: If both sides run Windows Server 2025, decide on the enhanced log (`-LogType Raw`) and on compression (`-EnableCompression`) before you run `New-SRPartnership`. The kind of log cannot be changed later. Do not order a smaller line for compression unless you have measured its effect.
+  ja: 両側が Windows Server 2025 の場合は、`New-SRPartnership` を実行する前に、拡張ログ (`-LogType Raw`) と圧縮 (`-EnableCompression`) を使用するかを決める。ログの種類は、後から変更できない。圧縮の効果を実測するまでは、回線の帯域幅を減らさない。
+finding.reads-stay-in-the-room:
+  name: {en: Reads stay in the room, ja: 同じ部屋のコピーからの読み取り}
+  en: A virtual machine reads from the nearest healthy copy, normally in its own room. Writes and repairs still cross the link between the rooms, so size it for them.
+  ja: 仮想マシンは、最も近い正常なコピー (通常は同じ部屋のコピー) から読み取る。書き込みと修復は部屋間の回線を通るため、帯域幅はこれらに合わせて見積もる。

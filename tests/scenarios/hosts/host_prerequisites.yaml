@@ -136,3 +136,58 @@
       - {name: APP, site: Main, product: other}
   expect:
     tasks: [confirm-update-source of Main]
+
+- name: New hosts are updated and their LUNs initialised before they form a cluster.
+  covers: [new-nodes-get-the-current-update, luns-are-initialised-before-validation]
+  design: |
+    sites:
+      - {name: New, host_release: 2025, host_count: 3, shared_storage: {fc-san: yes}}
+      - {name: Running, host_release: 2025, host_count: 3, standing: yes, shared_storage: {fc-san: yes}}
+      - {name: Share, host_release: 2025, host_count: 3, shared_storage: {smb3: yes}}
+    workloads:
+      - {name: APP1, site: New, product: other, survive: {host: yes}}
+      - {name: APP2, site: Running, product: other, survive: {host: yes}}
+      - {name: APP3, site: Share, product: other, survive: {host: yes}}
+  expect:
+    tasks: [install-current-updates of New, install-current-updates of Share, mask-luns of New]
+    absent_tasks: [install-current-updates of Running]
+    applied: [luns-are-initialised-before-validation of New]
+    not_applied: [luns-are-initialised-before-validation of Share]
+
+- name: Clones need Sysprep from 2025 on, and Secure Boot needs new certificates wherever it exists.
+  covers: [cloned-hosts-cannot-authenticate, cloned-guests-cannot-authenticate, secure-boot-certificates-of-2011-expired]
+  design: |
+    sites:
+      - {name: New, host_release: 2025, host_count: 3, shared_storage: {fc-san: yes}}
+      - {name: Older, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}}
+      - {name: Oldest, host_release: 2008R2, host_count: 1, standing: yes}
+    workloads:
+      - {name: SQL1, site: Older, product: sql-server, deployment: ag, guest_system: 2025}
+      - {name: SQL2, site: New, product: sql-server, deployment: ag, guest_system: 2022}
+      - {name: APP, site: New, product: other, guest_system: 2025}
+  expect:
+    tasks:
+      - confirm-host-sids of New
+      - confirm-guest-sids of SQL1
+      - confirm-secure-boot-certificates of New
+      - confirm-secure-boot-certificates of Older
+    absent_tasks:
+      - confirm-host-sids of Older
+      - confirm-guest-sids of SQL2
+      - confirm-guest-sids of APP
+      - confirm-secure-boot-certificates of Oldest
+
+- name: A cluster with a broker needs the right to create its object, and reversing names server and certificate.
+  covers: [cluster-creates-the-objects-of-its-roles, reversing-names-server-and-certificate]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}
+      - {name: Sub, host_release: 2025, host_count: 1, role: dr}
+      - {name: Apart, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}
+    workloads:
+      - {name: APP, site: Main, product: other, survive: {site: yes}, second_copy: {site: Sub}}
+      - {name: LOCAL, site: Apart, product: other, survive: {host: yes}}
+  expect:
+    tasks: [prepare-broker-account of Main, plan-reverse-replication of APP]
+    absent_tasks: [prepare-broker-account of Sub, prepare-broker-account of Apart]
+    applied: [reversing-names-server-and-certificate of APP]

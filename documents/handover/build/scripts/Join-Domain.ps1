@@ -2,7 +2,7 @@
 param([Parameter(Mandatory = $true)] [string] $Site, [string] $HostName = $env:COMPUTERNAME, [switch] $Restart, [switch] $Check)
 . "$PSScriptRoot\Common.ps1"
 
-Invoke-Step -Needs Domain -Computer $HostName -MayRestart -Body {
+Invoke-Step -Needs Domain, OrganizationalUnit -Computer $HostName -MayRestart -Body {
     $readName = {
         $system = Get-CimInstance -ClassName Win32_ComputerSystem
         if ($system.PartOfDomain) { "$env:COMPUTERNAME.$($system.Domain)" }
@@ -13,6 +13,7 @@ Invoke-Step -Needs Domain -Computer $HostName -MayRestart -Body {
     Sync-Setting 'Name in the domain' "$($me.Name).$($values.Domain)" $readName -Keep -ShowsAfterRestart {
         $join = @{ DomainName = $values.Domain; Credential = Get-Credential -Message 'Account that may join the domain' }
         if ($env:COMPUTERNAME -ne $HostName) { $join.NewName = $HostName }
+        if ($values.OrganizationalUnit) { $join.OUPath = $values.OrganizationalUnit }
         Add-Computer @join
     }
 }

@@ -35,5 +35,11 @@ Invoke-Step -Needs 'Broker', 'ClusterNetworks' -Body {
         $depends = { ([string] (Get-ClusterResourceDependency -Resource $resource).DependencyExpression).Contains("[$provider]") }
         Sync-Setting "Broker dependency of $($types[$level])" $true $depends { Add-ClusterResourceDependency -Resource $resource -Provider $provider }
     }
-    Sync-Setting 'Broker state' 'Online' { (& $role).State } { Start-ClusterGroup -Name $name }
+    Sync-Setting 'Broker state' 'Online' { (& $role).State } {
+        try { Start-ClusterGroup -Name $name }
+        catch {
+            if ($values.Domain) { Write-Warning "Check that the account of cluster $($values.Cluster.Name) may create the computer object $name, or has full control of it." }
+            throw
+        }
+    }
 }

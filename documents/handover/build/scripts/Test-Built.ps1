@@ -69,6 +69,7 @@ function Write-ManualList {
     if ($values.GuestVlans) { Write-Manual 'VLANs of the guests on the physical switches' $values.GuestVlans }
     if ($values.GuestVlans | Where-Object { $null -eq $_.Vlan }) { Write-Manual 'VLANs of the machines' 'not in the parameter sheet' }
     foreach ($address in ($me.Addresses | Where-Object { $_.Vlan })) { Write-Manual "VLAN of $($address.Address) on the physical switches" "$($address.Vlan)" }
+    if ($values.OrganizationalUnit) { Write-Manual 'Organizational unit of the hosts' $values.OrganizationalUnit }
     if ($values.Iscsi.ChapUser) { Write-Manual 'CHAP user' $values.Iscsi.ChapUser }
     if ($values.Witness.LocalAccount) { Write-Manual 'Account for the witness share' 'local' }
     foreach ($subject in $values.CheckByHand) { Write-Manual $subject }
