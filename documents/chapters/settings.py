@@ -39,7 +39,6 @@ DETAILS = {
         ("set-anti-affinity", "anti-affinity-class-names"),
         ("enforce-anti-affinity", "enforced-anti-affinity-is-set-for-the-cluster"),
         ("create-affinity-rule", "affinity-rules-from-2022"),
-        ("affinity-rule-is-strict", "affinity-rule-holds-always"),
     ),
     "monitoring": (
         ("check-heartbeat-monitoring", "heartbeat-monitoring-is-a-setting"),

@@ -29,7 +29,7 @@
 - id: affinity-rules
   words: [affinity rules, anti-affinity rules, VM-VM rules, VM/Host rules, DRS rules, アフィニティ ルール, 非アフィニティ]
   fits: other
-  counterpart: {en: "Affinity rules of the cluster (2022 or later), before that AntiAffinityClassNames", ja: "クラスターのアフィニティ ルール (2022 以降)。それより前は AntiAffinityClassNames"}
+  counterpart: {en: "AntiAffinityClassNames; for a strict separation, affinity rules of the cluster (2022 or later)", ja: "AntiAffinityClassNames。厳密に分離する場合は、クラスターのアフィニティ ルール (2022 以降)"}
   catch:
     en: "AntiAffinityClassNames is a soft rule: if no other node is left, virtual machines share a host. If it is enforced in a two-host cluster, one of them stays off while a node is down. To bind virtual machines to certain hosts, use preferred and possible owners."
     ja: AntiAffinityClassNames は、可能な限り分散する設定であり、ほかに使用できるノードがなければ同じホストで稼働する。強制すると、ホストが 2 台の構成では、1 台の停止中に一方の仮想マシンが停止したままになる。仮想マシンを特定のホストに割り当てるには、優先所有者と実行可能な所有者を設定する。

@@ -286,7 +286,7 @@ hint.no-such-cluster: {en: "Add that cluster to the site, or name another.", ja:
 hint.hosts-do-not-add-up: {en: "Correct the number of hosts, or leave it empty.", ja: ホスト数を修正するか、空欄にする。}
 hint.support: {en: "Bring the machines within that limit, or use hosts that support them.", ja: 仮想マシンを制限の範囲内に収めるか、対応するホストを使用する。}
 hint.configuration: {en: Correct the list of dependencies., ja: 依存するワークロードの指定を修正する。}
-hint.partners-on-one-host: {en: "Move them to different hosts and keep them apart with an anti-affinity rule, then import the list again.", ja: 別々のホストに移動してアンチアフィニティを設定し、一覧を取り込み直す。}
+hint.partners-on-one-host: {en: "Move them to different hosts and keep them apart with anti-affinity, then import the list again.", ja: 別々のホストに移動してアンチアフィニティを設定し、一覧を取り込み直す。}
 hint.figure-in-doubt: {en: "Check this against the list, then correct or confirm it.", ja: 元の一覧と照合し、修正するか現在の内容で確定する。}
 hint.goes-unnoticed: {en: "Have the guest OS restart the service, or run it on several machines behind a load balancer.", ja: ゲスト OS 側でサービスを再起動するように設定するか、複数の仮想マシンとロード バランサーで冗長化する。}
 hint.replica-joins-unlike: {en: "Build a cluster at both sites, or use another kind of copy.", ja: 両方のサイトをクラスターにするか、別の複製方式を使用する。}

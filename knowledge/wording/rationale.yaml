@@ -278,8 +278,7 @@ detail.csv-metric-below-1000: {en: "Give the CSV network the lowest metric, so t
 detail.virtual-fibre-channel-needs-npiv: {en: "The adapters and the SAN have to support NPIV.", ja: "HBA と SAN の両方が NPIV に対応している必要がある。"}
 detail.anti-affinity-class-names: {en: "Set anti-affinity, so that the cluster separates them where it can.", ja: "アンチアフィニティを設定し、クラスターが可能な限り別々のホストで稼働させるようにする。"}
 detail.enforced-anti-affinity-is-set-for-the-cluster: {en: "Enforce it; that setting holds for the whole cluster.", ja: "アンチアフィニティは強制する。この設定はクラスター全体に適用される。"}
-detail.affinity-rules-from-2022: {en: "Set an anti-affinity rule in the cluster to keep them so.", ja: "クラスターにアンチアフィニティのルールを設定し、この配置を維持する。"}
-detail.affinity-rule-holds-always: {en: "No host is spare, so a strict rule would leave one of them off while a host is down.", ja: "ホストに余裕がないため、ルールを厳格に適用すると、ホストの停止中は 1 台が起動できない。"}
+detail.affinity-rules-from-2022: {en: "As they must never share a host, also create an affinity rule.", ja: "同じホストでの稼働を禁止するため、アフィニティ ルールも作成する。"}
 detail.heartbeat-monitoring-is-a-setting: {en: "Heartbeat monitoring has to be enabled for each machine and needs the integration service in the guest.", ja: "ハートビートの監視は仮想マシンごとに有効にし、ゲスト OS で統合サービスを稼働させる。"}
 detail.service-monitoring-needs-trust: {en: "To watch services, guests and hosts must be in one domain or in domains that trust each other.", ja: "サービスの監視には、ゲストとホストが同じドメインか、信頼関係のあるドメインに参加している必要がある。"}
 detail.service-monitoring-needs-firewall: {en: "The firewall of the guest must allow Virtual Machine Monitoring.", ja: "ゲストのファイアウォールでは、仮想マシンの監視 (Virtual Machine Monitoring) を許可する。"}

@@ -29,6 +29,7 @@ from documents.handover.build.steps import (
     steps_of,
 )
 from documents.handover.build.values import cluster_values
+from documents.report import in_one
 from documents.writing.context import Context
 from facts.design import Design, Entity
 from knowledge.guidance import guidance
@@ -208,6 +209,17 @@ def test_nobody_is_asked_to_stretch_the_campus_cluster_that_the_scripts_built():
     (cluster,) = cluster_values(Context(advice, "en"))
     assert "stretched-cluster" in [copy["Kind"] for copy in cluster.values()["Copies"]]
     assert "Set up stretched" not in plan_text(advice)
+
+
+@pytest.mark.parametrize("sharing", ["if-needed", "never"])
+def test_report_and_plan_ask_for_an_affinity_rule_only_where_nodes_must_stay_apart(sharing):
+    nodes = f"sql-server, deployment: fci, nodes_on_one_host: {sharing}, instances: 2"
+    advice = design_advice(
+        "iscsi", ("other, instances: 1", f"{nodes}, guest_storage: {{vhd-set: yes}}")
+    )
+    for text in (in_one(advice, "en"), plan_text(advice)):
+        assert "AntiAffinityClassNames" in text
+        assert ("New-ClusterAffinityRule" in text) == (sharing == "never")
 
 
 def test_every_rest_belongs_to_a_task_that_a_script_carries_out():

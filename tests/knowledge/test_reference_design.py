@@ -92,7 +92,7 @@ def test_sql_server_exchange_and_ad_protect_themselves(advice: Advice, name: str
     # an outage is met by the product, planned maintenance by live migration of its machines
     assert advice.decision("host_layer", name).chosen == "restart-and-live-migration"
     # members on one host would fail together
-    assert "create-affinity-rule" in ids(advice, name)
+    assert "set-anti-affinity" in ids(advice, name)
 
 
 def test_what_the_page_says_of_replica_and_products(advice: Advice) -> None:
@@ -292,6 +292,6 @@ def test_the_report_can_be_handed_over(advice: Advice, language: str) -> None:
     text = in_one(advice, language)
     for entity in (*advice.design.sites, *advice.design.workloads):
         assert entity.name in text
-    for cmdlet in ("Add-ClusterVMMonitoredItem", "New-ClusterAffinityRule"):
+    for cmdlet in ("Add-ClusterVMMonitoredItem", "AntiAffinityClassNames"):
         assert f"`{cmdlet}" in text
     assert "Example Manufacturing" in text

@@ -158,8 +158,7 @@ class _Plan:
         if records := step.records_for(values):
             quotes = [self.context.quoted(guidance()[record]) for record in records]
             yield self.text("handover.build.guidance", said=self.context.sentences(quotes))
-        # The step's own text explains why it uses class names instead of a rule.
-        tasks = {task.id: task for task in entry.tasks if task.id != "create-affinity-rule"}
+        tasks = {task.id: task for task in entry.tasks}
         if tasks:
             names = dict.fromkeys(prose(noted_name(task, self.language)) for task in tasks.values())
             yield self.text("handover.build.tasks")

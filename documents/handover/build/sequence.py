@@ -114,9 +114,7 @@ def _task_steps(cluster: ClusterValues, values: Values, *, first: bool) -> Itera
     manual: dict[tuple[str, str, str], list[Noted]] = defaultdict(list)
     for phase, tasks in in_working_order(own).items():
         for task in tasks:
-            # the script's class names are only a preference, so a strict rule is made by hand
-            strict = task.id == "create-affinity-rule" and cluster.needs_strict_rule(task.name)
-            step = None if strict else _SCRIPTED.get(task.id)
+            step = _SCRIPTED.get(task.id)
             if step and step in scripted and (step.id != "machines" or task.name in roles):
                 if task.id in _REST_SLOTS:
                     rest = cluster.context.text(f"handover.rest.{task.id}")

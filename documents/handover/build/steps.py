@@ -129,12 +129,7 @@ STEPS = (
         "Add-Machines",
         EACH,
         ("Machines",),
-        tasks=(
-            "give-high-priority",
-            "set-anti-affinity",
-            "enforce-anti-affinity",
-            "create-affinity-rule",
-        ),
+        tasks=("give-high-priority", "set-anti-affinity", "enforce-anti-affinity"),
     ),
     Step("broker", "New-ReplicaBroker", ONE, ("Broker",), tasks=("create-replica-broker",)),
     Step(

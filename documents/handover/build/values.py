@@ -249,11 +249,6 @@ class ClusterValues(ClusterScope):
         groups = grouped((vm.apart, vm) for vm in self.machines)
         return {name: group for name, group in groups.items() if name and len(group) > 1}
 
-    def needs_strict_rule(self, workload: str) -> bool:
-        """Whether an affinity rule has to keep a node off rather than let it share a host."""
-        answer = self.context.answers.workloads[workload]["nodes_on_one_host"]
-        return answer.value == "never" and self.has_task("create-affinity-rule", workload)
-
     def is_cluster_role(self, vm: Machine) -> bool:
         """Whether the host cluster manages a machine."""
         layer = self.blueprint.workloads[vm.workload].host_layer
@@ -339,7 +334,7 @@ class ClusterValues(ClusterScope):
             name, copy = visible(workload.name), workload.copy
             if workload.group and not workload.group.votes:
                 yield f"Farm of {name}"
-            if self.needs_strict_rule(workload.name):
+            if self.has_task("create-affinity-rule", workload.name):
                 yield f"Affinity rule of {name}"
             if copy and not copy.certain:
                 yield f"Copy of {name} ({copy.kind})"

@@ -12,8 +12,6 @@ from knowledge.rules import (
     FieldRecord,
     FromRecord,
     Predicate,
-    ReleaseBefore,
-    ReleaseFrom,
     Stage,
     in_stage,
     one_of,
@@ -24,7 +22,6 @@ from knowledge.tables.product_support import record_field_of
 from knowledge.terms import DISCOURAGED, INAPPLICABLE, NOT_SUPPORTED
 
 _PLACEMENT = FromRecord("guest-nodes-on-different-hosts", "hosts")
-_AFFINITY_RULES = FromRecord("affinity-rules-from-2022", "from_release")
 _SEPARATED = {
     "guest-cluster": ("guest-nodes-on-different-hosts",),
     "nothing": ("dc-several-controllers",),
@@ -138,30 +135,12 @@ PLACEMENT = in_stage(
     ),
     *(
         rule(
-            f"{_partners(option)}_are_kept_apart_by_{means}",
-            when(host_cluster_chosen=YES, host_release=release, **partners),
-            then=About("guest_layer", option).task(task),
-            cites=(*records, *_SEPARATED.get(option, ())),
+            f"{_partners(option)}_are_kept_apart_by_anti_affinity",
+            when(host_cluster_chosen=YES, **partners),
+            then=About("guest_layer", option).task("set-anti-affinity"),
+            cites=("anti-affinity-class-names", *_SEPARATED.get(option, ())),
         )
         for option, partners in _PARTNERS.items()
-        for means, release, task, records in (
-            (
-                "anti_affinity",
-                ReleaseBefore(_AFFINITY_RULES),
-                "set-anti-affinity",
-                ("anti-affinity-class-names",),
-            ),
-            (
-                "an_affinity_rule",
-                ReleaseFrom(_AFFINITY_RULES),
-                "create-affinity-rule",
-                (
-                    "affinity-rules-from-2022",
-                    "machines-join-an-affinity-rule",
-                    "affinity-rule-is-enabled",
-                ),
-            ),
-        )
     ),
 )
 

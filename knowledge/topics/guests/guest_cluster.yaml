@@ -120,12 +120,11 @@
 
 - id: affinity-rules-from-2022
   en: >-
-    On host clusters with Windows Server 2022 or later, create an affinity rule of the type DifferentNode with
-    `New-ClusterAffinityRule`, to keep the virtual machines of a guest cluster, or others that can replace each other,
-    on different nodes.
+    On host clusters with Windows Server 2022 or later, an affinity rule of the type DifferentNode, created with
+    `New-ClusterAffinityRule`, separates virtual machines that must never run on the same node.
   ja: >-
-    Windows Server 2022 以降のホスト クラスターでは、`New-ClusterAffinityRule` で DifferentNode のアフィニティ ルールを作成し、ゲスト
-    クラスターのノードなど、互いに代替する仮想マシンを別々のノードで稼働させることを推奨する。
+    Windows Server 2022 以降のホスト クラスターでは、同じノードでの稼働を禁止する仮想マシンを、`New-ClusterAffinityRule` で作成する
+    DifferentNode のアフィニティ ルールで分離する。
   sources:
     - {id: new-clusteraffinityrule, section: RuleType}
   applies: {host: ">=2022"}

@@ -54,10 +54,14 @@ HOSTS_TO_SPARE = (
         cites="affinity-rule-holds-always",
     ),
     rule(
-        "affinity_rule_may_be_too_strict",
-        when(nodes_on_one_host=unlike("never"), **_NO_HOST_LEFT),
-        then=GUEST_CLUSTER.finding("affinity-rule-is-strict"),
-        cites="affinity-rule-holds-always",
+        "affinity_rule_is_created_for_guest_nodes",
+        when(host_cluster_chosen=YES, **_NEVER_ON_ONE_HOST),
+        then=GUEST_CLUSTER.task("create-affinity-rule"),
+        cites=(
+            "affinity-rules-from-2022",
+            "machines-join-an-affinity-rule",
+            "affinity-rule-is-enabled",
+        ),
     ),
     rule(
         "anti_affinity_is_enforced_for_guest_nodes",

@@ -99,10 +99,6 @@ finding.node-stays-off:
   name: {en: A node stays off while a host is down, ja: ホスト停止中のノードの停止}
   en: The nodes must not share a host, and there is no spare host. While a host is down because of a failure or an update, expect its node to stay off. Another failure during this time may stop the service. Add a host, or let the nodes share one temporarily.
   ja: ノードを同じホストで稼働させることは認められておらず、予備のホストもない。障害や更新でホストが停止している間は、そのノードも停止したままになると考えられる。その間に別の障害が発生すると、サービスが停止するおそれがある。ホストを追加するか、ノードの一時的な同居を許可する。
-finding.affinity-rule-is-strict:
-  name: {en: An affinity rule may prevent a node from starting, ja: ノードの起動を妨げうるアフィニティ ルール}
-  en: A DifferentNode rule applies even if no other host is available. As there is no spare host, start the node with `Start-ClusterGroup -IgnoreAffinityRule` while a host is down, or use `AntiAffinityClassNames` instead of the rule.
-  ja: DifferentNode のルールは、ほかに使用できるホストがない場合にも適用される。予備のホストがないため、ホストの停止中は `Start-ClusterGroup -IgnoreAffinityRule` でノードを起動するか、ルールの代わりに `AntiAffinityClassNames` を使用する。
 task.enforce-anti-affinity:
   name: {en: Enforce anti-affinity, ja: アンチアフィニティの強制}
   en: Set `(Get-Cluster).ClusterEnforcedAntiAffinity` to 1. It applies to all virtual machines with `AntiAffinityClassNames` in the host cluster, so check these first. Nodes already on the same host must be taken offline and brought online again.

@@ -79,8 +79,8 @@
     decisions: {pair of WEB: guest-nlb+restart-and-live-migration}
     findings: [service-monitoring-of-old-guest of WEB]
 
-- name: Members of an availability group and of a farm are kept apart by what their host cluster offers.
-  covers: [anti-affinity-class-names, affinity-rules-from-2022]
+- name: Members of an availability group and of a farm are kept apart by a preference, in every release.
+  covers: [anti-affinity-class-names]
   design: |
     sites:
       - {name: Old, host_release: 2019, host_count: 3, shared_storage: {fc-san: yes}, wishes: {platform: host-cluster}}
@@ -89,8 +89,8 @@
       - {name: SQL, site: Old, product: sql-server, deployment: ag}
       - {name: WEB, site: New, product: other, stateful: no}
   expect:
-    tasks: [set-anti-affinity of SQL, create-affinity-rule of WEB]
-    absent_tasks: [create-affinity-rule of SQL, set-anti-affinity of WEB]
+    tasks: [set-anti-affinity of SQL, set-anti-affinity of WEB]
+    absent_tasks: [create-affinity-rule of SQL, create-affinity-rule of WEB]
 
 - name: A deployment as multi-master settles the guest layer for stateless servers too.
   covers: [own-replication-belongs-to-product]

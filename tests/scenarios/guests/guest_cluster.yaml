@@ -167,7 +167,7 @@
     tasks: [set-anti-affinity of SQL]
     absent_tasks: [create-affinity-rule of SQL, place-machines-by-hand of SQL]
 
-- name: On host clusters from 2022 on an affinity rule keeps the nodes apart.
+- name: On host clusters from 2022 on an affinity rule separates nodes that must never share a host.
   covers:
     - affinity-rules-from-2022
     - machines-join-an-affinity-rule
@@ -182,9 +182,10 @@
         product: sql-server
         deployment: fci
         guest_storage: {vhd-set: yes}
+        nodes_on_one_host: never
   expect:
-    tasks: [create-affinity-rule of SQL]
-    absent_tasks: [set-anti-affinity of SQL, place-machines-by-hand of SQL]
+    tasks: [set-anti-affinity of SQL, create-affinity-rule of SQL]
+    absent_tasks: [enforce-anti-affinity of SQL, place-machines-by-hand of SQL]
 
 - name: An older guest cluster notices a lost node after five seconds.
   covers: [guest-cluster-protects-stateful]

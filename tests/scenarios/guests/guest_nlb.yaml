@@ -131,13 +131,13 @@
   expect:
     tasks:
       - set-anti-affinity of WEB1
-      - create-affinity-rule of WEB2
+      - set-anti-affinity of WEB2
       - place-machines-by-hand of WEB3
       - set-anti-affinity of DC1
       - set-anti-affinity of DC2
-      - create-affinity-rule of DC3
+      - set-anti-affinity of DC3
       - place-machines-by-hand of DC4
-    absent_tasks: [create-affinity-rule of DC5]
+    absent_tasks: [set-anti-affinity of DC5, create-affinity-rule of WEB2, create-affinity-rule of DC3]
     findings: [keep-anti-affinity-soft of WEB1]
 
 - name: NLB watches machines and not services, so a failing service asks for the hosts to watch it.

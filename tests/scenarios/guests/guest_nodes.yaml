@@ -18,7 +18,7 @@
       node-stays-off of SQL: warning
     decisions: {guest_layer of SQL: guest-cluster}
     findings: [no-host-to-spare of SQL, node-stays-off of SQL]
-    absent_findings: [keep-anti-affinity-soft of SQL, affinity-rule-is-strict of SQL]
+    absent_findings: [keep-anti-affinity-soft of SQL]
     tasks: [set-anti-affinity of SQL]
     absent_tasks: [enforce-anti-affinity of SQL]
 
@@ -57,7 +57,7 @@
     absent_findings: [node-stays-off of SQL]
     absent_tasks: [enforce-anti-affinity of SQL]
 
-- name: On two hosts of 2022 an affinity rule does not give way, and the report names the switch that ignores it.
+- name: On two hosts of 2022 only nodes that must never share a host get an affinity rule, which leaves one off.
   covers: [affinity-rule-holds-always, guest-nodes-plus-one-host]
   design: |
     sites:
@@ -75,11 +75,10 @@
         nodes_on_one_host: never
         guest_storage: {vhd-set: yes}
   expect:
-    severities:
-      affinity-rule-is-strict of LENIENT: info
-    tasks: [create-affinity-rule of LENIENT, create-affinity-rule of STRICT]
-    findings: [affinity-rule-is-strict of LENIENT, node-stays-off of STRICT, no-host-to-spare of STRICT]
-    absent_findings: [node-stays-off of LENIENT, affinity-rule-is-strict of STRICT, keep-anti-affinity-soft of LENIENT]
+    tasks: [set-anti-affinity of LENIENT, create-affinity-rule of STRICT]
+    absent_tasks: [create-affinity-rule of LENIENT]
+    findings: [node-stays-off of STRICT, no-host-to-spare of STRICT]
+    absent_findings: [node-stays-off of LENIENT, keep-anti-affinity-soft of LENIENT]
 
 - name: Two replicas of an availability group on two clustered hosts have no host to spare either.
   covers: [guest-nodes-plus-one-host]

@@ -194,7 +194,7 @@
       restart-only of host_layer of APP: not-applicable
 
 - name: Protection in the guests and restarts by the hosts work side by side.
-  covers: [layers-combine, affinity-rules-from-2022]
+  covers: [layers-combine, anti-affinity-class-names]
   design: |
     sites:
       - {name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}}
@@ -206,8 +206,8 @@
       platform of Main: host-cluster
       pair of SQL: application+restart-and-live-migration
     findings: [layers-combine of SQL]
-    tasks: [create-affinity-rule of SQL]
-    absent_tasks: [set-anti-affinity of SQL]
+    tasks: [set-anti-affinity of SQL]
+    absent_tasks: [create-affinity-rule of SQL]
     absent_findings: [combined-clustering of SQL]
 
 - name: Up to 2012 R2 the nodes of a host cluster belong to one domain, so trusted domains leave a copy by hand.
