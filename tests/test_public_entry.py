@@ -1,11 +1,16 @@
 """``load``, ``assess`` and ``report`` give what the command line gives."""
 
+import copy
 import datetime
+import pickle
+import subprocess
+import sys
 
 import pytest
 
 import advise
-from hyperv_ha_advisor import DesignError, assess, load, report
+from hyperv_ha_advisor import ROOT, DesignError, assess, load, report
+from knowledge.search.what_if.analysis import inquiries
 
 DAY = "2026-12-25"
 OPEN = """schema: 1
@@ -46,3 +51,22 @@ def test_a_bad_file_variant_or_language_is_named(tmp_path):
         assess(design, DAY, variant=9)
     with pytest.raises(ValueError, match="'de'"):
         report(assess(design, DAY), "de")
+
+
+@pytest.mark.tries_assumptions
+def test_a_result_can_be_copied_and_sent_to_another_process(tmp_path):
+    result = assess(load(saved(tmp_path, OPEN % "10 s")), DAY)
+    # Searches and documents leave more with the advice, which has to travel too.
+    inquiries(result.advice)
+    expected = report(result, appendices=True) + result.to_json()
+    duplicate = copy.deepcopy(result)
+    assert report(duplicate, appendices=True) + duplicate.to_json() == expected
+    program = """
+import pickle, sys
+from hyperv_ha_advisor import report
+result = pickle.load(sys.stdin.buffer)
+sys.stdout.buffer.write((report(result, appendices=True) + result.to_json()).encode())
+"""
+    command = [sys.executable, "-c", program]
+    output = subprocess.check_output(command, input=pickle.dumps(result), cwd=ROOT)
+    assert output.decode() == expected

@@ -39,6 +39,10 @@ class Inquiries:
         self._results: dict[Hashable, Any] = {}
         self._lock = threading.RLock()
 
+    def __reduce__(self) -> tuple[type[Inquiries], tuple[Advice]]:
+        # A lock cannot be copied, so a copy searches anew.
+        return Inquiries, (self._advice,)
+
     def lifts(
         self,
         decision: DecisionTaken,
