@@ -2,7 +2,7 @@
 param([Parameter(Mandatory = $true)] [string] $Site, [string] $HostName = $env:COMPUTERNAME, [switch] $Restart, [switch] $Check)
 . "$PSScriptRoot\Common.ps1"
 
-Invoke-Step -Needs Domain, OrganizationalUnit -Computer $HostName -MayRestart -Body {
+Invoke-Step -Needs 'Domain', 'OrganizationalUnit' -Computer $HostName -MayRestart -Body {
     $readName = {
         $system = Get-CimInstance -ClassName Win32_ComputerSystem
         if ($system.PartOfDomain) { "$env:COMPUTERNAME.$($system.Domain)" }
