@@ -4,13 +4,13 @@ from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
-from tests.browser.test_methods import open_methods, open_result, row
 
 from facts.design_file import parse
 from knowledge.text.catalogue import phrase
 from tests.browser.draft_of import draft_with, file_of
 from tests.browser.driver import OWN_NAMES, at_rest, settle, tab, widget
 from tests.browser.test_accessibility import violations
+from tests.browser.test_methods_screen import open_methods, open_result, row
 from tests.browser.user import User
 
 pytestmark = pytest.mark.browser
