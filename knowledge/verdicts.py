@@ -10,7 +10,7 @@ as such and misses requirements, each of which can be named.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import lru_cache
 
 from knowledge.rules import LEVELS
@@ -154,8 +154,22 @@ def _judge(
 ) -> Judgement:
     """Cached, since many workloads have equal weights; the key holds no customer's names."""
     weights = dict(weighed)
+    race = _race(weights, wished, wished | perhaps)
+    # a preference changes what is chosen, not what is recommended
+    advised = _race(weights, (), ()) if wished or perhaps else race
+    leading = (advised.chosen, advised.provisional, *advised.contenders)
+    options = tuple(
+        _judged(name, weight, chosen=name == advised.chosen, in_race=name in leading)
+        for name, weight in weights.items()
+    )
+    return replace(race, options=options)
+
+
+def _race(
+    weights: Mapping[str, Weights], wished: Collection[str], hoped: Collection[str]
+) -> Judgement:
+    """Which option is taken, and which may overtake it; without their verdicts."""
     order = {option: -place for place, option in enumerate(weights)}
-    hoped = wished | perhaps
 
     def place(name: str, verdict: Verdict, merits: int, wish: bool) -> tuple[int, ...]:
         # recommended ranks above suitable by its merits alone
@@ -172,8 +186,7 @@ def _judge(
     }
     candidates = [name for name in weights if highs[name][0]]
     if not candidates:
-        options = tuple(_judged(name, weight) for name, weight in weights.items())
-        return Judgement(options, reserve=_reserve(weights, wished, hoped, order))
+        return Judgement((), reserve=_reserve(weights, wished, hoped, order))
     front = max(candidates, key=lambda name: lows[name])
     acceptable = lows[front][0]
     rivals = tuple(
@@ -182,12 +195,8 @@ def _judge(
         if name != front and (highs[name] > lows[front] or not acceptable)
     )
     chosen = front if acceptable and not rivals else ""
-    options = tuple(
-        _judged(name, weight, chosen=name == chosen, in_race=name == front or name in rivals)
-        for name, weight in weights.items()
-    )
     reserve = () if acceptable else _reserve(weights, wished, hoped, order) or ("none",)
-    return Judgement(options, chosen, "" if chosen else front, rivals, reserve)
+    return Judgement((), chosen, "" if chosen else front, rivals, reserve)
 
 
 def _reserve(
@@ -223,10 +232,8 @@ def _reserve(
     return (front, *rivals) if lows[front][0] else (front, *rivals, "none")
 
 
-def _judged(
-    option: str, weights: Weights, *, chosen: bool = False, in_race: bool = False
-) -> Judged:
-    # only what is chosen, or may still be, can be called recommended
+def _judged(option: str, weights: Weights, *, chosen: bool, in_race: bool) -> Judged:
+    # only what would be chosen without a preference, or may still be, is called recommended
     low, high = weights.low, weights.high
     low = Verdict.SUITABLE if low == Verdict.RECOMMENDED and not chosen else low
     high = Verdict.SUITABLE if high == Verdict.RECOMMENDED and not in_race else high

@@ -60,7 +60,7 @@ def deciding_sentence(record: Guidance, reason: Reason, language: str) -> str:
     It is the first one, unless ``deciding.yaml`` names another for the rule or for the record.
     """
     texts = taken_apart(record.text[language], language)
-    for key in (reason.rule, record.id):
+    for key in (reason.rule, f"{record.id}.{reason.slots.get('misses')}", record.id):
         if entry := catalogue().get(f"deciding.{key}"):
             return texts[int(entry[language]) - 1]
     return texts[0]

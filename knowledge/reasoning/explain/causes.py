@@ -7,7 +7,9 @@ from collections.abc import Iterable
 from facts.answers import ASSUMED, GIVEN
 from facts.question_bank import NOT_APPLICABLE
 from knowledge.advice import Advice, DecisionTaken, Option, Reason
-from knowledge.rules import LEVELS
+from knowledge.decisions import RESTARTING
+from knowledge.reasoning.rule_base import is_tagged
+from knowledge.rules import LEVELS, Tag
 from knowledge.terms import BARRING, ReasonStatus, Verdict
 
 _HOST_CLUSTER_FIELDS = ("host_cluster_workable", "host_cluster_chosen")
@@ -27,14 +29,30 @@ def causes(advice: Advice, option: Option) -> list[Reason]:
             of_platform = causes(advice, platform.option("host-cluster"))
         else:
             behind = _behind(advice, reason)
-            own += _against_what_is_offered(behind) or _stated_needs(behind) or [reason]
+            own += _more_specific(advice, reason) or _stated_needs(behind) or [reason]
     stated = [reason for reason in own if not _rests_on_a_gap(reason)]
     return [*of_platform, *stated] or own
 
 
 def cause_of(advice: Advice, reason: Reason) -> Reason:
     """The reason behind an objection if that is more specific, such as unsupported storage."""
-    return next(iter(_against_what_is_offered(_behind(advice, reason))), reason)
+    return next(iter(_more_specific(advice, reason)), reason)
+
+
+def _more_specific(advice: Advice, reason: Reason) -> list[Reason]:
+    if not is_tagged(reason, Tag.UNCOVERED):
+        return _against_what_is_offered(_behind(advice, reason))
+    if reason.slots["misses"] == "service":
+        return []
+    # the hosts would cover the failure, if nothing forbade them to restart or move the machine
+    fullest = advice.decision("host_layer", reason.name).option(RESTARTING[0])
+    return [
+        ban
+        for key in fullest.objections
+        if (ban := advice.reasons[key]).status == ReasonStatus.FIRM
+        and (ban.slots["decision"], ban.slots["level"]) == ("host_layer", Verdict.NOT_SUPPORTED)
+        and not any(fact.field in _HOST_CLUSTER_FIELDS for fact in ban.facts)
+    ]
 
 
 def missing_cluster(advice: Advice, option: Option) -> DecisionTaken | None:

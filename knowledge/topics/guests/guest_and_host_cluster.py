@@ -23,6 +23,7 @@ from knowledge.rules import (
     Need,
     Predicate,
     Stage,
+    Tag,
     When,
     in_stage,
     one_of,
@@ -85,6 +86,7 @@ REQUIREMENTS = tuple(
         when(*_uncovered(guest, host, failure), **_movable(guest, host, failure)),
         then=About("pair", pair(guest, host)).objection(INSUFFICIENT, failure),
         cites=PROTECTION_BEHIND[failure],
+        tag=Tag.UNCOVERED,
     )
     for guest, host in product(GUEST_LAYERS, HOST_LAYERS)
     for failure in FAILURES

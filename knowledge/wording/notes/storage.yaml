@@ -189,8 +189,8 @@ task.set-up-vss-for-shares:
   ja: ファイル サーバーに File Server VSS Agent Service (File Share Shadow Copy Agent) をインストールし、VSS for SMB File Shares に対応したバックアップ製品を選択する。そうしないと、共有に置いた仮想マシンのバックアップで、アプリケーション整合性を確保できない。
 finding.checkpoints-are-no-backup:
   name: {en: Checkpoints do not replace a backup, ja: バックアップの代わりにならないチェックポイント}
-  en: Checkpoints are the only backup planned. They depend on the disks of the virtual machine and are stored with them, so if the volume is lost, both are lost. Back up to separate storage.
-  ja: 計画では、チェックポイントだけをバックアップとして使用する。チェックポイントは仮想マシンのディスクに依存し、通常は同じボリュームに保存されるため、ボリュームの障害で両方が失われる。別のストレージにバックアップを取得する。
+  en: Checkpoints are the only backup planned. They depend on the disks of the virtual machine and are stored with them, so if the volume is lost, both are lost. Back up to separate storage, and do so inside the guests for data on their own LUNs or shared disks, which a backup from the hosts leaves out.
+  ja: 計画では、チェックポイントだけをバックアップとして使用する。チェックポイントは仮想マシンのディスクに依存し、通常は同じボリュームに保存されるため、ボリュームの障害で両方が失われる。別のストレージにバックアップを取得する。ゲストが直接接続する LUN や共有ディスクのデータは、ホストからのバックアップに含まれないため、ゲスト内でバックアップする。
 finding.nothing-is-backed-up:
   name: {en: No backup is planned, ja: バックアップの計画がない構成}
   en: A cluster or replica cannot restore data that was deleted, corrupted or encrypted by an attacker, because such changes are replicated too. Back up to separate storage, and test restores.
