@@ -8,13 +8,17 @@ from documents.writing.context import Context
 from documents.writing.markdown import bullets, escape, prose, table
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.proposals.methods import MAIN_COPIES, Method, MethodTable, alike, method_table
+from knowledge.text.search.method_remedies import remedy_text
 from knowledge.text.search.methods import (
+    COLUMNS,
+    MethodText,
     caveats,
-    columns,
     event_title,
     method_text,
     monitoring_note,
+    not_applicable_text,
 )
+from knowledge.text.sentences import series
 
 MAX_TABLES = 3
 
@@ -44,41 +48,64 @@ def section(context: Context) -> Iterator[str]:
 def tables(context: Context, methods: MethodTable, *, for_print: bool = False) -> Iterator[str]:
     """A table for the failure of a host, and one for the loss of the site.
 
-    ``for_print`` keeps to the main copies, and lists methods without figures below their table,
-    where a long reason has the width of the page.
+    ``for_print`` keeps to the main copies. Methods that cannot be built are listed below their
+    table, where a long reason has the width of the page.
     """
     for event, wanted in ((Event.HOST, ()), (Event.SITE, MAIN_COPIES if for_print else ())):
-        head = [event_title(methods, event, context.language)]
-        head += context.columns(*columns(event), area="methods")
-        rows: dict[tuple[str, ...], list[str]] = {}
-        listed: dict[tuple[str, str], list[str]] = {}
+        title = event_title(methods, event, context.language)
         shown = methods.methods(event, wanted)
-        has_figures = any(method.workload for method in shown)
-        for method in shown:
-            label, *cells = _row(context, method)
-            if for_print and has_figures and method.workload is None:
-                listed.setdefault((cells[0], cells[-1]), []).append(label)
-            else:
-                rows.setdefault(tuple(cells), []).append(label)
-        yield table(head, [[context.join(labels), *cells] for cells, labels in rows.items()])
-        if listed:
-            yield bullets(
-                f"{context.join(labels)} (**{verdict}**): {why}"
-                for (verdict, why), labels in listed.items()
-            )
+        built = [_row(context, methods, method) for method in shown if method.workload]
+        head = [title, *context.columns(*COLUMNS, area="methods")]
+        yield table(head, built) if built else f"*{title}*"
+        lines = [
+            _refusal(context, methods, method)
+            for method in shown
+            if not (method.workload or method.cannot_apply)
+        ]
+        folded = [method for method in shown if method.cannot_apply]
+        lines += [escape(not_applicable_text(folded, context.language))] if folded else []
+        if lines:
+            yield bullets(lines)
 
 
-def _row(context: Context, method: Method) -> list[str]:
+def _row(context: Context, methods: MethodTable, method: Method) -> list[str]:
     words = method_text(method, context.language)
-    label, why = prose(words.label), escape(words.reason)
+    label = prose(words.label)
     if method.chosen:
         label = f"**{label}** ({context.text('methods.chosen')})"
-    cells = {
-        "verdict": words.verdict,
-        "outage": words.outage,
-        "loss": words.loss,
-        "inside": words.inside,
-        "adds": escape(words.adds),
-        "why": context.cite(why, words.record) if words.record else why,
-    }
-    return [label, *(cells[column] or "–" for column in columns(method.event))]
+    loss, inside = (
+        text and context.text(f"methods.figures.{key}", text=text)
+        for key, text in (("loss", words.loss), ("inside", words.inside))
+    )
+    figures = (words.outage, escape(words.wait), loss, inside)
+    return [
+        label,
+        _support(context, words),
+        _fitness(context, methods, method, words),
+        series(filter(None, figures), context.language),
+        escape(words.adds) or "–",
+    ]
+
+
+def _refusal(context: Context, methods: MethodTable, method: Method) -> str:
+    words = method_text(method, context.language)
+    parts = [_fitness(context, methods, method, words)]
+    if not words.support_decides:
+        parts.append(_titled(context, "support", _support(context, words)))
+    text = context.sentences(parts)
+    return context.text("methods.cell", title=prose(words.label), text=text)
+
+
+def _support(context: Context, words: MethodText) -> str:
+    return context.cite(escape(words.support), *filter(None, [words.support_record]))
+
+
+def _fitness(context: Context, methods: MethodTable, method: Method, words: MethodText) -> str:
+    remedy = _titled(context, "remedy", escape(remedy_text(methods, method, context.language)))
+    reason = context.sentences([context.cite(escape(words.reason), *words.records), remedy])
+    return context.text("methods.verdict", verdict=words.verdict, reason=reason)
+
+
+def _titled(context: Context, column: str, text: str) -> str:
+    title = context.text(f"methods.column.{column}")
+    return text and context.text("methods.cell", title=title, text=text)

@@ -18,6 +18,7 @@ from knowledge.terms import Verdict
 from knowledge.text.catalogue import catalogue, first_phrase
 from knowledge.text.explanation import fact_value, override_words
 from knowledge.text.grounds import facts_sentence, no_guest_storage_named, with_proposals
+from knowledge.text.search.methods import COMBINING, combining_text
 from knowledge.text.search.proposals import cards
 from knowledge.text.search.refusals import gravest
 from knowledge.verdicts import FIRM, VERDICTS
@@ -106,6 +107,9 @@ def objection(context: Context, reason: Reason) -> str:
     cases = (reason.rule, f"{record}.{reason.slots['option']}", record)
     if no_guest_storage_named(context.advice, reason):
         parts = [context.text("rationale.no-guest-storage")]
+    elif record in COMBINING:
+        views, records = combining_text(context.advice, context.language)
+        parts = [context.cite(views, *records)]
     elif text := _written_for(context, reason, *(f"objection.{case}" for case in cases)):
         parts = [text]
     elif facts and reason.slots["level"] == _IDLE:

@@ -13,10 +13,13 @@ from documents.writing.context import Context
 from documents.writing.markdown import document, heading
 from knowledge.advice import Advice
 from knowledge.estate.capacity.failures import Span
+from knowledge.guidance import Guidance
 from knowledge.search.proposals.methods import METHODS, Method, MethodTable
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import primary_text
+from knowledge.text.search.method_remedies import remedy_text
 from knowledge.text.search.methods import caveats, inside_guest, method_text, monitoring_note
+from knowledge.text.search.support import support_conditions
 
 SCHEMA = 1
 Groups = Sequence[tuple[str, ...]]
@@ -46,7 +49,9 @@ def methods_json(advice: Advice, groups: Groups, language: str) -> str:
             "names": list(names),
             "on_excerpt": table.on_excerpt,
             "methods": [
-                _as_data(method, language) for event in METHODS for method in table.methods(event)
+                _as_data(table, method, language)
+                for event in METHODS
+                for method in table.methods(event)
             ],
         }
         for names, table in _tables(advice, groups, language)
@@ -62,10 +67,10 @@ def _tables(
         yield names, MethodTable(advice, names[0], phrase("methods.new-site", language))
 
 
-def _as_data(method: Method, language: str) -> dict[str, Any]:
+def _as_data(table: MethodTable, method: Method, language: str) -> dict[str, Any]:
     words, adds = method_text(method, language), method.adds
     outage, loss = map(_span, method.figures)
-    source = primary_text(words.record) if words.record else None
+    record, support = next(iter(words.records), words.support_record), method.support
     return {
         "method": method.id,
         "event": method.event.value,
@@ -83,9 +88,26 @@ def _as_data(method: Method, language: str) -> dict[str, Any]:
         "new_site": adds.site,
         "shared_storage": adds.shared_storage or adds.host_storage or None,
         "licences": [{"code": licence.code, "count": licence.count} for licence in adds.licences],
-        "record": words.record.id if words.record else None,
-        "source": source[2] if source else None,
+        "record": record.id if record else None,
+        "source": _address(record),
+        "support": support.level.value,
+        "conditions": support_conditions(support, language),
+        "support_source": _address(words.support_record),
+        "remedy": remedy_text(table, method, language) or None,
+        "waits_for": _wait(method),
+        "conflicts_with": method.conflict.chosen.id if method.conflict else None,
     }
+
+
+def _address(record: Guidance | None) -> str | None:
+    source = primary_text(record) if record else None
+    return source[2] if source else None
+
+
+def _wait(method: Method) -> dict[str, Any] | None:
+    if not (method.wait and method.outage):
+        return None
+    return {"workload": method.wait.provider, "outage": _span(method.outage.achieved)}
 
 
 def _span(span: Span | None) -> list[int | None] | None:

@@ -69,11 +69,18 @@ def _cure(advice: Advice, row: Row) -> Cure | None:
         changes = _search(advise(excerpt(advice, row.workload), advice.as_of, advice), row)
     if changes:
         return Cure(tuple(changes.items()))
-    if row.measure in (Measure.RTO, Measure.RPO) and row.achieved and row.achieved[1] < inf:
+    if limit := achievable_limit(row):
         point = Point("workload", (row.workload,), limit_question(row.event, row.measure))
-        step = _HOUR_S if row.achieved[1] > 3 * _HOUR_S else _MINUTE_S
-        return Cure(((point, ceil(row.achieved[1] / step) * step),), concedes=True)
+        return Cure(((point, limit),), concedes=True)
     return None
+
+
+def achievable_limit(row: Row) -> int | None:
+    """The RTO or RPO that a row would meet, in whole minutes or hours; None if there is none."""
+    if row.measure not in (Measure.RTO, Measure.RPO) or not row.achieved or row.achieved[1] == inf:
+        return None
+    step = _HOUR_S if row.achieved[1] > 3 * _HOUR_S else _MINUTE_S
+    return ceil(row.achieved[1] / step) * step
 
 
 def _needs_trial(row: Row, changes: Changes) -> bool:

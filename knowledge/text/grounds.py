@@ -8,11 +8,13 @@ from facts.answers import ASSUMED, GIVEN
 from facts.question_bank import NO_LIMIT, NOT_APPLICABLE
 from knowledge.advice import Advice, Fact, Option, Reason
 from knowledge.decisions import DECISIONS
+from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
 from knowledge.terms import Verdict
-from knowledge.text.catalogue import phrase
+from knowledge.text.catalogue import catalogue, phrase
 from knowledge.text.reasons import fact_words, facts_together
+from knowledge.text.sentences import deciding_sentence
 from knowledge.verdicts import FIRM
 
 MAX_FACTS = 2
@@ -30,6 +32,18 @@ def facts_sentence(reason: Reason, language: str) -> str:
     if not clauses:
         return ""
     return phrase("why.in-this-design", language, facts=facts_together(clauses, language))
+
+
+def has_own_sentence(reason: Reason) -> bool:
+    """Whether an objection has words of its own, because its record only describes the option."""
+    return f"objections.{reason.rule}" in catalogue()
+
+
+def objection_sentence(reason: Reason, language: str) -> str:
+    """The sentence that says why an option is refused."""
+    if has_own_sentence(reason):
+        return phrase(f"objections.{reason.rule}", language)
+    return deciding_sentence(decisive(reason), reason, language)
 
 
 def is_proposed(advice: Advice, entity: str, name: str, question: str) -> bool:
@@ -96,5 +110,5 @@ def _is_assumed(advice: Advice, reason: Reason) -> bool:
         return no_guest_storage_named(advice, reason)
     keys = (key for fact in reason.facts for key in fact.reference)
     premises = [advice.reasons[key] for key in keys if key in advice.reasons]
-    decisive = [premise for premise in premises if _bars(premise)] or premises
-    return any(fact.origin == ASSUMED for ground in (reason, *decisive) for fact in ground.facts)
+    grounds = [premise for premise in premises if _bars(premise)] or premises
+    return any(fact.origin == ASSUMED for ground in (reason, *grounds) for fact in ground.facts)

@@ -57,7 +57,6 @@ objection.disk-witness-lies-at-one-place: {en: "Its disk would stand in one of t
 objection.storage-replica-joins-like-with-like: {en: "Only one of the two sites has a cluster, and Storage Replica copies between two clusters or two standalone servers.", ja: "記憶域レプリカはクラスター同士またはスタンドアロン サーバー同士で使用するが、本設計でクラスターがあるのは一方のサイトだけである。"}
 objection.site-loss-needs-a-copy-elsewhere.hyper-v-replica: {en: "This design names no second site. A replica covers the loss of a site only if it is kept at another one.", ja: "本設計には複製先のサイトがない。レプリカでサイトの被災に備えるには、別のサイトに置く必要がある。"}
 objection.own-copies-before-copied-storage: {en: "SQL Server already copies these databases; copying their volumes too would add a second method to monitor and fail over.", ja: "データベースは SQL Server が複製するため、ボリュームも複製すると、監視と切り替えの手順が二重になる。"}
-objection.combined-clustering-discouraged: {en: "A guest cluster would run on top of the host cluster, which a community design guide of 2012 advises against because of the complexity.", ja: "ホスト クラスター上でゲスト クラスターを運用する構成は、複雑になるため、コミュニティの設計ガイド (2012 年) では推奨していない。"}
 objection.guest-cluster-needs-shared-storage: {en: "These hosts and guests can use none of the available kinds of shared storage. Nodes that share data need storage that all of them can access.", ja: "このホストとゲストの組み合わせで使用できる共有ストレージがない。データを共有するノードには、全ノードから接続できるストレージが必要である。"}
 
 # What an option would not achieve, by the requirement that it misses.

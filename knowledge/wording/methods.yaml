@@ -6,12 +6,25 @@ lead:
 event.host-loss: {en: When a host fails, ja: ホスト障害時}
 event.site-loss: {en: When the site is lost, ja: サイト被災時}
 event.location: {en: "When one location is lost, or both", ja: 片方または両方の場所の被災時}
-column.verdict: {en: Verdict, ja: 判定}
+column.support: {en: Vendor's support, ja: ベンダーのサポート}
+column.verdict: {en: For this design, ja: この設計での評価}
+column.figures: {en: "Outage, data lost", ja: 停止時間とデータ損失}
 column.outage: {en: Outage, ja: 停止時間}
 column.loss: {en: Data lost, ja: データ損失}
 column.inside: {en: Failure in the guest, ja: ゲスト内の障害}
 column.adds: {en: Adds, ja: 追加で必要なもの}
-column.why: {en: Why, ja: 理由}
+column.remedy: {en: What would work, ja: 対処}
+cell: {en: "{title}: {text}", ja: "{title}: {text}"}
+verdict: {en: "**{verdict}**. {reason}", ja: "**{verdict}**。{reason}"}
+figures.loss: {en: "data lost: {text}", ja: "データ損失: {text}"}
+figures.inside: {en: "failure in the guest: {text}", ja: "ゲスト内の障害: {text}"}
+not-supported-here: {en: not possible here, ja: この構成では不可}
+not-applicable: {en: "Not for this product: {methods}.", ja: "この製品には該当しない方式: {methods}。"}
+unless-stated:
+  en: State that the application keeps no data, or replicates itself, to have them compared.
+  ja: アプリケーションがステートレスである、または独自のレプリケーション機能を持つと回答すれば、比較の対象になる。
+wait: {en: "waits for {provider}: {span} in all", ja: "{provider}の復旧を待つため、全体では{span}"}
+wait.down: {en: "but {provider}, which it needs, stays down", ja: "ただし、依存先の{provider}が復旧しない"}
 chosen: {en: chosen, ja: 採用}
 host-cluster: {en: Host cluster, ja: ホスト クラスター}
 fci: {en: Guest cluster (FCI), ja: ゲスト クラスター (FCI)}
@@ -29,8 +42,8 @@ monitoring.services:
   en: VM monitoring restarts a machine whose heartbeat stops and, once set up, one whose selected service keeps failing; it adds no machine, and the service is down meanwhile.
   ja: 仮想マシンの監視は、ハートビートが途絶えた仮想マシンを再起動する。設定すれば、指定したサービスの障害が続く場合にも再起動する。仮想マシンの追加は不要だが、再起動の間はサービスが停止する。
 monitoring.heartbeat:
-  en: VM monitoring restarts a machine whose heartbeat stops. Here it cannot be relied on to notice a service that fails.
-  ja: 仮想マシンの監視は、ハートビートが途絶えた仮想マシンを再起動する。この構成では、サービス単位の障害の検知には使用できない。
+  en: VM monitoring restarts a machine whose heartbeat stops. This design does not watch single services.
+  ja: 仮想マシンの監視は、ハートビートが途絶えた仮想マシンを再起動する。この設計では、サービス単位の監視は行わない。
 adds.machines: {en: "{count} machines", ja: "仮想マシン {count} 台"}
 adds.machines.one: {en: "{count} machine", ja: "仮想マシン {count} 台"}
 adds.local: {en: "{count} more machines at this site", ja: "このサイトにも仮想マシン {count} 台"}
@@ -51,68 +64,46 @@ both: {en: "{first} and {second}", ja: "{first}、{second}"}
 requirement: {en: the requirement, ja: 要件}
 need.cures: {en: "Meets {what}, where the present design falls short.", ja: "現在の設計と異なり、{what}を満たす。"}
 need.only: {en: "No other method is sure to meet {what}.", ja: "{what}を確実に満たすのは、この方式だけである。"}
-alone.standard: {en: "SQL Server Standard allows two replicas, and the second is at the other site, so none takes over here.", ja: "SQL Server Standard のレプリカは 2 台までで、2 台目は別のサイトに置くため、このサイトには引き継ぎ先がない。"}
-alone.remote: {en: "The only partner is at the other site, so none takes over here.", ja: "待機系は別のサイトにしかないため、このサイトには引き継ぎ先がない。"}
+need.second-controller: {en: "With a single controller, every logon stops until it is back.", ja: ドメイン コントローラーが 1 台では、その復旧まで認証がすべて停止する。}
+no-limit.host-loss: {en: "It survives the failure, and no limit is set on the outage.", ja: ホスト障害から復旧でき、停止時間の上限は指定されていない。}
+no-limit.site-loss: {en: "It survives the loss, and no limit is set on the outage.", ja: サイト被災から復旧でき、停止時間の上限は指定されていない。}
+takes.rto: {en: "That takes {span}.", ja: "所要時間は{span}である。"}
+takes.rpo: {en: "It loses {span}.", ja: "データ損失は{span}である。"}
+only-waits: {en: "The method is fast enough, but {provider} is not.", ja: "この方式自体は間に合うが、依存先の{provider}の復旧が間に合わない。"}
+conflict.host-loss: {en: "It does not combine with the method for a host failure: {other}.", ja: "ホスト障害に備える方式 ({other}) と併用できない。"}
+conflict.site-loss: {en: "It does not combine with the method for the loss of the site: {other}.", ja: "サイト被災に備える方式 ({other}) と併用できない。"}
+replaces.host-loss: {en: "It does away with the present method for a host failure: {other}.", ja: "ホスト障害に備える現在の方式 ({other}) は使用できなくなる。"}
+replaces.site-loss: {en: "It does away with the present method for the loss of the site: {other}.", ja: "サイト被災に備える現在の方式 ({other}) は使用できなくなる。"}
+in-its-place: {en: "{method} takes its place.", ja: "代わりに{method}を使用する。"}
+nothing-in-its-place: {en: Nothing else would do as well there., ja: その代わりとして同等に使える方式はない。}
+combining.views:
+  en: Microsoft recommends running a guest cluster on a host cluster, to protect at both levels; a community guide of 2012 advises against it for its complexity.
+  ja: ホスト クラスターとの併用について、Microsoft は両方のレベルで保護できるとして推奨しているが、2012 年のコミュニティの設計ガイドは複雑になるとして推奨していない。
+combining.discourage: {en: The house rule of this design follows the guide., ja: この設計の社内基準は、併用を推奨しない立場をとる。}
+combining.allow: {en: The house rule of this design follows Microsoft., ja: この設計の社内基準は、併用を認める立場をとる。}
+price: {en: "Against the recommended method ({method}), this preference costs: {costs}.", ja: "推奨方式 ({method}) ではなく希望の方式を採用したため、次の点で不利になる: {costs}。"}
+price.none: {en: "It is preferred to the recommended method ({method}), at no cost in time, data or machines.", ja: "推奨方式 ({method}) ではなく希望の方式を採用したが、停止時間、データ損失、台数のいずれも不利にならない。"}
+price.outage: {en: "an outage of {own} instead of {other}", ja: "停止時間が{other}から{own}に延びる"}
+price.loss: {en: "a loss of {own} instead of {other}", ja: "データ損失が{other}から{own}に増える"}
+price.adds: {en: "{what}", ja: "{what}が必要になる"}
+no-storage.site: {en: The site has no shared storage that these hosts could use., ja: これらのホストで使用できる共有ストレージが、このサイトにない。}
+no-storage.workload: {en: The site has no storage that these guests could share., ja: これらのゲストで共有できるストレージが、このサイトにない。}
+remedy.house-rule: {en: "change the house rule to allow the combination", ja: 併用を認めるように社内基準を変更する}
+remedy.for-disks: {en: "{action}, for {kind}", ja: "{action} ({kind}を使用)"}
+remedy.drawback: {en: "It then stays discouraged: {reason}", ja: "その場合も推奨しない。{reason}"}
+remedy.later-disks: {en: "From Windows Server 2012 R2 on, a host cluster can also give the guests a shared VHDX.", ja: "Windows Server 2012 R2 以降では、ホスト クラスター上の共有 VHDX も使用できる。"}
+remedy.instead: {en: "{method} instead.", ja: "代わりに{method}を使用する。"}
+remedy.limit: {en: "It would do if the limit were {time}.", ja: "上限を{time}に緩和すれば採用できる。"}
+remedy.without: {en: "It is possible once that method is given up, with this in its place: {method}.", ja: "その方式をやめて{method}にすれば採用できる。"}
 need.already-met: {en: "Not needed: the chosen method suffices.", ja: 採用した方式で足りるため不要である。}
 need.not-asked: {en: No requirement calls for it., ja: これを必要とする要件はない。}
-does.host-cluster: {en: The cluster restarts the machine on another host., ja: クラスターが別のホストで仮想マシンを再起動する。}
-does.hyper-v-replica: {en: An operator starts a copy that is kept ready on another host., ja: 別のホストに用意したコピーを、担当者が起動する。}
-does.guest-nlb: {en: "All servers are active, and NLB distributes the requests.", ja: すべてのサーバーが稼働し、NLB が要求を振り分ける。}
-does.load-balancer: {en: "All servers are active behind one address, with any guest OS.", ja: すべてのサーバーが 1 つのアドレスで稼働し、ゲスト OS を問わない。}
-does.dfs-replication: {en: "A standby file server receives the files, and an operator puts it into service.", ja: 待機用のファイル サーバーにファイルを複製し、担当者が切り替える。}
-does.backup-restore: {en: The machines are restored from a backup that is kept elsewhere., ja: 別の場所に保管したバックアップから仮想マシンを復元する。}
 by-hand:
   en: An operator has to start the replica, where the host cluster restarts the machine by itself.
   ja: ホスト クラスターなら自動で再起動するが、レプリカは担当者が起動する必要がある。
+not-built: {en: The other answers on this workload leave no room for it., ja: このワークロードのほかの回答と両立しない。}
 undetermined:
   en: An answer that is still unknown decides whether this is possible.
   ja: 採用できるかどうかは、未確定の回答によって決まる。
-against.product_says_not_applicable_of_guest_cluster:
-  en: We know of no published way to run this product in a guest cluster.
-  ja: この製品をゲスト クラスターで稼働させる方法は、公開情報で確認できていない。
-against.stateless_servers_need_no_guest_cluster:
-  en: A guest cluster protects an application that keeps data; these servers keep none.
-  ja: ゲスト クラスターはデータを持つアプリケーション向けの方式であり、ステートレスなサーバーには適さない。
-against.nlb_does_not_suit_stateful_services: &stateless
-  en: Load balancing is for servers that keep no state of their own.
-  ja: 負荷分散は、サーバー自身が状態を持たないサービス向けの方式である。
-against.load_balancer_does_not_serve_stateful_services: *stateless
-against.log_shipping_is_for_sql_server: {en: Log shipping is a feature of SQL Server., ja: ログ配布は SQL Server の機能である。}
-against.dfs_replication_is_for_file_servers: {en: DFS Replication is for file servers., ja: DFS レプリケーションはファイル サーバー向けの機能である。}
-against.array_replication_needs_arrays_at_both_ends:
-  en: It needs a storage array at each site, which this design does not have.
-  ja: 両方のサイトにストレージ装置が必要だが、この設計にはない。
-against.azure_site_recovery_needs_a_later_release:
-  en: Azure Site Recovery needs hosts of a later release.
-  ja: Azure Site Recovery を使用するには、より新しいバージョンのホストが必要である。
-against.host_cluster_needs_another_host: &one-host
-  en: It takes a second host, and this site has only one.
-  ja: ホストが 2 台以上必要だが、このサイトには 1 台しかない。
-against.replica_needs_another_host: *one-host
-against.no_own_replication_is_described: &none-stated
-  en: No replication of its own has been stated for this application.
-  ja: このアプリケーションに独自のレプリケーション機能があるとは回答されていない。
-against.no_own_copy_is_described: *none-stated
-against.stretched_cluster_needs_a_host_cluster:
-  en: These hosts form no cluster that could be stretched.
-  ja: ホストがクラスターを構成していないため、2 か所にまたがる構成にはできない。
-against.stretched_cluster_needs_two_places:
-  en: It takes hosts and storage in two locations, and this cluster stands in one.
-  ja: ホストとストレージを 2 か所に置く必要があるが、このクラスターは 1 か所にある。
-against.log_shipping_comes_after_copies_of_the_deployment: &copies-itself
-  en: This deployment already has its own way to keep a copy.
-  ja: この構成には、コピーを保持する仕組みが既に備わっている。
-against.dfs_replication_comes_after_copies_of_the_deployment: *copies-itself
-against.azure_site_recovery_takes_longer_than_tolerated: &too-slow
-  en: Even at best it takes longer than the outage that is tolerated.
-  ja: 最短の場合でも、許容できる停止時間を超える。
-against.backup_restore_takes_longer_than_tolerated: *too-slow
-against.azure_site_recovery_loses_more_than_tolerated: &too-old
-  en: Even at best it loses more data than is tolerated.
-  ja: 最良の場合でも、許容できるデータ損失を超える。
-against.backup_restore_loses_more_than_tolerated: *too-old
-against.azure_site_recovery_is_not_available: {en: This site may not use Azure., ja: このサイトでは Azure を利用できない。}
-against.backup_restore_is_not_available: {en: This site has no off-site backup., ja: このサイトには遠隔地バックアップがない。}
 stretched:
   en: The cluster is judged by the loss of one of its locations, a copy elsewhere by the loss of both.
   ja: クラスターは 2 か所のうち片方の被災、別サイトへのコピーは両方の被災を想定して評価している。
@@ -133,9 +124,12 @@ open-deployment:
   en: The deployment is open, so these verdicts hold only for the one taken here. The command `methods` judges each method with the deployment that it needs.
   ja: 構成は未指定のため、以上の判定は、ここで採用した構成に限ったものである。`methods` コマンドは、各方式に必要な構成を適用して判定する。
 no-workloads: {en: The design has no workload yet., ja: この設計には、まだワークロードがありません。}
-screen.use: {en: Use this, ja: この方式にする}
+screen.use: {en: Use this, ja: 採用する}
 screen.use-help: {en: "Use {method} for {name}", ja: "{name}の方式を{method}にする"}
 screen.used: {en: "{name} now uses: {method}.", ja: "{name}の方式を「{method}」に変更しました。"}
+screen.allow: {en: Allow the combination, ja: 併用を認める}
+screen.allowed: {en: The house rule now allows a guest cluster on a host cluster., ja: ホスト クラスターとゲスト クラスターの併用を認めるように、社内基準を変更しました。}
+screen.change-and-use: {en: "{action}, and use this", ja: "{action} (あわせてこの方式を採用)"}
 screen.more: {en: Other ways to survive the site, ja: サイト被災に備えるその他の方式}
 screen.workload: {en: Further workloads, ja: その他のワークロード}
 screen.choose: {en: Choose a workload, ja: ワークロードを選択}

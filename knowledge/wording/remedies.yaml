@@ -6,6 +6,7 @@ or-later: {en: "{value} or later", ja: "{value} 以降"}
 host_edition.datacenter: {en: "license the hosts of {who} with the Datacenter edition", ja: "{who}のホストを Datacenter エディションにする"}
 host_release: {en: "run {value} on the hosts of {who}", ja: "{who}のホストの OS を{value}にする"}
 guest_system: {en: "run {value} in the guests of {who}", ja: "{who}のゲスト OS を{value}にする"}
+product_release: {en: "upgrade the product in {who} to {value}", ja: "{who}の製品のバージョンを{value}にする"}
 host_trust.same-domain: {en: "join the hosts of {who} to one domain", ja: "{who}のホストを同じドメインに参加させる"}
 host_partners.yes: {en: "use hosts at {who} that can form one cluster", ja: "{who}のホストを、同じクラスターを構成できるものにする"}
 shared_storage.s2d.yes: {en: "pool the local drives of the hosts of {who} with Storage Spaces Direct", ja: "{who}のホストの内蔵ドライブで記憶域スペース ダイレクトを構成する"}

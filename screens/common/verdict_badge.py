@@ -20,11 +20,11 @@ _COLOURS = {
 SEVERITY_COLOURS = {Severity.CRITICAL: "red", Severity.WARNING: "orange", Severity.INFO: "blue"}
 
 
-def verdict_badge(verdict: str) -> str:
-    """The badge of a verdict, or of ``none`` if no option is acceptable."""
+def verdict_badge(verdict: str, text: str = "") -> str:
+    """The badge of a verdict, or of ``none`` if no option is acceptable; ``text`` rewords it."""
     if verdict == "none":
         return badge(ui_text("option.none"), "red")
-    return badge(ui_text(f"verdict.{verdict}"), _COLOURS[Verdict(verdict)])
+    return badge(text or ui_text(f"verdict.{verdict}"), _COLOURS[Verdict(verdict)])
 
 
 def severity_badge(severity: Severity) -> str:

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 import streamlit as st
 
 from facts.visible_text import visible
 from knowledge.estate.blueprint.model import Event
+from knowledge.guidance import Guidance
+from knowledge.search.proposals.method_remedies import design_after, house_rule_way, remedy_of
 from knowledge.search.proposals.methods import (
     MAIN_COPIES,
     METHODS,
@@ -18,14 +20,16 @@ from knowledge.search.proposals.methods import (
     method_table,
 )
 from knowledge.text.estate.assessment import step_text
+from knowledge.text.search.method_remedies import remedy_text, way_words
 from knowledge.text.search.methods import (
     MethodText,
     caveats,
-    columns,
     event_title,
     method_text,
     monitoring_note,
+    not_applicable_text,
 )
+from knowledge.text.sentences import capitalised
 from screens.common.advice_index import Index, current_index
 from screens.common.reasons import primary_link
 from screens.common.summary_text import name_list
@@ -47,10 +51,10 @@ _LABEL_WIDTH, _BUTTON_WIDTH = 5.6, 3.4
 
 @dataclass(frozen=True)
 class UsedMethod:
-    """The method that the last change adopted, and its workload."""
+    """The method that the last change adopted, and its workload; none for the house rule."""
 
-    name: str
-    label: str
+    name: str = ""
+    label: str = ""
 
 
 def show() -> None:
@@ -91,7 +95,7 @@ def _show_used() -> None:
         st.empty()
         return
     message = ui_text("methods.screen.used", name=escaped(used.name), method=escaped(used.label))
-    show_undo_notice(message, _UNDO)
+    show_undo_notice(message if used.name else ui_text("methods.screen.allowed"), _UNDO)
 
 
 def _show_workload(index: Index, name: str, names: Sequence[str]) -> None:
@@ -109,14 +113,13 @@ def _show_workload(index: Index, name: str, names: Sequence[str]) -> None:
             if expander.open:
                 shown = {method.id for method in main}
                 rest = [method for method in METHODS[Event.SITE] if method not in shown]
-                for method in table.methods(Event.SITE, rest):
-                    if not method.chosen:
-                        _show_row(index, table, method)
+                rows = table.methods(Event.SITE, rest)
+                _show_rows(index, table, [method for method in rows if method.id not in shown])
 
 
 def _columns(event: Event) -> list[str]:
-    """The reason and what is added stand below their row, to leave room for the picture."""
-    return [column for column in columns(event) if column in _WIDTHS]
+    """Support, reason and what is added stand below their row, to leave room for the picture."""
+    return [column for column in _WIDTHS if column != "inside" or event is Event.HOST]
 
 
 def _widths(event: Event) -> list[float]:
@@ -133,16 +136,22 @@ def _show_table(index: Index, table: MethodTable, event: Event, methods: Sequenc
     with st.container(gap=None):
         for cell, title in zip(st.columns(_widths(event), gap="xsmall"), titles, strict=False):
             cell.markdown(small(f"**{title}**"))
-        for method in methods:
+        _show_rows(index, table, methods)
+
+
+def _show_rows(index: Index, table: MethodTable, methods: Sequence[Method]) -> None:
+    for method in methods:
+        if not method.cannot_apply:
             _show_row(index, table, method)
+    if folded := [method for method in methods if method.cannot_apply]:
+        st.markdown(small(escaped(not_applicable_text(folded, current()))))
 
 
 def _show_row(index: Index, table: MethodTable, method: Method) -> None:
     words, key = method_text(method, current()), f"{table.name}\n{method.event}\n{method.id}"
     is_open = st.session_state.get(_OPEN_ROW) == key
-    source = f" {primary_link(words.record.id)}" if words.record else ""
     cells = {
-        "verdict": verdict_badge(method.verdict),
+        "verdict": verdict_badge(method.verdict, words.verdict),
         "outage": escaped(words.outage),
         "loss": escaped(words.loss),
         "inside": escaped(words.inside),
@@ -164,13 +173,50 @@ def _show_row(index: Index, table: MethodTable, method: Method) -> None:
             cell.markdown(cells[column])
         with last:
             _show_action(index, table, method, words, key)
-        lines = [escaped(words.reason) + source]
-        if words.adds.strip("–"):
-            lines.append(f"**{ui_text('methods.column.adds')}**: {escaped(words.adds)}")
-        st.markdown("  \n".join(lines))
+        st.markdown("  \n".join(_lines(table, method, words)))
+        _show_remedy(index, table, method, key)
         if is_open:
             with st.container(border=True, gap="xsmall"):
                 _show_rules(index, method, key)
+
+
+def _lines(table: MethodTable, method: Method, words: MethodText) -> Iterator[str]:
+    """What the vendor says, how the method fares here, and what would work."""
+    lines = {
+        "support": _cited(words.support, [words.support_record]),
+        "verdict": "" if words.support_decides else _cited(words.reason, words.records),
+        "outage": escaped(words.wait),
+        "remedy": escaped(remedy_text(table, method, current())),
+        "adds": escaped(words.adds),
+    }
+    for column, text in lines.items():
+        if text:
+            yield f"**{ui_text(f'methods.column.{column}')}**: {text}"
+
+
+def _cited(text: str, records: Iterable[Guidance | None]) -> str:
+    links = dict.fromkeys(primary_link(record.id) for record in records if record)
+    return " ".join((escaped(text), *links))
+
+
+def _show_remedy(index: Index, table: MethodTable, method: Method, key: str) -> None:
+    """A button for the first way that makes the method work."""
+    way = next(iter(remedy_of(table, method).ways), None)
+    if way is None:
+        return
+    if house_rule_way(method):
+        label, used = ui_text("methods.screen.allow"), UsedMethod()
+    else:
+        action = escaped(capitalised(way_words(way, current(), exact=True)))
+        label = ui_text("methods.screen.change-and-use", action=action)
+        used = UsedMethod(table.name, method_text(way.row, current()).label)
+    st.button(
+        label,
+        key=f"method-remedy\n{key}",
+        icon=":material/build:",
+        wrap=True,
+        on_click=lambda: apply_proposal(index, design_after(table, way), used, _UNDO),
+    )
 
 
 def _show_action(

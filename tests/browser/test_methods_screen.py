@@ -1,5 +1,7 @@
 """The tables of methods, reached and used with counted clicks."""
 
+from pathlib import Path
+
 import pytest
 from playwright.sync_api import expect
 
@@ -11,6 +13,7 @@ from tests.browser.test_accessibility import violations
 from tests.browser.user import User
 
 pytestmark = pytest.mark.browser
+DISKS = {"2012": ("iscsi", "virtual-fibre-channel", "smb3"), "2025": ("iscsi", "vhd-set")}
 
 
 def row(user, name, event, method):
@@ -26,27 +29,50 @@ def open_methods(user):
     user.click(user.page.get_by_text(user.text("tab.methods"), exact=True))
 
 
+@pytest.mark.parametrize("release", ["2012", "2025"])
 @pytest.mark.parametrize("language", ["en", "ja"])
-def test_the_tables_for_exchange_and_sql_server_take_at_most_7_clicks(open_page, language):
+def test_three_questions_are_answered_within_7_clicks(open_page, language, release):
     user = User(open_page(language, answers=False), language)
-    sql, exchange = user.text("role.sql-server"), user.text("role.exchange")
-    for key in ("start-steps", "add-role-sql-server", "add-role-exchange"):
-        user.press(key)
+    sql, site = user.text("role.sql-server"), user.text("new-site", number=1)
+    user.press("start-steps")
+    user.press("add-role-sql-server")
+    user.click(user.page.get_by_text(user.text("tab.fixed"), exact=True))
+    user.choose(user.field("site", site, "main", "host_release"), f"Windows Server {release}")
     open_result(user)
     open_methods(user)
-    for name, event, method, verdict in (
-        (sql, "host-loss", "host-cluster", "recommended"),
-        (sql, "host-loss", "guest-cluster", "discouraged"),
-        (exchange, "host-loss", "application", "suitable"),
-        (exchange, "site-loss", "hyper-v-replica", "not-supported"),
-    ):
-        expect(row(user, name, event, method)).to_contain_text(
-            phrase(f"verdict.{verdict}", language)
-        )
     assert user.clicks <= 7
-    user.press(f"method-open\n{sql}\nhost-loss\nguest-cluster")
-    expect(row(user, sql, "host-loss", "guest-cluster")).to_contain_text(user.text("against"))
+    shared = [phrase(f"support.disks.{kind}", language) for kind in DISKS[release]]
+    views = phrase("methods.combining.views", language)
+    conditions = phrase("support.sql-write-order-flag", language)
+    cluster = row(user, sql, "host-loss", "guest-cluster")
+    for answer in (*shared, views, phrase("verdict.discouraged", language)):
+        expect(cluster).to_contain_text(answer)
+    for event in ("host-loss", "site-loss"):
+        expect(row(user, sql, event, "hyper-v-replica")).to_contain_text(conditions)
     assert not violations(user.page)
+    user.press(f"method-remedy\n{sql}\nhost-loss\nguest-cluster")
+    expect(cluster).to_contain_text(phrase("verdict.suitable", language))
+    expect(cluster).to_contain_text(views)
+    user.click(user.page.get_by_text(user.text("tab.overview"), exact=True))
+    with user.page.expect_download() as download:
+        user.press("download-rationale")
+    rationale = Path(download.value.path()).read_text(encoding="utf-8")
+    assert all(answer.rstrip(".。") in rationale for answer in (*shared, views, conditions))
+
+
+def test_exchange_is_refused_a_replica_and_a_row_opens_its_rules(open_page):
+    user = User(open_page("en", answers=False), "en")
+    exchange = user.text("role.exchange")
+    user.press("start-steps")
+    user.press("add-role-exchange")
+    open_result(user)
+    open_methods(user)
+    expect(row(user, exchange, "host-loss", "application")).to_contain_text("suitable")
+    replica = row(user, exchange, "site-loss", "hyper-v-replica")
+    expect(replica).to_contain_text("not supported")
+    expect(replica).to_contain_text("(DAG) instead")
+    user.press(f"method-open\n{exchange}\nsite-loss\nhyper-v-replica")
+    expect(replica).to_contain_text(user.text("against"))
 
 
 def test_two_web_servers_get_load_balancing_in_two_clicks_and_it_can_be_undone(open_page):

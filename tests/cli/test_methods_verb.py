@@ -15,6 +15,7 @@ workloads:
 - {name: "<b>x|[y](z)", site: A, product: sql-server}
 """
 KEYS = {"method", "event", "verdict", "chosen", "outage", "loss", "new_machines", "reason"}
+KEYS |= {"support", "conditions", "remedy"}
 
 
 @pytest.fixture
@@ -32,6 +33,17 @@ def test_json_has_the_documented_keys_for_the_workload_asked_for(methods):
     assert [key for key, row in rows.items() if row["chosen"]] == [("host-loss", "host-cluster")]
     assert rows["host-loss", "application"]["new_machines"] == 1
     assert rows["site-loss", "hyper-v-replica"]["verdict"] == "not-supported"
+
+
+def test_json_states_support_apart_from_the_verdict(methods):
+    (_, sql) = sorted(
+        json.loads(methods("--json")[1])["workloads"], key=lambda table: table["names"] != ["Mail"]
+    )
+    for row in sql["methods"]:
+        if row["method"] == "hyper-v-replica":
+            assert row["support"] == "conditional"
+            assert "write order" in " ".join(row["conditions"])
+            assert (row["remedy"] is None) == (row["verdict"] == "suitable")
 
 
 def test_an_unknown_workload_is_refused_with_the_nearest_name(methods):

@@ -18,6 +18,6 @@ def test_all_outputs_name_the_same_method(seed):
         built = workloads[table["names"][0]]
         chosen = {row["event"]: row for row in table["methods"] if row["chosen"]}
         restart = "hyper-v-replica" if built.host_layer == "nothing" else "host-cluster"
-        in_guests = built.guest_layer != "nothing"
+        in_guests = built.guest_layer != "nothing" and built.group.members > 1
         assert chosen["host-loss"]["method"] == (built.guest_layer if in_guests else restart)
         assert all(f"| **{row['label']}** (chosen) |" in text for row in chosen.values())

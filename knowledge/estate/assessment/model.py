@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import StrEnum
 
 from knowledge.estate.blueprint.model import AnswerKey, Event
@@ -61,6 +61,14 @@ class Step:
 
 
 @dataclass(frozen=True, slots=True)
+class Wait:
+    """A workload waits for a ``provider``; alone it would be back within ``own`` seconds."""
+
+    provider: str
+    own: Span
+
+
+@dataclass(frozen=True, slots=True)
 class Row:
     """One requirement, of a workload or (with ``workload`` empty) of a cluster, line or design.
 
@@ -99,6 +107,7 @@ class Row:
     assumed_change_at: str = ""
     least_required: int | None = None
     stateless_image: bool = False
+    wait: Wait | None = field(default=None, compare=False)
 
     @property
     def turns_on_daily_change(self) -> bool:

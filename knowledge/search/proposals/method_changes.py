@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
+from enum import Enum
 from itertools import count
 
 from facts import cluster_plan, dependencies
@@ -17,7 +18,7 @@ from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE, RESTARTING, SITE_RECOVERY
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Event, Workload
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Event, Role, Workload
 from knowledge.estate.capacity.limits import CLUSTER
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.workloads import MEASURED
@@ -52,9 +53,25 @@ _GUEST_WISH, _HOST_WISH, _COPY_WISH = (
 _OFFSITE_ANSWERS = {SITE_RECOVERY: "offsite.azure", BACKUP_RESTORE: "offsite.backup"}
 _OF_A_DEPLOYMENT = (DEPLOYMENT, "wishes.guest_storage", "guest_witness", "second_copy.instances")
 _OF_A_REPLICA = ("wishes.replica_interval", "wishes.replica_authentication")
+_OF_PARTNERS = (DEPLOYMENT, "instances", "guest_storage.", "stateful", "cluster_aware")
+_OF_A_COPY = ("second_copy", "replica_interval", "replica_authentication")
+_DECIDING = {
+    Event.HOST: ("platform", "pair", "guest_layer", "host_layer", "guest_storage", *_OF_A_COPY),
+    Event.SITE: _OF_A_COPY,
+}
+"""The decisions in which a preference can change the method for an event."""
+_PAIR = 2
 _SIZES = set(FIGURES.values()) - {"host_count"}
 Edits = dict[str, Value | None]
 """Answers by question; None takes one back."""
+
+
+class Other(Enum):
+    """What a change of method does with the method for the other event."""
+
+    OPEN = "what is stated stays, and what was proposed is proposed anew"
+    KEPT = "answers hold it"
+    DROPPED = "the answers that ask for it are taken back"
 
 
 @dataclass(frozen=True)
@@ -69,6 +86,32 @@ class MethodDesign:
     left_out: int = 0
 
 
+def chosen_method(workload: Workload, event: Event) -> str:
+    """The method by which a workload recovers; empty for none."""
+    copy = workload.copy or workload.offsite
+    if event is Event.SITE:
+        leaves = workload.copy is None or workload.copy.remote or workload.copy.kind == STRETCHED
+        return copy.kind if copy and leaves else ""
+    restarts = workload.host_layer in RESTARTING
+    if workload.guest_layer != "nothing" and not (restarts and _has_no_partner_here(workload)):
+        return workload.guest_layer
+    if restarts:
+        return HOST_CLUSTER
+    return HYPER_V_REPLICA if copy and copy.kind == HYPER_V_REPLICA else ""
+
+
+def _has_no_partner_here(workload: Workload) -> bool:
+    """Whether its only partner waits at another site for an operator."""
+    copy = workload.copy
+    alone = len(workload.machines_as(Role.MEMBER)) == 1
+    return alone and copy is not None and copy.remote and not copy.automatic
+
+
+def is_in_guests(method: str) -> bool:
+    """Whether a method for the failure of a host takes a second machine that runs."""
+    return method not in (HOST_CLUSTER, HYPER_V_REPLICA, "")
+
+
 def with_method(
     design: Design,
     blueprint: Blueprint,
@@ -77,6 +120,7 @@ def with_method(
     method: str,
     new_site: str,
     *,
+    other: Other = Other.OPEN,
     trial: bool = False,
 ) -> MethodDesign:
     """Prefer a method, and take back the answers that belong to the one that it replaces.
@@ -84,22 +128,37 @@ def with_method(
     ``blueprint`` is that of the design. A copy that has nowhere to go gets a recovery site called
     ``new_site``. Unrelated servers that each get a partner become workloads of their own.
 
+    ``other`` says what becomes of the method for the other event.
+
     A ``trial`` keeps only the largest of many such servers, and builds the method even if it
     misses a requirement, to learn by how much.
     """
-    design, workload = replace(design, proposed={}), blueprint.workloads[name]
-    entity = design.workload(name)
+    proposed, workload = proposed_for(design, "workload", name), blueprint.workloads[name]
+    design = replace(design, proposed={})
+    entity, forced = design.workload(name), _forcing(event, method)
     if event is Event.HOST:
         edits, decisions = _host_edits(design, entity, workload, method), _decided_anew(method)
         if method == HOST_CLUSTER and not blueprint.clusters[workload.cluster].clustered:
             design = changed(design, at_site(workload.site, {"wishes.platform": HOST_CLUSTER}))
+        if other is Other.KEPT:
+            edits |= _keeping_the_copy(workload, method)
+            forced = [] if edits[_GUEST_WISH] is None else forced
+        elif other is Other.DROPPED and method != HYPER_V_REPLICA:
+            edits |= dict.fromkeys((_COPY_WISH, *_OF_A_REPLICA))
+            decisions = (*decisions, "second_copy")
     else:
-        edits, decisions = _site_edits(design, entity, method), ("second_copy",)
+        edits, decisions = _site_edits(design, entity, workload, method), ("second_copy",)
         design = _surviving_the_site(design, blueprint, workload, method, new_site)
+        if other is Other.KEPT:
+            edits |= _keeping_the_partners(workload, proposed, method)
+        elif other is Other.DROPPED:
+            edits = _host_edits(design, entity, workload, HOST_CLUSTER) | edits
+            edits[_GUEST_WISH] = None
+            decisions = (*decisions, *_decided_anew(HOST_CLUSTER))
     # a time that was measured belongs to the method that it replaces
     protected = edited(design.workload(name), edits | {MEASURED[event]: None})
     kept = tuple(override for override in entity.overrides if override.decision not in decisions)
-    protected = replace(protected, overrides=(*kept, *_forcing(event, method)) if trial else kept)
+    protected = replace(protected, overrides=(*kept, *forced) if trial else kept)
     partners = method == "application" or (event is Event.HOST and method == "guest-cluster")
     standalone = protected.answers.get(DEPLOYMENT, "standalone") == "standalone"
     divide = partners and standalone and not workload.group and are_unrelated(protected)
@@ -133,7 +192,7 @@ def _decided_anew(method: str) -> Collection[str]:
 
 def _host_edits(design: Design, entity: Entity, workload: Workload, method: str) -> Edits:
     answers = entity.answers
-    in_guests = method not in (HOST_CLUSTER, HYPER_V_REPLICA)
+    in_guests = is_in_guests(method)
     edits: Edits = {_GUEST_WISH: method if in_guests else "nothing"}
     if not any(need.event is Event.HOST for need in workload.requirements):
         edits["survive.host"] = "yes"
@@ -142,7 +201,7 @@ def _host_edits(design: Design, entity: Entity, workload: Workload, method: str)
     stated = str(answers.get(DEPLOYMENT))
     if in_guests:
         replaces = stated not in deployments_for(design, entity, method)
-        edits |= {"instances": None} if answers.get("instances") == 1 else {}
+        edits |= _room_for_a_partner(entity, workload)
     else:
         support = support_by_deployment(design, entity).get(stated, {})
         replaces = support.get("product_settled_layer", "silent") != "silent"
@@ -156,23 +215,79 @@ def _host_edits(design: Design, entity: Entity, workload: Workload, method: str)
         edits |= {_COPY_WISH: method, "second_copy.other_host": None}
     elif copy_goes and answers.get(_COPY_WISH) != STRETCHED:
         edits |= dict.fromkeys((_COPY_WISH, *_OF_A_REPLICA))
-    if method == HYPER_V_REPLICA and workload.host_layer in RESTARTING:
+    if method == HYPER_V_REPLICA:
         edits[_HOST_WISH] = "nothing"
     elif method == HOST_CLUSTER and answers.get(_HOST_WISH) == "nothing":
         edits[_HOST_WISH] = None
     return edits
 
 
-def _site_edits(design: Design, entity: Entity, method: str) -> Edits:
+def _room_for_a_partner(entity: Entity, workload: Workload) -> Edits:
+    if entity.answers.get("instances", 1) != 1:
+        return {}
+    # beside a copy, one server here and one there would pass for a pair
+    remote = workload.copy and workload.copy.remote and len(entity.machines) <= 1
+    return {"instances": _PAIR if remote else None}
+
+
+def _keeping_the_copy(workload: Workload, method: str) -> Edits:
+    """Answers that hold the copy at another site while the protection at this one changes."""
+    copy = chosen_method(workload, Event.SITE)
+    if not copy or method == HYPER_V_REPLICA:
+        return {}
+    if (method, copy) == (HOST_CLUSTER, "application"):
+        # one server here, whose partner stays at the other site
+        alone: Edits = {DEPLOYMENT: workload.deployment, "instances": 1, _GUEST_WISH: None}
+        return {_COPY_WISH: copy, **alone}
+    return {_COPY_WISH: copy}
+
+
+def _site_edits(design: Design, entity: Entity, workload: Workload, method: str) -> Edits:
     edits: Edits = {_COPY_WISH: method}
     if method != HYPER_V_REPLICA:
         edits |= dict.fromkeys(_OF_A_REPLICA)
+    if is_in_guests(chosen_method(workload, Event.HOST)):
+        return edits
     if method == "application" and (capable := deployments_with_own_copy(design, entity)):
         if entity.answers.get(DEPLOYMENT) not in capable:
             edits[DEPLOYMENT] = None
         if entity.answers.get(_GUEST_WISH) == "nothing":
             edits[_GUEST_WISH] = None
+    elif method != "application" and chosen_method(workload, Event.SITE) == "application":
+        edits |= dict.fromkeys(_OF_A_DEPLOYMENT)  # it served the copy alone
     return edits
+
+
+def _keeping_the_partners(workload: Workload, proposed: Mapping[str, Value], method: str) -> Edits:
+    """Answers that hold the partners at this site while the copy at another one changes."""
+    if not is_in_guests(chosen_method(workload, Event.HOST)):
+        return {}
+    edits: Edits = {key: proposed[key] for key in proposed if key.startswith(_OF_PARTNERS)}
+    if method != "application":
+        edits["second_copy.instances"] = None
+    return edits
+
+
+def without_preferences(design: Design, workload: Workload, event: Event) -> Design:
+    """The design less the preferences and overrides that bear on a workload's method."""
+    topics = _DECIDING[event]
+
+    def plain(entity: Entity) -> Entity:
+        overrides = tuple(own for own in entity.overrides if own.decision not in topics)
+        wishes = {
+            key: None
+            for topic in topics
+            if entity.answers.get(key := f"wishes.{topic}", "none") != "none"
+        }
+        return replace(edited(entity, wishes), overrides=overrides)
+
+    return replace(
+        design,
+        sites=tuple(plain(site) if site.name == workload.site else site for site in design.sites),
+        workloads=tuple(
+            plain(entity) if entity.name == workload.name else entity for entity in design.workloads
+        ),
+    )
 
 
 def _surviving_the_site(
@@ -187,7 +302,8 @@ def _surviving_the_site(
         design, target = _with_target(design, blueprint, workload, new_site)
     changes: list[Change] = []
     for needed in _with_providers(blueprint, workload):
-        if not _survives(needed):
+        # a copy is proposed for a recovery site only, so an off-site one has to be asked for
+        if not _survives(needed) or (question and needed is workload):
             changes.append((Point("workload", (needed.name,), SURVIVE), "yes"))
         if target and not (needed.copy and needed.copy.remote):
             changes.append((Point("workload", (needed.name,), TARGET), target))
@@ -289,8 +405,11 @@ def advice_keeping_proposals(design: Design, before: Advice, names: Collection[s
 
     advice = judge({})
     missing = {row.workload for row in assessment_of(advice).rows if row.status is not Status.MET}
-    groups = {name for name in names if blueprint_of(advice).workloads[name].group}
-    if groups & missing and (layouts := needed_protection(advice, judge, groups)):
+    groups = {name for name in names if blueprint_of(advice).workloads[name].group} & missing
+    # a faster method is of use only if what it waits for gets faster too
+    rows = (row for row in assessment_of(advice).rows if row.workload in groups and row.wait)
+    groups |= {row.wait.provider for row in rows if row.wait and row.status is not Status.MET}
+    if groups and (layouts := needed_protection(advice, judge, groups)):
         return judge(layouts)
     return advice
 

@@ -2,42 +2,54 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Mapping
-from dataclasses import dataclass, field, replace
-from enum import StrEnum
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
+from dataclasses import replace
 from functools import cached_property
 from math import inf
 
 from facts.design import Design
 from facts.design_builder import MAX_WORKLOADS
 from knowledge.advice import Advice, Reason
-from knowledge.decisions import DECISIONS, RESTARTING, pair
-from knowledge.estate.assessment.evaluate import Assessment, assessment_of
-from knowledge.estate.assessment.model import Measure, Row, Status
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Event, Workload
-from knowledge.estate.capacity.failures import Span
+from knowledge.decisions import DECISIONS
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Status
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
+from knowledge.search.changes import Change, changed
 from knowledge.search.proposals.deployments import (
     BALANCERS,
     deployments_for,
     deployments_with_own_copy,
 )
-from knowledge.search.proposals.method_additions import Additions, additions
+from knowledge.search.proposals.method_additions import additions
 from knowledge.search.proposals.method_changes import (
     HOST_CLUSTER,
-    STRETCHED,
     MethodDesign,
+    Other,
     advice_keeping_proposals,
+    is_in_guests,
     with_method,
+    without_preferences,
 )
-from knowledge.search.proposals.ranking import requirement_key
+from knowledge.search.proposals.method_changes import chosen_method as chosen_method
+from knowledge.search.proposals.method_rows import (
+    Conflict,
+    Need,
+    assessed,
+    by_the_rules,
+    choices_of,
+    figures_of,
+    level_of,
+    objection_to,
+    rank,
+)
+from knowledge.search.proposals.method_rows import Method as Method
 from knowledge.search.proposals.search import REFUSED
 from knowledge.search.proposals.variants import adopted, recommended
-from knowledge.search.trials import MISSED, excerpt, is_small, worse_than
-from knowledge.terms import BARRING, ReasonStatus, Verdict
-from knowledge.verdicts import VERDICTS
+from knowledge.search.trials import MISSED, excerpt, is_small
+from knowledge.terms import BARRING, Verdict
 
 METHODS: Mapping[Event, tuple[str, ...]] = {
     Event.HOST: (HOST_CLUSTER, "application", "guest-cluster", *BALANCERS, HYPER_V_REPLICA),
@@ -53,61 +65,9 @@ METHODS: Mapping[Event, tuple[str, ...]] = {
 _DFS = "dfs-replication"
 MAIN_COPIES = (HYPER_V_REPLICA, "application", _DFS)
 """The methods for the loss of a site that are shown wherever room is short."""
-_TOO_FEW_HOSTS = ("too-many-machines", "too-many-in-use")
-Choice = tuple[str, str, str]
-"""Topic, subject and option of a decision."""
-
-
-class Need(StrEnum):
-    """What a method that holds is good for; the chosen one may be the ``ONLY`` one."""
-
-    NOT_ASKED = "not-asked"
-    ALREADY_MET = "already-met"
-    CURES = "cures"
-    ONLY = "only"
-
-
-@dataclass(frozen=True)
-class Method:
-    """One way to protect a workload against one event.
-
-    ``advice`` is about the design with the method. ``choices`` are its options and ``workload`` is
-    what they build, None if it cannot be built. ``outage`` and ``loss`` are rows of its assessment.
-    ``objection`` or ``miss`` explains a lowered verdict. ``servers`` counts unrelated servers that
-    each get a partner; a ``sampled`` method was tried on one of them.
-    """
-
-    event: Event
-    id: str
-    verdict: Verdict
-    chosen: bool
-    advice: Advice
-    choices: tuple[Choice, ...]
-    objection: Reason | None = None
-    miss: Row | None = None
-    workload: Workload | None = None
-    outage: Row | None = None
-    loss: Row | None = None
-    adds: Additions = field(default_factory=Additions)
-    servers: int = 1
-    sampled: bool = False
-    need: Need | None = None
-
-    @property
-    def figures(self) -> tuple[Span | None, ...]:
-        """Its outage and its loss in seconds, where they are known and bounded."""
-        return tuple(row.achieved if row else None for row in (self.outage, self.loss))
-
-    @property
-    def holds(self) -> bool:
-        """Whether it can be built and certainly misses nothing."""
-        doubtful = self.miss or self.verdict in (*BARRING, Verdict.UNDETERMINED)
-        return self.workload is not None and not doubtful
-
-    @property
-    def usable(self) -> bool:
-        """Whether it can be taken in place of the chosen one."""
-        return not (self.chosen or self.workload is None or self.verdict in BARRING)
+_OTHER_EVENT = {Event.HOST: Event.SITE, Event.SITE: Event.HOST}
+_SINGLE_CONTROLLER = "single-domain-controller"
+_Attempt = Callable[[Other], Method]
 
 
 def alike(advice: Advice) -> list[tuple[str, ...]]:
@@ -140,19 +100,6 @@ def _urgency(blueprint: Blueprint, name: str) -> tuple[object, ...]:
     )
 
 
-def chosen_method(workload: Workload, event: Event) -> str:
-    """The method by which a workload recovers; empty for none."""
-    copy = workload.copy or workload.offsite
-    if event is Event.SITE:
-        leaves = workload.copy is None or workload.copy.remote or workload.copy.kind == STRETCHED
-        return copy.kind if copy and leaves else ""
-    if workload.guest_layer != "nothing":
-        return workload.guest_layer
-    if workload.host_layer in RESTARTING:
-        return HOST_CLUSTER
-    return HYPER_V_REPLICA if copy and copy.kind == HYPER_V_REPLICA else ""
-
-
 def method_table(advice: Advice, name: str, new_site: str) -> MethodTable:
     """The table of a workload, shared by all readers of an advice."""
     return advice.once(f"methods {new_site} {name}", lambda: MethodTable(advice, name, new_site))
@@ -170,15 +117,16 @@ class MethodTable:
         self.on_excerpt = not is_small(advice)
         """Whether methods are tried without the load of unrelated workloads."""
         self._methods: dict[tuple[Event, str], Method] = {}
+        self._advised: dict[Event, str] = {}
 
     def methods(self, event: Event, ids: Iterable[str] = ()) -> list[Method]:
-        """All methods for an event, or some and the chosen one; the best first."""
+        """All methods for an event, or some, the chosen and the recommended one; the best first."""
         wanted = set(ids or METHODS[event])
         if event is Event.SITE:
             wanted.discard(self._second_own_copy())
-        wanted.add(chosen_method(self.workload, event))
+        wanted |= {chosen_method(self.workload, event), self._advised_method(event)}
         methods = [self.method(event, method) for method in METHODS[event] if method in wanted]
-        return sorted(methods, key=lambda method: (not method.chosen, -_rank(method.verdict)))
+        return sorted(methods, key=lambda method: (not method.chosen, -rank(method.verdict)))
 
     def _second_own_copy(self) -> str:
         """The row to leave out: a file server's own copy is DFS Replication, in either form."""
@@ -186,24 +134,36 @@ class MethodTable:
             return _DFS
         rows = (self.method(Event.SITE, method) for method in ("application", _DFS))
         # other things being equal the standby stays, as files are not locked across servers
-        return min(rows, key=lambda row: (row.chosen, row.holds, _rank(row.verdict))).id
+        return min(rows, key=lambda row: (row.chosen, row.holds, rank(row.verdict))).id
 
     def method(self, event: Event, method: str) -> Method:
         """One row of the table."""
         if (event, method) not in self._methods:
-            self._methods[event, method] = self._judge(event, method)
+            self._methods[event, method] = self._with_advice(self._judge(event, method))
         return self._methods[event, method]
 
-    def design_with(self, method: Method) -> Design:
-        """The answers that make a method the chosen one, with the figures that its row shows."""
-        advice = self.advice
-        change = self._change(advice, method.event, method.id, trial=False)
-        fresh = recommended(change.design, advice.as_of, advice)
-        figures = _figures(assessment_of(fresh), change.names, method.event)
-        if tuple(row.achieved for row in figures) == method.figures:
-            return change.design
+    def tried_after(self, method: Method, changes: Sequence[Change]) -> Method:
+        """The row of a method if some answers were different."""
+        return self._tried(method.event, method.id, changes)
+
+    def design_with(self, method: Method, changes: Sequence[Change] = ()) -> Design:
+        """The answers that make a method the chosen one, with the figures that its row shows.
+
+        ``changes`` are those after which the row was tried.
+        """
+        advice, other = self.advice, _OTHER_EVENT[method.event]
+        built = method.workload or self.workload
+        shown = [row.achieved for row in (method.outage, method.loss) if row]
+        # the fewer answers are written, the more stays open to later proposals
+        for fate in (Other.DROPPED,) if method.conflict else (Other.OPEN, Other.KEPT):
+            change = self._change(advice, method.event, method.id, fate, changes, trial=False)
+            fresh = assessment_of(recommended(change.design, advice.as_of, advice))
+            figures = [row.achieved for row in figures_of(fresh, change.names, method.event)]
+            workload = fresh.blueprint.workloads[change.names[0]]
+            if figures == shown and chosen_method(workload, other) == chosen_method(built, other):
+                return change.design
         # Proposing anew leads to another platform than the one that the method was tried on.
-        return adopted(self._build(advice, change, method.id).design)
+        return adopted(self._build(advice, change, method.id, changes).design)
 
     @cached_property
     def _base(self) -> Advice:
@@ -213,24 +173,126 @@ class MethodTable:
             replace(excerpt(self.advice, self.name), proposed={}), self.advice, ()
         )
 
-    def _change(self, base: Advice, event: Event, method: str, *, trial: bool) -> MethodDesign:
-        blueprint, site = blueprint_of(base), self._new_site
-        return with_method(base.design, blueprint, self.name, event, method, site, trial=trial)
+    def _advised_method(self, event: Event) -> str:
+        """The method that would be chosen if nobody preferred one; empty for none."""
+        if event not in self._advised:
+            advice = self.advice
+            if without_preferences(advice.design, self.workload, event) != advice.design:
+                plain = without_preferences(self._base.design, self.workload, event)
+                advice = recommended(replace(plain, proposed={}), advice.as_of, self._base)
+            method = chosen_method(blueprint_of(advice).workloads[self.name], event)
+            single = event is Event.HOST and _is_single_controller(advice, self.name)
+            self._advised[event] = "application" if single else method
+        return self._advised[event]
+
+    def _with_advice(self, row: Method) -> Method:
+        """The row as recommended or not, whatever is preferred."""
+        advised = self._advised_method(row.event)
+        if row.verdict is Verdict.SUITABLE and row.id == advised:
+            row = replace(row, verdict=Verdict.RECOMMENDED)
+        if row.chosen and advised not in ("", row.id):
+            better = self.method(row.event, advised)
+            return replace(row, preferred_to=better) if better.holds else row
+        if row.id == advised and row.holds and not row.chosen and row.need is not Need.CURES:
+            single = row.event is Event.HOST and _is_single_controller(self.advice, self.name)
+            return replace(row, need=Need.SECOND_CONTROLLER if single else None)
+        return row
+
+    def _change(
+        self,
+        base: Advice,
+        event: Event,
+        method: str,
+        other: Other,
+        changes: Sequence[Change],
+        *,
+        trial: bool,
+    ) -> MethodDesign:
+        design, site = changed(base.design, changes), self._new_site
+        blueprint = blueprint_of(base)
+        return with_method(
+            design, blueprint, self.name, event, method, site, other=other, trial=trial
+        )
 
     def _judge(self, event: Event, method: str) -> Method:
         if method == chosen_method(self.workload, event):
             unchanged = MethodDesign(self.advice.design, (self.name,))
             chosen = self._assessed(self.advice, unchanged, event, method, chosen=True)
             return replace(chosen, need=Need.ONLY) if self._is_necessary(chosen) else chosen
-        choices = _choices(self.advice, self.name, event, method)
-        objection = _objection(self.advice, choices, lasting=True)
+        choices = choices_of(self.advice, self.name, event, method)
+        objection = objection_to(self.advice, choices, lasting=True)
         if objection and self._nothing_would_lift(event, method, objection):
-            verdict = _level(objection)
-            return Method(event, method, verdict, False, self.advice, choices, objection)
-        change = self._change(self._base, event, method, trial=True)
-        trial = self._build(self._base, change, method)
-        judged = self._assessed(trial, change, event, method, chosen=False)
+            verdict = level_of(objection)
+            return Method(event, method, self.name, verdict, False, self.advice, choices, objection)
+        judged = self._tried(event, method)
         return replace(judged, need=self._need(event)) if judged.holds else judged
+
+    def _tried(self, event: Event, method: str, changes: Sequence[Change] = ()) -> Method:
+        """The method beside the one for the other event; without that, if the two conflict."""
+
+        def attempt(other: Other) -> Method:
+            change = self._change(self._base, event, method, other, changes, trial=True)
+            trial = self._build(self._base, change, method, changes)
+            return self._assessed(trial, change, event, method, chosen=False)
+
+        other = _OTHER_EVENT[event]
+        brought = event is Event.SITE and self._copy_brings_the_partners()
+        beside = attempt(Other.OPEN if brought else Other.KEPT)
+        present = chosen_method(self.workload, other)
+        if not present:
+            return beside
+        chosen = replace(
+            by_the_rules(self.advice, self.name, other, present, chosen=True),
+            workload=self.workload,
+        )
+        if event is Event.SITE:
+            return self._at_the_site(beside, chosen, attempt)
+        return self._within_the_site(beside, chosen, attempt)
+
+    def _copy_brings_the_partners(self) -> bool:
+        """Whether partners run at the first site only because the product's copy is preferred."""
+        answers = self.advice.design.workload(self.name).answers
+        return (
+            answers.get("wishes.second_copy") == "application"
+            and answers.get("wishes.guest_layer", "none") == "none"
+            and not is_in_guests(self._advised_method(Event.HOST))
+        )
+
+    def _at_the_site(self, beside: Method, chosen: Method, attempt: _Attempt) -> Method:
+        """A copy never takes the partners at the first site away: it is refused beside them."""
+        if beside.workload is not None and beside.verdict not in BARRING:
+            instead = _of_other_event(beside)
+            # partners that come with a copy add to the host cluster, they do not replace it
+            if instead and (instead.id == chosen.id or chosen.id == HOST_CLUSTER):
+                return beside
+            return replace(beside, conflict=Conflict(chosen, instead))
+        own_limit = beside.miss is not None and beside.miss.event is beside.event
+        if not is_in_guests(chosen.id) or own_limit:
+            return beside
+        alone = attempt(Other.DROPPED)
+        if alone.workload is None or (alone.objection and level_of(alone.objection) in BARRING):
+            return beside
+        instead = _of_other_event(alone) if alone.usable else None
+        return replace(beside, conflict=Conflict(chosen, instead, beside))
+
+    def _within_the_site(self, beside: Method, chosen: Method, attempt: _Attempt) -> Method:
+        """Partners that do not combine with the present copy are tried with another one."""
+        if beside.verdict in REFUSED and beside.objection and beside.id != HOST_CLUSTER:
+            return beside
+        copy = by_the_rules(beside.advice, beside.name, Event.SITE, chosen.id, chosen=False)
+        kept = beside.workload is not None and copy.verdict not in REFUSED
+        kept &= (built := _of_other_event(beside)) is not None and built.id == chosen.id
+        if kept and not (beside.miss and beside.miss.event is not beside.event):
+            return beside
+        free = attempt(Other.DROPPED)
+        instead = _of_other_event(free)
+        if free.workload is None or (kept and rank(free.verdict) <= rank(beside.verdict)):
+            return beside if kept else free
+        if instead and instead.id == chosen.id:
+            return free
+        worse = free.miss is not None and free.miss.event is Event.SITE
+        refused = copy if copy.verdict in BARRING and beside.id != HYPER_V_REPLICA else None
+        return replace(free, conflict=Conflict(chosen, None if worse else instead, refused))
 
     def _is_necessary(self, chosen: Method) -> bool:
         """Whether a discouraged method is chosen because no other is known to hold."""
@@ -252,8 +314,8 @@ class MethodTable:
 
     def _nothing_would_lift(self, event: Event, method: str, objection: Reason) -> bool:
         """Whether an objection rests on what the product is, so that a trial can be saved."""
-        in_guests = event is Event.HOST and method not in (HOST_CLUSTER, HYPER_V_REPLICA)
-        if _level(objection) not in REFUSED and not in_guests:
+        in_guests = event is Event.HOST and is_in_guests(method)
+        if level_of(objection) not in REFUSED and not in_guests:
             return False
         design, entity = self.advice.design, self.advice.design.workload(self.name)
         if self.workload.product == "other" and method in ("application", *BALANCERS):
@@ -268,164 +330,45 @@ class MethodTable:
             return in_guests and (method != "guest-cluster" or is_tagged(objection, Tag.PRODUCT))
         return in_guests and not deployments_for(design, entity, method)
 
-    def _build(self, base: Advice, change: MethodDesign, method: str) -> Advice:
-        if (
-            method == HOST_CLUSTER
-            and not blueprint_of(base).clusters[self.workload.cluster].clustered
+    def _build(
+        self, base: Advice, change: MethodDesign, method: str, changes: Sequence[Change]
+    ) -> Advice:
+        clustered = blueprint_of(base).clusters[self.workload.cluster].clustered
+        if (method == HOST_CLUSTER and not clustered) or any(
+            point.entity == "site" for point, _ in changes
         ):
-            return recommended(change.design, base.as_of, base)  # it takes another platform
+            return recommended(change.design, base.as_of, base)  # it may take another platform
         return advice_keeping_proposals(change.design, base, change.names)
 
     def _assessed(
         self, trial: Advice, change: MethodDesign, event: Event, method: str, *, chosen: bool
     ) -> Method:
         names, servers = change.names, len(change.names) + change.left_out
-        choices = _choices(trial, names[0], event, method)
-        objection = _objection(trial, choices)
-        verdict = _verdict(trial, choices, objection, chosen=chosen)
-        judged = Method(event, method, verdict, chosen, trial, choices, objection)
+        row = by_the_rules(trial, names[0], event, method, chosen=chosen)
         workload = blueprint_of(trial).workloads[names[0]]
-        if not chosen and (verdict in REFUSED or chosen_method(workload, event) != method):
-            return judged
-        assessment = assessment_of(trial)
-        outage, loss = _figures(assessment, names, event)
+        if not chosen and (row.verdict in REFUSED or chosen_method(workload, event) != method):
+            return row if row.verdict in BARRING else replace(row, verdict=Verdict.NOT_APPLICABLE)
+        after = assessment_of(trial)
         before = assessment_of(self.advice if chosen else self._base)
-        miss = _miss(before, assessment, self.name, names, event)
-        # a missed limit says more than a rule that expects one to be missed
-        limit = miss is not None and miss.event is event and miss.required is not None
-        ties = limit and verdict is Verdict.INSUFFICIENT
-        if miss and _rank(lowered := _verdict_of(miss)) < _rank(verdict) + ties:
-            judged = replace(judged, verdict=lowered, miss=miss)
-        elif _rank(verdict) > _rank(Verdict.UNDETERMINED) and any(
-            row.status is Status.UNKNOWN
-            and (row.required is not None or row.reason == "answer-missing")
-            for row in (outage, loss)
-        ):
-            judged = replace(judged, verdict=Verdict.UNDETERMINED)
         present = blueprint_of(self.advice)
         fits = len(self.advice.design.workloads) + servers - 1 <= MAX_WORKLOADS
         return replace(
-            judged,
+            assessed(row, self.name, change, before, after),
             workload=workload if fits else None,
-            outage=outage,
-            loss=loss,
-            adds=additions(present, self.workload, assessment.blueprint, change, event, method),
+            adds=additions(present, self.workload, after.blueprint, change, event, method),
             servers=servers,
             sampled=bool(change.left_out),
         )
 
 
-def _choices(advice: Advice, name: str, event: Event, method: str) -> tuple[Choice, ...]:
-    blueprint = blueprint_of(advice)
-    workload = blueprint.workloads[name]
-    if event is Event.SITE:
-        return (("second_copy", name, method),)
-    if method == HYPER_V_REPLICA:
-        return ("second_copy", name, method), ("pair", name, pair("nothing", "nothing"))
-    if method != HOST_CLUSTER:
-        return (("guest_layer", name, method),)
-    if not blueprint.clusters[workload.cluster].clustered:
-        return (("platform", workload.site, HOST_CLUSTER),)
-    restart = workload.host_layer if workload.host_layer in RESTARTING else RESTARTING[0]
-    return (("pair", name, pair("nothing", restart)),)
+def _of_other_event(row: Method) -> Method | None:
+    """The method that covers the other event in the design of a row, without figures."""
+    event = _OTHER_EVENT[row.event]
+    if row.workload is None or not (method := chosen_method(row.workload, event)):
+        return None
+    other = by_the_rules(row.advice, row.name, event, method, chosen=False)
+    return replace(other, workload=row.workload)
 
 
-def _objection(
-    advice: Advice, choices: Iterable[Choice], *, lasting: bool = False
-) -> Reason | None:
-    """The deciding firm objection: a ban by the product's records, else the gravest.
-
-    With ``lasting``, objections to the product come before those to its present deployment.
-    """
-    reasons = [
-        reason
-        for topic, name, option in choices
-        for key in advice.decision(topic, name).option(option).objections
-        if (reason := advice.reasons[key]).status == ReasonStatus.FIRM
-    ]
-    # storage is lacking wherever something more basic is, such as a second host
-    basic = [reason for reason in reasons if not is_tagged(reason, Tag.NO_SHARED_STORAGE)]
-    if any(_level(reason) in REFUSED for reason in basic):
-        reasons = basic
-
-    def weight(reason: Reason) -> tuple[object, ...]:
-        level = _level(reason)
-        levels = (Verdict.NOT_SUPPORTED, *[Verdict.DISCOURAGED] * lasting)
-        by_product = is_tagged(reason, Tag.PRODUCT) and level in levels
-        by_deployment = lasting and reason.slots.get("misses") == "deployment"
-        on_copy = reason.slots["decision"] == "second_copy"
-        return not by_product, by_deployment, _rank(level), on_copy, len(reason.facts), reason.id
-
-    return min(reasons, key=weight, default=None)
-
-
-def _level(objection: Reason) -> Verdict:
-    return Verdict(objection.slots["level"])
-
-
-def _verdict(
-    advice: Advice, choices: Iterable[Choice], objection: Reason | None, *, chosen: bool
-) -> Verdict:
-    if objection and _level(objection) in BARRING:
-        return _level(objection)
-    options = [advice.decision(topic, name).option(option) for topic, name, option in choices]
-    if any(
-        _rank(option.low) < _rank(Verdict.SUITABLE) and option.low != option.high
-        for option in options
-    ):
-        return Verdict.UNDETERMINED
-    if objection:
-        return _level(objection)
-    return options[0].low if chosen else Verdict.SUITABLE
-
-
-def _rank(verdict: Verdict) -> float:
-    if verdict is Verdict.UNDETERMINED:
-        return VERDICTS.index(Verdict.DISCOURAGED) + 0.5
-    return VERDICTS.index(verdict)
-
-
-def _figures(assessment: Assessment, names: Iterable[str], event: Event) -> tuple[Row, Row]:
-    """The longest outage and the greatest loss among some workloads."""
-
-    def worst(measure: Measure) -> Row:
-        rows = (assessment.recovery(name, event, measure) for name in names)
-        return max(rows, key=lambda row: (row.achieved or (0, inf))[1])
-
-    return worst(Measure.RTO), worst(Measure.RPO)
-
-
-def _miss(
-    before: Assessment, after: Assessment, name: str, parts: Iterable[str], event: Event
-) -> Row | None:
-    """The worst of the requirements for the event, and of those that the method makes worse.
-
-    ``parts`` are the workloads that ``name`` has become; what it missed before, they may miss too.
-    """
-    own = set(parts)
-
-    def key(row: Row) -> tuple[str, ...]:
-        whole = replace(row, workload=name) if row.workload in own else row
-        return (*requirement_key(whole), row.reason if row.event is Event.NORMAL else "")
-
-    is_worse = worse_than(before.rows, key)
-    misses = (
-        row
-        for row in after.rows
-        if row.status in MISSED
-        # a new site gets as many hosts as it takes
-        and not (row.reason in _TOO_FEW_HOSTS and row.cluster not in before.blueprint.clusters)
-        and (
-            (row.workload in own and row.event is event)
-            or (row.workload in ("", *own) and is_worse(row))
-        )
-    )
-    return min(
-        misses, key=lambda row: (_rank(_verdict_of(row)), row.event is not event), default=None
-    )
-
-
-def _verdict_of(miss: Row) -> Verdict:
-    if miss.status is Status.AT_RISK:
-        return Verdict.DISCOURAGED
-    return Verdict.NOT_SUPPORTED if miss.measure is Measure.SUPPORT else Verdict.INSUFFICIENT
+def _is_single_controller(advice: Advice, name: str) -> bool:
+    return any((note.id, note.name) == (_SINGLE_CONTROLLER, name) for note in advice.findings)

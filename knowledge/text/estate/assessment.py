@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from math import ceil, inf
 
-from facts.question_bank import by_id
+from facts.question_bank import Value, by_id
 from knowledge.advice import Advice
 from knowledge.estate.assessment.as_found import IN_DOUBT, ON_ONE_HOST
 from knowledge.estate.assessment.denials import is_denied
@@ -19,6 +19,7 @@ from knowledge.estate.capacity.failures import Span
 from knowledge.estate.capacity.replica_changes import RANGE
 from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.guidance import guidance
+from knowledge.search.changes import Change, Point
 from knowledge.search.cures import cure_of, waits_for_refusal
 from knowledge.search.trials import MISSED
 from knowledge.text.catalogue import first_phrase, listed, phrase
@@ -375,27 +376,45 @@ def _remedy_text(advice: Advice, row: Row, language: str) -> str:
     if cure is None:
         keys = (f"assessment.hint.{key}" for key in (row.reason, row.measure, row.event, "other"))
         return first_phrase(keys, language)
-    changes, actions = [], []
-    for point, value in cure.changes:
-        question = point.asks
-        text = answer_text(question, value, language)
-        if action := remedy_words(point.question, value, point.label, text, language):
-            actions.append(action)
-            continue
-        label = phrase("assessment.cure.item", language, what=question.label[language])
-        if (point.entity, point.label) != ("workload", row.workload):
-            label = phrase("assessment.of", language, what=label, name=point.label)
-        changes.append(phrase("assessment.cure.change", language, what=label, value=text))
-    if changes:
-        settings = listed(changes, language, "inquiry.changes.and")
-        if cure.concedes:
-            return phrase("assessment.cure.concede", language, changes=settings)
-        actions.append(phrase("inquiry.cure", language, changes=settings))
-    text = joined_actions(actions, "and", language)
+    if cure.concedes:
+        settings = _settings(cure.changes, row.workload, language)
+        return phrase("assessment.cure.concede", language, changes=settings)
+    text = joined_actions(change_actions(cure.changes, row.workload, language), "and", language)
     if any(answer.question == ROLE_WISH and value != "none" for answer, value in cure.changes):
         return phrase("assessment.cure.clustered-role", language, actions=text)
     text = capitalised(text) if language == "en" else text
     return phrase("assessment.cure", language, actions=text)
+
+
+def change_actions(changes: Iterable[Change], workload: str, language: str) -> list[str]:
+    """Changed answers as instructions; mere settings come last, and do not name ``workload``."""
+    alike: dict[tuple[str, Value], list[Point]] = {}
+    for point, value in changes:
+        alike.setdefault((point.question, value), []).append(point)
+    actions: list[str] = []
+    settings: list[Change] = []
+    for (question, value), points in alike.items():
+        who = listed([point.label for point in points], language, "rule_words.list.and")
+        text = answer_text(points[0].asks, value, language)
+        if action := remedy_words(question, value, who, text, language):
+            actions.append(action)
+        else:
+            settings += ((point, value) for point in points)
+    if settings:
+        joined = _settings(settings, workload, language)
+        actions.append(phrase("inquiry.cure", language, changes=joined))
+    return actions
+
+
+def _settings(changes: Iterable[Change], workload: str, language: str) -> str:
+    texts = []
+    for point, value in changes:
+        label = phrase("assessment.cure.item", language, what=point.asks.label[language])
+        if (point.entity, point.label) != ("workload", workload):
+            label = phrase("assessment.of", language, what=label, name=point.label)
+        text = answer_text(point.asks, value, language)
+        texts.append(phrase("assessment.cure.change", language, what=label, value=text))
+    return listed(texts, language, "inquiry.changes.and")
 
 
 def cure_groups(assessment: Assessment) -> Iterator[tuple[Row, ...]]:

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from math import inf
 
 from facts.answers import ASSUMED
-from knowledge.advice import Reason
-from knowledge.decisions import RESTARTING
+from knowledge.advice import Advice, Reason
 from knowledge.estate.assessment.failures.situation import may_go_unwatched
 from knowledge.estate.assessment.model import Measure, Row, Status
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Workload
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.estate.capacity.failures import Span
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance, guidance
 from knowledge.reasoning.advisor import facts_of
@@ -18,16 +19,20 @@ from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.causes import ONLY_ISCSI, cause_of
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
+from knowledge.search.changes import answer_at
 from knowledge.search.proposals.deployments import BALANCERS
 from knowledge.search.proposals.method_changes import HOST_CLUSTER, MAX_SERVERS_TRIED, STRETCHED
+from knowledge.search.proposals.method_remedies import HOUSE_RULE
+from knowledge.search.proposals.method_rows import Need, level_of
 from knowledge.search.proposals.methods import (
     MAIN_COPIES,
     Method,
     MethodTable,
-    Need,
     chosen_method,
 )
-from knowledge.terms import Verdict
+from knowledge.search.remedies import is_shortage
+from knowledge.tables.method_support import SupportLevel
+from knowledge.terms import BARRING, Verdict
 from knowledge.text.catalogue import catalogue, phrase
 from knowledge.text.estate import order
 from knowledge.text.estate.assessment import (
@@ -35,7 +40,6 @@ from knowledge.text.estate.assessment import (
     reason_text,
     required_text,
     requirement_text,
-    reverts_without_data,
     span_text,
 )
 from knowledge.text.estate.protection import (
@@ -45,48 +49,56 @@ from knowledge.text.estate.protection import (
     own_copy_words,
 )
 from knowledge.text.explanation import option_label
-from knowledge.text.grounds import facts_sentence, no_guest_storage_named, with_proposals
+from knowledge.text.grounds import (
+    facts_sentence,
+    has_own_sentence,
+    no_guest_storage_named,
+    objection_sentence,
+    with_proposals,
+)
+from knowledge.text.search.support import support_text
 from knowledge.text.sentences import (
     capitalised,
-    deciding_sentence,
-    first_sentence,
+    comma_list,
     sentences,
     series,
 )
 
-COLUMNS = ("verdict", "outage", "loss", "inside", "adds", "why")
-_DESCRIBED_BY = {
-    HOST_CLUSTER: "host-cluster-restarts-machines",
-    "guest-cluster": "guest-cluster-protects-stateful",
-    "guest-nlb": "guest-nlb-balances-stateless",
-    HYPER_V_REPLICA: "replica-copies-to-another-host",
-    "backup-restore": "restore-needs-an-off-site-backup",
-}
-"""Records that say what a method is, where the product's own records do not."""
+COLUMNS = ("support", "verdict", "figures", "adds")
+COMBINING = ("combined-clustering-recommended", "combined-clustering-discouraged")
+"""The two views on a guest cluster on top of a host cluster."""
 _RANGES = {"product": "product_release", "guest": "guest_system"}
+_LIMITS = (Measure.RTO, Measure.RPO)
 _BY_HAND = "replica-is-started-by-hand"
-_TWO_MEMBERS = "sql-standard-has-two-members"
+_CONTROLLERS = "dc-several-controllers"
 _HEARTBEAT = "heartbeat-monitoring-restarts-machine"
 _SERVICES = "service-monitoring-restarts-service"
+_Cited = tuple[str, tuple[Guidance, ...]]
 
 
 @dataclass(frozen=True)
 class MethodText:
-    """The cells of one row; ``record`` is the source of its reason."""
+    """The cells of one row. ``records`` are the sources of its reason, the deciding one first.
+
+    ``wait`` names what the workload depends on, if that is back later than the workload itself.
+    """
 
     label: str
+    support: str
+    support_record: Guidance | None
     verdict: str
-    outage: str
-    loss: str
-    inside: str
-    adds: str
     reason: str
-    record: Guidance | None
+    records: tuple[Guidance, ...]
+    outage: str = ""
+    wait: str = ""
+    loss: str = ""
+    inside: str = ""
+    adds: str = ""
 
-
-def columns(event: Event) -> tuple[str, ...]:
-    """The columns besides the method; faults inside a guest concern only the loss of a host."""
-    return tuple(column for column in COLUMNS if column != "inside" or event is Event.HOST)
+    @property
+    def support_decides(self) -> bool:
+        """Whether the reason of a refusal is the vendor's statement, which need not be repeated."""
+        return not self.outage and self.records[:1] == (self.support_record,)
 
 
 def event_title(table: MethodTable, event: Event, language: str) -> str:
@@ -96,29 +108,42 @@ def event_title(table: MethodTable, event: Event, language: str) -> str:
 
 
 def method_text(method: Method, language: str) -> MethodText:
-    """A row in words; a method that cannot be built has a verdict and a reason only."""
-    reason, record = _reason(method, language)
-    label = _label(method, language)
+    """A row in words; a method that cannot be built has no figures."""
     # what is built is not advised against where it merely may miss a limit
     at_risk = method.chosen and method.miss and method.verdict is Verdict.DISCOURAGED
     verdict = f"assessment.status.{Status.AT_RISK}" if at_risk else f"verdict.{method.verdict}"
-    named = (capitalised(label), phrase(verdict, language))
+    support = method.support
+    if method.verdict is Verdict.NOT_SUPPORTED and support.level is not SupportLevel.NOT_SUPPORTED:
+        verdict = "methods.not-supported-here"
+    words = MethodText(
+        capitalised(method_label(method, language)),
+        support_text(support, language),
+        guidance()[support.record] if support.record else None,
+        phrase(verdict, language),
+        *_reason(method, language),
+    )
     if method.workload is None:
-        return MethodText(*named, "", "", "", "", reason, record)
-    inside = (
-        phrase(f"methods.inside.{inside_guest(method)}", language)
-        if method.event is Event.HOST
-        else ""
+        return words
+    inside = f"methods.inside.{inside_guest(method)}" if method.event is Event.HOST else ""
+    return replace(
+        words,
+        outage=_figure(method.outage, method.figures[0], "outage", language),
+        wait=_wait(method, language),
+        loss=_figure(method.loss, method.figures[1], "loss", language),
+        inside=inside and phrase(inside, language),
+        adds=series(_additions(method, language), language),
     )
-    return MethodText(
-        *named,
-        _figure(method.outage, "outage", language),
-        _figure(method.loss, "loss", language),
-        inside,
-        series(_additions(method, language), language) or "–",
-        reason,
-        record,
-    )
+
+
+def not_applicable_text(methods: Sequence[Method], language: str) -> str:
+    """One line for the methods that are not meant for a product; empty if there is none."""
+    if not methods:
+        return ""
+    labels = comma_list((method_label(method, language) for method in methods), language)
+    line = phrase("methods.not-applicable", language, methods=labels)
+    workload = blueprint_of(methods[0].advice).workloads[methods[0].name]
+    unasked = workload.product == "other" and methods[0].event is Event.HOST
+    return sentences([line, phrase("methods.unless-stated", language) * unasked], language)
 
 
 def inside_guest(method: Method) -> str:
@@ -132,21 +157,19 @@ def inside_guest(method: Method) -> str:
     if Event.GUEST in workload.guests_cover and workload.group and workload.group.members > 1:
         return "takeover" if Event.SERVICE in workload.guests_cover else "takeover-system"
     if Event.GUEST in workload.hosts_cover:
-        return "restart" if _services_are_watched(workload) else "restart-system"
+        return "restart" if _services_are_watched(method) else "restart-system"
     return "nothing"
 
 
 def monitoring_note(table: MethodTable, language: str) -> tuple[str, tuple[Guidance, ...]]:
     """What VM monitoring adds to the host cluster, with its sources; empty without a cluster."""
-    workload = table.method(Event.HOST, HOST_CLUSTER).workload
-    if workload is None or workload.host_layer not in RESTARTING:
+    method = table.method(Event.HOST, HOST_CLUSTER)
+    if method.workload is None or Event.GUEST not in method.workload.hosts_cover:
         return "", ()
-    if _services_are_watched(workload):
-        return phrase("methods.monitoring.services", language), (
-            guidance()[_HEARTBEAT],
-            guidance()[_SERVICES],
-        )
-    return phrase("methods.monitoring.heartbeat", language), (guidance()[_HEARTBEAT],)
+    records = guidance()[_HEARTBEAT], guidance()[_SERVICES]
+    if _services_are_watched(method):
+        return phrase("methods.monitoring.services", language), records
+    return phrase("methods.monitoring.heartbeat", language), records[:1]
 
 
 def caveats(table: MethodTable, language: str) -> Iterator[str]:
@@ -160,11 +183,17 @@ def caveats(table: MethodTable, language: str) -> Iterator[str]:
         yield phrase("methods.sampled", language, count=MAX_SERVERS_TRIED)
 
 
-def _services_are_watched(workload: Workload) -> bool:
-    return Event.SERVICE in workload.hosts_cover and not may_go_unwatched(workload)
+def _services_are_watched(method: Method) -> bool:
+    """Whether the design sets up the monitoring of services, and it works for these guests."""
+    workload = method.workload
+    if workload is None or Event.SERVICE not in workload.hosts_cover or may_go_unwatched(workload):
+        return False
+    built = blueprint_of(method.advice).choice("monitoring", method.name)
+    return built.option == "heartbeat-and-services"
 
 
-def _label(method: Method, language: str) -> str:
+def method_label(method: Method, language: str) -> str:
+    """The name of a method in the product's own terms, as it stands within a sentence."""
     workload = method.workload
     if method.id == HOST_CLUSTER:
         return phrase("methods.host-cluster", language)
@@ -181,16 +210,23 @@ def _label(method: Method, language: str) -> str:
     return option_label(method.choices[0][0], method.id, language)
 
 
-def _figure(row: Row | None, what: str, language: str) -> str:
+def _figure(row: Row | None, span: Span | None, what: str, language: str) -> str:
     if row is None or row.status is Status.UNKNOWN:
         return phrase("methods.unknown", language)
-    if row.achieved is None:
+    if span is None or span[0] == inf:
         return phrase(f"methods.{what}.unbounded", language)
-    if reverts_without_data(row):
+    if row.stateless_image and what == "loss":
         return phrase("assessment.span.stateless", language)
-    return (
-        span_text(row.achieved, language) if row.achieved[1] else phrase("methods.none", language)
-    )
+    return span_text(span, language) if span[1] else phrase("methods.none", language)
+
+
+def _wait(method: Method, language: str) -> str:
+    if not (method.wait and method.outage):
+        return ""
+    span, provider = method.outage.achieved, method.wait.provider
+    if span is None:
+        return phrase("methods.wait.down", language, provider=provider)
+    return phrase("methods.wait", language, provider=provider, span=span_text(span, language))
 
 
 def _additions(method: Method, language: str) -> Iterator[str]:
@@ -215,49 +251,109 @@ def _additions(method: Method, language: str) -> Iterator[str]:
         yield order.summary(adds.licences, language)
 
 
-def _reason(method: Method, language: str) -> tuple[str, Guidance | None]:
-    """The one thing that decides the verdict."""
+def _reason(method: Method, language: str) -> _Cited:
+    """The one thing that decides the verdict, and what else a choice between rows has to know."""
+    conflict = _conflict(method, language)
+    elsewhere = method.miss is not None and method.miss.event not in (method.event, Event.NORMAL)
+    decides = method.conflict and (elsewhere or (method.conflict.refused and not method.workload))
+    parts = [conflict] if decides else [_deciding(method, language), conflict]
+    if method.combines_clusters:
+        parts.append(combining_text(method.advice, language))
+    if method.preferred_to and method.preferred_to.need is not Need.SECOND_CONTROLLER:
+        parts.append((_price(method, method.preferred_to, language), ()))
+    records = dict.fromkeys(record.id for _, cited in parts for record in cited)
+    return sentences((text for text, _ in parts), language), tuple(
+        map(guidance().__getitem__, records)
+    )
+
+
+def drawback_text(method: Method, language: str) -> str:
+    """Why a method that can be built is discouraged."""
+    return _deciding(method, language)[0] or combining_text(method.advice, language)[0]
+
+
+def _deciding(method: Method, language: str) -> _Cited:
     if miss := method.miss:
-        same = miss.event is method.event and miss.measure in (Measure.RTO, Measure.RPO)
-        what = required_text(miss, language) if same else requirement_text(miss, language)
-        lead = phrase(f"methods.miss.{miss.status}", language, what=what)
-        record = next((guidance()[key] for key in published(miss)), None)
-        if alone := _why_alone(method, miss):
-            lead = sentences([lead, phrase(f"methods.alone.{alone}", language)], language)
-            miss = replace(miss, chain=())  # "0 of 1 votes" would say the same, obscurely
-            record = guidance()[_TWO_MEMBERS] if alone == "standard" else record
-        return sentences([lead, reason_text(miss, language, named=False)], language), record
+        return _missed(method, miss, language), tuple(guidance()[key] for key in published(miss))
     if method.verdict is Verdict.UNDETERMINED:
-        rows = (row for row in (method.outage, method.loss) if row and row.missing)
-        row = next(rows, None)
-        return reason_text(row, language) if row else phrase("methods.undetermined", language), None
+        row = next((row for row in (method.outage, method.loss) if row and row.missing), None)
+        return reason_text(row, language) if row else phrase("methods.undetermined", language), ()
+    if method.verdict in BARRING and not (
+        method.objection and level_of(method.objection) in BARRING
+    ):
+        return phrase("methods.not-built", language), ()
     if objection := method.objection:
-        if method.id == HYPER_V_REPLICA and objection.slots["decision"] == "pair":
-            return phrase("methods.by-hand", language), guidance()[_BY_HAND]
-        against, source = _against(method, objection, language)
         merit = _merit(method, language) if method.chosen and method.holds else ""
-        return sentences([merit, against], language), source
-    record, own = _description(method), f"methods.does.{method.id}"
-    if record and own not in catalogue():
-        does = first_sentence(record.text[language], language)
+        against, records = _against(method, objection, language)
+        return sentences([merit, against], language), records
+    if method.need is Need.SECOND_CONTROLLER:
+        return _merit(method, language), (guidance()[_CONTROLLERS],)
+    return _merit(method, language), ()
+
+
+def _missed(method: Method, miss: Row, language: str) -> str:
+    own = miss.event is method.event and miss.measure in _LIMITS
+    what = required_text(miss, language) if own else requirement_text(miss, language)
+    lead = phrase(f"methods.miss.{miss.status}", language, what=what)
+    if miss.wait and miss.required is not None and miss.wait.own[1] <= miss.required:
+        cause = phrase("methods.only-waits", language, provider=miss.wait.provider)
+    elif own and miss.achieved and not miss.wait and not is_shortage(miss):
+        span = span_text(miss.achieved, language)
+        figure = phrase(f"methods.takes.{miss.measure}", language, span=span)
+        cause = sentences([reason_text(miss, language, named=False), figure], language)
     else:
-        does = phrase(own if own in catalogue() else f"rationale.copy.{method.id}", language)
-    return sentences([_merit(method, language), does], language), record
+        cause = reason_text(miss, language, named=False)
+    return sentences([lead, cause], language)
 
 
-def _why_alone(method: Method, miss: Row) -> str:
-    """Why a group has no partner to take over from a failed host; empty if it has one."""
-    workload = method.workload
-    group = workload.group if workload else None
-    if not (workload and group and group.members == 1 and miss.event is Event.HOST):
-        return ""
-    if not (workload.copy and workload.copy.remote) or miss.measure is Measure.MEMORY:
-        return ""
-    return "standard" if workload.edition == "standard" else "remote"
+def _conflict(method: Method, language: str) -> _Cited:
+    """Why a method does not go with the one for the other event, and what would take its place."""
+    if not (conflict := method.conflict):
+        return "", ()
+    event, refused = conflict.chosen.event, conflict.refused
+    kind = "conflict" if refused else "replaces"
+    other = method_label(conflict.chosen, language)
+    texts = [phrase(f"methods.{kind}.{event}", language, other=other)]
+    records: tuple[Guidance, ...] = ()
+    if refused and refused.objection:
+        against, records = _against(refused, refused.objection, language)
+        texts.append(against)
+    if conflict.instead and method.verdict not in BARRING:
+        instead = capitalised(method_label(conflict.instead, language))
+        texts.append(phrase("methods.in-its-place", language, method=instead))
+    elif not conflict.instead:
+        texts.append(phrase("methods.nothing-in-its-place", language))
+    return sentences(texts, language), records
+
+
+def combining_text(advice: Advice, language: str) -> _Cited:
+    """Both views on a guest cluster on top of a host cluster, and the one that is followed."""
+    rule = answer_at(advice, HOUSE_RULE).value
+    texts = (phrase(f"methods.combining.{key}", language) for key in ("views", rule))
+    records = COMBINING if rule == "allow" else COMBINING[::-1]
+    return sentences(texts, language), tuple(guidance()[key] for key in records)
+
+
+def _price(method: Method, advised: Method, language: str) -> str:
+    """What a preference costs against the recommended method."""
+    costs = []
+    for what, own, other in zip(("outage", "loss"), method.figures, advised.figures, strict=True):
+        if own and other and own[1] > other[1]:
+            spans = {"own": span_text(own, language), "other": span_text(other, language)}
+            costs.append(phrase(f"methods.price.{what}", language, **spans))
+    spared = set(_additions(advised, language))
+    if extra := [text for text in _additions(method, language) if text not in spared]:
+        costs.append(phrase("methods.price.adds", language, what=comma_list(extra, language)))
+    label = method_label(advised, language)
+    if not costs:
+        return phrase("methods.price.none", language, method=label)
+    return phrase("methods.price", language, method=label, costs=series(costs, language))
 
 
 def _merit(method: Method, language: str) -> str:
     """Whether a method that holds is needed, and for which limits."""
+    if method.need is Need.SECOND_CONTROLLER:
+        return phrase(f"methods.need.{method.need}", language)
     # the host cluster is the least that there is, so it is never the superfluous one
     if method.need in (Need.NOT_ASKED, Need.ALREADY_MET) and method.id != HOST_CLUSTER:
         return phrase(f"methods.need.{method.need}", language)
@@ -272,36 +368,39 @@ def _merit(method: Method, language: str) -> str:
             language,
             what=what or phrase("methods.requirement", language),
         )
-    return phrase("methods.meets", language, what=what) if limits else ""
+    return (
+        phrase("methods.meets", language, what=what) if limits else _without_limit(method, language)
+    )
 
 
-def _against(method: Method, reason: Reason, language: str) -> tuple[str, Guidance]:
+def _without_limit(method: Method, language: str) -> str:
+    workload = method.workload
+    required = workload and any(need.event is method.event for need in workload.requirements)
+    return phrase(
+        f"methods.no-limit.{method.event}" if required else "methods.need.not-asked", language
+    )
+
+
+def _against(method: Method, reason: Reason, language: str) -> _Cited:
     """An objection, followed by the assumptions that it rests on."""
+    if method.id == HYPER_V_REPLICA and reason.slots["decision"] == "pair":
+        return phrase("methods.by-hand", language), (guidance()[_BY_HAND],)
     cause = cause_of(method.advice, reason)
     # an objection to a storage that was only proposed would answer what nobody asked
-    if no_guest_storage_named(method.advice, reason) and ONLY_ISCSI not in cause.guidance:
-        return phrase("rationale.no-guest-storage", language), decisive(reason)
-    record, own = decisive(cause), f"methods.against.{cause.rule}"
-    objection = (
-        phrase(own, language) if own in catalogue() else deciding_sentence(record, cause, language)
-    )
+    if is_tagged(reason, Tag.NO_SHARED_STORAGE) and (
+        cause is reason
+        or (no_guest_storage_named(method.advice, reason) and ONLY_ISCSI not in cause.guidance)
+    ):
+        return phrase(f"methods.no-storage.{reason.subject}", language), (decisive(reason),)
+    record = decisive(cause)
+    if record.id in COMBINING:
+        return "", ()  # both views follow
     facts = with_proposals(method.advice, cause).facts
     if is_tagged(cause, Tag.PRODUCT):
         known = facts_of(method.advice, cause.subject, cause.name)
         facts = tuple(known[field] for key, field in _RANGES.items() if key in record.applies)
-    elif own in catalogue() and method.id not in BALANCERS:
+    elif has_own_sentence(cause) and method.id not in BALANCERS:
         facts = ()  # our own sentences name the fact
     assumed = tuple(fact for fact in facts if fact.origin == ASSUMED and fact.question)
     assumptions = facts_sentence(replace(cause, facts=assumed), language)
-    return sentences([objection, assumptions], language), record
-
-
-def _description(method: Method) -> Guidance | None:
-    """The record that describes a method to which nothing objects."""
-    name = method.choices[0][1]
-    field = "product_own_copy" if method.event is Event.SITE else "product_settled_layer"
-    if method.id in ("application", "guest-cluster"):
-        facts = facts_of(method.advice, "workload", method.advice.alike("workload", name)[0])
-        if records := str(facts[f"{field}_record"].value):
-            return guidance()[records.partition(",")[0]]
-    return guidance().get(_DESCRIBED_BY.get(method.id, ""))
+    return sentences([objection_sentence(cause, language), assumptions], language), (record,)

@@ -5,18 +5,23 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from functools import partial
+from itertools import product
 
 from facts.answers import ASSUMED
 from knowledge.advice import Advice, DecisionTaken, Option, Reason
 from knowledge.decisions import DECISIONS
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Measure
+from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.reasoning.decisive import decisive
+from knowledge.estate.planning.workloads import limit_question
 from knowledge.reasoning.explain.causes import ONLY_ISCSI, causes, is_not_offered, missing_cluster
 from knowledge.reasoning.explain.obstacles import Obstacle, may_be_in_force, obstacles
 from knowledge.reasoning.resolved_answers import answers_of, other_site
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
 from knowledge.search.changes import Point
+from knowledge.search.cures import achievable_limit
 from knowledge.search.trials import Progress, advice_after
 from knowledge.search.what_if.analysis import inquiries
 from knowledge.search.what_if.search import ANY_OPTION, Lift, SearchResult
@@ -30,10 +35,10 @@ from knowledge.text.explanation import (
     option_label,
     worst_first,
 )
-from knowledge.text.grounds import facts_sentence, is_unanswered, with_proposals
+from knowledge.text.grounds import facts_sentence, is_unanswered, objection_sentence, with_proposals
 from knowledge.text.remedies import joined_actions, remedy_words
 from knowledge.text.search.changes import cure_words
-from knowledge.text.sentences import comma_list, deciding_sentence, sentences
+from knowledge.text.sentences import comma_list, sentences
 from knowledge.verdicts import VERDICTS
 
 _REMEDIES = {"platform": "divide-into-two-clusters"}
@@ -291,7 +296,7 @@ def _explained(advice: Advice, reasons: list[Reason], language: str) -> str:
         facts = facts_sentence(with_proposals(advice, reason), language)
         if reason.subject == "site" and is_tagged(reason, Tag.NO_SHARED_STORAGE):
             facts = phrase("refusals.no-storage", language)
-        parts.setdefault(deciding_sentence(decisive(reason), reason, language), facts)
+        parts.setdefault(objection_sentence(reason, language), facts)
     ordered = (sentence for text, facts in parts.items() for sentence in (facts, text))
     return sentences(dict.fromkeys(ordered), language)
 
@@ -320,7 +325,7 @@ def way_out_text(
     lifts += [lift for lift in answered.lifts if _kind(lift) not in kinds and not lift.gives_up][:1]
     ways = []
     for lift in lifts:
-        text = cure_words(lift, advice, language)
+        text = cure_words(_achievable(advice, lift), advice, language)
         enabled = "" if sought else inquiries(advice).outcome_after(decision, lift.changes)
         if enabled not in ("", "nothing", decision.fallback) and decision.topic != "platform":
             label = option_label(decision.topic, enabled, language)
@@ -344,6 +349,17 @@ def way_out_text(
         return ""
     searched = ("unsearched", "single", "none")[min(answered.searched, 2)]
     return phrase(f"inquiry.way-out.{'never' if answered.never else searched}", language)
+
+
+def _achievable(advice: Advice, lift: Lift) -> Lift:
+    """A relaxed limit at what the closest option achieves; the rules know only its least time."""
+    (point, value), *others = lift.changes
+    for event, measure in product((Event.HOST, Event.SITE), (Measure.RTO, Measure.RPO)):
+        if not others and point.question == limit_question(event, measure):
+            limit = achievable_limit(assessment_of(advice).recovery(point.label, event, measure))
+            if limit and isinstance(value, int) and limit > value:
+                return Lift(((point, limit),))
+    return lift
 
 
 def _kind(lift: Lift) -> frozenset[str]:

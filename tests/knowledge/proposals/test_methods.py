@@ -74,7 +74,8 @@ def assert_row_comes_true(methods, method):
         for obstacle in blueprint_of(methods.advice).obstacles
         if obstacle.name == methods.name
     ], (method.id, method.event, blueprint.obstacles)
-    for measure, shown in zip((Measure.RTO, Measure.RPO), method.figures, strict=True):
+    for measure, row in ((Measure.RTO, method.outage), (Measure.RPO, method.loss)):
+        shown = row.achieved
         achieved = [assessment.recovery(name, method.event, measure).achieved for name in names]
         assert shown in achieved, (method.id, method.event)
     again = table(after, names[0]).method(method.event, method.id)
@@ -100,7 +101,13 @@ def test_sql_server_on_a_san_has_the_methods_of_the_guidance():
     assert cluster.adds.shared_storage == "vhd-set"
     assert cluster.figures[0][1] < restart.figures[0][1] < replica.figures[0][0]
     assert (cluster.figures[1], replica.figures[1]) == ((0, 0), (300, 600))
-    assert [*map(inside_guest, (restart, cluster, replica))] == ["restart", "takeover", "nothing"]
+    inside = [*map(inside_guest, (restart, cluster, replica))]
+    assert inside == ["restart-system", "takeover", "nothing"]
+
+
+def test_services_are_promised_a_restart_only_where_the_design_watches_them():
+    methods = table(on_a_san("product: sql-server, survive: {service: yes}"))
+    assert inside_guest(methods.method(HOST, "host-cluster")) == "restart"
 
 
 def test_exchange_gets_a_dag_but_no_replica_without_any_second_site():
@@ -411,13 +418,10 @@ def with_a_remote_copy(edition):
     )
 
 
-def test_standard_edition_explains_its_group_and_why_the_cluster_is_needed():
-    methods = with_a_remote_copy("standard")
-    group, fci = (methods.method(HOST, method) for method in ("application", "guest-cluster"))
-    assert "Standard allows two replicas" in method_text(group, "en").reason
-    assert "0 of 1" not in method_text(group, "en").reason
-    assert (fci.chosen, fci.verdict) == (True, "discouraged")
-    assert method_text(fci, "en").reason.startswith("No other method is sure to meet RTO 2 min.")
+def test_standard_edition_gets_two_local_replicas_and_ships_its_logs():
+    group = with_a_remote_copy("standard").method(HOST, "application")
+    assert (group.holds, group.figures[0], group.adds.machines) == (True, (10, 60), 1)
+    assert group.workload.copy.kind == "log-shipping"
 
 
 def test_a_discouraged_cluster_is_not_called_the_only_way_where_a_group_would_do():

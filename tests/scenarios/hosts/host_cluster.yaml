@@ -108,7 +108,7 @@
         wishes: {host_layer: restart-only}
   expect:
     decisions: {host_layer of APP: restart-only}
-    verdicts: {restart-and-live-migration of host_layer of APP: suitable}
+    verdicts: {restart-and-live-migration of host_layer of APP: recommended}
     absent_findings: [wish-discouraged of APP]
 
 - name: A wish for restarts by the hosts asks for a host cluster even where guests could help themselves.

@@ -22,7 +22,8 @@
     verdicts:
       disk of witness of A: recommended
       cloud of witness of A: suitable
-      cloud of witness of B: recommended
+      disk of witness of B: recommended
+      cloud of witness of B: suitable
     reasons:
       disk of witness of A: [disk-witness-where-all-nodes-see-it]
       cloud of witness of B: [cloud-witness-with-internet-access]

@@ -14,7 +14,7 @@
     decisions: {csv_file_system of Main: refs}
     findings: [wish-discouraged of Main]
     verdicts:
-      ntfs of csv_file_system of Main: suitable
+      ntfs of csv_file_system of Main: recommended
       refs of csv_file_system of Main: discouraged
     reasons:
       refs of csv_file_system of Main:

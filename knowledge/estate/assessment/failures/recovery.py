@@ -9,7 +9,7 @@ from math import inf
 from knowledge.estate.assessment.failures.consequences import derive, has_tag
 from knowledge.estate.assessment.failures.drill import Trial
 from knowledge.estate.assessment.failures.outcomes import Outcome
-from knowledge.estate.assessment.model import Measure, Row, Status, Step
+from knowledge.estate.assessment.model import Measure, Row, Status, Step, Wait
 from knowledge.estate.assessment.offsite import FROM_IMAGE
 from knowledge.estate.blueprint.model import (
     AnswerKey,
@@ -61,6 +61,8 @@ class Recoveries:
             row = Row(*about, "answer-missing", limit, missing=tuple(sorted(missing)))
             return _with_lost_site(row, trials[0].failure) if trials else row
         row = min(rows, key=lambda row: (row.status.rank, -(row.achieved or (0, inf))[1]))
+        if measure is not Measure.RPO:
+            row = replace(row, wait=_wait(workload.name, trials[rows.index(row)], trials))
         stopping = (trial for trial in others if trial.worst[workload.name].outage == inf)
         return replace(row, needed_sites=tuple(sorted({trial.failure.site for trial in stopping})))
 
@@ -178,6 +180,15 @@ def _row(
         stateless_image=shown.way in FROM_IMAGE and not workload.stateful,
     )
     return _with_lost_site(row, trial.failure)
+
+
+def _wait(name: str, shown: Trial, trials: Sequence[Trial]) -> Wait | None:
+    """The provider that delays a workload, which may be hit by another failure than its own."""
+    if not (provider := shown.worst[name].provider or shown.best[name].provider):
+        return None
+    own = (sorted((trial.best[name].own_outage, trial.worst[name].own_outage)) for trial in trials)
+    low, high = max(own, key=lambda span: span[1])
+    return Wait(provider, (low, high))
 
 
 def _loss_reason(outcome: Outcome) -> str:

@@ -1,0 +1,62 @@
+"""What would work in place of a refused method, as plain text."""
+
+from __future__ import annotations
+
+from knowledge.search.changes import Point
+from knowledge.search.proposals.method_remedies import HOUSE_RULE, Way, remedy_of
+from knowledge.search.proposals.method_rows import Method
+from knowledge.search.proposals.methods import MethodTable
+from knowledge.terms import Verdict
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate.assessment import change_actions
+from knowledge.text.explanation import answer_text, duration_text, option_label
+from knowledge.text.remedies import joined_actions, remedy_words
+from knowledge.text.search.methods import drawback_text, method_label
+from knowledge.text.sentences import capitalised, comma_list, sentences
+
+
+def remedy_text(table: MethodTable, row: Method, language: str) -> str:
+    """What would make a method possible, else what works in its place; empty if nothing does."""
+    remedy = remedy_of(table, row)
+    if ways := remedy.ways:
+        actions = joined_actions((way_words(way, language) for way in ways), "or", language)
+        texts = [phrase("assessment.cure", language, actions=capitalised(actions))]
+        if ways[0].row is not row and ways[0].row.verdict is Verdict.DISCOURAGED:
+            reason = drawback_text(ways[0].row, language)
+            texts.append(phrase("methods.remedy.drawback", language, reason=reason))
+        if remedy.later_disks:
+            texts.append(phrase("methods.remedy.later-disks", language))
+        return sentences(texts, language)
+    texts = []
+    if remedy.instead:
+        label = capitalised(method_label(remedy.instead, language))
+        texts.append(phrase("methods.remedy.instead", language, method=label))
+    if remedy.limit:
+        time = duration_text(remedy.limit, language)
+        texts.append(phrase("methods.remedy.limit", language, time=time))
+    if row.conflict and row.conflict.instead and row.workload is None:
+        label = method_label(row.conflict.instead, language)
+        texts.append(phrase("methods.remedy.without", language, method=label))
+    return sentences(texts, language)
+
+
+def way_words(way: Way, language: str, *, exact: bool = False) -> str:
+    """A way as an instruction without a full stop; ``exact`` names the release that is taken."""
+    point, value = way.changes[0]
+    if point == HOUSE_RULE:
+        return phrase("methods.remedy.house-rule", language)
+    if not way.since:
+        return joined_actions(change_actions(way.changes, way.row.name, language), "and", language)
+    release = answer_text(point.asks, value if exact else way.since, language)
+    if way.since != value and not exact:
+        release = phrase("remedies.or-later", language, value=release)
+    action = _release_words([point for point, _ in way.changes], release, language)
+    if way.disks and not exact:
+        kind = option_label("guest_storage", way.disks, language)
+        return phrase("methods.remedy.for-disks", language, action=action, kind=kind)
+    return action
+
+
+def _release_words(points: list[Point], release: str, language: str) -> str:
+    who = comma_list((point.label for point in points), language)
+    return remedy_words(points[0].question, "", who, release, language)

@@ -1,0 +1,288 @@
+"""A row is about its own event, a refusal says what would work, and a preference is no advice."""
+
+import random
+from dataclasses import replace
+
+import pytest
+
+from documents.report import report
+from facts.design_file import parse, write
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Status
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.advisor import advise
+from knowledge.search.changes import Point, changed
+from knowledge.search.proposals.method_changes import is_in_guests
+from knowledge.search.proposals.method_remedies import design_after, remedy_of
+from knowledge.search.proposals.methods import METHODS, chosen_method
+from knowledge.search.proposals.variants import recommended
+from knowledge.text.search.method_remedies import remedy_text
+from knowledge.text.search.methods import method_text
+from knowledge.text.search.refusals import refusals
+from tests.knowledge.proposals.test_methods import (
+    AS_OF,
+    HOST,
+    SITE,
+    advice_on,
+    on_a_san,
+    random_design,
+    table,
+    use,
+    verdicts,
+)
+from tests.support.each import each
+
+NO_STORAGE = "shared_storage: {fc-san: no, iscsi: no, shared-sas: no, smb3: no, s2d: no}"
+
+
+def with_a_second_site(*workloads):
+    lines = "".join(f"\n- {{site: HQ, {workload}}}" for workload in workloads)
+    return advice_on(
+        "sites:\n- {name: HQ, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}\n"
+        f"- {{name: DR, role: dr, host_release: 2025}}\nworkloads:{lines}"
+    )
+
+
+def alone(site, workload="product: sql-server"):
+    return advice_on(f"sites: [{{name: S, {site}}}]\nworkloads: [{{name: W, site: S, {workload}}}]")
+
+
+def after_the_remedy(methods, row):
+    design = design_after(methods, remedy_of(methods, row).ways[0])
+    return table(recommended(parse(write(design)).design, AS_OF))
+
+
+URGENT = "tolerated: {outage: 1 min}, disaster: {outage: 4 h}"
+WEB = f"name: W, product: web-server, stateful: no, {URGENT}"
+
+
+def test_a_preferred_replica_leaves_the_farm_that_the_host_failure_needs():
+    advice = with_a_second_site(WEB + ", wishes: {second_copy: hyper-v-replica}")
+    web = blueprint_of(advice).workloads["W"]
+    assert (web.guest_layer, web.copy.kind) == ("load-balancer", "hyper-v-replica")
+    assert assessment_of(advice).status is Status.MET
+
+
+def test_a_preferred_replica_gets_no_group_that_would_make_it_unsupported():
+    wish = "wishes: {second_copy: hyper-v-replica}"
+    advice = with_a_second_site(f"name: W, product: sql-server, {URGENT}, {wish}")
+    database = blueprint_of(advice).workloads["W"]
+    assert (database.deployment, database.copy.kind) == ("standalone", "hyper-v-replica")
+
+
+@each("method", ("hyper-v-replica", "storage-replica"))
+def test_a_copy_is_tried_beside_the_farm(method):
+    row = table(with_a_second_site(WEB)).method(SITE, method)
+    assert (row.holds, row.workload.guest_layer, row.conflict) == (True, "load-balancer", None)
+
+
+def test_replica_beside_an_availability_group_is_refused_for_their_conflict():
+    needs = f"name: W, product: sql-server, sql_edition: enterprise, {URGENT}"
+    row = table(with_a_second_site(needs)).method(SITE, "hyper-v-replica")
+    assert (row.verdict, row.conflict.chosen.id) == ("not-supported", "application")
+    assert (row.miss, row.conflict.instead) == (None, None)
+    assert "sql-replica-standalone-only" in [record.id for record in method_text(row, "en").records]
+
+
+def test_the_host_cluster_keeps_an_availability_replica_at_the_other_site():
+    group = "name: W, product: sql-server, deployment: ag, instances: 2, sql_edition: enterprise"
+    row = table(with_a_second_site(group + ", disaster: {outage: 4 h}")).method(
+        HOST, "host-cluster"
+    )
+    assert (row.holds, row.workload.copy.kind, row.conflict) == (True, "application", None)
+
+
+def test_a_dag_that_the_site_needs_is_named_as_the_conflict_of_a_single_server():
+    methods = table(with_a_second_site("name: W, product: exchange, disaster: {outage: 4 h}"))
+    row = methods.method(HOST, "host-cluster")
+    assert (row.conflict.chosen.id, row.conflict.instead) == ("application", None)
+    assert "(DAG)" in method_text(row, "en").reason
+
+
+def test_one_host_is_the_reason_against_its_cluster():
+    row = table(alone("host_release: 2022, host_count: 1")).method(HOST, "host-cluster")
+    assert "second host" in method_text(row, "en").reason
+
+
+def test_a_group_says_that_it_replaces_the_replica():
+    methods = table(with_a_second_site("name: W, product: sql-server, disaster: {outage: 4 h}"))
+    row = methods.method(HOST, "application")
+    assert (row.holds, row.conflict.chosen.id) == (True, "hyper-v-replica")
+    assert row.conflict.instead.id in ("application", "log-shipping")
+
+
+def test_a_row_shows_its_own_time_and_names_the_slower_provider():
+    advice = advice_on(
+        "sites: [{name: S, host_release: 2025, host_count: 3, standing: yes,"
+        " shared_storage: {iscsi: yes}}]\nworkloads:\n"
+        "- {name: DC, site: S, product: ad-domain-controller}\n"
+        "- {name: W, site: S, product: sql-server}"
+    )
+    group = table(advice).method(HOST, "application")
+    assert (group.figures[0], group.wait.provider) == ((10, 60), "DC")
+    assert "2 min to 6 min" in method_text(group, "en").wait
+    controller = table(advice, "DC")
+    assert controller.method(HOST, "host-cluster").chosen
+    assert verdicts(controller, HOST)["application"] == "recommended"
+    assert "Not needed" not in method_text(controller.method(HOST, "application"), "en").reason
+
+
+def test_a_guest_cluster_on_2012_without_storage_is_told_what_would_work():
+    methods = table(alone(f"host_release: 2012, {NO_STORAGE}"))
+    row = methods.method(HOST, "guest-cluster")
+    kinds = [way.row.adds.shared_storage for way in remedy_of(methods, row).ways]
+    assert (row.support.level, row.verdict) == ("conditional", "not-supported")
+    assert kinds == ["iscsi", "virtual-fibre-channel", "smb3"]
+    assert "2012 R2" in remedy_text(methods, row, "en")
+    assert after_the_remedy(methods, row).method(HOST, "guest-cluster").chosen
+
+
+REFUSED = {
+    "no shared storage": (f"host_release: 2022, host_count: 2, {NO_STORAGE}", HOST, "host-cluster"),
+    "one host": ("host_release: 2022, host_count: 1", HOST, "hyper-v-replica"),
+    "old hosts": ("host_release: 2008R2, host_count: 2", SITE, "hyper-v-replica"),
+    "no Azure": ("host_release: 2022, offsite: {azure: no}", SITE, "azure-site-recovery"),
+}
+
+
+@each("case", REFUSED)
+def test_the_button_of_a_refusal_leads_to_the_method(case):
+    site, event, method = REFUSED[case]
+    methods = table(alone(site, "product: other"))
+    row = methods.method(event, method)
+    assert (row.usable, row.chosen) == (False, False)
+    after = after_the_remedy(methods, row).method(event, method)
+    assert (after.chosen, after.holds) == (True, True)
+
+
+def test_a_later_release_is_named_by_the_first_that_would_do():
+    methods = table(alone("host_release: 2012, host_count: 2, shared_storage: {iscsi: yes}"))
+    (way,) = remedy_of(methods, methods.method(SITE, "storage-replica")).ways
+    assert way.since == "2016"
+
+
+def test_a_ban_by_the_vendor_points_to_a_method_that_works():
+    methods = table(on_a_san("product: exchange"))
+    remedy = remedy_of(methods, methods.method(SITE, "hyper-v-replica"))
+    assert (remedy.ways, remedy.instead.id) == ((), "application")
+
+
+def test_a_limit_is_offered_only_if_the_method_would_then_do():
+    methods = table(on_a_san("product: file-server, tolerated: {outage: 90 s}"))
+    restart, replica = (methods.method(HOST, key) for key in ("host-cluster", "hyper-v-replica"))
+    assert (remedy_of(methods, restart).limit, remedy_of(methods, replica).limit) == (360, None)
+
+
+@pytest.mark.parametrize(
+    ("site", "workload", "expected", "absent"),
+    [
+        (", host_edition: datacenter", "gpu: whole, survive: {maintenance: yes}", "GPU", "quick"),
+        ("", "tolerated: {outage: 0 s}", "6 min", "2 hosts"),
+    ],
+)
+def test_the_reason_is_the_one_that_decides(site, workload, expected, absent):
+    advice = on_a_san(f"product: other, {workload}", site=site)
+    (refusal,) = refusals(advice, "en")
+    reason = method_text(table(advice).method(HOST, "host-cluster"), "en").reason
+    for text in (reason, refusal.because + refusal.way_out):
+        assert expected in text
+        assert absent not in text
+
+
+def test_checkpoints_of_a_guest_cluster_are_replaced_by_a_backup_in_the_guests():
+    cluster = "product: file-server, deployment: clustered, guest_storage: {iscsi: yes}"
+    (refusal,) = refusals(on_a_san(cluster, site=", machine_backup: checkpoints"), "en")
+    assert "inside the guests" in refusal.because
+
+
+def test_both_views_on_combining_clusters_stand_whatever_the_house_rule():
+    methods = table(on_a_san("product: sql-server"))
+    row = methods.method(HOST, "guest-cluster")
+    allowed = after_the_remedy(methods, row)
+    assert (row.verdict, verdicts(allowed, HOST)["guest-cluster"]) == ("discouraged", "suitable")
+    assert allowed.method(HOST, "host-cluster").chosen
+    for shown in (methods, allowed):
+        text = report(shown.advice, "en")
+        assert "Microsoft recommends running a guest cluster on a host cluster" in text
+        assert "advises against it" in text
+
+
+def test_only_what_is_not_meant_for_the_product_is_folded():
+    methods = table(alone("host_release: 2025", "product: print-server"))
+    folded = {row.id for event in METHODS for row in methods.methods(event) if row.cannot_apply}
+    assert folded == {"application", "guest-nlb", "load-balancer", "log-shipping"}
+
+
+def test_a_preference_is_chosen_and_the_recommendation_stays_with_its_price():
+    pair = "product: dhcp-server, deployment: dhcp-failover, instances: 2, survive: {site: yes}"
+    advice = with_a_second_site(f"name: W, {pair}, wishes: {{second_copy: hyper-v-replica}}")
+    methods = table(advice)
+    preferred = methods.method(SITE, "hyper-v-replica")
+    assert (preferred.chosen, preferred.verdict) == (True, "suitable")
+    assert verdicts(methods, SITE)["application"] == "recommended"
+    assert "15 min to 1 h instead of 10 s to 1 min" in method_text(preferred, "en").reason
+
+
+def test_the_advice_recommends_live_migration_whatever_is_preferred():
+    dag = "product: exchange, deployment: dag, instances: 2, wishes: {host_layer: restart-alone}"
+    decision = on_a_san(dag).decision("host_layer", "W")
+    assert (decision.chosen, decision.option("restart-alone").verdict) == (
+        "restart-alone",
+        "suitable",
+    )
+    assert decision.option("restart-and-live-migration").verdict == "recommended"
+
+
+def recommendation(methods, event):
+    return [row.id for row in methods.methods(event) if row.verdict == "recommended"]
+
+
+def check_preferences(seed):
+    """Property: a preference changes what is chosen, never what is recommended."""
+    draw, advice = random.Random(seed), recommended(random_design(seed), AS_OF)
+    methods = table(advice, "W0")
+    for event in METHODS:
+        usable = [row for row in methods.methods(event) if row.usable and row.servers == 1]
+        if usable and recommendation(methods, event):
+            after = table(use(methods, draw.choice(usable)), "W0")
+            assert recommendation(after, event) == recommendation(methods, event), event
+    for topic in ("witness", "csv_file_system", "placement"):
+        decision = advice.decision(topic, "Main")
+        wish = (Point("site", ("Main",), f"wishes.{topic}"), draw.choice(decision.options).id)
+        wished = advise(changed(advice.design, [wish]), AS_OF, advice).decision(topic, "Main")
+        assert [option.verdict for option in wished.options] == [
+            option.verdict for option in decision.options
+        ]
+
+
+def check_other_event(seed):
+    """Property: a method keeps the one for the other event, or names their conflict."""
+    design = random_design(seed)
+    first, *others = design.workloads
+    needs = {"tolerated.outage": random.Random(seed).choice((60, 900)), "disaster.outage": 14_400}
+    design = replace(design, workloads=(replace(first, answers=first.answers | needs), *others))
+    methods = table(recommended(design, AS_OF), "W0")
+    for event, other in ((HOST, SITE), (SITE, HOST)):
+        present = chosen_method(methods.workload, other)
+        for row in methods.methods(event):
+            if row.workload and present and not row.conflict:
+                kept = chosen_method(row.workload, other)
+                adds_partners = present == "host-cluster" and is_in_guests(kept)
+                assert kept == present or adds_partners, (event, row.id)
+
+
+@each("seed", range(4))
+def test_preferences_leave_the_recommendation(seed):
+    check_preferences(seed)
+
+
+@each("seed", range(4))
+def test_rows_keep_the_other_event(seed):
+    check_other_event(seed)
+
+
+@pytest.mark.slow
+@each("seed", range(4, 40))
+def test_both_properties_hold_for_many_designs(seed):
+    check_preferences(seed)
+    check_other_event(seed)
