@@ -106,3 +106,9 @@ storage_replica_keeps_no_earlier_states: &no-history
   en: Earlier recovery points are required, and this method keeps only the latest state.
   ja: 過去の復旧ポイントが必要だが、この方式は最新の状態しか保持しない。
 array_replication_keeps_no_earlier_states: *no-history
+basic_group_has_no_third_replica_at_the_other_site:
+  en: SQL Server Standard allows two replicas, and both are at this site. Use log shipping, or the Enterprise edition.
+  ja: SQL Server Standard のレプリカは 2 台までで、どちらもこのサイトにある。ログ配布を併用するか、Enterprise エディションにする。
+group_of_one_server_has_its_partner_at_the_other_site:
+  en: With one server at this site, the server at the other site is its availability replica.
+  ja: このサイトのサーバーは 1 台のため、複製先のサーバーは可用性レプリカとして構成する。

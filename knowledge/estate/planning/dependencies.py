@@ -25,19 +25,22 @@ def needed_products(product: str, *, needs_database: bool) -> tuple[str, ...]:
     return (_DATABASE,) * needs_database + (_BROKER,) * (product == _SESSION_HOST)
 
 
+def share_a_domain(design: Design, site: str, other: str) -> bool:
+    """Whether controllers at one site serve the other; a site shares its domain with itself."""
+    link = design.link(site, other).answers
+    return link.get("connected", "yes") == "yes" and link.get("trust") in (None, "same-domain")
+
+
 def build_directories(
     design: Design, workloads: Mapping[str, Workload]
 ) -> dict[str, tuple[str, ...]]:
     """For each site the controllers of its domain: its own, and those at sites joined to it."""
     controllers = [workload for workload in workloads.values() if workload.product == CONTROLLER]
-
-    def joined(site: str, other: str) -> bool:
-        link = design.link(site, other).answers
-        return link.get("connected", "yes") == "yes" and link.get("trust") in (None, "same-domain")
-
     return {
         site.name: tuple(
-            controller.name for controller in controllers if joined(site.name, controller.site)
+            controller.name
+            for controller in controllers
+            if share_a_domain(design, site.name, controller.site)
         )
         for site in design.sites
     }

@@ -13,6 +13,7 @@ from knowledge.estate.blueprint.model import CONTROLLER
 from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure, guidance
 from knowledge.search.proposals import hosts_to_buy
+from knowledge.search.proposals.controllers import with_running_controllers
 from knowledge.search.proposals.deployments import with_implied_deployments
 from knowledge.search.proposals.open_points import (
     STORAGE,
@@ -25,7 +26,6 @@ from knowledge.search.proposals.open_points import (
     with_proposed,
     workloads_at,
 )
-from knowledge.search.proposals.protection import with_running_controllers
 from knowledge.search.proposals.site_loss import TARGET, copies_proposed
 from knowledge.tables.design_patterns import DesignPattern, design_patterns
 

@@ -13,7 +13,6 @@ from knowledge.estate.assessment.evaluate import Assessment, assessment_of
 from knowledge.estate.assessment.failures.timing import restart_outage
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import (
-    CONTROLLER,
     NOT_WINDOWS_SERVER,
     Blueprint,
     Event,
@@ -30,12 +29,10 @@ from knowledge.search.proposals.deployments import (
 )
 from knowledge.search.proposals.open_points import (
     Proposed,
-    answers_with_proposals,
     are_to_be_bought,
     is_blank,
     open_sites,
     proposed_for,
-    with_proposed,
 )
 from knowledge.search.remedies import is_shortage
 
@@ -51,26 +48,6 @@ _PAIR = 2
 _PENALTY = {Status.NOT_MET: 3, Status.AT_RISK: 1}
 _RECOVERY = (Measure.SURVIVAL, Measure.RTO, Measure.RPO, Measure.QUORUM)
 Answers = dict[str, Value]
-
-
-def with_running_controllers(design: Design) -> Design:
-    """A directory that has to survive its site gets a running controller, not a replica."""
-    proposed: Proposed = {}
-    for workload in design.workloads:
-        key = f"workload:{workload.name}"
-        answers = answers_with_proposals(design, "workload", workload)
-        if (
-            answers.get("product") == CONTROLLER
-            and answers.get("survive.site") == "yes"
-            and answers.get("second_copy.site", "none") != "none"
-            and answers.get("deployment", PROPOSE) == PROPOSE
-            and (answers.get("deployment") == PROPOSE or open_sites(design))
-            and _agrees(workload, "application")
-        ):
-            proposed[key] = {"deployment": "multi-master"}
-            if is_blank(answers, "instances") and len(workload.machines) <= 1:
-                proposed[key]["instances"] = 1
-    return with_proposed(design, proposed)
 
 
 def needed_protection(
@@ -168,7 +145,7 @@ def may_propose(design: Design, workload: Entity) -> bool:
     return stated == PROPOSE or planned or bool(open_sites(design))
 
 
-def _agrees(workload: Entity, layer: str) -> bool:
+def agrees(workload: Entity, layer: str) -> bool:
     """Whether the deployment of a guest layer leaves a workload's wishes and overrides in force."""
     wanted = [(override.decision, override.option) for override in workload.overrides]
     wanted += [
@@ -234,7 +211,7 @@ def _deployments(design: Design, entity: Entity, workload: Workload) -> list[str
     return [
         deployment
         for layer in _LAYERS
-        if _agrees(entity, layer)
+        if agrees(entity, layer)
         for deployment, says in deployments_for(design, entity, layer).items()
         # an inventory does not say whether its web servers serve the same site
         if says == "recommended" or (layer in BALANCERS and len(entity.machines) <= 1)

@@ -21,6 +21,7 @@ from knowledge.search.proposals.open_points import (
 from knowledge.tables import product_support
 
 SURVIVE, TARGET = "survive.site", "second_copy.site"
+_WISH = "wishes.second_copy"
 _LIMITS = ("disaster.loss", "disaster.outage")
 _OF_THE_COPY = ("second_copy.back_to", "second_copy.third_place", "second_copy.instances")
 _OWN_WAYS = (TWO_PLACES, "offsite.azure", "offsite.backup")
@@ -48,8 +49,11 @@ def copies_proposed(design: Design) -> Proposed:
                 pending.append(provider.name)
     proposed: Proposed = {}
     for name, target in targets.items():
-        answers = {SURVIVE: "yes"} | ({TARGET: target} if target not in ("", "none") else {})
-        given = design.workload(name).answers
+        workload = design.workload(name)
+        spared = planner.has_peer(workload, target) and not _asks_for_a_copy(workload)
+        needed = target not in ("", "none") and not spared
+        answers = {SURVIVE: "yes"} | ({TARGET: target} if needed else {})
+        given = workload.answers
         if missing := {key: value for key, value in answers.items() if key not in given}:
             proposed[f"workload:{name}"] = dict(missing)
     return proposed
@@ -64,10 +68,16 @@ def _must_survive(workload: Entity) -> bool:
     return workload.answers.get(SURVIVE, "yes" if limited else "no") == "yes"
 
 
+def _asks_for_a_copy(workload: Entity) -> bool:
+    """Whether an answer or override says how its copy is to be kept."""
+    stated = any(departs("workload", workload.answers, key) for key in (_WISH, *_OF_THE_COPY))
+    return stated or any(override.decision == "second_copy" for override in workload.overrides)
+
+
 def _may_be_copied(workload: Entity) -> bool:
     """Whether the site for its copy is left to be proposed."""
     wanted = [
-        workload.answers.get("wishes.second_copy"),
+        workload.answers.get(_WISH),
         *(override.option for override in workload.overrides),
     ]
     return TARGET not in workload.answers and not any(option in OFFSITE for option in wanted)
@@ -99,8 +109,12 @@ class _CopyPlanner:
         """Whether a workload without answers on this gets a copy at the recovery site."""
         if workload.answers.get(SURVIVE) == "no" or self._is_selective:
             return False
+        return not self.has_peer(workload, target)
+
+    def has_peer(self, workload: Entity, target: str) -> bool:
+        """Whether it is a controller whose domain already has one running at the target."""
         is_controller = workload.answers.get("product") == CONTROLLER
-        return not (is_controller and self._has_controller(_home(workload), target))
+        return is_controller and self._has_controller(_home(workload), target)
 
     def other_site(self, workload: Entity) -> str:
         """The connected site best suited for a copy: a recovery site, then the fastest line."""

@@ -8,6 +8,7 @@ from knowledge.decisions import About
 from knowledge.rules import (
     NO,
     YES,
+    AtLeast,
     Below,
     Conclusion,
     Draft,
@@ -21,11 +22,12 @@ from knowledge.rules import (
     rule,
     when,
 )
-from knowledge.terms import INAPPLICABLE, WARNING, Severity
+from knowledge.terms import INAPPLICABLE, NOT_SUPPORTED, WARNING, Severity
 
 _BY_LOGS = About("second_copy", "log-shipping")
 _OWN_COPY = About("second_copy", "application")
 _FROM_A_GROUP = "availability-group-can-ship-logs"
+_TWO_REPLICAS = "sql-standard-has-two-members"
 _ENCRYPTED = "other-copies-are-encrypted-separately"
 _SERVERS = FromRecord("own-replication-needs-second-server", "machines")
 
@@ -85,6 +87,17 @@ SHIPPING = (
 )
 
 FROM_A_GROUP = (
+    rule(
+        "basic_group_has_no_third_replica_at_the_other_site",
+        when(
+            deployment=one_of("ag"),
+            sql_edition=one_of("standard"),
+            instances=AtLeast(FromRecord(_TWO_REPLICAS, "members")),
+            target_kind=one_of("other-site"),
+        ),
+        then=_OWN_COPY.objection(NOT_SUPPORTED),
+        cites=_TWO_REPLICAS,
+    ),
     rule(
         "log_backups_follow_the_primary_replica",
         then=_BY_LOGS.task("ship-logs-from-every-replica"),

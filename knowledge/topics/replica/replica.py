@@ -115,9 +115,24 @@ OF_GUEST_CLUSTERS = (
 REQUIREMENTS = (
     rule(
         "without_a_copy_the_site_is_lost",
-        when(survive_site=YES),
+        when(survive_site=YES, controller_at_another_site=unlike("yes")),
         then=About("second_copy", "nothing").objection(INSUFFICIENT, "site"),
         cites="site-loss-needs-a-copy-elsewhere",
+    ),
+    # without any of these the controllers elsewhere stand in, which the assessment checks
+    *(
+        rule(
+            f"controller_with_a_peer_elsewhere_is_still_copied_to_{where}",
+            when(survive_site=YES, controller_at_another_site=YES, **{field: provided}),
+            then=About("second_copy", "nothing").objection(INSUFFICIENT, "site"),
+            cites="site-loss-needs-a-copy-elsewhere",
+        )
+        for where, field, provided in (
+            ("a_named_site", "target_kind", one_of("other-site")),
+            ("a_second_location", "witness_two_places", YES),
+            ("an_off_site_backup", "offsite_backup", YES),
+            ("azure", "offsite_azure", YES),
+        )
     ),
     rule(
         "without_a_copy_the_host_failure_stays_uncovered",

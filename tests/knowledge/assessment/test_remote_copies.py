@@ -77,6 +77,35 @@ def test_the_server_that_restores_the_logs_is_no_member(group):
     assert sql_cores(result) == 4  # one primary; Software Assurance covers both passive servers
 
 
+@pytest.mark.parametrize(
+    ("edition", "link", "copy"),
+    [
+        ("standard", "", "log-shipping"),
+        ("standard", "round_trip: up-to-5", "log-shipping"),
+        ("enterprise", "", "application"),
+    ],
+)
+def test_a_short_outage_is_proposed_two_local_members(edition, link, copy):
+    limits = "tolerated: {outage: 1 min}, disaster: {outage: 4 h}"
+    result = judged(f"product: sql-server, sql_edition: {edition}, {limits}", link=link)
+    workload = result.assessment.blueprint.workloads["W"]
+    assert (result.status, places(result)) == ("met", ["HQ", "HQ", "DR"])
+    assert (workload.deployment, workload.copy.kind) == ("ag", copy)
+
+
+def test_the_row_of_a_basic_group_shows_its_local_partner():
+    result = judged(f"{STANDARD}, tolerated: {{outage: 15 min}}, disaster: {{outage: 4 h}}")
+    row = method_table(result.advice, "W", "New").method(Event.HOST, "application")
+    assert (row.holds, row.outage.achieved, row.outage.reason) == (True, TAKEOVER, "takeover")
+    assert (row.workload.group.members, row.workload.copy.kind) == (2, "log-shipping")
+
+
+def test_a_basic_group_that_may_lose_nothing_has_its_partner_at_the_other_site():
+    limits = "disaster: {outage: 5 min, loss: 0}"
+    result = judged(f"{STANDARD}, {limits}", link="round_trip: up-to-5")
+    assert (result.status, places(result)) == ("met", ["HQ", "DR"])
+
+
 def test_log_shipping_does_not_make_room_for_a_third_replica():
     result = judged(f"{STANDARD}, deployment: ag, instances: 3, {LOGS}")
     assert (result.status, missed(result)) == ("not-met", ["edition-too-small"])

@@ -41,3 +41,32 @@
     severities: {dag-partner-at-other-site of ONE: warning}
     findings: [dag-partner-at-other-site of ONE]
     absent_findings: [dag-partner-at-other-site of TWO]
+
+- name: A controller with a peer at another site needs no copy, unless its site has a place for one.
+  covers: [site-loss-needs-a-copy-elsewhere]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}}
+      - {name: Plant, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}}
+      - {name: Branch, host_release: 2022, host_count: 2, offsite: {backup: yes, azure: yes}}
+    workloads:
+      - {name: DC1, site: Main, product: ad-domain-controller, survive: {site: yes}, second_copy: {site: Plant}}
+      - {name: DC2, site: Plant, product: ad-domain-controller, survive: {site: yes}}
+      - {name: DC3, site: Branch, product: ad-domain-controller, survive: {site: yes}}
+  expect:
+    decisions: {second_copy of DC2: nothing}
+    verdicts: {nothing of second_copy of DC1: insufficient, nothing of second_copy of DC3: insufficient}
+
+- name: A basic availability group of two has no third replica, so it ships its logs to the other site.
+  covers: [sql-standard-has-two-members]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}}
+      - {name: Sub, role: dr, host_release: 2022, host_count: 2}
+    workloads:
+      - {name: BASIC, site: Main, product: sql-server, sql_edition: standard, deployment: ag, survive: {site: yes}, second_copy: {site: Sub}}
+      - {name: ONE, site: Main, product: sql-server, sql_edition: standard, deployment: ag, instances: 1, survive: {site: yes}, second_copy: {site: Sub}}
+      - {name: FULL, site: Main, product: sql-server, sql_edition: enterprise, deployment: ag, survive: {site: yes}, second_copy: {site: Sub}}
+  expect:
+    decisions: {second_copy of BASIC: log-shipping, second_copy of ONE: application, second_copy of FULL: application}
+    verdicts: {application of second_copy of BASIC: not-supported}

@@ -401,7 +401,7 @@
       - {name: AD, site: Metro, product: ad-domain-controller, deployment: multi-master, survive: {site: yes}}
       - {name: AD2, site: Main, product: ad-domain-controller, deployment: multi-master, survive: {site: yes}}
   expect:
-    decisions: {second_copy of AD: application, second_copy of AD2: none}
+    decisions: {second_copy of AD: application, second_copy of AD2: nothing}
     verdicts: {application of second_copy of AD2: insufficient}
     tasks: [keep-copies-apart of AD]
     absent_tasks: [keep-copies-apart of AD2]

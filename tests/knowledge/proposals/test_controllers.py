@@ -1,0 +1,52 @@
+"""Domain controllers are counted over their whole domain. Expectations are model-labelled."""
+
+import pytest
+
+from hyperv_ha_advisor import assess
+from tests.support.sized_designs import AS_OF, sized_design
+
+DC = {"product": "ad-domain-controller"}
+DISASTER = {"disaster": {"outage": "4 h"}}
+
+
+def controllers(parts):
+    """The status, and the site of each running controller."""
+    result = assess(sized_design(parts), AS_OF)
+    blueprint = result.assessment.blueprint
+    machines = [vm for workload in blueprint.workloads.values() for vm in workload.machines]
+    assert not any(vm.copied for vm in machines)
+    return result.status, "".join(sorted(blueprint.clusters[vm.cluster].site for vm in machines))
+
+
+@pytest.mark.parametrize(
+    ("parts", "sites"),
+    [
+        ({"DC": DC}, "AA"),
+        ({"DC": DC | DISASTER, "B": {}}, "AB"),
+        ({"DC": DC, "DC2": DC}, "AA"),
+        ({"DC": DC | {"directory": {"outside": "yes"}}}, "A"),
+        ({"DC": DC, "C": {}, "DC2": DC | {"site": "C"}}, "AC"),
+        ({"DC": DC, "C": {}, "DC2": DC | {"site": "C"}, "link": {"trust": "untrusted"}}, "AACC"),
+        (
+            {"DC": DC | DISASTER | {"instances": 2}, "C": {}, "DC2": DC | DISASTER | {"site": "C"}},
+            "AAC",
+        ),
+        ({"DC": DC | DISASTER, "B": {}, "DC2": DC | {"site": "B"}}, "AB"),
+    ],
+)
+def test_a_partner_is_added_only_where_the_domain_has_none(parts, sites):
+    assert controllers(parts) == ("met", sites)
+
+
+@pytest.mark.parametrize(
+    "parts",
+    [
+        {"DC": DC | {"deployment": "standalone"}},
+        {"DC": DC | {"instances": 1}},
+        {"DC": DC, "A": {"standing": "yes"}},
+    ],
+)
+def test_a_stated_or_running_single_controller_stays_and_is_warned_of(parts):
+    assert controllers(parts)[1] == "A"
+    findings = assess(sized_design(parts), AS_OF).advice.findings
+    assert "single-domain-controller" in {finding.id for finding in findings}
