@@ -17,7 +17,8 @@ from facts.scalars import ScalarProblem, check_name
 COLUMNS = ("name", "processors", "memory_gb", "disk_gb")
 DETAIL_COLUMNS = (
     *("used_gb", "power", "cluster", "guest_system", "system", "obstacles"),
-    *("host", "clustered", "doubts", "purpose", "group"),
+    *("host", "clustered", "doubts", "purpose", "group", "hypervisor"),
+    *("load_percent", "load_kind", "iops", "iops_kind"),
 )
 """Columns that may follow, in any order; each is written only if some machine has a value."""
 OBSTACLES = ("vsan", "snapshot", "raw-disk", "shared-disk", "ide-disk", "unsupported-guest")
@@ -26,12 +27,21 @@ FIGURES = ("processors", "memory", "disk")
 """The sizes of a machine that an import can mark as uncertain."""
 DOUBTS = (*FIGURES, "product")
 """The product is uncertain if it was guessed from the name and affects the order list."""
-WORDS = {"power": ("off",), "obstacles": OBSTACLES, "clustered": ("no",), "doubts": DOUBTS}
+MEASUREMENT_KINDS = ("percentile", "peak", "average", "moment")
+"""What a measured figure is of a period, the most telling first."""
+WORDS = {
+    "power": ("off",),
+    "obstacles": OBSTACLES,
+    "clustered": ("no",),
+    "doubts": DOUBTS,
+    "hypervisor": ("other",),
+}
 HEADING = ",".join(COLUMNS)
 MAX_MACHINES = 20_000
 """The limit for all workloads of a design together."""
 _TEXTS = ("cluster", "system", "host", "purpose", "group")
 _WHOLE = re.compile(r"[0-9]{1,6}")
+_PERCENT = re.compile(r"100(\.0{1,3})?|[0-9]{1,2}(\.[0-9]{1,3})?")
 _AMOUNT = re.compile(r"[0-9]{1,9}(\.[0-9]{1,3})?")
 
 
@@ -48,7 +58,10 @@ class Machine:
     clustered role there. ``doubts`` name what may be wrong or incomplete.
 
     ``purpose`` is what the customer's list says it is for, and ``group`` the customer's system that
-    it is part of.
+    it is part of. ``hypervisor`` is ``other`` if it is known not to run on vSphere.
+
+    ``load_percent`` is the measured use of its own processors, and ``iops`` the operations of its
+    disks in a second. The kind of each is one of MEASUREMENT_KINDS, or empty if it is not stated.
     """
 
     name: str
@@ -66,6 +79,16 @@ class Machine:
     doubts: tuple[str, ...] = ()
     purpose: str = ""
     group: str = ""
+    hypervisor: str = ""
+    load_percent: float | None = None
+    load_kind: str = ""
+    iops: float | None = None
+    iops_kind: str = ""
+
+    @property
+    def busy_cores(self) -> float:
+        """The processors that were measured as busy; 0 for an unmeasured machine."""
+        return 0 if self.power else (self.processors or 0) * (self.load_percent or 0) / 100
 
 
 class MachineProblem(ScalarProblem):
@@ -157,6 +180,11 @@ def from_cells(cells: Mapping[str, str], line: int = 0) -> Machine:
         doubts=tuple(checked_word(word, DOUBTS, line) for word in details["doubts"].split()),
         purpose=details["purpose"],
         group=details["group"],
+        hypervisor=checked_word(details["hypervisor"], WORDS["hypervisor"], line),
+        load_percent=_figure(details["load_percent"], _PERCENT, line),
+        load_kind=checked_word(details["load_kind"], MEASUREMENT_KINDS, line),
+        iops=_figure(details["iops"], _AMOUNT, line),
+        iops_kind=checked_word(details["iops_kind"], MEASUREMENT_KINDS, line),
     )
 
 

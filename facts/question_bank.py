@@ -25,7 +25,7 @@ ENTITIES = ("design", "site", "link", "workload")
 KINDS = ("text", "date", "word", "count", "duration", "site")
 _FOLDER = Path(__file__).parent / "questions"
 _FILES = {
-    "design": ("design", "design_order"),
+    "design": ("design", "design_order", "design_sizing"),
     "site": (
         "site",
         "site_storage",

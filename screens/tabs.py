@@ -6,9 +6,10 @@ from collections.abc import Callable, Sequence
 
 import streamlit as st
 
+from knowledge.estate.planning.measurements import measurements_of
 from knowledge.search.proposals.variants import variants_of
 from screens.common.advice_index import current_index
-from screens.results import downloads, methods, order, requirements, summary, variants
+from screens.results import downloads, methods, order, requirements, sizing, summary, variants
 from screens.results.details import decisions, failures, findings_and_tasks
 from screens.results.overview import first_screen
 from screens.session import open_tab
@@ -53,8 +54,10 @@ def _with_content(tab: str) -> Sequence[str]:
     index = current_index()
     if not index.ready:
         return [name for name in screens if name in (open_tab.FIRST, "advice", "workloads")]
-    alternatives = tab == "result" and variants_of(index.advice)[1:]
-    return [name for name in screens if name != "variants" or alternatives]
+    if tab == "details":
+        return screens
+    contents = {"variants": variants_of(index.advice)[1:], "sizing": measurements_of(index.design)}
+    return [name for name in screens if contents.get(name, True)]
 
 
 def _show_screen_choice(tab: str, offered: Sequence[str], screen: str) -> None:
@@ -82,6 +85,7 @@ _SCREENS: dict[str, Callable[[], Search | None]] = {
     "methods": methods.show,
     "variants": lambda: variants.show(current_index()),
     "requirements": lambda: requirements.show(current_index()),
+    "sizing": lambda: sizing.show(current_index().advice),
     "order": _show_order,
     "advice": decisions.show,
     "failures": failures.show,

@@ -19,6 +19,7 @@ OPTIONS = (
     Option("--include", metavar="NAME", action="append"),
     Option("--exclude", metavar="NAME", action="append"),
     Option("--tiers", metavar="COLUMN", choices=("importance", "environment")),
+    Option("--size-by", metavar="BASIS", action="append", choices=("allocation", "load", "used")),
     Option("--list", action="store_true"),
 )
 
@@ -51,7 +52,8 @@ def _import(call: Invocation) -> Result:
     from documents.summaries.imported_inventory import ImportOptions, imported
 
     given = call.options
-    if not call.operands and not (given.update and (given.include or given.exclude)):
+    edits = given.include or given.exclude or given.size_by
+    if not call.operands and not (given.update and edits):
         raise call.error("cli.files-missing", command=call.verb)
     files = [*_files(call)]
     existing, original = None, b""
@@ -67,6 +69,7 @@ def _import(call: Invocation) -> Result:
         given.tiers or "",
         with_off=not given.without_off,
         exclude=given.exclude or (),
+        size_by=given.size_by or (),
     )
     outcome = imported(files, call.language, options)
     if outcome.design is None:

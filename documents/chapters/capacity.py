@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from math import ceil, floor
 
-from documents.chapters.sizing_table import sizing_table
+from documents.chapters.sizing_table import sizing_table, sizings_side_by_side
 from documents.writing.context import Context
 from documents.writing.markdown import bullets, escape, prose, sparse_table, table
 from facts.question_bank import UNKNOWN
 from knowledge.estate.assessment.load import required_cases
 from knowledge.estate.blueprint.model import Cluster
+from knowledge.estate.capacity.measured_use import LOAD, USED_SPACE
 from knowledge.estate.capacity.packing import ANY_ORDER
 from knowledge.estate.capacity.replication import Replication
 from knowledge.estate.capacity.site_capacity import NOT_STATED, Case
@@ -77,6 +78,7 @@ def hosts(context: Context) -> Iterator[str]:
         yield context.text("rationale.no-sizes")
     else:
         yield context.text("rationale.load.basis" if tables else "rationale.load.no-hosts")
+    yield from sizings_side_by_side(context.advice, language)
 
 
 def _is_sized(case: Case) -> bool:
@@ -109,6 +111,11 @@ def arithmetic(context: Context) -> Iterator[str]:
     if rows:
         yield _table(context, ("site", "case", "memory", "processors"), rows)
         formulas += [_formula(context, what, records) for what in ("memory", "processors")]
+    sizes = [vm.size for workload in context.workloads for vm in workload.machines]
+    if any(size.load for size in sizes):
+        formulas.append(context.quoted(guidance()[LOAD]))
+    if any(size.stored for size in sizes):
+        formulas.append(context.quoted(guidance()[USED_SPACE]))
     if any(capacity.space.needed.disks for capacity in capacities.values()):
         formulas.append(_formula(context, "space", records))
     formulas += [_formula(context, "line", line.records) for line in _used_lines(context)[:1]]

@@ -14,6 +14,7 @@ from knowledge.estate.assessment.findings import findings_of
 from knowledge.terms import SERIOUS, Severity
 from knowledge.text.explanation import noted_name, noted_texts
 from knowledge.text.grounds import is_proposed
+from knowledge.text.search.sizings import overcommitment_text
 from knowledge.text.sentences import taken_apart
 from knowledge.verdicts import FIRM
 
@@ -79,6 +80,12 @@ def section(context: Context) -> Iterator[str]:
         ]
         for group in by_kind(context)
     ]
+    if overcommitted := overcommitment_text(context.advice, context.language):
+        names = (
+            own.name for own in context.workloads if any(vm.size.stored for vm in own.machines)
+        )
+        labels = map(context.label, (f"severity.{Severity.WARNING}", "sizing.overcommitted.name"))
+        rows.append([*labels, context.whom(names), escape(overcommitted)])
     serious = (finding for finding in findings_of(context.advice) if finding.severity in SERIOUS)
     waiting = [finding.name for finding in serious if _waits_for_hosts(context, finding)]
     if rows:

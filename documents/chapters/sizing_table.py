@@ -6,12 +6,21 @@ from collections.abc import Iterator
 
 from documents.writing.markdown import escape, table
 from facts.host_catalogue import from_answer
+from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.utilisation import Utilisation, utilisation
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Host, Origin
-from knowledge.estate.capacity.site_capacity import ratio_for, reserve_of, runs_exchange
+from knowledge.estate.capacity.measured_use import ratio_value
+from knowledge.estate.capacity.site_capacity import (
+    planned_ratio,
+    ratio_for,
+    reserve_of,
+    runs_exchange,
+)
+from knowledge.search.sizings import sizings
 from knowledge.text.catalogue import phrase
-from knowledge.text.sentences import comma_list
+from knowledge.text.search.sizings import comparison, measured_texts
+from knowledge.text.sentences import comma_list, sentences
 
 _COLUMNS = ("cluster", "hosts", "basis", "use", "limit")
 
@@ -32,6 +41,15 @@ def sizing_table(assessment: Assessment, language: str) -> Iterator[str]:
             rows.append([escape(cell) for cell in cells])
     if rows:
         yield table([phrase(f"sizing.column.{column}", language) for column in _COLUMNS], rows)
+
+
+def sizings_side_by_side(advice: Advice, language: str) -> Iterator[str]:
+    """The sizings and what was measured, as Markdown; nothing without measurements."""
+    if compared := sizings(advice):
+        head, rows = comparison(compared, language)
+        yield table([*map(escape, head)], [[*map(escape, row)] for row in rows])
+    if texts := [*measured_texts(advice, language)]:
+        yield escape(sentences(texts, language))
 
 
 def _size(host: Host, language: str) -> Iterator[str]:
@@ -62,8 +80,14 @@ def _basis(
             yield phrase("sizing.reserve", language, n=reserve)
     if any(vm.workload in blueprint.terms.typical for vm in machines):
         yield phrase("sizing.typical", language)
-    ratio = ratio_for(cluster, exchange=runs_exchange(blueprint, cluster))
-    yield phrase("sizing.ratio", language, n=ratio)
+    ratio = planned_ratio(blueprint, cluster)
+    planned = min(
+        cluster.vcpu_per_core, ratio_for(cluster, exchange=runs_exchange(blueprint, cluster))
+    )
+    key = "sizing.ratio" if ratio == planned else "sizing.ratio-measured"
+    yield phrase(key, language, n=ratio_value(ratio))
+    if any(vm.size.stored for vm in machines):
+        yield phrase("sizing.used-space", language)
 
 
 def _usages(use: Utilisation, language: str) -> Iterator[str]:

@@ -60,6 +60,8 @@ def _source(context: Context, site: Leaving) -> Iterator[str]:
     name = escape(site.site)
     if len(site.clusters) > 1:
         yield context.text("leaving.clusters", site=name, names=context.names(site.clusters))
+    if site.elsewhere:
+        yield context.text("leaving.elsewhere", names=context.whom(site.elsewhere, "machine"))
     used, provisioned = site.space
     if used:
         yield context.text(

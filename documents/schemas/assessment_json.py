@@ -13,7 +13,8 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.assessment.utilisation import Utilisation, utilisation
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Workload
-from knowledge.estate.capacity.site_capacity import ratio_for, runs_exchange
+from knowledge.estate.capacity.measured_use import overcommitted_gb
+from knowledge.estate.capacity.site_capacity import planned_ratio, ratio_for, runs_exchange
 from knowledge.search.cures import cure_of
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import cure_groups, cure_text, reason_text, verdict_text
@@ -51,6 +52,9 @@ def assessment_json(advice: Advice, language: str) -> str:
         "clusters": [
             _cluster(blueprint.clusters[name], blueprint, use)
             for name, use in utilisation(assessment).items()
+        ],
+        "left_out": [
+            {"name": entry.machine.name, "reason": entry.reason} for entry in advice.design.left_out
         ],
         "workloads": [_workload(workload, blueprint) for workload in workloads],
         "order": [
@@ -130,6 +134,7 @@ def _refusal(advice: Advice, row: Row, language: str) -> Data:
 
 def _cluster(cluster: Cluster, blueprint: Blueprint, use: Utilisation) -> Data:
     machines = [vm for vm in blueprint.machines_on(cluster.name) if vm.certain]
+    measured = any(vm.size.load for vm in machines)
     return {
         "site": cluster.site,
         "name": cluster.name,
@@ -147,6 +152,8 @@ def _cluster(cluster: Cluster, blueprint: Blueprint, use: Utilisation) -> Data:
         "spare_hosts": cluster.spare_hosts,
         "growth_percent": cluster.growth_percent,
         "vcpu_per_core": ratio_for(cluster, exchange=runs_exchange(blueprint, cluster)),
+        "vcpu_per_core_by_load": float(planned_ratio(blueprint, cluster)) if measured else None,
+        "overcommitted_gb": overcommitted_gb(machines),
         "utilisation_percent": {usage.resource: usage.percent for usage in use.usages},
         "limiting_resource": use.limiting and use.limiting.resource,
         "headroom_percent": use.headroom_percent,

@@ -25,8 +25,11 @@ from facts.inventory.workloads import propose
 from facts.left_out import CHOSEN
 from facts.problems import Problem
 from facts.scalars import several
+from facts.sizing_basis import Basis, basis_of, with_basis
 from facts.visible_text import visible
+from knowledge.estate.planning.measurements import measurements_of
 from knowledge.text.catalogue import LANGUAGES, phrase
+from knowledge.text.estate.measurements import basis_text
 
 Files = Sequence[tuple[str, bytes]]
 _MAX_NAMES = 10
@@ -52,6 +55,7 @@ class ImportOptions:
     tiers: str = ""
     with_off: bool = True
     exclude: Sequence[str] = ()
+    size_by: Sequence[str] = ()
 
 
 class _Refused(Exception):
@@ -105,13 +109,13 @@ def _from_inventory(files: Files, language: str, options: ImportOptions) -> Impo
         raise _Refused(*(lines or [phrase("screens.inventory.nothing", language)]))
     if options.existing is None:
         lines += _tier_lines(inventory, options.tiers, language)
-        outcome = _created(with_tiers(inventory, options.tiers), language, with_off)
+        outcome = _created(with_tiers(inventory, options.tiers), language, options)
     elif options.tiers:
         raise _Refused(phrase("inventory.tiers.no-update", language))
     elif inventory.incomplete:
         raise _Refused(*lines, phrase("inventory.incomplete", language))
     else:
-        outcome = _updated(*options.existing, inventory, language, with_off)
+        outcome = _updated(*options.existing, inventory, language, options)
     return Imported(outcome.design, (*lines, *outcome.summary))
 
 
@@ -168,11 +172,14 @@ def _summary_lines(inventory: Inventory, language: str, options: ImportOptions) 
     for table in inventory.lists:
         for question in table.questions:
             single = question.figure == "disk" and question.place != table.proposed.get("disk")
+            single = single and not question.instead
             field = ADD if single else question.figure
             scope = f"{table.sheet or table.file}!" if inventory.lists[1:] else ""
             column = {"scope": scope, "field": field, "number": question.place + 1}
             text = inventory_summary.question_text(table, question, language)
-            text = phrase("inventory.question.options", language, question=text, **column)
+            either = single and not question.taken and ("disk" in table.proposed or table.disks)
+            key = "inventory.question.disk-options" if either else "inventory.question.options"
+            text = phrase(key, language, question=text, **column)
             lines.append(phrase("cli.warning", language, text=text))
     for part in (
         inventory_summary.taken_lines,
@@ -199,7 +206,8 @@ def _tier_lines(inventory: Inventory, chosen: str, language: str) -> Iterator[st
         yield phrase(key, language, column=column, values=values)
 
 
-def _created(inventory: Inventory, language: str, with_off: bool) -> Imported:
+def _created(inventory: Inventory, language: str, options: ImportOptions) -> Imported:
+    with_off = options.with_off
     proposals = propose(inventory, with_off=with_off)
     design = to_design(
         proposals,
@@ -218,23 +226,39 @@ def _created(inventory: Inventory, language: str, with_off: bool) -> Imported:
     )
     count = phrase("inventory.written", language, workloads=len(proposals))
     head = "".join(f"# {line}\n" for line in proposed)
-    return Imported(head + _text(design, language), (*proposed, *hints, count))
+    design, sizing = _sized(design, language, options)
+    return Imported(head + _text(design, language), (*sizing, *proposed, *hints, count))
+
+
+def _sized(design: Design, language: str, options: ImportOptions) -> tuple[Design, list[str]]:
+    """The design on the basis that the options choose, and what to say about that."""
+    possible = measurements_of(design).basis
+    if not options.size_by:
+        offer = any(possible) and not any(basis_of(design))
+        return design, [phrase("inventory.size-by.offered", language)] * offer
+    basis = Basis(*(name in options.size_by for name in Basis._fields))
+    lines = [phrase("inventory.size-by.chosen", language, basis=basis_text(basis, language))]
+    for name, chosen, measured in zip(Basis._fields, basis, possible, strict=True):
+        if chosen and not measured:
+            lines.append(phrase("inventory.size-by.unmeasured", language, name=name))
+    return with_basis(design, basis), lines
 
 
 def _updated(
-    design: Design, text: str, inventory: Inventory, language: str, with_off: bool
+    design: Design, text: str, inventory: Inventory, language: str, options: ImportOptions
 ) -> Imported:
-    result = update(design, inventory, language, with_off=with_off)
+    result = update(design, inventory, language, with_off=options.with_off)
     lines = [inventory_summary.update_line(result, language)]
     for kind, name, details, owner in inventory_summary.change_rows(result, language):
         who = f"{name} ({owner})" if owner not in ("", name) else name
         lines.append("- " + ": ".join(filter(None, (kind, who, details))))
     lines += inventory_summary.update_warnings(result, language)
-    return _rewritten(design, text, result.design, language, lines)
+    changed, sizing = _sized(result.design, language, options)
+    return _rewritten(design, text, changed, language, [*lines, *sizing])
 
 
 def _edited(design: Design, text: str, language: str, options: ImportOptions) -> Imported:
-    """Leave machines of a design out and bring others back."""
+    """Leave machines of a design out, bring others back, or change the basis of its sizing."""
     result, lines = design, []
     for pattern in options.exclude:
         names = {
@@ -259,7 +283,8 @@ def _edited(design: Design, text: str, language: str, options: ImportOptions) ->
     known = {workload.name for workload in design.workloads}
     if new := [workload.name for workload in result.workloads if workload.name not in known]:
         lines.append(phrase("inventory.check-new", language, names=several(new)))
-    return _rewritten(design, text, result, language, lines)
+    result, sizing = _sized(result, language, options)
+    return _rewritten(design, text, result, language, [*lines, *sizing])
 
 
 def _rewritten(

@@ -18,6 +18,7 @@ from facts.question_bank import by_id
 from facts.visible_text import excerpt, visible
 from knowledge.estate.planning.scope import is_desktop_estate, scope_of
 from knowledge.text.catalogue import phrase
+from knowledge.text.estate.measurements import kinds_text
 from knowledge.text.explanation import answer_text, problem_text
 from knowledge.text.sentences import series
 
@@ -68,6 +69,8 @@ def columns_line(table: TablePreview, language: str) -> str:
         columns["disk"] = " / ".join(
             filter(None, (columns.get("disk"), headings(table.disks, " + ")))
         )
+    if table.more_iops:
+        columns["iops"] = headings((table.proposed["iops"], *table.more_iops), " + ")
     pairs = ", ".join(f"{field}={text}" for field, text in columns.items() if text)
     line = phrase("inventory.columns", language, table=table.key, columns=pairs)
     if ignored := headings(table.ignored):
@@ -89,8 +92,11 @@ def taken_lines(
     ).strip()
     if inventory.hosts:
         yield phrase("inventory.hosts", language, hosts=len(inventory.hosts))
+    yield from _measurement_lines(taken, language)
     if any(machine.vsphere for machine in taken) or any(host.vsphere for host in inventory.hosts):
-        yield phrase("inventory.vsphere", language)
+        others = [vm.name for vm in taken if vm.other_hypervisor or vm.on_hyper_v]
+        key = "inventory.vsphere-partly" if others else "inventory.vsphere"
+        yield phrase(key, language, **_named(others, limit))
     desktops = sum(is_desktop(machine.system) for machine in taken)
     if is_desktop_estate(desktops, len(taken)):
         yield phrase("inventory.desktops", language, count=f"{desktops:,}")
@@ -100,6 +106,23 @@ def taken_lines(
             yield _left_out_line(reason, names, language, limit)
     if sheets := [table.sheet or table.file for table in inventory.unread]:
         yield phrase("inventory.unread", language, **_named(sheets, None))
+
+
+def _measurement_lines(machines: Sequence[ListedMachine], language: str) -> Iterator[str]:
+    running = [machine for machine in machines if machine.on is not False]
+    for name, figures in (
+        ("load", [(vm.load, (vm.processors or 0) / 100) for vm in running if vm.load]),
+        ("iops", [(vm.iops, 1.0) for vm in running if vm.iops]),
+    ):
+        if figures:
+            total = sum(figure.value * weight for figure, weight in figures)
+            yield phrase(
+                f"inventory.measured.{name}",
+                language,
+                count=f"{len(figures):,}",
+                sum=f"{total:,.1f}".removesuffix(".0"),
+                kinds=kinds_text(sorted({figure.kind for figure, _ in figures}), language),
+            )
 
 
 def scope_lines(design: Design, language: str, limit: int | None = MAX_NAMES) -> Iterator[str]:
@@ -212,7 +235,11 @@ def update_warnings(update: Update, language: str) -> Iterator[str]:
 
 def change_rows(update: Update, language: str) -> Iterator[tuple[str, str, str, str]]:
     """Each change as kind, name, details and workload."""
-    for change in sorted(update.changes, key=lambda change: _CHANGE_ORDER.index(change.kind)):
+    changes = [change for change in update.changes if change.kind != "measured"]
+    if count := len(update.changes) - len(changes):
+        machines = phrase("inventory.change.machines", language, count=f"{count:,}")
+        yield phrase("inventory.change.measured", language), machines, "", ""
+    for change in sorted(changes, key=lambda change: _CHANGE_ORDER.index(change.kind)):
         kind = phrase(f"inventory.change.{change.kind}", language)
         details = series(
             (_difference(change, *value, language) for value in change.values), language

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from documents.chapters.sizing_table import sizing_table
+from documents.chapters.sizing_table import sizing_table, sizings_side_by_side
 from documents.writing.markdown import bullets, document, escape, heading, table
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
@@ -13,17 +13,24 @@ from knowledge.search.proposals.variants import Variant
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import wishes_text
 from knowledge.text.search.proposals import always_bought_text, cards, comparison
+from knowledge.text.search.sizings import overcommitment_text
 from knowledge.text.search.trade_offs import growth_warning, shortcomings
 
 
 def proposals(variants: Sequence[Variant], language: str) -> str:
     """A card for each variant and the table, or that there is nothing to choose from."""
     if len(variants) < 2 and not leaves_architecture_open(variants[0].design):
-        return phrase("proposals.settled", language) + "\n"
+        return document([phrase("proposals.settled", language), *_sizings(variants[0], language)])
     parts = [heading(1, phrase("proposals.title", language)), *_cards(variants, language)]
     if len(variants) > 1:
         parts += _side_by_side(variants, language)
-    return document(parts)
+    return document([*parts, *_sizings(variants[0], language)])
+
+
+def _sizings(variant: Variant, language: str) -> list[str]:
+    blocks = [*sizings_side_by_side(variant.advice, language)]
+    risk = escape(overcommitment_text(variant.advice, language))
+    return [heading(2, phrase("sizing.title", language)), *blocks, risk] if blocks else []
 
 
 def _cards(variants: Sequence[Variant], language: str) -> Iterator[str]:

@@ -1,6 +1,7 @@
 """What a person sees in the cells of a workbook and calamine does not return.
 
-That is a unit shown by the number format (2 as ``2 TB``), an error value, and strikethrough.
+That is a unit shown by the number format (2 as ``2 TB``, 0.5 as ``50 %``), an error value, and
+strikethrough.
 """
 
 from __future__ import annotations
@@ -22,6 +23,7 @@ _CELL = (
 )
 """The attributes and the value of a cell that has one of some styles, or holds an error."""
 _ATTRIBUTE = re.compile(r"""(\w+)=["']([^"']*)""")
+_NUMBER = re.compile(r"[0-9]{1,20}(\.[0-9]{1,24})?([eE]-[0-9]{1,2})?")
 _ADDRESS = re.compile(r"([A-Z]{1,3})([0-9]{1,7})")
 
 
@@ -44,7 +46,8 @@ class CellFormats:
         if "xl/styles.xml" not in archive.namelist():
             return
         styles = ElementTree.fromstring(archive.read("xl/styles.xml"))
-        units = {
+        units: dict[str | None, str] = {"9": "%", "10": "%"}  # built in
+        units |= {
             entry.get("numFmtId"): _unit(entry.get("formatCode", ""))
             for entry in styles.iterfind("{*}numFmts/*")
         }
@@ -70,17 +73,24 @@ class CellFormats:
             value, text = html.unescape(match[2].decode(errors="replace")), ""
             if kind == "e":
                 text = value
-            elif kind == "n" and style in self._units and re.fullmatch(r"[0-9.]{1,20}", value):
-                # six decimals, because 1.024 could be read as a thousand
-                number = f"{float(value):.6f}" if "." in value else value
-                text = f"{number} {self._units[style]}"
+            elif kind == "n" and style in self._units and _NUMBER.fullmatch(value):
+                text = _shown(value, self._units[style])
             address = _ADDRESS.fullmatch(attributes.get("r", ""))
             if address and (text or style in self._struck):
                 yield MarkedCell(address[1], int(address[2]), text, style in self._struck)
 
 
+def _shown(value: str, unit: str) -> str:
+    if unit == "%":
+        return f"{round(100 * float(value), 3):g} %"
+    # six decimals, because 1.024 could be read as a thousand
+    return f"{value if value.isdecimal() else f'{float(value):.6f}'} {unit}"
+
+
 def _unit(code: str) -> str:
     """The unit behind the number; none if the format scales it (``0,"GB"``) or has conditions."""
+    if "%" in re.sub(r'"[^"]*"|[\\_].', "", code):
+        return "%"
     plain = re.sub(r'_.|["\\]', "", narrow(code).partition(";")[0]).replace("General", "0")
     match = _UNIT.search(plain.replace("G/標準", "0"))
     return match[1] if match and match.end() == len(match.string) and "[" not in plain else ""

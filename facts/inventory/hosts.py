@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from facts.inventory.figures import GIB
 from facts.inventory.guest_systems import guest_system
 from facts.inventory.machine_rows import is_collected
+from facts.inventory.measurements import MeasuredRows
 from facts.inventory.records import ListedHost
 from facts.inventory.rows import Rows
 from facts.inventory.tables import Cell
@@ -31,6 +33,7 @@ _UNITS = (2**20, 2**10, 1, GIB)
 
 def hosts_of(rows: Rows) -> Iterator[ListedHost]:
     """The hosts of one table."""
+    measured = MeasuredRows(rows)
     for line, row in rows:
         name = rows.text(row, "name")
         if name:
@@ -45,7 +48,14 @@ def hosts_of(rows: Rows) -> Iterator[ListedHost]:
                 _memory(rows, line, row),
                 release if release in HOST_RELEASES else "",
                 "esx" in system.casefold(),
+                load=measured.load(line, row),
             )
+
+
+def with_loads(hosts: Sequence[ListedHost], loads: Sequence[ListedHost]) -> list[ListedHost]:
+    """The hosts with the load that a separate table gives for their names."""
+    by_name = {host.name.casefold(): host.load for host in loads}
+    return [replace(host, load=host.load or by_name.get(host.name.casefold())) for host in hosts]
 
 
 def collected_hosts(rows: Rows) -> Iterator[ListedHost]:

@@ -13,6 +13,7 @@ from facts.inventory import products
 from facts.inventory.columns.meanings import meaning, named
 from facts.inventory.figures import GIB, NOTHING, UNITS
 from facts.inventory.guest_systems import best_description, guest_system, is_unsupported
+from facts.inventory.measurements import MeasuredRows
 from facts.inventory.records import ListedMachine, SharedDisk
 from facts.inventory.row_kinds import RowKinds
 from facts.inventory.rows import MAX_COUNT, Row, Rows
@@ -36,6 +37,10 @@ _POSSIBLE_TOTAL = re.compile(r"全? ?\d+ ?(台|件|vms?|servers?|machines?)|.*[^
 """Labels that mark a total if the figures add up; 会計 (accounting) and its like are machines."""
 _VSPHERE_HEADING = re.compile(r"vmware|vcenter|esx|^guestid$|provisioned ?space|srm placeholder")
 _VSPHERE_VALUE = re.compile(r"vmware|vsphere|\besx|\.vmx\b|(or later|以降) \(")
+_OTHER_HYPERVISOR = re.compile(
+    "hyper-? ?v|ahv|kvm|xen|xcp|citrix|proxmox|qemu|ovirt|rhe?v|openstack|virtualbox|oracle vm"
+    "|azure|aws|ec2|gcp|physical|bare ?metal|物理"
+)
 _PROVISIONED = re.compile("provisioned|プロビジョニング")
 _SEVERAL_NAMES = re.compile(r".*\d ?([~〜,、・]|\.\.+) ?[\w#-]*\d")
 """WEB01～03 and AP01, AP02."""
@@ -52,6 +57,7 @@ _MAX_TOTALS = 1000
 _MIN_SUMMED = 3
 """With this many rows, their sum is unlikely to equal the next machine's size by chance."""
 _NO_DISK = NOTHING - {"?", "tbd", "未定", "unknown", "不明"}
+_GUEST_TOLERANCE = 1.02
 _SECONDS_A_DAY = 86_400
 
 
@@ -69,9 +75,15 @@ class MachineRows:
         """For each machine its place in the list, its unread cells, and its disks so far."""
         self._machine_places = [*self._machine_columns()]
         self._numbered = 0
+        self.measured = MeasuredRows(rows)
+        below = rows.table.lines[rows.layout.row + 1 :]
+        for question in rows.layout.questions:
+            for index in question.rows:
+                rows.doubt(below[index], question.figure)
         headings = [heading.lower() for heading in rows.layout.headings]
         self._vsphere = rows.from_rvtools or any(map(_VSPHERE_HEADING.search, headings))
         self._has_powerstate = "powerstate" in headings
+        self._hyper_v = "memorystartup" in headings
 
     def read(self) -> list[ListedMachine]:
         """Every row that is or may be a machine."""
@@ -121,9 +133,6 @@ class MachineRows:
             rows.doubt(line)
         if (line, self.columns["name"].place) in rows.table.struck:
             rows.report("inventory-struck", line, "name", name)
-        for question in rows.layout.questions:
-            if re.search("[1-9]", folded(str(row[question.place]))):
-                rows.doubt(line, question.figure)
 
     def _machine_columns(self) -> Iterator[int]:
         """The unread columns in which the rows for the disks of one machine would agree."""
@@ -233,6 +242,9 @@ class MachineRows:
         startup = rows.gigabytes(line, row, "memory")
         assigned = rows.gigabytes(line, row, "assigned_memory") or 0
         disk_gb, with_overhead = self._disk(line, row)
+        other_hypervisor = (
+            self._hyper_v or reason == "physical" or _is_other(rows.text(row, "hypervisor"))
+        )
         obstacles = {
             "snapshot": rows.yes(row, "snapshots"),
             "raw-disk": rows.yes(row, "raw"),
@@ -257,7 +269,11 @@ class MachineRows:
             shared_disks=self._shared_disks(row, name),
             description=self._description(row),
             center=rows.text(row, "center"),
-            vsphere=self._on_vsphere(row, system),
+            vsphere=not other_hypervisor and self._on_vsphere(row, system),
+            other_hypervisor=other_hypervisor,
+            load=self.measured.load(line, row),
+            iops=self.measured.iops(line, row),
+            guest_sees_more=self._guest_sees_more(line, row, disk_gb),
             datastores=(
                 *datastore_of(rows.text(row, "path")),
                 *_split_list(rows.text(row, "datastore")),
@@ -344,6 +360,13 @@ class MachineRows:
             return total, False
         return rows.gigabytes(line, row, "provisioned"), True
 
+    def _guest_sees_more(self, line: int, row: Row, disk_gb: float | None) -> bool:
+        """Whether the guest has space beyond its virtual disks, which puts their size in doubt."""
+        seen = self.rows.gigabytes(line, row, "guest_disk") or 0
+        if more := seen > (disk_gb or 0) * _GUEST_TOLERANCE:
+            self.rows.doubt(line, "disk")
+        return more
+
     def _stated_product(self, row: Row, name: str, system: str) -> tuple[str, str]:
         """The product and its evidence. Columns take precedence over the name, notes come last."""
         rows = self.rows
@@ -376,8 +399,6 @@ class MachineRows:
     def _on_vsphere(self, row: Row, system: str) -> bool:
         text = self.rows.text
         hypervisor = text(row, "hypervisor").lower()
-        if re.search("hyper-?v|ahv|kvm|xen", hypervisor):
-            return False
         return bool(
             self._vsphere
             or (self._has_powerstate and text(row, "power").lower().startswith("powered"))
@@ -434,6 +455,12 @@ def _total(*sizes: float | None) -> float | None:
 @lru_cache(1024)
 def _label(text: str) -> str:
     return "" if folded(text) in NOTHING - {"na"} else text[:MAX_NAME_LENGTH].strip()
+
+
+@lru_cache(256)
+def _is_other(hypervisor: str) -> bool:
+    text = folded(hypervisor)
+    return bool(_OTHER_HYPERVISOR.search(text)) and not re.search("vmware|vsphere|esx", text)
 
 
 @lru_cache(256)

@@ -19,9 +19,13 @@ from facts.inventory.columns.headings import (
     without_name_heading,
 )
 from facts.inventory.columns.meanings import named
+from facts.inventory.columns.measurement_columns import LOAD, MORE_IOPS
+from facts.inventory.columns.specifications import with_split_sizes
 from facts.inventory.doubts import with_doubts
-from facts.inventory.hosts import collected_hosts, hosts_of
+from facts.inventory.hosts import collected_hosts, hosts_of, with_loads
 from facts.inventory.machine_rows import MAX_ROWS, ROW_NUMBER, MachineRows
+from facts.inventory.measurements import with_host_load
+from facts.inventory.namesakes import completed, differing_sizes, earlier_listings, short_name
 from facts.inventory.records import LOSING_ROWS, Inventory, ListedHost, ListedMachine, TablePreview
 from facts.inventory.rows import Row, Rows
 from facts.inventory.running_estate import as_running
@@ -74,9 +78,11 @@ class _InventoryBuilder:
         self.mapping = mapping
         self.machines: list[ListedMachine] = []
         self.hosts: list[ListedHost] = []
+        self.host_loads: list[ListedHost] = []
         self.side_tables = SideTables()
         self.problems: list[Problem] = []
         self.lists: list[TablePreview] = []
+        self.measuring: list[TablePreview] = []
         self.unread: list[TablePreview] = []
         self.other_tabs: list[Problem] = []
         self.host_tables: list[Table] = []
@@ -108,9 +114,9 @@ class _InventoryBuilder:
             self.other_tabs.append(
                 Problem("inventory-other-tab", 1, 1, "vInfo", table.tab, table.place)
             )
-        table = upright(table)
-        chosen = self.mapping.get(table.place)
-        layout = mapped(table, chosen) if chosen else find_layout(table)
+        table, layout = _laid_out(upright(table))
+        if chosen := self.mapping.get(table.place):
+            layout = mapped(table, chosen)
         if layout is None or chosen == {}:
             if not other_tab and any(map(any, table.rows)):
                 self.unread.append(_preview(table, partial_layout(table)))
@@ -119,13 +125,18 @@ class _InventoryBuilder:
         if layout.kind == MACHINES and self._exceeds_limit(table, layout):
             return
         rows = Rows(table, layout)
-        if layout.kind == MACHINES:
-            if chosen or layout.has_sizes:
-                self._add_machines(rows)
-            else:
-                self.incomplete.append(rows)
-            return
-        if layout.kind == HOSTS:
+        if layout.kind != MACHINES:
+            self._add_other(rows)
+        elif layout.has_sizes or (chosen and not layout.has_measurements):
+            self._add_machines(rows)
+        else:
+            self.incomplete.append(rows)
+
+    def _add_other(self, rows: Rows) -> None:
+        table, layout = rows.table, rows.layout
+        if layout.kind == HOSTS and _only_measures(layout) and "cores" not in layout.columns:
+            self.host_loads += hosts_of(rows)
+        elif layout.kind == HOSTS:
             self.hosts += hosts_of(rows)
             self.host_tables.append(table)
         else:
@@ -154,7 +165,9 @@ class _InventoryBuilder:
             path = self.too_many or (self.lists[-1].key if self.lists else "")
             too_many = Problem("inventory-too-many", expected=f"{MAX_MACHINES:,}", path=path)
             return Inventory(problems=(*self.problems, too_many))
-        listed, hosts = as_running([*self.side_tables.added_to(self.machines)], self.hosts)
+        loaded = with_loads(self.hosts, self.host_loads)
+        listed, hosts = as_running([*self.side_tables.added_to(self.machines)], loaded)
+        listed = with_host_load(listed, hosts)
         lost_rows = any(problem.code in LOSING_ROWS for problem in self.problems)
         listed = with_doubts(_with_sites(listed), FIGURES if lost_rows else ())
         machines = tuple(machine for machine in listed if not machine.left_out)
@@ -179,20 +192,15 @@ class _InventoryBuilder:
             excluded=tuple(machine for machine in listed if machine.left_out),
             problems=tuple(self.problems),
             unknown=unknown,
-            lists=tuple(self.lists),
+            lists=(*self.lists, *self.measuring),
             unread=tuple(table for table in self.unread if table not in unknown),
-            checked=frozenset(self.side_tables.checked),
+            checked=frozenset(self.side_tables.checked | {LOAD for vm in machines if vm.load}),
         )
 
     def _add_deferred_tables(self) -> None:
         """Add the tables whose kind depends on the other tables."""
-        for rows in self.incomplete:
-            known = {machine.name for machine in self.machines}
-            if known and all(rows.text(row, "name") in known for _, row in rows):
-                self.side_tables.take(rows)
-                self.problems += rows.all_problems()
-            else:
-                self._add_machines(rows)
+        for rows in sorted(self.incomplete, key=lambda rows: _only_measures(rows.layout)):
+            self._add_incomplete(rows)
         for table, nameless in self.nameless.values():
             has_list = any(listed.file == table.file for listed in self.lists)
             if not has_list and not self._exceeds_limit(table, nameless):
@@ -214,18 +222,44 @@ class _InventoryBuilder:
                 self.problems.append(Problem("inventory-perhaps-hosts", path=table.place))
                 self._add_machines(Rows(table, layout))
 
+    def _add_incomplete(self, rows: Rows) -> None:
+        """A table without all sizes adds to the known machines, or lists others."""
+        known = {short_name(machine.name) for machine in self.machines}
+        names = ((line, rows.text(row, "name")) for line, row in rows)
+        others = [(line, name) for line, name in names if short_name(name) not in known]
+        if not known or (others and not _only_measures(rows.layout)):
+            self._add_machines(rows)
+            return
+        for line, name in others:
+            rows.report("inventory-unmatched", line, "name", name)
+        self.side_tables.take(rows)
+        self.problems += rows.all_problems()
+        if rows.layout.has_measurements:
+            self.measuring.append(_preview(rows.table, rows.layout))
+
     def _add_machines(self, rows: Rows) -> None:
         self.lists.append(replace(_preview(rows.table, rows.layout), ignored=_ignored(rows)))
         columns = rows.layout.columns
         checked = {word for field, word in _OBSTACLE_FIELDS.items() if field in columns}
         self.side_tables.checked |= checked
         cells = dict(rows)
+        same_form = tuple(rows.layout.headings) in self.heading_ids
         heading_id = self.heading_ids.setdefault(tuple(rows.layout.headings), len(self.heading_ids))
-        for machine in MachineRows(rows).read():
-            if not machine.left_out and self._is_repeated(machine, heading_id, cells[machine.line]):
-                self.machines.append(replace(machine, left_out="duplicate"))
-            else:
-                self.machines.append(machine)
+        reader = MachineRows(rows)
+        machines = reader.read()
+        self.side_tables.checked |= reader.measured.fields
+        numbered = rows.layout.numbered
+        earlier = {} if numbered else earlier_listings(machines, self.machines, same_form=same_form)
+        for machine in machines:
+            repeated = not machine.left_out and self._is_repeated(
+                machine, heading_id, cells[machine.line]
+            )
+            if (position := earlier.get(machine.line)) is not None:
+                if differing_sizes(self.machines[position], machine):
+                    rows.report("inventory-listed-twice", machine.line, "name", machine.name)
+                self.machines[position] = completed(self.machines[position], machine)
+                repeated = True
+            self.machines.append(replace(machine, left_out="duplicate") if repeated else machine)
         self.hosts += collected_hosts(rows)
         self.problems += rows.all_problems()
 
@@ -253,6 +287,20 @@ class _InventoryBuilder:
             for table in self.lists:
                 if table.key in lacking and field not in table.proposed:
                     yield replace(problem, path=table.key)
+
+
+def _laid_out(table: Table) -> tuple[Table, Layout | None]:
+    """A table with its layout; sizes that share a column get one each."""
+    layout = find_layout(table)
+    if table.tab in RVTOOLS_TABS or (layout and (layout.kind != MACHINES or layout.has_sizes)):
+        return table, layout
+    split = with_split_sizes(table, (layout or partial_layout(table)).row)
+    return (split, find_layout(split)) if split else (table, layout)
+
+
+def _only_measures(layout: Layout) -> bool:
+    sizes = layout.columns.keys() & {*FIGURES, "system"}
+    return layout.has_measurements and not sizes and not layout.disks
 
 
 def _with_sites(machines: Sequence[ListedMachine]) -> Sequence[ListedMachine]:
@@ -297,6 +345,9 @@ def _preview(table: Table, layout: Layout) -> TablePreview:
         file=table.file,
         sheet=table.tab,
         disks=tuple(disk.place for disk in layout.disks),
+        more_iops=tuple(
+            column.place for field, column in layout.columns.items() if field.startswith(MORE_IOPS)
+        ),
         questions=tuple(layout.questions),
     )
 

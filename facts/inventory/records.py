@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
-from facts.machines import DOUBTS, OBSTACLES, Machine
+from facts.machines import DOUBTS, MEASUREMENT_KINDS, OBSTACLES, Machine
 from facts.problems import Problem
 from facts.scalars import MAX_NAME_LENGTH
 
@@ -57,13 +58,31 @@ class Column:
 class ColumnQuestion:
     """A column that may hold one of FIGURES; until confirmed it is read only if ``taken``.
 
-    ``count`` is a column beside it that counts disks, so that it may be the size of each.
+    ``count`` is a column beside it that counts disks, so that it may be the size of each. With
+    ``instead`` it can only replace the column that is read, not add to it. ``rows`` are those whose
+    figure the answer would change, counted from the first below the headings.
     """
 
     figure: str
     place: int
     taken: bool = False
     count: int | None = None
+    instead: bool = field(default=False, compare=False)
+    rows: frozenset[int] = field(default=frozenset(), compare=False, repr=False)
+
+
+class Measured(NamedTuple):
+    """A measured figure; ``kind`` is one of MEASUREMENT_KINDS, or empty."""
+
+    value: float
+    kind: str = ""
+
+
+def best_measured(*figures: Measured | None) -> Measured | None:
+    """The figure of the most telling kind, and of those the highest."""
+    order = (*MEASUREMENT_KINDS[:-1], "", MEASUREMENT_KINDS[-1])
+    known = filter(None, figures)
+    return min(known, key=lambda figure: (order.index(figure.kind), -figure.value), default=None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,6 +126,14 @@ class ListedMachine:
     sql_edition: str = ""
     center: str = ""
     vsphere: bool = False
+    other_hypervisor: bool = False
+    load: Measured | None = None
+    """The percentage of its own processors that is busy."""
+    load_of_hosts: bool = False
+    """Whether ``load`` is its share of what its hosts report."""
+    iops: Measured | None = None
+    guest_sees_more: bool = False
+    """Whether the guest reports more disk space than its virtual disks hold."""
     datastores: tuple[str, ...] = ()
     obstacles: frozenset[str] = frozenset()
     memory_grown: bool = False
@@ -155,6 +182,7 @@ class ListedMachine:
     @property
     def kept(self) -> Machine:
         """The machine as the design file stores it."""
+        load, iops = (self.load, self.iops) if self.on is not False else (None, None)
         return Machine(
             self.name,
             self.processors,
@@ -171,6 +199,11 @@ class ListedMachine:
             doubts=tuple(word for word in DOUBTS if word in self.doubts),
             purpose=self.purpose,
             group=self.group,
+            hypervisor="other" if self.other_hypervisor else "",
+            load_percent=load.value if load else None,
+            load_kind=load.kind if load else "",
+            iops=iops.value if iops else None,
+            iops_kind=iops.kind if iops else "",
         )
 
 
@@ -191,6 +224,12 @@ class ListedHost:
     vsphere: bool = False
     hyper_v: bool = False
     storage: tuple[str, ...] = ()
+    load: Measured | None = None
+
+    @property
+    def busy_cores(self) -> float:
+        """The cores that were measured as busy; 0 without a measurement."""
+        return (self.cores or 0) * self.load.value / 100 if self.load else 0
 
     @property
     def in_operation(self) -> bool:
@@ -215,6 +254,8 @@ class TablePreview:
     disks: tuple[int, ...] = ()
     ignored: tuple[int, ...] = ()
     questions: tuple[ColumnQuestion, ...] = ()
+    more_iops: tuple[int, ...] = ()
+    """The columns that are added to that of the IOPS."""
 
 
 @dataclass(frozen=True)
@@ -223,8 +264,9 @@ class Inventory:
 
     ``excluded`` are the rows that are not imported. ``lists`` are the tables read as machines,
     ``unread`` the other sheets of those files, and ``unknown`` the tables of files without a
-    recognised list. ``checked`` names the obstacles that the files can reveal. The ``path`` of a
-    problem names its file, the rest of which is still read.
+    recognised list. ``checked`` names the obstacles that the files can reveal, and ``load`` and
+    ``iops`` if they hold these. The ``path`` of a problem names its file, the rest of which is
+    still read.
     """
 
     machines: tuple[ListedMachine, ...] = ()

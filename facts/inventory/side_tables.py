@@ -1,4 +1,4 @@
-"""Tables beside that of the machines: disks, partitions, sizes, snapshots and datastores."""
+"""Tables beside that of the machines: disks, partitions, sizes, load, snapshots and datastores."""
 
 from __future__ import annotations
 
@@ -8,7 +8,9 @@ from dataclasses import dataclass, field, replace
 
 from facts.inventory.columns.headings import DATASTORES, DISKS, PARTITIONS, SNAPSHOTS
 from facts.inventory.machine_rows import datastore_of
-from facts.inventory.records import ListedMachine, SharedDisk
+from facts.inventory.measurements import MeasuredRows
+from facts.inventory.namesakes import short_name
+from facts.inventory.records import ListedMachine, Measured, SharedDisk, best_measured
 from facts.inventory.rows import Row, Rows
 
 _NOT_SHARED = {"", "none", "nosharing", "sharingnone", "false", "no", "0"}
@@ -29,6 +31,8 @@ class _Details:
     memory_gb: float | None = None
     host: str = ""
     cluster: str = ""
+    load: Measured | None = None
+    iops: Measured | None = None
 
 
 class SideTables:
@@ -51,6 +55,8 @@ class SideTables:
             "shared-disk": not columns.keys().isdisjoint(("sharing", "bus", "shared")),
         }
         self.checked |= {obstacle for obstacle, present in detectable.items() if present}
+        measured = MeasuredRows(rows)
+        self.checked |= measured.fields
         for line, row in rows:
             name = rows.text(row, "name")
             if kind == DATASTORES:
@@ -72,14 +78,21 @@ class SideTables:
                 details.cluster = rows.text(row, "cluster") or details.cluster
                 if size := rows.gigabytes(line, row, "disk"):
                     details.disks[line] = size
+                details.load = best_measured(details.load, measured.load(line, row))
+                details.iops = best_measured(details.iops, measured.iops(line, row))
 
     def added_to(self, machines: Sequence[ListedMachine]) -> Iterator[ListedMachine]:
         """Fill in the machines' missing values; a shared disk counts for its first machine only."""
         originals = (vm for vm in machines if vm.left_out not in ("duplicate", "hidden"))
         owners = Counter(key for vm in originals for key in _keys(vm))
         by_name = defaultdict(list)
+        spellings = defaultdict(list)
+        for name in {key[0] for key in owners} if self._details else ():
+            spellings[short_name(name)].append(name)
         for key in self._details:
-            by_name[key[0]].append(key)
+            # another tool may write the name in capitals, or with its domain
+            alike = () if (key[0], "", "") in owners else spellings.get(short_name(key[0]), ())
+            by_name[alike[0] if len(alike) == 1 else key[0]].append(key)
         counted: set[tuple[str, str]] = set()
         for listed in machines:
             machine = listed
@@ -132,6 +145,8 @@ def _with_details(machine: ListedMachine, details: _Details) -> ListedMachine:
         shared_disks=tuple(dict.fromkeys((*machine.shared_disks, *details.shared))),
         datastores=(*machine.datastores, *sorted(details.datastores)),
         obstacles=machine.obstacles | details.obstacles,
+        load=best_measured(machine.load, details.load),
+        iops=best_measured(machine.iops, details.iops),
     )
 
 

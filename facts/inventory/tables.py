@@ -255,7 +255,7 @@ def _sheets(name: str, content: bytes, marked: Mapping[str, list[MarkedCell]]) -
                 sheet = workbook.get_sheet_by_name(tab.name)
                 rows = sheet.to_python(skip_empty_area=False)
                 if tab.name == "vInfo" and rows and {"CPUs", "Memory", "Host"} <= {*rows[0]}:
-                    skipped |= {"vCPU", "vMemory"}  # they would only repeat it
+                    skipped |= {"vMemory"}  # it would only repeat it
                 merged = sheet.merged_cell_ranges or ()
                 hidden = tab.visible != python_calamine.SheetVisibleEnum.Visible
                 struck = _apply_marks(rows, marked.get(tab.name, ()))

@@ -146,6 +146,10 @@ def site_answers(
         if not any(host.cluster for host in current) and any(vm.unclustered for vm in machines):
             # left open, a cluster would be proposed and judged in place of these hosts
             answers |= dict.fromkeys(_storage_questions(), "no")
+    replaced = [host for host in hosts if not host.in_operation]
+    if all(host.cores for host in replaced):
+        figures["old_hosts.cores"] = sum(host.cores or 0 for host in replaced)
+        figures["old_hosts.busy_cores"] = round(sum(host.busy_cores for host in replaced))
     answers |= _in_range("site", figures)
     return {key: answers[key] for key in by_id("site") if key in answers}
 

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict, deque
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from typing import Any
 
 from facts import tiers
 from facts.dependencies import resolve_dependencies
 from facts.design import Design, Entity, same_name
 from facts.design_builder import MAX_WORKLOADS
+from facts.inventory.columns.measurement_columns import IOPS, LOAD
 from facts.inventory.products import CONTROLLER
 from facts.inventory.records import Inventory, ListedMachine
 from facts.inventory.selection import excluding, for_design, left_out, take_back
@@ -22,6 +24,8 @@ from facts.question_bank import UNKNOWN, Value
 SIZES = COLUMNS[1:]
 _IMPORTED = {"site", "product", "guest_system", "product_release", "sql_edition"}
 """Answers that an import gives besides those that follow from the table of machines."""
+_OLD_HOSTS = "old_hosts."
+_MEASURED = {LOAD: ("load_percent", "load_kind"), IOPS: ("iops", "iops_kind")}
 _Slot = tuple[int, int]
 """Positions of a workload in the design and of a machine in that workload."""
 
@@ -30,9 +34,9 @@ _Slot = tuple[int, int]
 class Change:
     """One difference between the design and the inventory.
 
-    ``kind`` is ``added``, ``removed``, ``resized``, ``changed`` or ``elsewhere`` for a machine of
-    the workload ``owner``; ``followed`` or ``differs`` for the answer to the question ``name``;
-    ``dropped`` or ``emptied`` for a workload; ``untouched`` for a site.
+    ``kind`` is ``added``, ``removed``, ``resized``, ``changed``, ``measured`` or ``elsewhere`` for
+    a machine of the workload ``owner``; ``followed`` or ``differs`` for the answer to the question
+    ``name``; ``dropped`` or ``emptied`` for a workload; ``untouched`` for a site.
     ``values`` holds field, old value and new value.
     """
 
@@ -114,7 +118,7 @@ def update(design: Design, inventory: Inventory, language: str, *, with_off: boo
     for site in design.sites:
         answers = site_answers(site.name, sites, listed, inventory.hosts)
         source = {key: value for key, value in answers.items() if key.startswith("vsphere.")}
-        updated_sites.append(_fill_answers(site, source, changes))
+        updated_sites.append(_with_old_hosts(_fill_answers(site, source, changes), answers))
     omitted = for_design(map(identified, left_out(inventory, with_off=with_off)), sites)
     kept = replace(
         design,
@@ -132,6 +136,13 @@ def update(design: Design, inventory: Inventory, language: str, *, with_off: boo
     untouched = dict.fromkeys(change for change in changes if change.kind == "untouched")
     others = (change for change in changes if change.kind != "untouched")
     return Update(tiers.expand(result), (*others, *untouched), len(matches))
+
+
+def _with_old_hosts(site: Entity, stated: Mapping[str, Value]) -> Entity:
+    """What was measured of the old hosts is replaced as a whole."""
+    new = {key: value for key, value in stated.items() if key.startswith(_OLD_HOSTS)}
+    kept = {key: value for key, value in site.answers.items() if not key.startswith(_OLD_HOSTS)}
+    return replace(site, answers=kept | new) if new else site
 
 
 def _recalled(design: Design, added: Sequence[ListedMachine]) -> list[ListedMachine]:
@@ -163,12 +174,13 @@ def _updated_left_out(
     for new in omitted:
         name = same_name(new.machine.name)
         if old := known.get((name, new.site)) or known.get((name, "")):
-            machine = _carried_over(old.machine, new.machine)
+            machine = replace(new.machine, **_unstated(old.machine, new.machine))
             site = new.site if (name, new.site) in known else old.site
             entries.append(replace(old, machine=machine, reason=new.reason, site=site))
         else:
             entries.append(new)
-    names = {same_name(vm.name) for vm in (*listed, *(entry.machine for entry in omitted))}
+    names = {same_name(vm.name) for vm in listed}
+    names.update(same_name(entry.machine.name) for entry in omitted)
     elsewhere = (
         entry
         for entry in design.left_out
@@ -177,11 +189,22 @@ def _updated_left_out(
     return (*elsewhere, *entries)
 
 
-def _carried_over(old: Machine, new: Machine) -> Machine:
-    """The machine with the old values of what the inventory does not state."""
-    fields = (name for name in (*SIZES, *DETAIL_COLUMNS) if name not in ("power", "clustered"))
-    silent = (name for name in fields if getattr(new, name) in (None, ""))
-    return replace(new, **{name: getattr(old, name) for name in silent})
+def _unstated(old: Machine, new: Machine, checked: Collection[str] = ()) -> dict[str, Any]:
+    """The old values of what the inventory does not state; it replaces ``checked`` measurements."""
+    values = {
+        name: getattr(old, name)
+        for name in (*SIZES, *DETAIL_COLUMNS)
+        if getattr(new, name) in (None, "") and name not in ("power", "clustered")
+    }
+    for measurement, fields in _MEASURED.items():
+        if measurement in checked or getattr(new, fields[0]):
+            for name in fields:
+                values.pop(name, None)
+    if values.get("load_percent") and old.processors and new.processors:
+        # as many cores stay busy, whatever the machine has now
+        percent = values["load_percent"] * old.processors / new.processors
+        values["load_percent"] = min(100, round(percent, 3))
+    return values
 
 
 def entry_of(workload: Entity, machine: Machine, reason: str) -> LeftOut:
@@ -328,7 +351,8 @@ def _refresh(
         if "product" not in old.doubts:  # it has been confirmed
             new = replace(new, doubts=tuple(word for word in new.doubts if word != "product"))
         new = replace(
-            _carried_over(old, new),
+            new,
+            **_unstated(old, new, checked) | ({"hypervisor": ""} if listed.vsphere else {}),
             power=old.power if listed.on is None else new.power,
             clustered=new.clustered if listed.on_hyper_v else old.clustered,
             obstacles=tuple(filter(obstacles.__contains__, OBSTACLES)),
@@ -341,6 +365,8 @@ def _refresh(
             values = ((name, getattr(old, name), getattr(new, name)) for name in fields)
             if differing := tuple(value for value in values if value[1] != value[2]):
                 changes.append(Change(kind, new.name, workload.name, differing))
+        if any(getattr(old, name) != getattr(new, name) for name in ("load_percent", "iops")):
+            changes.append(Change("measured", new.name, workload.name))
         if listed.site and not listed.site_assumed and sites[listed.site] != _site(workload):
             move = ("site", _site(workload), listed.site)
             changes.append(Change("elsewhere", new.name, workload.name, (move,)))

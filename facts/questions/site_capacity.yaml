@@ -88,8 +88,32 @@
   label: {en: "Virtual processors per core", ja: "物理コアあたりの仮想プロセッサ数"}
   title: {en: "How many virtual processors may share one physical core?", ja: "物理コア 1 個に、仮想プロセッサを何個まで割り当てますか"}
   help:
-    en: "If empty, 4. A cluster that runs Exchange Server is held to 2 at most."
-    ja: "空欄の場合は 4 個です。Exchange Server が稼働するクラスターでは、2 個が上限です。"
+    en: "If empty, 4, or up to 8 where the measured load is chosen as the basis. A cluster that runs Exchange Server is held to 2 at most."
+    ja: "空欄の場合は 4 個 (実測の負荷で算定する場合は最大 8 個) です。Exchange Server が稼働するクラスターでは、2 個が上限です。"
+- id: old_hosts.cores
+  kind: count
+  least: 1
+  most: 999999
+  unknown: false
+  words: *not_stated
+  default: not-stated
+  label: {en: "Cores of the hosts that are replaced", ja: "移行元ホストの合計コア数"}
+  title: {en: "How many physical cores do the hosts that are replaced have together?", ja: "移行元のホストの物理コアは、合計で何個ですか"}
+  help:
+    en: "An inventory with hosts answers this. It is shown beside the new hosts, and sizes nothing."
+    ja: "ホストの情報を含む一覧を取り込むと、自動で入力されます。新しいホストとの比較に表示するだけで、サイジングには使用しません。"
+- id: old_hosts.busy_cores
+  kind: count
+  least: 1
+  most: 999999
+  unknown: false
+  words: *not_stated
+  default: not-stated
+  label: {en: "Busy cores of the hosts that are replaced", ja: "移行元ホストの使用中コア数"}
+  title: {en: "How many of the cores of the hosts that are replaced were measured as busy?", ja: "移行元のホストのコアのうち、実測で使用されていたのは何個分ですか"}
+  help:
+    en: "Their cores times their processor load. It is shown beside the new hosts; the size follows the load of the virtual machines."
+    ja: "コア数にプロセッサ使用率を掛けた値です。新しいホストとの比較に表示します。サイジングには、仮想マシンごとの負荷を使用します。"
 - id: clusters.max_hosts
   kind: count
   least: 2

@@ -18,3 +18,9 @@
   url: https://learn.microsoft.com/azure/site-recovery/hyper-v-deployment-planner-analyze-report
   edition: "2026-01-12"
   read_on: 2026-12-19
+
+- id: azure-migrate-assessments
+  title: About assessments in Azure Migrate
+  url: https://learn.microsoft.com/azure/migrate/concepts-assessment-calculation
+  edition: "2020-01-06"
+  read_on: 2026-12-26

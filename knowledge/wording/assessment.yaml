@@ -178,6 +178,7 @@ reason.memory-short: {en: "Not enough memory (hosts running: {left}).", ja: "ホ
 reason.memory-in-pieces: {en: "The total is enough, but a large machine can be left without a host that has room.", ja: 合計は足りるが、大きい仮想マシンを収容できるホストがなくなることがある。}
 reason.not-kept-apart: {en: No placement was found that keeps the members of each group on different hosts., ja: 冗長構成のメンバーを別々のホストに分ける配置が見つからない。}
 reason.house-ratio: {en: "More than the planning ratio of {per_core} virtual processors per core.", ja: "計画上の目安 (1 コアあたり仮想プロセッサ {per_core} 個) を超える。"}
+reason.measured-load: {en: "The measured load, with its margin, allows only {per_core} vCPU per core and needs hosts of {cores} cores.", ja: "実測の負荷に余裕を加えると、1 コアあたり {per_core} vCPU が限度であり、ホスト 1 台に {cores} コアが必要になる。"}
 reason.exchange-ratio: {en: "Hosts that run Exchange support at most {per_core} virtual processors per core.", ja: "Exchange を稼働させるホストでは、1 コアあたり仮想プロセッサ {per_core} 個が上限である。"}
 reason.disk-short: {en: The virtual disks are larger than the volumes., ja: 仮想ディスクの合計がボリュームの容量を超える。}
 reason.disk-without-reserve: {en: "The disks fit, but with checkpoints, logs and free space they may take {with_reserve} GB.", ja: "仮想ディスクは収まるが、チェックポイント、ログ、空き領域を含めると最大 {with_reserve} GB が必要になる。"}

@@ -12,6 +12,12 @@ question.unread: {en: "The column “{column}” ({values}) is not counted. Is i
 question.taken: {en: "The column “{column}” ({values}) is read as {figure}. Is that right?", ja: "列「{column}」({values}) を{figure}として読み取りました。正しいですか。"}
 question.each: {en: "The column “{column}” ({values}) is counted once, although “{count}” states several disks. Is it their total?", ja: "列「{count}」には複数のディスクがありますが、列「{column}」({values}) は 1 回だけ加算しています。この値は合計ですか。"}
 question.options: {en: "{question} If so, add --column \"{scope}{field}={number}\"; if not, --column \"{scope}ignore={number}\". Until then the report says that the sum is in doubt.", ja: "{question}該当する場合は --column \"{scope}{field}={number}\"、該当しない場合は --column \"{scope}ignore={number}\" を指定してください。それまでは、報告書に要確認と記載します。"}
+question.disk-options: {en: "{question} If it is a further disk, add --column \"{scope}disk+={number}\"; if it is the total, --column \"{scope}disk={number}\"; if neither, --column \"{scope}ignore={number}\". Until then the report says that the sum is in doubt.", ja: "{question}追加のディスクであれば --column \"{scope}disk+={number}\"、合計であれば --column \"{scope}disk={number}\"、どちらでもなければ --column \"{scope}ignore={number}\" を指定してください。それまでは、報告書に要確認と記載します。"}
+measured.load: {en: "Processor load, measured for {count} ({kinds}): {sum} busy cores.", ja: "プロセッサの負荷: {count} 台の実測値 ({kinds}) の合計は {sum} コア相当"}
+measured.iops: {en: "IOPS, measured for {count} ({kinds}): {sum}.", ja: "IOPS: {count} 台の実測値 ({kinds}) の合計は {sum}"}
+size-by.offered: {en: "Measurements make the design smaller only with --size-by load or --size-by used; propose shows each sizing.", ja: "実測値で規模を縮小するには、--size-by load または --size-by used を指定します。各基準の比較は propose で確認できます。"}
+size-by.chosen: {en: "Sized by: {basis}.", ja: "算定基準: {basis}"}
+size-by.unmeasured: {en: "--size-by {name} has no effect: no virtual machine has that figure.", ja: "該当する実測値がないため、--size-by {name} は結果に影響しません。"}
 tiers.offered: {en: "--tiers {column} makes a tier of each of these: {values}", ja: "--tiers {column} を指定すると、次の値ごとに区分を作成します: {values}"}
 tiers.made: {en: "Tiers: {values}. State the RPO and RTO of each under tiers in the design.", ja: "区分: {values}。それぞれの RPO と RTO を、設計ファイルの tiers に記入してください。"}
 tiers.none: {en: "--tiers {column}: expected such a column with 2 to {most} different values, found none. Assign it with --column {column}=COLUMN.", ja: "--tiers {column}: 2～{most} 種類の値を持つ該当の列がありません。--column {column}= に続けて列を指定してください。"}
@@ -58,6 +64,7 @@ figure-missing: {en: "{field}: not stated", ja: "{field}: 記載なし"}
 columns: {en: "Columns of {table}: {columns}", ja: "{table}の列: {columns}"}
 columns-ignored: {en: "{read}. Not read: {columns}", ja: "{read}。読み取らなかった列: {columns}"}
 vsphere: {en: "The virtual machines run on VMware vSphere; the report plans their move.", ja: "移行元は VMware vSphere です。報告書に移行計画を記載します。"}
+vsphere-partly: {en: "The report plans the move from VMware vSphere. These run elsewhere, and are sized but not converted ({count}): {names}", ja: "VMware vSphere からの移行計画を報告書に記載します。次のマシンは vSphere 上にないため、サイジングには含め、変換の対象からは外します ({count} 台): {names}"}
 unread: {en: "Tables not read ({count}): {names}", ja: "読み取らなかった表 ({count} 件): {names}"}
 obstacle: {en: "Obstacle to migration, {obstacle} ({count}): {names}", ja: "移行の阻害要因 - {obstacle} ({count} 台): {names}"}
 unchecked: {en: "Not checked, because the files do not show it: {obstacles}. A complete RVTools workbook does.", ja: "ファイルに情報がないため未確認: {obstacles}。RVTools の全タブを含むブックであれば確認できます。"}
@@ -67,6 +74,8 @@ doubt.disk_gb: {en: "Is the unit right? The disk space in GB is unlikely ({count
 doubt.exceeds-hosts: {en: "The running virtual machines have far more memory than the hosts. Check the units, and whether hosts are missing.", ja: "稼働中の仮想マシンのメモリが、ホストの合計を大きく上回っています。単位と、ホストの記載漏れを確認してください。"}
 doubt.same-name: {en: "Listed more than once with different details, and counted each time ({count}): {names}", ja: "同じ名前で内容の異なる行を、別々の仮想マシンとして数えています ({count} 件): {names}"}
 doubt.site-assumed: {en: "No site is stated, so that of neighbouring virtual machines is assumed ({count}): {names}", ja: "サイトの記載がないため、ほかの行から推定しました ({count} 台): {names}"}
+doubt.guest-sees-more: {en: "The guest sees more space than its virtual disks hold, so it may use outside storage. Only the virtual disks are counted ({count}): {names}", ja: "ゲスト OS から見える容量が仮想ディスクより大きく、外部ストレージを使用している可能性があります。集計は仮想ディスクのみです ({count} 台): {names}"}
+doubt.load-of-hosts: {en: "The load of the hosts is shared among their running virtual machines, whose own figures are missing or lower ({count}).", ja: "仮想マシンごとの負荷の記載がないか、ホストの値より低いため、ホストの負荷を稼働中の仮想マシンに按分しました ({count} 台)。"}
 doubt.memory-grown: {en: "Dynamic memory counts as assigned, which is more than at startup ({count}): {names}", ja: "動的メモリは、起動時の値より大きい現在の割り当て量で計算します ({count} 台): {names}"}
 doubt.disk-overhead: {en: "Only provisioned space is stated ({count}). It includes swap files and snapshots, so the disks may be smaller.", ja: "プロビジョニング済み容量をディスク容量としています ({count} 台)。スワップやスナップショットを含むため、実際のディスクはこれより小さい場合があります。"}
 doubt.shared-unsized: {en: "The size of shared disks is not stated, so they may count more than once ({count}): {names}", ja: "共有ディスクのサイズの記載がないため、重複して数えている可能性があります ({count} 台): {names}"}
@@ -96,6 +105,8 @@ change.added: {en: "Added", ja: "追加"}
 change.removed: {en: "Removed", ja: "削除"}
 change.resized: {en: "Resized", ja: "サイズ変更"}
 change.changed: {en: "Changed", ja: "変更"}
+change.measured: {en: "Measurements replaced", ja: "実測値を更新"}
+change.machines: {en: "virtual machines: {count}", ja: "仮想マシン {count} 台"}
 change.elsewhere: {en: "Listed at another site, not moved", ja: "別のサイトに記載 (移動なし)"}
 change.followed: {en: "Answer taken from the inventory", ja: "インベントリの値を回答に反映"}
 change.differs: {en: "Answer kept, please check", ja: "回答を維持 (要確認)"}

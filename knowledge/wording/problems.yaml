@@ -83,6 +83,10 @@ inventory-numbered: {en: "There is no column with names, so the virtual machines
 inventory-names-guessed: {en: "{found} is taken as the name, because it differs in every line.", ja: "行ごとに値が異なる列 {found} を、仮想マシン名として扱います。"}
 inventory-json: {en: "The JSON is not valid from here on. Export it again with ConvertTo-Json or Export-Csv.", ja: "この位置以降の JSON を解釈できません。ConvertTo-Json または Export-Csv で、もう一度出力してください。"}
 inventory-too-many-lines: {en: "Expected at most {expected} lines in a table, found more. Export the virtual machines cluster by cluster.", ja: "表の行数が上限の {expected} 行を超えています。クラスターごとにエクスポートしてください。"}
+inventory-load: {en: "{expected}: expected a percentage from 0 to 100, found \"{found}\". The virtual machine counts as not measured.", ja: "{expected}: 0～100 の百分率が必要ですが、「{found}」と記載されています。この仮想マシンは未測定として扱います。"}
+inventory-load-fraction: {en: "{expected}: no value is above 1, and 0.5 is read as 0.5 %. If it means 50 %, write the values with a percent sign.", ja: "{expected}: すべて 1 以下の値です。0.5 は 0.5 % として読み取ります。50 % の意味であれば、% を付けた値に直してください。"}
+inventory-unmatched: {en: "{expected}: \"{found}\" is in no list of virtual machines, so its measurements are not used.", ja: "{expected}: 「{found}」は仮想マシンの一覧にないため、その実測値は使用しません。"}
+inventory-listed-twice: {en: "\"{found}\" is also in an earlier table, with another size. It counts once, with the larger figures; please confirm them.", ja: "「{found}」は、先に読み取った表にも異なるサイズで記載されています。大きい方の値で 1 台として数えますので、確認してください。"}
 inventory-too-many-columns: {en: "Expected at most {expected} columns, found {found}. Export only the columns that are needed.", ja: "列が {found} 個あり、上限の {expected} 個を超えています。必要な列だけをエクスポートしてください。"}
 inventory-too-many-cells: {en: "Expected at most {expected} values, found more. Export only the columns that are needed.", ja: "値の数が上限の {expected} 個を超えています。必要な列だけをエクスポートしてください。"}
 inventory-perhaps-hosts: {en: "This table may list hosts. As there is no other list, its lines are imported as virtual machines.", ja: "この表はホストの一覧の可能性があります。ほかに一覧がないため、仮想マシンとして取り込みます。"}

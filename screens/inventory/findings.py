@@ -46,6 +46,8 @@ def _show_question(table: TablePreview, question: ColumnQuestion) -> None:
     elif question.figure == "disk" and not question.taken:
         has_disks = "disk" in table.proposed or table.disks
         answers = {ADD: "add", "disk": "instead", IGNORE: "no"} if has_disks else answers
+        if question.instead:
+            del answers[ADD]
     with st.container(border=True, horizontal=True, vertical_alignment="center"):
         text = escaped(question_text(table, question, current()))
         st.markdown(f":material/help: {text}", width="stretch")

@@ -34,6 +34,10 @@ def _cell(machine: Machine, column: str) -> object:
         return ui_text("inventory.power.off")
     if column == "clustered":
         return ui_text(f"inventory.clustered.{machine.clustered or 'yes'}")
+    if column == "hypervisor" and machine.hypervisor:
+        return ui_text("screens.machines.not-vsphere")
+    if column in ("load_kind", "iops_kind") and (kind := getattr(machine, column)):
+        return ui_text(f"sizing.kind.{kind}")
     if column == "doubts":
         return comma_list(
             (ui_text(f"screens.columns.{figure}") for figure in machine.doubts), current()

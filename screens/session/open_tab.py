@@ -8,7 +8,7 @@ FIRST = "overview"
 STEPS = ("machines", "locations", "needs", "fixed", "follow-up")
 TABS = {
     "questions": STEPS,
-    "result": (FIRST, "methods", "variants", "requirements", "order"),
+    "result": (FIRST, "methods", "variants", "sizing", "requirements", "order"),
     "details": ("advice", "failures", "notes", "workloads"),
     "documents": ("hand-over", "versions"),
 }

@@ -9,6 +9,7 @@ import pytest
 
 from facts.files.decoding import MAX_INPUT_BYTES
 from facts.inventory.reading import read_text
+from facts.sizing_basis import Basis
 from knowledge.text.catalogue import phrase
 from screens.inventory import upload
 from screens.inventory.intake import Intake
@@ -133,3 +134,12 @@ def test_a_search_finds_machines_by_purpose_to_correct_or_leave_out() -> None:
     design = at.run().session_state["design"]
     assert [entry.machine.name for entry in design.left_out] == ["X1"]
     assert design.workload("Payroll").answers["product"] == "sql-server"
+
+
+def test_one_click_takes_the_other_sizing() -> None:
+    listed = (ROOT / "tests" / "facts" / "inventories" / "idle.csv").read_text(encoding="utf-8")
+    at = opened("en", reviewed_design(new_review(read_text(listed)), "en"), "sizing", answers=False)
+    assert "As allocated (this design)" in markdown(at).replace("\\", "")
+    at.radio(key="sizing-basis-en").set_value(Basis(load=True)).run()
+    assert "Measured load (this design)" in markdown(at).replace("\\", "")
+    assert at.session_state["design"].answers["sizing.processors"] == "measured"

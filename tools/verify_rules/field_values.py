@@ -34,7 +34,8 @@ CALCULATED = (
     *("memory", "host_memory"),
     *("daily_change_percent", "measured.host_seconds", "measured.site_minutes"),
     *("vsphere.hosts", "vsphere.host_memory", "vsphere.reused"),
-    "volume_reserve_percent",
+    *("volume_reserve_percent", "old_hosts.cores", "old_hosts.busy_cores"),
+    *("sizing.processors", "sizing.disks"),
     *("host_sockets", "spare_hosts", "vcpu_per_core", "cluster", "host_catalogue"),
     *("clusters.max_hosts", "clusters.by_source", "clusters.databases", "clusters.plan"),
 )

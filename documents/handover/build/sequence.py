@@ -12,6 +12,7 @@ from documents.handover.build.scope import Values
 from documents.handover.build.steps import STEPS, Step, steps_of
 from documents.handover.build.values import ClusterValues
 from knowledge.advice import Noted
+from knowledge.estate.capacity.measured_use import overcommitted_gb
 from knowledge.reasoning.explain.working_order import in_working_order
 
 _STAGES = (
@@ -163,6 +164,8 @@ def _blueprint_steps(cluster: ClusterValues, values: Values) -> Iterator[Entry]:
     ):
         if needed:
             yield _manual(cluster, name, slot)
+    if excess := overcommitted_gb(cluster.blueprint.machines_on(cluster.cluster.name)):
+        yield _manual(cluster, "expanding-disks", "machines", excess=f"{excess:,}")
     yield from _volume_steps(cluster, values)
     for text in manual_steps(cluster):
         yield Entry(cluster, "copies", title=cluster.context.text("handover.manual"), text=text)
@@ -172,7 +175,7 @@ def _volume_steps(cluster: ClusterValues, values: Values) -> Iterator[Entry]:
     """What fits into the storage as a whole, but not into one of its volumes."""
     volume_gb = cluster.largest_volume_gb(values["Volumes"])
     disks = [
-        (vm.size.disk or 0, vm.copied) for vm in cluster.blueprint.machines_on(cluster.cluster.name)
+        (vm.size.on_volume, vm.copied) for vm in cluster.blueprint.machines_on(cluster.cluster.name)
     ]
     for name, slot, needed_gb in (
         ("large-machine", "settle", max((size for size, _ in disks), default=0)),

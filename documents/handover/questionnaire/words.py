@@ -20,7 +20,7 @@ SAME_NAME = "same-name"
 LABELS = ("number", "question", "explanation", "when")
 """The columns before the answers."""
 GUIDE, MACHINES = "guide", "machines"
-MACHINE_FIGURES = ("processors", "memory_gb", "disk_gb", "used_gb")
+MACHINE_FIGURES = ("processors", "memory_gb", "disk_gb", "used_gb", "load_percent", "iops")
 
 
 def for_customer(question: Question) -> bool:

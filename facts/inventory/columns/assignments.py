@@ -17,6 +17,7 @@ _ALIASES = {
     "vcpu": "processors",
     "ram": "memory",
     "os": "system",
+    "purpose": "role",
 }
 ADD, IGNORE = "disk+", "ignore"
 """In place of a field: the column is one more disk, or holds no size."""

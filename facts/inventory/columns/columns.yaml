@@ -83,6 +83,8 @@ memory:
 processors:
   <<: *machine
   processors: ["v?cpus"]
+  mhz_most: [max]
+  mhz_used: [overall]
 snapshots: *machine
 datastores:
   name: [name, datastorename]

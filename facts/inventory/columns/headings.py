@@ -11,6 +11,14 @@ from pathlib import Path
 
 from facts.files.own_yaml import read_own
 from facts.inventory.columns.meanings import MAX_HEADING, REMARK, meaning, named
+from facts.inventory.columns.measurement_columns import (
+    IOPS,
+    LOAD,
+    MORE_IOPS,
+    is_measurement,
+    measurement_columns,
+    measurement_kind,
+)
 from facts.inventory.columns.size_columns import SizeColumns
 from facts.inventory.guest_systems import guest_system
 from facts.inventory.records import Column, ColumnQuestion
@@ -34,6 +42,8 @@ FIELDS = (
     "group",
     "importance",
     "environment",
+    LOAD,
+    IOPS,
 )
 """The fields that a user can assign to columns."""
 AMOUNTS = ("memory", "disk", "used")
@@ -51,7 +61,9 @@ _CORNER = re.compile("item|parameter|(設定)?項目名?")
 _MIN_TEXT_SHARE = 0.6
 """The share of headings that must be text; a custom attribute may be called 2024."""
 _HOST_COLUMNS = {"#cpu", "numcpucores", "logicalprocessors", "logicalprocessorcount", "nodeweight"}
-_HOST_SHEET = re.compile(r"(esxi?|hyper-?v|物理)? ?(hosts?|ホスト)(一覧)?|物理サーバー?(一覧)?")
+_HOST_SHEET = re.compile(
+    r"(esxi?|hyper-?v|物理)? ?(hosts?|ホスト)(一覧)?|(esxi?|host) performance|物理サーバー?(一覧)?"
+)
 _BY_TAB = {
     "vInfo": MACHINES,
     "vHost": HOSTS,
@@ -69,7 +81,7 @@ _WITH_UNIT = ("shared_sizes", "shared_files", "host_memory", "replicated")
 _SUPPLEMENTS = {
     "processors": ("cores", "sockets"),
     "memory": ("assigned_memory",),
-    "disk": ("provisioned",),
+    "disk": ("provisioned", "guest_disk"),
     "system": ("system_else",),
     "role": ("role_else",),
 }
@@ -96,6 +108,11 @@ class Layout:
     def has_sizes(self) -> bool:
         """Whether it has columns for both processors and memory."""
         return "processors" in self.columns and "memory" in self.columns
+
+    @property
+    def has_measurements(self) -> bool:
+        """Whether it has a column of processor load or IOPS."""
+        return LOAD in self.columns or IOPS in self.columns
 
 
 def find_layout(table: Table, kind: str | None = None) -> Layout | None:
@@ -209,7 +226,8 @@ def mapped(table: Table, places: Mapping[str, int]) -> Layout:
         if place != (base.columns[field].place if field in base.columns else None):
             disks = [] if field == "disk" else disks
             questions = [question for question in questions if question.figure != field]
-            for supplement in _SUPPLEMENTS.get(field, ()):
+            parts = [name for name in columns if field == IOPS and name.startswith(MORE_IOPS)]
+            for supplement in (*_SUPPLEMENTS.get(field, ()), *parts):
                 columns.pop(supplement, None)
     if added and not disks and "disk" in columns:
         disks = [columns.pop("disk")]
@@ -257,7 +275,8 @@ def _join_headings(above: Sequence[str], below: Sequence[str]) -> Iterator[str]:
         both = f"{group} {lower}".strip()
         # "Used" below "Memory" is not used disk space
         qualifies = meaning(group).resource and meaning(lower).has("use", "no_size")
-        if _is_size(both) or (qualifies and not _ranks(MACHINES, lower)) or _ranks(MACHINES, both):
+        known = _is_size(both) or (is_measurement(both) and not _ranks(MACHINES, lower))
+        if known or (qualifies and not _ranks(MACHINES, lower)) or _ranks(MACHINES, both):
             yield both
         else:
             yield lower or upper
@@ -271,10 +290,14 @@ def _layout(
     kind: str, row: int, headings: Sequence[str], below: Sequence[Sequence[Cell]] = ()
 ) -> Layout:
     columns = _columns(kind, headings)
-    if kind != MACHINES:
-        return Layout(kind, row, columns, (), headings)
     taken = {column.place for column in columns.values()}
     free = {place: heading for place, heading in enumerate(headings) if place not in taken}
+    if kind in (MACHINES, PROCESSORS, HOSTS):
+        for field, column in measurement_columns(free, below, kind).items():
+            columns[field] = column
+            del free[column.place]
+    if kind != MACHINES:
+        return Layout(kind, row, columns, (), headings)
     sizes = SizeColumns(free, below)
     columns = sizes.columns | columns
     virtual = "processors" in columns and "vcpu" in columns["processors"].heading.lower()
@@ -295,7 +318,7 @@ def _is_usable(candidate: Layout, tab: str) -> bool:
     fields = {*candidate.columns}
     if "name" not in fields or candidate.kind != MACHINES:
         return "name" in fields
-    if fields & {"memory", "processors", "cores_per_socket"} or tab == "vInfo":
+    if fields & {"memory", "processors", "cores_per_socket", LOAD, IOPS} or tab == "vInfo":
         return True
     # other tabs of RVTools list machines as well, a line for each adapter, drive or tool
     names = {named(heading)[0] for heading in candidate.headings}
@@ -305,7 +328,9 @@ def _is_usable(candidate: Layout, tab: str) -> bool:
 
 def _score(candidate: Layout) -> int:
     columns = (*candidate.columns.values(), *candidate.disks)
-    return sum(3 if column.unit else 2 for column in columns)
+    load = candidate.columns.get(LOAD)
+    has_kind = bool(load and measurement_kind(load.heading))
+    return sum(3 if column.unit else 2 for column in columns) + has_kind
 
 
 def _kind(headings: Sequence[str], tab: str) -> str:
@@ -327,7 +352,7 @@ def _kind(headings: Sequence[str], tab: str) -> str:
     for kind, needed in markers:
         if needed <= names and "memory" not in fields:
             return kind
-    if {"vm", "vmname", "machine", "仮想マシン名", "vcpu"} & names or (
+    if {"vm", "vmname", "machine", "仮想マシン名", "vcpu", "bootdisk", "scsi0"} & names or (
         "vcpus" in names and "#cpu" not in names
     ):
         return MACHINES

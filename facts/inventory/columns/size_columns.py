@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
@@ -16,6 +17,7 @@ from facts.inventory.columns.meanings import meaning
 from facts.inventory.figures import GIB, MIB, NumberError
 from facts.inventory.records import Column, ColumnQuestion
 from facts.inventory.tables import Cell
+from facts.visible_text import folded
 
 _MAX_DISKS, _MAX_PROCESSORS = 15, 256
 """A column whose median exceeds these is not a count of disks or processors."""
@@ -27,6 +29,9 @@ _LABEL = {"disk", "filler", "virtual"}
 """The words above a column that names the disk of each row."""
 _TOLERANCE = 0.02
 _FIRST_CELLS = 5
+_WORD = re.compile(
+    r"yes|no|y|n|true|false|はい|いいえ|[有無]り?し?|あり|なし|[○〇×-]|(scsi|sata|ide|virtio)[0-9]+"
+)
 
 
 class _Candidate:
@@ -84,11 +89,23 @@ class _Candidate:
         cells = (str(row[place]) for row in self._rows if place < len(row) and row[place] != "")
         return any((_amount(text) or (0, None))[1] for text in islice(cells, _FIRST_CELLS))
 
-    def exceeds(self, other: _Candidate) -> bool:
-        """Whether it is larger than another column in some row."""
+    def has_embedded_sizes(self) -> bool:
+        """Whether its cells describe disks in the way of Proxmox, with ``size=32G``."""
+        place = self.source.place
+        cells = (str(row[place]) for row in self._rows if place < len(row) and row[place] != "")
+        return any("size=" in text and "cdrom" not in text for text in islice(cells, _FIRST_CELLS))
+
+    @property
+    def holds_words(self) -> bool:
+        """Whether it says that there is a disk, or which one, and not how large."""
+        cells = self.cells.values()
+        return bool(cells) and all(_WORD.fullmatch(folded(text)) for text in cells)
+
+    def rows_above(self, other: _Candidate) -> frozenset[int]:
+        """The rows in which it is larger than another column."""
         limits = other.values
-        return any(
-            size > limits.get(row, 0) * (1 + _TOLERANCE) for row, size in self.values.items()
+        return frozenset(
+            row for row, size in self.values.items() if size > limits.get(row, 0) * (1 + _TOLERANCE)
         )
 
     def equals(self, parts: Sequence[_Candidate]) -> bool:
@@ -128,16 +145,29 @@ class SizeColumns:
         self.disks: list[Column] = []
         self.questions: list[ColumnQuestion] = []
         by_resource: defaultdict[str, list[_Candidate]] = defaultdict(list)
+        described = []
         for place, heading in headings.items():
             candidate = _Candidate(place, heading, rows)
-            if heading and not candidate.has("no_size"):
+            if heading[-1:].isdecimal() and candidate.has_embedded_sizes():
+                described.append(candidate.source)
+            elif heading and not candidate.has("no_size"):
                 by_resource[candidate.meaning.resource].append(candidate)
         self._maximum_counts = any(map(_is_use_beside_maximum, by_resource.values()))
         self._has_total = False
         self._processors(by_resource["processors"])
         self._memory(by_resource["memory"])
+        if described:
+            self._as_proxmox(described)
+            return
         self._disks(by_resource["disk"])
         self._others(by_resource[""], handmade=len(headings) <= _MAX_HANDMADE)
+
+    def _as_proxmox(self, disks: list[Column]) -> None:
+        """In the configuration of a machine there, ``cores`` are those of each socket."""
+        self.disks = disks
+        cores = self.columns.get("processors")
+        if cores and cores.heading == "cores" and "sockets" in self.columns:
+            self.columns["cores_per_socket"] = self.columns.pop("processors")
 
     def _processors(self, candidates: Sequence[_Candidate]) -> None:
         counts = [column for column in _lacking(candidates, "use") if not column.source.unit]
@@ -176,6 +206,7 @@ class SizeColumns:
         self._choose("memory", [column for column in ranked if column not in (*assigned, *limits)])
 
     def _disks(self, candidates: Sequence[_Candidate]) -> None:
+        candidates = [column for column in candidates if not column.holds_words]
         sizes = [column for column in candidates if not _counts_disks(column)]
         uses = [column for column in sizes if column.has("use", "physical") and not column.is_pair]
         sizes = [column for column in sizes if column not in uses]
@@ -226,6 +257,10 @@ class SizeColumns:
             return
         self._has_total = summed or best.has("total", "maximum", "provisioned")
         others = _lacking(others, "provisioned")
+        if not best.has("guest"):  # what the guest sees is the same space, or lies outside
+            seen = [column for column in _having(others, "guest") if column.understood]
+            self._take("guest_disk", [column for column in seen if column.is_numeric])
+            others = [column for column in others if column not in seen]
         self._choose("disk", [best, *others])
         for column in () if self._has_total else others:
             if not column.has("guest") and not column.equals([best]):
@@ -237,7 +272,10 @@ class SizeColumns:
         several = (column for column in counts if max(column.values.values(), default=0) > 1)
         if len(further) == 1 and not further[0].has("total") and (count := next(several, None)):
             place = further[0].source.place
-            self.questions.append(ColumnQuestion("disk", place, True, count.source.place))
+            rows = frozenset(row for row, disks in count.values.items() if disks > 1)
+            self.questions.append(
+                ColumnQuestion("disk", place, True, count.source.place, rows=rows)
+            )
 
     def _others(self, candidates: Sequence[_Candidate], *, handmade: bool) -> None:
         """Ask about amounts under headings that do not say of what."""
@@ -264,16 +302,30 @@ class SizeColumns:
         if not best.understood:
             self._ask(name, best, taken=True)
         for rival in rivals:
-            if rival.exceeds(best) and not (rival.has("physical") or _differ_in_unit(rival, best)):
-                self._ask(name, rival)
+            larger = rival.rows_above(best)
+            if larger and not (rival.has("physical") or _differ_in_unit(rival, best)):
+                repeats = (
+                    name != "disk" or rival.has("total", "maximum") or _mostly_equal(rival, best)
+                )
+                self._ask(name, rival, instead=larger if repeats else frozenset())
 
     def _take(self, name: str, ranked: Iterable[_Candidate]) -> None:
         """Use the first column, if there is one."""
         for column in islice(ranked, 1):
             self.columns[name] = replace(column.source, half=1 if column.is_pair else None)
 
-    def _ask(self, name: str, column: _Candidate, *, taken: bool = False) -> None:
-        question = ColumnQuestion(name, column.source.place, taken)
+    def _ask(
+        self,
+        name: str,
+        column: _Candidate,
+        *,
+        taken: bool = False,
+        instead: frozenset[int] = frozenset(),
+    ) -> None:
+        """Ask about a column; ``instead`` are the rows in which it would replace a lower figure."""
+        filled = (row for row, text in column.cells.items() if re.search("[1-9]", folded(text)))
+        rows = instead or frozenset(filled)
+        question = ColumnQuestion(name, column.source.place, taken, None, bool(instead), rows)
         if column.is_numeric and question not in self.questions:
             self.questions.append(question)
 
@@ -307,6 +359,13 @@ def _is_first_disk(whole: _Candidate, parts: Sequence[_Candidate]) -> bool:
         return False
     only_further = all(part.has("further") for part in parts)
     return only_further and not (parts[1:] and whole.equals(parts))
+
+
+def _mostly_equal(rival: _Candidate, best: _Candidate) -> bool:
+    """Whether two columns agree in most rows, so that they tell of the same disks."""
+    sizes = rival.values.items()
+    equal = (math.isclose(size, best.values.get(row, 0), rel_tol=_TOLERANCE) for row, size in sizes)
+    return 2 * sum(equal) > len(sizes)
 
 
 def _differ_in_unit(rival: _Candidate, best: _Candidate) -> bool:

@@ -20,9 +20,16 @@ from knowledge.estate.blueprint.model import (
 )
 from knowledge.estate.capacity import packing
 from knowledge.estate.capacity.failures import Span
+from knowledge.estate.capacity.measured_use import LOAD, ratio_value
 from knowledge.estate.capacity.replica_line import FALLS_BEHIND, KEEPS_UP
 from knowledge.estate.capacity.replication import Replication, is_to_be_ordered
-from knowledge.estate.capacity.site_capacity import Case, SiteCapacity, ratio_for, runs_exchange
+from knowledge.estate.capacity.site_capacity import (
+    Case,
+    SiteCapacity,
+    processors_offered,
+    ratio_for,
+    runs_exchange,
+)
 from knowledge.tables.storage_space import GIB
 
 _QUESTIONS = {
@@ -171,14 +178,22 @@ def _processors(cluster: Cluster, event: Event, case: Case, vital: bool, *, stri
         achieved=_supply(processors.offered),
         values=(
             ("left", left),
-            ("per_core", processors.per_core),
+            ("per_core", ratio_value(processors.per_core)),
             ("cores", processors.cores_for(left)),
         ),
         records=("exchange-takes-two-processors-a-core" if strict else "four-processors-a-core",),
     )
+    measured = processors.per_core < processors.limit
     if processors.suffice not in ("no", UNKNOWN):
-        return row
-    if processors.per_core == 1 and processors.needed[1] <= 2 * (processors.offered or 0):
+        return replace(row, records=(LOAD,)) if measured else row
+    if measured:
+        # peaks need not coincide, so only a limit of support can fail outright
+        exchange = ratio_for(cluster, exchange=True)
+        allowed = processors_offered(left, cluster.host.cores or 0, exchange)
+        if not strict or processors.needed[0] <= allowed:
+            return replace(row, status=Status.AT_RISK, reason="measured-load", records=(LOAD,))
+        row = replace(row, values=tuple((dict(row.values) | {"per_core": exchange}).items()))
+    elif processors.per_core == 1 and processors.needed[1] <= 2 * (processors.offered or 0):
         strict = False  # beyond the stated ratio, within that of Exchange
     unsupported = strict and vital and processors.suffice == "no"
     reason = "exchange-ratio" if strict else "house-ratio"

@@ -12,12 +12,14 @@ from knowledge.estate.assessment.order_hardware import hardware
 from knowledge.estate.assessment.order_item import Item, summed
 from knowledge.estate.blueprint.listed import lacks_memory
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Location, Machine, Role
+from knowledge.estate.capacity.measured_use import Iops, iops_at
 from knowledge.estate.capacity.replication import Replication, is_to_be_ordered
 from knowledge.estate.capacity.site_capacity import SiteCapacity
 from knowledge.estate.licensing import sql, windows
 from knowledge.guidance import figure
 from knowledge.tables.storage_space import GIB, TB
 
+_CAPACITIES = (Kind.DRIVE, Kind.HOST_CAPACITY, Kind.ARRAY_CAPACITY)
 _BALANCERS = "load-balancers-come-in-pairs"
 
 
@@ -36,7 +38,17 @@ def order_list(
             items += _witnesses(blueprint, cluster)
             items += _new_machines(blueprint, cluster)
             items += _licences(blueprint, cluster, instances.get(cluster.name, []))
-        yield from summed(items)
+        yield from _with_iops(summed(items), iops_at(blueprint, site))
+
+
+def _with_iops(items: Sequence[Item], iops: Iops | None) -> Iterator[Item]:
+    """The first line of storage tells the supplier what the whole site asks of it."""
+    first = next((item for item in items if item.kind in _CAPACITIES), None)
+    for item in items:
+        if iops and item is first:
+            yield replace(item, details=(*item.details, ("iops", iops.total)))
+        else:
+            yield item
 
 
 def licences_added(blueprint: Blueprint, machines: Collection[Machine]) -> tuple[Item, ...]:

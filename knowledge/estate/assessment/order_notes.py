@@ -14,11 +14,12 @@ from knowledge.estate.assessment.order_hardware import PATHS
 from knowledge.estate.blueprint.listed import lacks_memory
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Origin
 from knowledge.estate.blueprint.purchase_terms import OWNABLE
+from knowledge.estate.capacity.measured_use import USED_SPACE, iops_at, overcommitted_gb
 from knowledge.estate.capacity.site_capacity import RESERVE, reserve_of
 from knowledge.estate.licensing import sql, windows
 from knowledge.estate.licensing.cores import LIST_PRICES, edition_prices, list_prices
 from knowledge.guidance import figure
-from knowledge.tables.storage_space import GB, TB
+from knowledge.tables.storage_space import GB, GIB, TB
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,6 +55,7 @@ def hardware_notes(assessment: Assessment, site: str) -> Iterator[Note]:
         raw = (cluster.hosts or 0) * (cluster.host.drives or 0) * (cluster.host.drive_gb or 0) * GB
         if Kind.DRIVE in kinds and raw and (usable := cluster.storage.usable_bytes):
             yield _note("pool", cluster=cluster.label, raw=_tb(raw), usable=_tb(usable))
+    yield from _measured_notes(assessment.blueprint, site)
     if Kind.SWITCH in kinds:
         ports, array = figure(PATHS, "switch_ports"), figure(PATHS, "array_ports")
         attached = any(cluster.storage.kind in ("fc-san", "iscsi", "smb3") for cluster in clusters)
@@ -74,6 +76,14 @@ def _space_notes(assessment: Assessment, clusters: Sequence[Cluster]) -> Iterato
             yield _note("reserve", RESERVE, percent=max(reserves))
     if unsized := sorted({name for space in spaces for name in space.left_out}):
         yield _note("unsized", names="\n".join(unsized))
+
+
+def _measured_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
+    if excess := overcommitted_gb(blueprint.machines_at(site)):
+        yield _note("overcommitted", USED_SPACE, excess=_tb(excess * GIB))
+    if iops := iops_at(blueprint, site):
+        kinds = " ".join(kind or "unstated" for kind in iops.kinds)
+        yield _note("iops", iops=iops.total, kinds=kinds, count=iops.measured, all=iops.machines)
 
 
 def _line_notes(assessment: Assessment, site: str) -> Iterator[Note]:

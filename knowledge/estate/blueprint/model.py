@@ -11,6 +11,7 @@ from functools import cached_property
 from typing import ClassVar
 
 from facts.cluster_plan import GENERAL, Plan
+from knowledge.estate.blueprint.answer_key import AnswerKey as AnswerKey
 from knowledge.estate.blueprint.cable_plan import Cable, Port
 from knowledge.estate.blueprint.choices import Choice
 from knowledge.estate.blueprint.kinds import Event as Event
@@ -18,6 +19,7 @@ from knowledge.estate.blueprint.kinds import Location as Location
 from knowledge.estate.blueprint.kinds import Origin as Origin
 from knowledge.estate.blueprint.kinds import Role as Role
 from knowledge.estate.blueprint.purchase_terms import PurchaseTerms
+from knowledge.estate.blueprint.size import Size as Size
 from knowledge.reasoning.explain.obstacles import Obstacle
 from knowledge.reasoning.explain.unfollowed import Unfollowed
 from knowledge.tables.denials import Effect
@@ -30,15 +32,6 @@ HYPER_V_REPLICA = "hyper-v-replica"
 UNLISTED = "unlisted"
 """The guest system of a machine that the import found on no list of supported guests."""
 NOT_WINDOWS_SERVER = ("linux", "other", UNLISTED)
-
-
-@dataclass(frozen=True, slots=True, order=True)
-class AnswerKey:
-    """A question about one ``site``, ``link`` or ``workload``."""
-
-    entity: str
-    name: str
-    question: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,6 +117,8 @@ class Storage:
     """The stated share of the volumes that stays free, which replaces every other reserve."""
     replicated_gb: int | None = None
     """The stated size of the replicated volumes of the whole site."""
+    by_use: bool = False
+    """Whether the volumes are sized by the space in use, for dynamically expanding disks."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -157,6 +152,8 @@ class Cluster:
     vcpu_per_core: int
     spare_is_stated: bool = False
     growth_is_stated: bool = False
+    most_per_core: int | None = None
+    """The ratio that a low measured load may reach; None unless the architect sizes by it."""
     changed_percent: int | None = None
     purpose: str = GENERAL
     plan: Plan = ()
@@ -188,15 +185,6 @@ class Cluster:
         return [
             Cable(before + n + 1, port, before) for n in range(self.hosts or 0) for port in ports
         ]
-
-
-@dataclass(frozen=True, slots=True)
-class Size:
-    """The resources of a machine."""
-
-    memory: float | None = None
-    processors: int | None = None
-    disk: float | None = None
 
 
 @dataclass(frozen=True, slots=True)

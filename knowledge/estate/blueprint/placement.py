@@ -40,7 +40,7 @@ class Batch:
         return (
             sum(size.memory or 0 for size in sizes),
             sum(size.processors or 0 for size in sizes),
-            sum(size.disk or 0 for size in sizes),
+            sum(size.on_volume for size in sizes),
             len(sizes),
         )
 

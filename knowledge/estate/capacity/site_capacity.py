@@ -13,6 +13,7 @@ from facts.question_bank import UNKNOWN
 from knowledge.estate.blueprint.listed import sure_product
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Cluster, Machine, Role
 from knowledge.estate.capacity import packing
+from knowledge.estate.capacity.measured_use import Ratio, processor_use
 from knowledge.estate.capacity.replica_changes import RANGE, sent_of
 from knowledge.guidance import figure
 from knowledge.tables.storage_space import GIB, VolumeSpace
@@ -65,11 +66,16 @@ class Memory:
 
 @dataclass(frozen=True, slots=True)
 class Processors:
-    """Virtual processors: what the machines need, and what the remaining hosts offer."""
+    """Virtual processors: what the machines need, and what the remaining hosts offer.
+
+    ``per_core`` is the ratio that they are offered at: the planning ``limit``, or the lower one
+    that the measured load allows.
+    """
 
     needed: Interval
     offered: int | None
-    per_core: int
+    per_core: Ratio
+    limit: int
 
     def cores_for(self, hosts: int) -> int:
         """The cores that each of so many hosts needs; 0 where no processors are stated."""
@@ -193,7 +199,9 @@ def _worst(cases: Sequence[Case]) -> Case:
         (case.memory for case in cases),
         key=lambda memory: (fits.index(memory.best), fits.index(memory.worst), memory.needed[1]),
     )
-    processors = max((case.processors for case in cases), key=lambda load: load.needed[1])
+    processors = max(
+        (case.processors for case in cases), key=lambda load: load.needed[1] / load.per_core
+    )
     return replace(cases[0], memory=memory, processors=processors)
 
 
@@ -304,15 +312,20 @@ class _Hosting:
                 yield packing.Machine(size, vm.apart, vm.name or vm.workload)
 
     def _processors(self, loads: Sequence[Machine], left: int) -> Processors:
-        per_core, cores = ratio_for(self.cluster, exchange=self.exchange), self.cluster.host.cores
+        limit, cores = ratio_for(self.cluster, exchange=self.exchange), self.cluster.host.cores
+        use = processor_use((vm.size, self.growth[vm.workload]) for vm in loads)
+        per_core = use.per_core(self.cluster, limit)
         least = sum(
             (vm.size.processors or 0) * self.growth[vm.workload] for vm in loads if vm.certain
         )
-        most = sum((vm.size.processors or 0) * self.growth[vm.workload] for vm in loads)
-        offered = None
-        if cores is not None:
-            offered = left * (cores * per_core - figure(PER_CORE, "for_the_host"))
-        return Processors((_ceil_percent(least), _ceil_percent(most)), offered, per_core)
+        needed = (_ceil_percent(least), _ceil_percent(use.allocated))
+        offered = None if cores is None else processors_offered(left, cores, per_core)
+        return Processors(needed, offered, per_core, limit if use.load else int(per_core))
+
+
+def processors_offered(hosts: int, cores: int, per_core: Ratio) -> int:
+    """The virtual processors that hosts have for machines at a ratio."""
+    return int(hosts * (cores * per_core - figure(PER_CORE, "for_the_host")))
 
 
 def _hosts_to_add(machines: Sequence[packing.Machine], room: int, left: int) -> Interval | None:
@@ -328,10 +341,17 @@ def runs_exchange(blueprint: Blueprint, cluster: Cluster) -> bool:
 
 
 def ratio_for(cluster: Cluster, *, exchange: bool) -> int:
-    """The virtual processors that may share a core."""
-    if exchange:
-        return min(cluster.vcpu_per_core, figure(_EXCHANGE, "per_core"))
-    return cluster.vcpu_per_core
+    """The most virtual processors that may share a core, however low their load."""
+    most = cluster.most_per_core or cluster.vcpu_per_core
+    return min(most, figure(_EXCHANGE, "per_core")) if exchange else most
+
+
+def planned_ratio(blueprint: Blueprint, cluster: Cluster) -> Ratio:
+    """The virtual processors that share a core by the plan, with all machines of a cluster."""
+    machines = blueprint.machines_on(cluster.name)
+    growth = _growth(blueprint, cluster, machines)
+    use = processor_use((vm.size, growth[vm.workload]) for vm in machines)
+    return use.per_core(cluster, ratio_for(cluster, exchange=runs_exchange(blueprint, cluster)))
 
 
 def _gigabytes(machines: Iterable[packing.Machine]) -> int:
@@ -347,7 +367,7 @@ def space_needed(
 ) -> VolumeSpace:
     """What fills the volumes: the parts that the record on their size counts."""
     growth = _growth(blueprint, cluster, machines)
-    disks = [round((vm.size.disk or 0) * GIB) * growth[vm.workload] for vm in machines]
+    disks = [round(vm.size.on_volume * GIB) * growth[vm.workload] for vm in machines]
     merging = logs = points = 0
     for vm, disk in zip(machines, disks, strict=True):
         changes = _daily_changes(blueprint, vm) * growth[vm.workload] * figure(_FREE_SPACE, "days")

@@ -83,7 +83,7 @@ def _build(advice: Advice) -> Blueprint:
         # answers; the key has to hold all else that build_workload reads.
         of_site = tuple(map(design.site(site).answers.get, _READ_OF_SITE))
         platform = (cluster.clustered, cluster.existing, cluster.stretched)
-        key = (platform, cluster.storage.replication, of_site, link)
+        key = (platform, cluster.storage.replication, of_site, link, cluster.storage.by_use)
         build = partial(build_workload, advice, name, cluster, target, link)
         workloads[name] = once_about(advice, name, ("blueprint", key), build)
     doubts = unknown_domains(design, workloads)

@@ -9,6 +9,7 @@ from facts.answers import ASSUMED, GIVEN, NOT_ASKED, resolve
 from facts.design import Design
 from facts.host_catalogue import catalogue_of
 from facts.question_bank import UNKNOWN
+from facts.sizing_basis import basis_of
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.cable_plan import ports
 from knowledge.estate.blueprint.choices import choice_of
@@ -23,6 +24,7 @@ from knowledge.estate.blueprint.model import (
     Witness,
 )
 from knowledge.estate.capacity.configurations import Wanted, configurations
+from knowledge.estate.capacity.measured_use import LOAD
 from knowledge.estate.capacity.site_capacity import PER_CORE
 from knowledge.estate.planning.reader import Reader, number
 from knowledge.guidance import figure
@@ -66,12 +68,19 @@ def build_cluster(advice: Advice, site: str) -> Cluster:
         spare_hosts=reader.number("spare_hosts") or 1,
         spare_is_stated=reader.number("spare_hosts") is not None,
         vcpu_per_core=reader.number("vcpu_per_core") or figure(PER_CORE, "per_core"),
+        most_per_core=_most_per_core(reader),
         round_trip=str(reader.value(_ROUND_TRIP)) if distance_stated else "",
         origins=reader.origins,
         undecided=tuple(reader.undecided),
         unknown=tuple(reader.unknown),
         unobserved=tuple(_unobserved(reader, clustered)) if existing else (),
     )
+
+
+def _most_per_core(reader: Reader) -> int | None:
+    if not basis_of(reader.advice.design).load:
+        return None
+    return reader.number("vcpu_per_core") or figure(LOAD, "per_core")
 
 
 def _settled(reader: Reader, topic: str) -> str:
@@ -163,4 +172,5 @@ def _storage(reader: Reader, clustered: bool, stretched: bool) -> Storage:
         saves_memory=reader.value("stop_action") in ("save", UNKNOWN),
         free_percent=reader.number("volume_reserve_percent"),
         replicated_gb=replicated and replicated * TIB // GIB,
+        by_use=basis_of(reader.advice.design).used and _settled(reader, "disk_format") != "vhd",
     )

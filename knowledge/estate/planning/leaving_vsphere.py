@@ -53,7 +53,8 @@ class Leaving:
     ``stated`` says whether the hosts of both sides are described at all. ``left_out`` names
     workloads whose memory nobody has stated. ``ways`` names a workload if all its machines move
     alike, else the machines. ``obstacles`` holds the machines with each; ``space`` is the used and
-    the provisioned GB of the machines that state both.
+    the provisioned GB of the machines that state both. Machines that run ``elsewhere`` than on
+    vSphere are in none of these.
     """
 
     site: str
@@ -66,6 +67,7 @@ class Leaving:
     obstacles: Mapping[str, tuple[str, ...]]
     clusters: tuple[str, ...]
     space: tuple[float, float]
+    elsewhere: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,21 +83,28 @@ def leaving(advice: Advice, site: str) -> Leaving | None:
     answers = answers_of(advice).sites[site]
     if answers["vsphere.leaving"].value != "yes":
         return None
-    loads = [
-        vm
-        for vm in blueprint_of(advice).machines_at(site)
-        if vm.certain and not (vm.copied or vm.new)
-    ]
     workloads = [
         workload for workload in advice.design.workloads if workload.answers.get("site") == site
     ]
     workloads.sort(key=lambda workload: workload.name)
-    listed = [machine for workload in workloads for machine in workload.machines]
+    elsewhere = {
+        (workload.name, number): machine.name
+        for workload in workloads
+        for number, machine in enumerate(workload.machines, 1)
+        if not _on_vsphere(machine)
+    }
+    loads = [
+        vm
+        for vm in blueprint_of(advice).machines_at(site)
+        if vm.certain and not (vm.copied or vm.new or (vm.workload, vm.number) in elsewhere)
+    ]
+    listed = [vm for workload in workloads for vm in workload.machines if _on_vsphere(vm)]
     measured = [(vm.used_gb, vm.disk_gb) for vm in listed if vm.used_gb and vm.disk_gb]
     moves = [
         _move(workload.name, answers_of(advice).workloads[workload.name], machine)
         for workload in workloads
         for machine in workload.machines or (Machine(workload.name),)
+        if _on_vsphere(machine)
     ]
     ranks = {
         (move.workload, name): WAYS.index(move.way) for move in moves for name in (move.machine, "")
@@ -135,7 +144,7 @@ def leaving(advice: Advice, site: str) -> Leaving | None:
         site,
         old.hosts or None,
         reused,
-        _by_way(moves),
+        _by_way(moves, {workload for workload, _ in elsewhere}),
         stated,
         plan,
         tuple(sorted({machine.workload for machine in loads if machine.size.memory is None})),
@@ -146,7 +155,12 @@ def leaving(advice: Advice, site: str) -> Leaving | None:
         },
         tuple(sorted(name for name in sources if same_name(group_name(name)) not in kept)),
         (sum(used for used, _ in measured), sum(size for _, size in measured)),
+        tuple(elsewhere.values()),
     )
+
+
+def _on_vsphere(machine: Machine) -> bool:
+    return not (machine.hypervisor or machine.host)
 
 
 def _move(workload: str, answers: Mapping[str, Answer], machine: Machine) -> _Move:
@@ -176,9 +190,9 @@ def _converts_running(system: str, description: str) -> bool:
     return bool(releases) and within(releases[0], f">={supported['oldest']}")
 
 
-def _by_way(moves: Sequence[_Move]) -> dict[str, tuple[str, ...]]:
+def _by_way(moves: Sequence[_Move], partly: set[str]) -> dict[str, tuple[str, ...]]:
     any_way = {move.workload: move.way for move in moves}
-    mixed = {move.workload for move in moves if move.way != any_way[move.workload]}
+    mixed = partly | {move.workload for move in moves if move.way != any_way[move.workload]}
     names: dict[str, dict[str, None]] = {way: {} for way in WAYS}
     for move in moves:
         names[move.way][move.machine if move.workload in mixed else move.workload] = None

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
+from facts.machines import Machine as ListedMachine
 from facts.question_bank import UNKNOWN, by_id
 from facts.releases import RELEASE_RANGES
 from knowledge.decisions import RESTARTING
@@ -20,6 +21,7 @@ from knowledge.estate.blueprint.model import (
     Role,
     Size,
 )
+from knowledge.estate.capacity.measured_use import planned_load, planned_space
 from knowledge.estate.planning.reader import Reader
 from knowledge.guidance import figure
 
@@ -32,6 +34,7 @@ DIRECTORY = "Active Directory"
 """``apart`` of all domain controllers, whichever workloads they belong to."""
 _MANUAL_GROUPS = ("ag-asynchronous", "ag-read-scale")
 _SHARED_FILES = ("vhd-set", "shared-vhdx")
+_FULL_SIZE = frozenset(("shared-disk", "raw-disk"))
 _SHARING_LOAD = ("farm", "pool")
 _WHOLE_MACHINES = (HYPER_V_REPLICA, "storage-replica", "array-replication")
 
@@ -46,7 +49,7 @@ def build_members(reader: Reader, cluster: Cluster) -> list[Machine]:
     apart = reader.name if grouped else ""
     if reader.value("product") == CONTROLLER:
         apart = DIRECTORY
-    usual = Size(*map(reader.number, ("memory", "processors", "disk_gb")))
+    usual = Size(reader.number("memory"), reader.number("processors"), reader.number("disk_gb"))
     system = str(reader.value("guest_system"))
     member = partial(
         Machine,
@@ -65,12 +68,11 @@ def build_members(reader: Reader, cluster: Cluster) -> list[Machine]:
         and system not in RELEASE_RANGES
         and all(listed.guest_system != system for listed in inventory)
     )
+    # shared disks, and those of Exchange on SMB 3, may have to be fixed
+    fixed = "guest-cluster" in layers or reader.value("product") == "exchange"
+    expanding = cluster.storage.by_use and not fixed
     for number, listed in enumerate(inventory, 1):
-        size = Size(
-            usual.memory if listed.memory_gb is None else listed.memory_gb,
-            usual.processors if listed.processors is None else listed.processors,
-            usual.disk if listed.disk_gb is None else listed.disk_gb,
-        )
+        size = _size(listed, usual, expanding=expanding)
         own = system if overruled else listed.guest_system or system
         if own == "other" and "unsupported-guest" in listed.obstacles:
             own = UNLISTED
@@ -92,6 +94,23 @@ def build_members(reader: Reader, cluster: Cluster) -> list[Machine]:
     if cluster.existing and reader.value(ROLE_WISH) == "nothing":
         return [replace(vm, unclustered=True) for vm in members]
     return members
+
+
+def _size(listed: ListedMachine, usual: Size, *, expanding: bool) -> Size:
+    """What the inventory says of a machine, else what is stated for its workload."""
+    if listed.processors is None and listed.load_percent:
+        listed = replace(listed, processors=usual.processors)
+    disk = usual.disk if listed.disk_gb is None else listed.disk_gb
+    expanding = expanding and _FULL_SIZE.isdisjoint(listed.obstacles)
+    return Size(
+        usual.memory if listed.memory_gb is None else listed.memory_gb,
+        usual.processors if listed.processors is None else listed.processors,
+        disk,
+        load=planned_load(listed) if listed.load_percent else None,
+        stored=planned_space(listed, disk) if expanding else None,
+        iops=None if listed.power else listed.iops,
+        iops_kind=listed.iops_kind,
+    )
 
 
 def with_copies(
@@ -176,8 +195,12 @@ def _count(reader: Reader, layers: Sequence[str], listed: int) -> tuple[int, int
 
 def _largest(machines: Sequence[Machine]) -> Size:
     sizes = [machine.size for machine in machines]
+    disk = max((size.disk for size in sizes if size.disk is not None), default=None)
+    stored = max(size.on_volume for size in sizes)
     return Size(
         max((size.memory for size in sizes if size.memory is not None), default=None),
         max((size.processors for size in sizes if size.processors is not None), default=None),
-        max((size.disk for size in sizes if size.disk is not None), default=None),
+        disk,
+        load=max((size.load for size in sizes if size.load is not None), default=None),
+        stored=stored if stored < (disk or 0) else None,
     )

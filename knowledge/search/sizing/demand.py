@@ -13,6 +13,7 @@ from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.placement import Batch, working_hosts
 from knowledge.estate.capacity import limits, packing
 from knowledge.estate.capacity.configurations import Configuration, Drives, Wanted, configurations
+from knowledge.estate.capacity.measured_use import ProcessorUse, processor_use
 from knowledge.estate.capacity.site_capacity import (
     Processors,
     cores_to_start,
@@ -89,7 +90,7 @@ class Load:
     """
 
     machines: tuple[packing.Machine, ...]
-    processors: int
+    processors: ProcessorUse
     widest: int
     count: int
     space: VolumeSpace
@@ -113,7 +114,7 @@ def load_of(batch: Batch, terms: Terms, max_memory_gb: int) -> Load:
             for vm in machines
             if (gb := vm.size.memory) is not None
         ),
-        processors=sum(vm.size.processors or 0 for vm in machines) * growth,
+        processors=processor_use((vm.size, growth) for vm in machines),
         widest=max(vm.size.processors or 0 for vm in machines),
         count=len(machines),
         space=space_needed(terms.blueprint, terms.cluster, batch.machines),
@@ -134,11 +135,14 @@ class Demand:
         self.machines = [vm for load in loads for vm in load.machines]
         self.running_mb = sum(vm.size for vm in self.running)
         self.memory_mb = sum(vm.size for vm in self.machines)
-        self.running_processors = ceil(sum(load.processors for load in own) / 100)
-        self.processors = ceil(sum(load.processors for load in loads) / 100)
+        self._uses = [
+            sum((load.processors for load in part), ProcessorUse()) for part in (own, loads)
+        ]
+        self.running_processors, self.processors = (ceil(use.allocated / 100) for use in self._uses)
         self.count = sum(load.count for load in loads)
         self.least_cores = cores_to_start(max((load.widest for load in loads), default=0))
-        self._ratio = ratio_for(terms.cluster, exchange=any(load.exchange for load in loads))
+        self._limit = ratio_for(terms.cluster, exchange=any(load.exchange for load in loads))
+        self._ratios = [use.per_core(terms.cluster, self._limit) for use in self._uses]
         self._fails_over = terms.cluster.clustered or any(load.replicated_here for load in loads)
         self._reserve = max((load.reserve for load in loads), default=0)
         self._fits: dict[tuple[int, int], bool] = {}
@@ -170,8 +174,17 @@ class Demand:
         """The cores that each host needs by the ratio."""
         needs = [self.running_processors, self.processors]
         needs = [self.with_reserve(n) for n in needs] if reserve else needs
-        cases = zip(needs, (self.left(hosts), hosts), strict=True)
-        return max(Processors((n, n), None, self._ratio).cores_for(left) for n, left in cases)
+        cases = zip(needs, self._ratios, (self.left(hosts), hosts), strict=True)
+        return max(
+            Processors((n, n), None, ratio, self._limit).cores_for(left) for n, ratio, left in cases
+        )
+
+    @cached_property
+    def best_ratios(self) -> list[float]:
+        """The processors per core of what runs, and with the replicas, were there no Exchange."""
+        cluster = self.terms.cluster
+        limit = ratio_for(cluster, exchange=False)
+        return [float(use.per_core(cluster, limit)) for use in self._uses]
 
     def within_limits(self, hosts: int) -> bool:
         """Whether the machines and their processors stay within the published maximums."""

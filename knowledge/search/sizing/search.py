@@ -119,12 +119,13 @@ class GroupSearch:
 
     def _lower_bound(self, counts: range, host: Configuration) -> int | None:
         total, terms = self.total, self.terms
-        memory, processors = host.memory_gb * MB, host.cores * terms.cluster.vcpu_per_core
+        memory = host.memory_gb * MB
+        for_running, processors = (host.cores * ratio for ratio in total.best_ratios)
         # both limits on the drives are left to the verification: they would not grow with the count
         drives = max(host.drives, key=prod, default=(1, 0))
 
         running = total.with_reserve(total.running_mb) / memory
-        running = max(running, total.with_reserve(total.running_processors) / processors)
+        running = max(running, total.with_reserve(total.running_processors) / for_running)
         pool = total.with_reserve(total.pool_bytes)
 
         def may_do(count: int) -> bool:

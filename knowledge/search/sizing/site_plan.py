@@ -50,7 +50,7 @@ def plan_for_count(
 
     def urgency(search: GroupSearch) -> tuple[bool, bool, float]:
         total, host = search.total, search.hosts[-1]
-        processors = total.processors / (host.cores * terms.cluster.vcpu_per_core)
+        processors = total.processors / (host.cores * total.best_ratios[1])
         load = max(total.memory_mb / (host.memory_gb * MB), processors) or total.count / MB
         left = sum(map(total.left, search.layout(hosts[search])))
         too_few = hosts[search] < search.fewest * search.fewest_clusters

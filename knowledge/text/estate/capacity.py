@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from knowledge.estate.capacity.measured_use import ratio_value
 from knowledge.estate.capacity.packing import ANY_ORDER, PACKED
 from knowledge.estate.capacity.replica_line import KEEPS_UP, PEAKS, Pace
 from knowledge.estate.capacity.replication import Replication
@@ -102,7 +103,7 @@ def processors_text(processors: Processors, language: str) -> str:
         suffice=suffice,
         needed=_range(*processors.needed, language),
         offered=f"{processors.offered:,}",
-        per_core=processors.per_core,
+        per_core=ratio_value(processors.per_core),
     )
 
 

@@ -15,6 +15,7 @@ from knowledge.estate.licensing.sql import instances_by_cluster
 from knowledge.guidance import guidance
 from knowledge.text.catalogue import catalogue, phrase
 from knowledge.text.estate.capacity import bandwidth_text
+from knowledge.text.estate.measurements import kinds_text
 from knowledge.text.sentences import comma_list, series, with_separators
 
 UNCONFIRMED = "†"
@@ -208,6 +209,8 @@ def _sentence(note: Note, language: str) -> Sentence:
     if names := str(values.get("names", "")).splitlines():
         counted = phrase("assessment.workloads", language, count=len(names))
         values["names"] = counted if len(names) > MAX_NAMES else comma_list(names, language)
+    if kinds := str(values.get("kinds", "")).split():
+        values["kinds"] = kinds_text(kinds, language)
     if "least_mbps" in values:
         values["needed"] = bandwidth_text(int(values["least_mbps"]), int(values["mbps"]), language)
     key = "switches-alone" if note.key == "switches" and not values["array"] else note.key

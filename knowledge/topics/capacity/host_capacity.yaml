@@ -41,3 +41,37 @@
   certainty: stated
   values: {per_core: 2}
   checked: 2026-12-25
+
+- id: measured-load-takes-a-margin
+  en: >-
+    Plan 130 % of a processor load that is a percentile, 100 % of a peak, and 200 % of an average or a single reading,
+    but no more than the machine's virtual processors. Even for idle machines, plan at most 8 virtual processors per core.
+  ja: プロセッサの負荷は、パーセンタイル値の 130 %、ピーク値の 100 %、平均値または瞬間値の 200 % を見込む (仮想プロセッサ数が上限)。負荷が低い場合でも、仮想プロセッサは 1 コアあたり 8 個までとする。
+  sources:
+    - {id: azure-migrate-assessments, section: Collecting performance data}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: >-
+      Azure Migrate multiplies a percentile of the measured use by a factor for seasons and short histories. The factors
+      here are ours; an average or a single reading hides more of the busy hours. Newer processors get no credit.
+    ja: Azure Migrate は、季節変動や測定期間の短さを補うため、使用率のパーセンタイル値に係数を掛ける。ここでの係数は本ツールの判断であり、繁忙時の負荷が表れにくい平均値と瞬間値には大きな係数を使う。プロセッサの世代による性能向上は見込まない。
+  values: {percentile: 130, peak: 100, other: 200, per_core: 8}
+  checked: 2026-12-26
+
+- id: used-space-takes-a-margin
+  en: >-
+    Where volumes are sized by the space in use, plan 130 % of it for each machine, up to the capacity of its disks. The
+    disks must be dynamically expanding VHDX, and the free space must be monitored.
+  ja: ボリュームを使用量で算定する場合は、仮想マシンごとに使用量の 130 % を見込む (ディスクの容量が上限)。ディスクは容量可変の VHDX とし、空き領域を監視する必要がある。
+  sources:
+    - {id: hyper-v-storage-performance, section: Virtual files}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: >-
+      Microsoft advises fixed-size disks where nobody monitors the free space. The margin is ours: a dynamically
+      expanding disk does not shrink by itself when files are deleted.
+    ja: Microsoft は、空き領域を監視しない場合には容量固定のディスクを推奨している。容量可変のディスクはファイルを削除しても自動では縮小しないため、本ツールの判断で余裕を加えた。
+  values: {percent: 130}
+  checked: 2026-12-26

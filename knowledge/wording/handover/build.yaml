@@ -143,6 +143,10 @@ manual.two-storages: {en: Storage at both locations, ja: 2 拠点のストレー
 manual.two-storages.text:
   en: No script builds this storage. Create the volumes of the parameter sheet, and the replication between the two locations.
   ja: このストレージを構築するスクリプトはありません。パラメーターシートのボリュームを作成し、2 拠点間の複製を構成します。
+manual.expanding-disks: {en: Use dynamically expanding disks and monitor the free space, ja: 容量可変ディスクの使用と空き領域の監視}
+manual.expanding-disks.text:
+  en: "The volumes are sized by the space in use: at full size the disks would take {excess} GB more. Convert and create them as dynamically expanding VHDX, except shared disks and those of guest clusters and Exchange. `Get-VM | Get-VMHardDiskDrive | Get-VHD` shows the type of each. Set an alert on the free space of every volume before the first machine moves."
+  ja: "ボリュームは使用量で算定しています。すべてのディスクが上限まで拡張すると、さらに {excess} GB が必要です。共有ディスク、ゲスト クラスター、Exchange を除き、容量可変の VHDX として変換または作成します。種類は `Get-VM | Get-VMHardDiskDrive | Get-VHD` で確認できます。最初の仮想マシンを移行する前に、各ボリュームの空き領域にアラートを設定してください。"
 manual.large-machine: {en: Make room for the largest virtual machine, ja: 最大の仮想マシンの格納先の確保}
 manual.large-machine.text:
   en: "The largest virtual machine has {needed} GB of disks, but a volume holds {volume} GB. Plan a larger volume in the parameter sheet, or put its disks on several volumes."

@@ -38,6 +38,11 @@ hearing.column.host: {en: Present host, ja: 現在のホスト}
 hearing.column.clustered: {en: "Clustered role (no, or empty)", ja: クラスターの役割 (未登録は no)}
 hearing.column.purpose: {en: Purpose, ja: 用途}
 hearing.column.group: {en: "Business system as listed", ja: インベントリ上のシステム名}
+hearing.column.hypervisor: {en: "Hypervisor (other, if not vSphere)", ja: ハイパーバイザー (vSphere 以外は other)}
+hearing.column.load_percent: {en: Processor load (%), ja: プロセッサ使用率 (%)}
+hearing.column.load_kind: {en: Kind of the load, ja: 使用率の種類}
+hearing.column.iops: {en: IOPS, ja: IOPS}
+hearing.column.iops_kind: {en: Kind of the IOPS, ja: IOPS の種類}
 hearing.column.doubts: {en: To confirm, ja: 要確認の項目}
 hearing.about.1:
   en: Fill in the yellow cells. Many of them offer a list to choose from.

@@ -55,6 +55,12 @@ machines.host: {en: "Host", ja: "ホスト"}
 machines.clustered: {en: "Clustered role", ja: "クラスターの役割"}
 machines.purpose: {en: "Purpose", ja: "用途"}
 machines.group: {en: "System", ja: "システム名"}
+machines.hypervisor: {en: "Runs on", ja: "移行元の基盤"}
+machines.not-vsphere: {en: "not vSphere", ja: "vSphere 以外"}
+machines.load_percent: {en: "Processor load (%)", ja: "プロセッサ使用率 (%)"}
+machines.load_kind: {en: "Kind of the load", ja: "使用率の種類"}
+machines.iops: {en: "IOPS", ja: "IOPS"}
+machines.iops_kind: {en: "Kind of the IOPS", ja: "IOPS の種類"}
 machines.doubts: {en: "To confirm", ja: "要確認"}
 columns.cluster: {en: "Source cluster", ja: "移行元クラスター"}
 columns.group: {en: "System or application", ja: "システム名"}
@@ -67,6 +73,8 @@ question.instead: {en: "Yes, it is the total", ja: "はい (この列が合計)"
 inventory.tiers.importance: {en: "Use the importance in the list as tiers: {values}", ja: "一覧の重要度を区分として使う: {values}"}
 inventory.tiers.environment: {en: "Use the environments in the list as tiers: {values}", ja: "一覧の環境を区分として使う: {values}"}
 columns.used: {en: "Space in use", ja: "ディスク使用量"}
+columns.load: {en: "Processor load (%)", ja: "プロセッサ使用率 (%)"}
+columns.iops: {en: "IOPS", ja: "IOPS"}
 columns.memory_unit: {en: "Unit of RAM", ja: "メモリの単位"}
 columns.disk_unit: {en: "Unit of disks", ja: "ディスクの単位"}
 columns.explained: {en: "Choose which column of {table} holds what, at least the names of the virtual machines. The first rows are shown below.", ja: "{table} の各列の内容を指定します。少なくとも仮想マシン名の列を選択してください。下に先頭の行を表示しています。"}
@@ -89,3 +97,8 @@ update.kind: {en: "Change", ja: "変更の種類"}
 update.name: {en: "Name", ja: "名前"}
 update.owner: {en: "Workload", ja: "ワークロード"}
 update.details: {en: "Details", ja: "内容"}
+
+# the sizings side by side
+tab.sizing: {en: Sizing, ja: サイジング}
+sizing.basis: {en: Size hosts and volumes by, ja: ホストとボリュームの算定基準}
+sizing.working: {en: Sizing the alternatives, ja: ほかの基準で算定しています}

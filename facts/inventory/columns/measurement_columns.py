@@ -1,0 +1,120 @@
+"""Which columns hold a measured processor load or IOPS, and what kind of figure they are."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from functools import lru_cache
+
+from facts.inventory.columns.meanings import MAX_HEADING
+from facts.inventory.records import Column
+from facts.inventory.tables import Cell
+from facts.visible_text import folded
+
+LOAD, IOPS = "load", "iops"
+MORE_IOPS = "iops+"
+"""Prefix of the fields of further columns that add to the IOPS: other disks, or the writes."""
+_PROCESSOR = re.compile("cpu|processor|プロセッサ")
+_PERCENT = re.compile("%|percent|pct|util|率|パーセン")
+_USE = re.compile("usage|(?<![a-z])load|cpuload|busy|負荷|使用状況")
+_NO_LOAD = re.compile(
+    r"% of|read(y|iness)|wait|co-?stop|steal|idle|free|hz|contention|latency|limit|reserv|weight"
+    r"|share|overcommit|ratio(?!n)|alloc|growth|target|recommended (v?cpu|core)|threshold"
+    r"|data ?points|mem|ram\b|disk|空き|待|制限|上限|予約|割"
+    r"|増加|目標|閾値|しきい値|集約|メモリ|ディスク"
+)
+_OF_HOST = re.compile("host|cluster|ホスト|クラスタ")
+_IOPS = re.compile(
+    r"iops|(?<![a-z])ops(?![a-z]).*sec|operations ?(per|/) ?sec|(?<![a-z])i/?o ?/ ?s"
+)
+_NO_IOPS = re.compile(
+    "%|limit|reserv|minimumiops|maximumiops|provisioned|recommended|target|data ?points|制限|上限"
+)
+_DIRECTION = re.compile("read|write|読|書")
+_DISK_NUMBER = re.compile(r"(disk|ディスク) ?_?\d")
+_KINDS = {
+    "percentile": re.compile(r"percentile|%ile|(?<![a-z])p ?9\d|9\d ?(th|%|パー)|タイル"),
+    "peak": re.compile("peak|max|highest|最大|最高|ピーク"),
+    "average": re.compile("av(era)?ge?|mean|median|平均|中央"),
+    "moment": re.compile("current|instant|now|現在|瞬間"),
+}
+_ORDER = ("percentile", "peak", "average", "", "moment")
+_AZURE_REPORT = re.compile(r"azure (vm )?readiness|cpu utilization \(in %\)")
+"""An assessment of Azure Migrate, whose figures are percentiles without saying so."""
+_MIN_PERCENT = 16
+"""Below it, "CPU usage" without a percent sign may as well count cores."""
+
+
+def measurement_columns(
+    headings: Mapping[int, str], rows: Sequence[Sequence[Cell]], about: str = ""
+) -> dict[str, Column]:
+    """The columns of load and IOPS. A table ``about`` processors or hosts need not name them."""
+    texts = {place: _plain(heading) for place, heading in headings.items()}
+    # Get-VM gives CPUUsage as a share of the whole host
+    loads = [
+        place
+        for place, text in texts.items()
+        if (form := _load_form(text, about))
+        and (
+            form == "percent" or ("memorydemand" not in texts.values() and _in_percent(place, rows))
+        )
+    ]
+    chosen = {LOAD: _of_best_kind(loads, texts)[0]} if loads else {}
+    operations = _of_best_kind([place for place, text in texts.items() if _is_iops(text)], texts)
+    for narrower in (_DIRECTION, _DISK_NUMBER):  # a total stands for its parts
+        operations = [at for at in operations if not narrower.search(texts[at])] or operations
+    if not any(_DIRECTION.search(texts[at]) or _DISK_NUMBER.search(texts[at]) for at in operations):
+        del operations[1:]
+    chosen |= {f"{MORE_IOPS}{n}" if n else IOPS: place for n, place in enumerate(operations)}
+    return {field: Column(place, headings[place]) for field, place in chosen.items()}
+
+
+def is_measurement(heading: str) -> bool:
+    """Whether a heading names a processor load or IOPS."""
+    return _load_form(_plain(heading), "") == "percent" or _is_iops(_plain(heading))
+
+
+def measurement_kind(heading: str, headings: Sequence[str] = ()) -> str:
+    """The kind of figure below a heading, beside these others; empty if nothing says it."""
+    if kind := _stated_kind(_plain(heading)):
+        return kind
+    return "percentile" if any(_AZURE_REPORT.search(_plain(text)) for text in headings) else ""
+
+
+@lru_cache(4096)
+def _plain(heading: str) -> str:
+    return folded(heading[:MAX_HEADING]).replace("_", " ")
+
+
+@lru_cache(4096)
+def _load_form(text: str, about: str) -> str:
+    """``percent`` for a load that says so, ``use`` for one without a unit, else empty."""
+    if _NO_LOAD.search(text) or (about != "hosts" and _OF_HOST.search(text)):
+        return ""
+    if not _PROCESSOR.search(text):
+        return "percent" if about == "processors" and "%" in text and _stated_kind(text) else ""
+    if _PERCENT.search(text) or _stated_kind(text) == "percentile":
+        return "percent"
+    return "use" if _USE.search(text) or re.search("av(era)?ge?|peak|平均|ピーク", text) else ""
+
+
+@lru_cache(4096)
+def _is_iops(text: str) -> bool:
+    return bool(_IOPS.search(text)) and not _NO_IOPS.search(text)
+
+
+def _stated_kind(text: str) -> str:
+    return next((kind for kind, words in _KINDS.items() if words.search(text)), "")
+
+
+def _of_best_kind(places: Sequence[int], texts: Mapping[int, str]) -> list[int]:
+    ranks = {place: _ORDER.index(_stated_kind(texts[place])) for place in places}
+    return [place for place in places if ranks[place] == min(ranks.values())]
+
+
+def _in_percent(place: int, rows: Sequence[Sequence[Cell]]) -> bool:
+    cells = [folded(str(row[place])) for row in rows if place < len(row)]
+    numbers = [float(cell) for cell in cells if re.fullmatch(r"[0-9]{1,9}(\.[0-9]+)?", cell)]
+    return (
+        any(cell.endswith("%") for cell in cells) or _MIN_PERCENT < max(numbers, default=0) <= 100
+    )

@@ -1,0 +1,105 @@
+"""Recognises a machine that a second table lists again, perhaps under another form of its name."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import replace
+from math import isclose
+
+from facts.inventory.records import ListedMachine, best_measured
+
+_IDENTITY = ("site", "cluster", "center", "environment")
+_SIZES = {"processors": "processors", "memory": "memory_gb", "disk": "disk_gb"}
+_DETAILS = (
+    *("on", "used_gb", "guest_system", "system", "product", "because", "description"),
+    *("purpose", "group", "importance", "environment"),
+)
+_TOLERANCE = 0.05
+_MAX_NAMESAKES = 50
+
+
+def short_name(name: str) -> str:
+    r"""``app01`` of ``CORP\APP01`` and ``app01.corp.example``."""
+    return _split(name)[0]
+
+
+def _split(name: str) -> tuple[str, str]:
+    """A name and the first part of its domain; an address or a version stays whole."""
+    domain, _, own = name.casefold().rpartition("\\")
+    host, _, suffix = own.partition(".")
+    if suffix[:1].isalpha() and " " not in own and ("." in suffix or suffix in ("local", "lan")):
+        return host, suffix.partition(".")[0]
+    return own, domain
+
+
+def earlier_listings(
+    machines: Sequence[ListedMachine], earlier: Sequence[ListedMachine], *, same_form: bool
+) -> dict[int, int]:
+    """For machines of one table, by line, the position of each among the ``earlier`` ones.
+
+    Other sizes are accepted if the table mostly repeats. Tables of the ``same_form`` may be those
+    of several sites with equal names, so there only another spelling of a name counts.
+    """
+    by_name = defaultdict(list)
+    for position, vm in enumerate(earlier):
+        if vm.left_out not in ("duplicate", "hidden"):
+            by_name[short_name(vm.name)].append(position)
+    listed = [vm for vm in machines if not vm.left_out] if by_name else []
+    pairs = {}
+    for vm in listed:
+        candidates = by_name.get(short_name(vm.name), [])
+        for position in candidates[:_MAX_NAMESAKES]:
+            other = earlier[position]
+            if _may_be_same(vm, other) and not (same_form and vm.name == other.name):
+                pairs[vm.line] = position
+                candidates.remove(position)
+                break
+    if 2 * len(pairs) > len(listed):
+        return pairs
+    return {
+        vm.line: pairs[vm.line]
+        for vm in listed
+        if vm.line in pairs and not differing_sizes(vm, earlier[pairs[vm.line]])
+    }
+
+
+def _may_be_same(one: ListedMachine, other: ListedMachine) -> bool:
+    values = [(getattr(one, name), getattr(other, name)) for name in _IDENTITY]
+    values.append((_split(one.name)[1], _split(other.name)[1]))
+    if len(one.id) == len(other.id):  # ids of one kind
+        values.append((one.id, other.id))
+    if not (one.group_derived or other.group_derived):
+        values.append((one.group, other.group))
+    return all(
+        first.casefold() == second.casefold() for first, second in values if first and second
+    )
+
+
+def differing_sizes(one: ListedMachine, other: ListedMachine) -> list[str]:
+    """The figures that both state, differently."""
+    pairs = {key: (getattr(one, name), getattr(other, name)) for key, name in _SIZES.items()}
+    return [
+        key for key, pair in pairs.items() if all(pair) and not isclose(*pair, rel_tol=_TOLERANCE)
+    ]
+
+
+def completed(first: ListedMachine, again: ListedMachine) -> ListedMachine:
+    """A machine with what only its second listing states; of two sizes the larger, in doubt."""
+    differing = differing_sizes(first, again)
+    values = {name: getattr(again, name) for name in _DETAILS if getattr(first, name) in (None, "")}
+    doubts = {*first.doubts, *differing}
+    for key, name in _SIZES.items():
+        if (getattr(again, name) or 0) > (own := getattr(first, name) or 0) and (
+            key in differing or not own
+        ):
+            values[name] = getattr(again, name)
+            doubts |= again.doubts & {key}
+    return replace(
+        first,
+        **values,
+        group_derived=first.group_derived if first.group else again.group_derived,
+        load=best_measured(first.load, again.load),
+        iops=best_measured(first.iops, again.iops),
+        doubts=frozenset(doubts),
+    )

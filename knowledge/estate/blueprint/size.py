@@ -1,0 +1,27 @@
+"""The resources of a machine: what it is given, and what it was measured to use."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class Size:
+    """A figure is None where nobody has stated or measured it.
+
+    ``load`` is the physical cores that it needs by measurement, with the margin. ``stored`` is the
+    GB planned for its dynamically expanding disks, where that is less than ``disk``.
+    """
+
+    memory: float | None = None
+    processors: int | None = None
+    disk: float | None = None
+    load: float | None = None
+    stored: float | None = None
+    iops: float | None = None
+    iops_kind: str = ""
+
+    @property
+    def on_volume(self) -> float:
+        """The GB that its disks are planned to take; 0 if unstated."""
+        return self.stored or self.disk or 0

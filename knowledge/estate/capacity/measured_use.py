@@ -1,0 +1,105 @@
+"""What measurements mean for cores and volumes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from fractions import Fraction
+
+from facts.machines import Machine as ListedMachine
+from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Size
+from knowledge.guidance import figure
+
+LOAD, USED_SPACE = "measured-load-takes-a-margin", "used-space-takes-a-margin"
+Ratio = int | Fraction
+_PARTS = 1000
+"""Of a core, in which a load is counted."""
+
+
+def planned_load(machine: ListedMachine) -> float | None:
+    """The cores that a machine needs by its measurement; None if it has none."""
+    kind = machine.load_kind if machine.load_kind in ("percentile", "peak") else "other"
+    load = min(machine.processors or 0, machine.busy_cores * figure(LOAD, kind) / 100)
+    return round(load, 3) or None
+
+
+def planned_space(machine: ListedMachine, disk_gb: float | None) -> float | None:
+    """The GB that its dynamically expanding disks need; None if that saves nothing."""
+    space = round((machine.used_gb or 0) * figure(USED_SPACE, "percent") / 100, 3)
+    return space if 0 < space < (disk_gb or 0) else None
+
+
+@dataclass(frozen=True, slots=True)
+class ProcessorUse:
+    """The virtual processors of some machines, those without a measurement, and the others' load.
+
+    All are weighted by the growth in percent; only their proportions matter.
+    """
+
+    allocated: int = 0
+    unmeasured: int = 0
+    load: int = 0
+
+    def __add__(self, other: ProcessorUse) -> ProcessorUse:
+        """Both together."""
+        return ProcessorUse(
+            self.allocated + other.allocated,
+            self.unmeasured + other.unmeasured,
+            self.load + other.load,
+        )
+
+    def per_core(self, cluster: Cluster, limit: int) -> Ratio:
+        """The virtual processors that can share a core under this load, at most ``limit``."""
+        if not self.load:
+            return min(limit, cluster.vcpu_per_core)
+        cores = Fraction(self.load, _PARTS) + Fraction(self.unmeasured, cluster.vcpu_per_core)
+        return min(Fraction(limit), Fraction(100 * self.allocated // cores, 100))
+
+
+def processor_use(sizes: Iterable[tuple[Size, int]]) -> ProcessorUse:
+    """The use of machines, each given by its size and its growth."""
+    allocated = unmeasured = load = 0
+    for size, growth in sizes:
+        processors = (size.processors or 0) * growth
+        allocated += processors
+        if size.load is None:
+            unmeasured += processors
+        else:
+            load += round(size.load * _PARTS) * growth
+    return ProcessorUse(allocated, unmeasured, load)
+
+
+def ratio_value(ratio: Ratio) -> int | str:
+    """A ratio for a text: a whole number, or one with its decimals."""
+    return int(ratio) if ratio.denominator == 1 else f"{float(ratio):g}"
+
+
+def overcommitted_gb(machines: Iterable[Machine]) -> int:
+    """By how much the disks of some machines can grow beyond the space planned for them."""
+    sizes = (vm.size for vm in machines if vm.size.stored)
+    return round(sum((size.disk or 0) - size.on_volume for size in sizes))
+
+
+@dataclass(frozen=True, slots=True)
+class Iops:
+    """The sum over the ``measured`` ones of the ``machines`` that a site may have to run."""
+
+    total: int
+    kinds: tuple[str, ...]
+    measured: int
+    machines: int
+
+
+def iops_at(blueprint: Blueprint, site: str) -> Iops | None:
+    """What the storage of a site has to deliver, with the replicas of other sites running."""
+    sizes = [
+        vm.size
+        for vm in blueprint.machines_at(site)
+        if vm.certain and not (vm.copied and blueprint.workloads[vm.workload].site == site)
+    ]
+    measured = [size for size in sizes if size.iops]
+    if not measured:
+        return None
+    total = max(1, round(sum(size.iops or 0 for size in measured)))
+    kinds = tuple(sorted({size.iops_kind for size in measured}))
+    return Iops(total, kinds, len(measured), len(sizes))

@@ -1,0 +1,22 @@
+"""Kinds of measurement and bases of sizing in words."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from facts.sizing_basis import Basis
+from knowledge.text.catalogue import phrase
+from knowledge.text.sentences import comma_list
+
+
+def basis_text(basis: Basis, language: str) -> str:
+    """The name of a basis."""
+    name = "-".join(field for field, chosen in basis._asdict().items() if chosen)
+    return phrase(f"sizing.basis.{name or 'allocation'}", language)
+
+
+def kinds_text(kinds: Iterable[str], language: str) -> str:
+    """Kinds of measurement; an empty one is not stated."""
+    return comma_list(
+        (phrase(f"sizing.kind.{kind or 'unstated'}", language) for kind in kinds), language
+    )

@@ -1,0 +1,42 @@
+"""The sizings by allocation and by measured use side by side; one click takes another."""
+
+from __future__ import annotations
+
+import streamlit as st
+
+from documents.writing.markdown import bullets, table
+from facts.sizing_basis import Basis, with_basis
+from knowledge.advice import Advice
+from knowledge.search.sizings import sizings
+from knowledge.text.estate.measurements import basis_text
+from knowledge.text.search.sizings import (
+    comparison,
+    measured_texts,
+    overcommitment_text,
+)
+from screens.session import state
+from screens.streamlit_support.controlled import choice
+from screens.streamlit_support.escape_markdown import escaped
+from screens.streamlit_support.language import current, ui_text
+from screens.streamlit_support.polite import polite
+
+
+def show(advice: Advice) -> None:
+    """Show the choice, the table, and what the figures rest on."""
+    language = current()
+    with st.spinner(ui_text("screens.sizing.working")):
+        compared = sizings(advice)
+    if compared:
+        labels = {own.basis: basis_text(own.basis, language) for own in compared}
+        chosen = next(own.basis for own in compared if own.chosen)
+        label, key = ui_text("screens.sizing.basis"), f"sizing-basis-{language}"
+        choice(st.radio, label, labels, key, chosen, _on_choose, horizontal=True)
+        head, rows = comparison(compared, language)
+        st.markdown(table([*map(escaped, head)], [[*map(escaped, row)] for row in rows]))
+    if risk := overcommitment_text(advice, language):
+        st.warning(escaped(polite(risk)))
+    st.markdown(bullets(escaped(polite(text)) for text in measured_texts(advice, language)))
+
+
+def _on_choose(basis: Basis) -> None:
+    state.commit(with_basis(state.design(), basis))
