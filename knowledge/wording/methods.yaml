@@ -76,6 +76,7 @@ replaces.host-loss: {en: "It does away with the present method for a host failur
 replaces.site-loss: {en: "It does away with the present method for the loss of the site: {other}.", ja: "サイト被災に備える現在の方式 ({other}) は使用できなくなる。"}
 in-its-place: {en: "{method} takes its place.", ja: "代わりに{method}を使用する。"}
 nothing-in-its-place: {en: Nothing else would do as well there., ja: その代わりとして同等に使える方式はない。}
+ends-host-cluster: {en: The hosts then need no cluster of their own., ja: この場合、ホストをクラスター化する必要はなくなる。}
 combining.views:
   en: Microsoft recommends running a guest cluster on a host cluster, to protect at both levels; a community guide of 2012 advises against it for its complexity.
   ja: ホスト クラスターとの併用について、Microsoft は両方のレベルで保護できるとして推奨しているが、2012 年のコミュニティの設計ガイドは複雑になるとして推奨していない。

@@ -45,12 +45,14 @@ def test_three_questions_are_answered_within_7_clicks(open_page, language, relea
     views = phrase("methods.combining.views", language)
     conditions = phrase("support.sql-write-order-flag", language)
     cluster = row(user, sql, "host-loss", "guest-cluster")
-    for answer in (*shared, views, phrase("verdict.discouraged", language)):
+    for answer in (*shared, views):
         expect(cluster).to_contain_text(answer)
     for event in ("host-loss", "site-loss"):
         expect(row(user, sql, event, "hyper-v-replica")).to_contain_text(conditions)
     assert not violations(user.page)
-    user.press(f"method-remedy\n{sql}\nhost-loss\nguest-cluster")
+    if release == "2025":  # on 2012 the guests use iSCSI, and the hosts need no cluster
+        expect(cluster).to_contain_text(phrase("verdict.discouraged", language))
+        user.press(f"method-remedy\n{sql}\nhost-loss\nguest-cluster")
     expect(cluster).to_contain_text(phrase("verdict.suitable", language))
     expect(cluster).to_contain_text(views)
     user.click(user.page.get_by_text(user.text("tab.overview"), exact=True))

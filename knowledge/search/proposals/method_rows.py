@@ -63,7 +63,8 @@ class Method:
     what they build, None if it cannot be built. ``outage`` and ``loss`` are rows of its assessment.
     ``objection`` or ``miss`` explains a lowered verdict. ``servers`` counts unrelated servers that
     each get a partner; a ``sampled`` method was tried on one of them. A chosen method may be
-    ``preferred_to`` the recommended one.
+    ``preferred_to`` the recommended one. One that ``ends_host_cluster`` leaves the hosts no
+    machine to restart.
     """
 
     event: Event
@@ -81,6 +82,7 @@ class Method:
     adds: Additions = field(default_factory=Additions)
     servers: int = 1
     sampled: bool = False
+    ends_host_cluster: bool = False
     need: Need | None = None
     conflict: Conflict | None = None
     preferred_to: Method | None = None

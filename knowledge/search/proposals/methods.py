@@ -358,6 +358,11 @@ class MethodTable:
             adds=additions(present, self.workload, after.blueprint, change, event, method),
             servers=servers,
             sampled=bool(change.left_out),
+            ends_host_cluster=is_in_guests(method)
+            and event is Event.HOST
+            and not self.on_excerpt
+            and present.clusters[self.workload.cluster].clustered
+            and not after.blueprint.clusters[workload.cluster].clustered,
         )
 
 

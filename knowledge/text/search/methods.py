@@ -257,7 +257,9 @@ def _reason(method: Method, language: str) -> _Cited:
     elsewhere = method.miss is not None and method.miss.event not in (method.event, Event.NORMAL)
     decides = method.conflict and (elsewhere or (method.conflict.refused and not method.workload))
     parts = [conflict] if decides else [_deciding(method, language), conflict]
-    if method.combines_clusters:
+    if method.ends_host_cluster:
+        parts.append((phrase("methods.ends-host-cluster", language), ()))
+    if method.combines_clusters or (method.ends_host_cluster and method.id == "guest-cluster"):
         parts.append(combining_text(method.advice, language))
     if method.preferred_to and method.preferred_to.need is not Need.SECOND_CONTROLLER:
         parts.append((_price(method, method.preferred_to, language), ()))
