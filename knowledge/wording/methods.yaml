@@ -9,9 +9,11 @@ event.location: {en: "When one location is lost, or both", ja: 片方または�
 column.support: {en: Vendor's support, ja: ベンダーのサポート}
 column.verdict: {en: For this design, ja: この設計での評価}
 column.figures: {en: "Outage, data lost", ja: 停止時間とデータ損失}
-column.outage: {en: Outage, ja: 停止時間}
-column.loss: {en: Data lost, ja: データ損失}
-column.inside: {en: Failure in the guest, ja: ゲスト内の障害}
+screen.column.outage: {en: Outage, ja: 停止時間}
+screen.column.loss: {en: Data lost, ja: データ損失}
+screen.column.inside: {en: Failure in the guest, ja: ゲスト内の障害}
+screen.column.verdict: {en: Verdict, ja: 判定}
+column.wait: {en: Depends on others, ja: 依存先の影響}
 column.adds: {en: Adds, ja: 追加で必要なもの}
 column.remedy: {en: What would work, ja: 対処}
 cell: {en: "{title}: {text}", ja: "{title}: {text}"}

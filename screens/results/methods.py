@@ -131,7 +131,7 @@ def _widths(event: Event) -> list[float]:
 def _show_table(index: Index, table: MethodTable, event: Event, methods: Sequence[Method]) -> None:
     titles = [
         event_title(table, event, current()),
-        *(ui_text(f"methods.column.{key}") for key in _columns(event)),
+        *(ui_text(f"methods.screen.column.{key}") for key in _columns(event)),
     ]
     with st.container(gap=None):
         for cell, title in zip(st.columns(_widths(event), gap="xsmall"), titles, strict=False):
@@ -185,8 +185,8 @@ def _lines(table: MethodTable, method: Method, words: MethodText) -> Iterator[st
     lines = {
         "support": _cited(words.support, [words.support_record]),
         "verdict": "" if words.support_decides else _cited(words.reason, words.records),
-        "outage": escaped(words.wait),
-        "remedy": escaped(remedy_text(table, method, current())),
+        "wait": escaped(words.wait),
+        "remedy": "" if house_rule_way(method) else escaped(remedy_text(table, method, current())),
         "adds": escaped(words.adds),
     }
     for column, text in lines.items():
