@@ -175,7 +175,7 @@ def _room(assessment: Assessment, workload: Workload, *, line: bool) -> Iterator
 
 def _support(blueprint: Blueprint, row: Row) -> Iterator[Changes]:
     cluster, values = blueprint.clusters[row.cluster], dict(row.values)
-    needed = values.get("needed", 0)
+    needed, database = values.get("needed", 0), str(values.get("name", ""))
     simple = {
         "guest-too-new": _site(cluster, "host_release", needed),
         "guest-unconfirmed": _site(cluster, "host_release", needed),
@@ -186,6 +186,11 @@ def _support(blueprint: Blueprint, row: Row) -> Iterator[Changes]:
         "gpu-needs-datacenter": _site(cluster, "host_edition", "datacenter"),
         "edition-too-small": _workload(row.workload, "sql_edition", "enterprise"),
         "edition-without-copies": _workload(row.workload, "sql_edition", "standard"),
+        "developer-in-production": _workload(row.workload, "sql_edition", "standard"),
+        "database-edition": _workload(database, "sql_edition", "standard"),
+        "database-edition-unsure": _workload(database, "sql_edition", "standard"),
+        "database-too-old": _workload(database, "product_release", needed),
+        "standby-farm-not-fed": _workload(row.workload, "wishes.second_copy", "log-shipping"),
         "enterprise-for-readable": _workload(row.workload, "sql_edition", "enterprise"),
         "enterprise-for-release": _workload(row.workload, "sql_edition", "enterprise"),
         "enterprise-for-cores": _workload(row.workload, "sql_edition", "enterprise"),

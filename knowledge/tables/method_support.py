@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import StrEnum
 from functools import partial
 
@@ -18,12 +18,16 @@ DISKS = "disks."
 BY_RELEASE = "depends-on-the-release"
 VENDOR_CONFIRMS = "vendor-confirms"
 NO_STATEMENT = "no-statement"
+SINGLE_SERVERS = "single-servers"
+UNREPLICATED = "unreplicated-volumes"
+STATELESS = "stateless"
+_AZURE = "azure-site-recovery"
 _FIELDS = ("product_release", "guest_system", "host_release", "host_edition", "sql_edition")
+_NOT_WINDOWS = ("linux", "other")
 _OTHER_VENDORS = ("other", "oracle-database")
 _WINDOWS_ROLES = (
     *("print-server", "dns-server", "dhcp-server", "file-server", "application-file-server"),
     *("web-server", "remote-desktop-broker", "remote-desktop-session-host", "message-queuing"),
-    "ad-domain-controller",
 )
 """Parts of Windows Server: what it supports for any machine holds, unless a row says otherwise."""
 _KINDS = "guest-storage-kinds-by-release"
@@ -43,15 +47,14 @@ _DISKS_FROM: Mapping[str, tuple[FromRecord | None, FromRecord | None]] = {
 _FIRST_HOSTS = {
     "hyper-v-replica": "replica-from-2012",
     "storage-replica": "storage-replica-from-2016",
-    "azure-site-recovery": "site-recovery-needs-azure",
+    _AZURE: "site-recovery-needs-azure",
 }
 _OF_THE_PLATFORM = {
     "host-cluster": "host-cluster-fails-over-guests",
-    "stretched-cluster": "array-replication-is-the-vendors",
     "hyper-v-replica": "replica-copies-to-another-host",
     "storage-replica": "storage-replica-between-clusters",
     "array-replication": "array-replication-is-the-vendors",
-    "azure-site-recovery": "site-recovery-to-azure",
+    _AZURE: "site-recovery-to-azure",
     "backup-restore": "host-backup-of-csv",
     "guest-cluster": "guest-cluster-needs-aware-application",
     "guest-nlb": "guest-nlb-balances-stateless",
@@ -61,8 +64,12 @@ _OF_THE_PLATFORM = {
 _LIMITS_OF_THE_PLATFORM = {
     "storage-replica": ("storage-replica-2016-datacenter", "storage-replica-standard-from-2019"),
     "array-replication": ("array-replication-is-the-vendors",),
-    "stretched-cluster": ("array-replication-is-the-vendors",),
 }
+_SHAREPOINT_IN_TWO_PLACES = (
+    "sharepoint-volumes-are-not-replicated",
+    "sharepoint-stretches-within-a-millisecond",
+)
+_NLB_DEPRECATED = "nlb-deprecated-2025"
 _SQL_EDITIONS = ("sql-standard-has-basic-groups", "sql-basic-groups-not-before-2016")
 
 
@@ -137,8 +144,10 @@ def _of_row(row: SupportRow) -> Support:
     elif row.says == "not-supported":
         level = SupportLevel.NOT_SUPPORTED
     elif row.says == "not-applicable":
-        level = SupportLevel.NOT_DOCUMENTED
-    elif row.says == "discouraged" or record.strength == "required":
+        # a load balancer that the vendor recommends, though only beside another method
+        beside = row.option == "load-balancer" and record.strength == "recommended"
+        level = SupportLevel.CONDITIONAL if beside else SupportLevel.NOT_DOCUMENTED
+    elif row.says == "discouraged" or record.strength == "required" or row.option == "host-backup":
         level = SupportLevel.CONDITIONAL
     else:
         level = SupportLevel.SUPPORTED
@@ -178,35 +187,59 @@ def _of_the_platform(facts: Facts, method: str) -> Support:
     record = _OF_THE_PLATFORM[method]
     if facts["product"] in _OTHER_VENDORS:
         return Support(SupportLevel.CONDITIONAL, record, (VENDOR_CONFIRMS,))
-    if facts["product"] in _WINDOWS_ROLES or method in ("host-cluster", "stretched-cluster"):
+    if facts["product"] in _WINDOWS_ROLES or method == "host-cluster":
         return Support(SupportLevel.SUPPORTED, record)
     return Support(SupportLevel.NOT_DOCUMENTED, record, (NO_STATEMENT,))
 
 
-def _of_whole_machines(option: str, method: str, facts: Facts) -> Support:
+def _of_whole_machines(method: str, options: tuple[str, ...], facts: Facts) -> Support:
     """A method that works below the product, and that some of its deployments may exclude."""
-    said = [_said(deployed, option) for deployed in _deployments(facts)]
-    refusals = [one for one in said if one and one.level is SupportLevel.NOT_SUPPORTED]
+    said = [
+        next(filter(None, (_said(deployed, option) for option in options)), None)
+        for deployed in _deployments(facts)
+    ]
+    refusals = [entry for entry in said if entry and entry.level is SupportLevel.NOT_SUPPORTED]
     if len(refusals) == len(said):
         return refusals[0]
-    allowed = [one or _of_the_platform(facts, method) for one in said if one not in refusals]
-    return _provided(allowed[0], *(key for refusal in refusals for key in refusal.conditions))
+    allowed = [entry for entry in said if entry not in refusals]
+    support = allowed[0] or _of_the_platform(facts, method)
+    return _provided(support, *(key for refusal in refusals for key in refusal.conditions))
 
 
-def _host_cluster(method: str, facts: Facts) -> Support:
-    moves = _said(facts, "live-migration")
-    support = _of_the_platform(facts, method)
-    if moves and moves.level is SupportLevel.SUPPORTED:
-        support = moves
-    limits = [
-        key
-        for option in ("live-migration", "saved-state")
-        if (said := _said(facts, option)) and said.level is not SupportLevel.SUPPORTED
-        for key in said.conditions
-    ]
-    if limits and moves:
-        support = Support(support.level, moves.record)
-    return _provided(support, *limits)
+def _backup(facts: Facts) -> Support:
+    """Where a product excludes backups from the hosts, others remain."""
+    support = _said(facts, "host-backup") or _of_the_platform(facts, "backup-restore")
+    if support.level is SupportLevel.NOT_SUPPORTED:
+        return replace(support, level=SupportLevel.CONDITIONAL)
+    return support
+
+
+def _site_recovery(facts: Facts) -> Support:
+    alone = {**facts, "deployment": "standalone"}
+    tested = _of_whole_machines(_AZURE, ("site-recovery", "replica-statement"), alone)
+    if facts["product"] == "ad-domain-controller":
+        return _provided(tested, *_applying(("dc-replica-old-guest",), facts))
+    in_groups = facts["product"] in ("sql-server", "exchange")
+    return _provided(tested, SINGLE_SERVERS) if in_groups else tested
+
+
+def _host_cluster(facts: Facts) -> Support:
+    options = ("host-cluster", "live-migration", "saved-state")
+    said = [entry for option in options if (entry := _said(facts, option))]
+    if limits := [entry for entry in said if entry.level is not SupportLevel.SUPPORTED]:
+        conditions = (key for limit in limits for key in limit.conditions)
+        return _provided(Support(SupportLevel.SUPPORTED, limits[0].record), *conditions)
+    return said[0] if said else _of_the_platform(facts, "host-cluster")
+
+
+def _stretched_cluster(facts: Facts) -> Support:
+    """A host cluster, whose volumes may be replicated."""
+    support = _host_cluster(facts)
+    if support.level is SupportLevel.SUPPORTED:
+        support = Support(support.level, "stretched-cluster-survives-a-place")
+    if limits := _applying(_SHAREPOINT_IN_TWO_PLACES, facts):
+        return Support(SupportLevel.CONDITIONAL, limits[0], (UNREPLICATED, *limits[1:]))
+    return support
 
 
 def _with_sql_edition(facts: Facts, support: Support) -> Support:
@@ -216,7 +249,7 @@ def _with_sql_edition(facts: Facts, support: Support) -> Support:
 
 
 def _own_availability(facts: Facts) -> Support:
-    deployments = _settling_on(facts, "application") or _deployments(facts)
+    deployments = _settling_on(facts, "application")
     best = _best(_said(deployed, "application") for deployed in deployments)
     return _with_sql_edition(facts, best) if best else _NOTHING_FOUND
 
@@ -227,8 +260,10 @@ def _own_copy(facts: Facts) -> Support:
         for deployed in _deployments(facts)
         if any(row.says != "not-applicable" for row in rows_left("own-copy", deployed, guidance()))
     ]
+    # a deployment that is made for the copy speaks for the product, not one that also allows it
     present = [deployed for deployed in keeping if deployed == facts]
-    best = _best(_said(deployed, "own-copy") for deployed in present or keeping)
+    plain = [deployed for deployed in keeping if deployed["deployment"] not in ("fci", "clustered")]
+    best = _best(_said(deployed, "own-copy") for deployed in present or plain)
     return _if_it_runs(facts, best) if best else _NOTHING_FOUND
 
 
@@ -244,11 +279,16 @@ def _guest_cluster(facts: Facts) -> Support:
     old = "guest-cluster-2003-not-supported"
     if applies_to(guidance()[old], "own", facts) == "yes":
         return Support(SupportLevel.NOT_SUPPORTED, old, (old,))
-    if facts["guest_system"] in ("linux", "other"):
+    support = _on_windows_guests(facts)
+    if facts["guest_system"] in _NOT_WINDOWS and support.level is not SupportLevel.NOT_SUPPORTED:
         return _for_windows_only("guest-cluster-is-windows-failover-clustering")
+    return support
+
+
+def _on_windows_guests(facts: Facts) -> Support:
     if clustered := _settling_on(facts, "guest-cluster"):
         support = _best(_said(deployed, "guest-cluster") for deployed in clustered)
-    elif facts["product"] in _OTHER_VENDORS:
+    elif facts["product"] == "other":
         support = _of_the_platform(facts, "guest-cluster")
     else:
         return _not_on_shared_disks(facts)
@@ -257,16 +297,15 @@ def _guest_cluster(facts: Facts) -> Support:
 
 def _not_on_shared_disks(facts: Facts) -> Support:
     """The guest cluster of a product that has no deployment for one."""
+    said = _said(facts, "guest-cluster")
+    if said and said.level is not SupportLevel.NOT_DOCUMENTED:
+        return said
     for deployed in _deployments(facts):
         if deployed["deployment"] == "clustered":  # its nodes share no disk
             return _said(deployed, "application") or _NOTHING_FOUND
-    said = _said(facts, "guest-cluster")
-    if said and said.level is SupportLevel.NOT_SUPPORTED:
-        return said
-    if said and said.level is SupportLevel.CONDITIONAL:
-        return said
-    aware = _said(facts, "cluster-aware")
-    return _provided(aware, *_shared_disks(facts)) if aware else _NOTHING_FOUND
+    if aware := _said(facts, "cluster-aware"):
+        return _provided(aware, *_shared_disks(facts))
+    return said if said and facts["product"] in _OTHER_VENDORS else _NOTHING_FOUND
 
 
 def _shared_disks(facts: Facts) -> list[str]:
@@ -294,38 +333,41 @@ def _for_windows_only(record: str) -> Support:
 
 
 def _balancer(method: str, facts: Facts) -> Support:
-    if method == "guest-nlb" and facts["guest_system"] in ("linux", "other"):
+    if method == "guest-nlb" and facts["guest_system"] in _NOT_WINDOWS:
         return _for_windows_only("guest-nlb-is-windows")
     if facts["product"] == "other" or _settling_on(facts, "guest-nlb"):
-        support = _provided(_of_the_platform(facts, method), "guest-nlb-stateless-only")
+        support = _provided(_of_the_platform(facts, method), STATELESS)
     else:
-        support = _NOTHING_FOUND
-    if method == "guest-nlb" and support.level is SupportLevel.CONDITIONAL:
-        deprecated = "nlb-deprecated-2025"
-        if applies_to(guidance()[deprecated], "own", facts) == "yes":
-            return _provided(support, deprecated)
-    return support
+        support = _said(facts, "load-balancer") or _NOTHING_FOUND
+    if method != "guest-nlb":
+        return support
+    if facts["product"] == "skype-for-business":  # its page names other kinds only
+        return replace(support, level=SupportLevel.NOT_DOCUMENTED)
+    limits = ["exchange-no-nlb-in-a-dag"] * (facts["product"] == "exchange")
+    deprecated = applies_to(guidance()[_NLB_DEPRECATED], "own", facts) == "yes"
+    return _provided(support, *limits, *[_NLB_DEPRECATED] * deprecated)
 
 
 def _of_one_product(product: str, record: str, facts: Facts) -> Support:
     if facts["product"] != product:
         return _NOTHING_FOUND
-    return Support(SupportLevel.SUPPORTED, record, (record,))
+    return Support(SupportLevel.SUPPORTED, record)
 
 
 _METHODS: Mapping[str, Callable[[Facts], Support]] = {
-    **{method: partial(_host_cluster, method) for method in ("host-cluster", "stretched-cluster")},
+    "host-cluster": _host_cluster,
+    "stretched-cluster": _stretched_cluster,
     **{method: partial(_balancer, method) for method in ("guest-nlb", "load-balancer")},
     **{
-        method: partial(_of_whole_machines, option, method)
+        method: partial(_of_whole_machines, method, (option,))
         for method, option in (
             ("hyper-v-replica", "hyper-v-replica"),
             ("storage-replica", "copied-volumes"),
             ("array-replication", "copied-volumes"),
-            ("azure-site-recovery", "replica-statement"),
-            ("backup-restore", "host-backup"),
         )
     },
+    _AZURE: _site_recovery,
+    "backup-restore": _backup,
     "guest-cluster": _guest_cluster,
     "log-shipping": partial(_of_one_product, "sql-server", "log-shipping-sends-backups"),
     "dfs-replication": partial(_of_one_product, "file-server", "dfs-replication-keeps-copies"),

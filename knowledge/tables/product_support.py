@@ -13,14 +13,17 @@ from knowledge.rules import applies_to, range_conditions
 from knowledge.verdicts import all_of
 
 _TABLES = Path(__file__).parent
-_FILES = ("product_support", "product_support_roles", "product_support_applications")
+_FILES = tuple(f"product_support{part}" for part in ("", "_roles", "_applications", "_methods"))
 SILENT = "silent"
 """No record says anything about the product and this option."""
+MAY_BE_STATELESS = ("web-server", "other")
+"""Products for which a second machine can be all that load balancing lacks."""
 OPTIONS = (
     *("guest-cluster", "application", "guest-nlb", "host-cluster", "hyper-v-replica"),
     *("own-copy", "other-deployment", "settled-layer", "stateful", "cluster-aware"),
     *("live-migration", "quick-migration", "saved-state", "checkpoints", "dynamic-memory"),
     *("guest-system", "database", "unused-protection", "replica-statement"),
+    *("copied-volumes", "site-recovery", "host-backup", "load-balancer"),
 )
 
 

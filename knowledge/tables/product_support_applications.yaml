@@ -1,14 +1,18 @@
 # What records say of server applications; read after product_support.yaml, in the same way.
-- {product: sharepoint, deployment: [standalone], option: guest-cluster, says: not-applicable, record: one-server-has-no-partner}
+- {product: sharepoint, deployment: any, option: guest-cluster, says: not-applicable, record: product-has-no-clustered-role}
 - {product: sharepoint, deployment: [farm], option: settled-layer, says: application, record: sharepoint-farm}
 - {product: sharepoint, deployment: [farm], option: application, says: recommended, record: sharepoint-farm}
 - {product: sharepoint, deployment: [standalone], option: application, says: not-applicable, record: sharepoint-farm}
 - {product: sharepoint, deployment: [standalone], option: unused-protection, says: recommended, record: sharepoint-farm}
 - {product: sharepoint, deployment: any, option: database, says: supported, record: sharepoint-databases}
 - {product: sharepoint, deployment: any, option: replica-statement, says: supported, record: site-recovery-lists-the-product}
+- {product: sharepoint, deployment: any, option: hyper-v-replica, says: not-supported, record: sharepoint-machines-are-not-replicated}
 - {product: sharepoint, deployment: [farm], option: hyper-v-replica, says: discouraged, record: replica-copies-each-machine-for-itself}
+- {product: sharepoint, deployment: any, option: own-copy, says: supported, record: sharepoint-standby-farm}
+- {product: sharepoint, deployment: any, option: checkpoints, says: not-supported, record: sharepoint-no-checkpoints}
+- {product: sharepoint, deployment: any, option: dynamic-memory, says: not-supported, record: sharepoint-no-dynamic-memory}
 
-- {product: skype-for-business, deployment: [standalone], option: guest-cluster, says: not-applicable, record: one-server-has-no-partner}
+- {product: skype-for-business, deployment: any, option: guest-cluster, says: not-applicable, record: product-has-no-clustered-role}
 - {product: skype-for-business, deployment: [pool], option: settled-layer, says: application, record: skype-front-end-pool}
 - {product: skype-for-business, deployment: [pool], option: database, says: supported, record: skype-back-end-databases}
 - {product: skype-for-business, deployment: [pool], option: application, says: recommended, record: skype-front-end-pool}
@@ -20,7 +24,7 @@
 - {product: skype-for-business, deployment: any, option: quick-migration, says: not-supported, record: skype-not-moved-while-running}
 - {product: skype-for-business, deployment: any, option: dynamic-memory, says: not-supported, record: skype-no-dynamic-memory}
 
-- {product: operations-manager, deployment: [standalone], option: guest-cluster, says: not-applicable, record: one-server-has-no-partner}
+- {product: operations-manager, deployment: any, option: guest-cluster, says: not-applicable, record: product-has-no-clustered-role}
 - {product: operations-manager, deployment: [pool], option: settled-layer, says: application, record: scom-several-management-servers}
 - {product: operations-manager, deployment: [pool], option: application, says: recommended, record: scom-several-management-servers}
 - {product: operations-manager, deployment: [standalone], option: application, says: not-applicable, record: scom-several-management-servers}
@@ -29,8 +33,11 @@
 - {product: operations-manager, deployment: any, option: database, says: supported, record: scom-databases}
 - {product: operations-manager, deployment: any, option: replica-statement, says: supported, record: site-recovery-lists-the-product}
 - {product: operations-manager, deployment: [pool], option: hyper-v-replica, says: discouraged, record: replica-copies-each-machine-for-itself}
+- {product: operations-manager, deployment: any, option: saved-state, says: not-supported, record: scom-no-saved-state}
+- {product: operations-manager, deployment: any, option: quick-migration, says: not-supported, record: scom-no-saved-state}
+- {product: operations-manager, deployment: any, option: checkpoints, says: not-supported, record: scom-no-checkpoints}
 
-- {product: virtual-machine-manager, deployment: [standalone], option: guest-cluster, says: not-applicable, record: one-server-has-no-partner}
+- {product: virtual-machine-manager, deployment: any, option: guest-cluster, says: not-applicable, record: vmm-clustered}
 - {product: virtual-machine-manager, deployment: [clustered], option: settled-layer, says: application, record: vmm-clustered}
 - {product: virtual-machine-manager, deployment: [clustered], option: application, says: recommended, record: vmm-clustered}
 - {product: virtual-machine-manager, deployment: [standalone], option: application, says: not-applicable, record: vmm-clustered}
@@ -38,16 +45,15 @@
 - {product: virtual-machine-manager, deployment: any, option: database, says: supported, record: vmm-database}
 - {product: virtual-machine-manager, deployment: [clustered], option: hyper-v-replica, says: discouraged, record: replica-copies-each-machine-for-itself}
 
-- {product: configuration-manager, deployment: [standalone], option: guest-cluster, says: not-applicable, record: one-server-has-no-partner}
+- {product: configuration-manager, deployment: any, option: guest-cluster, says: not-applicable, record: product-has-no-clustered-role}
 - {product: configuration-manager, deployment: any, option: application, says: not-applicable, record: configmgr-passive-server-by-hand}
 - {product: configuration-manager, deployment: [passive-server], option: own-copy, says: supported, record: configmgr-passive-server-by-hand}
-- {product: configuration-manager, deployment: [passive-server], option: guest-cluster, says: not-applicable, record: configmgr-passive-server-by-hand}
 - {product: configuration-manager, deployment: [standalone], option: own-copy, says: not-applicable, record: configmgr-passive-server-by-hand}
 - {product: configuration-manager, deployment: [standalone], option: unused-protection, says: supported, record: configmgr-passive-server-by-hand}
 - {product: configuration-manager, deployment: any, option: database, says: supported, record: configmgr-database}
 - {product: configuration-manager, deployment: [passive-server], option: hyper-v-replica, says: discouraged, record: replica-copies-each-machine-for-itself}
 
-- {product: dynamics, deployment: [standalone], option: guest-cluster, says: not-applicable, record: one-server-has-no-partner}
+- {product: dynamics, deployment: any, option: guest-cluster, says: not-applicable, record: product-has-no-clustered-role}
 - {product: dynamics, deployment: [farm], option: settled-layer, says: application, record: dynamics-several-servers}
 - {product: dynamics, deployment: [farm], option: application, says: supported, record: dynamics-several-servers}
 - {product: dynamics, deployment: [standalone], option: application, says: not-applicable, record: dynamics-several-servers}
@@ -56,8 +62,11 @@
 - {product: dynamics, deployment: any, option: replica-statement, says: supported, record: site-recovery-lists-the-product}
 - {product: dynamics, deployment: [farm], option: hyper-v-replica, says: discouraged, record: replica-copies-each-machine-for-itself}
 
-- {product: oracle-database, deployment: [standalone], option: guest-cluster, says: not-applicable, record: one-server-has-no-partner}
-- {product: oracle-database, deployment: [vendor], option: settled-layer, says: application, record: own-replication-belongs-to-product}
-- {product: oracle-database, deployment: [vendor], option: application, says: supported, record: own-replication-belongs-to-product}
-- {product: oracle-database, deployment: [vendor], option: own-copy, says: supported, record: own-replication-belongs-to-product}
+- {product: oracle-database, deployment: any, option: guest-cluster, says: not-applicable, record: oracle-rac-is-certified-apart}
+- {product: oracle-database, deployment: [vendor], option: settled-layer, says: application, record: oracle-data-guard}
+- {product: oracle-database, deployment: [vendor], option: application, says: supported, record: oracle-data-guard}
+- {product: oracle-database, deployment: [vendor], option: own-copy, says: supported, record: oracle-data-guard}
 - {product: oracle-database, deployment: [vendor], option: hyper-v-replica, says: discouraged, record: replica-copies-each-machine-for-itself}
+- {product: oracle-database, deployment: [standalone], option: application, says: not-applicable, record: oracle-data-guard}
+- {product: oracle-database, deployment: [standalone], option: own-copy, says: not-applicable, record: oracle-data-guard}
+- {product: oracle-database, deployment: any, option: host-cluster, says: supported, record: oracle-certifies-hyper-v}

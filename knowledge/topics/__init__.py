@@ -40,6 +40,7 @@ ORDER = (
     "products.windows_roles",
     "products.file_servers",
     "products.product_conditions",
+    "products.product_copies",
     "products.product_releases",
     "products.product_support_dates",
     "products.applications",

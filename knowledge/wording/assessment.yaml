@@ -202,6 +202,12 @@ reason.edition-too-small: {en: "The group has {needed} members; this edition of 
 reason.witness-unsupported: {en: These guests cannot use this kind of witness., ja: このゲストでは、指定した種類のクォーラム監視を使用できない。}
 reason.witness-unavailable: {en: "The answers about the site leave no place for this witness: no connection to Azure, or no shared disk.", ja: Azure への接続または共有ディスクがないため、指定した種類のクォーラム監視を配置できない。}
 reason.edition-without-copies: {en: This edition of SQL Server cannot keep a copy in this way., ja: この SQL Server エディションでは、指定した方式で複製できない。}
+reason.developer-in-production: {en: "The Developer edition of SQL Server is licensed for development and test only, not for production.", ja: SQL Server Developer エディションのライセンスは開発とテストに限られ、本番環境では使用できない。}
+reason.database-edition: {en: "This product needs SQL Server Standard or Enterprise, and {name} runs a smaller edition.", ja: "この製品には SQL Server の Standard または Enterprise が必要だが、{name}はそれより下位のエディションである。"}
+reason.database-edition-unsure: {en: "Some Dynamics products need SQL Server Standard or Enterprise, and {name} runs a smaller edition.", ja: "Dynamics には SQL Server の Standard または Enterprise を必要とする製品があるが、{name}はそれより下位のエディションである。"}
+reason.database-too-old: {en: "This product needs SQL Server {needed} or later, and {name} is older.", ja: "この製品には SQL Server {needed} 以降が必要だが、{name}はそれより古い。"}
+reason.database-too-new: {en: "This product supports SQL Server up to {needed}, and {name} is newer.", ja: "この製品がサポートするのは SQL Server {needed} までだが、{name}はそれより新しい。"}
+reason.standby-farm-not-fed: {en: "The standby farm of {name} needs databases copied by SQL Server itself, not a copy of the whole machine.", ja: "{name}のスタンバイ ファームには、仮想マシンごとの複製ではなく、SQL Server の機能で複製したデータベースが必要である。"}
 reason.enterprise-for-readable: {en: A readable secondary needs SQL Server Enterprise., ja: 読み取り可能なセカンダリには、SQL Server Enterprise が必要である。}
 reason.enterprise-for-release: {en: "On this release of SQL Server, availability groups need the Enterprise edition.", ja: このバージョンの SQL Server で可用性グループを使用するには、Enterprise エディションが必要である。}
 reason.enterprise-for-cores: {en: "The machine has {needed} virtual processors; without Enterprise, SQL Server uses at most {limit}.", ja: "仮想プロセッサは {needed} 個だが、Enterprise 以外の SQL Server が使用できるのは最大 {limit} 個である。"}
@@ -232,6 +238,7 @@ reason.controller-in-a-circle: {en: "All domain controllers are on a share that 
 reason.s2d-takes-few-machines: {en: "The guest cluster has more nodes than Storage Spaces Direct supports in guests.", ja: "ゲスト クラスターのノード数が、ゲスト内の記憶域スペース ダイレクトの上限を超えている。"}
 reason.pool-too-small: {en: "The Front End pool has fewer servers than Skype for Business Server 2019 supports.", ja: "フロント エンド プールのサーバー数が、Skype for Business Server 2019 のサポート条件に満たない。"}
 reason.farm-too-large-for-nlb: {en: "The farm has more machines than one NLB cluster supports.", ja: "ファームの台数が、1 つの NLB クラスターの上限を超えている。"}
+reason.sharepoint-on-replicated-volumes: {en: "The cluster replicates the disks of SharePoint, which Microsoft does not support.", ja: クラスターが SharePoint のディスクをレプリケートするが、この構成はサポートされない。}
 reason.one-machine-of-several: {en: "This deployment needs several servers, but only one is allowed.", ja: "複数のサーバーが必要な構成であるが、仮想マシンが 1 台に制限されている。"}
 reason.replica-on-an-older-release: {en: "The replicas start on the older hosts only if those support the configuration version of the machines.", ja: "仮想マシンの構成バージョンに複製先の古いホストが対応していなければ、レプリカを起動できない。"}
 reason.replica-broker-without-a-domain: {en: "It is not confirmed that a workgroup cluster can have the Replica Broker that replication needs.", ja: "レプリケーションに必要なレプリカ ブローカーを、ワークグループ クラスターで構成できるかは未確認である。"}
@@ -256,6 +263,12 @@ hint.guest-too-old: {en: "Upgrade or retire these machines, or keep them on anot
 hint.guest-not-listed: {en: "Have the vendor confirm support on Hyper-V, or keep these machines on another platform.", ja: Hyper-V でのサポートを製造元に確認するか、別の基盤に残す。}
 hint.too-many-machines: {en: Divide the machines among more hosts or clusters., ja: ホストやクラスターを増やして、仮想マシンを分ける。}
 hint.too-many-in-use: {en: Add hosts., ja: ホストを追加する。}
+hint.developer-in-production: {en: License the Standard or Enterprise edition., ja: Standard または Enterprise エディションのライセンスを購入する。}
+hint.database-edition: {en: Put its databases on SQL Server Standard or Enterprise., ja: データベースを SQL Server の Standard または Enterprise に置く。}
+hint.database-edition-unsure: {en: "Check the requirements of this Dynamics product, or use SQL Server Standard.", ja: 対象の Dynamics 製品の要件を確認するか、SQL Server Standard を使用する。}
+hint.database-too-old: {en: Upgrade its SQL Server., ja: SQL Server をアップグレードする。}
+hint.database-too-new: {en: "Upgrade the product, or give it a SQL Server that it supports.", ja: 製品をアップグレードするか、サポートされるバージョンの SQL Server を用意する。}
+hint.standby-farm-not-fed: {en: Copy its databases by log shipping or an availability group., ja: データベースをログ配布または可用性グループで複製する。}
 hint.no-controller-at-site: {en: Add a domain controller at that site., ja: そのサイトにドメイン コントローラーを追加する。}
 hint.needs-one-domain: {en: "Extend the domain to the second site, or protect the workload in another way.", ja: 同じドメインを複製先のサイトに拡張するか、別の方式で保護する。}
 hint.needs-one-forest: {en: "Put both file servers in one forest, or protect the workload in another way.", ja: 両方のファイル サーバーを同じフォレストに参加させるか、別の方式で保護する。}
@@ -276,6 +289,7 @@ hint.controller-in-a-circle: {en: "Keep one domain controller on other storage."
 hint.s2d-takes-few-machines: {en: "Use two or three nodes, or other shared storage.", ja: "ノードを 2 台または 3 台にするか、別の共有ストレージを使用する。"}
 hint.pool-too-small: {en: "Use at least three servers.", ja: "サーバーを 3 台以上にする。"}
 hint.farm-too-large-for-nlb: {en: "Divide the farm, or use a load balancer.", ja: "ファームを分割するか、ロード バランサーを使用する。"}
+hint.sharepoint-on-replicated-volumes: {en: "Keep its disks on volumes that are not replicated, and use a standby farm.", ja: ディスクをレプリケートしないボリュームに置き、スタンバイ ファームを使用する。}
 hint.one-machine-of-several: {en: "Allow at least two virtual machines.", ja: "仮想マシンを 2 台以上にする。"}
 hint.replica-on-an-older-release: {en: "Upgrade the replica hosts, or check the configuration version of every machine; it cannot be lowered.", ja: "複製先のホストをアップグレードするか、全仮想マシンの構成バージョンを確認する。構成バージョンは後から下げられない。"}
 hint.replica-broker-without-a-domain: {en: "Join the hosts to a domain, or test replication first.", ja: "ホストをドメインに参加させるか、事前にレプリケーションを検証する。"}

@@ -103,6 +103,8 @@ topic.product_conditions: {en: Requirements of products for virtual machines, ja
 topic.product_support_dates: {en: Support of products, ja: 製品のサポート期間}
 topic.product_releases: {en: Products and guest operating systems, ja: 製品とゲスト OS の組み合わせ}
 topic.applications: {en: Server applications, ja: サーバー アプリケーション}
+topic.product_copies: {en: Copies and backups that products exclude, ja: 製品ごとの複製とバックアップの制限}
+topic.database_needs: {en: What products ask of their SQL Server, ja: 製品が SQL Server に求める条件}
 topic.system_center: {en: System Center and Configuration Manager, ja: System Center と Configuration Manager}
 topic.networks: {en: Networks of the hosts, ja: ホストのネットワーク}
 topic.network_redundancy: {en: Redundancy of networks, ja: ネットワークの冗長化}

@@ -13,4 +13,6 @@ dns-server: {en: an additional DNS server, ja: 追加の DNS サーバー}
 dhcp-server: {en: the partner in DHCP failover, ja: DHCP フェールオーバーのパートナー}
 file-server: {en: DFS Replication, ja: DFS レプリケーション}
 skype-for-business: {en: a paired pool, ja: ペアのプール}
+sharepoint: {en: a standby farm fed by SQL Server, ja: SQL Server の機能で同期するスタンバイ ファーム}
+oracle-database: {en: a Data Guard standby, ja: Data Guard のスタンバイ}
 other: {en: replication feature of the product, ja: 製品のレプリケーション機能}

@@ -104,6 +104,7 @@ application.farm: {en: server farm, ja: サーバー ファーム}
 application.pool: {en: server pool, ja: サーバー プール}
 application.ad-domain-controller: {en: several domain controllers, ja: ドメイン コントローラーの複数台構成}
 application.file-server: {en: file servers with DFS Replication, ja: DFS レプリケーションによる複数台構成}
+application.oracle-database: {en: Oracle Data Guard, ja: Oracle Data Guard}
 application.dns-server: {en: several DNS servers, ja: DNS サーバーの複数台構成}
 guest-cluster.fci: {en: failover cluster instance in a guest cluster, ja: ゲスト クラスター上のフェールオーバー クラスター インスタンス}
 with-storage: {en: "{what} on {storage}", ja: "{what} ({storage})"}

@@ -317,6 +317,10 @@ published.guest-system: {en: the product on the guest OS, ja: 製品とゲスト
 published.database: {en: the database of the product, ja: 製品のデータベース}
 published.unused-protection: {en: protection not used by the deployment, ja: 導入構成で使用していない保護}
 published.replica-statement: {en: replication of the product, ja: 製品のレプリケーション}
+published.copied-volumes: {en: the product on replicated volumes, ja: レプリケートされたボリューム上での製品の使用}
+published.site-recovery: {en: the product with Azure Site Recovery, ja: 製品での Azure Site Recovery の使用}
+published.host-backup: {en: backups of the product from the hosts, ja: ホスト側からの製品のバックアップ}
+published.load-balancer: {en: load balancing of the product, ja: 製品の負荷分散}
 published.cluster-aware: {en: clustering the product, ja: 製品のクラスター対応}
 
 # What follows. Of one option, and of several.

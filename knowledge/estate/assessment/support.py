@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from facts.question_bank import UNKNOWN
 from facts.releases import WINDOWS_SERVER, is_release, order, possible_releases
+from knowledge.estate.assessment.databases import database_rows
 from knowledge.estate.assessment.model import Measure, Row, Status, Values
 from knowledge.estate.blueprint.model import (
     UNLISTED,
@@ -80,6 +81,7 @@ def support_rows(blueprint: Blueprint) -> Iterator[Row]:
             yield _row(workload.name, workload.cluster, fault)
         if workload.product == "exchange":
             yield from _without_controller(blueprint, workload)
+    yield from database_rows(blueprint)
     for cluster in blueprint.clusters.values():
         for fault in (
             *_cluster_faults(blueprint, cluster),

@@ -29,10 +29,19 @@ class SqlTerms:
 
 
 @dataclass(frozen=True, slots=True)
+class ProductRelease:
+    """The release of a workload's product; it is assumed or unknown unless ``stated``."""
+
+    value: str
+    stated: bool
+
+
+@dataclass(frozen=True, slots=True)
 class PurchaseTerms:
     """``sql`` is keyed by workload, ``datacenter_features`` by the cluster that uses one.
 
     ``typical`` are the workloads whose sizes are still the starting values of a role.
+    ``releases`` are keyed by workload; licences for ``production`` differ from those for tests.
     """
 
     windows_assurance: bool = False
@@ -42,6 +51,8 @@ class PurchaseTerms:
     datacenter_features: Mapping[str, str] = field(default_factory=dict)
     prices: Prices = field(default_factory=dict)
     typical: frozenset[str] = frozenset()
+    releases: Mapping[str, ProductRelease] = field(default_factory=dict)
+    production: bool = True
 
     def at(self, site: str) -> SiteTerms:
         """The terms of a site."""

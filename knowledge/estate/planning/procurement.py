@@ -5,10 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from facts.answers import Answer
+from facts.answers import GIVEN, Answer
+from facts.question_bank import UNKNOWN
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Origin
-from knowledge.estate.blueprint.purchase_terms import OWNABLE, PurchaseTerms, SiteTerms, SqlTerms
+from knowledge.estate.blueprint.purchase_terms import (
+    OWNABLE,
+    ProductRelease,
+    PurchaseTerms,
+    SiteTerms,
+    SqlTerms,
+)
 from knowledge.estate.licensing.windows import choose_edition
 from knowledge.estate.planning.reader import number
 from knowledge.reasoning.resolved_answers import answers_of
@@ -35,12 +42,21 @@ def with_purchase_terms(blueprint: Blueprint, advice: Advice) -> Blueprint:
         typical=frozenset(
             workload.name for workload in advice.design.workloads if has_typical_size(workload)
         ),
+        releases={
+            name: _release(answers.workloads[name]["product_release"])
+            for name in blueprint.workloads
+        },
+        production=answers.design["environment"].value == "production",
     )
     blueprint = replace(blueprint, terms=terms)
     clusters = {
         name: _with_edition(blueprint, cluster) for name, cluster in blueprint.clusters.items()
     }
     return replace(blueprint, clusters=clusters)
+
+
+def _release(answer: Answer) -> ProductRelease:
+    return ProductRelease(str(answer.value), answer.status == GIVEN and answer.value != UNKNOWN)
 
 
 def _site_terms(answers: Mapping[str, Answer]) -> SiteTerms:

@@ -130,6 +130,7 @@ def _copy(reader: Reader, cluster: Cluster, target: str, link: Link | None) -> C
     own = reader.value("deployment") if kind == "application" else ""
     near = link is None or link.low_latency
     can_wait = kind in ("storage-replica", "array-replication") or own in ("ag", "mirroring", "fci")
+    can_wait |= bool(own) and reader.value("product") == "oracle-database"  # by Data Guard
     if link and can_wait:
         reader.unknown.update(dict.fromkeys(link.unknown))
     synchronous = near and can_wait

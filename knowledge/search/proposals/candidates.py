@@ -27,6 +27,7 @@ from knowledge.search.proposals.open_points import (
     workloads_at,
 )
 from knowledge.search.proposals.site_loss import TARGET, copies_proposed
+from knowledge.search.proposals.standby_farms import with_feeding_databases
 from knowledge.tables.design_patterns import DesignPattern, design_patterns
 
 RECOVERY_SITE = "recovery-site-is-sized-for-its-role"
@@ -62,7 +63,7 @@ def prepared(design: Design, as_of: str) -> Design:
     """The design with what is proposed on any platform: releases, copies, implied deployments."""
     releases = {f"site:{site.name}": hosts_to_buy.release(site, as_of) for site in design.sites}
     base = with_proposed(replace(design, proposed=copies_proposed(design)), releases)
-    return with_running_controllers(with_implied_deployments(base))
+    return with_feeding_databases(with_running_controllers(with_implied_deployments(base)))
 
 
 def candidates(design: Design, as_of: str, own: OwnPatterns) -> Iterator[Candidate]:

@@ -15,17 +15,17 @@ from knowledge.rules import (
     rule,
     when,
 )
+from knowledge.tables.product_support import MAY_BE_STATELESS, SILENT, field_of
 from knowledge.terms import DISCOURAGED, INAPPLICABLE
 
 _MACHINES = FromRecord("guest-nlb-balances-stateless", "machines")
 _HOSTS = FromRecord("guest-nodes-on-different-hosts", "hosts")
 
-
 POSSIBLE = in_stage(
     Stage.GROUND_WORKLOAD,
     rule(
         "nlb_does_not_suit_stateful_services",
-        when(stateful=YES),
+        when(stateful=YES, **{field_of("load-balancer"): one_of(SILENT)}),
         then=GUEST_NLB.objection(INAPPLICABLE),
         cites="guest-nlb-stateless-only",
     ),
@@ -37,9 +37,14 @@ POSSIBLE = in_stage(
     ),
     rule(
         "nlb_needs_two_machines",
-        when(instances=Below(_MACHINES)),
+        when(instances=Below(_MACHINES), product=one_of(*MAY_BE_STATELESS)),
         then=GUEST_NLB.objection(INAPPLICABLE),
         cites="guest-nlb-stateless-only",
+    ),
+    rule(
+        "nlb_does_not_run_on_members_of_a_dag",
+        then=GUEST_NLB.objection(INAPPLICABLE),
+        cites="exchange-no-nlb-in-a-dag",
     ),
     rule(
         "nlb_is_deprecated_in_2025",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import LOAD_BALANCER
+from knowledge.decisions import GUEST_NLB, LOAD_BALANCER
 from knowledge.rules import (
     YES,
     AtLeast,
@@ -11,13 +11,14 @@ from knowledge.rules import (
     FieldRecord,
     FromRecord,
     Stage,
+    Tag,
     in_stage,
     one_of,
     rule,
     unlike,
     when,
 )
-from knowledge.tables.product_support import field_of, record_field_of
+from knowledge.tables.product_support import MAY_BE_STATELESS, SILENT, field_of, record_field_of
 from knowledge.terms import INAPPLICABLE
 
 _OUTSIDE = "load-balancer-outside-the-guests"
@@ -26,17 +27,24 @@ _HOSTS = FromRecord("guest-nodes-on-different-hosts", "hosts")
 
 POSSIBLE = in_stage(
     Stage.GROUND_WORKLOAD,
-    *(
-        rule(
-            f"load_balancer_does_not_serve_{what}",
-            when(**condition),
-            then=LOAD_BALANCER.objection(INAPPLICABLE),
-            cites=("guest-nlb-stateless-only", _OUTSIDE),
-        )
-        for what, condition in (
-            ("stateful_services", {"stateful": YES}),
-            ("one_machine", {"instances": Below(_MACHINES)}),
-        )
+    rule(
+        "load_balancer_does_not_serve_stateful_services",
+        when(stateful=YES, **{field_of("load-balancer"): one_of(SILENT)}),
+        then=LOAD_BALANCER.objection(INAPPLICABLE),
+        cites="load-balancer-copies-no-data",
+    ),
+    rule(
+        "load_balancer_does_not_serve_one_machine",
+        when(instances=Below(_MACHINES), product=one_of(*MAY_BE_STATELESS)),
+        then=LOAD_BALANCER.objection(INAPPLICABLE),
+        cites=_OUTSIDE,
+    ),
+    rule(
+        "balancing_is_no_method_for_the_product",
+        when(**{field_of("load-balancer"): one_of(INAPPLICABLE)}),
+        then=(LOAD_BALANCER.objection(INAPPLICABLE), GUEST_NLB.objection(INAPPLICABLE)),
+        cites=FieldRecord(record_field_of("load-balancer")),
+        tag=Tag.PRODUCT,
     ),
     rule(
         "product_has_no_farm_to_balance",

@@ -51,3 +51,76 @@
     en: The load balancer alone covers a failure, but the farm then has one virtual machine fewer until someone restores it. If shared storage exists, the cluster costs nothing extra.
     ja: ロード バランサーだけでも障害時のサービスは継続できるが、停止した仮想マシンを復旧するまで、ファームは 1 台少ないままになる。共有ストレージがすでにあれば、クラスター化に追加の費用はかからない。
   checked: 2026-12-19
+
+- id: load-balancer-copies-no-data
+  en: >-
+    A load balancer only directs clients and copies no data, so it cannot replace a server that keeps data or sessions
+    of its own.
+  ja: ロード バランサーはクライアントを振り分けるだけで、データは複製しない。そのため、データやセッションを自身で保持するサーバーの障害には備えられない。
+  sources:
+    - {id: software-load-balancing, section: Introduction}
+  strength: required
+  certainty: judgement
+  reasoning:
+    en: The other servers would not have the data of the one that failed.
+    ja: ほかのサーバーは、障害が発生したサーバーのデータを持っていないためである。
+  checked: 2026-12-26
+
+- id: exchange-balancer-directs-clients
+  en: >-
+    For Exchange, load balancing only directs the clients and does not protect the mailboxes, so it belongs in front of
+    a DAG.
+  ja: Exchange の負荷分散はクライアントを振り分けるだけでメールボックスを保護しないため、DAG の前段に置いて使用する。
+  sources:
+    - {id: exchange-2013-load-balancing, section: Load balancing solutions}
+  applies: {product: {exchange: any}}
+  strength: recommended
+  certainty: stated
+  checked: 2026-12-26
+
+- id: exchange-no-nlb-in-a-dag
+  en: >-
+    NLB cannot run on the members of a DAG, because it is incompatible with failover clustering.
+  ja: NLB はフェールオーバー クラスタリングと共存できないため、DAG のメンバーでは使用できない。
+  sources:
+    - {id: exchange-2013-load-balancing, section: Windows Network Load Balancing}
+  applies: {product: {exchange: any}, deployment: [dag]}
+  strength: forbidden
+  certainty: stated
+  checked: 2026-12-26
+
+- id: skype-pool-is-balanced
+  en: >-
+    DNS load balancing or a hardware load balancer only directs the clients of a Front End pool, and it is the pool that
+    protects the data. Web traffic needs the hardware load balancer.
+  ja: DNS 負荷分散やハードウェア ロード バランサーはフロント エンド プールのクライアントを振り分けるだけで、データを保護するのはプールである。Web トラフィックには、ハードウェア ロード バランサーが必要である。
+  sources:
+    - {id: skype-load-balancing, section: Introduction}
+  applies: {product: {skype-for-business: any}}
+  strength: recommended
+  certainty: stated
+  checked: 2026-12-26
+
+- id: clients-find-a-controller-themselves
+  en: >-
+    Domain controllers need no load balancing: clients look them up in DNS and use one that responds.
+  ja: ドメイン コントローラーに負荷分散は不要である。クライアントが DNS で検索し、応答したものを使用する。
+  sources:
+    - {id: dc-locator, section: Domain controller locator process}
+  applies: {product: {ad-domain-controller: any}}
+  strength: optional
+  certainty: implied
+  checked: 2026-12-26
+
+- id: balancer-stands-before-the-farm
+  en: >-
+    Load balancing is no method by itself for this product: it belongs in front of the product's own farm or pool.
+  ja: この製品では、負荷分散は単独の方式ではなく、製品自身のファームやプールの前段に置くものである。
+  sources:
+    - {id: software-load-balancing, section: Introduction}
+  strength: optional
+  certainty: judgement
+  reasoning:
+    en: The servers have to form a farm or pool of the product first.
+    ja: 先に、製品のファームまたはプールを構成する必要があるためである。
+  checked: 2026-12-26

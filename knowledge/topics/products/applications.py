@@ -78,6 +78,18 @@ ORACLE = in_stage(
     ),
 )
 
+DATA_GUARD = in_stage(
+    Stage.COPIES,
+    *(
+        rule(
+            f"data_guard_is_set_up_as_the_{decision}",
+            then=About(decision, "application").task("set-up-data-guard"),
+            cites=("oracle-data-guard-can-lose-nothing", "oracle-data-guard"),
+        )
+        for decision in ("guest_layer", "second_copy")
+    ),
+)
+
 _LICENCES = "oracle-licences-across-hosts"
 
 ORACLE_LICENCES = in_stage(
@@ -98,4 +110,4 @@ ORACLE_LICENCES = in_stage(
     ),
 )
 
-RULES = (*SKYPE, *ORACLE, *ORACLE_LICENCES)
+RULES = (*SKYPE, *ORACLE, *DATA_GUARD, *ORACLE_LICENCES)

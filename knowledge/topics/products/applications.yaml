@@ -205,3 +205,39 @@
   strength: required
   certainty: unconfirmed
   checked: 2026-12-26
+
+- id: oracle-data-guard
+  en: >-
+    Oracle keeps a standby database on another server with Data Guard, which needs the Enterprise Edition on both. It
+    fails over automatically only with fast-start failover and an observer, best on a third machine.
+  ja: Oracle Database は、Data Guard で別のサーバーにスタンバイ データベースを保持する。双方に Enterprise Edition が必要である。自動で切り替えるには、ファスト スタート フェールオーバーと、別のマシンで動かすオブザーバーを使用する。
+  sources:
+    - {id: oracle-data-guard-installation, section: Oracle Data Guard Installation}
+  applies: {product: {oracle-database: any}}
+  strength: required
+  certainty: stated
+  checked: 2026-12-26
+
+- id: oracle-data-guard-can-lose-nothing
+  en: >-
+    In the modes maximum availability and maximum protection, Data Guard commits only after the standby has the redo, so
+    a failover loses nothing. With maximum availability the primary continues alone if the standby is out of reach.
+  ja: Data Guard の最大可用性モードと最大保護モードでは、スタンバイが REDO を受け取ってからコミットするため、フェールオーバーでデータを失わない。最大可用性モードでは、スタンバイに接続できない間、プライマリが単独で処理を続ける。
+  sources:
+    - {id: oracle-protection-modes, section: Maximum Availability}
+  applies: {product: {oracle-database: any}, deployment: [vendor]}
+  strength: required
+  certainty: stated
+  checked: 2026-12-26
+
+- id: oracle-rac-is-certified-apart
+  en: >-
+    Oracle's cluster on shared disks is Real Application Clusters (RAC), not a Windows guest cluster. Oracle certifies
+    RAC for each hypervisor and release separately; whether that includes these Hyper-V hosts has to be confirmed.
+  ja: Oracle Database で共有ディスクを使うクラスターは Real Application Clusters (RAC) であり、Windows のゲスト クラスターではない。RAC はハイパーバイザーとバージョンごとに認定されるため、この Hyper-V ホストが対象かどうかは確認が必要である。
+  sources:
+    - {id: oracle-virtualization-matrix, section: Introduction}
+  applies: {product: {oracle-database: any}}
+  strength: optional
+  certainty: unconfirmed
+  checked: 2026-12-26

@@ -88,10 +88,10 @@
 
 - id: site-recovery-lists-the-product
   en: >-
-    Azure Site Recovery lists file servers, web applications, Remote Desktop Services, Operations Manager, SharePoint,
-    Dynamics AX and others as tested with Hyper-V virtual machines replicated to a second site. The page does not
-    mention Hyper-V Replica on its own.
-  ja: Azure Site Recovery の文書は、Hyper-V 仮想マシンを 2 つ目のサイトにレプリケートする構成で検証済みのワークロードとして、ファイル サーバー、Web アプリケーション、リモート デスクトップ サービス、Operations Manager、SharePoint、Dynamics AX などを挙げている。Hyper-V レプリカを単独で使用する場合についての記述はない。
+    Azure Site Recovery lists Active Directory, DNS, SQL Server, file servers, web applications, Remote Desktop
+    Services, Operations Manager, SharePoint and Dynamics AX as tested with Hyper-V virtual machines replicated to Azure
+    or to a second site. The page does not mention Hyper-V Replica on its own.
+  ja: Azure Site Recovery の文書は、Hyper-V 仮想マシンの Azure または別サイトへの複製で検証済みの製品に、AD、DNS、SQL Server、ファイル サーバー、Web アプリ、RDS、Operations Manager、SharePoint、Dynamics AX を挙げている。Hyper-V レプリカ単独での使用には言及していない。
   sources:
     - {id: site-recovery-workloads, section: Workload summary}
   strength: optional

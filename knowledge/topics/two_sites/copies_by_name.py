@@ -112,18 +112,15 @@ POSSIBLE = (
     ),
     *(
         rule(
-            f"{who}_says_{_named(level)}_of_machines_copied_by_{_named(option)}",
-            # SQL Server speaks of Hyper-V Replica alone, which does not keep the order of writes
-            when(product=unlike("sql-server"), **{field_of("hyper-v-replica"): one_of(level)}),
-            then=About("second_copy", option).objection(level),
-            cites=(record, FieldRecord(record_field_of("hyper-v-replica"))),
+            f"product_says_discouraged_of_machines_copied_by_{_named(option)}",
+            when(**{field_of("hyper-v-replica"): one_of(DISCOURAGED)}),
+            then=About("second_copy", option).objection(DISCOURAGED),
+            cites=(
+                "copied-volumes-bypass-the-product",
+                FieldRecord(record_field_of("hyper-v-replica")),
+            ),
         )
         for option in (_VOLUMES, _ARRAYS)
-        for who, level, record in (
-            ("controller", NOT_SUPPORTED, "old-controller-is-not-copied-by-volume"),
-            ("product", NOT_SUPPORTED, "exchange-is-not-copied-by-volume"),
-            ("product", DISCOURAGED, "copied-volumes-bypass-the-product"),
-        )
     ),
 )
 

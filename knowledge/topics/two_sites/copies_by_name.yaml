@@ -216,7 +216,7 @@
     Windows Server 2012 より前のドメイン コントローラーは、ディスクの古い複製から起動したことを検出できないため、複製したボリュームからの起動はサポート対象外として扱う。
   sources:
     - {id: replica-for-domain-controllers, section: Supported and unsupported scenarios}
-  applies: {product: {ad-domain-controller: any}}
+  applies: {guest: "<2012", product: {ad-domain-controller: any}}
   strength: forbidden
   certainty: implied
   checked: 2026-12-25

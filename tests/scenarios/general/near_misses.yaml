@@ -14,7 +14,7 @@
     not_applied: [skype-pool-pairing of DB]
 
 - name: Products on a single server have no partner, and those that could have one are told so.
-  covers: [one-server-has-no-partner, skype-front-end-pool, scom-several-management-servers, dynamics-several-servers]
+  covers: [one-server-has-no-partner, oracle-rac-is-certified-apart, skype-front-end-pool, scom-several-management-servers, dynamics-several-servers]
   design: |
     sites:
       - {name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}}
@@ -35,7 +35,7 @@
     reasons:
       application of guest_layer of SFB: [skype-front-end-pool]
       application of guest_layer of AX: [dynamics-several-servers]
-      guest-cluster of guest_layer of ORA: [one-server-has-no-partner]
+      guest-cluster of guest_layer of ORA: [oracle-rac-is-certified-apart]
       guest-cluster of guest_layer of SHARE: [one-server-has-no-partner]
     findings: [own-protection-unused of SFB, own-protection-unused of SCOM, own-protection-unused of SP]
     applied: [product_has_recommended_protection_of_its_own of SP]

@@ -171,7 +171,7 @@
       - {name: Sub, role: dr, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}}
     workloads:
       - {name: MAIL, site: Main, product: exchange, guest_system: 2019, survive: {site: yes}, second_copy: {site: Sub}}
-      - {name: PORTAL, site: Main, product: sharepoint, deployment: farm, survive: {site: yes}, second_copy: {site: Sub}}
+      - {name: PORTAL, site: Main, product: dynamics, deployment: farm, survive: {site: yes}, second_copy: {site: Sub}}
   expect:
     decisions: {second_copy of MAIL: none}
     verdicts:

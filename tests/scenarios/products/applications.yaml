@@ -97,19 +97,19 @@
     tasks: [plan-the-database of SP]
     absent_findings: [own-protection-unused of SP]
 
-- name: A single SharePoint server leaves the farm unused; Replica is possible and to be confirmed.
-  covers: [sharepoint-farm, site-recovery-lists-the-product]
+- name: A single Dynamics server leaves the farm unused; Replica is possible and to be confirmed.
+  covers: [dynamics-several-servers, site-recovery-lists-the-product]
   design: |
     sites:
       - {name: Main, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}}
       - {name: Sub, role: dr, host_release: 2022, host_count: 1}
     workloads:
-      - {name: SP, site: Main, product: sharepoint, survive: {site: yes}, second_copy: {site: Sub}}
+      - {name: AX, site: Main, product: dynamics, survive: {site: yes}, second_copy: {site: Sub}}
   expect:
-    decisions: {second_copy of SP: hyper-v-replica}
-    severities: {own-protection-unused of SP: warning, listed-by-site-recovery of SP: info}
-    findings: [own-protection-unused of SP, listed-by-site-recovery of SP]
-    tasks: [confirm-replica-support of SP]
+    decisions: {second_copy of AX: hyper-v-replica}
+    severities: {own-protection-unused of AX: warning, listed-by-site-recovery of AX: info}
+    findings: [own-protection-unused of AX, listed-by-site-recovery of AX]
+    tasks: [confirm-replica-support of AX]
 
 - name: Dynamics spreads its users over several servers and keeps its data in SQL Server.
   covers: [dynamics-several-servers, dynamics-databases]

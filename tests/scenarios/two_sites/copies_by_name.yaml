@@ -7,7 +7,7 @@
       - {name: Sub, role: dr, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}}
     workloads:
       - {name: MAIL, site: Main, product: exchange, deployment: dag, survive: {site: yes}, second_copy: {site: Sub}}
-      - {name: PORTAL, site: Main, product: sharepoint, deployment: farm, survive: {site: yes}, second_copy: {site: Sub}}
+      - {name: PORTAL, site: Main, product: dynamics, deployment: farm, survive: {site: yes}, second_copy: {site: Sub}}
       - {name: DC, site: Main, product: ad-domain-controller, guest_system: 2008R2, survive: {site: yes}, second_copy: {site: Sub}}
   expect:
     verdicts:

@@ -37,7 +37,8 @@ MEASURED = "measured-time-replaces-the-range"
 BY_COPY = ("copy-takeover", "forced-copy", "manual-switch", "start-replica")
 """Ways that go on with the second copy."""
 _AUTOMATIC = ("other-controller", "takeover", "copy-takeover")
-_DATABASES = ("sql-server", "oracle-database", "exchange")
+_ORACLE = "oracle-database"
+_DATABASES = ("sql-server", _ORACLE, "exchange")
 _TESTED = {"host": Event.HOST, **dict.fromkeys(SITE_LOSSES, Event.SITE)}
 _NONE: Span = (0, 0)
 
@@ -88,7 +89,7 @@ def _takeover(way: str, workload: Workload) -> tuple[Span, str]:
             return (dict(row.numbers)["time"],) * 2, row.records[0]
     if workload.product in _DATABASES and workload.guest_layer == "guest-cluster":
         return _with_database_recovery(_span(TAKEOVER), workload)
-    unpublished = workload.stateful and workload.product in ("other", "oracle-database")
+    unpublished = workload.stateful and workload.product in ("other", _ORACLE)
     return _span(_UNPUBLISHED if unpublished else TAKEOVER)
 
 
@@ -126,6 +127,8 @@ def loss(
 def _between_members(workload: Workload) -> tuple[Span, str]:
     if workload.deployment == "ag":
         return _NONE, "ag-synchronous-commit-loses-nothing"
+    if workload.product == _ORACLE:
+        return _NONE, "oracle-data-guard-can-lose-nothing"
     if workload.deployment in ("farm", "pool", "clustered"):
         return _NONE, ""  # their data is in a database
     if workload.product == "file-server":
@@ -137,7 +140,8 @@ def _loss_of_copy(workload: Workload, copy: Copy, line: Replication | None) -> t
     (low, high), record = _lag(workload, copy)
     least, most = (backlog(pace) for pace in ((line.best, line.worst) if line else (None, None)))
     # Synchronous commit is possible at any distance, but may be too slow to use.
-    may_wait = copy.synchronous or (copy.kind == "application" and workload.deployment == "ag")
+    commits = workload.deployment == "ag" or workload.product == _ORACLE
+    may_wait = copy.synchronous or (copy.kind == "application" and commits)
     low = 0 if may_wait and not least else low + least
     high = 0 if copy.synchronous and not most else high + most
     return (low, high), record if high else ""

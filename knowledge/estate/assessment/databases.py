@@ -1,0 +1,124 @@
+"""Each SQL Server against what it serves: the products that depend on it, and production."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from facts.question_bank import UNKNOWN
+from facts.releases import order
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Event, Origin, Workload
+from knowledge.guidance import Guidance, guidance
+from knowledge.rules import applies_to
+
+_FULL_EDITION = (
+    *("sharepoint-needs-a-full-edition", "skype-pool-needs-a-full-edition"),
+    *("scom-needs-a-full-edition", "vmm-needs-a-full-edition", "configmgr-needs-a-full-edition"),
+    "dynamics-may-need-a-full-edition",
+)
+_RELEASES = (
+    *("sharepoint-2013-sql-releases", "sharepoint-2016-sql-releases"),
+    *("sharepoint-2019-sql-releases", "sharepoint-subscription-sql-releases"),
+    *("skype-2019-sql-releases", "scom-2019-sql-releases", "vmm-2022-sql-releases"),
+    "configmgr-sql-releases",
+)
+_SMALL_EDITIONS = ("express", "web")
+_DEVELOPER = "sql-developer-is-not-for-production"
+_STANDBY_FARM = "sharepoint-standby-farm"
+_BY_SQL_SERVER = ("application", "log-shipping")
+
+
+def database_rows(blueprint: Blueprint) -> Iterator[Row]:
+    """A row for each fault. Of several servers that may be meant, one that fits is enough."""
+    for name, workload in sorted(blueprint.workloads.items()):
+        if workload.edition == "developer" and blueprint.terms.production:
+            yield _row(workload, Status.AT_RISK, "developer-in-production", _DEVELOPER)
+        for dependency in blueprint.dependencies[name] if workload.needs_database else ():
+            servers = [
+                blueprint.workloads[provider]
+                for provider in dependency.providers
+                if provider in blueprint.terms.sql
+            ]
+            for check in (_edition_fault, _release_fault, _copy_fault):
+                faults = [row for server in servers if (row := check(blueprint, workload, server))]
+                if faults and len(faults) == len(servers):
+                    yield max(faults, key=lambda row: row.status.rank)
+
+
+def _row(workload: Workload, status: Status, reason: str, record: str, **values: str) -> Row:
+    about = (workload.name, workload.cluster, Event.NORMAL, Measure.SUPPORT)
+    return Row(*about, status, reason, values=tuple(values.items()), records=(record,))
+
+
+def _unsettled(row: Row, missing: Iterable[AnswerKey]) -> Row:
+    """A fault that rests on answers which nobody gave asks for them."""
+    if keys := tuple(missing):
+        return replace(row, status=Status.UNKNOWN, reason="answer-missing", values=(), missing=keys)
+    return row
+
+
+def _needs(blueprint: Blueprint, workload: Workload, records: Iterable[str]) -> Iterator[Guidance]:
+    """The records that may speak of a workload."""
+    facts = {
+        "product": workload.product,
+        "deployment": workload.deployment,
+        "guest_system": workload.guest_system,
+        "product_release": blueprint.terms.releases[workload.name].value,
+    }
+    listed = (guidance()[record] for record in records)
+    return (record for record in listed if applies_to(record, "own", facts) != "no")
+
+
+def _not_stated(blueprint: Blueprint, workload: Workload, need: Guidance) -> Iterator[AnswerKey]:
+    """The answers by which a record applies to a workload, as far as they are not stated."""
+    by_release = need.applies["product"][workload.product] != "any"
+    if by_release and not blueprint.terms.releases[workload.name].stated:
+        yield AnswerKey("workload", workload.name, "product_release")
+    if "guest" in need.applies and workload.origins.get("guest_system") is not Origin.GIVEN:
+        yield AnswerKey("workload", workload.name, "guest_system")
+
+
+def _edition_fault(blueprint: Blueprint, workload: Workload, server: Workload) -> Row | None:
+    need = next(_needs(blueprint, workload, _FULL_EDITION), None)
+    if need is None or server.edition not in (*_SMALL_EDITIONS, UNKNOWN):
+        return None
+    if need.certainty == "unconfirmed":
+        row = _row(workload, Status.AT_RISK, "database-edition-unsure", need.id, name=server.name)
+    else:
+        row = _row(workload, Status.NOT_MET, "database-edition", need.id, name=server.name)
+    # an assumed release is the one of the guest's day, and no later one takes a small edition
+    unknown = {
+        AnswerKey("workload", server.name, "sql_edition"): server.edition,
+        AnswerKey("workload", workload.name, "product_release"): (
+            blueprint.terms.releases[workload.name].value
+        ),
+    }
+    return _unsettled(row, (key for key, value in unknown.items() if value == UNKNOWN))
+
+
+def _release_fault(blueprint: Blueprint, workload: Workload, server: Workload) -> Row | None:
+    release = blueprint.terms.releases[server.name]
+    own = () if release.stated else (AnswerKey("workload", server.name, "product_release"),)
+    for need in _needs(blueprint, workload, _RELEASES):
+        first, last = str(need.values["first"]), str(need.values.get("last", ""))
+        if release.value == UNKNOWN or order(release.value) < order(first):
+            reason, needed = "database-too-old", first
+        elif last and order(release.value) > order(last):
+            reason, needed = "database-too-new", last
+        else:
+            continue
+        row = _row(workload, Status.NOT_MET, reason, need.id, name=server.name, needed=needed)
+        return _unsettled(row, (*own, *_not_stated(blueprint, workload, need)))
+    return None
+
+
+def _copy_fault(blueprint: Blueprint, workload: Workload, server: Workload) -> Row | None:
+    """A standby farm needs a running SQL Server beside it, which a replica is not."""
+    standby = workload.copy and workload.copy.kind == "application" and workload.copy.remote
+    # a database without any copy is missed where the loss of the site is judged
+    if not standby or not server.copy or server.copy.kind in _BY_SQL_SERVER:
+        return None
+    if not any(_needs(blueprint, workload, (_STANDBY_FARM,))):
+        return None
+    return _row(server, Status.AT_RISK, "standby-farm-not-fed", _STANDBY_FARM, name=workload.name)

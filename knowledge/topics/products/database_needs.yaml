@@ -1,0 +1,184 @@
+# What products ask of the SQL Server that holds their databases (knowledge/estate/assessment/databases.py).
+# values: `first` and `last` are releases of SQL Server.
+- id: sharepoint-needs-a-full-edition
+  en: >-
+    SharePoint 2016 and later need the Standard or Enterprise edition of SQL Server. Express is not supported.
+  ja: SharePoint 2016 以降には、SQL Server の Standard または Enterprise エディションが必要である。Express はサポートされない。
+  sources:
+    - {id: sharepoint-subscription-databases, section: Database versions}
+    - {id: sharepoint-2019-requirements, section: Minimum requirements for a database server in a farm}
+    - {id: sharepoint-2016-requirements, section: Minimum requirements for a database server in a farm}
+  applies: {product: {sharepoint: ">=2016"}}
+  strength: required
+  certainty: stated
+  checked: 2026-12-26
+
+- id: sharepoint-2013-sql-releases
+  en: >-
+    SharePoint 2013 supports SQL Server 2008 R2 to 2014, and no later release.
+  ja: SharePoint 2013 がサポートするのは SQL Server 2008 R2 から 2014 までであり、それより新しいバージョンは使用できない。
+  sources:
+    - {id: sharepoint-2013-requirements, section: Minimum software requirements}
+  applies: {product: {sharepoint: "2013"}}
+  strength: required
+  certainty: stated
+  values: {first: "2008R2", last: "2014"}
+  checked: 2026-12-26
+
+- id: sharepoint-2016-sql-releases
+  en: >-
+    SharePoint 2016 needs SQL Server 2012 or later.
+  ja: SharePoint 2016 には、SQL Server 2012 以降が必要である。
+  sources:
+    - {id: sharepoint-2016-requirements, section: Minimum requirements for a database server in a farm}
+  applies: {product: {sharepoint: "2016"}}
+  strength: required
+  certainty: stated
+  values: {first: "2012"}
+  checked: 2026-12-26
+
+- id: sharepoint-2019-sql-releases
+  en: >-
+    SharePoint 2019 needs SQL Server 2016 or later.
+  ja: SharePoint 2019 には、SQL Server 2016 以降が必要である。
+  sources:
+    - {id: sharepoint-2019-requirements, section: Minimum requirements for a database server in a farm}
+  applies: {product: {sharepoint: "2019"}}
+  strength: required
+  certainty: stated
+  values: {first: "2016"}
+  checked: 2026-12-26
+
+- id: sharepoint-subscription-sql-releases
+  en: >-
+    SharePoint Server Subscription Edition needs SQL Server 2019 or later.
+  ja: SharePoint Server Subscription Edition には、SQL Server 2019 以降が必要である。
+  sources:
+    - {id: sharepoint-subscription-databases, section: Database versions}
+  applies: {product: {sharepoint: "2025"}}
+  strength: required
+  certainty: stated
+  values: {first: "2019"}
+  checked: 2026-12-26
+
+- id: skype-pool-needs-a-full-edition
+  en: >-
+    The back end of a Front End pool needs the Standard or Enterprise edition of SQL Server. Express serves only a
+    Standard Edition server of Skype for Business.
+  ja: フロント エンド プールのバックエンドには、SQL Server の Standard または Enterprise エディションが必要である。Express を使用するのは、Skype for Business の Standard Edition サーバーだけである。
+  sources:
+    - {id: skype-2019-requirements, section: Back end databases}
+    - {id: skype-2015-requirements, section: Back end databases}
+  applies: {product: {skype-for-business: any}, deployment: [pool]}
+  strength: required
+  certainty: stated
+  checked: 2026-12-26
+
+- id: scom-needs-a-full-edition
+  en: >-
+    Operations Manager supports the Standard and Enterprise editions of SQL Server.
+  ja: Operations Manager がサポートする SQL Server のエディションは、Standard と Enterprise である。
+  sources:
+    - {id: scom-sql-design, section: SQL Server requirements}
+  applies: {product: {operations-manager: any}}
+  strength: required
+  certainty: stated
+  checked: 2026-12-26
+
+- id: vmm-needs-a-full-edition
+  en: >-
+    VMM supports the Standard, Enterprise and Datacenter editions of SQL Server.
+  ja: VMM がサポートする SQL Server のエディションは、Standard、Enterprise、Datacenter である。
+  sources:
+    - {id: vmm-system-requirements, section: SQL Server}
+  applies: {product: {virtual-machine-manager: any}}
+  strength: required
+  certainty: stated
+  checked: 2026-12-26
+
+- id: vmm-2022-sql-releases
+  en: >-
+    VMM 2022 needs SQL Server 2016 or later. A VMM on Windows Server 2022 or later is taken to be at least that release.
+  ja: VMM 2022 には、SQL Server 2016 以降が必要である。Windows Server 2022 以降で動作する VMM は、このバージョン以降とみなす。
+  sources:
+    - {id: vmm-system-requirements, section: SQL Server}
+  applies: {guest: ">=2022", product: {virtual-machine-manager: any}}
+  strength: required
+  certainty: implied
+  values: {first: "2016"}
+  checked: 2026-12-26
+
+- id: scom-2019-sql-releases
+  en: >-
+    Operations Manager 2019 needs SQL Server 2016 or later. An Operations Manager on Windows Server 2022 or later is
+    taken to be at least that release.
+  ja: Operations Manager 2019 には、SQL Server 2016 以降が必要である。Windows Server 2022 以降で動作する Operations Manager は、このバージョン以降とみなす。
+  sources:
+    - {id: scom-sql-design, section: SQL Server requirements}
+  applies: {guest: ">=2022", product: {operations-manager: any}}
+  strength: required
+  certainty: implied
+  values: {first: "2016"}
+  checked: 2026-12-26
+
+- id: skype-2019-sql-releases
+  en: >-
+    Skype for Business Server 2019 needs SQL Server 2016 or later. A pool on Windows Server 2022 or later is taken to be
+    at least that release.
+  ja: Skype for Business Server 2019 には、SQL Server 2016 以降が必要である。Windows Server 2022 以降で動作するプールは、このバージョン以降とみなす。
+  sources:
+    - {id: skype-2019-requirements, section: Back end databases}
+  applies: {guest: ">=2022", product: {skype-for-business: any}, deployment: [pool]}
+  strength: required
+  certainty: implied
+  values: {first: "2016"}
+  checked: 2026-12-26
+
+- id: configmgr-needs-a-full-edition
+  en: >-
+    The database of a primary or central site of Configuration Manager needs the Standard or Enterprise edition of SQL
+    Server. Express is only for a secondary site, on its own server.
+  ja: Configuration Manager のプライマリ サイトと中央管理サイトのデータベースには、SQL Server の Standard または Enterprise エディションが必要である。Express は、セカンダリ サイトのサーバー自身に置く場合にしか使用できない。
+  sources:
+    - {id: configmgr-sql-versions, section: Supported versions of SQL Server}
+  applies: {product: {configuration-manager: any}}
+  strength: required
+  certainty: stated
+  checked: 2026-12-26
+
+- id: configmgr-sql-releases
+  en: >-
+    The current branch of Configuration Manager needs SQL Server 2014 or later. A site server on Windows Server 2019 or
+    later is taken to run it.
+  ja: Configuration Manager の Current Branch には、SQL Server 2014 以降が必要である。Windows Server 2019 以降のサイト サーバーは、Current Branch とみなす。
+  sources:
+    - {id: configmgr-sql-versions, section: Supported versions of SQL Server}
+  applies: {guest: ">=2019", product: {configuration-manager: any}}
+  strength: required
+  certainty: implied
+  values: {first: "2014"}
+  checked: 2026-12-26
+
+- id: dynamics-may-need-a-full-edition
+  en: >-
+    Dynamics 365 Customer Engagement needs the Standard or Enterprise edition of SQL Server. Other Dynamics products
+    have lists of their own, so any other edition has to be confirmed.
+  ja: Dynamics 365 Customer Engagement には、SQL Server の Standard または Enterprise エディションが必要である。ほかの Dynamics 製品は要件が異なるため、それ以外のエディションを使用する場合は確認が必要である。
+  sources:
+    - {id: dynamics-365-requirements, section: SQL Server editions}
+  applies: {product: {dynamics: any}}
+  strength: required
+  certainty: unconfirmed
+  checked: 2026-12-26
+
+- id: sql-developer-is-not-for-production
+  en: >-
+    The Developer editions of SQL Server are licensed for development and test only, not as production servers.
+  ja: SQL Server の Developer エディションは、開発とテスト用にのみライセンスされており、本番サーバーには使用できない。
+  sources:
+    - {id: sql-editions-2025, section: SQL Server editions}
+    - {id: sql-editions-2022, section: SQL Server editions}
+  applies: {product: {sql-server: any}}
+  strength: forbidden
+  certainty: stated
+  checked: 2026-12-26
