@@ -12,7 +12,7 @@ from knowledge.search.proposals.open_points import (
     is_blank,
     with_proposed,
 )
-from knowledge.search.proposals.protection import agrees, may_propose
+from knowledge.search.proposals.protection import agrees, may_propose, preferred_copies
 
 _SEVERAL = "multi-master"
 
@@ -27,6 +27,7 @@ def with_running_controllers(design: Design) -> Design:
             and answers.get("deployment", PROPOSE) == PROPOSE
             and may_propose(design, workload)
             and agrees(workload, "application")
+            and preferred_copies(workload) <= {"application", "nothing"}
         ):
             continue
         partners: dict[str, Value] = {"deployment": _SEVERAL}

@@ -15,6 +15,7 @@ from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Workload
 from knowledge.estate.capacity.failures import Span
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import facts_of
+from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
 from knowledge.search.proposals.method_additions import Additions
@@ -122,6 +123,8 @@ class Method:
         """Whether it is not meant for this kind of workload, whatever the site has."""
         if self.verdict is not Verdict.NOT_APPLICABLE or not self.objection or self.conflict:
             return False
+        if decisive(self.objection).certainty == "unconfirmed":
+            return False  # the reader has to see what is in doubt
         return all(
             fact.origin == "knowledge" or fact.field in _OF_THE_PRODUCT
             for fact in self.objection.facts

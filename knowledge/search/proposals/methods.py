@@ -123,18 +123,20 @@ class MethodTable:
         """All methods for an event, or some, the chosen and the recommended one; the best first."""
         wanted = set(ids or METHODS[event])
         if event is Event.SITE:
-            wanted.discard(self._second_own_copy())
+            wanted -= self._repeated_copies()
         wanted |= {chosen_method(self.workload, event), self._advised_method(event)}
         methods = [self.method(event, method) for method in METHODS[event] if method in wanted]
         return sorted(methods, key=lambda method: (not method.chosen, -rank(method.verdict)))
 
-    def _second_own_copy(self) -> str:
-        """The row to leave out: a file server's own copy is DFS Replication, in either form."""
+    def _repeated_copies(self) -> set[str]:
+        """Rows to leave out, because the product's own copy is the same under another name."""
+        if self.workload.deployment == "log-shipping":
+            return {_DFS, "log-shipping"}
         if self.workload.product != "file-server":
-            return _DFS
+            return {_DFS}
         rows = (self.method(Event.SITE, method) for method in ("application", _DFS))
         # other things being equal the standby stays, as files are not locked across servers
-        return min(rows, key=lambda row: (row.chosen, row.holds, rank(row.verdict))).id
+        return {min(rows, key=lambda row: (row.chosen, row.holds, rank(row.verdict))).id}
 
     def method(self, event: Event, method: str) -> Method:
         """One row of the table."""

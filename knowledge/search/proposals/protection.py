@@ -13,6 +13,7 @@ from knowledge.estate.assessment.evaluate import Assessment, assessment_of
 from knowledge.estate.assessment.failures.timing import restart_outage
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import (
+    HYPER_V_REPLICA,
     NOT_WINDOWS_SERVER,
     Blueprint,
     Event,
@@ -35,6 +36,7 @@ from knowledge.search.proposals.open_points import (
     proposed_for,
 )
 from knowledge.search.remedies import is_shortage
+from knowledge.terms import BARRING
 
 MAX_TRIALS = 6
 """All workloads are tried together, so the number of trials does not grow with the design."""
@@ -46,6 +48,9 @@ WITH_OWN_DATA = (
 )
 _PAIR = 2
 _PENALTY = {Status.NOT_MET: 3, Status.AT_RISK: 1}
+_AGAINST_A_WISH = 1_000_000
+"""No requirement is met at the price of a copy that the user asked for."""
+_OF_A_REPLICA = ("replica_interval", "replica_authentication")
 _RECOVERY = (Measure.SURVIVAL, Measure.RTO, Measure.RPO, Measure.QUORUM)
 Answers = dict[str, Value]
 
@@ -79,8 +84,12 @@ def needed_protection(
         if not changes:
             break
         current = current | changes
-        assessment = assessment_of(judge({f"workload:{name}": current[name] for name in current}))
-        history.append((current, _penalties(assessment)))
+        trial = judge({f"workload:{name}": current[name] for name in current})
+        penalties = _penalties(assessment := assessment_of(trial))
+        for name in current:
+            if _refused_copies(trial, name) - _refused_copies(advice, name):
+                penalties[name] += _AGAINST_A_WISH
+        history.append((current, penalties))
     best: Proposed = {}
     for name in current:
         totals = [
@@ -145,14 +154,36 @@ def may_propose(design: Design, workload: Entity) -> bool:
     return stated == PROPOSE or planned or bool(open_sites(design))
 
 
-def agrees(workload: Entity, layer: str) -> bool:
-    """Whether the deployment of a guest layer leaves a workload's wishes and overrides in force."""
-    wanted = [(override.decision, override.option) for override in workload.overrides]
-    wanted += [
+def _wanted(workload: Entity) -> list[tuple[str, str]]:
+    """Topic and option of each override and wish."""
+    return [(override.decision, override.option) for override in workload.overrides] + [
         (question.removeprefix("wishes."), str(value))
         for question, value in workload.answers.items()
         if question.startswith("wishes.") and value != "none"
     ]
+
+
+def preferred_copies(workload: Entity) -> set[str]:
+    """The kinds of second copy that a workload's wishes and overrides ask for."""
+    wanted = _wanted(workload)
+    replica = any(topic in _OF_A_REPLICA for topic, _ in wanted)
+    copies = {option for topic, option in wanted if topic == "second_copy"}
+    return copies | {HYPER_V_REPLICA} if replica else copies
+
+
+def _refused_copies(advice: Advice, name: str) -> set[str]:
+    decision = advice.decision("second_copy", name)
+    preferred = preferred_copies(advice.design.workload(name))
+    return {
+        option.id
+        for option in decision.options
+        if option.id in preferred and option.high in BARRING
+    }
+
+
+def agrees(workload: Entity, layer: str) -> bool:
+    """Whether a guest layer goes with what is wished for within the site."""
+    wanted = _wanted(workload)
     if presupposed := presupposed_layer(workload):
         wanted.append(("guest_layer", presupposed))
     layers = BALANCERS if layer in BALANCERS else (layer,)
@@ -160,12 +191,6 @@ def agrees(workload: Entity, layer: str) -> bool:
         "guest_layer": layers,
         "pair": layers,
         "guest_storage": DECISIONS["guest_storage"].options * (layer == "guest-cluster"),
-        "second_copy": (
-            *("application", "log-shipping", "stretched-cluster"),
-            *("backup-restore", "nothing"),
-        ),
-        "replica_interval": (),
-        "replica_authentication": (),
     }
     # these are asked of standalone machines only, so another deployment would drop them
     defaults = {"second_copy.back_to": "latest", "second_copy.third_place": "no"}

@@ -27,6 +27,7 @@ from knowledge.search.what_if.analysis import inquiries
 from knowledge.search.what_if.search import ANY_OPTION, Lift, SearchResult
 from knowledge.terms import BARRING, Verdict
 from knowledge.text.catalogue import phrase
+from knowledge.text.estate.protection import own_copy_words
 from knowledge.text.explanation import (
     decision_label,
     missed_text,
@@ -372,6 +373,8 @@ def _instead(advice: Advice, decision: DecisionTaken, language: str) -> str:
     if decision.outcome == "none" or not may_be_in_force(advice, decision):
         return ""
     label = option_label(decision.topic, decision.leading, language)
+    if (decision.topic, decision.leading) == ("second_copy", "application"):
+        label = own_copy_words(blueprint_of(advice).workloads[decision.name], language)
     return phrase("refusals.instead", language, option=label)
 
 
