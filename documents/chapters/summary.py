@@ -12,8 +12,10 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import bullets, escape, heading, prose, table
 from facts.question_bank import by_id
+from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import AnswerKey, Cluster, Event
+from knowledge.search.proposals.regrouping import TWO_SITES
 from knowledge.search.proposals.variants import variants_of
 from knowledge.text.estate.assessment import event_key, span_text, verdict_text
 from knowledge.text.search.refusals import Refusal, refusals
@@ -113,6 +115,10 @@ def _to_decide(context: Context) -> Iterator[str]:
     for variant in variants_of(context.advice)[:1]:
         if needed := context.series(conditions(variant, context.language)):
             yield context.text("rationale.decide.provide", what=escape(needed))
+    for variant in variants_of(context.advice):
+        if variant.condition == TWO_SITES:
+            status = context.text(f"proposals.status.{assessment_of(variant.advice).status}")
+            yield context.text("rationale.decide.replica-building", status=status)
     yield context.text("rationale.decide.approve")
 
 

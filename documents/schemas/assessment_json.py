@@ -109,7 +109,8 @@ def _cure(advice: Advice, tried: Row, row: Row, language: str) -> Data:
             {"entity": point.entity, "name": name, "question": point.question, "value": value}
         )
     text = cure_text(advice, tried, language)
-    return {"text": text, "changes": changes, "concedes": bool(cure and cure.concedes)}
+    joins = {"joins": cure.one_cluster.sites} if cure and cure.one_cluster else {}
+    return {"text": text, "changes": changes, "concedes": bool(cure and cure.concedes), **joins}
 
 
 def _refusal(advice: Advice, row: Row, language: str) -> Data:

@@ -2,27 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from collections.abc import Callable, Hashable, Iterator
+from dataclasses import dataclass, replace
 from functools import partial
 from heapq import heappop, heappush
 from itertools import count
-from math import ceil, inf
+from math import inf
 
 from knowledge.advice import Advice
 from knowledge.estate.assessment.denials import is_denied
-from knowledge.estate.assessment.evaluate import Assessment, assessment_of
-from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.blueprint.model import Event
+from knowledge.estate.capacity.failures import Span
 from knowledge.estate.planning.workloads import limit_question
 from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import Change, Point, answer_at
-from knowledge.search.remedies import Changes, is_shortage, remedies
+from knowledge.search.proposals.variants import OneCluster, one_cluster_for
+from knowledge.search.remedies import Changes, achievable_limit, is_shortage, remedies
 from knowledge.search.trials import MISSED, advice_after, excerpt, is_small, worse_than
 from knowledge.tables.worthwhile_answers import is_ruled_out
 
 MAX_TRIALS = 10
 """Changed designs that are assessed for one row."""
-_MINUTE_S, _HOUR_S = 60, 3600
 _EFFORT = {
     **dict.fromkeys(("offsite.backup", "offsite.azure"), 6),
     "shared_storage.s2d": 5,
@@ -36,10 +38,16 @@ _EFFORT = {
 
 @dataclass(frozen=True)
 class Cure:
-    """Answers to change. A cure that ``concedes`` lowers the requirement to what is achieved."""
+    """Answers to change, after two sites are joined if there is ``one_cluster``.
+
+    The last change of a cure that ``concedes`` lowers the requirement to what is achieved: at
+    present, or with the rest of the cure, which then ``reaches`` that range.
+    """
 
     changes: tuple[Change, ...]
     concedes: bool = False
+    reaches: Span | None = None
+    one_cluster: OneCluster | None = None
 
 
 def cure_of(advice: Advice, row: Row) -> Cure | None:
@@ -63,24 +71,42 @@ def _cure(advice: Advice, row: Row) -> Cure | None:
     if waits_for_refusal(advice, row):
         return None
     changes = next(_untried(advice, row), None)
+    cures = [Cure(tuple(changes.items()))] if changes else []
     if changes and is_small(advice):
-        changes = _search(advice, row)
+        cures = _search(advice, row)
     elif changes and _needs_trial(row, changes):
-        changes = _search(advise(excerpt(advice, row.workload), advice.as_of, advice), row)
-    if changes:
-        return Cure(tuple(changes.items()))
+        cures = _search(advise(excerpt(advice, row.workload), advice.as_of, advice), row)
+    if all(cure.concedes for cure in cures):
+        cures += _joining(advice, row)
     if limit := achievable_limit(row):
-        point = Point("workload", (row.workload,), limit_question(row.event, row.measure))
-        return Cure(((point, limit),), concedes=True)
-    return None
+        cures.append(Cure((_relaxed(row, limit),), concedes=True))
+    return min(cures, key=_distance, default=None)
 
 
-def achievable_limit(row: Row) -> int | None:
-    """The RTO or RPO that a row would meet, in whole minutes or hours; None if there is none."""
-    if row.measure not in (Measure.RTO, Measure.RPO) or not row.achieved or row.achieved[1] == inf:
-        return None
-    step = _HOUR_S if row.achieved[1] > 3 * _HOUR_S else _MINUTE_S
-    return ceil(row.achieved[1] / step) * step
+def _distance(cure: Cure) -> tuple[bool, float]:
+    return cure.concedes, cure.reaches[1] if cure.concedes and cure.reaches else inf
+
+
+def _relaxed(row: Row, limit: int) -> Change:
+    return Point("workload", (row.workload,), limit_question(row.event, row.measure)), limit
+
+
+def _joining(advice: Advice, target: Row) -> Iterator[Cure]:
+    if target.event is not Event.SITE or not target.workload:
+        return
+    goal = _Goal(advice, target, _across_sites)
+    for joined in one_cluster_for(advice, target.workload):
+        trial = joined.variant.advice
+        if goal.still_missed(trial) is None:
+            reaches = next((row.achieved for row in goal.rows_in(trial)), None)
+            yield Cure((), reaches=reaches, one_cluster=joined)
+        elif nearer := goal.nearer(trial, ()):
+            yield replace(nearer, one_cluster=joined)
+
+
+def _across_sites(row: Row) -> Hashable:
+    """What identifies a row when its cluster and site change their names."""
+    return row.workload, row.event, row.measure
 
 
 def _needs_trial(row: Row, changes: Changes) -> bool:
@@ -98,9 +124,9 @@ def _untried(advice: Advice, row: Row) -> Iterator[Changes]:
             yield new
 
 
-def _search(advice: Advice, target: Row) -> Changes | None:
-    """The cheapest remedies after which the row is met and nothing else is worse."""
-    is_worse = worse_than(assessment_of(advice).rows, lambda row: row.key)
+def _search(advice: Advice, target: Row) -> list[Cure]:
+    """The cheapest remedies after which the row is met; else those that come nearer to it."""
+    goal, nearer = _Goal(advice, target, lambda row: row.key), []
     queue: list[tuple[int, int, Changes]] = []
     serial, seen = count(), {target}
 
@@ -116,21 +142,43 @@ def _search(advice: Advice, target: Row) -> Changes | None:
             break
         changes = heappop(queue)[2]
         trial = advice_after(advice, changes.items())
-        left = _still_missed(assessment_of(trial), target, is_worse)
+        left = goal.still_missed(trial)
         if left is None:
-            return changes
+            return [Cure(tuple(changes.items()))]
+        if cure := goal.nearer(trial, tuple(changes.items())):
+            nearer.append(cure)
         if left not in seen and left.status in MISSED:
             seen.add(left)
             extend(trial, left, changes)
-    return None
+    return nearer
 
 
-def _still_missed(after: Assessment, target: Row, is_worse: Callable[[Row], bool]) -> Row | None:
-    for row in after.rows:
-        if (
-            row.key == target.key
-            and row.status is not Status.MET
-            and row.reason != "figure-missing"
-        ):
-            return row
-    return next((row for row in after.rows if row.status in MISSED and is_worse(row)), None)
+class _Goal:
+    """A row that is to be met while nothing else gets worse; ``key`` finds rows again."""
+
+    def __init__(self, advice: Advice, target: Row, key: Callable[[Row], Hashable]) -> None:
+        self._target, self._key = target, key
+        self._is_worse = worse_than(assessment_of(advice).rows, key)
+
+    def rows_in(self, trial: Advice) -> list[Row]:
+        """What became of the row."""
+        wanted = self._key(self._target)
+        return [row for row in assessment_of(trial).rows if self._key(row) == wanted]
+
+    def still_missed(self, trial: Advice) -> Row | None:
+        """The row if it is not met yet, else one that got worse."""
+        for row in self.rows_in(trial):
+            if row.status is not Status.MET and row.reason != "figure-missing":
+                return row
+        rows = assessment_of(trial).rows
+        return next((row for row in rows if row.status in MISSED and self._is_worse(row)), None)
+
+    def nearer(self, trial: Advice, changes: tuple[Change, ...]) -> Cure | None:
+        """The changes with the limit that they meet, if that is below what is met at present."""
+        for row in self.rows_in(trial)[:1]:
+            limit = achievable_limit(row)
+            if limit and (row.required or 0) < limit < (achievable_limit(self._target) or inf):
+                relaxed = _relaxed(row, limit)
+                if self.still_missed(advice_after(trial, [relaxed])) is None:
+                    return Cure((*changes, relaxed), concedes=True, reaches=row.achieved)
+        return None

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
-from math import ceil
+from math import ceil, inf
 
 from facts.cluster_plan import FIGURES, QUESTION, inherited, read_plan, write_plan
 from facts.question_bank import Value, by_id
@@ -36,6 +36,7 @@ from knowledge.tables.storage_space import GIB
 Changes = dict[Point, Value]
 _REDUNDANT = ("ag", "dag", "dhcp-failover", "farm", "pool", "clustered", "multi-master")
 _SIZES = (Measure.MEMORY, Measure.PROCESSORS, Measure.DISK, Measure.BANDWIDTH)
+_MINUTE_S = 60
 _CORE_STEP = 4
 """Hosts have a multiple of this many cores."""
 _PLATFORM_STOPS = {"cluster-stops", "pool-stops", "storage-stops", "last-host-stops"}
@@ -55,6 +56,14 @@ def is_shortage(row: Row) -> bool:
     """Whether a row is missed for want of a resource that all workloads share."""
     no_room = any(has_tag(step, Tag.NO_ROOM) for step in row.chain)
     return row.measure in _SIZES or no_room or row.reason == "copy-falls-behind"
+
+
+def achievable_limit(row: Row) -> int | None:
+    """The RTO or RPO that a row would meet, in whole minutes or hours; None if there is none."""
+    if row.measure not in (Measure.RTO, Measure.RPO) or not row.achieved or row.achieved[1] == inf:
+        return None
+    step = HOUR_S if row.achieved[1] > 3 * HOUR_S else _MINUTE_S
+    return ceil(row.achieved[1] / step) * step
 
 
 def _remedies(assessment: Assessment, row: Row) -> Iterator[Changes]:

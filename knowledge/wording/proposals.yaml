@@ -37,6 +37,8 @@ why.price: {en: By your prices it costs less than the next one., ja: 入力さ�
 why.deployments: {en: Fewer workloads need a second server than in the next one., ja: サーバーの追加が必要なワークロードが次の案よりも少ないため}
 why.as-answered: {en: It is the best design that the present answers allow., ja: 現在の回答の範囲で最も適した構成であるため}
 why.offered: {en: It depends on something that the answers do not state., ja: 回答にない条件を前提とするため}
+why.one-stretched-cluster: {en: "It turns the two sites into one cluster, which the answers do not state.", ja: 回答では別々の 2 つのサイトを、1 つのクラスターにまとめる案であるため}
+why.replica-building: {en: "It treats the two buildings as two sites, which the answers do not state.", ja: 回答では 1 つのサイトである 2 つの建物を、別々のサイトとして扱う案であるため}
 why.one-campus: {en: "A campus cluster needs a round trip of 1 ms or less, and the answers state only up to 5 ms.", ja: キャンパス クラスターには 1 ms 以下の往復遅延が必要だが、回答は 5 ms 以下にとどまるため}
 why.clusters: {en: It needs fewer clusters than the next one., ja: クラスターの数が次の案よりも少ないため}
 why.equipment: {en: It needs less equipment besides the hosts than the next one., ja: ホスト以外に必要な機器が次の案よりも少ないため}
@@ -126,6 +128,16 @@ advantage.copy: {en: a copy outside the cluster, ja: クラスター外の複製
 advantage.preference: {en: the stated preference or exception, ja: 指定された希望や例外の反映}
 takes.second-building: {en: "a second building, with a round trip of 1 ms or less", ja: 往復遅延 1 ms 以下で接続した 2 つ目の建物}
 takes.one-campus: {en: "a round trip of 1 ms or less; the two sites become one site with two buildings", ja: 往復遅延が 1 ms 以下であること (2 つのサイトを、建物が 2 つある 1 つのサイトとして扱う)}
+takes.one-stretched-cluster: {en: "the two sites become one site with two locations", ja: 2 つのサイトを、設置場所が 2 か所ある 1 つのサイトとして扱うこと}
+takes.replica-building: {en: "a failover by hand; the second building becomes a recovery site with hosts of its own", ja: 手動でのフェールオーバー (2 つ目の建物を、専用のホストを置く復旧サイトとして扱う)}
+join.one-campus: {en: "form one campus cluster over {first} and {second}", ja: "{first}と{second}にまたがる 1 つのキャンパス クラスターを構成する"}
+join.one-stretched-cluster: {en: "form one stretched cluster over {first} and {second}", ja: "{first}と{second}にまたがる 1 つのストレッチ クラスターを構成する"}
+join.takes: {en: "It takes: {what}.", ja: "必要な条件: {what}。"}
+join.hosts: {en: "{count} identical hosts in each location", ja: "同じ構成のホスト (各拠点に {count} 台)"}
+join.campus: {en: "one Storage Spaces Direct pool with the Datacenter edition, and a round trip of 1 ms or less", ja: Datacenter エディションの記憶域スペース ダイレクトと 1 ms 以下の往復遅延}
+join.storage-replica: {en: "an array in each location, mirrored synchronously by Storage Replica with the Datacenter edition", ja: 記憶域レプリカ (Datacenter エディション) で同期する各拠点のストレージ装置}
+join.array: {en: "an array in each location, mirrored synchronously by the arrays with automatic failover", ja: 同期レプリケーションと自動切り替えに対応した各拠点のストレージ装置}
+join.network: {en: "addresses of the machines that work in both locations", ja: どちらの拠点でも使える仮想マシンの IP アドレス}
 takes.round-trip: {en: a round trip of 1 ms or less between the buildings, ja: 建物間の往復遅延が 1 ms 以下であること}
 takes.witness: {en: a witness at a third location, ja: 第 3 の拠点に置くクォーラム監視}
 takes.basic-group: {en: "on SQL Server Standard, one availability group for each database", ja: SQL Server Standard の場合は、データベースごとの可用性グループ}

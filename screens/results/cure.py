@@ -69,8 +69,9 @@ def show(index: Index, rows: Sequence[Row]) -> None:
             short_field(Place("site", (site,)), DAILY_CHANGE, _CHANGE_FIELD)
     if cure is None:
         return
+    only_concedes = cure.concedes and not cure.reaches
     st.button(
-        ui_text("screens.requirements.concede" if cure.concedes else "screens.requirements.apply"),
+        ui_text(f"screens.requirements.{'concede' if only_concedes else 'apply'}"),
         key="cure-apply",
         type="secondary" if cure.concedes or site else "primary",
         on_click=_on_apply,
@@ -166,7 +167,9 @@ def _on_confirm(row: Row) -> None:
 def _on_apply(index: Index, rows: Sequence[Row], cure: Cure) -> None:
     advice = index.advice
     design = _cured(index.design, rows, cure)
-    if design is None or (any(advice.design.proposed.values()) and not _is_met(design, advice)):
+    if cure.one_cluster:
+        design = _cured(cure.one_cluster.design, rows, cure)
+    elif design is None or (any(advice.design.proposed.values()) and not _is_met(design, advice)):
         # The cure was tried on this variant; a new proposal would miss a requirement.
         design = _cured(adopted(advice.design), rows, cure)
     if design is not None:

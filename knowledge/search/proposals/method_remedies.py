@@ -11,18 +11,19 @@ from facts.design import Design
 from facts.question_bank import UNKNOWN, Value
 from knowledge.advice import Advice, Fact, Reason
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Measure
+from knowledge.estate.assessment.model import Measure, Status
 from knowledge.estate.planning.workloads import limit_question
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import facts_of
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
 from knowledge.search.changes import Change, Point, answer_at, changed, fitting_words
-from knowledge.search.cures import achievable_limit
+from knowledge.search.proposals.method_changes import STRETCHED
 from knowledge.search.proposals.method_rows import Method
 from knowledge.search.proposals.methods import METHODS, MethodTable
 from knowledge.search.proposals.open_points import TWO_PLACES
-from knowledge.search.remedies import is_shortage, remedies
+from knowledge.search.proposals.variants import OneCluster, one_cluster_for
+from knowledge.search.remedies import achievable_limit, is_shortage, remedies
 from knowledge.tables.worthwhile_answers import LATER, worthwhile, worthwhile_answers
 from knowledge.terms import BARRING
 
@@ -65,13 +66,14 @@ class Remedy:
     """The ``ways`` to get a method; without any, another that works ``instead``.
 
     ``limit`` is the RTO or RPO in seconds with which the method would do. With ``later_disks``, a
-    later release has shared disks of its own.
+    later release has shared disks of its own. ``one_cluster`` stretches a cluster to a near site.
     """
 
     ways: tuple[Way, ...] = ()
     instead: Method | None = None
     limit: int | None = None
     later_disks: bool = False
+    one_cluster: OneCluster | None = None
 
 
 def remedy_of(table: MethodTable, row: Method) -> Remedy:
@@ -101,12 +103,23 @@ def _remedy(table: MethodTable, row: Method) -> Remedy:
         return Remedy((way,))
     if row.verdict not in BARRING or row.cannot_apply:
         return Remedy()
+    if row.id == STRETCHED and (joined := _with_a_near_site(table, row)):
+        return Remedy(one_cluster=joined)
     if ways := tuple(islice(_ways(table, row), MAX_WAYS)):
         return Remedy(ways, later_disks=_lacks_shared_vhdx(row) and not ways[-1].since)
     chosen = table.methods(row.event, [row.id])
     others = (table.method(row.event, method) for method in METHODS[row.event])
     instead = next((other for other in chain(chosen, others) if other.holds), None)
     return Remedy(instead=instead, limit=_limit_that_would_do(table, row))
+
+
+def _with_a_near_site(table: MethodTable, row: Method) -> OneCluster | None:
+    for joined in one_cluster_for(table.advice, table.name):
+        rows = assessment_of(joined.variant.advice).rows
+        own = [r.status for r in rows if r.workload == table.name and r.event is row.event]
+        if set(own) == {Status.MET}:
+            return joined
+    return None
 
 
 def _lacks_shared_vhdx(row: Method) -> bool:

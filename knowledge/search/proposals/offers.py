@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from math import inf
 
-from facts.design import Design, Entity
+from facts.design import Design
 from facts.question_bank import Value, by_id
 from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
@@ -19,17 +18,14 @@ from knowledge.estate.planning.offsite import AGE, BANDWIDTH, HOUR_S, LEAD_TIME,
 from knowledge.search.changes import Change, at_site, changed
 from knowledge.search.proposals.open_points import (
     TWO_PLACES,
-    is_open,
-    proposed_for,
     storage_is_open,
 )
+from knowledge.search.proposals.regrouping import CAMPUS
 from knowledge.search.trials import advice_after
 
-SECOND_BUILDING, ONE_CAMPUS = "second-building", "one-campus"
+SECOND_BUILDING = "second-building"
 MAX_OTHER_MISSES = 20
 _DAY_HOURS = 24
-_CAMPUS: dict[str, Value] = {TWO_PLACES: "yes", "places.round_trip": "up-to-1"}
-_OF_ANY_SITE = ("role", "host_release")
 _BySite = dict[str, dict[str, Value]]
 
 
@@ -38,8 +34,6 @@ def offers(design: Design, best: Advice) -> Iterator[tuple[str, Design]]:
 
     Each offer is a condition, and the design with the answers that confirming it would give.
     """
-    if merged := _as_one_campus(design, best):
-        yield ONE_CAMPUS, merged
     exposed = _without_second_place(best)
     if not exposed or _misses_more_besides(best, exposed):
         return
@@ -67,7 +61,7 @@ def _trial(best: Advice, homes: set[str], question: str) -> Blueprint:
 
 def _second_building(best: Advice, homes: set[str]) -> _BySite:
     return {
-        site.name: _CAMPUS
+        site.name: CAMPUS
         for site in map(best.design.site, homes)
         if storage_is_open(site) and TWO_PLACES not in site.answers
     }
@@ -125,36 +119,3 @@ def _misses_more_besides(advice: Advice, exposed: set[str]) -> bool:
     rows = assessment_of(advice).rows
     others = {row.workload for row in rows if row.status is Status.NOT_MET} - exposed
     return len(others) > MAX_OTHER_MISSES
-
-
-def _as_one_campus(design: Design, best: Advice) -> Design | None:
-    """A main site and an empty recovery site nearby, as two buildings of one site."""
-    match sorted(design.sites, key=lambda site: site.answers.get("role") == "dr"):
-        case [main, annex] if _may_join(design, main, annex):
-            site = replace(main, answers={**_CAMPUS, **main.answers})
-            workloads = tuple(_within_the_site(workload, best) for workload in design.workloads)
-            return replace(design, sites=(site,), links=(), workloads=workloads)
-    return None
-
-
-def _may_join(design: Design, main: Entity, annex: Entity) -> bool:
-    return (
-        annex.answers.get("role") == "dr"
-        and design.link(main.name, annex.name).answers.get("round_trip") == "up-to-5"
-        and storage_is_open(main)
-        and is_open(main.answers, "host_count")
-        and TWO_PLACES not in main.answers
-        and not annex.overrides
-        and all(
-            key in _OF_ANY_SITE or is_open(annex.answers, key) or main.answers.get(key) == value
-            for key, value in annex.answers.items()
-        )
-        and all(workload.answers.get("site") == main.name for workload in design.workloads)
-    )
-
-
-def _within_the_site(workload: Entity, best: Advice) -> Entity:
-    answers = {key: value for key, value in workload.answers.items() if key != "second_copy.site"}
-    if "survive.site" in proposed_for(best.design, "workload", workload.name):
-        answers["survive.site"] = "yes"
-    return replace(workload, answers=answers)

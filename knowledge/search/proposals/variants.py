@@ -5,14 +5,17 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
-from itertools import islice
+from itertools import chain, islice
 from operator import attrgetter
 
 from facts.design import Design, Entity
 from knowledge.advice import Advice
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles
 from knowledge.search.proposals.candidates import Candidate, OwnPatterns, candidates, takes
-from knowledge.search.proposals.offers import ONE_CAMPUS, offers
+from knowledge.search.proposals.offers import offers
 from knowledge.search.proposals.open_points import (
     STORAGE,
     TWO_PLACES,
@@ -21,11 +24,23 @@ from knowledge.search.proposals.open_points import (
     storage_is_open,
 )
 from knowledge.search.proposals.ranking import Measures, equipment, measured, ranked, shortfall
+from knowledge.search.proposals.regrouping import (
+    ONE_CAMPUS,
+    TWO_SITES,
+    Pair,
+    divided,
+    is_blank_annex,
+    joined,
+    near_pairs,
+)
 from knowledge.search.proposals.search import Completer, can_be_built
 from knowledge.search.proposals.site_patterns import own_patterns
+from knowledge.search.trials import MISSED
 from knowledge.tables.design_patterns import DesignPattern
 
 MAX_SHOWN = 3
+MAX_PAIRS = 2
+"""Pairs of near sites that are tried as one cluster for the variants."""
 _CHOICE = "choice of variants"
 _VIRTUAL_FC = "virtual-fibre-channel"
 _ARCHITECTURE = (
@@ -64,6 +79,19 @@ class Variant:
         return self.advice.design
 
 
+@dataclass(frozen=True)
+class OneCluster:
+    """Two near sites, and the variant in which they form one cluster."""
+
+    sites: Pair
+    variant: Variant
+
+    @property
+    def design(self) -> Design:
+        """The answers once it is taken."""
+        return adopted(self.variant.design)
+
+
 def variants(design: Design, as_of: str, before: Advice | None = None) -> tuple[Variant, ...]:
     """The variants of a design, the recommended one first; a single one if nothing is open.
 
@@ -73,10 +101,11 @@ def variants(design: Design, as_of: str, before: Advice | None = None) -> tuple[
     possible = _search(candidates(design, as_of, own), as_of, before, own)
     best = possible[0]
     offered = sorted(
-        islice(_offered(design, best, own), MAX_SHOWN - 1),
+        islice(chain(_joined(design, best), _offered(design, best, own)), MAX_SHOWN - 1),
         key=lambda offer: shortfall(offer.advice),
     )
-    return (best, *offered, *possible[1:])[:MAX_SHOWN]
+    last = [*_with_replica_building(design, best)]
+    return (*(best, *offered, *possible[1:])[: MAX_SHOWN - len(last)], *last)
 
 
 def _search(
@@ -103,26 +132,85 @@ def _search(
 
 
 def _offered(design: Design, best: Variant, own: OwnPatterns) -> Iterator[Variant]:
-    """Offers that meet more than the best variant, or as much with one cluster for two sites."""
+    """Offers that meet more than the best variant."""
     if not any(map(storage_is_open, design.sites)):
         return
-    as_of = best.advice.as_of
     for condition, offered in offers(design, best.advice):
-        # a site that is offered a second building is searched anew
-        kept = {
-            site.name: own[site.name]
-            for site in offered.sites
-            if site.name in own and takes(site, own[site.name])
-        }
-        platforms = list(candidates(offered, as_of, kept))
-        same = [platform for platform in platforms if platform.name == best.pattern]
-        for platform in same or platforms[:2]:
-            advice = Completer(as_of, best.advice).complete(platform)
-            after, before = shortfall(advice), shortfall(best.advice)
-            better = after < before or (after == before and condition == ONE_CAMPUS)
-            if better and can_be_built(advice, platform.pattern, _following(offered, kept)):
-                yield Variant(platform.name, advice, condition)
-                break
+        built = _built(offered, condition, best, own)
+        yield from islice((v for v in built if shortfall(v.advice) < shortfall(best.advice)), 1)
+
+
+def _built(offered: Design, condition: str, best: Variant, own: OwnPatterns) -> Iterator[Variant]:
+    """An offer on the platform of the best variant, else on the first two that can be built."""
+    as_of = best.advice.as_of
+    # a site that is offered a second building is searched anew
+    kept = {
+        site.name: own[site.name]
+        for site in offered.sites
+        if site.name in own and takes(site, own[site.name])
+    }
+    platforms = list(candidates(offered, as_of, kept))
+    same = [platform for platform in platforms if platform.name == best.pattern]
+    for platform in same or platforms[:2]:
+        advice = Completer(as_of, best.advice).complete(platform)
+        if can_be_built(advice, platform.pattern, _following(offered, kept)):
+            yield Variant(platform.name, advice, condition)
+
+
+def _joined(design: Design, best: Variant) -> Iterator[Variant]:
+    """One cluster over two near sites where it meets more, or as much for a blank second site."""
+    if not (pairs := near_pairs(design)):
+        return
+    assessment = assessment_of(best.advice)
+    exposed = {
+        assessment.blueprint.workloads[row.workload].site
+        for row in assessment.rows
+        if row.workload and row.event is Event.SITE and row.status in MISSED
+    }
+    worthwhile = (pair for pair in pairs if exposed & {*pair} or is_blank_annex(design, pair))
+    for pair in islice(worthwhile, MAX_PAIRS):
+        if variant := _as_one_cluster(best.advice, pair):
+            after, before = shortfall(variant.advice), shortfall(best.advice)
+            if after < before or (after == before and is_blank_annex(design, pair)):
+                yield variant
+
+
+def one_cluster_for(advice: Advice, workload: str) -> Iterator[OneCluster]:
+    """The clusters that a workload's site could form with a near one."""
+    site = assessment_of(advice).blueprint.workloads[workload].site
+    pairs = [pair for pair in near_pairs(advice.design) if site in pair]
+    for pair in pairs[:MAX_PAIRS]:
+        if variant := _as_one_cluster(advice, pair):
+            yield OneCluster(pair, variant)
+
+
+def _as_one_cluster(advice: Advice, pair: Pair) -> Variant | None:
+    """The best design with one cluster over two near sites; None if none can be built."""
+
+    def search() -> Variant | None:
+        found = []
+        for condition, design in joined(replace(advice.design, proposed={}), pair, advice):
+            for variant in _built(design, condition, Variant("", advice), {}):
+                clusters = blueprint_of(variant.advice).clusters_at(pair[0])
+                if all(c.stretched and c.campus == (condition == ONE_CAMPUS) for c in clusters):
+                    if not any(shortfall(variant.advice)):
+                        return variant
+                    found.append(variant)
+        return min(found, key=lambda variant: shortfall(variant.advice), default=None)
+
+    return advice.once(f"one cluster over {pair}", search)
+
+
+def _with_replica_building(design: Design, best: Variant) -> Iterator[Variant]:
+    """Hyper-V Replica to the second of two buildings, where that misses nothing more."""
+    if not (offered := divided(design, best.advice)):
+        return
+    for variant in islice(_built(offered, TWO_SITES, best, {}), 1):
+        copies = (workload.copy for workload in blueprint_of(variant.advice).workloads.values())
+        replicates = any(copy and copy.kind == HYPER_V_REPLICA for copy in copies)
+        # what is only at risk is the price that the comparison shows
+        if replicates and shortfall(variant.advice)[:2] <= shortfall(best.advice)[:2]:
+            yield variant
 
 
 def _following(design: Design, own: OwnPatterns) -> list[str]:

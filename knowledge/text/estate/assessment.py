@@ -20,10 +20,11 @@ from knowledge.estate.capacity.replica_changes import RANGE
 from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.guidance import guidance
 from knowledge.search.changes import Change, Point
-from knowledge.search.cures import cure_of, waits_for_refusal
+from knowledge.search.cures import Cure, cure_of, waits_for_refusal
 from knowledge.search.trials import MISSED
 from knowledge.text.catalogue import first_phrase, listed, phrase
 from knowledge.text.estate.capacity import bandwidth_text, names_text
+from knowledge.text.estate.one_cluster import joining_action, joining_conditions
 from knowledge.text.explanation import answer_text, decision_label, duration_text, option_label
 from knowledge.text.fields import in_words
 from knowledge.text.remedies import joined_actions, remedy_words
@@ -376,11 +377,27 @@ def _remedy_text(advice: Advice, row: Row, language: str) -> str:
     if cure is None:
         keys = (f"assessment.hint.{key}" for key in (row.reason, row.measure, row.event, "other"))
         return first_phrase(keys, language)
+    limit = _settings(cure.changes[-1:], row.workload, language) if cure.concedes else ""
+    if cure.concedes and not cure.reaches:
+        return phrase("assessment.cure.concede", language, changes=limit)
+    texts = [phrase("assessment.cure.nearest", language)] if cure.concedes else []
+    texts.append(_instruction(cure, row.workload, language))
+    if cure.one_cluster:
+        texts.append(joining_conditions(cure.one_cluster, language))
+    if cure.reaches and cure.reaches[1] and row.measure in _TIMES:
+        key = "loss" if row.measure is Measure.RPO else "outage"
+        time = span_text(cure.reaches, language)
+        texts.append(phrase(f"assessment.cure.reaches.{key}", language, time=time))
     if cure.concedes:
-        settings = _settings(cure.changes, row.workload, language)
-        return phrase("assessment.cure.concede", language, changes=settings)
-    text = joined_actions(change_actions(cure.changes, row.workload, language), "and", language)
-    if any(answer.question == ROLE_WISH and value != "none" for answer, value in cure.changes):
+        texts.append(phrase("assessment.cure.relax", language, changes=limit))
+    return sentences(texts, language)
+
+
+def _instruction(cure: Cure, workload: str, language: str) -> str:
+    changes = cure.changes[:-1] if cure.concedes else cure.changes
+    actions = [joining_action(cure.one_cluster, language)] if cure.one_cluster else []
+    text = joined_actions([*actions, *change_actions(changes, workload, language)], "and", language)
+    if any(answer.question == ROLE_WISH and value != "none" for answer, value in changes):
         return phrase("assessment.cure.clustered-role", language, actions=text)
     text = capitalised(text) if language == "en" else text
     return phrase("assessment.cure", language, actions=text)

@@ -9,6 +9,7 @@ from knowledge.search.proposals.methods import MethodTable
 from knowledge.terms import Verdict
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import change_actions
+from knowledge.text.estate.one_cluster import joining_action, joining_conditions
 from knowledge.text.explanation import answer_text, duration_text, option_label
 from knowledge.text.remedies import joined_actions, remedy_words
 from knowledge.text.search.methods import drawback_text, method_label
@@ -18,6 +19,10 @@ from knowledge.text.sentences import capitalised, comma_list, sentences
 def remedy_text(table: MethodTable, row: Method, language: str) -> str:
     """What would make a method possible, else what works in its place; empty if nothing does."""
     remedy = remedy_of(table, row)
+    if remedy.one_cluster:
+        action = capitalised(joining_action(remedy.one_cluster, language))
+        texts = [phrase("assessment.cure", language, actions=action)]
+        return sentences([*texts, joining_conditions(remedy.one_cluster, language)], language)
     if ways := remedy.ways:
         actions = joined_actions((way_words(way, language) for way in ways), "or", language)
         texts = [phrase("assessment.cure", language, actions=capitalised(actions))]

@@ -16,8 +16,8 @@ from knowledge.estate.capacity.packing import ANY_ORDER, NO
 from knowledge.estate.capacity.site_capacity import NOT_STATED
 from knowledge.guidance import guidance
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles
-from knowledge.search.proposals.offers import ONE_CAMPUS
 from knowledge.search.proposals.ranking import standing
+from knowledge.search.proposals.regrouping import JOINED, TWO_SITES
 from knowledge.search.proposals.variants import Variant
 from knowledge.tables.design_patterns import design_patterns
 from knowledge.terms import Severity
@@ -282,9 +282,9 @@ def _asked(variant: Variant) -> tuple[str, ...]:
 
 def _why(variant: Variant, variants: Sequence[Variant], language: str) -> tuple[str, ...]:
     """In one sentence, why a variant ranks before the next."""
-    behind = variants[variants.index(variant) + 1 :]
-    if variant.condition == ONE_CAMPUS and _is_campus(variant):
-        return (phrase("proposals.why.one-campus", language),)
+    behind = [v for v in variants[variants.index(variant) + 1 :] if v.condition != TWO_SITES]
+    if variant.condition in (*JOINED, TWO_SITES):
+        return (phrase(f"proposals.why.{variant.condition}", language),)
     if variant.condition or (behind and behind[0].condition):
         return (
             phrase(f"proposals.why.{'offered' if variant.condition else 'as-answered'}", language),

@@ -21,7 +21,7 @@ from knowledge.reasoning.resolved_answers import answers_of, other_site
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
 from knowledge.search.changes import Point
-from knowledge.search.cures import achievable_limit
+from knowledge.search.remedies import achievable_limit
 from knowledge.search.trials import Progress, advice_after
 from knowledge.search.what_if.analysis import inquiries
 from knowledge.search.what_if.search import ANY_OPTION, Lift, SearchResult

@@ -17,10 +17,12 @@ from knowledge.estate.planning.offsite import OFFSITE_FIGURES
 from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure
 from knowledge.search.proposals.ranking import equipment, manual_workloads, requirement_key
+from knowledge.search.proposals.regrouping import ONE_STRETCHED
 from knowledge.search.proposals.variants import Variant
 from knowledge.search.trials import MISSED, worse_than
 from knowledge.text.catalogue import catalogue, phrase
 from knowledge.text.estate.assessment import requirement_text, subject_text
+from knowledge.text.estate.one_cluster import cluster_needs
 from knowledge.text.explanation import answer_text
 from knowledge.text.sentences import series
 
@@ -74,6 +76,14 @@ def conditions(variant: Variant, language: str) -> Iterator[str]:
             basic = replicas <= figure("sql-standard-has-two-members", "members")
             keys.append("basic-group" if basic else "enterprise")
     yield from (phrase(f"proposals.takes.{key}", language) for key in dict.fromkeys(keys))
+    yield from _details_of_offer(variant, language)
+
+
+def _details_of_offer(variant: Variant, language: str) -> Iterator[str]:
+    blueprint = blueprint_of(variant.advice)
+    for cluster in blueprint.clusters.values() if variant.condition == ONE_STRETCHED else ():
+        if cluster.stretched:
+            yield from cluster_needs(cluster, language)
     for site in variant.design.sites if variant.condition in OFFSITE else ():
         for question in OFFSITE_FIGURES:
             if (value := number(site.answers.get(question, ""))) is not None:

@@ -1,0 +1,201 @@
+"""The same estate entered in the other way: two near sites as one, two buildings as two sites."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from itertools import count
+
+from facts.answers import site_answers
+from facts.design import Design, Entity, Link, same_name
+from facts.question_bank import Value, by_id
+from knowledge.advice import Advice
+from knowledge.estate.blueprint.model import Event
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.changes import edited
+from knowledge.search.proposals.open_points import (
+    STORAGE,
+    TWO_PLACES,
+    is_open,
+    proposed_for,
+    storage_is_open,
+)
+
+ONE_CAMPUS, ONE_STRETCHED, TWO_SITES = "one-campus", "one-stretched-cluster", "replica-building"
+JOINED = (ONE_CAMPUS, ONE_STRETCHED)
+CAMPUS: dict[str, Value] = {TWO_PLACES: "yes", "places.round_trip": "up-to-1"}
+Pair = tuple[str, str]
+"""Two near sites; the first gives its name to the joined one."""
+_TARGET, _COPY_WISH, _REPLICATION = "second_copy.site", "wishes.second_copy", "places.replication"
+_VOLUME_COPIES = {"storage-replica": "storage-replica", "array-replication": "array"}
+_ARRAYS = (f"{STORAGE}fc-san", f"{STORAGE}iscsi", f"{STORAGE}shared-sas")
+_HOST_SIZES = ("host_memory", "host_cores", "s2d.drives", "s2d.drive_gb")
+_OF_ANY_SITE = ("role", "host_release")
+_OF_BOTH_BUILDINGS = ("host_release", "host_edition", "host_trust", "host_memory", "host_cores")
+_DATACENTER: dict[str, Value] = {"host_edition": "datacenter"}
+
+
+def near_pairs(design: Design) -> list[Pair]:
+    """The sites that are close enough to form one cluster, and whose hosts could."""
+    pairs = []
+    for link in design.links:
+        answers = link.answers
+        if answers.get("round_trip") != "up-to-5" or answers.get("connected") == "no":
+            continue
+        main, annex = sorted(map(design.site, link.between), key=lambda s: _precedence(design, s))
+        if answers.get("trust", "same-domain") == "same-domain" and _may_join(main, annex):
+            pairs.append((main.name, annex.name))
+    return sorted(pairs)
+
+
+def _precedence(design: Design, site: Entity) -> tuple[bool, int, str]:
+    workloads = sum(workload.answers.get("site") == site.name for workload in design.workloads)
+    return site.answers.get("role") == "dr", -workloads, site.name
+
+
+def _may_join(main: Entity, annex: Entity) -> bool:
+    sites = (main, annex)
+    stated = (site for site in sites if not is_open(site.answers, "host_release"))
+    return (
+        len({site.answers["host_release"] for site in stated}) < 2
+        and not annex.overrides
+        and not any(site.answers.get("clusters.plan") for site in sites)
+        and all(site_answers(site).get(TWO_PLACES, "no") == "no" for site in sites)
+    )
+
+
+def is_blank_annex(design: Design, pair: Pair) -> bool:
+    """Whether the two are still to be designed, and the second is only there for recovery."""
+    main, annex = map(design.site, pair)
+    return (
+        annex.answers.get("role") == "dr"
+        and storage_is_open(main)
+        and is_open(main.answers, "host_count")
+        and TWO_PLACES not in main.answers
+        and all(
+            key in _OF_ANY_SITE or is_open(annex.answers, key) or main.answers.get(key) == value
+            for key, value in annex.answers.items()
+        )
+        and all(workload.answers.get("site") == main.name for workload in design.workloads)
+    )
+
+
+def joined(design: Design, pair: Pair, best: Advice) -> Iterator[tuple[str, Design]]:
+    """The ways to make one site of two, each with its condition; the least change first."""
+    main, annex = map(design.site, pair)
+    workloads = tuple(_within(workload, pair, best) for workload in design.workloads)
+    merged = replace(design, links=_joined_links(design, pair), workloads=workloads)
+    wishes = {
+        workload.answers.get(_COPY_WISH)
+        for workload in design.workloads
+        if workload.answers.get("site") in pair
+    }
+    site = edited(main, _joined_answers(main, annex))
+    for condition, answers in _storage_over_both(site, by_array="array-replication" in wishes):
+        sites = (edited(site, answers) if other is main else other for other in design.sites)
+        yield condition, replace(merged, sites=tuple(s for s in sites if s is not annex))
+
+
+def _joined_answers(main: Entity, annex: Entity) -> dict[str, Value | None]:
+    """Both locations get the same hosts: as many as the larger has, as small as the smaller."""
+
+    def figures(question: str) -> list[int]:
+        values = (site.answers.get(question) for site in (main, annex))
+        return [value for value in values if isinstance(value, int)]
+
+    answers: dict[str, Value | None] = {TWO_PLACES: "yes"}
+    answers |= {key: min(figures(key)) for key in _HOST_SIZES if figures(key)}
+    if hosts := figures("host_count"):
+        answers["host_count"] = min(2 * max(hosts), by_id("site")["host_count"].most)
+    if is_open(main.answers, "host_release") and "host_release" in annex.answers:
+        answers["host_release"] = annex.answers["host_release"]
+    if main.answers.get("wishes.witness") == "disk":  # it would stand in one of the locations
+        answers["wishes.witness"] = None
+    return answers
+
+
+def _storage_over_both(site: Entity, *, by_array: bool) -> Iterator[tuple[str, dict[str, Value]]]:
+    given = site_answers(site)
+    if storage_is_open(site):
+        yield ONE_CAMPUS, CAMPUS
+        yield ONE_STRETCHED, {}
+    elif any(given.get(kind) == "yes" for kind in _ARRAYS):
+        ways = [{_REPLICATION: "storage-replica", **_DATACENTER}, {_REPLICATION: "array"}]
+        yield from ((ONE_STRETCHED, way) for way in (reversed(ways) if by_array else ways))
+    elif given.get(f"{STORAGE}s2d") != "no":
+        yield ONE_CAMPUS, {**CAMPUS, f"{STORAGE}s2d": "yes", **_DATACENTER}
+
+
+def _joined_links(design: Design, pair: Pair) -> tuple[Link, ...]:
+    """The lines to other sites; where both have one, that of the first site counts."""
+    main, annex = pair
+    links: dict[str, Link] = {}
+    for link in sorted(design.links, key=lambda link: annex in link.between):
+        first, second = (main if end == annex else end for end in link.between)
+        if first != second:
+            moved = replace(link, between=(first, second))
+            links.setdefault(moved.name, moved)
+    return tuple(links.values())
+
+
+def _within(workload: Entity, pair: Pair, best: Advice) -> Entity:
+    """A workload once the second site is a location of the first."""
+    main, annex = pair
+    answers: dict[str, Value | None] = {
+        key: main
+        for key, value in workload.answers.items()
+        if value == annex and by_id("workload")[key].kind == "site"
+    }
+    if workload.answers.get("site") in pair:
+        if workload.answers.get(_TARGET, main) in pair:
+            answers[_TARGET] = None
+            if workload.answers.get(_COPY_WISH) in _VOLUME_COPIES:
+                answers[_COPY_WISH] = None
+        if "survive.site" in proposed_for(best.design, "workload", workload.name):
+            answers["survive.site"] = "yes"
+    return edited(workload, answers)
+
+
+def divided(design: Design, best: Advice) -> Design | None:
+    """The first planned site in two buildings as a main site and a recovery site beside it."""
+    blueprint = blueprint_of(best)
+    for site in sorted(design.sites, key=lambda site: site.name):
+        given = site_answers(site)
+        fixed = given.get("standing") == "yes" or given.get("clusters.plan") or site.overrides
+        if given.get(TWO_PLACES) != "yes" or fixed or given.get("host_count") == 1:
+            continue
+        copied = {
+            workload.name
+            for workload in blueprint.workloads.values()
+            if workload.site == site.name
+            and any(need.event is Event.SITE for need in workload.requirements)
+            and _TARGET not in design.workload(workload.name).answers
+        }
+        if copied:
+            return _with_recovery_building(design, site, copied)
+    return None
+
+
+def _with_recovery_building(design: Design, site: Entity, copied: set[str]) -> Design:
+    taken = {same_name(entity.name) for entity in (*design.sites, *design.workloads)}
+    names = (f"{site.name} {number}" for number in count(2))
+    name = next(name for name in names if same_name(name) not in taken)
+    first = {key: value for key, value in site.answers.items() if not key.startswith("places.")}
+    first[TWO_PLACES] = "no"
+    second = {"role": "dr", **{key: first[key] for key in _OF_BOTH_BUILDINGS if key in first}}
+    if isinstance(hosts := first.get("host_count"), int):
+        first["host_count"] = hosts - hosts // 2
+        local = {key: "no" for key in by_id("site") if key.startswith(STORAGE)}
+        second |= {"host_count": hosts // 2, **local}
+    near = site.answers.get("places.round_trip", "up-to-5") in ("up-to-1", "up-to-5")
+    line: Mapping[str, Value] = {"round_trip": "up-to-5"} if near else {}
+    sites = (replace(site, answers=first) if other is site else other for other in design.sites)
+    return replace(
+        design,
+        sites=(*sites, Entity(name, second)),
+        links=(*design.links, Link((site.name, name), line)),
+        workloads=tuple(
+            edited(workload, {_TARGET: name}) if workload.name in copied else workload
+            for workload in design.workloads
+        ),
+    )

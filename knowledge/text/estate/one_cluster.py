@@ -1,0 +1,34 @@
+"""One cluster over two near sites, and what it takes, in words."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from knowledge.estate.blueprint.model import Cluster
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.proposals.variants import OneCluster
+from knowledge.text.catalogue import phrase
+from knowledge.text.sentences import series
+
+
+def joining_action(joined: OneCluster, language: str) -> str:
+    """The instruction, without a full stop."""
+    first, second = joined.sites
+    return phrase(f"proposals.join.{joined.variant.key}", language, first=first, second=second)
+
+
+def joining_conditions(joined: OneCluster, language: str) -> str:
+    """What it takes, as a sentence."""
+    clusters = blueprint_of(joined.variant.advice).clusters_at(joined.sites[0])
+    needs = [need for cluster in clusters for need in cluster_needs(cluster, language)]
+    needs.append(phrase("proposals.takes.witness", language))
+    return phrase("proposals.join.takes", language, what=series(dict.fromkeys(needs), language))
+
+
+def cluster_needs(cluster: Cluster, language: str) -> Iterator[str]:
+    """The hosts, storage and line of a cluster in two locations."""
+    if cluster.hosts:
+        yield phrase("proposals.join.hosts", language, count=cluster.hosts // 2)
+    kind = "campus" if cluster.campus else cluster.storage.replication
+    yield phrase(f"proposals.join.{kind.removesuffix('-asynchronous')}", language)
+    yield phrase("proposals.join.network", language)

@@ -1,0 +1,111 @@
+"""Near sites as one cluster, two buildings as two sites, and the cure that comes nearest."""
+
+import pytest
+
+from documents.report import report
+from facts.design_file import parse, write
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.blueprint.model import Event
+from knowledge.search.cures import cure_of
+from knowledge.search.proposals.methods import MethodTable
+from knowledge.search.proposals.variants import adopted, recommended, variants_of
+from knowledge.search.trials import advice_after
+from knowledge.text.estate.assessment import cure_text
+from knowledge.text.search.method_remedies import remedy_text
+from tests.support.stated_designs import AS_OF, advice_on
+
+STRETCH = "Form one stretched cluster over Plant and Annex."
+TWO_TO_SIX_MINUTES = (120, 360)
+
+
+def missed(advice):
+    return next(row for row in assessment_of(advice).rows if row.status != "met")
+
+
+def offers(advice):
+    return [
+        (v.condition, assessment_of(v.advice).status) for v in variants_of(advice) if v.condition
+    ]
+
+
+def reopened(design):
+    return assessment_of(recommended(parse(write(design)).design, AS_OF))
+
+
+@pytest.mark.parametrize(
+    ("replacements", "offer"),
+    [
+        ({}, "one-stretched-cluster"),
+        ({"role: dr, ": ""}, "one-stretched-cluster"),
+        ({"datacenter": "standard"}, "one-stretched-cluster"),
+        ({"site: Plant": "site: Annex", "{site: Annex}": "{site: Plant}"}, "one-stretched-cluster"),
+        ({"iscsi": "s2d"}, "one-campus"),
+        ({", host_count: 3, shared_storage: {iscsi: yes}": ""}, "one-campus"),
+    ],
+)
+def test_near_sites_are_offered_one_cluster_that_meets_the_limits(replacements, offer):
+    advice = advice_on("2a", replacements)
+    assert assessment_of(advice).status == "not-met"
+    assert offers(advice) == [(offer, "met")]
+    cure = cure_of(advice, missed(advice))
+    assert (cure.concedes, cure.reaches) == (False, TWO_TO_SIX_MINUTES)
+    assert reopened(cure.one_cluster.design).status == "met"
+
+
+@pytest.mark.parametrize(
+    "replacements",
+    [
+        {"up-to-5": "more"},
+        {"same-domain": "none"},
+        {"dr, host_release: 2025": "dr, host_release: 2022"},
+        {"10 min": "1 h"},
+    ],
+)
+def test_no_cluster_is_offered_where_it_is_impossible_or_needless(replacements):
+    assert not offers(advice_on("2a", replacements))
+
+
+def test_the_offer_is_the_estate_entered_as_one_site():
+    def outline(assessment):
+        (cluster,) = assessment.blueprint.clusters.values()
+        rows = {(row.event, row.measure): row.achieved for row in assessment.rows if row.workload}
+        return cluster.hosts, cluster.stretched, cluster.storage.replication, rows
+
+    offer = variants_of(advice_on("2a"))[1]
+    assert outline(assessment_of(offer.advice)) == outline(assessment_of(advice_on("2b")))
+
+
+def test_report_and_methods_name_the_cluster_with_its_conditions():
+    advice = advice_on("2a")
+    summary = report(advice, "en").partition("\n## 2")[0]
+    assert STRETCH in summary
+    assert "a witness at a third location" in summary
+    table = MethodTable(advice, "MES")
+    assert STRETCH in remedy_text(table, table.method(Event.SITE, "stretched-cluster"), "en")
+
+
+def test_two_buildings_are_offered_replica_where_it_is_fast_enough():
+    assert not offers(advice_on("2b"))
+    advice = advice_on("2b", {"loss: 0, outage: 10 min": "loss: 1 h, outage: 4 h"})
+    assert offers(advice) == [("replica-building", "met")]
+    blueprint = reopened(adopted(variants_of(advice)[-1].design)).blueprint
+    assert blueprint.workloads["MES"].copy.kind == "hyper-v-replica"
+    assert [cluster.hosts for cluster in blueprint.clusters.values()] == [3, 3]
+    assert "Hyper-V Replica to the second building" in report(advice, "en")
+
+
+@pytest.mark.parametrize(("limit", "concedes"), [("3 min", True), ("10 min", False)])
+def test_a_limit_out_of_reach_gets_the_nearest_change(limit, concedes):
+    advice = advice_on("2c", {"3 min": limit})
+    cure, text = cure_of(advice, missed(advice)), cure_text(advice, missed(advice), "en")
+    assert cure.concedes is concedes
+    assert "Storage Spaces Direct" in text
+    assert ("2 min to 6 min" in text) is concedes
+    assert assessment_of(advice_after(advice, cure.changes)).status == "met"
+
+
+def test_one_cluster_can_be_the_nearest_change():
+    advice = advice_on("2a", {"10 min": "1 min"})
+    cure = cure_of(advice, missed(advice))
+    assert (cure.concedes, cure.reaches) == (True, TWO_TO_SIX_MINUTES)
+    assert cure.one_cluster.sites == ("Plant", "Annex")

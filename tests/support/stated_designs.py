@@ -1,0 +1,20 @@
+"""The designs of ``tests/knowledge/stated``, and their neighbours as replacements in the text."""
+
+from pathlib import Path
+
+from facts.design_file import parse
+from knowledge.search.proposals.variants import recommended
+
+AS_OF = "2026-12-26"
+FOLDER = Path(__file__).parents[1] / "knowledge" / "stated"
+
+
+def advice_on(name, replacements=None):
+    (path,) = FOLDER.glob(f"{name}*.yaml")
+    text = path.read_text(encoding="utf-8")
+    for old, new in (replacements or {}).items():
+        assert old in text
+        text = text.replace(old, new)
+    loaded = parse(text)
+    assert loaded.design is not None, loaded.problems
+    return recommended(loaded.design, AS_OF)
