@@ -120,7 +120,10 @@ def _storage_over_both(site: Entity, *, by_array: bool) -> Iterator[tuple[str, d
         yield ONE_CAMPUS, CAMPUS
         yield ONE_STRETCHED, {}
     elif any(given.get(kind) == "yes" for kind in _ARRAYS):
-        ways = [{_REPLICATION: "storage-replica", **_DATACENTER}, {_REPLICATION: "array"}]
+        ways: list[dict[str, Value]] = [
+            {_REPLICATION: "storage-replica", **_DATACENTER},
+            {_REPLICATION: "array"},
+        ]
         yield from ((ONE_STRETCHED, way) for way in (reversed(ways) if by_array else ways))
     elif given.get(f"{STORAGE}s2d") != "no":
         yield ONE_CAMPUS, {**CAMPUS, f"{STORAGE}s2d": "yes", **_DATACENTER}

@@ -195,7 +195,8 @@ def test_a_cure_meets_its_row():
         advice = advice_for(seed)
         for row in [row for row in assessment_of(advice).rows if row.status != "met"][:2]:
             if cure := cure_of(advice, row):
-                after = advice_after(advice, cure.changes)
+                start = cure.one_cluster.variant.advice if cure.one_cluster else advice
+                after = advice_after(start, cure.changes)
                 left = {new.status for new in assessment_of(after).rows if new.key == row.key}
                 assert left <= {"met"}, (seed, row.key, cure)
                 cured += 1

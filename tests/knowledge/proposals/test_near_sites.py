@@ -56,7 +56,7 @@ def test_near_sites_are_offered_one_cluster_that_meets_the_limits(replacements, 
     "replacements",
     [
         {"up-to-5": "more"},
-        {"same-domain": "none"},
+        {"same-domain": "untrusted"},
         {"dr, host_release: 2025": "dr, host_release: 2022"},
         {"10 min": "1 h"},
     ],
@@ -80,7 +80,7 @@ def test_report_and_methods_name_the_cluster_with_its_conditions():
     summary = report(advice, "en").partition("\n## 2")[0]
     assert STRETCH in summary
     assert "a witness at a third location" in summary
-    table = MethodTable(advice, "MES")
+    table = MethodTable(advice, "MES", "Recovery")
     assert STRETCH in remedy_text(table, table.method(Event.SITE, "stretched-cluster"), "en")
 
 
