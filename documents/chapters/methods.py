@@ -101,7 +101,8 @@ def _support(context: Context, words: MethodText) -> str:
 
 
 def _fitness(context: Context, methods: MethodTable, method: Method, words: MethodText) -> str:
-    remedy = _titled(context, "remedy", escape(remedy_text(methods, method, context.language)))
+    text = remedy_text(methods, method, context.language, brief=True)
+    remedy = _titled(context, "remedy", escape(text))
     reason = context.sentences([context.cite(escape(words.reason), *words.records), remedy])
     return context.text("methods.verdict", verdict=words.verdict, reason=reason)
 

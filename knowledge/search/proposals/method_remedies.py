@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from itertools import chain, islice
 
@@ -12,9 +12,11 @@ from facts.question_bank import UNKNOWN, Value
 from knowledge.advice import Advice, Fact, Reason
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Status
+from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.workloads import limit_question
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import facts_of
+from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
 from knowledge.search.changes import Change, Point, answer_at, changed, fitting_words
@@ -160,16 +162,34 @@ def _ways(table: MethodTable, row: Method) -> Iterator[Way]:
         if way := tried(*spread) or next(filter(None, mirrored), None):
             yield way
     # room is left for a later release, which is a way of another kind
-    yield from islice(filter(None, (tried(*changes) for changes in means if changes)), MAX_WAYS - 1)
-    for question in _RELEASES.values():
+    most = MAX_WAYS - 1 if row.event is Event.HOST else 1
+    yield from islice(filter(None, (tried(*changes) for changes in means if changes)), most)
+    yield from _later_releases(table, row, points, tried)
+
+
+def _later_releases(
+    table: MethodTable,
+    row: Method,
+    points: Mapping[str, list[Point]],
+    tried: Callable[..., Way | None],
+) -> Iterator[Way]:
+    applies = decisive(row.objection).applies if row.objection else {}
+    # a later guest OS would only change the release of the product that is assumed
+    of_product = (
+        "guest" not in applies and "any" not in applies.get("product", {"": "any"}).values()
+    )
+    for question in ("product_release",) if of_product else _RELEASES.values():
         old = {point: _values(table.advice, point) for point in points[question]}
-        if later := max(old.values(), key=len, default=()):
-            steps = [[(point, value) for point in old if value in old[point]] for value in later]
-            if latest := tried(*steps[-1]):
-                earlier = filter(None, (tried(*changes) for changes in steps[:-1]))
-                first = next(earlier, latest)
-                since, disks = first.changes[0][1], first.row.adds.shared_storage
-                yield replace(latest, since=since, disks=disks)
+        later = max(old.values(), key=len, default=[])
+        steps = [[(point, value) for point in old if value in old[point]] for value in later]
+        if steps and (latest := tried(*steps[-1])):
+            first = next(filter(None, (tried(*changes) for changes in steps[:-1])), latest)
+            yield replace(latest, since=first.changes[0][1], disks=first.row.adds.shared_storage)
+        elif steps and of_product:
+            guests = Point("workload", (table.name,), _RELEASES["guest"])
+            system = [(guests, value) for value in _values(table.advice, guests)[-1:]]
+            if system and (way := tried(*steps[-1], *system)):
+                yield way
 
 
 def _cures(table: MethodTable, row: Method) -> Iterator[tuple[Change, ...]]:

@@ -16,8 +16,11 @@ from knowledge.text.search.methods import drawback_text, method_label
 from knowledge.text.sentences import capitalised, comma_list, sentences
 
 
-def remedy_text(table: MethodTable, row: Method, language: str) -> str:
-    """What would make a method possible, else what works in its place; empty if nothing does."""
+def remedy_text(table: MethodTable, row: Method, language: str, *, brief: bool = False) -> str:
+    """What would make a method possible, else what works in its place; empty if nothing does.
+
+    ``brief`` does not point from a method that is merely too weak to the chosen one above it.
+    """
     remedy = remedy_of(table, row)
     if remedy.one_cluster:
         action = capitalised(joining_action(remedy.one_cluster, language))
@@ -33,7 +36,7 @@ def remedy_text(table: MethodTable, row: Method, language: str) -> str:
             texts.append(phrase("methods.remedy.later-disks", language))
         return sentences(texts, language)
     texts = []
-    if remedy.instead:
+    if remedy.instead and not (brief and remedy.instead.chosen and row.workload):
         label = capitalised(method_label(remedy.instead, language))
         texts.append(phrase("methods.remedy.instead", language, method=label))
     if remedy.limit:

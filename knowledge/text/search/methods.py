@@ -195,6 +195,11 @@ def _services_are_watched(method: Method) -> bool:
 def method_label(method: Method, language: str) -> str:
     """The name of a method in the product's own terms, as it stands within a sentence."""
     workload = method.workload
+    if workload is None and method.id in ("application", "guest-cluster"):
+        tried = blueprint_of(method.advice).workloads[method.name]
+        # a refused deployment still names the method
+        overridden = method.advice.design.workload(method.name).overrides
+        workload = tried if overridden and tried.deployment != "standalone" else None
     if method.id == HOST_CLUSTER:
         return phrase("methods.host-cluster", language)
     if workload and method.id == HYPER_V_REPLICA:

@@ -286,3 +286,11 @@ def test_rows_keep_the_other_event(seed):
 def test_both_properties_hold_for_many_designs(seed):
     check_preferences(seed)
     check_other_event(seed)
+
+
+def test_an_old_product_is_told_to_upgrade_the_product_and_not_only_its_guest():
+    methods = table(on_a_san("product: sql-server, guest_system: 2008R2"))
+    row = methods.method(HOST, "application")
+    (way,) = remedy_of(methods, row).ways
+    assert way.changes[0][0].question == "product_release"
+    assert method_text(row, "en").label == "Availability group"
