@@ -51,6 +51,7 @@ def tables(context: Context, methods: MethodTable, *, for_print: bool = False) -
     ``for_print`` keeps to the main copies. Methods that cannot be built are listed below their
     table, where a long reason has the width of the page.
     """
+    listed: set[str] = set()
     for event, wanted in ((Event.HOST, ()), (Event.SITE, MAIN_COPIES if for_print else ())):
         title = event_title(methods, event, context.language)
         shown = methods.methods(event, wanted)
@@ -58,7 +59,7 @@ def tables(context: Context, methods: MethodTable, *, for_print: bool = False) -
         head = [title, *context.columns(*COLUMNS, area="methods")]
         yield table(head, built) if built else f"*{title}*"
         lines = [
-            _refusal(context, methods, method)
+            _refusal(context, methods, method, listed)
             for method in shown
             if not (method.workload or method.cannot_apply)
         ]
@@ -87,12 +88,16 @@ def _row(context: Context, methods: MethodTable, method: Method) -> list[str]:
     ]
 
 
-def _refusal(context: Context, methods: MethodTable, method: Method) -> str:
+def _refusal(context: Context, methods: MethodTable, method: Method, listed: set[str]) -> str:
+    """A line on a method that cannot be built; one that is ``listed`` already is not repeated."""
     words = method_text(method, context.language)
     parts = [_fitness(context, methods, method, words)]
     if not words.support_decides:
         parts.append(_titled(context, "support", _support(context, words)))
     text = context.sentences(parts)
+    if (line := words.label + text) in listed:
+        text = context.text("methods.as-above", verdict=words.verdict)
+    listed.add(line)
     return context.text("methods.cell", title=prose(words.label), text=text)
 
 

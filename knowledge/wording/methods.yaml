@@ -69,7 +69,7 @@ need.only: {en: "No other method is sure to meet {what}.", ja: "{what}を確実�
 need.second-controller: {en: "With a single controller, every logon stops until it is back.", ja: ドメイン コントローラーが 1 台では、その復旧まで認証がすべて停止する。}
 no-limit.host-loss: {en: "It survives the failure, and no limit is set on the outage.", ja: ホスト障害から復旧でき、停止時間の上限は指定されていない。}
 no-limit.site-loss: {en: "It survives the loss, and no limit is set on the outage.", ja: サイト被災から復旧でき、停止時間の上限は指定されていない。}
-takes.rto: {en: "That takes {span}.", ja: "所要時間は{span}である。"}
+takes.rto: {en: "It takes {span}.", ja: "所要時間は{span}である。"}
 takes.rpo: {en: "It loses {span}.", ja: "データ損失は{span}である。"}
 only-waits: {en: "The method is fast enough, but {provider} is not.", ja: "この方式自体は間に合うが、依存先の{provider}の復旧が間に合わない。"}
 conflict.host-loss: {en: "It does not combine with the method for a host failure: {other}.", ja: "ホスト障害に備える方式 ({other}) と併用できない。"}
@@ -96,7 +96,9 @@ remedy.for-disks: {en: "{action}, for {kind}", ja: "{action} ({kind}を使用)"}
 remedy.drawback: {en: "It then stays discouraged: {reason}", ja: "その場合も推奨しない。{reason}"}
 remedy.later-disks: {en: "From Windows Server 2012 R2 on, a host cluster can also give the guests a shared VHDX.", ja: "Windows Server 2012 R2 以降では、ホスト クラスター上の共有 VHDX も使用できる。"}
 remedy.instead: {en: "{method} instead.", ja: "代わりに{method}を使用する。"}
-remedy.limit: {en: "It would do if the limit were {time}.", ja: "上限を{time}に緩和すれば採用できる。"}
+remedy.or-limit: {en: "Or a limit of {time}.", ja: "または、上限を{time}に緩和する。"}
+as-above: {en: "**{verdict}**, as above.", ja: "**{verdict}** (理由は上記と同じ)。"}
+remedy.limit: {en: "A limit of {time}.", ja: "上限を{time}に緩和すれば採用できる。"}
 remedy.without: {en: "It is possible once that method is given up, with this in its place: {method}.", ja: "その方式をやめて{method}にすれば採用できる。"}
 need.already-met: {en: "Not needed: the chosen method suffices.", ja: 採用した方式で足りるため不要である。}
 need.not-asked: {en: No requirement calls for it., ja: これを必要とする要件はない。}

@@ -14,7 +14,7 @@ from knowledge.estate.blueprint.model import (
     Role,
     Workload,
 )
-from knowledge.search.proposals.method_changes import HOST_CLUSTER, MethodDesign
+from knowledge.search.proposals.method_changes import HOST_CLUSTER, MethodDesign, is_in_guests
 
 
 @dataclass(frozen=True)
@@ -72,7 +72,7 @@ def additions(
     }
     clusters = {name: present.clusters.get(name, new) for name, new in built.clusters.items()}
     whole = replace(built, workloads={**others, **built.workloads}, clusters=clusters)
-    in_guests = method == "application" or (event is Event.HOST and workload.group)
+    in_guests = method == "application" or (event is Event.HOST and is_in_guests(method))
     grouped_here = event is Event.SITE and before.group is not None
     clustered_anew = home.clustered and not present.clusters[before.cluster].clustered
     return Additions(

@@ -41,7 +41,9 @@ def remedy_text(table: MethodTable, row: Method, language: str, *, brief: bool =
         texts.append(phrase("methods.remedy.instead", language, method=label))
     if remedy.limit:
         time = duration_text(remedy.limit, language)
-        texts.append(phrase("methods.remedy.limit", language, time=time))
+        texts.append(
+            phrase(f"methods.remedy.{'or-limit' if texts else 'limit'}", language, time=time)
+        )
     if row.conflict and row.conflict.instead and row.workload is None:
         label = method_label(row.conflict.instead, language)
         texts.append(phrase("methods.remedy.without", language, method=label))

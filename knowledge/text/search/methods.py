@@ -142,7 +142,7 @@ def not_applicable_text(methods: Sequence[Method], language: str) -> str:
     labels = comma_list((method_label(method, language) for method in methods), language)
     line = phrase("methods.not-applicable", language, methods=labels)
     workload = blueprint_of(methods[0].advice).workloads[methods[0].name]
-    unasked = workload.product == "other" and methods[0].event is Event.HOST
+    unasked = workload.product == "other" and any(method.id in BALANCERS for method in methods)
     return sentences([line, phrase("methods.unless-stated", language) * unasked], language)
 
 
@@ -304,13 +304,18 @@ def _missed(method: Method, miss: Row, language: str) -> str:
     lead = phrase(f"methods.miss.{miss.status}", language, what=what)
     if miss.wait and miss.required is not None and miss.wait.own[1] <= miss.required:
         cause = phrase("methods.only-waits", language, provider=miss.wait.provider)
-    elif own and miss.achieved and not miss.wait and not is_shortage(miss):
+    elif own and miss.achieved and not (miss.wait or is_shortage(miss) or _has_partners(method)):
         span = span_text(miss.achieved, language)
-        figure = phrase(f"methods.takes.{miss.measure}", language, span=span)
-        cause = sentences([reason_text(miss, language, named=False), figure], language)
+        cause = phrase(f"methods.takes.{miss.measure}", language, span=span)
     else:
         cause = reason_text(miss, language, named=False)
     return sentences([lead, cause], language)
+
+
+def _has_partners(method: Method) -> bool:
+    """Whether a group runs here, which may be slow for a cause of its own such as its quorum."""
+    group = method.workload.group if method.workload else None
+    return group is not None and group.members > 1
 
 
 def _conflict(method: Method, language: str) -> _Cited:
