@@ -55,8 +55,12 @@ def _import_figures() -> Iterator[Figure]:
     """The whole command, start included."""
     with tempfile.TemporaryDirectory() as folder:
         source, design = Path(folder, "vms.xlsx"), str(Path(folder, "design.yaml"))
-        source.write_bytes(wide_inventory(10_000))
-        for name, option in (("import", "-o"), ("import --update", "--update")):
+        for name, option, measured in (
+            ("`import` of 10,000 machines", "-o", False),
+            ("`import --update` of 10,000 machines", "--update", False),
+            ("`import` of 10,000 machines with measurements", "-o", True),
+        ):
+            source.write_bytes(wide_inventory(10_000, measured=measured))
             command = [
                 sys.executable,
                 "-c",
@@ -68,8 +72,8 @@ def _import_figures() -> Iterator[Figure]:
             ]
             runs = (subprocess.run(command, capture_output=True, check=True) for _ in range(3))
             seconds, peak = min(tuple(map(float, run.stdout.split())) for run in runs)
-            yield Figure(f"`{name}` of 10,000 machines", seconds, " s", 5)
-            yield Figure(f"`{name}` of 10,000 machines, memory", peak / 10**6 or None, " MB", 300)
+            yield Figure(name, seconds, " s", 5)
+            yield Figure(f"{name}, memory", peak / 10**6 or None, " MB", 300)
 
 
 def _cells(book: bytes) -> object:

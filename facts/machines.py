@@ -10,6 +10,7 @@ import io
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from operator import attrgetter
 
 from facts.question_bank import by_id
 from facts.scalars import ScalarProblem, check_name
@@ -39,6 +40,7 @@ WORDS = {
 HEADING = ",".join(COLUMNS)
 MAX_MACHINES = 20_000
 """The limit for all workloads of a design together."""
+_EMPTY = frozenset((None, "", ()))
 _TEXTS = ("cluster", "system", "host", "purpose", "group")
 _WHOLE = re.compile(r"[0-9]{1,6}")
 _PERCENT = re.compile(r"100(\.0{1,3})?|[0-9]{1,2}(\.[0-9]{1,3})?")
@@ -103,7 +105,7 @@ class MachineProblem(ScalarProblem):
 
 def columns_of(machines: Sequence[Machine]) -> tuple[str, ...]:
     """The columns that a table of these machines needs."""
-    filled = (name for name in DETAIL_COLUMNS if any(cell_text(vm, name) for vm in machines))
+    filled = (name for name in DETAIL_COLUMNS if {*map(attrgetter(name), machines)} - _EMPTY)
     return (*COLUMNS, *filled)
 
 

@@ -23,6 +23,15 @@ def basis_of(design: Design) -> Basis:
     return Basis(*(design.answers.get(question) == word for question, word in _ANSWERS))
 
 
+def possible_basis(design: Design) -> Basis:
+    """What its machines have figures to size by."""
+    machines = [machine for workload in design.workloads for machine in workload.machines]
+    return Basis(
+        any(machine.busy_cores for machine in machines),
+        any(machine.used_gb and machine.disk_gb for machine in machines),
+    )
+
+
 def with_basis(design: Design, basis: Basis) -> Design:
     """The design sized by another basis, without the proposals made for the old one."""
     answers = dict(design.answers)

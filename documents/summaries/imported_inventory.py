@@ -25,9 +25,8 @@ from facts.inventory.workloads import propose
 from facts.left_out import CHOSEN
 from facts.problems import Problem
 from facts.scalars import several
-from facts.sizing_basis import Basis, basis_of, with_basis
+from facts.sizing_basis import Basis, basis_of, possible_basis, with_basis
 from facts.visible_text import visible
-from knowledge.estate.planning.measurements import measurements_of
 from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.estate.measurements import basis_text
 
@@ -232,7 +231,7 @@ def _created(inventory: Inventory, language: str, options: ImportOptions) -> Imp
 
 def _sized(design: Design, language: str, options: ImportOptions) -> tuple[Design, list[str]]:
     """The design on the basis that the options choose, and what to say about that."""
-    possible = measurements_of(design).basis
+    possible = possible_basis(design)
     if not options.size_by:
         offer = any(possible) and not any(basis_of(design))
         return design, [phrase("inventory.size-by.offered", language)] * offer

@@ -8,11 +8,10 @@ from dataclasses import dataclass
 from functools import partial
 
 from facts.prices import Kind
-from facts.sizing_basis import Basis, basis_of, with_basis
+from facts.sizing_basis import Basis, basis_of, possible_basis, with_basis
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
-from knowledge.estate.planning.measurements import measurements_of
 from knowledge.search.proposals.variants import recommended
 from knowledge.tables.storage_space import GB
 
@@ -37,7 +36,7 @@ class Sizing:
 
 def sizings(advice: Advice) -> tuple[Sizing, ...]:
     """One for each basis that the measurements allow, the allocation first; else none."""
-    possible = measurements_of(advice.design).basis
+    possible = possible_basis(advice.design)
     bases = dict.fromkeys(
         Basis(load and possible.load, used and possible.used)
         for used in (False, True)

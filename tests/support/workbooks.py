@@ -53,12 +53,19 @@ def _cell(value: object) -> str:
     return f'<c t="inlineStr"><is><t>{escape(str(value))}</t></is></c>'
 
 
-def wide_inventory(machines: int) -> bytes:
-    """A list of so many machines with as many columns as RVTools writes."""
+def wide_inventory(machines: int, *, measured: bool = False) -> bytes:
+    """A list of so many machines with as many columns as RVTools writes, perhaps with its load."""
     more = [f"Attribute {number}" for number in range(86)]
     heading = ["VM", "Powerstate", "CPUs", "Memory", "Provisioned MiB", "VM UUID", "Host", *more]
     rows: list[list[object]] = [
         [f"M{number}", "poweredOn", 2, 8192, 102400, f"u{number}", "esx01", *more]
         for number in range(machines)
     ]
-    return workbook({"vInfo": [heading, *rows]})
+    tabs = {"vInfo": [heading, *rows]}
+    if measured:
+        tabs["vCPU"] = [["VM", "CPUs", "Max", "Overall", "VM UUID", *more[:25]]]
+        tabs["vCPU"] += [
+            [row[0], 2, 5000, n % 997, row[5], *more[:25]] for n, row in enumerate(rows)
+        ]
+        tabs["vHost"] = [["Host", "# CPU", "# Cores", "CPU usage %"], ["esx01", 2, machines, 40]]
+    return workbook(tabs)

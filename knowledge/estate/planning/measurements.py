@@ -6,7 +6,6 @@ from dataclasses import dataclass
 
 from facts.design import Design
 from facts.machines import MEASUREMENT_KINDS
-from facts.sizing_basis import Basis
 from knowledge.estate.capacity.measured_use import planned_load
 from knowledge.estate.planning.reader import number
 
@@ -37,14 +36,9 @@ class Measurements:
     used_gb: float
     old_hosts: tuple[OldHosts, ...]
 
-    @property
-    def basis(self) -> Basis:
-        """What there are figures to size by."""
-        return Basis(bool(self.measured_processors), bool(self.used_gb))
-
     def __bool__(self) -> bool:
         """Whether anything was measured, or is known of the old hosts."""
-        return any(self.basis) or bool(self.old_hosts)
+        return bool(self.measured_processors or self.used_gb or self.old_hosts)
 
 
 def measurements_of(design: Design) -> Measurements:
