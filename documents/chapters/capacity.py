@@ -78,7 +78,7 @@ def hosts(context: Context) -> Iterator[str]:
         yield context.text("rationale.no-sizes")
     else:
         yield context.text("rationale.load.basis" if tables else "rationale.load.no-hosts")
-    yield from sizings_side_by_side(context.advice, language)
+    yield from sizings_side_by_side(context.advice, language, mixed=False)
 
 
 def _is_sized(case: Case) -> bool:

@@ -34,8 +34,11 @@ class Sizing:
     drive_bytes: int
 
 
-def sizings(advice: Advice) -> tuple[Sizing, ...]:
-    """One for each basis that the measurements allow, the allocation first; else none."""
+def sizings(advice: Advice, *, mixed: bool = True) -> tuple[Sizing, ...]:
+    """One for each basis that the measurements allow, the allocation first; else none.
+
+    Each takes a search. Without ``mixed``, one by load or space alone is given only if chosen.
+    """
     possible = possible_basis(advice.design)
     bases = dict.fromkeys(
         Basis(load and possible.load, used and possible.used)
@@ -46,7 +49,8 @@ def sizings(advice: Advice) -> tuple[Sizing, ...]:
     current = Basis(stated.load and possible.load, stated.used and possible.used)
     return tuple(
         advice.once(f"sizing by {basis}", partial(_sizing, advice, basis, basis == current))
-        for basis in (bases if any(possible) else ())
+        for basis in bases
+        if any(possible) and (mixed or basis in (Basis(), current, possible))
     )
 
 
