@@ -61,10 +61,11 @@ def write_left_out(entries: Sequence[LeftOut]) -> str:
 def read_left_out(text: str) -> tuple[LeftOut, ...]:
     """Parse the table; raises MachineProblem for the first invalid line."""
     rows = table_rows(text, (*OWN_COLUMNS, *DETAIL_COLUMNS))
-    return tuple(_entry(cells, line) for line, cells in rows)
+    return tuple(left_out_from(cells, line) for line, cells in rows)
 
 
-def _entry(cells: Mapping[str, str], line: int) -> LeftOut:
+def left_out_from(cells: Mapping[str, str], line: int = 0) -> LeftOut:
+    """The entry of one row, given by column; raises MachineProblem."""
     site, workload, tier = (
         checked_name(text, line) if (text := cells.get(name, "")).strip() else ""
         for name in ("site", "workload", "tier")

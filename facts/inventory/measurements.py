@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 
 from facts.inventory import figures
-from facts.inventory.columns.measurement_columns import IOPS, LOAD, measurement_kind
+from facts.inventory.columns.measurement_columns import IOPS, LOAD, LOAD_ELSE, measurement_kind
 from facts.inventory.records import ListedHost, ListedMachine, Measured
 from facts.inventory.rows import Row, Rows
 from facts.scalars import narrow
 
 _MOMENT = "moment"
+_EXPONENT = re.compile(r"[0-9]([.,][0-9]{1,20})?e[-+]?[0-9]{1,2}")
 _MAX_IOPS = 999_999_999
 _RUNNING = ("", "platform", "controller", "clone")
 """Machines that load their hosts, by the reason for leaving them out."""
@@ -28,20 +30,20 @@ class MeasuredRows:
         unstated = _MOMENT if rows.from_rvtools or rows.table.tab == "vHost" else ""
         self._kinds = {
             field: measurement_kind(columns[field].heading, rows.layout.headings) or unstated
-            for field in (LOAD, IOPS)
+            for field in (LOAD, LOAD_ELSE, IOPS)
             if field in columns
         }
         self._in_megahertz = {"mhz_used", "mhz_most"} <= columns.keys()
-        self.fields = {*self._kinds, *[LOAD] * self._in_megahertz}
+        self.fields = {*self._kinds, *[LOAD] * self._in_megahertz} - {LOAD_ELSE}
         """Which of load and IOPS the table holds."""
         if LOAD in columns:
             self._check_scale()
 
     def load(self, line: int, row: Row) -> Measured | None:
         """The percentage of the processors that is busy."""
-        if LOAD in self._kinds:
-            percent = round(self._number(line, row, LOAD, 100), 3)
-            return Measured(percent, self._kinds[LOAD]) if percent else None
+        for field in filter(self._kinds.__contains__, (LOAD, LOAD_ELSE)):
+            if percent := round(self._number(line, row, field, 100), 3):
+                return Measured(percent, self._kinds[field])
         if self._in_megahertz:
             used, most = (self._number(line, row, name) for name in ("mhz_used", "mhz_most"))
             if most and (percent := round(100 * used / most, 3)):
@@ -57,7 +59,7 @@ class MeasuredRows:
         value = self._value(row, field)
         if value is not None and 0 <= value <= most:
             return value
-        if field == LOAD:
+        if field.startswith(LOAD):
             self.rows.report("inventory-load", line, field, self.rows.text(row, field))
         else:
             self.rows.report("inventory-number", line, field, self.rows.text(row, field))
@@ -69,9 +71,11 @@ class MeasuredRows:
         if isinstance(cell, (int, float)):
             return cell
         text = narrow(self.rows.text(row, field)).lower().removeprefix("約").removesuffix("iops")
+        if _EXPONENT.fullmatch(text):
+            return float(text.replace(",", "."))
         thousands = "." if self.rows.table.separator == ";" else ","
         with suppress(figures.NumberError):
-            return figures.number(text, whole=field != LOAD and thousands in text) or 0
+            return figures.number(text, whole=not field.startswith(LOAD) and thousands in text) or 0
         return None
 
     def _check_scale(self) -> None:

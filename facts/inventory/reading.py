@@ -235,7 +235,7 @@ class _InventoryBuilder:
         self.side_tables.take(rows)
         self.problems += rows.all_problems()
         if rows.layout.has_measurements:
-            self.measuring.append(_preview(rows.table, rows.layout))
+            self.measuring.append(replace(_preview(rows.table, rows.layout), questions=()))
 
     def _add_machines(self, rows: Rows) -> None:
         self.lists.append(replace(_preview(rows.table, rows.layout), ignored=_ignored(rows)))

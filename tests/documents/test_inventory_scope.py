@@ -6,6 +6,8 @@ from pathlib import Path
 import pytest
 
 from advise import main
+from documents.handover.questionnaire.reading import read_questionnaire
+from documents.handover.questionnaire.workbook import hearing_workbook
 from documents.report import in_one, report
 from facts.design_file import IncrementalWriter, load, parse, write
 from facts.inventory.products import by_name, by_role, platform_reason
@@ -172,6 +174,14 @@ def test_a_workload_without_a_list_is_left_out_as_a_whole_and_returns_to_its_tie
     assert reasons(smaller) == {"B": "unsupported"}
     back = bring_back(smaller, smaller.left_out, "en")
     assert back.workload("B").answers == design.workload("B").answers
+
+
+def test_a_questionnaire_carries_purposes_measurements_and_what_is_left_out(run):
+    rows = "ERP01,ERP DB,4,32,62.5\nFAX,Fax gateway,2,4,3\n"
+    design, _ = run(f"Name,Purpose,vCPU,Memory (GB),Peak CPU %\n{rows}", "--exclude", "FAX")
+    result = read_questionnaire("a.xlsx", hearing_workbook("ja", design), "ja")
+    assert (result.problems, result.design.left_out) == ((), design.left_out)
+    assert machines(result.design) == machines(design)
 
 
 def test_a_wrong_reason_is_a_problem_of_the_file():

@@ -123,6 +123,9 @@ def test_namesakes_of_other_sites_or_domains_are_other_machines():
         ("CPU使用率(平均),CPU使用率(最大)", "10%,４０％", (40, "peak")),
         ("Peak CPU %,CPU 95th percentile", "90,30", (30, "percentile")),
         ("Avg CPU usage", "35", (35, "average")),
+        ("CPU Avg,CPU Max", "12%,60%", (60, "peak")),
+        ("CPU平均使用率,CPUピーク使用率", "25,-", (25, "average")),
+        ("CPU %", "5E+01", (50, "")),
         ("CPU %", "0", None),
         ("% of vCPU,CPU Readiness 95th Percentile %,Host CPU %", "5,3,40", None),
         ("CPU usage (MHz),Memory usage %", "50,50", None),
@@ -164,6 +167,20 @@ def test_a_cell_formatted_as_a_percentage_is_read_as_it_shows():
 )
 def test_iops_are_a_total_or_the_sum_of_its_parts(headings, cells, iops):
     assert read_text(f"{SIZES},{headings}\na,4,8,{cells}\n").machines[0].iops == iops
+
+
+def test_a_sheet_of_measurements_may_have_headings_in_two_rows():
+    inventory = of_sheets(
+        一覧=[["サーバー名", "vCPU", "メモリ(GB)", "HDD(GB)"], ["AP", 4, 16, 200]],
+        性能=[
+            ["サーバー名", "CPU使用率", "", "メモリ使用率", "", "IOPS", ""],
+            ["", *["平均", "最大"] * 3],
+            ["ap", 10, 55, 40, 60, 100, 900],
+        ],
+    )
+    (machine,) = inventory.machines
+    assert (machine.load, machine.iops, machine.used_gb) == ((55, "peak"), (900, "peak"), None)
+    assert not any(table.questions for table in inventory.lists)
 
 
 def test_live_optics_has_its_measurements_on_other_sheets():

@@ -11,6 +11,7 @@ from functools import cache
 from documents.handover.questionnaire.words import (
     GUIDE,
     LABELS,
+    LEFT_OUT_COLUMNS,
     MACHINES,
     MARK,
     NAME,
@@ -26,7 +27,7 @@ from facts.question_bank import ENTITIES, by_id
 from facts.visible_text import excerpt, folded, visible
 from knowledge.text.catalogue import LANGUAGES, catalogue, phrase
 
-MACHINE_COLUMNS = ("workload", *COLUMNS, *DETAIL_COLUMNS)
+MACHINE_COLUMNS = ("workload", *COLUMNS, *DETAIL_COLUMNS, *LEFT_OUT_COLUMNS)
 _NAME_KEYS = {
     "design": (),
     "site": (NAME, SAME_NAME),

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
+from itertools import filterfalse
 
 from documents.handover.questionnaire.join import Subject, Subjects
 from documents.handover.questionnaire.layout import Column, Entry, Layout, Messages
 from documents.handover.questionnaire.values import amount, file_words
 from documents.handover.questionnaire.words import (
+    LEFT_OUT_COLUMNS,
     MACHINE_FIGURES,
     MARK,
     NAME,
@@ -26,6 +28,7 @@ from facts import dependencies, tiers
 from facts.answer_text import read_scalar
 from facts.design import Design, Entity, Link
 from facts.design_builder import MAX_SITES, MAX_WORKLOADS
+from facts.left_out import LeftOut, left_out_from
 from facts.machines import MAX_MACHINES, Machine, MachineProblem, from_cells
 from facts.question_bank import UNKNOWN, Question, Value, by_id
 from facts.scalars import MAX_TEXT_LENGTH, ScalarProblem, several
@@ -82,12 +85,14 @@ class _Reader:
         )
         workloads = tuple(self._with_valid_dependencies(workloads))
         design = tiers.define_missing(Design(answers, tuple(sites), self._links(), workloads))
+        design = replace(design, left_out=tuple(self._left_out()))
         return QuestionnaireImport(
             design, tuple(dict.fromkeys(self.messages.lines)), self.answer_count
         )
 
     def _exceeded_limits(self) -> Iterator[str]:
-        machine_count = sum(bool(row[NAME].text) for row in self.layout.machines)
+        named = Counter(_is_left_out(row) for row in self.layout.machines if row[NAME].text)
+        machine_count = max(named.values(), default=0)
         for sheet, count, limit in (
             ("customer.site", len(self.sites.by_name), MAX_SITES),
             ("customer.workload", len(self.workloads.by_name), MAX_WORKLOADS),
@@ -207,7 +212,7 @@ class _Reader:
         machines = defaultdict(list)
         orphans: dict[str, list[Entry]] = defaultdict(list)
         first_cells: dict[tuple[Subject | None, str], Entry] = {}
-        for row in self.layout.machines:
+        for row in filterfalse(_is_left_out, self.layout.machines):
             filled = {key: entry for key, entry in row.items() if entry.text}
             owner = self.workloads.find(row["workload"].value)
             first = first_cells.setdefault((owner, row[NAME].text), row[NAME])
@@ -223,6 +228,23 @@ class _Reader:
                 entries, "no-such-workload" if name else "no-system", name=excerpt(name)
             )
         return machines
+
+    def _left_out(self) -> Iterator[LeftOut]:
+        for row in filter(_is_left_out, self.layout.machines):
+            machine = self._machine({key: entry for key, entry in row.items() if entry.text})
+            if machine is None:
+                continue
+            cells = {NAME: machine.name}
+            for key in filter(row.__contains__, ("workload", *LEFT_OUT_COLUMNS)):
+                try:
+                    left_out_from({**cells, key: row[key].value})
+                except MachineProblem:
+                    label = self.messages.text(f"handover.hearing.column.{key}")
+                    found = excerpt(row[key].text)
+                    self.messages.add([row[key]], "unfit-server", label=label, found=found)
+                else:
+                    cells[key] = row[key].value
+            yield replace(left_out_from(cells), machine=machine)
 
     def _machine(self, row: dict[str, Entry]) -> Machine | None:
         cells = {
@@ -244,6 +266,10 @@ class _Reader:
                 }
                 self.messages.add([entry], "unfit-server" if entry.value else "broken", **values)
         return from_cells(cells)
+
+
+def _is_left_out(row: dict[str, Entry]) -> bool:
+    return "reason" in row and bool(row["reason"].text)
 
 
 def _parse_machine(cells: dict[str, str]) -> Machine | None:

@@ -14,6 +14,7 @@ from documents.handover.questionnaire.words import (
     FIRST_ANSWER,
     GUIDE,
     LABELS,
+    LEFT_OUT_COLUMNS,
     MACHINE_FIGURES,
     MACHINES,
     MARK,
@@ -230,7 +231,10 @@ class _Hearing:
         """The machines of an inventory, and room for others."""
         title = self.text(f"handover.hearing.{MACHINES}")
         machines = [(owner.name, vm) for owner in self.design.workloads for vm in owner.machines]
-        keys = ("workload", *columns_of([machine for _, machine in machines]))
+        left_out = self.design.left_out
+        machines += [(entry.workload, entry.machine) for entry in left_out]
+        columns = columns_of([machine for _, machine in machines])
+        keys = ("workload", *columns, *(LEFT_OUT_COLUMNS if left_out else ()))
         widths = (18.0 if key in MACHINE_FIGURES else 28.0 for key in keys)
         sheet = self.book.sheet(title, (0.0, *widths), head=_HEAD)
         self._column_keys(sheet, keys)
@@ -238,7 +242,10 @@ class _Hearing:
         self.book.put(sheet, 0, 1, Cell(title, TITLE))
         labels = (self.text(f"handover.hearing.column.{name}") for name in keys)
         self.book.row(sheet, _HEAD, [Cell("", HIDDEN), *(Cell(label, HEAD) for label in labels)])
-        rows = [[owner, *(_machine_cell(vm, key) for key in keys[1:])] for owner, vm in machines]
+        rows = [[owner, *(_machine_cell(vm, key) for key in columns)] for owner, vm in machines]
+        entries = [*[None] * (len(rows) - len(left_out)), *left_out]
+        for cells, entry in zip(rows, entries, strict=True):
+            cells += [getattr(entry, key, "") for key in keys[len(cells) :]]
         rows += [[""] * len(keys)] * _ROOM_FOR_MACHINES
         for row, cells in enumerate(rows, _FIRST):
             self.book.row(sheet, row, [Cell("", HIDDEN), *(Cell(cell, INPUT) for cell in cells)])

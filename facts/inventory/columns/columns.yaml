@@ -38,7 +38,7 @@ machines:
   sql_count: [sqldiscoveryservercount]
   web_found: [webapplicationscount]
   center: [visdkserver, "vcenter(server|name)?"]
-  hypervisor: ["hypervisor(type)?|platform|ハイパーバイザー|仮想化?基盤"]
+  hypervisor: ["(hypervisor|virtuali[sz]ation)(type|platform|technology|vendor)?|platform|ハイパーバイザー(種別|種類)?|仮想化?(基盤|方式|ソフト(ウェア)?|製品)|(稼働)?基盤|プラットフォーム"]
   path: [path, vmpathname]
   datastore: ["(datastores?|データストア)(name|名)?"]
   snapshots: ["(has|num)?(snapshots?|スナップショット)(count|数|有無)?"]

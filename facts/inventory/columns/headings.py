@@ -14,6 +14,7 @@ from facts.inventory.columns.meanings import MAX_HEADING, REMARK, meaning, named
 from facts.inventory.columns.measurement_columns import (
     IOPS,
     LOAD,
+    LOAD_ELSE,
     MORE_IOPS,
     is_measurement,
     measurement_columns,
@@ -84,6 +85,7 @@ _SUPPLEMENTS = {
     "disk": ("provisioned", "guest_disk"),
     "system": ("system_else",),
     "role": ("role_else",),
+    LOAD: (LOAD_ELSE,),
 }
 """Fields that no longer count once the user has chosen another column for the main one."""
 
@@ -275,6 +277,8 @@ def _join_headings(above: Sequence[str], below: Sequence[str]) -> Iterator[str]:
         both = f"{group} {lower}".strip()
         # "Used" below "Memory" is not used disk space
         qualifies = meaning(group).resource and meaning(lower).has("use", "no_size")
+        # nor is "Average" below "Memory %"
+        qualifies = qualifies or (meaning(group).has("no_size") and measurement_kind(lower))
         known = _is_size(both) or (is_measurement(both) and not _ranks(MACHINES, lower))
         if known or (qualifies and not _ranks(MACHINES, lower)) or _ranks(MACHINES, both):
             yield both

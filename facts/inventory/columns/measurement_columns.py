@@ -12,6 +12,8 @@ from facts.inventory.tables import Cell
 from facts.visible_text import folded
 
 LOAD, IOPS = "load", "iops"
+LOAD_ELSE = "load_else"
+"""The next best column, for the rows that lack the best."""
 MORE_IOPS = "iops+"
 """Prefix of the fields of further columns that add to the IOPS: other disks, or the writes."""
 _PROCESSOR = re.compile("cpu|processor|プロセッサ")
@@ -50,16 +52,15 @@ def measurement_columns(
 ) -> dict[str, Column]:
     """The columns of load and IOPS. A table ``about`` processors or hosts need not name them."""
     texts = {place: _plain(heading) for place, heading in headings.items()}
-    # Get-VM gives CPUUsage as a share of the whole host
+    of_get_vm = "memorydemand" in texts.values()  # its CPUUsage is a share of the whole host
     loads = [
         place
         for place, text in texts.items()
         if (form := _load_form(text, about))
-        and (
-            form == "percent" or ("memorydemand" not in texts.values() and _in_percent(place, rows))
-        )
+        and (form == "percent" or (not of_get_vm and _in_percent(place, rows, bare=form == "use")))
     ]
-    chosen = {LOAD: _of_best_kind(loads, texts)[0]} if loads else {}
+    loads.sort(key=lambda place: _ORDER.index(_stated_kind(texts[place])))
+    chosen = dict(zip((LOAD, LOAD_ELSE), loads, strict=False))
     operations = _of_best_kind([place for place, text in texts.items() if _is_iops(text)], texts)
     for narrower in (_DIRECTION, _DISK_NUMBER):  # a total stands for its parts
         operations = [at for at in operations if not narrower.search(texts[at])] or operations
@@ -88,14 +89,19 @@ def _plain(heading: str) -> str:
 
 @lru_cache(4096)
 def _load_form(text: str, about: str) -> str:
-    """``percent`` for a load that says so, ``use`` for one without a unit, else empty."""
+    """``percent`` for a load that says so, ``use`` for one without a unit; else empty.
+
+    A ``plain`` heading, such as "CPU max", is a load only by the percent signs below it.
+    """
     if _NO_LOAD.search(text) or (about != "hosts" and _OF_HOST.search(text)):
         return ""
     if not _PROCESSOR.search(text):
         return "percent" if about == "processors" and "%" in text and _stated_kind(text) else ""
     if _PERCENT.search(text) or _stated_kind(text) == "percentile":
         return "percent"
-    return "use" if _USE.search(text) or re.search("av(era)?ge?|peak|平均|ピーク", text) else ""
+    return (
+        "use" if _USE.search(text) or re.search("av(era)?ge?|peak|平均|ピーク", text) else "plain"
+    )
 
 
 @lru_cache(4096)
@@ -112,9 +118,10 @@ def _of_best_kind(places: Sequence[int], texts: Mapping[int, str]) -> list[int]:
     return [place for place in places if ranks[place] == min(ranks.values())]
 
 
-def _in_percent(place: int, rows: Sequence[Sequence[Cell]]) -> bool:
-    cells = [folded(str(row[place])) for row in rows if place < len(row)]
-    numbers = [float(cell) for cell in cells if re.fullmatch(r"[0-9]{1,9}(\.[0-9]+)?", cell)]
-    return (
-        any(cell.endswith("%") for cell in cells) or _MIN_PERCENT < max(numbers, default=0) <= 100
-    )
+def _in_percent(place: int, rows: Sequence[Sequence[Cell]], *, bare: bool) -> bool:
+    """Whether cells have a percent sign or, if ``bare`` numbers will do, lie in its range."""
+    cells = {str(row[place]) for row in rows if place < len(row)}
+    if 2 * sum(cell.rstrip().endswith(("%", "％")) for cell in cells) >= len(cells) > 0:
+        return True
+    numbers = (float(cell) for cell in cells if re.fullmatch(r"[0-9]{1,9}(\.[0-9]+)?", cell))
+    return bare and _MIN_PERCENT < max(numbers, default=0) <= 100

@@ -20,12 +20,11 @@ _MEMORY = (
     re.compile(rf"({_AMOUNT}) ?{_LABEL}(?! ?[:=])"),
     re.compile(rf"{_LABEL} ?[:=]? ?({_AMOUNT})"),
 )
-_PARTS = ("vCPU", "Memory", "Disk")
 _SAMPLE_ROWS, _MAX_COLUMNS, _MAX_CELL = 50, 60, 200
 
 
 def with_split_sizes(table: Table, heading_row: int) -> Table | None:
-    """The table with three more columns; None if no column holds processors and memory in one."""
+    """The table with memory and disks in new columns; None if no column holds several sizes."""
     rows = table.rows
     width = max(map(len, rows), default=0)
     sample = rows[heading_row + 1 : heading_row + 1 + _SAMPLE_ROWS]
@@ -34,9 +33,11 @@ def with_split_sizes(table: Table, heading_row: int) -> Table | None:
         if 2 * sum(all(_sizes(cell)[:2]) for cell in cells) > len(cells):
             padded = [[*row, *[""] * (width - len(row))] for row in rows]
             for row in padded[heading_row + 1 :]:
-                row.extend(_sizes(row[place]))
+                row[place], *amounts = _sizes(row[place])
+                row.extend(amounts)
             has_disks = any(row[-1] for row in padded[heading_row + 1 :])
-            padded[heading_row] += _PARTS if has_disks else (*_PARTS[:2], "")
+            padded[heading_row][place] = "vCPU"
+            padded[heading_row] += ("Memory", "Disk" if has_disks else "")
             return replace(table, rows=padded)
     return None
 
