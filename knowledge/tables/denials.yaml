@@ -16,6 +16,7 @@
 - {finding: pool-too-small, status: not-met}
 - {finding: farm-too-large-for-nlb, status: at-risk}
 - {finding: one-machine-of-several, status: at-risk}
+- {finding: exchange-on-replicated-volumes, status: at-risk}
 - {finding: sharepoint-on-replicated-volumes, status: at-risk}
 
 # Machines that are still to be created get a version that the older hosts can start.

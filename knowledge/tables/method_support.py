@@ -15,6 +15,7 @@ from knowledge.tables.product_support import SupportRow, matches, rows_left
 Facts = Mapping[str, Value]
 DISKS = "disks."
 """Start of the conditions that name one kind of shared disk; any one of them will do."""
+BY_EDITION = "not-in-this-edition"
 BY_RELEASE = "depends-on-the-release"
 VENDOR_CONFIRMS = "vendor-confirms"
 NO_STATEMENT = "no-statement"
@@ -69,6 +70,8 @@ _SHAREPOINT_IN_TWO_PLACES = (
     "sharepoint-volumes-are-not-replicated",
     "sharepoint-stretches-within-a-millisecond",
 )
+_OF_SQL_SERVER = ("application", "guest-cluster", "log-shipping")
+_SQL_COPIES, _SQL_MEMBERS = "sql-express-keeps-no-copies", "sql-standard-has-two-members"
 _NLB_DEPRECATED = "nlb-deprecated-2025"
 _SQL_EDITIONS = ("sql-standard-has-basic-groups", "sql-basic-groups-not-before-2016")
 
@@ -107,6 +110,11 @@ def support_of(facts: Facts, method: str, *, remote: bool) -> Support:
     first = _FIRST_HOSTS.get(method)
     if first and _is_before(facts["host_release"], FromRecord(first, "from_release")):
         return Support(SupportLevel.NOT_SUPPORTED, first, (first,))
+    ships_logs = method == "log-shipping" or (remote and facts["deployment"] == "log-shipping")
+    editions = ("express",) if ships_logs else ("express", "web")
+    if method in _OF_SQL_SERVER and facts["sql_edition"] in editions:
+        record = _SQL_COPIES if ships_logs else _SQL_MEMBERS
+        return Support(SupportLevel.NOT_SUPPORTED, record, (BY_EDITION,))
     if method == "application":
         return _own_copy(facts) if remote else _own_availability(facts)
     limits = _applying(_LIMITS_OF_THE_PLATFORM.get(method, ()), facts)
@@ -239,6 +247,8 @@ def _stretched_cluster(facts: Facts) -> Support:
         support = Support(support.level, "stretched-cluster-survives-a-place")
     if limits := _applying(_SHAREPOINT_IN_TWO_PLACES, facts):
         return Support(SupportLevel.CONDITIONAL, limits[0], (UNREPLICATED, *limits[1:]))
+    if facts["product"] == "exchange":
+        return _provided(support, UNREPLICATED)
     return support
 
 

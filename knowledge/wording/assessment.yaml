@@ -73,7 +73,7 @@ span: {en: "{low} to {high}", ja: "{low}～{high}"}
 span.open: {en: "{low} or more, with no known limit", ja: "{low}以上 (上限は不明)"}
 span.up-to: {en: "up to {high}", ja: "最大{high}"}
 span.unknown: {en: no known limit, ja: 上限は不明}
-span.stateless: {en: "changes since the last copy (keeps no data)", ja: "最後の複製以降の変更 (保持データなし)"}
+span.stateless: {en: "only settings and content changed since the last copy", ja: "最後の複製以降に変更した設定とコンテンツのみ"}
 span.none: {en: none, ja: なし}
 span.unbounded: {en: without limit, ja: 上限なし}
 outage: {en: "down {span}", ja: "停止{span}"}
@@ -238,6 +238,7 @@ reason.controller-in-a-circle: {en: "All domain controllers are on a share that 
 reason.s2d-takes-few-machines: {en: "The guest cluster has more nodes than Storage Spaces Direct supports in guests.", ja: "ゲスト クラスターのノード数が、ゲスト内の記憶域スペース ダイレクトの上限を超えている。"}
 reason.pool-too-small: {en: "The Front End pool has fewer servers than Skype for Business Server 2019 supports.", ja: "フロント エンド プールのサーバー数が、Skype for Business Server 2019 のサポート条件に満たない。"}
 reason.farm-too-large-for-nlb: {en: "The farm has more machines than one NLB cluster supports.", ja: "ファームの台数が、1 つの NLB クラスターの上限を超えている。"}
+reason.exchange-on-replicated-volumes: {en: "Exchange is on replicated volumes, which needs its Third Party Replication API.", ja: Exchange をレプリケートされるボリュームに置いている。これにはサード パーティ レプリケーション API への対応が必要である。}
 reason.sharepoint-on-replicated-volumes: {en: "The cluster replicates the disks of SharePoint, which Microsoft does not support.", ja: クラスターが SharePoint のディスクをレプリケートするが、この構成はサポートされない。}
 reason.one-machine-of-several: {en: "This deployment needs several servers, but only one is allowed.", ja: "複数のサーバーが必要な構成であるが、仮想マシンが 1 台に制限されている。"}
 reason.replica-on-an-older-release: {en: "The replicas start on the older hosts only if those support the configuration version of the machines.", ja: "仮想マシンの構成バージョンに複製先の古いホストが対応していなければ、レプリカを起動できない。"}

@@ -26,6 +26,7 @@ unless-stated:
   en: State that the application keeps no data, or replicates itself, to have them compared.
   ja: アプリケーションがステートレスである、または独自のレプリケーション機能を持つと回答すれば、比較の対象になる。
 wait: {en: "waits for {provider}: {span} in all", ja: "{provider}の復旧を待つため、全体では{span}"}
+wait.assumed: {en: "{provider} (assumed to be needed)", ja: "{provider} (依存すると想定)"}
 wait.down: {en: "but {provider}, which it needs, stays down", ja: "ただし、依存先の{provider}が復旧しない"}
 chosen: {en: chosen, ja: 採用}
 host-cluster: {en: Host cluster, ja: ホスト クラスター}
@@ -60,6 +61,8 @@ adds.load-balancer: {en: load balancer, ja: ロード バランサー}
 adds.azure-site-recovery: {en: Azure subscription and line, ja: Azure のサブスクリプションと回線}
 adds.backup-restore: {en: off-site backup, ja: 遠隔地バックアップ}
 miss.not-met: {en: "Misses: {what}.", ja: "{what}を満たさない。"}
+miss.not-met.survival: {en: "It does not keep the service going ({when}).", ja: "{when}の際に業務を継続できない。"}
+miss.not-met.support: {en: The configuration is not supported., ja: サポート対象外の構成になる。}
 miss.at-risk: {en: "May miss: {what}.", ja: "{what}を満たさないおそれがある。"}
 meets: {en: "Meets {what}.", ja: "{what}を満たす。"}
 both: {en: "{first} and {second}", ja: "{first}、{second}"}
@@ -70,14 +73,15 @@ need.second-controller: {en: "With a single controller, every logon stops until 
 no-limit.host-loss: {en: "It survives the failure, and no limit is set on the outage.", ja: ホスト障害から復旧でき、停止時間の上限は指定されていない。}
 no-limit.site-loss: {en: "It survives the loss, and no limit is set on the outage.", ja: サイト被災から復旧でき、停止時間の上限は指定されていない。}
 takes.rto: {en: "It takes {span}.", ja: "所要時間は{span}である。"}
-takes.rpo: {en: "It loses {span}.", ja: "データ損失は{span}である。"}
+takes.rpo: {en: "The changes of {span} are lost.", ja: "データ損失は{span}である。"}
 only-waits: {en: "The method is fast enough, but {provider} is not.", ja: "この方式自体は間に合うが、依存先の{provider}の復旧が間に合わない。"}
 conflict.host-loss: {en: "It does not combine with the method for a host failure: {other}.", ja: "ホスト障害に備える方式 ({other}) と併用できない。"}
 conflict.site-loss: {en: "It does not combine with the method for the loss of the site: {other}.", ja: "サイト被災に備える方式 ({other}) と併用できない。"}
 replaces.host-loss: {en: "It does away with the present method for a host failure: {other}.", ja: "ホスト障害に備える現在の方式 ({other}) は使用できなくなる。"}
 replaces.site-loss: {en: "It does away with the present method for the loss of the site: {other}.", ja: "サイト被災に備える現在の方式 ({other}) は使用できなくなる。"}
 in-its-place: {en: "{method} takes its place.", ja: "代わりに{method}を使用する。"}
-nothing-in-its-place: {en: Nothing else would do as well there., ja: その代わりとして同等に使える方式はない。}
+nothing-in-its-place.host-loss: {en: "Without that, the requirements for a host failure are missed.", ja: その方式をやめると、ホスト障害時の要件を満たせない。}
+nothing-in-its-place.site-loss: {en: "Without that, the requirements for the loss of the site are missed.", ja: その方式をやめると、サイト被災時の要件を満たせない。}
 ends-host-cluster: {en: The hosts then need no cluster of their own., ja: この場合、ホストをクラスター化する必要はなくなる。}
 combining.views:
   en: Microsoft recommends running a guest cluster on a host cluster, to protect at both levels; a community guide of 2012 advises against it for its complexity.
@@ -94,6 +98,9 @@ no-storage.workload: {en: The site has no storage that these guests could share.
 remedy.house-rule: {en: "change the house rule to allow the combination", ja: 併用を認めるように社内基準を変更する}
 remedy.for-disks: {en: "{action}, for {kind}", ja: "{action} ({kind}を使用)"}
 remedy.drawback: {en: "It then stays discouraged: {reason}", ja: "その場合も推奨しない。{reason}"}
+remedy.guest_storage.iscsi: {en: provide an iSCSI target and connect the guests to it, ja: iSCSI ターゲットを用意してゲストから接続する}
+remedy.guest_storage.virtual-fibre-channel: {en: give the guests virtual Fibre Channel to a SAN, ja: FC-SAN を用意して仮想ファイバー チャネルで接続する}
+remedy.guest_storage.smb3: {en: provide an SMB 3 share for the databases, ja: データベースを置く SMB 3 共有を用意する}
 remedy.later-disks: {en: "From Windows Server 2012 R2 on, a host cluster can also give the guests a shared VHDX.", ja: "Windows Server 2012 R2 以降では、ホスト クラスター上の共有 VHDX も使用できる。"}
 remedy.instead: {en: "{method} instead.", ja: "代わりに{method}を使用する。"}
 remedy.or-limit: {en: "Or a limit of {time}.", ja: "または、上限を{time}に緩和する。"}
@@ -101,7 +108,7 @@ as-above: {en: "**{verdict}**, as above.", ja: "**{verdict}** (理由は上記�
 remedy.limit: {en: "A limit of {time}.", ja: "上限を{time}に緩和すれば採用できる。"}
 remedy.without: {en: "It is possible once that method is given up, with this in its place: {method}.", ja: "その方式をやめて{method}にすれば採用できる。"}
 need.already-met: {en: "Not needed: the chosen method suffices.", ja: 採用した方式で足りるため不要である。}
-need.not-asked: {en: No requirement calls for it., ja: これを必要とする要件はない。}
+need.not-asked: {en: No requirement calls for it., ja: 要件上は不要である。}
 by-hand:
   en: An operator has to start the replica, where the host cluster restarts the machine by itself.
   ja: ホスト クラスターなら自動で再起動するが、レプリカは担当者が起動する必要がある。
@@ -116,6 +123,9 @@ same-for: {en: "The same holds for {names}.", ja: "{names}も同様である。"
 divides:
   en: "Each of the {count} servers gets a partner of its own, and becomes a workload."
   ja: "{count} 台のサーバーをそれぞれ別のワークロードに分け、1 台ずつ冗長化する。"
+usb:
+  en: Every method takes a USB device server on the network, and a copy at another site takes a second device there.
+  ja: どの方式でも、ネットワーク上の USB デバイス サーバーが必要である。別のサイトにコピーする場合は、そちらにもデバイスを用意する。
 on-excerpt:
   en: In a design of this size, a method is tried with the workload and what it depends on. Whether the hosts have room for its machines is checked once it is chosen.
   ja: この規模の設計では、対象のワークロードとその依存先だけで各方式を評価する。追加する仮想マシンがホストに収まるかどうかは、方式を採用した時点で確認する。

@@ -15,4 +15,6 @@ file-server: {en: DFS Replication, ja: DFS レプリケーション}
 skype-for-business: {en: a paired pool, ja: ペアのプール}
 sharepoint: {en: a standby farm fed by SQL Server, ja: SQL Server の機能で同期するスタンバイ ファーム}
 oracle-database: {en: a Data Guard standby, ja: Data Guard のスタンバイ}
+web-server: {en: standby web servers, ja: 待機用の Web サーバー}
+configuration-manager: {en: a site server in passive mode, ja: パッシブ モードのサイト サーバー}
 other: {en: replication feature of the product, ja: 製品のレプリケーション機能}

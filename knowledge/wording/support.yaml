@@ -125,3 +125,4 @@ dynamics-several-servers: {en: "As several application servers, described for Dy
 oracle-certifies-hyper-v: {en: "Only in the combinations that Oracle has certified for Hyper-V.", ja: Oracle が Hyper-V 向けに認定した組み合わせに限る。}
 oracle-data-guard: {en: "As Data Guard, with the Enterprise Edition on both servers.", ja: Data Guard で構成する。双方に Enterprise Edition が必要。}
 oracle-rac-is-certified-apart: {en: "Oracle's own cluster is RAC; its certification on these hosts is unconfirmed.", ja: Oracle のクラスター製品は RAC である。このホストでの認定状況は未確認。}
+not-in-this-edition: {en: This edition of SQL Server does not have it., ja: このエディションの SQL Server では使用できない。}

@@ -53,7 +53,9 @@ def additions(
         away = built.clusters[vm.cluster].site != workload.site
         if method == HYPER_V_REPLICA:
             return vm.copied
-        return (vm.new or vm.copied) and away == (event is Event.SITE) and vm.certain
+        # the only partner may stand at the other site, and serve both events
+        remote = event is Event.SITE or len(workload.machines_as(Role.MEMBER)) == 1
+        return (vm.new or vm.copied) and away == remote and vm.certain
 
     added = [vm for name in names for vm in built.workloads[name].machines if serves(vm)]
     if event is Event.HOST and method == HOST_CLUSTER:

@@ -60,7 +60,6 @@ _DECIDING = {
     Event.SITE: _OF_A_COPY,
 }
 """The decisions in which a preference can change the method for an event."""
-_PAIR = 2
 _SIZES = set(FIGURES.values()) - {"host_count"}
 Edits = dict[str, Value | None]
 """Answers by question; None takes one back."""
@@ -201,7 +200,7 @@ def _host_edits(design: Design, entity: Entity, workload: Workload, method: str)
     stated = str(answers.get(DEPLOYMENT))
     if in_guests:
         replaces = stated not in deployments_for(design, entity, method)
-        edits |= _room_for_a_partner(entity, workload)
+        edits |= {"instances": None} if answers.get("instances") == 1 else {}
     else:
         support = support_by_deployment(design, entity).get(stated, {})
         replaces = support.get("product_settled_layer", "silent") != "silent"
@@ -220,14 +219,6 @@ def _host_edits(design: Design, entity: Entity, workload: Workload, method: str)
     elif method == HOST_CLUSTER and answers.get(_HOST_WISH) == "nothing":
         edits[_HOST_WISH] = None
     return edits
-
-
-def _room_for_a_partner(entity: Entity, workload: Workload) -> Edits:
-    if entity.answers.get("instances", 1) != 1:
-        return {}
-    # beside a copy, one server here and one there would pass for a pair
-    remote = workload.copy and workload.copy.remote and len(entity.machines) <= 1
-    return {"instances": _PAIR if remote else None}
 
 
 def _keeping_the_copy(workload: Workload, method: str) -> Edits:
@@ -265,6 +256,8 @@ def _keeping_the_partners(workload: Workload, proposed: Mapping[str, Value], met
     edits: Edits = {key: proposed[key] for key in proposed if key.startswith(_OF_PARTNERS)}
     if method != "application":
         edits["second_copy.instances"] = None
+        if len(workload.machines_as(Role.MEMBER)) == 1:
+            edits["instances"] = None  # its partner was the copy, and now runs beside it
     return edits
 
 

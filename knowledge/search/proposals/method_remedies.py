@@ -26,12 +26,14 @@ from knowledge.search.proposals.methods import METHODS, MethodTable
 from knowledge.search.proposals.open_points import TWO_PLACES
 from knowledge.search.proposals.variants import OneCluster, one_cluster_for
 from knowledge.search.remedies import achievable_limit, is_shortage, remedies
+from knowledge.tables.method_support import BY_EDITION, DISKS
 from knowledge.tables.worthwhile_answers import LATER, worthwhile, worthwhile_answers
-from knowledge.terms import BARRING
+from knowledge.terms import BARRING, Verdict
 
 MAX_WAYS = 4
 HOUSE_RULE = Point("design", (), "house_rules.combined_clustering")
 SHARED_VHDX = "shared-vhdx-from-2012r2"
+GUEST_STORAGE = "guest_storage."
 _MAX_CURES = 3
 _MEANS = (
     *("guest_storage.iscsi", "guest_storage.virtual-fibre-channel", "guest_storage.smb3"),
@@ -111,7 +113,10 @@ def _remedy(table: MethodTable, row: Method) -> Remedy:
         return Remedy(ways, later_disks=_lacks_shared_vhdx(row) and not ways[-1].since)
     chosen = table.methods(row.event, [row.id])
     others = (table.method(row.event, method) for method in METHODS[row.event])
-    instead = next((other for other in chain(chosen, others) if other.holds), None)
+    holding = (other for other in chain(chosen, others) if other.holds)
+    instead = next(holding, None)
+    if instead and instead.verdict is Verdict.DISCOURAGED and not instead.chosen:
+        instead = next((other for other in holding if not other.objection), instead)
     return Remedy(instead=instead, limit=_limit_that_would_do(table, row))
 
 
@@ -145,6 +150,10 @@ def _ways(table: MethodTable, row: Method) -> Iterator[Way]:
         after = table.tried_after(row, changes)
         return Way(changes, after) if after.usable else None
 
+    if BY_EDITION in row.support.conditions:
+        standard = (Point("workload", (table.name,), "sql_edition"), "standard")
+        yield from filter(None, [tried(standard)])
+        return
     if row.conflict:
         return
     if row.miss:
@@ -154,6 +163,7 @@ def _ways(table: MethodTable, row: Method) -> Iterator[Way]:
     means = (
         [(point, value) for point in points[question] for value in _values(table.advice, point)[:1]]
         for question in _MEANS
+        if not question.startswith(GUEST_STORAGE) or _is_supported_disk(row, question)
     )
     if points[TWO_PLACES]:
         spread = [(point, "yes") for point in points[TWO_PLACES]]
@@ -165,6 +175,10 @@ def _ways(table: MethodTable, row: Method) -> Iterator[Way]:
     most = MAX_WAYS - 1 if row.event is Event.HOST else 1
     yield from islice(filter(None, (tried(*changes) for changes in means if changes)), most)
     yield from _later_releases(table, row, points, tried)
+
+
+def _is_supported_disk(row: Method, question: str) -> bool:
+    return DISKS + question.removeprefix(GUEST_STORAGE) in row.support.conditions
 
 
 def _later_releases(

@@ -18,6 +18,7 @@ from knowledge.reasoning.advisor import facts_of
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
+from knowledge.search.proposals.deployments import deployments_with_own_copy
 from knowledge.search.proposals.method_additions import Additions
 from knowledge.search.proposals.method_changes import HOST_CLUSTER, MethodDesign
 from knowledge.search.proposals.ranking import requirement_key
@@ -108,15 +109,22 @@ class Method:
         return support_of(values, self.id, remote=self.event is Event.SITE)
 
     @property
+    def is_barred(self) -> bool:
+        """Whether a design with this method would be refused."""
+        return self.verdict in BARRING or bool(
+            self.objection and level_of(self.objection) in BARRING
+        )
+
+    @property
     def holds(self) -> bool:
         """Whether it can be built and certainly misses nothing."""
-        doubtful = self.miss or self.verdict in (*BARRING, Verdict.UNDETERMINED)
+        doubtful = self.miss or self.is_barred or self.verdict is Verdict.UNDETERMINED
         return self.workload is not None and not doubtful
 
     @property
     def usable(self) -> bool:
         """Whether it can be taken in place of the chosen one."""
-        return not (self.chosen or self.workload is None or self.verdict in BARRING)
+        return not (self.chosen or self.workload is None or self.is_barred)
 
     @property
     def cannot_apply(self) -> bool:
@@ -125,6 +133,10 @@ class Method:
             return False
         if decisive(self.objection).certainty == "unconfirmed":
             return False  # the reader has to see what is in doubt
+        if is_tagged(self.objection, Tag.PRODUCT) and self.id == "application":
+            design = self.advice.design
+            # it has a standby of its own, and the row says why that is no answer here
+            return not deployments_with_own_copy(design, design.workload(self.name))
         return all(
             fact.origin == "knowledge" or fact.field in _OF_THE_PRODUCT
             for fact in self.objection.facts
@@ -235,7 +247,18 @@ def assessed(
         for figure in (outage, loss)
     ):
         row = replace(row, verdict=Verdict.UNDETERMINED)
+    elif _is_only_outdone(row, outage, miss):
+        row = replace(row, verdict=Verdict.DISCOURAGED)
     return replace(row, outage=outage, loss=loss)
+
+
+def _is_only_outdone(row: Method, outage: Row, miss: Row | None) -> bool:
+    """Whether a replica meets the stated RTO, and is refused because a cluster restarts anyway."""
+    outdone = row.objection is not None and is_tagged(row.objection, Tag.UNCOVERED)
+    in_time = outage.required is not None and outage.status is Status.MET
+    return (
+        outdone and in_time and row.id == HYPER_V_REPLICA and (not miss or miss.reason == "refused")
+    )
 
 
 def rank(verdict: Verdict) -> float:

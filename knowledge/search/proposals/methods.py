@@ -117,6 +117,7 @@ class MethodTable:
         self.on_excerpt = not is_small(advice)
         """Whether methods are tried without the load of unrelated workloads."""
         self._methods: dict[tuple[Event, str], Method] = {}
+        self._plain_rows: dict[tuple[Event, str], Method] = {}
         self._advised: dict[Event, str] = {}
 
     def methods(self, event: Event, ids: Iterable[str] = ()) -> list[Method]:
@@ -141,8 +142,13 @@ class MethodTable:
     def method(self, event: Event, method: str) -> Method:
         """One row of the table."""
         if (event, method) not in self._methods:
-            self._methods[event, method] = self._with_advice(self._judge(event, method))
+            self._methods[event, method] = self._with_advice(self._judged(event, method))
         return self._methods[event, method]
+
+    def _judged(self, event: Event, method: str) -> Method:
+        if (event, method) not in self._plain_rows:
+            self._plain_rows[event, method] = self._judge(event, method)
+        return self._plain_rows[event, method]
 
     def tried_after(self, method: Method, changes: Sequence[Change]) -> Method:
         """The row of a method if some answers were different."""
@@ -179,13 +185,21 @@ class MethodTable:
         """The method that would be chosen if nobody preferred one; empty for none."""
         if event not in self._advised:
             advice = self.advice
-            if without_preferences(advice.design, self.workload, event) != advice.design:
+            if self._has_preferences(event):
                 plain = without_preferences(self._base.design, self.workload, event)
                 advice = recommended(replace(plain, proposed={}), advice.as_of, self._base)
             method = chosen_method(blueprint_of(advice).workloads[self.name], event)
             single = event is Event.HOST and _is_single_controller(advice, self.name)
-            self._advised[event] = "application" if single else method
+            method = "application" if single else method
+            if method and self._judged(event, method).verdict is Verdict.INSUFFICIENT:
+                # what runs already is not replaced by a proposal, but a cure is recommended
+                rows = (self._judged(event, other) for other in METHODS[event])
+                method = next((row.id for row in rows if row.verdict is Verdict.SUITABLE), method)
+            self._advised[event] = method
         return self._advised[event]
+
+    def _has_preferences(self, event: Event) -> bool:
+        return without_preferences(self.advice.design, self.workload, event) != self.advice.design
 
     def _with_advice(self, row: Method) -> Method:
         """The row as recommended or not, whatever is preferred."""
@@ -194,7 +208,8 @@ class MethodTable:
             row = replace(row, verdict=Verdict.RECOMMENDED)
         if row.chosen and advised not in ("", row.id):
             better = self.method(row.event, advised)
-            return replace(row, preferred_to=better) if better.holds else row
+            wanted = self._has_preferences(row.event) and better.holds
+            return replace(row, preferred_to=better) if wanted else row
         if row.id == advised and row.holds and not row.chosen and row.need is not Need.CURES:
             single = row.event is Event.HOST and _is_single_controller(self.advice, self.name)
             return replace(row, need=Need.SECOND_CONTROLLER if single else None)
@@ -267,7 +282,9 @@ class MethodTable:
             # partners that come with a copy add to the host cluster, they do not replace it
             if instead and (instead.id == chosen.id or chosen.id == HOST_CLUSTER):
                 return beside
-            return replace(beside, conflict=Conflict(chosen, instead))
+            needed = any(need.event is Event.HOST for need in self.workload.requirements)
+            verdict = Verdict.INSUFFICIENT if needed and not instead else beside.verdict
+            return replace(beside, verdict=verdict, conflict=Conflict(chosen, instead))
         own_limit = beside.miss is not None and beside.miss.event is beside.event
         if not is_in_guests(chosen.id) or own_limit:
             return beside
@@ -302,7 +319,7 @@ class MethodTable:
         return (
             chosen.verdict is Verdict.DISCOURAGED
             and chosen.holds
-            and not any(self.method(chosen.event, method).holds for method in others)
+            and not any(self._judged(chosen.event, method).holds for method in others)
         )
 
     def _need(self, event: Event) -> Need | None:

@@ -7,7 +7,7 @@ from knowledge.search.proposals.method_remedies import HOUSE_RULE, Way, remedy_o
 from knowledge.search.proposals.method_rows import Method
 from knowledge.search.proposals.methods import MethodTable
 from knowledge.terms import Verdict
-from knowledge.text.catalogue import phrase
+from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.estate.assessment import change_actions
 from knowledge.text.estate.one_cluster import joining_action, joining_conditions
 from knowledge.text.explanation import answer_text, duration_text, option_label
@@ -55,6 +55,8 @@ def way_words(way: Way, language: str, *, exact: bool = False) -> str:
     point, value = way.changes[0]
     if point == HOUSE_RULE:
         return phrase("methods.remedy.house-rule", language)
+    if provide := first_phrase([f"methods.remedy.{point.question}"], language):
+        return provide
     if not way.since:
         return joined_actions(change_actions(way.changes, way.row.name, language), "and", language)
     release = answer_text(point.asks, value if exact else way.since, language)

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from itertools import islice
 from math import inf
 
 from facts.answers import ASSUMED
 from knowledge.advice import Advice, Reason
 from knowledge.estate.assessment.failures.situation import may_go_unwatched
 from knowledge.estate.assessment.model import Measure, Row, Status
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Origin
 from knowledge.estate.capacity.failures import Span
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance, guidance
@@ -31,9 +32,10 @@ from knowledge.search.proposals.methods import (
     chosen_method,
 )
 from knowledge.search.remedies import is_shortage
-from knowledge.tables.method_support import SupportLevel
+from knowledge.search.trials import MISSED
+from knowledge.tables.method_support import BY_EDITION, SupportLevel
 from knowledge.terms import BARRING, Verdict
-from knowledge.text.catalogue import catalogue, phrase
+from knowledge.text.catalogue import catalogue, first_phrase, phrase
 from knowledge.text.estate import order
 from knowledge.text.estate.assessment import (
     published,
@@ -69,6 +71,7 @@ COMBINING = ("combined-clustering-recommended", "combined-clustering-discouraged
 """The two views on a guest cluster on top of a host cluster."""
 _RANGES = {"product": "product_release", "guest": "guest_system"}
 _LIMITS = (Measure.RTO, Measure.RPO)
+_USB = "usb-device-not-passed-through"
 _BY_HAND = "replica-is-started-by-hand"
 _CONTROLLERS = "dc-several-controllers"
 _HEARTBEAT = "heartbeat-monitoring-restarts-machine"
@@ -176,6 +179,8 @@ def caveats(table: MethodTable, language: str) -> Iterator[str]:
     """Notes needed to read the figures of a table."""
     if chosen_method(table.workload, Event.SITE) == STRETCHED:
         yield phrase("methods.stretched", language)
+    if any((note.id, note.name) == (_USB, table.name) for note in table.advice.findings):
+        yield phrase("methods.usb", language)
     if table.on_excerpt:
         yield phrase("methods.on-excerpt", language)
     rows = (*table.methods(Event.HOST), *table.methods(Event.SITE, MAIN_COPIES))
@@ -229,6 +234,9 @@ def _wait(method: Method, language: str) -> str:
     if not (method.wait and method.outage):
         return ""
     span, provider = method.outage.achieved, method.wait.provider
+    needs = blueprint_of(method.advice).dependencies[method.name]
+    if not any(provider in need.providers and need.origin is Origin.GIVEN for need in needs):
+        provider = phrase("methods.wait.assumed", language, provider=provider)
     if span is None:
         return phrase("methods.wait.down", language, provider=provider)
     return phrase("methods.wait", language, provider=provider, span=span_text(span, language))
@@ -259,9 +267,10 @@ def _additions(method: Method, language: str) -> Iterator[str]:
 def _reason(method: Method, language: str) -> _Cited:
     """The one thing that decides the verdict, and what else a choice between rows has to know."""
     conflict = _conflict(method, language)
-    elsewhere = method.miss is not None and method.miss.event not in (method.event, Event.NORMAL)
-    decides = method.conflict and (elsewhere or (method.conflict.refused and not method.workload))
-    parts = [conflict] if decides else [_deciding(method, language), conflict]
+    parts = [_deciding(method, language), conflict]
+    if _conflict_decides(method):
+        rows = (row for row in (method.outage, method.loss) if row and row.status in MISSED)
+        parts = [(_missed(method, row, language), ()) for row in islice(rows, 1)] + [conflict]
     if method.ends_host_cluster:
         parts.append((phrase("methods.ends-host-cluster", language), ()))
     if method.combines_clusters or (method.ends_host_cluster and method.id == "guest-cluster"):
@@ -274,12 +283,25 @@ def _reason(method: Method, language: str) -> _Cited:
     )
 
 
+def _conflict_decides(method: Method) -> bool:
+    if not (conflict := method.conflict):
+        return False
+    if method.miss:
+        return method.miss.event not in (method.event, Event.NORMAL)
+    if method.workload is None:
+        return conflict.refused is not None
+    return method.verdict in BARRING and not method.objection
+
+
 def drawback_text(method: Method, language: str) -> str:
     """Why a method that can be built is discouraged."""
     return _deciding(method, language)[0] or combining_text(method.advice, language)[0]
 
 
 def _deciding(method: Method, language: str) -> _Cited:
+    support = method.support
+    if BY_EDITION in support.conditions and support.record:
+        return phrase(f"support.{BY_EDITION}", language), (guidance()[support.record],)
     if miss := method.miss:
         return _missed(method, miss, language), tuple(guidance()[key] for key in published(miss))
     if method.verdict is Verdict.UNDETERMINED:
@@ -301,7 +323,11 @@ def _deciding(method: Method, language: str) -> _Cited:
 def _missed(method: Method, miss: Row, language: str) -> str:
     own = miss.event is method.event and miss.measure in _LIMITS
     what = required_text(miss, language) if own else requirement_text(miss, language)
-    lead = phrase(f"methods.miss.{miss.status}", language, what=what)
+    special = f"methods.miss.{miss.status}.{miss.measure}"
+    when = (
+        phrase(f"assessment.event.{miss.event}", language) if miss.event is not Event.NORMAL else ""
+    )
+    lead = first_phrase((special, f"methods.miss.{miss.status}"), language, what=what, when=when)
     if miss.wait and miss.required is not None and miss.wait.own[1] <= miss.required:
         cause = phrase("methods.only-waits", language, provider=miss.wait.provider)
     elif own and miss.achieved and not (miss.wait or is_shortage(miss) or _has_partners(method)):
@@ -334,7 +360,7 @@ def _conflict(method: Method, language: str) -> _Cited:
         instead = capitalised(method_label(conflict.instead, language))
         texts.append(phrase("methods.in-its-place", language, method=instead))
     elif not conflict.instead:
-        texts.append(phrase("methods.nothing-in-its-place", language))
+        texts.append(phrase(f"methods.nothing-in-its-place.{event}", language))
     return sentences(texts, language), records
 
 

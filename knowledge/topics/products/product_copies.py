@@ -78,6 +78,12 @@ RULES = in_stage(
         cites="sharepoint-volumes-are-not-replicated",
     ),
     rule(
+        "stretched_cluster_replicates_the_disks_of_exchange",
+        when(host_cluster_chosen=YES, witness_two_places=YES, places_replication=_REPLICATED),
+        then=Finding(id="exchange-on-replicated-volumes", severity=WARNING),
+        cites="exchange-is-not-copied-by-volume",
+    ),
+    rule(
         "sharepoint_spans_two_places_only_nearby",
         then=About("second_copy", "stretched-cluster").task("confirm-farm-latency"),
         cites="sharepoint-stretches-within-a-millisecond",

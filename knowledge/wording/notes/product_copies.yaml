@@ -3,6 +3,10 @@ finding.host-backup-not-for-product:
   name: {en: No backup from the hosts while the farm runs, ja: ファーム稼働中はホスト側からバックアップできない}
   en: Microsoft does not support backups of whole virtual machines while the farm runs. Back it up inside the guests, or shut down all its servers and their SQL Server for the backup.
   ja: ファームの稼働中に仮想マシン全体をバックアップすることは、サポートされない。ゲスト OS 内でバックアップするか、ファームのすべてのサーバーと SQL Server を停止してから取得する。
+finding.exchange-on-replicated-volumes:
+  name: {en: Exchange on replicated volumes, ja: レプリケートされるボリューム上の Exchange}
+  en: The cluster replicates its volumes between the two locations. Exchange provides for other replication than its own only through its Third Party Replication API. Use a DAG on volumes that are not replicated, or have the vendor of the storage confirm support.
+  ja: このクラスターは 2 か所の間でボリュームをレプリケートするが、Exchange が DAG 以外の複製として想定しているのは、サード パーティ レプリケーション API を使用するものだけである。レプリケートしないボリュームで DAG を構成するか、ストレージのベンダーにサポートの可否を確認する。
 finding.sharepoint-on-replicated-volumes:
   name: {en: SharePoint on replicated volumes, ja: レプリケートされるボリューム上の SharePoint}
   en: The cluster replicates its volumes between the two locations, which Microsoft does not support for the disks of a running SharePoint farm. Keep them on volumes that are not replicated and use a standby farm, or obtain Microsoft's consent.

@@ -294,3 +294,40 @@ def test_an_old_product_is_told_to_upgrade_the_product_and_not_only_its_guest():
     (way,) = remedy_of(methods, row).ways
     assert way.changes[0][0].question == "product_release"
     assert method_text(row, "en").label == "Availability group"
+
+
+def test_controllers_at_two_sites_stay_a_pair_when_another_copy_is_tried():
+    methods = table(with_a_second_site(f"name: W, product: ad-domain-controller, {URGENT}"))
+    assert methods.method(HOST, "application").adds.machines == 1
+    row = methods.method(SITE, "hyper-v-replica")
+    assert (row.holds, row.conflict, row.adds.local_machines) == (True, None, 1)
+
+
+def test_a_partner_beside_a_copy_is_counted_as_added():
+    database = "name: W, product: oracle-database, disaster: {outage: 4 h}"
+    assert table(with_a_second_site(database)).method(HOST, "application").adds.machines == 1
+
+
+@each("method", ((HOST, "application"), (HOST, "guest-cluster"), (SITE, "log-shipping")))
+def test_express_is_refused_by_its_edition_and_pointed_to_standard(method):
+    methods = table(on_a_san("product: sql-server, sql_edition: express"))
+    row = methods.method(*method)
+    assert (row.support.level, row.verdict) == ("not-supported", "not-supported")
+    assert [value for way in remedy_of(methods, row).ways for _, value in way.changes] == [
+        "standard"
+    ]
+
+
+def test_a_replica_that_is_fast_enough_is_not_called_insufficient():
+    row = table(on_a_san("product: other, tolerated: {outage: 4 h}")).method(
+        HOST, "hyper-v-replica"
+    )
+    assert (row.verdict, row.usable) == ("discouraged", False)
+
+
+def test_a_site_in_operation_is_recommended_the_method_that_cures_it():
+    site = f"host_release: 2019, host_count: 2, standing: yes, {NO_STORAGE}"
+    methods = table(alone(site, "product: dhcp-server, tolerated: {outage: 5 min}"))
+    assert recommendation(methods, HOST) == ["application"]
+    ways = remedy_of(methods, methods.method(HOST, "guest-cluster")).ways
+    assert "smb3" not in [way.row.adds.shared_storage for way in ways]

@@ -56,6 +56,19 @@
     tasks: [confirm-farm-latency of SP]
     absent_findings: [sharepoint-on-replicated-volumes of APP]
 
+- name: Exchange on the replicated volumes of a stretched cluster is warned of.
+  covers: [exchange-is-not-copied-by-volume]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 4, shared_storage: {fc-san: yes}, witness: {two_places: yes}, places: {replication: array}}
+      - {name: Other, host_release: 2022, host_count: 4, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: MAIL, site: Main, product: exchange}
+      - {name: POST, site: Other, product: exchange}
+  expect:
+    findings: [exchange-on-replicated-volumes of MAIL]
+    absent_findings: [exchange-on-replicated-volumes of POST]
+
 - name: Backups from the hosts have to know Exchange, SQL Server and domain controllers.
   covers: [exchange-backup-is-exchange-aware, sql-snapshots-need-vss, controllers-are-backed-up-inside]
   design: |
