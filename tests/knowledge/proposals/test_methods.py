@@ -311,7 +311,9 @@ def check_product(product, release):
     for option in ("application", "guest-cluster", "guest-nlb"):
         sayings = {published(advice, deployment, option) for deployment in deployments}
         verdict = methods.method(HOST, option).verdict
-        if sayings & {"recommended", "supported"} and product != "other":
+        if (product, option) == ("ad-domain-controller", "application"):
+            assert verdict == "recommended"  # a lone controller is proposed a partner
+        elif sayings & {"recommended", "supported"} and product != "other":
             assert verdict in ("suitable", "discouraged"), option
         elif "not-supported" in sayings and "discouraged" not in sayings:
             # a deployment that takes this option, and of which nothing is said, is still possible
