@@ -14,14 +14,9 @@ from facts.design import Design, Entity, same_name
 from facts.question_bank import Value, by_id
 
 QUESTION = "tier"
-SURVIVE_SITE = "survive.site"
-OBJECTIVES = (
-    SURVIVE_SITE,
-    "tolerated.loss",
-    "tolerated.outage",
-    "disaster.loss",
-    "disaster.outage",
-)
+SURVIVE_SITE, SURVIVE_ISOLATION = "survive.site", "survive.isolation"
+LIMITS = ("tolerated.loss", "tolerated.outage", "disaster.loss", "disaster.outage")
+OBJECTIVES = (SURVIVE_SITE, SURVIVE_ISOLATION, *LIMITS)
 
 
 def tier_of(design: Design, workload: Entity) -> Entity | None:

@@ -11,11 +11,11 @@ from diagrams.picture.model import Texts
 from diagrams.picture.words import text, texts
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Status, worst
-from knowledge.estate.blueprint.model import Event
 from knowledge.estate.capacity.failures import (
     BY_HAND,
     CUT_OFF,
     DOWN,
+    EVENTS,
     FATES,
     OPEN,
     OWN_COPY,
@@ -27,12 +27,8 @@ from knowledge.text.estate.assessment import span_text
 from knowledge.text.estate.failures import acts_text, failure_text
 
 _LOST_LOCATION = {"place": 0, "larger-place": 0, "place-and-host": 0, "smaller-place": 1}
-_WHOLE_SITE = ("site", "storage", "switch", "line", *_LOST_LOCATION)
+_WHOLE_SITE = ("site", "storage", "switch", "line", "isolation", *_LOST_LOCATION)
 """Failures that hit all clusters of a site at once."""
-_EVENTS = {
-    "host": Event.HOST,
-    **dict.fromkeys(("site", "place", "larger-place", "smaller-place"), Event.SITE),
-}
 _HOSTS_LOST = {"host": 1, "host-in-maintenance": 2}
 
 
@@ -75,7 +71,7 @@ class Incident:
         }
         self._statuses: dict[str, list[Status]] = {}
         for row in assessment.rows:
-            if row.event is _EVENTS.get(failure.id) and row.workload:
+            if row.event is EVENTS.get(failure.id) and row.workload:
                 self._statuses.setdefault(row.workload, []).append(row.status)
 
     def takes_frame(self, site: str, location: int) -> bool:

@@ -44,6 +44,7 @@ from diagrams.picture.model import ARRAYS, Cluster, Texts, Topology, Witness
 from diagrams.picture.paging import Page
 from diagrams.picture.words import text, texts
 
+_BEYOND_THE_LINE = ("azure", "third-place")
 _LOST_GROUND, _LOST_LANE, _LOST_HOST = "#FFF6F0", "#F8DFD0", "#9AA5B1"
 _PATH_OFFSETS = ((0, -9), (12, 9))
 """How far the rail of each path lies below the first, and beside the middle of a host."""
@@ -86,7 +87,14 @@ class Scene:
 
     def witness_fails(self, witnesses: Sequence[Witness]) -> bool:
         """Whether the failure is that of one of these."""
-        if self.incident is None or self.incident.id != "witness":
+        if self.incident is None:
+            return False
+        if self.incident.id == "isolation":
+            own = [
+                lost for name in self.incident.failures for lost in self.topology.witnesses(name)
+            ]
+            return any(lost in own and lost.place in _BEYOND_THE_LINE for lost in witnesses)
+        if self.incident.id != "witness":
             return False
         failed = self.topology.clusters[self.incident.failure.cluster].witness
         return any(witness is failed for witness in witnesses)
@@ -219,6 +227,9 @@ def _lines(scene: Scene) -> None:
                 for number, words in enumerate(lines[:3]):
                     at = (x, UPLINK + 62 + 28 * number)
                     canvas.text(at, room - 14, words, RED if line.short else MUTED, align="centre")
+            incident, joined = scene.incident, (first.site.name, second.site.name)
+            if incident and incident.id == "isolation" and incident.failure.site in joined:
+                _cross(canvas, x - room / 2, UPLINK, 18)
 
 
 def _hosts(scene: Scene, cluster: Cluster) -> None:

@@ -67,7 +67,14 @@ def summary(context: Context) -> Iterator[str]:
         head = context.columns("workload", "local", "remote")
         yield from context.short_table(built, head, rows, MAX_ITEMS)
     orders = [context.text("rationale.to-order", what=line) for line in purchases(context)]
-    yield bullets([*_outages(context, Event.HOST), *_outages(context, Event.SITE), *orders])
+    yield bullets(
+        [
+            *_outages(context, Event.HOST),
+            *_outages(context, Event.SITE),
+            *_outages(context, Event.ISOLATION),
+            *orders,
+        ]
+    )
     to_decide = context.text("report.summary.to-do")
     yield heading(3, to_decide)
     yield from context.shortened(to_decide, list(_to_decide(context)), MAX_ITEMS, bullets)

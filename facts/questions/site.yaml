@@ -340,6 +340,7 @@
   words:
     outside: {en: A server outside this cluster, ja: クラスター外のサーバー}
     device: {en: A NAS or router outside the domain, ja: ドメイン外の NAS やルーター}
+    other-site: {en: A server at another site, ja: 別のサイトのサーバー}
     same-cluster: {en: Only a virtual machine of this cluster, ja: このクラスターの仮想マシンのみ}
     dfs: {en: Only a path under DFS, ja: DFS のパスのみ}
     none: {en: Nowhere, ja: なし}
@@ -350,6 +351,21 @@
   help:
     en: "After a failure, the cluster continues only on nodes that hold the majority of votes. A file share witness adds one vote. The share must stay available when the cluster fails, so it cannot be on the cluster itself."
     ja: "障害時、クラスターは過半数の票を持つノードで稼働を継続します。ファイル共有監視は、ファイル共有を使用して、クラスターに 1 票を加える方式です。共有はクラスターの障害時にも使用できる必要があるため、そのクラスター自体には置けません。"
+- id: local_controller
+  kind: word
+  open: true
+  unknown: false
+  change: purchase
+  words:
+    listed: {en: Only those among the workloads, ja: ワークロードに含まれるもののみ}
+    add: {en: Add one as a virtual machine, ja: 仮想マシンとして 1 台追加}
+    outside: {en: "One runs here, outside this design", ja: 本設計の対象外のものがサイト内で稼働}
+  default: listed
+  label: {en: "Domain controller at the site", ja: "サイト内のドメイン コントローラー"}
+  title: {en: "Does this site have a domain controller besides those among the workloads?", ja: "ワークロードに含まれるもの以外に、このサイトにドメイン コントローラーを置きますか"}
+  help:
+    en: "While its WAN line is down, a site needs a controller of its own for signing in. One is added only if the design has controllers of the domain and none of them runs here."
+    ja: "WAN 回線の障害中にサインインするには、サイト内にドメイン コントローラーが必要です。追加するのは、同じドメインのコントローラーが設計に含まれ、このサイトでは 1 台も稼働していない場合だけです。"
 - id: guests_use_iscsi
   kind: word
   change: settings

@@ -32,6 +32,16 @@
   label: {en: "Survives the loss of the site", ja: "サイト全体の停止への備え"}
   title: {en: "Must the workload survive the loss of the site?", ja: "災害などによるサイト全体の停止に備える必要がありますか"}
   help: {en: "A fire, flood or power cut puts the whole site out of service.", ja: "火災、水害、停電などにより、サイト全体が使用できなくなる事態です。"}
+- id: survive.isolation
+  kind: word
+  change: requirement
+  words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
+  default: "no"
+  label: {en: "Runs on when the site is cut off", ja: "回線障害 (サイトの孤立) への備え"}
+  title: {en: "Must the workload keep running while the WAN line of its site is down?", ja: "サイトの WAN 回線が切れている間も、稼働を継続する必要がありますか"}
+  help:
+    en: "The site is isolated: it is offline from all other sites and from the internet, as a branch or plant can be. Its users go on working there, so the domain controller, the witness and all that the workload depends on have to be at the site."
+    ja: "回線断により、支店や工場などの拠点が他のサイトとインターネットから孤立し、オフラインになる事態です。その拠点で業務を続けるには、ドメイン コントローラー、クォーラム監視、依存先のシステムが拠点内に必要です。"
 - id: survive.maintenance
   kind: word
   change: requirement

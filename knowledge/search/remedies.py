@@ -12,6 +12,7 @@ from facts.releases import HOST_RELEASES, is_release, order
 from knowledge.decisions import BACKUP_RESTORE, RESTARTING
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.failures.consequences import has_tag
+from knowledge.estate.assessment.failures.isolation import GUEST_VOTES_AWAY, HOST_WITNESS_AWAY
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.assessment.offsite import throughput_needed
 from knowledge.estate.assessment.support import CANNOT_START
@@ -72,6 +73,8 @@ def _remedies(assessment: Assessment, row: Row) -> Iterator[Changes]:
         yield from _sizes(assessment, blueprint.clusters[row.cluster], row)
     elif row.measure is Measure.SUPPORT:
         yield from _support(blueprint, row)
+    elif row.event is Event.ISOLATION:
+        yield from _isolation(blueprint, row)
     elif row.measure is not Measure.CONFIGURATION:
         # the cause lies with the provider at the far end of the chain
         name = next(
@@ -289,6 +292,28 @@ def _protection(blueprint: Blueprint, workload: Workload, row: Row) -> Iterator[
         yield changes | (
             _workload(name, "guest_storage.vhd-set", "yes") if deployment == "clustered" else {}
         )
+
+
+def _isolation(blueprint: Blueprint, row: Row) -> Iterator[Changes]:
+    """What brings the directory or a majority of the votes to a site that is cut off."""
+    cluster = blueprint.clusters[row.cluster]
+    causes = {step.rule: step.provider or row.workload for step in row.chain}
+    if row.reason == GUEST_VOTES_AWAY:
+        causes["quorum-is-cut-off"] = str(dict(row.values)["name"])
+    if "directory-is-cut-off" in causes:
+        yield _site(cluster, "local_controller", "add")
+    if name := causes.get("quorum-is-cut-off"):
+        witness = _workload(name, "guest_witness", "file-share")
+        members = len(blueprint.workloads[name].machines_as(Role.MEMBER))
+        yield witness
+        yield witness | _workload(name, "instances", members + 1)
+    if row.reason == HOST_WITNESS_AWAY:
+        if not cluster.stretched:
+            if cluster.storage.kind not in ("s2d", "smb3"):
+                yield _site(cluster, "wishes.witness", "disk")
+            share = _site(cluster, "witness.share", "outside")
+            yield share | _site(cluster, "wishes.witness", "file-share")
+        yield _site(cluster, "host_count", (cluster.hosts or 0) + 1 + cluster.stretched)
 
 
 def _second_site(blueprint: Blueprint, workload: Workload, row: Row) -> Iterator[Changes]:

@@ -69,3 +69,9 @@
   url: https://learn.microsoft.com/sql/sql-server/failover-clusters/windows/wsfc-quorum-modes-and-voting-configuration-sql-server
   edition: "2016-10-03"
   read_on: 2026-12-22
+
+- id: regional-controller-placement
+  title: Planning Regional Domain Controller Placement
+  url: https://learn.microsoft.com/windows-server/identity/ad-ds/plan/planning-regional-domain-controller-placement
+  edition: "2016-09-29"
+  read_on: 2026-12-26

@@ -61,6 +61,7 @@ workload:
   survive.service: ["no"]
   survive.host: ["no"]
   survive.site: ["no"]
+  survive.isolation: ["no"]
   survive.maintenance: ["no"]
   monitoring.trust: [same-domain, trusted]
   monitoring.firewall: ["yes"]

@@ -57,6 +57,7 @@ ORDER = (
     "quorum.witness",
     "quorum.witness_share",
     "quorum.quorum",
+    "assessment.isolation",
     "storage.machine_storage",
     "storage.csv_volumes",
     "hosts.placement",

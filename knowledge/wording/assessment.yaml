@@ -38,6 +38,7 @@ event.service-failure: {en: The service fails, ja: サービス障害}
 event.maintenance: {en: Host maintenance, ja: ホストの保守}
 event.location-loss: {en: One of the two locations is lost, ja: 2 か所のうち一方の被災}
 event.site-loss: {en: A site or location is lost, ja: サイトの被災}
+event.isolation: {en: The site is cut off, ja: 回線障害によるサイトの孤立}
 event.named-site: {en: "{sites} is lost", ja: "{sites}の被災"}
 event.named-location: {en: "One location of {sites} is lost", ja: "{sites}の一方の設置場所の被災"}
 when.named-site: {en: "{what} when {sites} is lost", ja: "{sites}被災時の{what}"}
@@ -52,10 +53,12 @@ when.guest-failure: {en: "{what} when a guest OS fails", ja: "ゲスト OS 障�
 when.service-failure: {en: "{what} when the service fails", ja: "サービス障害時の{what}"}
 when.maintenance: {en: "{what} during host maintenance", ja: "ホスト保守時の{what}"}
 when.site-loss: {en: "{what} when a site is lost", ja: "サイト被災時の{what}"}
+when.isolation: {en: "{what} while the site is cut off", ja: "サイト孤立時の{what}"}
 measure.survival: {en: continued service, ja: 業務継続}
 measure.rto: {en: RTO, ja: RTO}
 measure.rpo: {en: RPO, ja: RPO}
 measure.quorum: {en: quorum of the guests, ja: ゲストのクォーラム}
+measure.spare-vote: {en: quorum after a host failure, ja: ホスト障害後のクォーラム維持}
 measure.memory: {en: memory, ja: メモリ}
 measure.processors: {en: processors, ja: プロセッサ}
 measure.disk: {en: disk space, ja: ディスク容量}
@@ -159,6 +162,13 @@ reason.figure-in-doubt.product: {en: "Only its name suggests Exchange, which sup
 reason.no-room: {en: The remaining hosts lack the room to start every machine., ja: 残りのホストには、すべての仮想マシンを起動する空きがない。}
 reason.no-room-at-target: {en: "The replicas do not fit the hosts or the storage that are to take them.", ja: レプリカが、複製先のホストまたはストレージに収まらない。}
 reason.provider-is-down: {en: "It needs {provider}, which stays down.", ja: "依存先の{provider}が停止したままになる。"}
+reason.runs-alone: {en: Its machines keep running at the site., ja: 仮想マシンはサイト内で稼働を続ける。}
+reason.quorum-is-cut-off: {en: "The members at the site lose quorum without the votes beyond the line (votes left: {left} of {before}).", ja: "回線の先にある票を失い、サイト内のメンバーはクォーラムを維持できない ({before} 票中、残り {left} 票)。"}
+reason.directory-is-cut-off: {en: "No domain controller runs at the site, so nobody can sign in.", ja: サイト内にドメイン コントローラーがないため、サインインできない。}
+reason.directory-unplaced: {en: "The design has no domain controller for the site. If the nearest one is beyond the line, nobody can sign in.", ja: このサイトが使うドメイン コントローラーが設計に含まれていない。回線の先にしかない場合は、サインインできない。}
+reason.provider-is-cut-off: {en: "It needs {provider}, which runs at another site.", ja: "依存先の{provider}が別のサイトにあり、接続できない。"}
+reason.host-witness-is-cut-off: {en: "The witness of the hosts is lost with the line. If a host fails meanwhile, the host cluster can stop.", ja: ホストのクォーラム監視は、回線とともに使えなくなる。その間にホストが故障すると、ホスト クラスターが停止するおそれがある。}
+reason.guest-votes-are-cut-off: {en: "The cluster of {name} loses a vote with the line. If a host fails meanwhile, it can lose quorum.", ja: "{name}のクラスターは、回線とともに票の一部を失う。その間にホストが故障すると、クォーラムを失うおそれがある。"}
 reason.waits-for-provider: {en: "It has to wait for {provider}.", ja: "依存先の{provider}の復旧を待つ必要がある。"}
 reason.does-not-survive: {en: "It does not come back, so the requirement is missed.", ja: 復旧しないため、要件を満たさない。}
 reason.too-slow: {en: That can take longer than the RTO allows., ja: この所要時間は RTO を超えることがある。}
@@ -311,6 +321,13 @@ hint.figure-in-doubt: {en: "Check this against the list, then correct or confirm
 hint.goes-unnoticed: {en: "Have the guest OS restart the service, or run it on several machines behind a load balancer.", ja: ゲスト OS 側でサービスを再起動するように設定するか、複数の仮想マシンとロード バランサーで冗長化する。}
 hint.replica-joins-unlike: {en: "Build a cluster at both sites, or use another kind of copy.", ja: 両方のサイトをクラスターにするか、別の複製方式を使用する。}
 hint.quorum: {en: "Give each member a host of its own, and the group a witness outside them.", ja: メンバーを別々のホストに配置し、それ以外の場所にクォーラム監視を置く。}
+hint.directory-is-cut-off: {en: Add a domain controller at the site., ja: サイト内にドメイン コントローラーを追加する。}
+hint.directory-unplaced: {en: "Add the domain controllers to the design, or answer that one runs at the site outside it.", ja: ドメイン コントローラーを設計に加えるか、設計の対象外のものがサイト内で稼働していると回答する。}
+hint.provider-is-cut-off: {en: "Run what it depends on at the same site, or accept that it stops with the line.", ja: 依存先を同じサイトで稼働させるか、回線障害中の停止を許容する。}
+hint.quorum-is-cut-off: &own-majority {en: "Keep the witness, or a majority of the votes, at the site.", ja: クォーラム監視、または過半数の票をサイト内に置く。}
+hint.host-witness-is-cut-off: *own-majority
+hint.guest-votes-are-cut-off: *own-majority
+hint.isolation: {en: "Keep all that it needs at the site, also what its providers need.", ja: 依存先が必要とするものも含め、必要なものをすべてサイト内に置く。}
 hint.site-loss: {en: "Provide a second site with room for a copy of the workload and of all that it depends on.", ja: 別のサイトを用意し、このワークロードと依存先の複製を置ける容量を確保する。}
 hint.other: {en: "Provide redundancy and capacity for this case, or drop the requirement.", ja: この事象に備えた冗長構成と容量を用意するか、要件を見直す。}
 workloads: {en: "{count} workloads", ja: "ワークロード {count} 件"}

@@ -11,6 +11,7 @@ failure.switch: {en: A network switch fails, ja: ネットワーク スイッチ
 failure.disk: {en: A disk fails, ja: ディスク 1 台の故障}
 failure.storage: {en: The shared storage fails, ja: 共有ストレージの障害}
 failure.domain-controller: {en: A domain controller fails, ja: ドメイン コントローラー 1 台の障害}
+failure.isolation: {en: The site is cut off, ja: 回線障害によるサイトの孤立}
 failure.site: {en: The whole site is lost, ja: サイト全体の停止}
 
 fate.unaffected: {en: no interruption, ja: 影響なし}
@@ -43,6 +44,7 @@ act.start-copies: {en: start the replicas, ja: レプリカの起動}
 act.check-own-copies: {en: fail over to the standby servers, ja: 待機サーバーへの切り替え}
 act.force-guest-quorum: {en: force quorum in the clusters of the guests, ja: ゲストのクラスターでのクォーラムの強制}
 act.repair: {en: "repair the failed part, or restore from backup", ja: 障害箇所の復旧またはバックアップからの復元}
+act.restore-line: {en: restore the line, ja: 回線の復旧}
 act.end-maintenance: {en: take the host out of maintenance, ja: 保守中のホストの復帰}
 act.choose-machines: {en: decide which virtual machines stay off, ja: 停止しておく仮想マシンの選定}
 act.restore-pool: {en: bring hosts back until the pool has enough drives, ja: ホストの復旧 (プールに必要なドライブがそろうまで)}
@@ -58,6 +60,7 @@ assumed.hosts-halved: {en: the hosts are divided as evenly as possible between t
 assumed.members-in-both-places: {en: the virtual machines of each service are divided between the two locations, ja: 各サービスの仮想マシンを 2 か所に分けて配置すること}
 assumed.disk-witness-in-one-place: {en: the witness disk is in the lost location, ja: ディスク監視が停止した側にあること}
 assumed.witness-in-third-place: {en: the witness is in a third location, ja: クォーラム監視を第 3 の場所に置くこと}
+assumed.witness-at-the-site: {en: "the witness share is at the site of its cluster", ja: クォーラム監視の共有をクラスターと同じサイトに置くこと}
 assumed.storage-in-one-place: {en: the storage is in the lost location, ja: ストレージが停止した側にあること}
 assumed.open-platform: {en: the current first choice for the host configuration is adopted, ja: ホストの構成が現時点の第一候補のとおりに決まること}
 assumed.open-witness: {en: the current first choice for the witness is adopted, ja: クォーラム監視が現時点の第一候補のとおりに決まること}

@@ -116,6 +116,7 @@ topic.network_traffic: {en: Traffic on the networks, ja: ネットワークの�
 topic.network_roles: {en: Roles of cluster networks, ja: クラスター ネットワークの役割}
 topic.quorum: {en: Quorum, ja: クォーラム}
 topic.witness: {en: Quorum witness, ja: クォーラム監視}
+topic.isolation: {en: A site that is cut off, ja: サイトの孤立}
 topic.witness_share: {en: File share witness, ja: ファイル共有監視}
 topic.machine_storage: {en: Storage location of the virtual machines, ja: 仮想マシンの保存先}
 topic.csv_volumes: {en: Cluster Shared Volumes (CSVs), ja: クラスター共有ボリューム (CSV)}

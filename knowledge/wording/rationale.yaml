@@ -181,6 +181,7 @@ networks.s2d: {en: "S2D runs on the same ports as the cluster traffic.", ja: "S2
 networks.iscsi: {en: "iSCSI has ports of its own.", ja: "iSCSI には、専用のポートを使用する。"}
 outage.location-loss: {en: "**Outage when one of the two locations is lost** – {what}", ja: "**2 か所のうち一方が被災したときの停止時間** – {what}"}
 outage.site-loss: {en: "**Outage when a site or location is lost** – {what}", ja: "**サイト被災時の停止時間** – {what}"}
+outage.isolation: {en: "**Outage while the site is cut off** – {what}", ja: "**回線障害 (サイトの孤立) 時の停止時間** – {what}"}
 outage.unknown: {en: "not known yet", ja: "未確定"}
 outage.unbounded: {en: "no known limit", ja: "上限は不明"}
 outage.not-required: {en: "no requirement", ja: "要件なし"}

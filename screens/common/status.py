@@ -7,8 +7,16 @@ from math import inf
 
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Status, worst
-from knowledge.estate.blueprint.model import Event
-from knowledge.estate.capacity.failures import BY_HAND, CUT_OFF, DOWN, OPEN, OWN_COPY, Failure, Fate
+from knowledge.estate.capacity.failures import (
+    BY_HAND,
+    CUT_OFF,
+    DOWN,
+    EVENTS,
+    OPEN,
+    OWN_COPY,
+    Failure,
+    Fate,
+)
 from knowledge.search.trials import MISSED
 from knowledge.text.estate.assessment import (
     achieved_text,
@@ -38,10 +46,6 @@ _FATE_COLOURS = {
     OPEN: "violet",
     CUT_OFF: "red",
     DOWN: "gray",
-}
-_EVENTS = {
-    "host": Event.HOST,
-    **dict.fromkeys(("site", "place", "larger-place", "smaller-place"), Event.SITE),
 }
 
 
@@ -84,7 +88,7 @@ def coloured_fates(
     """Each workload with its fate, a colour for it, and a badge if a requirement is missed."""
     statuses: dict[str, list[Status]] = {}
     for row in assessment.rows:
-        if row.event is _EVENTS.get(failure.id) and row.cluster == failure.cluster:
+        if row.event is EVENTS.get(failure.id) and row.cluster == failure.cluster:
             statuses.setdefault(row.workload, []).append(row.status)
     # the room of a lost site does not matter to its own workloads
     crowded = failure.id == "host" and worst(statuses.get("", ())) in MISSED

@@ -60,7 +60,7 @@ def with_default_tiers(design: Design, language: str) -> Design:
     for name, limits in _STARTING_VALUES.items():
         texts = limits[:2] * 2 if campus and name == "critical" else limits
         values: list[Value] = ["no", *map(parse_duration, texts)]
-        answers = dict(zip(tiers.OBJECTIVES, values, strict=True))
+        answers = dict(zip((tiers.SURVIVE_SITE, *tiers.LIMITS), values, strict=True))
         defaults.append(Entity(phrase(f"screens.tier.{name}", language), answers))
     design = replace(design, tiers=tuple(defaults))
     return with_site_protection(design) if has_second_location(design) else design

@@ -29,7 +29,7 @@ CALCULATED = (
     *("existing.windows_licences", "existing.sql_licences"),
     *("offsite.azure_mbps", "offsite.backup_hours", "offsite.restore_mb_s", "offsite.lead_hours"),
     *("host_cores", "volume_gb", "growth_percent", "processors", "disk_gb"),
-    *("tier", "depends_on", "guest_witness", "second_copy.instances"),
+    *("tier", "local_controller", "depends_on", "guest_witness", "second_copy.instances"),
     *("second_copy.changed_gb", "second_copy.busy_hours", "replica_mbps"),
     *("memory", "host_memory"),
     *("daily_change_percent", "measured.host_seconds", "measured.site_minutes"),

@@ -82,9 +82,10 @@ class ClusterScope:
     @cached_property
     def machines(self) -> list[Machine]:
         """The machines that run here, including standbys of other sites."""
-        return [
+        running = (
             vm
             for workload in self.all_workloads
             for vm in workload.machines_as(Role.MEMBER, Role.STANDBY, Role.WITNESS)
-            if vm.cluster == self.cluster.name
-        ]
+        )
+        added = self.blueprint.added_controllers
+        return [vm for vm in (*running, *added) if vm.cluster == self.cluster.name]

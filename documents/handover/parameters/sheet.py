@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import partial
 from itertools import product, starmap
 
@@ -327,6 +328,12 @@ class _Parameters:
             protection = [self.decided(topic, workload.name) for topic in _ON_MACHINES]
             for vm in workload.machines_as(Role.MEMBER, Role.STANDBY, Role.WITNESS):
                 yield self._machine(workload, vm, protection)
+            for vm in self.blueprint.added_controllers:
+                if vm.workload == workload.name:
+                    # the protection of its model at another site is not its own
+                    yield self._machine(
+                        replace(workload, copy=None), vm, [_NOTHING] * len(protection)
+                    )
 
     def _machine(self, workload: Workload, vm: Machine, protection: Sequence[Cell]) -> list[Cell]:
         cluster = self.blueprint.clusters[vm.cluster]

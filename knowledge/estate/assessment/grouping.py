@@ -8,7 +8,15 @@ from dataclasses import replace
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import Event
 
-_EVENTS = (Event.HOST, Event.SITE, Event.GUEST, Event.SERVICE, Event.MAINTENANCE, Event.NORMAL)
+_EVENTS = (
+    Event.HOST,
+    Event.SITE,
+    Event.ISOLATION,
+    Event.GUEST,
+    Event.SERVICE,
+    Event.MAINTENANCE,
+    Event.NORMAL,
+)
 
 
 def group_rows(rows: Iterable[Row]) -> list[tuple[Row, ...]]:

@@ -290,16 +290,11 @@ def _without_controller(blueprint: Blueprint, workload: Workload) -> Iterator[Ro
     if not controllers:
         return
     running = (Role.MEMBER, Role.STANDBY)
-    served = {
-        blueprint.clusters[vm.cluster].site
-        for controller in controllers
-        for vm in controller.machines_as(*running)
-    }
     in_doubt = any(
         controller.outside_controller or controller.undecided for controller in controllers
     )
     for cluster in sorted({vm.cluster for vm in workload.machines_as(*running)}):
-        if blueprint.clusters[cluster].site not in served:
+        if not blueprint.has_controller(blueprint.clusters[cluster].site, workload.site):
             status = Status.AT_RISK if in_doubt else Status.NOT_MET
             yield _row(
                 workload.name, cluster, _Fault("no-controller-at-site", _CATALOG, (), status)

@@ -21,6 +21,7 @@ class Event(StrEnum):
     SERVICE = "service-failure"
     MAINTENANCE = "maintenance"
     SITE = "site-loss"
+    ISOLATION = "isolation"
 
 
 class Role(StrEnum):

@@ -48,6 +48,9 @@ class Site:
     adapters: tuple[int, int] = (0, 0)
     stated_adapters: int | None = None
     shared_networks: tuple[tuple[str, bool, str], ...] = ()
+    outside_controller: bool = False
+    """Whether a domain controller that is no part of the design runs here."""
+    workgroup_hosts: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -162,6 +165,8 @@ class Cluster:
     round_trip: str = ""
     unobserved: tuple[str, ...] = ()
     """Of a cluster in operation, whether its ``witness`` and ``networks`` are only recommended."""
+    runs_alone: bool = False
+    """Whether a workload at its site has to keep running while the site is cut off."""
 
     @property
     def campus(self) -> bool:
@@ -407,6 +412,8 @@ class Blueprint:
     denials: tuple[Denial, ...] = ()
     unconnected: frozenset[frozenset[str]] = frozenset()
     choices: Mapping[tuple[str, str], Choice] = field(default_factory=dict)
+    added_controllers: tuple[Machine, ...] = ()
+    """Domain controllers for sites that have none, each modelled on a workload of its domain."""
 
     def choice(self, topic: str, name: str) -> Choice:
         """The option built on a topic for the site or workload of that name; raises KeyError."""
@@ -459,10 +466,31 @@ class Blueprint:
             vm for cluster in self.clusters_at(site) for vm in self.machines_on(cluster.name)
         )
 
+    def controllers_of(self, site: str) -> list[Machine]:
+        """The running domain controllers of a site's domain, at whichever site they stand."""
+        return [vm for name in self.directories[site] for vm in self._controllers[name]]
+
+    def has_controller(self, site: str, home: str) -> bool:
+        """Whether a controller of the domain at ``home`` runs at a site."""
+        return self.sites[site].outside_controller or any(
+            self.clusters[vm.cluster].site == site for vm in self.controllers_of(home)
+        )
+
     def link_of(self, copy: Copy) -> Link | None:
         """The line that a copy crosses; None within a site."""
         ends = frozenset(self.clusters[name].site for name in (copy.source, copy.target))
         return self.links.get(ends)
+
+    @cached_property
+    def _controllers(self) -> Mapping[str, list[Machine]]:
+        running = {
+            name: [*workload.machines_as(Role.MEMBER, Role.STANDBY)]
+            for name, workload in self.workloads.items()
+            if workload.product == CONTROLLER
+        }
+        for machine in self.added_controllers:
+            running[machine.workload].append(machine)
+        return running
 
     @cached_property
     def _machines(self) -> Mapping[str, tuple[Machine, ...]]:
@@ -470,6 +498,8 @@ class Blueprint:
         for name in sorted(self.workloads):
             for machine in self.workloads[name].machines:
                 placed[machine.cluster].append(machine)
+        for machine in self.added_controllers:
+            placed[machine.cluster].append(machine)
         return {name: tuple(machines) for name, machines in placed.items()}
 
 

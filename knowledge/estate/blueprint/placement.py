@@ -65,6 +65,9 @@ def batches_at(blueprint: Blueprint, design: Design, site: str) -> Iterator[Batc
         product = group_of_product(sure_product(workload), design.site(site))
         for source, alike in sorted(by_source.items()):
             yield Batch(name, tuple(alike), asked, pinned, source, product, divisible)
+    for vm in blueprint.added_controllers:
+        if vm.cluster in here:
+            yield Batch(vm.workload, (vm,), "", 0, "", "", divisible=False)
 
 
 def grouped(batches: Iterable[Batch], groups: Sequence[str]) -> dict[str, list[Batch]]:

@@ -14,6 +14,7 @@ from knowledge.estate.capacity.votes import DEPENDS, NO, YES, Loss, Votes, way_o
 from knowledge.guidance import applies_to_host, figure
 from knowledge.tables.resiliency import copies
 
+OWN_VOTES = "isolated-site-keeps-only-its-own-votes"
 _FORCED = "forced-start-after-a-disaster"
 _PAUSED = "lost-storage-pauses-the-machine"
 _BOTH_PLACES = "storage-stands-in-both-places"
@@ -27,6 +28,12 @@ _FOUR_COPIES = "campus-volumes-keep-four-copies"
 _TWO, _TWO_COPIES = 2, "two-copies-of-a-campus-cluster"
 
 
+def votes_of(cluster: Cluster) -> Votes:
+    """The votes of a cluster in normal operation."""
+    release = cluster.host.release if is_release(cluster.host.release) else HOST_RELEASES[-1]
+    return Votes(cluster.hosts or 1, cluster.witness is not None, way_of_counting(release))
+
+
 class Platform:
     """The hosts, votes and pool of one cluster."""
 
@@ -34,11 +41,10 @@ class Platform:
         self.cluster, self.capacity = cluster, capacity
         self.hosts = cluster.hosts or 1
         self.pooled = cluster.storage.kind == "s2d"
-        release = cluster.host.release if is_release(cluster.host.release) else HOST_RELEASES[-1]
-        self.votes = Votes(self.hosts, cluster.witness is not None, way_of_counting(release))
+        self.votes = votes_of(cluster)
         self.campus = cluster.stretched and self.pooled and self._applies(_CAMPUS)
 
-    def failures(self, *, runs_controller: bool) -> Iterator[Failure]:
+    def failures(self, *, runs_controller: bool, has_lines: bool) -> Iterator[Failure]:
         """Each failure that it can have, without the fates of its workloads."""
         clustered = self.cluster.clustered and self.hosts > 1
         if clustered:
@@ -62,6 +68,8 @@ class Platform:
             yield self._storage()
         if runs_controller:
             yield self._failure("domain-controller", YES, set())
+        if has_lines:
+            yield self._isolation()
         records = [_BOTH_LOST] if self.cluster.stretched else []
         yield self._failure("site", NO, {"site-lost"}, *records, lost=self.hosts)
 
@@ -151,6 +159,14 @@ class Platform:
         failure = self._failure("line", NO if stops else YES, causes, self.votes.counting)
         failure = self._with_room(failure, self.hosts // 2)
         return replace(_assuming(failure, "hosts-halved"), votes=votes)
+
+    def _isolation(self) -> Failure:
+        """The site loses its lines to all other sites and to the internet."""
+        failure = self._failure("isolation", YES, {"line-lost"}, OWN_VOTES)
+        location = self.cluster.witness.location if self.cluster.witness else None
+        if location is Location.THIRD:
+            return replace(failure, votes=self.votes.lose(witness=True))
+        return _assuming(failure, "witness-at-the-site") if location is Location.SITE else failure
 
     def _switch(self) -> Failure:
         """One of the switches between hosts; networks on a single adapter are lost with it."""

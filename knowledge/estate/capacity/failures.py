@@ -5,17 +5,24 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from knowledge.estate.blueprint.kinds import Event
 from knowledge.estate.capacity.site_capacity import Case
 from knowledge.estate.capacity.votes import Loss
 from knowledge.tables.recovery_classes import RecoveryClass
 
 FAILURES = (
     *("host", "host-in-maintenance", "place", "place-and-host", "larger-place", "smaller-place"),
-    *("line", "witness", "switch", "disk", "storage", "domain-controller", "site"),
+    *("line", "witness", "switch", "disk", "storage", "domain-controller", "isolation", "site"),
 )
 """What can fail at a site, in the order of the report."""
 SITE_LOSSES = ("site", "place", "larger-place", "smaller-place")
 """Those that a requirement on the loss of a site is about."""
+EVENTS = {
+    "host": Event.HOST,
+    "isolation": Event.ISOLATION,
+    **dict.fromkeys(SITE_LOSSES, Event.SITE),
+}
+"""The event whose requirements apply to a failure."""
 
 UNAFFECTED, SWITCHES, RESTARTS = "unaffected", "switches", "restarts"
 OWN_COPY, OPEN, CUT_OFF = "own-copy", "open", "cut-off"

@@ -24,6 +24,7 @@ from knowledge.estate.blueprint.model import (
     Site,
     Workload,
 )
+from knowledge.estate.planning.added_controllers import with_added_controllers
 from knowledge.estate.planning.clusters import build_cluster, build_link
 from knowledge.estate.planning.denials import denials
 from knowledge.estate.planning.dependencies import (
@@ -42,6 +43,7 @@ from knowledge.reasoning.advisor import once_about
 from knowledge.reasoning.explain.obstacles import obstacles
 from knowledge.reasoning.explain.shared_ports import role_on_shared_ports, sharing
 from knowledge.reasoning.explain.unfollowed import Unfollowed, discouraged_wishes, unfollowed
+from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
 from knowledge.reasoning.inference.network_adapters import adapters_of
 from knowledge.reasoning.resolved_answers import answers_of, other_site
 from knowledge.terms import BARRING, ReasonStatus, Severity
@@ -59,7 +61,10 @@ _FIGURES = (
 def blueprint_of(advice: Advice) -> Blueprint:
     """Everything that will exist if the advice is followed."""
     return advice.once(
-        "blueprint", lambda: with_purchase_terms(divided(_build(advice), advice), advice)
+        "blueprint",
+        lambda: with_purchase_terms(
+            divided(with_added_controllers(_build(advice), advice), advice), advice
+        ),
     )
 
 
@@ -82,7 +87,7 @@ def _build(advice: Advice) -> Blueprint:
         # Reuse saves a quarter of a click on a large estate. The cache follows the workload's own
         # answers; the key has to hold all else that build_workload reads.
         of_site = tuple(map(design.site(site).answers.get, _READ_OF_SITE))
-        platform = (cluster.clustered, cluster.existing, cluster.stretched)
+        platform = (cluster.clustered, cluster.existing, cluster.stretched, cluster.runs_alone)
         key = (platform, cluster.storage.replication, of_site, link, cluster.storage.by_use)
         build = partial(build_workload, advice, name, cluster, target, link)
         workloads[name] = once_about(advice, name, ("blueprint", key), build)
@@ -129,15 +134,18 @@ def _build(advice: Advice) -> Blueprint:
 
 
 def _site(advice: Advice, name: str, role: str) -> Site:
+    answers = answers_of(advice).sites[name]
     return Site(
         name,
         role,
         adapters_of(advice, name),
-        number(answers_of(advice).sites[name]["adapters"].value),
+        number(answers["adapters"].value),
         tuple(
             (kind, kind not in group.open, role_on_shared_ports(advice, name, kind))
             for kind, group in sharing(advice, name).items()
         ),
+        outside_controller=answers[LOCAL_CONTROLLER].value == "outside",
+        workgroup_hosts=answers["host_trust"].value == "workgroup",
     )
 
 

@@ -10,6 +10,7 @@ from facts.design import Design
 from facts.host_catalogue import catalogue_of
 from facts.question_bank import UNKNOWN
 from facts.sizing_basis import basis_of
+from facts.tiers import SURVIVE_ISOLATION
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.cable_plan import ports
 from knowledge.estate.blueprint.choices import choice_of
@@ -74,6 +75,10 @@ def build_cluster(advice: Advice, site: str) -> Cluster:
         undecided=tuple(reader.undecided),
         unknown=tuple(reader.unknown),
         unobserved=tuple(_unobserved(reader, clustered)) if existing else (),
+        runs_alone=any(
+            workload["site"].value == site and workload[SURVIVE_ISOLATION].value == "yes"
+            for workload in answers_of(advice).workloads.values()
+        ),
     )
 
 
@@ -153,7 +158,8 @@ def _witness(reader: Reader, stretched: bool) -> Witness | None:
     kind = reader.option("witness")
     if kind == "nothing":
         return None
-    location = Location.THIRD if stretched or kind == "cloud" else Location.SITE
+    away = kind == "cloud" or reader.answers["witness.share"].value == "other-site"
+    location = Location.THIRD if stretched or away else Location.SITE
     origin = Origin.GIVEN if reader.answers["wishes.witness"].value == kind else Origin.PROPOSED
     return Witness(kind, Location.STORAGE if kind == "disk" else location, origin)
 

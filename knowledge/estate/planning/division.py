@@ -18,7 +18,7 @@ from facts.cluster_plan import (
 )
 from facts.design import Design, same_name
 from knowledge.advice import Advice
-from knowledge.estate.blueprint.model import Blueprint, Cluster, Origin, Role, Workload
+from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Origin, Role, Workload
 from knowledge.estate.blueprint.placement import batches_at, grouped, pieces, spread, working_hosts
 from knowledge.estate.capacity.site_capacity import space_needed
 from knowledge.estate.planning.clusters import build_cluster, with_model
@@ -45,9 +45,9 @@ def divided(blueprint: Blueprint, advice: Advice) -> Blueprint:
         clusters |= {part.name: part for part in parts}
         places |= _places(blueprint, design, parts)
     workloads = {name: _placed(workload, places) for name, workload in blueprint.workloads.items()}
-    return _with_shared_volumes(
-        replace(blueprint, clusters=clusters, workloads=workloads, plan_faults=faults)
-    )
+    added = _moved(blueprint.added_controllers, places)
+    placed = replace(blueprint, clusters=clusters, workloads=workloads, added_controllers=added)
+    return _with_shared_volumes(replace(placed, plan_faults=faults))
 
 
 def _faults(
@@ -119,10 +119,11 @@ def _places(blueprint: Blueprint, design: Design, clusters: list[Cluster]) -> _P
 
 
 def _placed(workload: Workload, places: _Places) -> Workload:
-    machines = tuple(
-        replace(vm, cluster=places[vm.workload, vm.number, vm.role]) for vm in workload.machines
-    )
-    return workload.with_machines(machines)
+    return workload.with_machines(_moved(workload.machines, places))
+
+
+def _moved(machines: Sequence[Machine], places: _Places) -> tuple[Machine, ...]:
+    return tuple(replace(vm, cluster=places[vm.workload, vm.number, vm.role]) for vm in machines)
 
 
 def _with_shared_volumes(blueprint: Blueprint) -> Blueprint:

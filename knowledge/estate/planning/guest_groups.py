@@ -88,11 +88,13 @@ def _propose(reader: Reader, cluster: Cluster, kind: str) -> str:
         if given.get(question) == UNKNOWN:
             reader.unknown[AnswerKey("site", cluster.site, question)] = None
     system, share = reader.require("guest_system"), given.get("witness.share", "outside")
-    if kind != "dag" and given.get("witness.azure") == "yes" and supports(system, "cloud"):
+    # a cloud witness is lost with the line
+    in_cloud = given.get("witness.azure") == "yes" and (cluster.stretched or not cluster.runs_alone)
+    if kind != "dag" and in_cloud and supports(system, "cloud"):
         return "cloud"
     on_device = share == "device" and kind != "dag" and supports(system, "device")
-    if share in ("outside", UNKNOWN) or on_device:
+    if share in ("outside", UNKNOWN) or on_device or (share == "other-site" and cluster.stretched):
         return "third-place" if cluster.stretched else "file-share"
     if storage in _SHARED_DISKS:
         return "disk"
-    return "machine" if share in ("same-cluster", "device") else "nothing"
+    return "machine" if share in ("same-cluster", "device", "other-site") else "nothing"

@@ -37,6 +37,7 @@ SURVIVE = {
     Event.SERVICE: "service",
     Event.MAINTENANCE: "maintenance",
     Event.SITE: "site",
+    Event.ISOLATION: "isolation",
 }
 """The name of each event in the questions and the rules."""
 MEASURED = {Event.HOST: "measured.host_seconds", Event.SITE: "measured.site_minutes"}
@@ -167,7 +168,7 @@ def _requirements(reader: Reader) -> Iterator[Requirement]:
         asked = f"survive.{failure}"
         if reader.value(asked) == "no":
             continue
-        timed = () if event is Event.MAINTENANCE else ("rto", "rpo")
+        timed = () if event in (Event.MAINTENANCE, Event.ISOLATION) else ("rto", "rpo")
         limits = {measure: limit_question(event, measure) for measure in timed}
         unknown = [key for key in (asked, *limits.values()) if reader.value(key) == UNKNOWN]
         yield Requirement(

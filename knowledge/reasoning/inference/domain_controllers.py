@@ -2,38 +2,47 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 
 from facts.answers import Answer
 from facts.question_bank import NO_LIMIT, NOT_APPLICABLE, UNKNOWN, Value
+from knowledge.reasoning.resolved_answers import Answers
 from knowledge.reasoning.subject_facts import WideFact
 from knowledge.verdicts import any_of
 
+LOCAL_CONTROLLER = "local_controller"
+"""The question on a controller at a site that is none of its workloads."""
 _CONTROLLER = "ad-domain-controller"
 _SEVERAL = 2
 """Controllers of a deployment of several that states no number."""
 
-Workloads = Iterable[Mapping[str, Answer]]
 
-
-def put_controllers(fact: WideFact, site: str, workloads: Workloads) -> None:
+def put_controllers(fact: WideFact, site: str, design: Answers) -> None:
     """Add how many controllers the design has, and whether another is at this or another site.
 
     The fields do not apply to other products, which thus do not depend on the controllers.
     """
-    controllers, elsewhere, beside = controllers_around(fact.values["product"], site, workloads)
+    controllers, elsewhere, beside = controllers_around(fact.values["product"], site, design)
     fact.derive("domain_controllers", controllers, "product", "instances", "deployment")
     fact.derive("controller_at_another_site", elsewhere, "product")
     fact.derive("controllers_share_a_site", beside, "product", "instances", "deployment")
 
 
-def controllers_around(product: Value, site: str, workloads: Workloads) -> tuple[Value, ...]:
+def controllers_around(product: Value, site: str, design: Answers) -> tuple[Value, ...]:
     """The number of controllers in the design; whether one is at another site, and two at this."""
     if product not in (_CONTROLLER, UNKNOWN):
         return NOT_APPLICABLE, NOT_APPLICABLE, NOT_APPLICABLE
+    workloads = design.workloads.values()
     every = [answers for answers in workloads if answers["product"].value in (_CONTROLLER, UNKNOWN)]
     numbers = [_number(answers) for answers in every]
-    known = sum(count for count in numbers if isinstance(count, int))
+    served = {answers["site"].value for answers in every}
+    further = [
+        name
+        for name, answers in design.sites.items()
+        if (local := answers[LOCAL_CONTROLLER].value) == "outside"
+        or (local == "add" and name not in served)
+    ]
+    known = len(further) + sum(count for count in numbers if isinstance(count, int))
     # what is not known may add to them, and takes none away
     number: Value = UNKNOWN if UNKNOWN in numbers and known < _SEVERAL else known
     there = [
@@ -41,6 +50,7 @@ def controllers_around(product: Value, site: str, workloads: Workloads) -> tuple
         for answers in every
         if answers["site"].value != site
     ]
+    there += ["yes" for name in further if name != site]
     here = [_machines(answers) for answers in every if answers["site"].value == site]
     several = sum(count for count in here if isinstance(count, int)) >= _SEVERAL
     return number, any_of(there), "yes" if several else UNKNOWN if UNKNOWN in here else "no"

@@ -59,7 +59,7 @@ def seen_by(name: str, design: Design, answers: Answers) -> tuple[object, ...]:
         [target for target in target_sites(answers, name) if target],
     )
     links = tuple(design.link(site, target) for target in targets)
-    controllers = controllers_around(own["product"].value, site, answers.workloads.values())
+    controllers = controllers_around(own["product"].value, site, answers)
     surroundings = [
         answers.sites[target][question] for target in targets for question in _READ_THERE
     ]
@@ -85,7 +85,7 @@ def workload_fact(name: str, design: Design, answers: Answers) -> WideFact:
     fact.take(date_fact(answers.as_of))
     for source in override_facts(design.workload(name).overrides, f"workload:{name}"):
         fact.take(source)
-    put_controllers(fact, site, answers.workloads.values())
+    put_controllers(fact, site, answers)
     add_traits(fact, answers.as_of)
     return fact
 

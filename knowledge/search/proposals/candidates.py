@@ -22,6 +22,7 @@ from knowledge.search.proposals.open_points import (
     is_open,
     open_sites,
     proposed_for,
+    runs_alone,
     storage_is_open,
     with_proposed,
     workloads_at,
@@ -368,13 +369,14 @@ def _allows_two_hosts(design: Design, site: Entity) -> bool:
     """Two hosts depend on their witness, and allow few kinds of resiliency."""
     answers = answers_with_proposals(design, "site", site)
     release = str(answers.get("host_release"))
+    share = site.answers.get("witness.share", "outside")
     wishes = (
         site.answers.get(f"wishes.{topic}", "none") for topic in ("witness", "pool_resiliency")
     )
     return (
         is_release(release)
         and within(release, guidance()[SMALL_ESTATE].applies["host"])
-        and site.answers.get("witness.share", "outside") in _USABLE_SHARES
+        and (share in _USABLE_SHARES or (share == "other-site" and not runs_alone(design, site)))
         and all(wish == "none" for wish in wishes)
         and not site.overrides
     )

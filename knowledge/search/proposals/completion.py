@@ -27,10 +27,12 @@ from knowledge.search.proposals import hosts_to_buy
 from knowledge.search.proposals.candidates import SMALL_ESTATE
 from knowledge.search.proposals.open_points import (
     STORAGE,
+    TWO_PLACES,
     Proposed,
     answers_with_proposals,
     are_to_be_bought,
     is_open,
+    runs_alone,
     workloads_at,
 )
 from knowledge.search.proposals.shared_disks import shared_disks
@@ -102,6 +104,7 @@ def _place_of_share(
     modern = answers.get("host_release") in HOST_RELEASES[HOST_RELEASES.index(since) :]
     few = answers.get("host_count") == int(guidance()[_ALONE].values["hosts"])
     elsewhere = answers.get("witness.azure") in ("yes", "keyless") or _has_partner(design, site)
+    elsewhere &= answers.get(TWO_PLACES) == "yes" or not runs_alone(design, site)
     wanted = [override.option for override in site.overrides if override.decision == "witness"]
     elsewhere |= "file-share" in (site.answers.get("wishes.witness"), *wanted)
     elsewhere |= any(

@@ -1,16 +1,22 @@
-"""Proposes a partner for a domain controller, counting the controllers of its whole domain."""
+"""Proposes domain controllers where a place would be without, counting over the whole domain."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from facts.design import Design, Entity
 from facts.question_bank import PROPOSE, Value
-from knowledge.estate.blueprint.model import CONTROLLER
+from facts.tiers import SURVIVE_ISOLATION
+from knowledge.estate.blueprint.model import CONTROLLER, NOT_WINDOWS_SERVER
 from knowledge.estate.planning.dependencies import share_a_domain
+from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
 from knowledge.search.proposals.open_points import (
     Proposed,
     answers_with_proposals,
+    are_to_be_bought,
     is_blank,
     with_proposed,
+    workloads_at,
 )
 from knowledge.search.proposals.protection import agrees, may_propose, preferred_copies
 
@@ -19,7 +25,7 @@ _SEVERAL = "multi-master"
 
 def with_running_controllers(design: Design) -> Design:
     """A running partner, not a replica: at the site of the copy, or else on another host."""
-    proposed: Proposed = {}
+    design, proposed = _with_local_controllers(design), Proposed()
     for workload in design.workloads:
         answers = answers_with_proposals(design, "workload", workload)
         if not (
@@ -40,6 +46,44 @@ def with_running_controllers(design: Design) -> Design:
     return with_proposed(design, proposed)
 
 
+def _with_local_controllers(design: Design) -> Design:
+    """One for each planned site whose domain members have to keep running while it is cut off."""
+    controllers = [
+        answers_with_proposals(design, "workload", workload)
+        for workload in design.workloads
+        if workload.answers.get("product") == CONTROLLER and "site" in workload.answers
+    ]
+    proposed: Proposed = {}
+    for site in design.sites:
+        if not (are_to_be_bought(site) and is_blank(site.answers, LOCAL_CONTROLLER)):
+            continue
+        if not _signs_in_alone(design, site):
+            continue
+        peers = [
+            peer for peer in controllers if share_a_domain(design, site.name, str(peer["site"]))
+        ]
+        if peers and not any(_runs_at(peer, site.name) for peer in peers):
+            proposed[f"site:{site.name}"] = {LOCAL_CONTROLLER: "add"}
+    return with_proposed(design, proposed)
+
+
+def _signs_in_alone(design: Design, site: Entity) -> bool:
+    """Whether a workload that has to run on needs the directory, itself or through another."""
+    own = [workload.answers for workload in workloads_at(design, site)]
+    return any(
+        answers.get(SURVIVE_ISOLATION) == "yes"
+        and (answers.get("guest_system") not in NOT_WINDOWS_SERVER or "depends_on" in answers)
+        for answers in own
+    ) and any(answers.get("guest_system") not in NOT_WINDOWS_SERVER for answers in own)
+
+
+def _runs_at(controller: Mapping[str, Value], site: str) -> bool:
+    running = (
+        controller.get("deployment") != "standalone" and controller.get("survive.site") == "yes"
+    )
+    return controller["site"] == site or (running and controller.get("second_copy.site") == site)
+
+
 def _is_alone(design: Design, workload: Entity) -> bool:
     """Whether it is the only controller of its domain."""
     answers, site = workload.answers, str(workload.answers.get("site", ""))
@@ -52,7 +96,13 @@ def _is_alone(design: Design, workload: Entity) -> bool:
         and share_a_domain(design, site, str(other.answers["site"]))
         for other in design.workloads
     )
-    return not any(others)
+    beside = (
+        answers_with_proposals(design, "site", other).get(LOCAL_CONTROLLER)
+        in (("outside",) if other.name == site else ("outside", "add"))
+        and share_a_domain(design, site, other.name)
+        for other in design.sites
+    )
+    return not any(others) and not any(beside)
 
 
 def _is_copied(design: Design, workload: Entity) -> bool:

@@ -8,6 +8,7 @@ from dataclasses import replace
 from facts.answers import BLANKS, site_answers
 from facts.design import Design, Entity
 from facts.question_bank import PROPOSE, UNKNOWN, Value, by_id
+from facts.tiers import SURVIVE_ISOLATION
 
 STORAGE = "shared_storage."
 TWO_PLACES = "witness.two_places"
@@ -55,6 +56,12 @@ def leaves_architecture_open(design: Design) -> bool:
 def workloads_at(design: Design, site: Entity) -> list[Entity]:
     """The workloads that run at a site."""
     return [workload for workload in design.workloads if workload.answers.get("site") == site.name]
+
+
+def runs_alone(design: Design, site: Entity) -> bool:
+    """Whether a workload at a site has to keep running while the site is cut off."""
+    own = workloads_at(design, site)
+    return any(workload.answers.get(SURVIVE_ISOLATION) == "yes" for workload in own)
 
 
 def proposed_for(design: Design, kind: str, name: str) -> Mapping[str, Value]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping
 
 from facts.answers import departs, site_answers
@@ -12,6 +13,7 @@ from knowledge.decisions import OFFSITE
 from knowledge.estate.blueprint.model import CONTROLLER, NOT_WINDOWS_SERVER
 from knowledge.estate.planning.dependencies import needed_products
 from knowledge.estate.planning.reader import number
+from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
 from knowledge.search.proposals.open_points import (
     TWO_PLACES,
     Proposed,
@@ -91,6 +93,13 @@ class _CopyPlanner:
         for workload in design.workloads:
             key = (str(workload.answers.get("product")), _home(workload))
             self._by_product.setdefault(key, []).append(workload)
+        self._with_own_controller = {
+            site.name for site in design.sites if site.answers.get(LOCAL_CONTROLLER) == "outside"
+        }
+        self._machines: Counter[str] = Counter()
+        for workload in design.workloads:
+            count = len(workload.machines) or number(workload.answers.get("instances", "")) or 1
+            self._machines[_home(workload)] += count
         # once somebody has said which workloads are to survive, silence means that one is not
         self._is_selective = any(map(_must_survive, design.workloads))
         self._databases = [row for row in product_support.rows() if row.option == "database"]
@@ -117,7 +126,7 @@ class _CopyPlanner:
         return is_controller and self._has_controller(_home(workload), target)
 
     def other_site(self, workload: Entity) -> str:
-        """The connected site best suited for a copy: a recovery site, then the fastest line."""
+        """The connected site for a copy: a recovery site, the fastest line, the largest site."""
         sites = {site.name: site for site in self._design.sites}
         home = sites.get(_home(workload))
         if home is None or not _may_be_copied(workload):
@@ -125,7 +134,12 @@ class _CopyPlanner:
         if any(site_answers(home).get(question) == "yes" for question in _OWN_WAYS):
             return ""
         ranked = [
-            (site.answers.get("role") != "dr", -(number(link.get("replica_mbps", "")) or 0), name)
+            (
+                site.answers.get("role") != "dr",
+                -(number(link.get("replica_mbps", "")) or 0),
+                -self._machines[name],
+                name,
+            )
             for name, site in sites.items()
             if name != home.name and (link := self._link(home.name, name)).get("connected") != "no"
         ]
@@ -161,7 +175,7 @@ class _CopyPlanner:
 
     def _has_controller(self, home: str, site: str) -> bool:
         """Whether a controller of the domain at ``home`` already runs at a site."""
-        runs_there = (CONTROLLER, site) in self._by_product
+        runs_there = (CONTROLLER, site) in self._by_product or site in self._with_own_controller
         return runs_there and self._link(home, site).get("trust", "same-domain") == "same-domain"
 
 

@@ -218,6 +218,8 @@ def subject_text(row: Row, blueprint: Blueprint, language: str) -> str:
 def _measure_text(row: Row, language: str) -> str:
     if row.reason.startswith((IN_DOUBT, ON_ONE_HOST)):
         return phrase(f"assessment.measure.{row.reason.partition('.')[0]}", language)
+    if (row.event, row.measure) == (Event.ISOLATION, Measure.QUORUM):
+        return phrase("assessment.measure.spare-vote", language)
     within_site = row.measure is Measure.RTO and row.event is not Event.SITE
     return phrase(f"assessment.measure.{'switchover' if within_site else row.measure}", language)
 

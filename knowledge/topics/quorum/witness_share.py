@@ -23,7 +23,10 @@ _LOCAL_ACCOUNT_FROM = FromRecord("share-with-a-local-account-from-2019", "from_r
 _DYNAMIC_FROM = FromRecord("witness-always-from-2012r2", "from_release")
 _WORKGROUP = one_of("workgroup")
 _LACKING = {"host_cluster_chosen": YES, "witness_chosen": one_of("none", "nothing")}
-_BESIDE_OTHER_SERVERS = {"witness_share": one_of("outside"), "host_trust": unlike("workgroup")}
+_BESIDE_OTHER_SERVERS = {
+    "witness_share": one_of("outside", "other-site"),
+    "host_trust": unlike("workgroup"),
+}
 
 
 PLACE = (

@@ -100,6 +100,9 @@ ask.workload.survive.maintenance:
 ask.workload.survive.site:
   en: If a fire, flood or power cut puts the whole location out of service, must the system be restored at another location?
   ja: 火災、水害、停電などで拠点全体が使えなくなったとき、別の拠点でシステムを再開する必要がありますか
+ask.workload.survive.isolation:
+  en: If the line to the other locations and the internet fails, must people at its location be able to continue working with the system?
+  ja: 他の拠点やインターネットとの回線が切れたときも、その拠点でシステムを使い続ける必要がありますか
 ask.workload.tolerated.loss:
   en: If a physical server fails, how many minutes or hours of the latest work may be lost?
   ja: 物理サーバーが故障したとき、直前のデータの損失を、最大で何分または何時間分まで許容できますか

@@ -51,6 +51,9 @@ trial.how.storage:
 trial.how.domain-controller:
   en: Shut down one domain controller and sign in to a host with an account that has never signed in there.
   ja: ドメイン コントローラー 1 台を停止し、ホストにサインインしたことのないアカウントでサインインできることを確認
+trial.how.isolation:
+  en: Disconnect the site from the WAN and the internet. Sign in there with an account that has never signed in on that computer, and use each system.
+  ja: サイトを WAN とインターネットから切り離し、その端末でサインインしたことのないアカウントでサインインして、各システムの利用を確認
 trial.how.site:
   en: Only before production. Disconnect the site from the network, then shut down its hosts.
   ja: 本番稼働前に限り実施。サイトをネットワークから切り離した後、全ホストをシャットダウン

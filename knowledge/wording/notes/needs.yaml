@@ -8,3 +8,4 @@ need.path-to-shared-storage: {en: a path from every guest node to the shared sto
 need.guest-iscsi-network: {en: an iSCSI network for the guests, ja: ゲスト OS 用の iSCSI ネットワーク}
 need.replica-broker: {en: a Hyper-V Replica Broker, ja: Hyper-V レプリカ ブローカー}
 need.two-cluster-layers: {en: operation of clusters in both hosts and guests, ja: ホストとゲストの両方でのクラスターの運用}
+need.local-quorum: {en: a majority of votes within the site, ja: サイト内だけで過半数となる票の構成}

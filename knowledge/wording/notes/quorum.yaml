@@ -107,6 +107,10 @@ task.use-a-local-account:
   name: {en: Connect to the share with a local account, ja: ローカル アカウントによる共有への接続}
   en: On the device with the share, create a local account with write access. Set the witness in PowerShell with `Set-ClusterQuorum` and the parameter `-Credential`.
   ja: 共有のあるデバイスに、書き込み権限を持つローカル アカウントを作成する。PowerShell の `Set-ClusterQuorum` で `-Credential` を指定し、ファイル共有監視を設定する。
+task.keep-the-witness-at-the-site:
+  name: {en: Place the witness at the site itself, ja: クォーラム監視のサイト内への配置}
+  en: Put the witness share on a server or device at this site. At the head office or in the cloud it would be lost with the line.
+  ja: クォーラム監視の共有は、このサイト内のサーバーまたは機器に置く。本社やクラウドに置くと、回線の障害時に使えなくなる。
 task.find-a-third-place:
   name: {en: Provide a third location for the witness, ja: クォーラム監視を置く 3 番目の場所の確保}
   en: Put the witness share at a third location that both locations can reach over independent paths. If it is at one of the two, only that one can continue when the link fails.

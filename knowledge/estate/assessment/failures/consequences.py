@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from functools import lru_cache
 
 from knowledge.estate.assessment.model import Step
+from knowledge.estate.capacity.failure_drill import OWN_VOTES
 from knowledge.reasoning.engine.reasoner import Reasoner
 from knowledge.rules import (
     NO,
@@ -37,12 +38,15 @@ _BY_HAND = "manual-failover-within-an-hour"
 _ROOM = "restart-needs-room-on-one-host"
 _NEEDS = "workload-waits-for-its-providers"
 _RANGE = "objective-holds-for-the-whole-range"
+_ALONE = "isolated-site-runs-on-what-it-has"
+_LOCAL_CONTROLLER = "isolated-site-needs-a-controller"
 
 PLATFORM_DOWN = State(what="platform-down")
 MEMBER_DOWN = State(what="member-down")
 STANDBY_NAMED = State(what="standby-named")
 QUORUM_LOST = State(what="quorum-lost")
 QUORUM_HELD = State(what="quorum-held")
+RUNS_ALONE = State(what="runs-alone")
 RECOVERS = State(what="recovers")
 NEEDS_HOST = State(what="needs-host")
 NEEDS_TARGET = State(what="needs-target")
@@ -203,6 +207,32 @@ OUTCOMES = _rules(
         tag=Tag.PROVIDER,
     ),
 )
+ISOLATION = _rules(
+    rule(
+        "quorum-is-cut-off",
+        when(line_lost=YES, votes_in_minority=YES),
+        then=DOWN,
+        cites=OWN_VOTES,
+        tag=Tag.QUORUM,
+    ),
+    rule("runs-alone", when(line_lost=YES, votes_in_minority=NO), then=RUNS_ALONE, cites=_ALONE),
+    rule(
+        "directory-unplaced",
+        when(RUNS_ALONE, directory_unplaced=YES),
+        then=DOWN,
+        cites=_LOCAL_CONTROLLER,
+    ),
+    *(
+        rule(
+            f"{what}-is-cut-off",
+            when(RUNS_ALONE, Absent(DOWN), **{f"{what}_cut_off": YES}),
+            then=DOWN,
+            cites=record,
+            tag=Tag.PROVIDER,
+        )
+        for what, record in (("directory", _LOCAL_CONTROLLER), ("provider", _ALONE))
+    ),
+)
 REQUIREMENTS = _rules(
     rule("does-not-survive", when(DOWN), then=(SURVIVAL_MISSED, RTO_MISSED), cites=_RANGE),
     rule(
@@ -219,7 +249,7 @@ REQUIREMENTS = _rules(
     ),
     rule("loses-too-much", when(loss_over_limit=YES), then=RPO_MISSED, cites=_RANGE),
 )
-RULES = (*PLATFORM, *MEMBERS, *WAYS, *OUTCOMES, *REQUIREMENTS)
+RULES = (*PLATFORM, *MEMBERS, *WAYS, *ISOLATION, *OUTCOMES, *REQUIREMENTS)
 
 # Whether a release is in the range of a cited record is among the given facts.
 _REASONER = Reasoner.on_rete(RULES)

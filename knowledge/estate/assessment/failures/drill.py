@@ -65,16 +65,20 @@ def trials(estate: Estate, lines: Lines) -> Iterator[Trial]:
         if not cluster.hosts or not blueprint.workloads_on(cluster.name):
             continue
         reached = _reached(blueprint, cluster.site)
+        own = [workload for workload in reached if workload.site == cluster.site]
         for failure in _failures(estate, cluster):
+            # a site that is cut off is judged by what its own users can do
+            workloads = own if failure.id == Event.ISOLATION else reached
             ends = (Aftermath(estate, lines, failure, worst=end) for end in (False, True))
-            yield Trial(failure, *(end.follow(reached) for end in ends))
+            yield Trial(failure, *(end.follow(workloads) for end in ends))
 
 
 def _failures(estate: Estate, cluster: Cluster) -> Iterator[Failure]:
     blueprint, capacity = estate.blueprint, estate.capacities[cluster.name]
     running = {vm.workload for vm in blueprint.machines_on(cluster.name) if not vm.copied}
     controller = any(blueprint.workloads[name].product == CONTROLLER for name in running)
-    yield from Platform(cluster, capacity).failures(runs_controller=controller)
+    has_lines = _has_lines(blueprint, cluster.site)
+    yield from Platform(cluster, capacity).failures(runs_controller=controller, has_lines=has_lines)
     asked = {
         need.event for workload in blueprint.workloads.values() for need in workload.requirements
     }
@@ -85,6 +89,15 @@ def _failures(estate: Estate, cluster: Cluster) -> Iterator[Failure]:
             yield Failure(
                 event, cluster.site, YES, hosts, (), room=room, cluster=cluster.name, causes=causes
             )
+
+
+def _has_lines(blueprint: Blueprint, site: str) -> bool:
+    """Whether being cut off is a case for a site: it is required, or work is done elsewhere too."""
+    return any(
+        workload.site != site
+        or any(need.event is Event.ISOLATION for need in workload.requirements)
+        for workload in blueprint.workloads.values()
+    )
 
 
 def _reached(blueprint: Blueprint, site: str) -> list[Workload]:
@@ -112,7 +125,7 @@ def with_fates(trial: Trial, estate: Estate) -> Failure:
     ways = {trial.best[workload.name].way for workload in workloads}
     acts = [*dict.fromkeys(act for way, act in _ACTS.items() if way in ways), *failure.acts]
     if not failure.acts and any(fate.what == failures.DOWN for fate in grouped):
-        acts.append("repair")
+        acts.append("restore-line" if failure.id == Event.ISOLATION else "repair")
     room, room_at = failure.room, failure.room_at
     if room is None or failure.goes_on == NO:
         room, room_at = _tightest_target(trial, estate)
@@ -136,6 +149,8 @@ def _fate(workload: Workload, trial: Trial, estate: Estate) -> Fate:
         return Fate(failures.CUT_OFF, ())
     if not best.given:
         return Fate(failures.UNAFFECTED, ())
+    if trial.failure.id == Event.ISOLATION and not best.outage:
+        return Fate(failures.OPEN if worst.outage else failures.UNAFFECTED, ())
     deciding = {"second_copy"} if trial.failure.goes_on == NO else {"guest_layer", "host_layer"}
     if deciding.intersection(workload.undecided):
         return Fate(failures.OPEN, ())

@@ -8,10 +8,11 @@ from math import inf
 
 from knowledge.estate.assessment.failures import timing
 from knowledge.estate.assessment.failures.consequences import REQUIREMENTS, WAYS, derive, is_down
+from knowledge.estate.assessment.failures.isolation import is_served_at
 from knowledge.estate.assessment.failures.situation import IN_GUEST, Estate
 from knowledge.estate.assessment.model import Step
 from knowledge.estate.assessment.offsite import OFFSITE_WAYS
-from knowledge.estate.blueprint.model import CONTROLLER, Dependency, Workload
+from knowledge.estate.blueprint.model import CONTROLLER, Dependency, Event, Workload
 from knowledge.estate.capacity.failures import Failure
 from knowledge.estate.capacity.replication import Replication
 from knowledge.rules import Tag
@@ -21,6 +22,7 @@ MAX_CHAIN_STEPS = 24
 _WAYS = {rule.name for rule in WAYS}
 _VERDICTS = {rule.name for rule in REQUIREMENTS}
 _BY_PARTNER = ("other-controller", "takeover")
+_KEEP_DISKS = (*IN_GUEST, Event.ISOLATION)
 Lines = Mapping[tuple[str, str], Replication]
 
 
@@ -51,6 +53,7 @@ class Outcome:
 
 
 _UNAFFECTED = Outcome()
+_BEYOND_THE_LINE = Outcome(outage=inf)
 
 
 class Aftermath:
@@ -109,7 +112,7 @@ class Aftermath:
         down = is_down(chain)
         time = inf if down else outage[self.worst]
         # without a copy, what was on a lost host or site is gone with it
-        gone = down and not way and workload.stateful and self.failure.id not in IN_GUEST
+        gone = down and not way and workload.stateful and self.failure.id not in _KEEP_DISKS
         counted = (("left", votes.fewest), ("before", votes.before)) if votes else ()
         steps = tuple(
             Step(rule.name, rule.records[0], counted if rule.tag is Tag.QUORUM else ())
@@ -133,16 +136,19 @@ class Aftermath:
         )
 
     def _with_providers(self, workload: Workload, own: Outcome) -> Outcome:
-        name, slowest = "", own
+        name, slowest, kind = "", own, ""
         for dependency in self.estate.blueprint.dependencies[workload.name]:
             provider, outcome = self._provider(dependency)
             if dependency.kind == "database" and outcome.loss > own.loss:
                 own = own.losing_as(outcome)
             if outcome.outage > slowest.outage:
-                name, slowest = provider, outcome
+                name, slowest, kind = provider, outcome, dependency.kind
         if not name:
             return own
-        given = own.given | {"provider-down" if slowest.outage == inf else "provider-later"}
+        fact = "provider-down" if slowest.outage == inf else "provider-later"
+        if slowest is _BEYOND_THE_LINE:
+            fact = "directory-cut-off" if kind == "directory" else "provider-cut-off"
+        given = own.given | {fact}
         rule = [rule for rule in derive(given) if rule.name not in _VERDICTS][-1]
         steps = (
             *own.steps,
@@ -163,11 +169,17 @@ class Aftermath:
     def _provider(self, dependency: Dependency) -> tuple[str, Outcome]:
         """The provider that decides, with its outcome as its dependants see it."""
         choose = max if self.worst and dependency.kind != "directory" else min
-        outcomes = ((name, self.outcomes.get(name, _UNAFFECTED)) for name in dependency.providers)
+        outcomes = ((name, self._seen(dependency, name)) for name in dependency.providers)
         name, outcome = choose(outcomes, key=lambda pair: (pair[1].outage, pair[1].loss))
         if outcome.way == "other-controller" and not outcome.provider:
             return name, _UNAFFECTED
         return name, outcome
+
+    def _seen(self, dependency: Dependency, name: str) -> Outcome:
+        if self.failure.id != Event.ISOLATION or name in self.outcomes:
+            return self.outcomes.get(name, _UNAFFECTED)
+        served = is_served_at(self.estate.blueprint, self.failure.site, dependency, name)
+        return _UNAFFECTED if served else _BEYOND_THE_LINE
 
 
 def _merges_changes(workload: Workload) -> bool:

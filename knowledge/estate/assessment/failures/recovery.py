@@ -8,6 +8,7 @@ from math import inf
 
 from knowledge.estate.assessment.failures.consequences import derive, has_tag
 from knowledge.estate.assessment.failures.drill import Trial
+from knowledge.estate.assessment.failures.isolation import quorum_rows_alone
 from knowledge.estate.assessment.failures.outcomes import Outcome
 from knowledge.estate.assessment.model import Measure, Row, Status, Step, Wait
 from knowledge.estate.assessment.offsite import FROM_IMAGE
@@ -49,6 +50,8 @@ class Recoveries:
                     yield from _quorum_rows(workload, self._trials(workload, need)[0])
                 if need.event is Event.SITE:
                     yield from _second_site_rows(self._blueprint, workload)
+                if need.event is Event.ISOLATION:
+                    yield from quorum_rows_alone(self._blueprint, workload)
 
     def row(self, workload: Workload, need: Requirement, measure: Measure) -> Row:
         """One measure of one requirement, whether or not that sets a limit to it."""

@@ -10,6 +10,7 @@ from facts.releases import possible_releases, within
 from knowledge.decisions import RESTARTING
 from knowledge.estate.assessment.as_found import on_one_host
 from knowledge.estate.assessment.failures.consequences import SERVICE_MONITORING
+from knowledge.estate.assessment.failures.isolation import situation_alone
 from knowledge.estate.assessment.failures.recovery_work import Work, recovery_work
 from knowledge.estate.assessment.offsite import Recovery
 from knowledge.estate.blueprint.model import (
@@ -58,6 +59,13 @@ class Estate:
         self, workload: Workload, failure: Failure, *, worst: bool
     ) -> tuple[frozenset[str], Loss | None]:
         """The facts about a workload after a failure, and its votes; doubts go by ``worst``."""
+        if failure.id == Event.ISOLATION:
+            return situation_alone(self.blueprint, workload, worst=worst)
+        return self._after_loss(workload, failure, worst)
+
+    def _after_loss(
+        self, workload: Workload, failure: Failure, worst: bool
+    ) -> tuple[frozenset[str], Loss | None]:
         facts = set(failure.causes)
         if failure.id == "domain-controller" and workload.product == CONTROLLER:
             facts.add("guest-failed")
@@ -183,11 +191,17 @@ class Estate:
         in_doubt = worst and failure.id in ("site", *PLACES)
         if any(peer.outside_controller for peer in peers) and not in_doubt:
             return True
+        if any(
+            site.outside_controller
+            and workload.name in self.blueprint.directories[site.name]
+            and not (site.name == failure.site and failure.id in ("site", *PLACES))
+            for site in self.blueprint.sites.values()
+        ):
+            return True
         running = [
             vm
-            for peer in peers
-            for vm in peer.machines_as(Role.MEMBER, Role.STANDBY)
-            if self._can_run(peer, vm.cluster)
+            for vm in self.blueprint.controllers_of(workload.site)
+            if self._can_run(self.blueprint.workloads[vm.workload], vm.cluster)
         ]
         hit = [vm for vm in running if self.is_hit(vm.cluster, failure)]
         return self._lost(len(hit), failure, total, hit) < len(running)

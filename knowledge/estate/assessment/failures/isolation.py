@@ -1,0 +1,93 @@
+"""What a site that is cut off still has: its own votes, controllers and providers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.model import (
+    CONTROLLER,
+    Blueprint,
+    Cluster,
+    Dependency,
+    Event,
+    GuestGroup,
+    Location,
+    Role,
+    Workload,
+)
+from knowledge.estate.capacity.failure_drill import OWN_VOTES, votes_of
+from knowledge.estate.capacity.guest_votes import most_on_one, votes_after, votes_without
+from knowledge.estate.capacity.votes import YES, Loss
+from knowledge.estate.planning.dependencies import runs_windows
+
+HOST_WITNESS_AWAY, GUEST_VOTES_AWAY = "host-witness-is-cut-off", "guest-votes-are-cut-off"
+
+
+def situation_alone(
+    blueprint: Blueprint, workload: Workload, *, worst: bool
+) -> tuple[frozenset[str], Loss | None]:
+    """The facts about a workload whose site is cut off, and the votes that its group has left."""
+    facts, group, site = {"line-lost"}, workload.group, blueprint.sites[workload.site]
+    votes = _votes_alone(group) if group and group.votes else None
+    if votes and votes.survived != YES:
+        facts.add("votes-in-minority")
+    placed = blueprint.directories[site.name] or site.outside_controller or site.workgroup_hosts
+    if worst and not placed and runs_windows(workload):
+        facts.add("directory-unplaced")
+    return frozenset(facts), votes
+
+
+def is_served_at(blueprint: Blueprint, site: str, dependency: Dependency, name: str) -> bool:
+    """Whether a site has a running partner of a provider that is at home at another one."""
+    provider = blueprint.workloads[name]
+    if dependency.kind == "directory" or provider.product == CONTROLLER:
+        return blueprint.has_controller(site, provider.site)
+    # a member of a group with votes would be in the minority here
+    active = (
+        provider.copy and provider.copy.automatic and not (provider.group and provider.group.votes)
+    )
+    standbys = provider.machines_as(Role.STANDBY) if active else ()
+    return any(blueprint.clusters[vm.cluster].site == site for vm in standbys)
+
+
+def quorum_rows_alone(blueprint: Blueprint, workload: Workload) -> Iterator[Row]:
+    """A row if the loss of a host, otherwise survived, costs a majority while the line is down."""
+    if not any(need.event is Event.HOST for need in workload.requirements):
+        return
+    for needed in _with_local_providers(blueprint, workload):
+        for part in blueprint.parts[needed.name]:
+            if reason := _short_of_votes(blueprint.clusters[part.cluster], part.group):
+                about = (workload.name, workload.cluster, Event.ISOLATION, Measure.QUORUM)
+                values = (("name", needed.name),) if reason == GUEST_VOTES_AWAY else ()
+                yield Row(*about, Status.AT_RISK, reason, values=values, records=(OWN_VOTES,))
+                return
+
+
+def _with_local_providers(blueprint: Blueprint, workload: Workload) -> list[Workload]:
+    found, pending = {workload.name: workload}, [workload.name]
+    while pending:
+        for dependency in blueprint.dependencies[pending.pop()]:
+            for name in dependency.providers:
+                if name not in found and blueprint.workloads[name].site == workload.site:
+                    found[name] = blueprint.workloads[name]
+                    pending.append(name)
+    return list(found.values())
+
+
+def _short_of_votes(cluster: Cluster, group: GuestGroup | None) -> str:
+    if cluster.witness and cluster.witness.location is Location.THIRD:
+        votes = votes_of(cluster)
+        if votes.lose(1).survived == YES != votes.lose(1, witness=True).survived:
+            return HOST_WITNESS_AWAY
+    if group and group.votes > 1 and _votes_alone(group).survived == YES:
+        hosts = cluster.hosts or 1
+        alone = _votes_alone(group, most_on_one(hosts, group.members))
+        if votes_without(group, hosts).survived == YES != alone.survived:
+            return GUEST_VOTES_AWAY
+    return ""
+
+
+def _votes_alone(group: GuestGroup, lost_here: int = 0) -> Loss:
+    away = group.witness is not None and group.witness.location is Location.THIRD
+    return votes_after(group, group.remote_votes + lost_here, witness=away)

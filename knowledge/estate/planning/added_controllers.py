@@ -1,0 +1,32 @@
+"""The domain controllers that a design adds at sites where none of the domain runs."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from knowledge.advice import Advice
+from knowledge.estate.blueprint.model import Blueprint, Machine, Origin, Role
+from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
+from knowledge.reasoning.resolved_answers import answers_of
+
+
+def with_added_controllers(blueprint: Blueprint, advice: Advice) -> Blueprint:
+    """The blueprint with one for each site that asks for it, sized like the domain's smallest."""
+    added: list[Machine] = []
+    for site in blueprint.sites:
+        if answers_of(advice).sites[site][LOCAL_CONTROLLER].value != "add":
+            continue
+        peers = blueprint.controllers_of(site)
+        if not peers or blueprint.has_controller(site, site):
+            continue
+        model = min(peers, key=lambda vm: (vm.size.memory is None, vm.size.memory or 0))
+        relatives = (*blueprint.workloads[model.workload].machines, *added)
+        number = 1 + max(vm.number for vm in relatives if vm.workload == model.workload)
+        cluster = blueprint.clusters_at(site)[0].name
+        added.append(
+            Machine(
+                *(model.workload, number, "", cluster, Role.MEMBER),
+                *(model.size, model.guest_system, Origin.PROPOSED, model.apart),
+            )
+        )
+    return replace(blueprint, added_controllers=tuple(added)) if added else blueprint
