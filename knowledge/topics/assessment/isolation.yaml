@@ -19,7 +19,7 @@
     孤立したサイトに残るのは、サイト内の票だけである。クラウド監視や別のサイトの共有は回線とともに使えなくなるため、2 ノードのクラスターは、さらに 1 台が故障すると停止するおそれがある。
   sources:
     - {id: understanding-quorum-2024, section: How cluster quorum works}
-  strength: recommended
+  strength: discouraged
   certainty: judgement
   reasoning:
     en: A vote counts only while the nodes can reach it, and a line can be down for days.
