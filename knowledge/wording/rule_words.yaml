@@ -183,7 +183,7 @@ clause.spare_host.no: {en: the number of hosts does not exceed the number of vir
 clause.survive_any_failure.yes: {en: at least one type of failure within the site must be survived, ja: サイト内の何らかの障害に耐える必要がある}
 clause.survive_any_failure.no: {en: no failure within the site has to be survived, ja: サイト内の障害に耐える必要がない}
 clause.survive_isolation.yes: {en: the workload must keep running while its site is cut off, ja: サイトの孤立中も稼働を継続する必要がある}
-clause.survive_isolation.no: {en: the workload may stop while its site is cut off, ja: サイトの孤立中は停止してもよい}
+clause.survive_isolation.no: {en: the workload may stop while its site is cut off, ja: サイトの孤立中に稼働を継続する必要がない}
 clause.survive.yes: {en: "the workload must survive {failure}", ja: "{failure}に耐える必要がある"}
 clause.survive.no: {en: "the workload does not have to survive {failure}", ja: "{failure}に耐える必要がない"}
 clause.tolerated_outage: {en: "the tolerated outage (RTO) within the site is {value}", ja: "サイト内の許容停止時間 (RTO) が{value}"}

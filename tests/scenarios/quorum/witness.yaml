@@ -331,3 +331,22 @@
   expect:
     tasks: [set-disk-witness-by-older-name of Disk, set-file-share-witness-by-older-name of Share, set-disk-witness of Later]
     absent_tasks: [set-disk-witness-by-older-name of Later, set-file-share-witness-by-older-name of Disk]
+
+- name: Two hosts that have to run on with the line down keep their witness at the site; three need not.
+  covers: [isolated-site-keeps-only-its-own-votes]
+  design: |
+    sites:
+      - {name: Two, host_release: 2025, host_edition: datacenter, host_count: 2, shared_storage: {s2d: yes}, witness: {azure: yes}}
+      - {name: Three, host_release: 2025, host_edition: datacenter, host_count: 3, shared_storage: {s2d: yes}, witness: {azure: yes}}
+      - {name: Far, host_release: 2025, host_edition: datacenter, host_count: 2, shared_storage: {s2d: yes}, witness: {share: other-site}}
+    workloads:
+      - {name: ONE, site: Two, product: other, survive: {isolation: yes}}
+      - {name: TWO, site: Three, product: other, survive: {isolation: yes}}
+      - {name: THREE, site: Far, product: other, survive: {isolation: yes}}
+  expect:
+    decisions: {witness of Two: file-share, witness of Three: cloud, witness of Far: file-share}
+    verdicts:
+      cloud of witness of Two: discouraged
+      file-share of witness of Far: discouraged
+    tasks: [keep-the-witness-at-the-site of Two]
+    absent_tasks: [keep-the-witness-at-the-site of Far]
