@@ -122,9 +122,11 @@ def draw_infrastructure(scene: Scene) -> None:
 
 def _frame(scene: Scene, frame: Frame) -> None:
     canvas, rect, site, lost = scene.canvas, frame.rect, frame.site, scene.is_lost(frame)
+    cut_off = scene.fails("isolation", frame)
     with canvas.part("site", site.name):
         canvas.box(rect, _LOST_GROUND if lost else GROUND, RED if lost else STEEL, 5 if lost else 2)
         left, y, end = rect.left + PAD, rect.top + 24, rect.right - PAD - 104 * lost
+        end -= 140 * cut_off
         if site.stretched:
             building = scene.texts("building", number=frame.location + 1)
             left += canvas.text((left, y), end - left, building, size=26, bold=True) + 14
@@ -135,6 +137,10 @@ def _frame(scene: Scene, frame: Frame) -> None:
             canvas.box(Rect(rect.right - 108, rect.top + 9, 96, 32), RED)
             at = (rect.right - 60, rect.top + 25)
             canvas.text(at, 90, scene.texts("failure.lost"), WHITE, bold=True, align="centre")
+        if cut_off:
+            canvas.text((end + 40, y), 100, scene.texts("failure.line-down"), RED, bold=True)
+    if cut_off:
+        _cross(canvas, end + 20, y, 14)
 
 
 def _rails(
@@ -227,9 +233,6 @@ def _lines(scene: Scene) -> None:
                 for number, words in enumerate(lines[:3]):
                     at = (x, UPLINK + 62 + 28 * number)
                     canvas.text(at, room - 14, words, RED if line.short else MUTED, align="centre")
-            incident, joined = scene.incident, (first.site.name, second.site.name)
-            if incident and incident.id == "isolation" and incident.failure.site in joined:
-                _cross(canvas, x - room / 2, UPLINK, 18)
 
 
 def _hosts(scene: Scene, cluster: Cluster) -> None:

@@ -203,6 +203,7 @@ if.storage: {en: If the storage fails, ja: ストレージ障害時}
 if.site: {en: If the site is lost, ja: サイト被災時}
 failure: {en: "{what}: {effect}", ja: "{what}: {effect}"}
 failure.at: {en: "{what} ({place})", ja: "{what} ({place})"}
+failure.line-down: {en: No WAN, ja: 回線断}
 failure.lost: {en: LOST, ja: 停止}
 effect.unaffected: {en: nothing stops, ja: 停止なし}
 effect.back: {en: "back within {time}", ja: "{time}以内に復旧"}
