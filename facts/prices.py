@@ -18,11 +18,13 @@ class Kind(StrEnum):
     """The kinds of order item, in list order. An item's code begins with its kind."""
 
     SERVER = "server"
+    GPU = "gpu"
     DRIVE = "drive"
     CACHE_DRIVE = "cache-drive"
     HOST_CAPACITY = "host-capacity"
     STORAGE_SYSTEM = "storage-system"
     ARRAY_CAPACITY = "array-capacity"
+    REPLICATION_LICENCE = "replication-licence"
     HOST_PORT = "host-port"
     HBA_PORT = "hba-port"
     SWITCH = "switch"

@@ -166,7 +166,7 @@ def _switch_places(scene: Scene, frame: Frame) -> list[float]:
 
 
 def _balancer_room(frame: Frame) -> float:
-    if not frame.site.load_balancer or frame.location:
+    if not frame.site.load_balancer:
         return 0
     return 250 if frame.rect.width > 760 else 150 if frame.rect.width > 560 else 50
 

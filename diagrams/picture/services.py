@@ -143,7 +143,7 @@ def _copy(workload: Workload, kind: str, members: int, language: str) -> Copy | 
         place = "azure" if offsite.kind == SITE_RECOVERY else "off-site"
         return Copy(offsite.kind, texts(f"copy.{offsite.kind}", language), (), place=place)
     copy = workload.copy
-    certain = workload.machines_as(*Role)
+    certain = workload.machines_as(Role.MEMBER, Role.STANDBY, Role.REPLICA, Role.WITNESS)
     machines = [vm for vm in certain if vm.copied or vm.cluster != workload.cluster]
     if copy is None or not machines:
         return None

@@ -13,6 +13,7 @@ from knowledge.estate.assessment.model import Measure, Status, worst
 from knowledge.estate.blueprint import model
 from knowledge.estate.blueprint.cable_plan import host_name
 from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.estate.blueprint.parts import PartKind
 from knowledge.estate.capacity.failures import FATES, RESTARTS
 from knowledge.estate.capacity.site_capacity import Space
 from knowledge.tables.storage_space import TB
@@ -145,8 +146,8 @@ def _site(
         _terabytes(spaces, language) if first.storage.kind in ARRAYS else (),
         texts(f"mirror.{'asynchronous' if 'asynchronous' in mirror else mirror}", language),
         any(
-            service.kind == "balanced" and clusters[service.cluster].site == name
-            for service in running
+            part.kind is PartKind.LOAD_BALANCER and part.place.site == name
+            for part in blueprint.parts_of(name)
         ),
     )
 

@@ -106,6 +106,8 @@ def remote_label(context: Context, workload: Workload) -> str:
     if workload.copy and workload.copy.remote:
         site = context.blueprint.clusters[workload.copy.target].site
         label = context.text("rationale.copy.at", what=label, site=escape(site))
+    if workload.extension and (third := workload.extension.site):
+        label = context.text("rationale.copy.extended", what=label, site=escape(third))
     return _marked(context, label, decision)
 
 

@@ -57,6 +57,7 @@ def assessment_json(advice: Advice, language: str) -> str:
             {"name": entry.machine.name, "reason": entry.reason} for entry in advice.design.left_out
         ],
         "workloads": [_workload(workload, blueprint) for workload in workloads],
+        "parts": [asdict(part) for part in blueprint.infrastructure],
         "order": [
             {
                 "site": item.site,
@@ -176,6 +177,7 @@ def _workload(workload: Workload, blueprint: Blueprint) -> Data:
         "group": workload.group and asdict(workload.group),
         "offsite": workload.offsite and asdict(workload.offsite),
         "copy": workload.copy and asdict(workload.copy),
+        "extension": workload.extension and asdict(workload.extension),
         "depends_on": [asdict(dependency) for dependency in blueprint.dependencies[workload.name]],
     }
 

@@ -22,6 +22,36 @@
   help:
     en: "An existing storage system and its Fibre Channel switches are not ordered. If empty, yes for a site in operation and no for a planned one."
     ja: "既存のストレージ装置とその FC スイッチは、調達品一覧に含めません。空欄の場合、稼働中のサイトでは既存、計画中のサイトでは新規とします。"
+- id: existing.second_storage
+  kind: word
+  words: *words
+  default: not-stated
+  ask_when: {witness.two_places: ["yes"]}
+  label: {en: "Existing storage in the second building", ja: "2 棟目の既存ストレージ"}
+  title: {en: "Does the second building have a storage system too?", ja: "2 棟目の建物にも、既存のストレージ装置がありますか"}
+  help:
+    en: "Existing storage is one device in the first building. Its mirror and the Fibre Channel switches of the second building are ordered unless you answer yes. If empty, yes only for a site that is in operation in both buildings."
+    ja: "既存のストレージは、1 棟目にある 1 台として扱います。「はい」でなければ、複製先の装置と 2 棟目の FC スイッチを調達品一覧に含めます。空欄の場合、2 棟で稼働中のサイトに限り既存とします。"
+- id: existing.guest_storage
+  kind: word
+  rare: true
+  words: *words
+  default: not-stated
+  label: {en: "Existing storage for guests", ja: "ゲスト用の既存ストレージ"}
+  title: {en: "Does the storage that only guests connect to exist already?", ja: "ゲスト OS だけが接続するストレージは、すでにありますか"}
+  help:
+    en: "An iSCSI target, SAN or SMB share that the hosts do not use. If empty, a planned site without existing storage orders the target or SAN; otherwise the order list asks."
+    ja: "ホストが使用しない iSCSI ターゲット、SAN、SMB 共有が対象です。空欄の場合、既存のストレージがない計画中のサイトでは iSCSI ターゲットと SAN を調達し、それ以外は調達品一覧で確認事項とします。"
+- id: existing.load_balancers
+  kind: word
+  rare: true
+  words: *words
+  default: not-stated
+  label: {en: "Existing load balancers", ja: "既存のロード バランサー"}
+  title: {en: "Will existing load balancers be used?", ja: "既存のロード バランサーを使用しますか"}
+  help:
+    en: "Farms, pools and Exchange DAGs need them; with two buildings, one in each. If empty, they are ordered for a planned site and for a new farm."
+    ja: "ファーム、プール、Exchange の DAG で使用します。建物が 2 棟の場合は各棟に必要です。空欄の場合、計画中のサイトと新設するファームでは新規とします。"
 - id: existing.switches
   kind: word
   unknown: false

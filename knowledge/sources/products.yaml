@@ -90,6 +90,12 @@
   edition: "2020-06-04"
   read_on: 2026-12-25
 
+- id: exchange-load-balancing
+  title: Load balancing in Exchange Server
+  url: https://learn.microsoft.com/exchange/architecture/client-access/load-balancing
+  edition: "2018-06-08"
+  read_on: 2026-12-26
+
 - id: skype-front-end-pools
   title: Front End Pool high availability and management
   url: https://learn.microsoft.com/skypeforbusiness/plan-your-deployment/high-availability-and-disaster-recovery/high-availability

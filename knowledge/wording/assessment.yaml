@@ -99,6 +99,7 @@ unchecked.bandwidth: {en: bandwidth, ja: 帯域幅}
 unchecked.database: {en: a database outside this design, ja: 本設計に含まれないデータベース}
 unchecked.directory: {en: domain controllers outside this design, ja: 本設計に含まれないドメイン コントローラー}
 unchecked.guest: {en: support for guests other than Windows Server, ja: Windows Server 以外のゲスト OS のサポート状況}
+unchecked.gpu: {en: "the model and memory of GPUs, which are not sized", ja: GPU の機種とメモリ (算定の対象外)}
 unchecked.restore-hosts: {en: replacement hosts for a restore, ja: 復元先となる代替のホスト}
 unfollowed: {en: "Preferred or planned, but not followed: {items}.", ja: "希望または計画のうち、採用していないもの: {items}。"}
 unfollowed.item: {en: "“{option}” for {decision} ({names})", ja: "{decision}の「{option}」({names})"}
@@ -263,6 +264,8 @@ reason.refused: {en: "Not everything can be built as stated ({what}).", ja: "指
 reason.no-such-workload: {en: "It depends on {names}, which is no workload of this design.", ja: "依存先の{names}が、本設計のワークロードにない。"}
 reason.dependency-cycle: {en: "The dependencies form a cycle: {names}.", ja: "依存関係が循環している ({names})。"}
 reason.provider-unreachable: {en: "It depends on {provider}, and no line joins the sites where they would run.", ja: "依存先の{provider}が稼働するサイトとの間に、回線がない。"}
+reason.no-third-site: {en: "A copy at a third site is required, and the design has no third site that the replica site can reach.", ja: 3 つ目の拠点への複製が必要であるが、レプリカ サイトから接続できる 3 つ目のサイトが設計にない。}
+reason.third-site-too-old: {en: "The hosts at {site} are too old for extended replication.", ja: "{site}のホストはバージョンが古く、拡張レプリケーションに使用できない。"}
 
 cure: {en: "{actions}.", ja: "{actions}。"}
 cure.concede: {en: "No tried change of this design reaches it. Use a product or topology that recovers better, or agree to relax {changes}.", ja: "検討した範囲の設計変更では達成できない。製品や拠点構成を見直すか、{changes}緩和することを合意する。"}
@@ -291,6 +294,8 @@ hint.needs-domain-independent-group: {en: "Extend the domain to the second site,
 hint.domain-unconfirmed: {en: Confirm that the guests at both sites can join the same domain., ja: 両サイトのゲストが同じドメインに参加できることを確認する。}
 hint.guest-support-ended: {en: "Upgrade or retire these machines.", ja: 該当する仮想マシンを更改または廃止する。}
 hint.provider-unreachable: {en: "Connect the sites, or run both at the same site.", ja: サイト間を接続するか、両方を同じサイトで稼働させる。}
+hint.no-third-site: {en: "Add a recovery site with a line to the replica site, or do without the third copy.", ja: レプリカ サイトと回線で結ぶ災害対策サイトを追加するか、3 つ目の拠点への複製をやめる。}
+hint.third-site-too-old: {en: "Use the release of the other sites there.", ja: ほかのサイトと同じバージョンのホストにする。}
 hint.too-few-hosts: {en: Add hosts., ja: ホストを追加する。}
 hint.too-few-copies: {en: Use a three-way mirror., ja: 3 方向ミラーを使用する。}
 hint.too-few-drives: {en: Add drives., ja: ドライブを追加する。}

@@ -55,6 +55,7 @@ new-machine: {en: new, ja: 新規}
 role.member: {en: production, ja: 本番}
 role.standby: {en: standby, ja: 待機系}
 role.replica: {en: replica, ja: レプリカ}
+role.extended-replica: {en: extended replica, ja: 拡張レプリカ}
 role.witness: {en: witness server, ja: ファイル共有監視用}
 size.processors: {en: "{value} vCPU", ja: "仮想プロセッサ {value} 個"}
 size.memory: {en: "{value} GB memory", ja: "メモリ {value} GB"}

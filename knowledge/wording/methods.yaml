@@ -57,9 +57,6 @@ adds.site: {en: a second site with hosts and a line, ja: 第 2 サイト (ホス
 adds.storage: {en: "shared storage ({kind})", ja: "共有ストレージ ({kind})"}
 adds.disks: {en: "shared disks ({kind})", ja: "共有ディスク ({kind})"}
 adds.witness: {en: witness, ja: クォーラム監視}
-adds.load-balancer: {en: load balancer, ja: ロード バランサー}
-adds.azure-site-recovery: {en: Azure subscription and line, ja: Azure のサブスクリプションと回線}
-adds.backup-restore: {en: off-site backup, ja: 遠隔地バックアップ}
 miss.not-met: {en: "Misses: {what}.", ja: "{what}を満たさない。"}
 miss.not-met.survival: {en: "It does not keep the service going ({when}).", ja: "{when}の際に業務を継続できない。"}
 miss.not-met.support: {en: The configuration is not supported., ja: サポート対象外の構成になる。}

@@ -29,11 +29,13 @@ unit.ports: {en: "port", ja: "ポート"}
 unit.tb: {en: "TB", ja: "TB"}
 unit.mbps: {en: "Mbps", ja: "Mbps"}
 item.server: {en: "Server", ja: "サーバー"}
+item.gpu: {en: "GPU, model not sized", ja: "GPU (機種は未選定)"}
 item.drive: {en: "Capacity drive", ja: "容量ドライブ"}
 item.cache-drive: {en: "Cache drive, SSD or NVMe", ja: "キャッシュ ドライブ (SSD または NVMe)"}
 item.host-capacity: {en: "Usable capacity in the hosts together", ja: "ホスト内蔵ストレージの実効容量 (合計)"}
 item.storage-system: {en: "Storage system", ja: "ストレージ装置"}
 item.array-capacity: {en: "Usable array capacity", ja: "ストレージ装置の実効容量"}
+item.replication-licence: {en: "Replication licence for a storage system", ja: "ストレージ装置のレプリケーション ライセンス"}
 item.host-port: {en: "Network adapter port", ja: "NIC のポート"}
 item.hba-port: {en: "HBA port", ja: "HBA のポート"}
 item.switch: {en: "Switch", ja: "スイッチ"}
@@ -69,6 +71,9 @@ type.file-share: {en: "file share outside these hosts", ja: "ホスト以外の�
 type.usb-share: {en: "USB drive on a network device", ja: "ネットワーク機器に接続した USB ドライブ"}
 type.third-place: {en: "file share at a third location", ja: "第 3 の拠点のファイル共有"}
 type.witness: {en: "witness server", ja: "ファイル共有監視のサーバー"}
+type.azure: {en: "in Azure", ja: "Azure 上"}
+type.whole: {en: "one for each machine", ja: "仮想マシンごとに専有"}
+type.shared: {en: "shared by machines", ja: "複数の仮想マシンで共有"}
 detail.processors: {en: "{value} cores", ja: "{value}コア"}
 detail.installed: {en: "{value} GB of memory installed", ja: "搭載メモリ {value} GB"}
 detail.for-machines: {en: "{value} GB of memory for virtual machines plus the host's own", ja: "仮想マシン用メモリ {value} GB (ホスト用は別途)"}
@@ -80,12 +85,15 @@ detail.replicating: {en: "with replication", ja: "レプリケーション機能
 detail.to: {en: "to {value}", ja: "{value}向け"}
 detail.for-hosts: {en: "for the hosts", ja: "ホスト用"}
 detail.for-guests: {en: "for guests", ja: "ゲスト用"}
+detail.for-storage: {en: "for the storage system", ja: "ストレージ装置への接続用"}
+detail.building: {en: "building {value}", ja: "建物 {value}"}
 detail.workload: {en: "for {value}", ja: "{value}用"}
 detail.vcpus: {en: "{value} vCPU", ja: "{value} vCPU"}
 detail.memory: {en: "{value} GB of memory", ja: "メモリ {value} GB"}
 detail.disk: {en: "{value} GB of disk", ja: "ディスク {value} GB"}
 detail.assurance: {en: "with Software Assurance", ja: "ソフトウェア アシュアランス付き"}
 brief.server: {en: "{n} × server", ja: "サーバー × {n}"}
+brief.gpu: {en: "{n} × GPU", ja: "GPU × {n}"}
 brief.drive: {en: "{n} × drive", ja: "ドライブ × {n}"}
 brief.host-capacity: {en: "{n} usable in the hosts", ja: "内蔵ストレージ{n}"}
 brief.storage-system: {en: "{n} × storage system", ja: "ストレージ装置 × {n}"}
@@ -103,7 +111,25 @@ part.storage: {en: "storage", ja: "ストレージ"}
 part.switches: {en: "Ethernet switches", ja: "イーサネット スイッチ"}
 part.windows_licences: {en: "Windows Server licences", ja: "Windows Server のライセンス"}
 part.sql_licences: {en: "SQL Server licences", ja: "SQL Server のライセンス"}
+part.array: {en: "storage system", ja: "ストレージ装置"}
+part.storage-switch: {en: "Fibre Channel switches", ja: "FC スイッチ"}
+part.replication-licence: {en: "replication licence", ja: "レプリケーション ライセンス"}
+part.load-balancer: {en: "load balancer", ja: "ロード バランサー"}
+part.gpu: {en: "GPUs", ja: "GPU"}
+part.witness: {en: "witness", ja: "クォーラム監視"}
+part.line.site: {en: "line to {site}", ja: "{site}への回線"}
+part.line.azure: {en: "line to Azure", ja: "Azure への回線"}
+part.line.buildings: {en: "link between the buildings", ja: "建物間の回線"}
+part.backup: {en: "off-site backup", ja: "遠隔地バックアップ"}
+part.azure: {en: "Azure subscription", ja: "Azure のサブスクリプション"}
 note.owned: {en: "Existing, so not ordered: {parts}.", ja: "既存のため調達しないもの: {parts}。"}
+note.not-known: {en: "Confirm that these exist, and order them if not: {parts}.", ja: "次のものは有無が不明である。確認し、なければ調達すること: {parts}。"}
+note.attached: {en: "The hosts keep their machines on the existing storage system, each on volumes of its own.", ja: "仮想マシンは、既存のストレージ装置上にホストごとのボリュームを作成して格納する。"}
+note.balancer: {en: "{names}: a load balancer leads clients to a server that is running.", ja: "{names}: 稼働中のサーバーへの振り分けにロード バランサーを使用する。"}
+note.gpu.whole: {en: "{names}: each machine needs a GPU, also after a restart on another host. The model and memory of the GPUs are not sized; check that the servers can hold them.", ja: "{names}: 仮想マシンごとに GPU が必要であり、別のホストで再起動する場合は、そのホストにも空きが必要である。GPU の機種とメモリは算定していない。サーバーに搭載できることを確認する。"}
+note.gpu.shared: {en: "{names}: every host needs the same GPU. Its model, memory and partitions are not sized, so one for each host is the minimum.", ja: "{names}: 全ホストに同じ GPU が必要である。機種、メモリ、パーティション数は算定していないため、ホストあたり 1 枚は最小値である。"}
+note.extended: {en: "{names}: this site keeps the third copy (extended replication), and its hosts have to be able to run it.", ja: "{names}: このサイトに拡張レプリケーションの複製を置く。ホストには、その複製を起動できる容量が必要である。"}
+note.extended-not-exempt: {en: "These hosts keep the copy of a replica. They are licensed in full; ask the reseller whether Software Assurance exempts them.", ja: "拡張レプリケーションの複製先であるため、ライセンスを通常どおり計上する。ソフトウェア アシュアランスで不要になるかは、販売店に確認する。"}
 note.reused: {en: "Reused vSphere hosts ({hosts}) are not ordered; check that they match the host size.", ja: "再利用する vSphere ホスト{hosts}台は調達しない。ホストの仕様を満たすことを確認する。"}
 note.typical: {en: "{names}: the sizes equal the typical starting values. Confirm them before ordering.", ja: "{names}: サイズは目安の初期値と同じである。発注前に確認すること。"}
 note.reserve: {en: "No growth is stated, so {percent} % of the capacity is left in reserve.", ja: "増加率の指定がないため、容量の {percent} % を予備とする。"}
@@ -130,7 +156,7 @@ note.own-prices: {en: "At the prices entered that is {standard} for Standard and
 note.feature.s2d: {en: "Storage Spaces Direct needs Datacenter.", ja: "記憶域スペース ダイレクトには Datacenter が必要である。"}
 note.feature.guest-s2d: {en: "Storage Spaces Direct in guests needs Datacenter.", ja: "ゲスト内の記憶域スペース ダイレクトには Datacenter が必要である。"}
 note.feature.storage-replica: {en: "Storage Replica without limits needs Datacenter.", ja: "記憶域レプリカを制限なく使用するには Datacenter が必要である。"}
-note.feature.gpu: {en: "Shared GPUs in a cluster need Datacenter.", ja: "クラスターで GPU を共有するには Datacenter が必要である。"}
+note.feature.gpu: {en: "GPUs in a cluster need Datacenter.", ja: "クラスターで GPU を使用するには Datacenter が必要である。"}
 note.stated: {en: "The edition is {edition}, as stated.", ja: "エディションは、指定どおり{edition}とする。"}
 note.chosen: {en: "The edition is {edition}.", ja: "エディションは{edition}とする。"}
 note.downgrade: {en: "The hosts' release is unknown or was not sold by core; licences of {release} with downgrade rights are counted.", ja: "ホストのバージョンが不明か、コア単位で販売されていないため、{release}のライセンスをダウングレード権で使用するものとして数える。"}

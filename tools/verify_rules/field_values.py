@@ -26,6 +26,7 @@ _TARGET = (
 CALCULATED = (
     *("software_assurance.windows", "software_assurance.sql", "readable_secondaries"),
     *("existing.servers", "existing.storage", "existing.switches"),
+    *("existing.second_storage", "existing.guest_storage", "existing.load_balancers"),
     *("existing.windows_licences", "existing.sql_licences"),
     *("offsite.azure_mbps", "offsite.backup_hours", "offsite.restore_mb_s", "offsite.lead_hours"),
     *("host_cores", "volume_gb", "growth_percent", "processors", "disk_gb"),

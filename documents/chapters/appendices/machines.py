@@ -55,7 +55,7 @@ def _rows(context: Context) -> Iterator[list[str]]:
     """A row for the machines of a workload that run alike; replicas are a cell of that row."""
     for workload in sorted(context.workloads, key=lambda workload: workload.name):
         alike: dict[tuple[str, str], list[Machine]] = {}
-        replicas = {vm.number: vm for vm in workload.machines if vm.copied}
+        replicas = [vm for vm in workload.machines if vm.copied]
         for vm in workload.machines:
             if not vm.copied:
                 role = context.text(f"rationale.role.{vm.role}")
@@ -63,7 +63,8 @@ def _rows(context: Context) -> Iterator[list[str]]:
                 alike.setdefault((vm.cluster, _marked(context, role, vm)), []).append(vm)
         for (cluster, role), group in alike.items():
             names = _names(context, [vm.name for vm in group if vm.name])
-            copies = [replicas[vm.number] for vm in group if vm.number in replicas]
+            numbers = {vm.number for vm in group}
+            copies = [vm for vm in replicas if vm.number in numbers]
             places = context.join(
                 _marked(context, _place(context, vm.cluster), vm) for vm in copies
             )

@@ -29,6 +29,9 @@ def _steps(site: ClusterValues) -> Iterator[tuple[str, str]]:
             yield text("handover.manual.group", group=group), workload.name
         if workload.offsite:
             yield text(f"task.copy-by-{workload.offsite.kind}"), workload.name
+        if (third := workload.extension) and third.site:
+            where, minutes = escape(third.site), third.interval_s // 60
+            yield text("handover.manual.extend", site=where, minutes=minutes), workload.name
         copy = workload.copy
         if copy and not copy.certain:
             yield text("handover.manual.copy-open"), workload.name

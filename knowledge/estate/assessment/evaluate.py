@@ -12,6 +12,7 @@ from knowledge.estate.assessment.assumed_changes import with_assumed_changes
 from knowledge.estate.assessment.cluster_limits import cluster_limit_rows
 from knowledge.estate.assessment.denials import denial_rows, with_denials
 from knowledge.estate.assessment.domains import domain_rows
+from knowledge.estate.assessment.extended_copies import extension_rows
 from knowledge.estate.assessment.failures.drill import Trial, trials, with_fates
 from knowledge.estate.assessment.failures.recovery import Recoveries
 from knowledge.estate.assessment.failures.situation import Estate
@@ -24,6 +25,7 @@ from knowledge.estate.assessment.order_item import Item
 from knowledge.estate.assessment.reachability import reachability_rows
 from knowledge.estate.assessment.support import CANNOT_START, lifecycle_rows, support_rows
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Event, Origin, Requirement
+from knowledge.estate.blueprint.parts import PartKind
 from knowledge.estate.capacity.failures import FAILURES, Failure
 from knowledge.estate.capacity.replication import Replication, replications
 from knowledge.estate.capacity.site_capacity import SiteCapacity, cluster_capacity
@@ -103,10 +105,12 @@ def evaluate(blueprint: Blueprint) -> Assessment:
         *domain_rows(blueprint),
         *lifecycle_rows(blueprint),
         *reachability_rows(blueprint),
+        *extension_rows(blueprint),
         *cluster_limit_rows(blueprint),
         *_configuration_rows(blueprint),
         *found_rows(blueprint),
         *_outside_the_design(blueprint),
+        *_unsized_gpus(blueprint),
     ]
     rows = [result for result in results if isinstance(result, Row)]
     rows = list(
@@ -192,3 +196,8 @@ def _outside_the_design(blueprint: Blueprint) -> Iterator[Unchecked]:
             yield Unchecked("locations", cluster.site)
         if cluster.campus and not cluster.round_trip:
             yield Unchecked("round-trip", cluster.site)
+
+
+def _unsized_gpus(blueprint: Blueprint) -> Iterator[Unchecked]:
+    gpus = (part for part in blueprint.infrastructure if part.kind is PartKind.GPU)
+    return (Unchecked("gpu", name) for part in gpus for name in part.workloads)

@@ -1,4 +1,4 @@
-"""Servers, storage and switches of a site that its owner does not have yet."""
+"""Servers, their drives and the Ethernet switches of a site that its owner does not have yet."""
 
 from __future__ import annotations
 
@@ -9,15 +9,16 @@ from math import ceil
 from facts.prices import Kind
 from knowledge.estate.assessment.order_item import Item
 from knowledge.estate.blueprint.model import Blueprint, Cluster
+from knowledge.estate.blueprint.parts import Part, PartKind
 from knowledge.estate.blueprint.purchase_terms import SiteTerms
 from knowledge.estate.capacity.site_capacity import SiteCapacity, reserve_of
+from knowledge.estate.planning.storage_parts import PATHS
 from knowledge.guidance import figure
 from knowledge.tables.storage_space import TB
 
-PATHS = "two-paths-and-two-switches"
-ARRAYS = ("fc-san", "iscsi", "shared-sas", "smb3")
 _SWITCH_SPEEDS = {"below-10": "1g", "from-10": "10g", "rdma": "10g", "rdma-25": "25g"}
 _ADAPTER_SPEEDS = {**_SWITCH_SPEEDS, "rdma": "10g-rdma", "rdma-25": "25g-rdma"}
+_ON_ETHERNET = ("iscsi", "smb3")
 _HBAS = {"fc-san": "fc", "shared-sas": "sas"}
 _Usable = tuple[int, bool]
 """Bytes to order, and whether missing figures may raise them."""
@@ -26,26 +27,28 @@ _Usable = tuple[int, bool]
 def hardware(
     blueprint: Blueprint, site: str, capacities: Mapping[str, SiteCapacity]
 ) -> Iterator[Item]:
-    """The hardware of all clusters of a site; they share arrays and switches."""
+    """The hardware of all clusters of a site; they share switches."""
     terms, clusters = blueprint.terms.at(site), blueprint.clusters_at(site)
     reusable, new_storage = terms.reused_hosts, "storage" not in terms.owned
-    space = {own.name: _usable(blueprint, own, capacities[own.name]) for own in clusters}
+    arrays = [part for part in blueprint.parts_of(site) if part.kind is PartKind.ARRAY]
+    guests_use_fc = any(array.of == "fc-san" and array.workloads for array in arrays)
     for cluster in clusters:
         hosts = cluster.hosts or 1
         new = 0 if "servers" in terms.owned else max(0, hosts - reusable)
         reusable = max(0, reusable - hosts)
         yield from _servers(cluster, new)
         attached = hosts if new_storage else new
-        if hba := _HBAS.get(cluster.storage.kind):
-            yield Item(site, Kind.HBA_PORT, attached * figure(PATHS, "paths"), hba)
-        elif cluster.storage.kind in ("s2d", "local"):
-            yield from _drives(cluster, attached, space[cluster.name], terms)
-    for kind in ARRAYS:
-        sharing = [cluster for cluster in clusters if cluster.storage.kind == kind]
-        if sharing and new_storage:
-            yield from _array(sharing, [space[cluster.name] for cluster in sharing])
+        array, paths = cluster.storage.array, figure(PATHS, "paths")
+        for kind, hba in _HBAS.items():
+            if kind == array or (kind == "fc-san" and guests_use_fc):
+                yield Item(site, Kind.HBA_PORT, attached * paths, hba)
+        if cluster.storage.attached in _ON_ETHERNET:  # the networks are planned for clusters only
+            yield Item(site, Kind.HOST_PORT, new * paths, details=(("for-storage", ""),))
+        if not array and cluster.storage.kind in ("s2d", "local"):
+            space = usable(blueprint, cluster, capacities[cluster.name])
+            yield from _drives(cluster, attached, space, terms)
     if "switches" not in terms.owned:
-        yield from _ethernet(site, clusters)
+        yield from _ethernet(site, clusters, arrays)
 
 
 def _servers(cluster: Cluster, count: int) -> Iterator[Item]:
@@ -86,7 +89,7 @@ def _drives(cluster: Cluster, hosts: int, space: _Usable, terms: SiteTerms) -> I
         yield Item(site, Kind.CACHE_DRIVE, hosts * figure(PATHS, "cache_drives"), at_least=True)
 
 
-def _usable(blueprint: Blueprint, cluster: Cluster, capacity: SiteCapacity) -> _Usable:
+def usable(blueprint: Blueprint, cluster: Cluster, capacity: SiteCapacity) -> _Usable:
     """The size that was assessed, else the need with all reserves."""
     space = capacity.space
     if space.offered:
@@ -96,30 +99,7 @@ def _usable(blueprint: Blueprint, cluster: Cluster, capacity: SiteCapacity) -> _
     return space.needed.most * 100 // (100 - reserve), incomplete
 
 
-def _arrays(clusters: Sequence[Cluster]) -> int:
-    return 2 if any(cluster.storage.replication for cluster in clusters) else 1
-
-
-def _array(clusters: Sequence[Cluster], spaces: Sequence[_Usable]) -> Iterator[Item]:
-    site, kind, arrays = clusters[0].site, clusters[0].storage.kind, _arrays(clusters)
-    sizes, minimums = zip(*spaces, strict=True)
-    terabytes = max(1, ceil(sum(sizes) / TB))
-    replicating = any(cluster.storage.replication.startswith("array") for cluster in clusters)
-    feature = (("replicating", ""),) if replicating else ()
-    yield Item(site, Kind.STORAGE_SYSTEM, arrays, kind, details=feature)
-    per_array = (("per-array", terabytes),) if arrays > 1 else ()
-    yield Item(
-        site, Kind.ARRAY_CAPACITY, arrays * terabytes, kind, any(minimums), details=per_array
-    )
-    if kind == "fc-san":
-        paths = figure(PATHS, "paths")
-        ports = paths * sum(cluster.hosts or 1 for cluster in clusters)
-        ports += arrays * figure(PATHS, "array_ports")
-        yield Item(site, Kind.SWITCH, _switches(ports, paths, clusters), "fc")
-        yield Item(site, Kind.SWITCH_PORT, ports, "fc")
-
-
-def _ethernet(site: str, clusters: Sequence[Cluster]) -> Iterator[Item]:
+def _ethernet(site: str, clusters: Sequence[Cluster], arrays: Sequence[Part]) -> Iterator[Item]:
     ports: Counter[str] = Counter()
     sides = 0
     for cluster in clusters:
@@ -130,9 +110,10 @@ def _ethernet(site: str, clusters: Sequence[Cluster]) -> Iterator[Item]:
     if not ports:
         return
     fastest = max(ports, key=["", *_SWITCH_SPEEDS.values()].index)
-    for kind in ("iscsi", "smb3"):
-        if sharing := [cluster for cluster in clusters if cluster.storage.kind == kind]:
-            ports[fastest] += _arrays(sharing) * figure(PATHS, "array_ports")
+    on_ethernet = sum(array.of in _ON_ETHERNET for array in arrays)
+    ports[fastest] += on_ethernet * figure(PATHS, "array_ports")
+    attached = (cluster for cluster in clusters if cluster.storage.attached in _ON_ETHERNET)
+    ports[fastest] += sum(cluster.hosts or 1 for cluster in attached) * figure(PATHS, "paths")
     at_least = not all(cluster.host.ports_settled and cluster.hosts for cluster in clusters)
     count = _switches(ports.total(), sides, clusters)
     yield Item(site, Kind.SWITCH, count, fastest, at_least)

@@ -10,14 +10,16 @@ from math import ceil
 from facts.prices import Kind
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Values
-from knowledge.estate.assessment.order_hardware import PATHS
+from knowledge.estate.blueprint.client_access import CLIENT_ACCESS
 from knowledge.estate.blueprint.listed import lacks_memory
-from knowledge.estate.blueprint.model import Blueprint, Cluster, Origin
+from knowledge.estate.blueprint.model import Blueprint, Cluster, Origin, Role
+from knowledge.estate.blueprint.parts import BUILDINGS, Ownership, Part, PartKind
 from knowledge.estate.blueprint.purchase_terms import OWNABLE
 from knowledge.estate.capacity.measured_use import USED_SPACE, iops_at, overcommitted_gb
 from knowledge.estate.capacity.site_capacity import RESERVE, reserve_of
 from knowledge.estate.licensing import sql, windows
 from knowledge.estate.licensing.cores import LIST_PRICES, edition_prices, list_prices
+from knowledge.estate.planning.storage_parts import PATHS
 from knowledge.guidance import figure
 from knowledge.tables.storage_space import GB, GIB, TB
 
@@ -29,6 +31,7 @@ class Note:
     key: str
     records: tuple[str, ...]
     values: Values
+    parts: tuple[Part, ...] = ()
 
 
 def _note(key: str, *records: str, **values: int | str) -> Note:
@@ -44,8 +47,16 @@ def hardware_notes(assessment: Assessment, site: str) -> Iterator[Note]:
     hosted = {vm.workload for vm in assessment.blueprint.machines_at(site)}
     if kinds and (typical := sorted(hosted & assessment.blueprint.terms.typical)):
         yield _note("typical", names="\n".join(typical))
-    if terms.owned:
-        yield _note("owned", parts=" ".join(part for part in OWNABLE if part in terms.owned))
+    parts = assessment.blueprint.parts_of(site)
+    # arrays are named one by one, with their place
+    has_array = any(part.kind is PartKind.ARRAY for part in parts)
+    kept = [key for key in OWNABLE if key in terms.owned and not (key == "storage" and has_array)]
+    owned = tuple(part for part in parts if part.state is Ownership.OWNED and _is_named(part))
+    if kept or owned:
+        yield Note("owned", (), (("parts", " ".join(kept)),), owned)
+    if unknown := tuple(part for part in parts if part.state is Ownership.UNKNOWN):
+        yield Note("not-known", (), (), unknown)
+    yield from _part_notes(assessment.blueprint, site)
     if terms.reused_hosts and "servers" not in terms.owned:
         yield _note("reused", hosts=terms.reused_hosts)
     clusters = assessment.blueprint.clusters_at(site)
@@ -58,9 +69,32 @@ def hardware_notes(assessment: Assessment, site: str) -> Iterator[Note]:
     yield from _measured_notes(assessment.blueprint, site)
     if Kind.SWITCH in kinds:
         ports, array = figure(PATHS, "switch_ports"), figure(PATHS, "array_ports")
-        attached = any(cluster.storage.kind in ("fc-san", "iscsi", "smb3") for cluster in clusters)
+        attached = any(part.kind is PartKind.ARRAY and part.of != "shared-sas" for part in parts)
         yield _note("switches", ports=ports, array=array if attached else 0)
     yield from _line_notes(assessment, site)
+
+
+def _is_named(part: Part) -> bool:
+    """A stated line between sites has a note of its own, with its load."""
+    return not (part.to and part.to.site not in ("", part.site))
+
+
+def _part_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
+    for part in blueprint.parts_of(site):
+        names = "\n".join(part.workloads)
+        if part.kind is PartKind.GPU:
+            yield _note(f"gpu.{part.of}", names=names)
+        elif (
+            part.kind is PartKind.LOAD_BALANCER
+            and part.place.site
+            and part.place.building != BUILDINGS[1]
+        ):
+            yield _note("balancer", CLIENT_ACCESS, names=names)
+    if any(cluster.storage.attached for cluster in blueprint.clusters_at(site)):
+        yield _note("attached")
+    third = {vm.workload for vm in blueprint.machines_at(site) if vm.role is Role.EXTENDED}
+    if third:
+        yield _note("extended", names="\n".join(sorted(third)))
 
 
 def _space_notes(assessment: Assessment, clusters: Sequence[Cluster]) -> Iterator[Note]:
@@ -120,6 +154,8 @@ def windows_notes(blueprint: Blueprint, cluster: Cluster) -> Iterator[Note]:
         yield _note(
             "exempt" if terms.windows_assurance else "could-be-exempt", windows.REPLICA_HOST
         )
+    elif any(vm.role is Role.EXTENDED for vm in blueprint.machines_on(cluster.name)):
+        yield _note("extended-not-exempt", windows.REPLICA_HOST)
     elif any(vm.copied for vm in blueprint.machines_on(cluster.name)):
         yield _note("not-exempt", windows.REPLICA_HOST)
     if needed.by_machine and cluster.name not in terms.datacenter_features:

@@ -25,11 +25,15 @@ class Event(StrEnum):
 
 
 class Role(StrEnum):
-    """What a machine is for. A ``standby`` runs and receives data; a ``replica`` is off."""
+    """What a machine is for. A ``standby`` runs and receives data; a ``replica`` is off.
+
+    An ``extended`` replica is the copy of a replica at a third site.
+    """
 
     MEMBER = "member"
     STANDBY = "standby"
     REPLICA = "replica"
+    EXTENDED = "extended-replica"
     WITNESS = "witness"
 
 

@@ -18,6 +18,7 @@ from knowledge.estate.blueprint.kinds import Event as Event
 from knowledge.estate.blueprint.kinds import Location as Location
 from knowledge.estate.blueprint.kinds import Origin as Origin
 from knowledge.estate.blueprint.kinds import Role as Role
+from knowledge.estate.blueprint.parts import ARRAYS, Part
 from knowledge.estate.blueprint.purchase_terms import PurchaseTerms
 from knowledge.estate.blueprint.size import Size as Size
 from knowledge.reasoning.explain.obstacles import Obstacle
@@ -120,6 +121,14 @@ class Storage:
     """The stated share of the volumes that stays free, which replaces every other reserve."""
     replicated_gb: int | None = None
     """The stated size of the replicated volumes of the whole site."""
+    attached: str = ""
+    """The kind of an owned array on which standalone hosts have volumes of their own."""
+
+    @property
+    def array(self) -> str:
+        """The kind of array that holds the machines; empty if the hosts do."""
+        return self.kind if self.kind in ARRAYS else self.attached
+
     by_use: bool = False
     """Whether the volumes are sized by the space in use, for dynamically expanding disks."""
 
@@ -219,7 +228,7 @@ class Machine:
     @property
     def copied(self) -> bool:
         """Whether it is a replica, which is off until its original is lost."""
-        return self.role is Role.REPLICA
+        return self.role is Role.REPLICA or self.role is Role.EXTENDED
 
     @property
     def new(self) -> bool:
@@ -269,6 +278,14 @@ class Copy:
     def remote(self) -> bool:
         """Whether it leaves the workload's cluster."""
         return self.source != self.target
+
+
+@dataclass(frozen=True, slots=True)
+class ExtendedCopy:
+    """The replicas are sent on to ``site``, which is empty if the design has no third one."""
+
+    site: str
+    interval_s: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -336,6 +353,9 @@ class Workload:
     origins: Mapping[str, Origin]
     undecided: tuple[str, ...]
     unknown: tuple[AnswerKey, ...]
+    extension: ExtendedCopy | None = None
+    direct_storage: str = ""
+    """The kind of array to which its guests connect themselves."""
 
     def with_machines(self, machines: tuple[Machine, ...]) -> Workload:
         """A copy with other machines, whose first member and first copy set its clusters."""
@@ -414,6 +434,26 @@ class Blueprint:
     choices: Mapping[tuple[str, str], Choice] = field(default_factory=dict)
     added_controllers: tuple[Machine, ...] = ()
     """Domain controllers for sites that have none, each modelled on a workload of its domain."""
+    infrastructure: tuple[Part, ...] = ()
+    """Everything that it relies on besides hosts and machines."""
+
+    def parts_of(self, site: str) -> tuple[Part, ...]:
+        """The parts that a site uses and pays for, wherever they stand."""
+        return self._parts_by_site.get(site, ())
+
+    def hops(self, workload: Workload) -> tuple[tuple[str, str], ...]:
+        """From which site to which the copies of a workload are sent, in their order."""
+        second = self.clusters[workload.copy.target].site if workload.copy else workload.site
+        third = workload.extension.site if workload.extension else ""
+        hops = ((workload.site, second), (second, third or second))
+        return tuple((source, target) for source, target in hops if source != target)
+
+    @cached_property
+    def _parts_by_site(self) -> Mapping[str, tuple[Part, ...]]:
+        parts: dict[str, list[Part]] = {}
+        for part in self.infrastructure:
+            parts.setdefault(part.site, []).append(part)
+        return {site: tuple(own) for site, own in parts.items()}
 
     def choice(self, topic: str, name: str) -> Choice:
         """The option built on a topic for the site or workload of that name; raises KeyError."""
@@ -513,7 +553,7 @@ def _share(parts: tuple[Workload, ...], cluster: str) -> Workload | None:
 
 def _parts(workload: Workload) -> tuple[Workload, ...]:
     ends = (workload.cluster, workload.copy and workload.copy.target)
-    if all(vm.cluster in ends for vm in workload.machines):
+    if all(vm.cluster in ends or vm.role is Role.EXTENDED for vm in workload.machines):
         return (workload,)
     members = sum(vm.role is Role.MEMBER for vm in workload.machines)
     pairs: dict[int, list[Machine]] = {}

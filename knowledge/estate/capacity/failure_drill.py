@@ -64,7 +64,7 @@ class Platform:
             yield replace(failure, votes=votes)
         yield self._switch()
         yield self._disk()
-        if self.cluster.clustered and not self.pooled:
+        if (self.cluster.clustered and not self.pooled) or self.cluster.storage.attached:
             yield self._storage()
         if runs_controller:
             yield self._failure("domain-controller", YES, set())
@@ -172,7 +172,7 @@ class Platform:
         """One of the switches between hosts; networks on a single adapter are lost with it."""
         single = self.cluster.single_networks
         if self.cluster.hosts == 1:  # a single host is ordered with one switch
-            if self.cluster.storage.kind == "iscsi":
+            if self.cluster.storage.array == "iscsi":
                 return self._failure("switch", NO, {"storage-lost"}, _SWITCHES)
             return self._failure("switch", YES, {"network-lost"}, _SWITCHES)
         if "iscsi-host" in single:

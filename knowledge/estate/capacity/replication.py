@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, AnswerKey, Blueprint, Role
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint
+from knowledge.estate.blueprint.parts import Ownership
 from knowledge.estate.capacity.replica_changes import HOURS, RANGE, Sent, sent_of
 from knowledge.estate.capacity.replica_line import Changes, Pace, seconds_for
 from knowledge.guidance import figure
@@ -72,27 +73,30 @@ def replications(blueprint: Blueprint) -> Iterator[Replication]:
     """Every pair of sites between which copies of any kind are sent, or may be."""
     lines: dict[tuple[str, str], list[Sent]] = {}
     for _, workload in sorted(blueprint.workloads.items()):
-        copy = workload.copy
-        if copy and blueprint.link_of(copy):
-            target = blueprint.clusters[copy.target]
-            lines.setdefault((target.site, workload.site), []).extend(
-                sent_of(vm, copy, target)
+        if not (copy := workload.copy):
+            continue
+        for here, there in blueprint.hops(workload):
+            lines.setdefault((there, here), []).extend(
+                sent_of(vm, copy, blueprint.clusters[vm.cluster])
                 for vm in workload.machines
-                if vm.role in (Role.REPLICA, Role.STANDBY)
+                if blueprint.clusters[vm.cluster].site == there
             )
     for (there, here), sent in sorted(lines.items()):
         mbps = blueprint.links[frozenset((here, there))].mbps
-        yield replication_over(here, there, mbps, sent, blueprint.growth_at(here))
+        homes = {blueprint.workloads[vm.workload].site for vm in sent} or {here}
+        yield replication_over(here, there, mbps, sent, max(map(blueprint.growth_at, homes)))
 
 
 def is_to_be_ordered(blueprint: Blueprint, line: Replication) -> bool:
     """Whether a line is too slow or still to come; of one that exists, the speed is asked for."""
     if line.line is not None:
         return line.line < line.line_needed
-    ends = (line.source, line.target)
-    link = blueprint.links[frozenset(ends)]
-    running = all(cluster.existing for site in ends for cluster in blueprint.clusters_at(site))
-    return not running and AnswerKey("link", link.name, "replica_mbps") not in blueprint.unknown
+    ends = {line.source, line.target}
+    return any(
+        part.to and {site, part.to.site} == ends and part.state is Ownership.NEW
+        for site in ends
+        for part in blueprint.parts_of(site)
+    )
 
 
 def replication_over(

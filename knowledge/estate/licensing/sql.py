@@ -118,7 +118,7 @@ def instances_by_cluster(blueprint: Blueprint) -> dict[str, list[Instance]]:
 
 def _passive(workload: Workload, readable: int) -> Iterator[tuple[Machine, bool]]:
     """Each machine, and whether it is passive: covered by the failover rights of a primary."""
-    yield from ((vm, True) for vm in workload.machines_as(Role.REPLICA))
+    yield from ((vm, True) for vm in workload.machines_as(Role.REPLICA, Role.EXTENDED))
     # a passive copy may not be larger than its primary
     members = sorted(workload.machines_as(Role.MEMBER), key=lambda vm: -(vm.size.processors or 0))
     grouped = workload.deployment in _ONE_PRIMARY and any(vm.apart for vm in members)

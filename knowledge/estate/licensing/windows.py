@@ -9,6 +9,7 @@ from math import ceil
 
 from facts.prices import Kind
 from facts.releases import WINDOWS_SERVER, order, possible_releases
+from knowledge.estate.blueprint.kinds import Role
 from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,
     NOT_WINDOWS_SERVER,
@@ -152,5 +153,9 @@ def _replicas_only(blueprint: Blueprint, cluster: Cluster) -> bool:
     machines = blueprint.machines_on(cluster.name)
     if not machines or blueprint.terms.at(cluster.site).other_roles:
         return False
-    copies = (blueprint.workloads[vm.workload].copy if vm.copied else None for vm in machines)
+    # the exemption is for the copy of a production server, not for the copy of that copy
+    copies = (
+        blueprint.workloads[vm.workload].copy if vm.role is Role.REPLICA else None
+        for vm in machines
+    )
     return all(copy and copy.kind == HYPER_V_REPLICA for copy in copies)

@@ -34,8 +34,10 @@ from knowledge.estate.planning.dependencies import (
     unknown_domains,
 )
 from knowledge.estate.planning.division import divided
+from knowledge.estate.planning.extended_copies import extended
 from knowledge.estate.planning.guest_groups import GUESTS_USE_ISCSI, SITE_QUESTIONS
 from knowledge.estate.planning.offsite import OFFSITE_FIGURES
+from knowledge.estate.planning.parts import with_parts
 from knowledge.estate.planning.procurement import with_purchase_terms
 from knowledge.estate.planning.reader import number
 from knowledge.estate.planning.workloads import build_workload
@@ -60,12 +62,12 @@ _FIGURES = (
 
 def blueprint_of(advice: Advice) -> Blueprint:
     """Everything that will exist if the advice is followed."""
-    return advice.once(
-        "blueprint",
-        lambda: with_purchase_terms(
-            divided(with_added_controllers(_build(advice), advice), advice), advice
-        ),
-    )
+
+    def planned() -> Blueprint:
+        placed = divided(with_added_controllers(_build(advice), advice), advice)
+        return with_parts(with_purchase_terms(placed, advice), advice)
+
+    return advice.once("blueprint", planned)
 
 
 def _build(advice: Advice) -> Blueprint:
@@ -90,7 +92,13 @@ def _build(advice: Advice) -> Blueprint:
         platform = (cluster.clustered, cluster.existing, cluster.stretched, cluster.runs_alone)
         key = (platform, cluster.storage.replication, of_site, link, cluster.storage.by_use)
         build = partial(build_workload, advice, name, cluster, target, link)
-        workloads[name] = once_about(advice, name, ("blueprint", key), build)
+        built = once_about(advice, name, ("blueprint", key), build)
+        workloads[name] = built = extended(advice, built, clusters)
+        if built.extension and (third := built.extension.site):
+            ends = frozenset((other, third))
+            links[ends] = links.get(ends) or build_link(advice, other, third)
+            asked = (key for key in links[ends].unknown if key.question == "connected")
+            workloads[name] = replace(built, unknown=(*built.unknown, *asked))
     doubts = unknown_domains(design, workloads)
     for name, workload in workloads.items():
         if doubts[workload.site] and runs_windows(workload):

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from facts.answers import ASSUMED, GIVEN, NOT_ASKED, resolve
+from facts.answers import ASSUMED, GIVEN, NOT_ASKED, Answer, resolve
 from facts.design import Design
 from facts.host_catalogue import catalogue_of
 from facts.question_bank import UNKNOWN
@@ -24,6 +24,7 @@ from knowledge.estate.blueprint.model import (
     Storage,
     Witness,
 )
+from knowledge.estate.blueprint.parts import ARRAYS
 from knowledge.estate.capacity.configurations import Wanted, configurations
 from knowledge.estate.capacity.measured_use import LOAD
 from knowledge.estate.capacity.site_capacity import PER_CORE
@@ -179,4 +180,13 @@ def _storage(reader: Reader, clustered: bool, stretched: bool) -> Storage:
         free_percent=reader.number("volume_reserve_percent"),
         replicated_gb=replicated and replicated * TIB // GIB,
         by_use=basis_of(reader.advice.design).used and _settled(reader, "disk_format") != "vhd",
+        attached="" if clustered else owned_array(reader.answers),
     )
+
+
+def owned_array(answers: Mapping[str, Answer]) -> str:
+    """The kind of the array that a site's owner has and wants to use; empty without one."""
+    if answers["existing.storage"].value != "yes":
+        return ""
+    stated = ((kind, answers[f"shared_storage.{kind}"]) for kind in ARRAYS)
+    return next((kind for kind, own in stated if (own.status, own.value) == (GIVEN, "yes")), "")

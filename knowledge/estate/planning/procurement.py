@@ -8,7 +8,9 @@ from dataclasses import replace
 from facts.answers import GIVEN, Answer
 from facts.question_bank import UNKNOWN
 from knowledge.advice import Advice
+from knowledge.decisions import RESTARTING
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Origin
+from knowledge.estate.blueprint.parts import Ownership
 from knowledge.estate.blueprint.purchase_terms import (
     OWNABLE,
     ProductRelease,
@@ -59,6 +61,12 @@ def _release(answer: Answer) -> ProductRelease:
     return ProductRelease(str(answer.value), answer.status == GIVEN and answer.value != UNKNOWN)
 
 
+def ownership(answer: Answer, otherwise: Ownership) -> Ownership:
+    """The state of a part by the answer on whether it exists."""
+    states = {"yes": Ownership.OWNED, "no": Ownership.NEW, UNKNOWN: Ownership.UNKNOWN}
+    return states.get(str(answer.value), otherwise)
+
+
 def _site_terms(answers: Mapping[str, Answer]) -> SiteTerms:
     stated = {part: answers[f"existing.{part}"].value for part in OWNABLE}
     implied = set(OWNABLE) if answers["standing"].value == "yes" else set()
@@ -88,7 +96,9 @@ def _datacenter_features(blueprint: Blueprint) -> Iterator[tuple[str, str]]:
         copy = workload.copy.kind if workload.copy else ""
         if copy == "storage-replica":
             yield from ((cluster, copy) for cluster in clusters)
-        if workload.gpu == "shared":
+        if workload.gpu == "shared" or (
+            workload.gpu == "whole" and workload.host_layer in RESTARTING
+        ):
             yield from ((key, "gpu") for key in clusters if blueprint.clusters[key].clustered)
         if workload.group and blueprint.choice("guest_storage", name).option == "s2d":
             yield from ((cluster, "guest-s2d") for cluster in clusters)

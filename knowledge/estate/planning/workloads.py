@@ -44,6 +44,7 @@ MEASURED = {Event.HOST: "measured.host_seconds", Event.SITE: "measured.site_minu
 _UNIT_S = {Event.HOST: 1, Event.SITE: 60}
 _INTERVALS = {"30-seconds": "thirty_seconds_s", "15-minutes": "fifteen_minutes_s"}
 _HISTORY_HOURS = {"up-to-15": 15, "up-to-24": 24, UNKNOWN: 24}
+_DIRECT = {"iscsi": "iscsi", "virtual-fibre-channel": "fc-san", "smb3": "smb3"}
 _ALWAYS_ACTIVE = ("multi-master", "dhcp-failover")
 
 
@@ -106,7 +107,15 @@ def build_workload(
         origins=reader.origins,
         undecided=tuple(reader.undecided),
         unknown=tuple(reader.unknown),
+        direct_storage=_direct_storage(reader),
     )
+
+
+def _direct_storage(reader: Reader) -> str:
+    """The array that holds the shared disks of a guest cluster, or the data of one machine."""
+    if reader.option("guest_layer") == "guest-cluster":
+        return _DIRECT.get(reader.option("guest_storage"), "")
+    return _DIRECT.get(str(reader.answers["second_copy.data"].value), "")
 
 
 def _covered(layer: str, facts: Mapping[str, Value]) -> frozenset[Event]:

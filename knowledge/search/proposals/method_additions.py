@@ -14,6 +14,7 @@ from knowledge.estate.blueprint.model import (
     Role,
     Workload,
 )
+from knowledge.estate.blueprint.parts import BUILDINGS, Ownership, Part, PartKind
 from knowledge.search.proposals.method_changes import HOST_CLUSTER, MethodDesign, is_in_guests
 
 
@@ -32,6 +33,7 @@ class Additions:
     shared_storage: str = ""
     host_storage: str = ""
     site: bool = False
+    parts: tuple[Part, ...] = ()
 
 
 def additions(
@@ -44,6 +46,7 @@ def additions(
 ) -> Additions:
     """What the blueprint ``built`` with a method adds to a workload of the ``present`` one."""
     names, storage = change.names, built.choice("guest_storage", change.names[0]).option
+    parts = _parts(built, built.workloads[names[0]], event, method)
     if change.left_out:
         built, names = _repeated(built, before)
     workload = built.workloads[names[0]]
@@ -86,7 +89,27 @@ def additions(
         shared_storage=storage if method == "guest-cluster" else "",
         host_storage=home.storage.kind if clustered_anew else "",
         site=len(built.sites) > len(present.sites),
+        parts=parts,
     )
+
+
+def _parts(built: Blueprint, workload: Workload, event: Event, method: str) -> tuple[Part, ...]:
+    """The parts that the owner lacks, and that the workload would not use without the method."""
+    stretched = workload.copy is not None and workload.copy.kind == "stretched-cluster"
+    in_guests = event is Event.HOST and method not in (HOST_CLUSTER, HYPER_V_REPLICA)
+
+    def is_added(part: Part) -> bool:
+        if part.kind in (PartKind.WITNESS, PartKind.GPU):
+            return False
+        serves = workload.name in part.workloads
+        mirrors = part.kind is PartKind.REPLICATION_LICENCE or part.to is not None
+        if mirrors or part.place.site != workload.site or part.place.building == BUILDINGS[1]:
+            in_both = stretched and workload.cluster in part.clusters
+            return event is Event.SITE and (serves or in_both)
+        return in_guests and serves and not part.clusters
+
+    lacking = (part for part in built.infrastructure if part.state is not Ownership.OWNED)
+    return tuple(filter(is_added, lacking))
 
 
 def _repeated(built: Blueprint, servers: Workload) -> tuple[Blueprint, tuple[str, ...]]:

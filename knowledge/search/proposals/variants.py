@@ -297,6 +297,8 @@ def _answered(design: Design, fixes: Callable[[str], bool]) -> Design:
         new_storage = any(key.startswith(STORAGE) and fixed[key] == "yes" for key in fixed)
         if new_storage and kept.get("standing") == "yes":
             kept.setdefault("existing.storage", "no")  # or it would leave the order list
+        if "places.replication" in fixed and kept.get("standing") == "yes":
+            kept.setdefault("existing.second_storage", "no")
         return replace(entity, answers={**kept, **fixed}) if fixed else entity
 
     return replace(

@@ -11,6 +11,7 @@ from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.order_item import Item, summed
 from knowledge.estate.assessment.order_notes import Note, hardware_notes, sql_notes, windows_notes
 from knowledge.estate.assessment.prices import amount, subtotal, unpriced
+from knowledge.estate.blueprint.parts import Part, PartKind
 from knowledge.estate.licensing.sql import instances_by_cluster
 from knowledge.guidance import guidance
 from knowledge.text.catalogue import catalogue, phrase
@@ -27,7 +28,7 @@ _UNITS = {
     **dict.fromkeys(_LICENCES, "cores"),
     **dict.fromkeys(_CAPACITIES, "tb"),
     **dict.fromkeys((Kind.HOST_PORT, Kind.HBA_PORT, Kind.SWITCH_PORT), "ports"),
-    **dict.fromkeys((Kind.WITNESS, Kind.CAMPUS_LINK), "sets"),
+    **dict.fromkeys((Kind.WITNESS, Kind.CAMPUS_LINK, Kind.REPLICATION_LICENCE), "sets"),
     Kind.LINE: "mbps",
 }
 
@@ -64,6 +65,21 @@ def description(item: Item, language: str) -> str:
     figures = with_separators(details.items()).items()
     parts += [phrase(f"order.detail.{name}", language, value=value) for name, value in figures]
     return comma_list(parts, language)
+
+
+def part_text(part: Part, language: str) -> str:
+    """A part as a short noun phrase, with its building or the place that it leads to."""
+    key, details = str(part.kind), []
+    if part.to:
+        key = "line.buildings" if part.to.building else f"line.{part.to.area}"
+    if part.kind is PartKind.ARRAY or part.of == "azure":
+        details.append(phrase(f"order.type.{part.of}", language))
+    if part.kind in (PartKind.ARRAY, PartKind.WITNESS) and part.workloads and not part.clusters:
+        details.append(phrase("order.detail.for-guests", language))
+    if part.place.building and not part.to:
+        details.append(phrase("order.detail.building", language, value=part.place.building))
+    text = phrase(f"order.part.{key}", language, site=part.to.site if part.to else "")
+    return f"{text} ({comma_list(details, language)})" if details else text
 
 
 def unit(item: Item, language: str) -> str:
@@ -202,10 +218,10 @@ def closing_notes(language: str) -> tuple[str, ...]:
 
 def _sentence(note: Note, language: str) -> Sentence:
     values = dict(note.values)
-    if parts := str(values.get("parts", "")).split():
-        values["parts"] = comma_list(
-            (phrase(f"order.part.{part}", language) for part in parts), language
-        )
+    parts = [phrase(f"order.part.{key}", language) for key in str(values.get("parts", "")).split()]
+    parts += dict.fromkeys(part_text(part, language) for part in note.parts)
+    if parts:
+        values["parts"] = comma_list(parts, language)
     if names := str(values.get("names", "")).splitlines():
         counted = phrase("assessment.workloads", language, count=len(names))
         values["names"] = counted if len(names) > MAX_NAMES else comma_list(names, language)

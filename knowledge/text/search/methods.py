@@ -35,7 +35,7 @@ from knowledge.search.remedies import is_shortage
 from knowledge.search.trials import MISSED
 from knowledge.tables.method_support import BY_EDITION, SupportLevel
 from knowledge.terms import BARRING, Verdict
-from knowledge.text.catalogue import catalogue, first_phrase, phrase
+from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.estate import order
 from knowledge.text.estate.assessment import (
     published,
@@ -258,8 +258,9 @@ def _additions(method: Method, language: str) -> Iterator[str]:
         yield phrase("methods.adds.disks", language, kind=kind)
     if adds.witness:
         yield phrase("methods.adds.witness", language)
-    if f"methods.adds.{method.id}" in catalogue():
-        yield phrase(f"methods.adds.{method.id}", language)
+    # a new site is named with its line
+    parts = (part for part in adds.parts if not (adds.site and part.to))
+    yield from dict.fromkeys(order.part_text(part, language) for part in parts)
     if adds.licences:
         yield order.summary(adds.licences, language)
 

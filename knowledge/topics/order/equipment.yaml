@@ -15,8 +15,9 @@
 
 - id: load-balancers-come-in-pairs
   en: >-
-    The farms of a site share 2 load balancers. A site that only keeps their replicas, or has a single host, gets 1.
-  ja: ロード バランサーは、サイト内のファームで 2 台を共用する。ファームのレプリカだけを置くサイトと、ホストが 1 台のサイトは 1 台とする。
+    The farms of a site share 2 load balancers. A site that only keeps their copies, or has a single host, gets 1.
+    Two buildings get one each.
+  ja: ロード バランサーは、サイト内のファームで 2 台を共用する。ファームの複製だけを置くサイトと、ホストが 1 台のサイトは 1 台とする。建物が 2 棟の場合は、各棟に置く。
   sources:
     - {id: software-load-balancing, section: introduction}
   strength: recommended
@@ -26,3 +27,18 @@
     ja: 1 台だけでは、その故障でファーム全体が停止する。レプリカも、起動した時点でロード バランサーが必要になる。ホストが 1 台であれば、ロード バランサーだけを二重化しても効果は小さい。
   values: {running: 2, single: 1}
   checked: 2026-12-25
+
+- id: members-need-a-load-balancer
+  en: >-
+    A surviving server helps only if clients are led to it. A load balancer is therefore part of a web, SharePoint or
+    Dynamics farm, a DAG, and a pool of Skype for Business or RD Connection Brokers.
+  ja: サーバーが残っていても、クライアントがそこへ接続できなければ業務は継続しない。そのため、Web、SharePoint、Dynamics のファーム、DAG、Skype for Business と RD 接続ブローカーのプールには、ロード バランサーを含める。
+  sources:
+    - {id: exchange-load-balancing, section: Load balancing options in Exchange Server}
+    - {id: rd-broker-high-availability, section: Configure DNS round-robin}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Microsoft also allows DNS round robin for Exchange and the broker, but it does not notice a failed service. The same reason is applied to the other products.
+    ja: Exchange と RD 接続ブローカーでは DNS ラウンド ロビンも使用できるが、サービスの障害を検知できない。ほかの製品にも同じ考え方を適用した。
+  checked: 2026-12-26

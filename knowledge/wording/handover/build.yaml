@@ -167,6 +167,7 @@ manual.rooms: {en: "Move each machine to its `Room` in `values.json`, and spread
 manual.apart: {en: Put the machines on different hosts. If there are more machines than hosts then spread them evenly., ja: 各仮想マシンを異なるホストに配置する。ホストより台数が多い場合は均等に分散する。}
 manual.group: {en: "Configure quorum in the guests. {group}", ja: "ゲストのクォーラムを構成する。{group}"}
 manual.copy: {en: "Set up {kind} ({mode}, target: {site}).", ja: "{kind}を構成する ({mode}、複製先: {site})。"}
+manual.extend: {en: "Let the hosts at {site} receive replicas (a cluster needs a Replica Broker), then extend the replication from the replica site to them, every {minutes} minutes.", ja: "{site}のホストでレプリカの受信を有効にし (クラスターではレプリカ ブローカーが必要)、レプリカ サイトから {minutes} 分間隔の拡張レプリケーションを構成する。"}
 manual.copy-open: {en: "Replication is not decided. Answer the open questions and create this plan again.", ja: 複製方法は未定である。未回答の質問に回答し、本書を作成し直す。}
 manual.synchronous: {en: synchronous, ja: 同期}
 manual.asynchronous: {en: asynchronous, ja: 非同期}

@@ -11,6 +11,8 @@ from knowledge.decisions import RESTARTING
 from knowledge.estate.assessment.as_found import on_one_host
 from knowledge.estate.assessment.failures.consequences import SERVICE_MONITORING
 from knowledge.estate.assessment.failures.isolation import situation_alone
+from knowledge.estate.assessment.failures.parts_left import PLACES as PLACES
+from knowledge.estate.assessment.failures.parts_left import PartsLeft
 from knowledge.estate.assessment.failures.recovery_work import Work, recovery_work
 from knowledge.estate.assessment.offsite import Recovery
 from knowledge.estate.blueprint.model import (
@@ -30,8 +32,6 @@ from knowledge.estate.capacity.site_capacity import SiteCapacity
 from knowledge.estate.capacity.votes import YES, Loss
 from knowledge.guidance import guidance
 
-PLACES = ("place", "larger-place", "smaller-place", "place-and-host", "line")
-"""Failures that take one of two locations away."""
 IN_GUEST = (Event.GUEST, Event.SERVICE)
 _TOTAL = {"site-lost", "no-host-left", "hosts-in-minority", "pool-short", "storage-lost"}
 
@@ -49,6 +49,10 @@ class Estate:
     def work(self) -> Mapping[str, Work]:
         """What has to be started before each workload is back."""
         return recovery_work(self.blueprint)
+
+    @cached_property
+    def _parts_left(self) -> PartsLeft:
+        return PartsLeft(self.blueprint)
 
     def is_hit(self, cluster: str, failure: Failure) -> bool:
         """Whether a failure reaches the hosts of a cluster."""
@@ -73,9 +77,11 @@ class Estate:
             return frozenset(), None
         if worst and failure.pool == DISPUTED:
             facts.add("pool-short")
+        facts.update(["storage-lost"] * self._parts_left.loses_storage(workload, failure))
         total = not facts.isdisjoint(_TOTAL)
         facts.update(self._survivors(workload, failure, total))
         facts.update(self._copies_left(workload, failure, total))
+        facts -= self._parts_left.denied(workload, failure)
         if worst and failure.id == Event.SERVICE and may_go_unwatched(workload):
             facts -= {"restartable"}
             facts.add("not-watched")
@@ -153,8 +159,7 @@ class Estate:
         # a manual failover answers neither a fault in the guest nor maintenance
         if failure.id in (*IN_GUEST, Event.MAINTENANCE) and not copy.automatic:
             return
-        link = self.blueprint.link_of(copy)
-        if (link and not link.connected) or (total and self.is_hit(copy.target, failure)):
+        if total and self.is_hit(copy.target, failure):
             return
         if "host-down" in failure.causes and on_one_host(workload.machines) == [*workload.machines]:
             return  # the standby was found beside its primary

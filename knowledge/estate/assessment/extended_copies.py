@@ -1,0 +1,27 @@
+"""Whether a third copy that is asked for has a site that can receive it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from facts.releases import is_release, within
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.guidance import guidance
+
+_RELEASE = "extended-replication-from-2012r2"
+
+
+def extension_rows(blueprint: Blueprint) -> Iterator[Row]:
+    """A row for each workload whose extended replication cannot be built."""
+    for name, workload in sorted(blueprint.workloads.items()):
+        if workload.extension is None:
+            continue
+        about = (name, workload.cluster, Event.NORMAL, Measure.CONFIGURATION, Status.NOT_MET)
+        if not (site := workload.extension.site):
+            yield Row(*about, "no-third-site", records=(_RELEASE,))
+            continue
+        release = blueprint.clusters_at(site)[0].host.release
+        first = guidance()[_RELEASE].values["from_release"]
+        if is_release(release) and not within(release, f">={first}"):
+            yield Row(*about, "third-site-too-old", values=(("site", site),), records=(_RELEASE,))

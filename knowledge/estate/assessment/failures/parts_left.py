@@ -1,0 +1,95 @@
+"""The parts that a failure leaves, and the ways to recover that they still allow."""
+
+from __future__ import annotations
+
+from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
+from knowledge.estate.blueprint.client_access import needs_balancer
+from knowledge.estate.blueprint.model import Blueprint, Workload
+from knowledge.estate.blueprint.parts import AZURE, BUILDINGS, THIRD_PLACE, PartKind, Place
+from knowledge.estate.capacity.failures import Failure
+
+PLACES = ("place", "larger-place", "smaller-place", "place-and-host", "line")
+"""Failures that take one of two locations away."""
+_AT_HOME = ("partner-left", "restartable", "movable")
+_BY_COPY = ("replica-left", "standby-left", "automatic-copy", "standby-of-fci")
+_Use = tuple[PartKind, str, str]
+"""A kind of part, the site that has it, and its type or the workload that it serves."""
+
+
+class PartsLeft:
+    """Answers for a blueprint whether a recovery still has the parts that it relies on."""
+
+    def __init__(self, blueprint: Blueprint) -> None:
+        self._blueprint = blueprint
+        self._of_hosts: dict[_Use, set[Place]] = {}
+        self._of_guests: dict[_Use, set[Place]] = {}
+        self._lines: set[frozenset[str]] = set()
+        for part in blueprint.infrastructure:
+            if part.to:
+                self._lines.add(frozenset((part.site, part.to.site)))
+            elif part.clusters:
+                self._of_hosts.setdefault((part.kind, part.site, part.of), set()).add(part.place)
+            for name in part.workloads:
+                places = self._of_guests.setdefault((part.kind, part.site, name), set())
+                places.add(part.to or part.place)
+
+    def loses_storage(self, workload: Workload, failure: Failure) -> bool:
+        """Whether its hosts or its guests are left without their array, or without a path to it."""
+        site, direct = workload.site, workload.direct_storage
+        uses = [(kind, site, workload.name) for kind in _storage_kinds(direct)]
+        if not all(_remains(self._of_guests.get(use), site, failure) for use in uses):
+            return True
+        return not self._has_storage(workload.cluster, failure)
+
+    def denied(self, workload: Workload, failure: Failure) -> set[str]:
+        """The facts about its recovery that do not hold, because a part is gone."""
+        site, name, copy = workload.site, workload.name, workload.copy
+        denied: set[str] = set()
+        balanced = needs_balancer(workload)
+
+        def places(kind: PartKind, at: str = site) -> set[Place]:
+            return self._of_guests.get((kind, at, name), set())
+
+        def is_reached(at: str) -> bool:
+            here = {place for place in places(PartKind.LOAD_BALANCER, at) if place.site}
+            return not balanced or _remains(here, at, failure)
+
+        spans = self._blueprint.clusters[workload.cluster].stretched and failure.id in PLACES
+        if not is_reached(site) or (spans and frozenset((site,)) not in self._lines):
+            denied.update(_AT_HOME)
+        if copy:
+            target = self._blueprint.clusters[copy.target].site
+            connected = target == site or frozenset((site, target)) in self._lines
+            if not (connected and is_reached(target) and self._has_storage(copy.target, failure)):
+                denied.update(_BY_COPY)
+        if workload.offsite:
+            in_azure = (PartKind.AZURE, PartKind.LINE, *[PartKind.LOAD_BALANCER] * balanced)
+            if not all(AZURE in places(kind) for kind in in_azure):
+                denied.add(SITE_RECOVERY)
+            if THIRD_PLACE not in places(PartKind.BACKUP):
+                denied.add(BACKUP_RESTORE)
+        return denied
+
+    def _has_storage(self, name: str, failure: Failure) -> bool:
+        cluster = self._blueprint.clusters[name]
+        site, array = cluster.site, cluster.storage.array
+        return all(
+            _remains(self._of_hosts.get((kind, site, array)), site, failure)
+            for kind in _storage_kinds(array)
+        )
+
+
+def _storage_kinds(array: str) -> tuple[PartKind, ...]:
+    if array == "fc-san":
+        return PartKind.ARRAY, PartKind.STORAGE_SWITCH
+    return (PartKind.ARRAY,) if array else ()
+
+
+def _remains(places: set[Place] | None, site: str, failure: Failure) -> bool:
+    """Whether one of the equal parts at a site is left, whichever building is lost.
+
+    The loss of the whole site is a cause of its own, which stops everything there.
+    """
+    if places and failure.site == site and failure.id in PLACES:
+        return {place.building for place in places}.issuperset(BUILDINGS)
+    return bool(places)

@@ -1,0 +1,73 @@
+"""What a recovery relies on besides hosts and machines: each with a kind, a place and a state."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from enum import StrEnum
+
+ARRAYS = ("fc-san", "iscsi", "shared-sas", "smb3")
+"""The kinds of storage that are a device apart from the hosts."""
+BUILDINGS = (1, 2)
+
+
+class PartKind(StrEnum):
+    """What a part is."""
+
+    ARRAY = "array"
+    STORAGE_SWITCH = "storage-switch"
+    REPLICATION_LICENCE = "replication-licence"
+    LOAD_BALANCER = "load-balancer"
+    GPU = "gpu"
+    WITNESS = "witness"
+    LINE = "line"
+    BACKUP = "backup"
+    AZURE = "azure"
+
+
+class Ownership(StrEnum):
+    """The state of a part: the order list names, lists or asks about it."""
+
+    OWNED = "owned"
+    NEW = "new"
+    UNKNOWN = "unknown"
+
+
+class Area(StrEnum):
+    """A site of the design, a third place that is none of them, or Azure."""
+
+    SITE = "site"
+    THIRD = "third-place"
+    AZURE = "azure"
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    """Where a part stands. ``building`` is one of ``BUILDINGS`` at a site that has two, else 0."""
+
+    area: Area
+    site: str = ""
+    building: int = 0
+
+
+THIRD_PLACE, AZURE = Place(Area.THIRD), Place(Area.AZURE)
+
+
+@dataclass(frozen=True, slots=True)
+class Part:
+    """``count`` equal things in one place, which ``site`` uses and has on its order list.
+
+    ``of`` is the type of an array, witness or GPU. A line leads from its place ``to`` another.
+    ``clusters`` are those whose hosts use it, and ``workloads`` those whose guests or copies do.
+    A set of switches has ``ports`` in use.
+    """
+
+    kind: PartKind
+    site: str
+    place: Place
+    state: Ownership
+    of: str = ""
+    count: int = 1
+    clusters: tuple[str, ...] = ()
+    workloads: tuple[str, ...] = ()
+    to: Place | None = None
+    ports: int = 0

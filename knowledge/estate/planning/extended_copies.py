@@ -1,0 +1,47 @@
+"""Extended replication: the site that the replicas are sent on to, and their copies there."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from facts.design import Design
+from knowledge.advice import Advice
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Cluster, ExtendedCopy, Role, Workload
+from knowledge.guidance import figure
+from knowledge.reasoning.resolved_answers import answers_of
+
+THIRD_COPY = "second_copy.third_place"
+INTERVALS = "extended-replication-is-slower"
+
+
+def extended(advice: Advice, workload: Workload, clusters: Mapping[str, Cluster]) -> Workload:
+    """The workload with the third copy that it asks for; ``clusters`` is keyed by site."""
+    copy = workload.copy
+    if not (copy and copy.kind == HYPER_V_REPLICA and copy.remote):
+        return workload
+    if answers_of(advice).workloads[workload.name][THIRD_COPY].value != "yes":
+        return workload
+    second = next(site for site, cluster in clusters.items() if cluster.name == copy.target)
+    third = _third_site(advice.design, workload.site, second)
+    copies = [
+        replace(vm, role=Role.EXTENDED, cluster=clusters[third].name)
+        for vm in workload.machines
+        if third and vm.role is Role.REPLICA
+    ]
+    return replace(
+        workload,
+        machines=(*workload.machines, *copies),
+        extension=ExtendedCopy(third, max(copy.interval_s, figure(INTERVALS, "shortest_s"))),
+    )
+
+
+def _third_site(design: Design, first: str, second: str) -> str:
+    """A site that the second one reaches: a recovery site first, then one with a stated line."""
+    ranked = [
+        (site.answers.get("role") != "dr", not link, site.name)
+        for site in design.sites
+        if site.name not in (first, second)
+        and (link := design.link(second, site.name).answers).get("connected") != "no"
+    ]
+    return min(ranked)[-1] if ranked else ""

@@ -1,0 +1,210 @@
+"""The parts of a blueprint whose clusters and machines are placed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from math import ceil
+
+from facts.answers import Answer
+from knowledge.advice import Advice
+from knowledge.decisions import BACKUP_RESTORE, RESTARTING, SITE_RECOVERY
+from knowledge.estate.blueprint.client_access import needs_balancer
+from knowledge.estate.blueprint.model import (
+    AnswerKey,
+    Blueprint,
+    Cluster,
+    Location,
+    Machine,
+    Role,
+    Witness,
+    Workload,
+)
+from knowledge.estate.blueprint.parts import (
+    AZURE,
+    BUILDINGS,
+    THIRD_PLACE,
+    Area,
+    Ownership,
+    Part,
+    PartKind,
+    Place,
+)
+from knowledge.estate.blueprint.placement import working_hosts
+from knowledge.estate.planning.offsite import BANDWIDTH
+from knowledge.estate.planning.procurement import ownership
+from knowledge.estate.planning.reader import number
+from knowledge.estate.planning.storage_parts import licences, storage_parts
+from knowledge.guidance import figure
+from knowledge.reasoning.resolved_answers import answers_of
+
+BALANCERS = "load-balancers-come-in-pairs"
+OWN_BALANCERS = "existing.load_balancers"
+
+
+def with_parts(blueprint: Blueprint, advice: Advice) -> Blueprint:
+    """The blueprint with everything that it relies on besides hosts and machines."""
+    parts: list[Part] = []
+    homes: dict[str, list[Workload]] = {site: [] for site in blueprint.sites}
+    for _, workload in sorted(blueprint.workloads.items()):
+        homes[workload.site].append(workload)
+    for site, workloads in homes.items():
+        answers = answers_of(advice).sites[site]
+        parts += storage_parts(blueprint, site, answers, workloads)
+        parts += _balancers(blueprint, site, answers)
+        parts += _offsite(site, answers, workloads)
+        parts += _witnesses(blueprint, site, workloads)
+        for cluster in blueprint.clusters_at(site):
+            parts += _gpus(blueprint, cluster)
+    parts += _lines(blueprint)
+    parts += _licences_between_sites(blueprint, parts)
+    return replace(blueprint, infrastructure=tuple(parts))
+
+
+def _balancers(blueprint: Blueprint, site: str, answers: Mapping[str, Answer]) -> Iterator[Part]:
+    """The farms of a site share their load balancers; two buildings have one each."""
+    here = blueprint.machines_at(site)
+    names = {vm.workload for vm in here if vm.certain and vm.role is not Role.WITNESS}
+    farms = tuple(sorted(name for name in names if needs_balancer(blueprint.workloads[name])))
+    if not farms:
+        return
+    machines = [vm for vm in here if vm.workload in farms and vm.certain]
+    state = ownership(answers[OWN_BALANCERS], _balancer_state(blueprint, machines))
+    clusters = blueprint.clusters_at(site)
+    part = Part(PartKind.LOAD_BALANCER, site, Place(Area.SITE, site), state, workloads=farms)
+    if clusters[0].stretched:
+        yield from (replace(part, place=Place(Area.SITE, site, number)) for number in BUILDINGS)
+    else:
+        single_host = [cluster.hosts for cluster in clusters] == [1]
+        serves = any(vm.role is Role.MEMBER for vm in machines) and not single_host
+        yield replace(part, count=figure(BALANCERS, "running" if serves else "single"))
+
+
+def _balancer_state(blueprint: Blueprint, machines: Sequence[Machine]) -> Ownership:
+    """A farm in operation has its load balancer; other products may be running on DNS alone."""
+    serving = [vm for vm in machines if vm.role is not Role.WITNESS]
+    if any(vm.new or not blueprint.clusters[vm.cluster].existing for vm in serving):
+        return Ownership.NEW
+    balanced = any(
+        vm.role is Role.MEMBER and blueprint.workloads[vm.workload].guest_layer == "load-balancer"
+        for vm in serving
+    )
+    return Ownership.OWNED if balanced else Ownership.UNKNOWN
+
+
+def _offsite(
+    site: str, answers: Mapping[str, Answer], workloads: Sequence[Workload]
+) -> Iterator[Part]:
+    """Azure with the line to it, and the backup; a stated backup is a part even if unused."""
+    restored, replicated = (
+        [workload for workload in workloads if workload.offsite and workload.offsite.kind == kind]
+        for kind in (BACKUP_RESTORE, SITE_RECOVERY)
+    )
+    if restored:
+        yield Part(PartKind.BACKUP, site, THIRD_PLACE, Ownership.NEW, workloads=_names(restored))
+    elif answers["offsite.backup"].value == "yes":
+        state = Ownership.OWNED if answers["standing"].value == "yes" else Ownership.UNKNOWN
+        yield Part(PartKind.BACKUP, site, THIRD_PLACE, state)
+    if names := _names(replicated):
+        yield Part(PartKind.AZURE, site, AZURE, Ownership.NEW, workloads=names)
+        state = Ownership.OWNED if number(answers[BANDWIDTH].value) else Ownership.UNKNOWN
+        yield Part(PartKind.LINE, site, Place(Area.SITE, site), state, workloads=names, to=AZURE)
+    if farms := _names([workload for workload in replicated if needs_balancer(workload)]):
+        yield Part(PartKind.LOAD_BALANCER, site, AZURE, Ownership.NEW, "azure", workloads=farms)
+
+
+def _names(workloads: Sequence[Workload]) -> tuple[str, ...]:
+    return tuple(workload.name for workload in workloads)
+
+
+def _witnesses(blueprint: Blueprint, site: str, workloads: Sequence[Workload]) -> Iterator[Part]:
+    """The witnesses of hosts and guests; one that runs on the hosts is a machine."""
+    clusters = blueprint.clusters_at(site)
+
+    def part(witness: Witness, state: Ownership) -> Part:
+        place = Place(Area.SITE, site, int(clusters[0].stretched))
+        if witness.location is Location.THIRD:
+            place = AZURE if witness.kind == "cloud" else THIRD_PLACE
+        return Part(PartKind.WITNESS, site, place, state, witness.kind)
+
+    for cluster in clusters:
+        if cluster.witness and cluster.witness.location is not Location.HOSTS:
+            state = Ownership.NEW
+            if cluster.existing and "storage" in blueprint.terms.at(site).owned:
+                state = Ownership.UNKNOWN if "witness" in cluster.unobserved else Ownership.OWNED
+            yield replace(part(cluster.witness, state), clusters=(cluster.name,))
+    for workload in workloads:
+        witness = workload.group.witness if workload.group else None
+        if witness and witness.location is not Location.HOSTS:
+            yield replace(part(witness, Ownership.NEW), workloads=(workload.name,))
+
+
+def _gpus(blueprint: Blueprint, cluster: Cluster) -> Iterator[Part]:
+    """A GPU in each host for those that share one; whole ones remain with the spare hosts down."""
+    state = Ownership.OWNED if cluster.existing else Ownership.NEW
+    hosts, place = cluster.hosts or 1, Place(Area.SITE, cluster.site)
+    for use in ("whole", "shared"):
+        machines = [
+            vm
+            for vm in blueprint.machines_on(cluster.name)
+            if blueprint.workloads[vm.workload].gpu == use and vm.role is not Role.WITNESS
+        ]
+        if not machines:
+            continue
+        names = tuple(sorted({vm.workload for vm in machines}))
+        moving = any(blueprint.workloads[name].host_layer in RESTARTING for name in names)
+        count = hosts if use == "shared" else len(machines)
+        if use == "whole" and cluster.clustered and moving:
+            left = working_hosts(hosts, cluster.spare_hosts, stretched=cluster.stretched)
+            count = hosts * ceil(len(machines) / left)
+        yield Part(PartKind.GPU, cluster.site, place, state, use, count, (cluster.name,), names)
+
+
+def _lines(blueprint: Blueprint) -> Iterator[Part]:
+    """The lines between two buildings, and between the sites that send each other copies."""
+    for site in blueprint.sites:
+        if spanning := [cluster for cluster in blueprint.clusters_at(site) if cluster.stretched]:
+            first, second = (Place(Area.SITE, site, number) for number in BUILDINGS)
+            state = Ownership.OWNED if spanning[0].existing else Ownership.NEW
+            names = tuple(cluster.name for cluster in spanning)
+            yield Part(PartKind.LINE, site, first, state, clusters=names, to=second)
+    lines: dict[frozenset[str], tuple[str, str, list[str]]] = {}
+    for name, workload in sorted(blueprint.workloads.items()):
+        for source, target in blueprint.hops(workload):
+            lines.setdefault(frozenset((source, target)), (source, target, []))[2].append(name)
+    for ends, (source, target, users) in lines.items():
+        link = blueprint.links[ends]
+        if not link.connected:
+            continue
+        running = all(cluster.existing for end in ends for cluster in blueprint.clusters_at(end))
+        asked = AnswerKey("link", link.name, "replica_mbps") in blueprint.unknown
+        state = Ownership.UNKNOWN if running or asked else Ownership.NEW
+        yield Part(
+            PartKind.LINE,
+            source,
+            Place(Area.SITE, source),
+            state if link.mbps is None else Ownership.OWNED,
+            workloads=tuple(users),
+            to=Place(Area.SITE, target),
+        )
+
+
+def _licences_between_sites(blueprint: Blueprint, parts: Sequence[Part]) -> list[Part]:
+    """Licences for the arrays that copy volumes to another site; an array needs only one."""
+    pairs: dict[tuple[str, str], list[str]] = {}
+    for name, workload in sorted(blueprint.workloads.items()):
+        if workload.copy and workload.copy.kind == "array-replication":
+            pairs.setdefault((workload.copy.source, workload.copy.target), []).append(name)
+    licensed = {part.place for part in parts if part.kind is PartKind.REPLICATION_LICENCE}
+    added: dict[Place, Part] = {}
+    for ends, names in pairs.items():
+        arrays = [
+            part
+            for part in parts
+            if part.kind is PartKind.ARRAY and not set(ends).isdisjoint(part.clusters)
+        ]
+        running = all(blueprint.clusters[end].existing for end in ends)
+        for licence in licences(arrays, running=running, workloads=tuple(names)):
+            earlier = added.get(licence.place, replace(licence, workloads=()))
+            added[licence.place] = replace(earlier, workloads=(*earlier.workloads, *names))
+    return [licence for place, licence in added.items() if place not in licensed]

@@ -1,0 +1,121 @@
+"""Arrays, their Fibre Channel switches, and the licences that mirror them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from math import ceil
+
+from facts.answers import Answer
+from knowledge.estate.blueprint.model import Blueprint, Cluster, Workload
+from knowledge.estate.blueprint.parts import ARRAYS, Area, Ownership, Part, PartKind, Place
+from knowledge.estate.planning.clusters import owned_array
+from knowledge.estate.planning.guest_groups import GUESTS_USE_ISCSI
+from knowledge.estate.planning.procurement import ownership
+from knowledge.guidance import figure
+
+PATHS = "two-paths-and-two-switches"
+SECOND_STORAGE, GUEST_STORAGE = "existing.second_storage", "existing.guest_storage"
+
+
+def storage_parts(
+    blueprint: Blueprint, site: str, answers: Mapping[str, Answer], workloads: Sequence[Workload]
+) -> Iterator[Part]:
+    """The storage devices of a site, given its answers and the workloads that have machines there.
+
+    The storage that the owner has is one device, in the first building.
+    """
+    clusters = blueprint.clusters_at(site)
+    owned = "storage" in blueprint.terms.at(site).owned
+    first = Ownership.OWNED if owned else Ownership.NEW
+    of_hosts = {cluster.storage.array for cluster in clusters} - {""}
+    of_guests = {workload.direct_storage for workload in workloads if workload.site == site}
+    if answers[GUESTS_USE_ISCSI].value == "yes":
+        of_guests.add("iscsi")
+    spare = "" if of_hosts else owned_array(answers)
+    for kind in ARRAYS:
+        hosts = [cluster for cluster in clusters if cluster.storage.array == kind]
+        guests = tuple(
+            workload.name
+            for workload in workloads
+            if workload.site == site and workload.direct_storage == kind
+        )
+        if hosts:
+            state = first
+        elif kind == spare:
+            state = ownership(answers[GUEST_STORAGE], Ownership.OWNED)
+        elif kind in of_guests:
+            state = ownership(answers[GUEST_STORAGE], _guest_storage(kind, owned=owned))
+        else:
+            continue
+        place = Place(Area.SITE, site, int(clusters[0].stretched))
+        names = tuple(cluster.name for cluster in hosts)
+        arrays = [Part(PartKind.ARRAY, site, place, state, kind, clusters=names, workloads=guests)]
+        second = ownership(answers[SECOND_STORAGE], _second_storage(answers, state))
+        if mirror := hosts[0].storage.replication if hosts else "":
+            # Storage Replica copies the volumes of the hosts, not what guests attach themselves
+            mirrored = guests if mirror.startswith("array") else ()
+            other = Place(Area.SITE, site, 2)
+            arrays.append(Part(PartKind.ARRAY, site, other, second, kind, 1, names, mirrored))
+        yield from arrays
+        if kind == "fc-san" and (hosts or guests):
+            yield from _fabric(hosts or clusters, arrays, second)
+        if mirror.startswith("array"):
+            yield from licences(arrays, running=hosts[0].existing)
+
+
+def _guest_storage(kind: str, *, owned: bool) -> Ownership:
+    """Any file server may hold a share, and the owned device may or may not serve guests too."""
+    return Ownership.UNKNOWN if owned or kind == "smb3" else Ownership.NEW
+
+
+def _second_storage(answers: Mapping[str, Answer], first: Ownership) -> Ownership:
+    """Only a site that is described as running in two buildings has its storage in both."""
+    proposed = answers["places.replication"].proposed or answers["witness.two_places"].proposed
+    return first if answers["standing"].value == "yes" and not proposed else Ownership.NEW
+
+
+def _fabric(
+    clusters: Sequence[Cluster], arrays: Sequence[Part], second: Ownership
+) -> Iterator[Part]:
+    """Equally many Fibre Channel switches for each path in each building."""
+    array, paths = arrays[0], figure(PATHS, "paths")
+    counts = [cluster.hosts or 1 for cluster in clusters]
+    hosts = {array.place: sum(counts)}
+    if array.place.building:
+        smaller = sum(count // 2 for count in counts)
+        hosts = {array.place: sum(counts) - smaller, Place(Area.SITE, array.site, 2): smaller}
+    for place, count in hosts.items():
+        ports = paths * count + figure(PATHS, "array_ports") * any(
+            other.place == place for other in arrays
+        )
+        yield Part(
+            PartKind.STORAGE_SWITCH,
+            array.site,
+            place,
+            array.state if place == array.place else second,
+            array.of,
+            paths * max(1, ceil(ports / paths / figure(PATHS, "switch_ports"))),
+            array.clusters,
+            array.workloads,
+            ports=ports,
+        )
+
+
+def licences(
+    arrays: Sequence[Part], *, running: bool, workloads: tuple[str, ...] = ()
+) -> Iterator[Part]:
+    """A licence for each of the arrays that replicate to one another."""
+    states = {array.state for array in arrays}
+    state = Ownership.NEW if Ownership.NEW in states else Ownership.UNKNOWN
+    if running and states == {Ownership.OWNED}:
+        state = Ownership.OWNED
+    for array in arrays:
+        yield Part(
+            PartKind.REPLICATION_LICENCE,
+            array.site,
+            array.place,
+            state,
+            array.of,
+            clusters=() if workloads else array.clusters,
+            workloads=workloads,
+        )
