@@ -89,7 +89,7 @@ def additions(
         shared_storage=storage if method == "guest-cluster" else "",
         host_storage=home.storage.kind if clustered_anew else "",
         site=len(built.sites) > len(present.sites),
-        parts=parts,
+        parts=tuple(replace(part, workloads=(before.name,)) for part in parts),
     )
 
 
