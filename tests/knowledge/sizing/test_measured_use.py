@@ -1,6 +1,7 @@
 """Hosts and volumes by what the machines were measured to use."""
 
 import io
+import random
 import zipfile
 from dataclasses import replace
 from functools import cache
@@ -140,3 +141,22 @@ def test_only_machines_on_vsphere_are_converted():
     assert [name for names in site.ways.values() for name in names] == ["app01"]
     assert site.elsewhere == ("app02", "app03")
     assert not sizings(advice)
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_proposed_hosts_carry_any_load_at_both_sites(seed):
+    source = random.Random(seed)
+    text = "schema: 1\n" + source.choice(("", "sizing: {processors: measured, disks: used}\n"))
+    growth = source.choice(("", ", growth_percent: 0", ", growth_percent: 30"))
+    text += f"sites:\n- {{name: Main, host_release: 2025{growth}}}\n"
+    text += f"- {{name: Sub, host_release: 2025, role: dr{growth}}}\nworkloads:\n"
+    for name, copy in (("A", "  survive: {site: yes}\n  second_copy: {site: Sub}\n"), ("B", "")):
+        text += f"- name: {name}\n  site: Main\n  product: other\n  guest_system: 2022\n{copy}"
+        text += "  machines: |\n    name,processors,memory_gb,disk_gb,used_gb,load_percent\n"
+        percents = source.choice(((2, 5), ("", 20, 45), (90,)))
+        for number in range(source.randint(3, 30)):
+            figures = (source.choice((2, 8, 16)), 8, 200, 50, source.choice(percents))
+            text += f"    {name}{number},{','.join(map(str, figures))}\n"
+    rows = assessment_of(recommended(parse(text).design, DATE)).rows
+    resources = [row for row in rows if row.measure in (Measure.PROCESSORS, Measure.DISK)]
+    assert {row.status for row in resources} == {Status.MET}
