@@ -46,6 +46,12 @@ def leave_out(
     return replace(design, workloads=tuple(remaining), left_out=tuple(entries))
 
 
+def keep_machines_of(design: Design, removed: Iterable[Entity]) -> Design:
+    """The design with the listed machines of removed workloads among those that are left out."""
+    entries = tuple(entry_of(owner, vm, CHOSEN) for owner in removed for vm in owner.machines)
+    return replace(design, left_out=(*design.left_out, *entries)) if entries else design
+
+
 def _unlisted(workload: Entity) -> Iterator[Machine]:
     """The machines of a workload that only states their number and size."""
     count, *sizes = (

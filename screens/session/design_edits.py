@@ -9,6 +9,7 @@ from itertools import combinations
 from facts.design import Design, Entity, Link, same_name
 from facts.design_builder import MAX_SITES, MAX_WORKLOADS
 from facts.design_file import Problem, parse, write
+from facts.inventory.scope import keep_machines_of
 from facts.question_bank import UNKNOWN, Question, Value, by_id, questions
 from facts.scalars import MAX_NAME_LENGTH, ScalarProblem, check_name
 from knowledge.search.changes import Point, changed, edited
@@ -220,7 +221,8 @@ def without(design: Design, place: Place) -> Design:
     """The design without a site or workload, and without what refers to it."""
     name = place.names[0]
     if place.entity == "workload":
-        return rename_workloads(design, {name: None})
+        removed = (workload for workload in design.workloads if workload.name == name)
+        return keep_machines_of(rename_workloads(design, {name: None}), removed)
     sites = tuple(site for site in design.sites if site.name != name)
     return _replace_site_references(replace(design, sites=sites), name, None)
 

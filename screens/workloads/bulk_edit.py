@@ -8,6 +8,7 @@ import streamlit as st
 
 from facts import dependencies
 from facts.design import same_name
+from facts.inventory.scope import keep_machines_of
 from facts.question_bank import Question, by_id
 from facts.visible_text import visible
 from screens.session import state
@@ -128,4 +129,5 @@ def _on_set(column: str, key: str) -> None:
 def _on_remove() -> None:
     design, gone = state.design(), set(st.session_state[_WORKLOADS])
     st.session_state[_WORKLOADS] = []
-    state.commit(rename_workloads(design, dict.fromkeys(gone)))
+    removed = (workload for workload in design.workloads if workload.name in gone)
+    state.commit(keep_machines_of(rename_workloads(design, dict.fromkeys(gone)), removed))

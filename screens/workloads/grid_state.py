@@ -80,7 +80,8 @@ def rebased(sheet: Sheet, design: Design) -> Sheet | None:
     previous = sheet.reading.design
     if previous == design:
         return sheet
-    if (previous.workloads, site_names(previous)) != (design.workloads, site_names(design)):
+    before, after = ((own.workloads, own.left_out, site_names(own)) for own in (previous, design))
+    if before != after:
         return None
-    base = replace(design, workloads=sheet.base.workloads)
+    base = replace(design, workloads=sheet.base.workloads, left_out=sheet.base.left_out)
     return replace(sheet, base=base, reading=replace(sheet.reading, design=design))

@@ -14,6 +14,7 @@ from facts.answers import NOT_ASKED, resolve
 from facts.dependencies import QUESTION, resolve_dependencies
 from facts.design import Design, Entity, same_name
 from facts.design_builder import MAX_WORKLOADS
+from facts.inventory.scope import keep_machines_of
 from facts.problems import Problem
 from facts.question_bank import Value, by_id
 from facts.scalars import ScalarProblem, check_name, several
@@ -128,12 +129,13 @@ class _Reader:
         }
         self._update_dependencies(workloads, names)
         kept = {row.origin for row in self.table if not row.is_blank}
+        removed = [workload for workload in self.design.workloads if workload.name not in kept]
         return Reading(
-            replace(self.design, workloads=tuple(workloads.values())),
+            keep_machines_of(replace(self.design, workloads=tuple(workloads.values())), removed),
             tuple(sorted(self.refused, key=lambda refusal: refusal.row)),
             tuple(self.remarks),
             tuple(names),
-            tuple(workload.name for workload in self.design.workloads if workload.name not in kept),
+            tuple(workload.name for workload in removed),
         )
 
     def _names(self) -> list[str]:

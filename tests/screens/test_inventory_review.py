@@ -22,6 +22,7 @@ from screens.inventory.review import (
     with_product,
     without_product,
 )
+from screens.session.design_edits import Place, without
 from tests.support.screen_driver import ROOT, markdown, opened
 
 LISTED = """\
@@ -143,3 +144,12 @@ def test_one_click_takes_the_other_sizing() -> None:
     at.radio(key="sizing-basis-en").set_value(Basis(load=True)).run()
     assert "Measured load (this design)" in markdown(at).replace("\\", "")
     assert at.session_state["design"].answers["sizing.processors"] == "measured"
+
+
+def test_the_machines_of_a_removed_workload_stay_known() -> None:
+    design = reviewed_design(new_review(read_text(LISTED)), "en")
+    smaller = without(design, Place("workload", ("APP01 + APP02",)))
+    assert [(entry.machine.name, entry.reason) for entry in smaller.left_out] == [
+        ("APP01", "chosen"),
+        ("APP02", "chosen"),
+    ]
