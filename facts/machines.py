@@ -36,6 +36,8 @@ WORDS = {
     "clustered": ("no",),
     "doubts": DOUBTS,
     "hypervisor": ("other",),
+    "load_kind": MEASUREMENT_KINDS,
+    "iops_kind": MEASUREMENT_KINDS,
 }
 HEADING = ",".join(COLUMNS)
 MAX_MACHINES = 20_000

@@ -90,7 +90,9 @@ class _Page:
     def _machine_values(self, key: str) -> str:
         if words := machines.WORDS.get(key):
             return _codes(words)
-        return self._word("amount" if key.endswith(("processors", "_gb")) else "text")
+        return self._word(
+            "amount" if key.endswith(("processors", "_gb", "_percent", "iops")) else "text"
+        )
 
     def _question(self, question: Question) -> Row:
         label = prose(question.label[self.language])

@@ -57,6 +57,7 @@ values:
   depends_on: {en: a list of workload names, ja: ワークロード名のリスト}
   prices: {en: "`CODE: price` ([codes](order.md#prices))", ja: "`コード: 単価` ([コード](order.md#prices))"}
   between: {en: "`[site, site]`", ja: "`[サイト名, サイト名]`"}
+  left_out: {en: "CSV text like `machines`, with `reason`, `site`, `workload`, `product` and `tier` ([reasons](inventories.md#machines-that-are-left-out))", ja: "`machines` と同じ CSV 形式に `reason`、`site`、`workload`、`product`、`tier` の列を加える ([理由の一覧 (英語)](inventories.md#machines-that-are-left-out))"}
   machines: {en: CSV text (below), ja: CSV 形式 (後述)}
   decision: {en: "as `advise.py json` names it", ja: "`advise.py json` の出力にある名前"}
 # Meanings of the keys outside the bank.
@@ -84,6 +85,14 @@ meanings:
   host: {en: "Hyper-V host that it runs on, at a site in operation", ja: 稼働中のサイトで、この仮想マシンが動作している Hyper-V ホスト}
   clustered: {en: "Not a clustered role, at a site in operation", ja: 稼働中のサイトで、クラスターの役割として登録されていない}
   doubts: {en: "What the import was unsure of, separated by spaces", ja: 取り込み時に確定できなかった項目 (空白区切り)}
+  purpose: {en: What it is for, ja: 用途}
+  group: {en: The customer's system that it is part of, ja: 所属するシステムの名前}
+  hypervisor: {en: Does not run on vSphere, ja: vSphere 以外で稼働している}
+  load_percent: {en: Measured use of its processors (%), ja: プロセッサ使用率の実測値 (%)}
+  load_kind: {en: Kind of that measurement, ja: プロセッサ使用率の種類}
+  iops: {en: Measured IOPS, ja: IOPS の実測値}
+  iops_kind: {en: Kind of that measurement, ja: IOPS の種類}
+  left_out: {en: Machines for which nothing is sized, ja: 設計の対象外としたマシン}
   decision: {en: The decision, ja: 決定事項}
   option: {en: The option that is taken, ja: 採用する選択肢}
   reason: {en: Reason, ja: 理由}
