@@ -335,6 +335,8 @@ class MachineRows:
                 rows.report("inventory-sockets", line, column, str(count or cores))
                 rows.doubt(line, "processors")
             return count or cores
+        if per_cpu and per_cpu.heading == "cores":  # Proxmox leaves out a single socket
+            sockets = sockets or 1
         return min(MAX_COUNT, sockets * (rows.count(line, row, "cores_per_socket") or 0))
 
     def _disk(self, line: int, row: Row) -> tuple[float | None, bool]:

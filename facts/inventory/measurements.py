@@ -16,6 +16,10 @@ from facts.scalars import narrow
 
 _MOMENT = "moment"
 _EXPONENT = re.compile(r"[0-9]([.,][0-9]{1,20})?e[-+]?[0-9]{1,2}")
+_AROUND = re.compile(
+    r"^(約|~|<|about|approx\.?|[0-9.]+ ?%? ?[~〜-](?= ?[0-9]))|(前後|程度|以下|未満|iops)$"
+)
+"""Words around a figure, and the lower end of a range."""
 _MAX_IOPS = 999_999_999
 _RUNNING = ("", "platform", "controller", "clone")
 """Machines that load their hosts, by the reason for leaving them out."""
@@ -70,7 +74,7 @@ class MeasuredRows:
         cell = row[self.rows.layout.columns[field].place]
         if isinstance(cell, (int, float)):
             return cell
-        text = narrow(self.rows.text(row, field)).lower().removeprefix("約").removesuffix("iops")
+        text = _AROUND.sub("", narrow(self.rows.text(row, field)).lower())
         if _EXPONENT.fullmatch(text):
             return float(text.replace(",", "."))
         thousands = "." if self.rows.table.separator == ";" else ","

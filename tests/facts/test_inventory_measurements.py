@@ -67,6 +67,14 @@ def test_a_list_has_its_totals_and_only_its_own_doubts(name, expected, in_doubt)
     assert not any(table.questions for table in inventory.lists)
 
 
+def test_proxmox_counts_cores_by_socket_and_no_image_as_a_disk():
+    first = '{"vmid": 1, "name": "a", "cores": 2, "sockets": 2, "memory": 4096, '
+    first += '"virtio0": "ceph:d0,size=1T", "ide2": "local:iso/x.iso,media=cdrom,size=600M"}'
+    second = '{"vmid": 2, "name": "b", "cores": 2, "memory": 2048, "virtio0": "ceph:d,size=51200M"}'
+    inventory = read([("a.json", f"[{first}, {second}]".encode())])
+    assert (totals(inventory), inventory.problems) == ((2, 6, 6, 1074), ())
+
+
 def test_the_advised_remedy_for_a_rival_column_gives_its_total():
     rows = "a,2,4,100,100\nb,2,4,200,200\nc,2,4,50,80\n"
     files = [("a.csv", f"{SIZES},Disk (GB),Storage size (GB)\n{rows}".encode())]
@@ -126,6 +134,7 @@ def test_namesakes_of_other_sites_or_domains_are_other_machines():
         ("CPU Avg,CPU Max", "12%,60%", (60, "peak")),
         ("CPU平均使用率,CPUピーク使用率", "25,-", (25, "average")),
         ("CPU %", "5E+01", (50, "")),
+        ("CPU使用率", "10～20%程度", (20, "")),
         ("CPU %", "0", None),
         ("% of vCPU,CPU Readiness 95th Percentile %,Host CPU %", "5,3,40", None),
         ("CPU usage (MHz),Memory usage %", "50,50", None),

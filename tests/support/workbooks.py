@@ -61,7 +61,7 @@ def wide_inventory(machines: int, *, measured: bool = False) -> bytes:
         [f"M{number}", "poweredOn", 2, 8192, 102400, f"u{number}", "esx01", *more]
         for number in range(machines)
     ]
-    tabs = {"vInfo": [heading, *rows]}
+    tabs: dict[str, list[Sequence[object]]] = {"vInfo": [heading, *rows]}
     if measured:
         tabs["vCPU"] = [["VM", "CPUs", "Max", "Overall", "VM UUID", *more[:25]]]
         tabs["vCPU"] += [

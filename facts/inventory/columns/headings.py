@@ -278,7 +278,7 @@ def _join_headings(above: Sequence[str], below: Sequence[str]) -> Iterator[str]:
         # "Used" below "Memory" is not used disk space
         qualifies = meaning(group).resource and meaning(lower).has("use", "no_size")
         # nor is "Average" below "Memory %"
-        qualifies = qualifies or (meaning(group).has("no_size") and measurement_kind(lower))
+        qualifies = bool(qualifies or (meaning(group).has("no_size") and measurement_kind(lower)))
         known = _is_size(both) or (is_measurement(both) and not _ranks(MACHINES, lower))
         if known or (qualifies and not _ranks(MACHINES, lower)) or _ranks(MACHINES, both):
             yield both
@@ -356,7 +356,7 @@ def _kind(headings: Sequence[str], tab: str) -> str:
     for kind, needed in markers:
         if needed <= names and "memory" not in fields:
             return kind
-    if {"vm", "vmname", "machine", "仮想マシン名", "vcpu", "bootdisk", "scsi0"} & names or (
+    if {"vm", "vmname", "machine", "仮想マシン名", "vcpu", "vmid", "bootdisk", "scsi0"} & names or (
         "vcpus" in names and "#cpu" not in names
     ):
         return MACHINES
