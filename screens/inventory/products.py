@@ -23,6 +23,7 @@ from screens.inventory.review import (
     without,
     without_product,
 )
+from screens.inventory.search_box import search_box
 from screens.streamlit_support.controlled import switch
 from screens.streamlit_support.escape_markdown import escaped, small
 from screens.streamlit_support.language import current, ui_text
@@ -49,15 +50,7 @@ def show(review: Review) -> None:
             st.error(ui_text("inventory.too-large"))
         findings.show_doubts(review)
         findings.offer_tiers(review)
-        label = ui_text("screens.products.search")
-        st.text_input(
-            label,
-            key=_QUERY,
-            placeholder=label,
-            label_visibility="collapsed",
-            icon=":material/search:",
-            width=380,
-        )
+        search_box(_QUERY)
         known = [*groups(review)]
         if _query():
             found = {place for places in _choices(review).values() for place in places}

@@ -12,6 +12,7 @@ from facts.question_bank import UNKNOWN, by_id
 from facts.visible_text import folded
 from knowledge.tables.typical_sizes import COMMON, TYPICAL, has_typical_size
 from screens.inventory import scope, upload
+from screens.inventory.search_box import search_box
 from screens.questionnaire.widgets import key_of, name_widget, option_labels, remove_button, seed
 from screens.session import role_edits, selection, state
 from screens.session.design_edits import Place, is_placeholder
@@ -92,15 +93,7 @@ def _searched(workloads: list[Entity]) -> list[Entity]:
     """The workloads that a search box finds; it is shown if they fill several pages."""
     if len(workloads) <= _PAGE_SIZE:
         return workloads
-    label = ui_text("screens.products.search")
-    query = st.text_input(
-        label,
-        key=_QUERY,
-        placeholder=label,
-        label_visibility="collapsed",
-        icon=":material/search:",
-        width=380,
-    )
+    query = search_box(_QUERY)
     words = folded(query).split()
 
     def matches(workload: Entity) -> bool:

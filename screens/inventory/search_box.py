@@ -1,0 +1,20 @@
+"""The box that searches machines by name or purpose."""
+
+from __future__ import annotations
+
+import streamlit as st
+
+from screens.streamlit_support.language import ui_text
+
+
+def search_box(key: str) -> str:
+    """Show it, and return what is typed."""
+    label = ui_text("screens.products.search")
+    return st.text_input(
+        label,
+        key=key,
+        placeholder=label,
+        label_visibility="collapsed",
+        icon=":material/search:",
+        width=380,
+    )
