@@ -309,6 +309,7 @@ hint.controller-in-a-circle: {en: "Keep one domain controller on other storage."
 hint.s2d-takes-few-machines: {en: "Use two or three nodes, or other shared storage.", ja: "ノードを 2 台または 3 台にするか、別の共有ストレージを使用する。"}
 hint.pool-too-small: {en: "Use at least three servers.", ja: "サーバーを 3 台以上にする。"}
 hint.farm-too-large-for-nlb: {en: "Divide the farm, or use a load balancer.", ja: "ファームを分割するか、ロード バランサーを使用する。"}
+hint.exchange-on-replicated-volumes: {en: "Use a DAG on volumes that are not replicated.", ja: レプリケートしないボリュームで DAG を構成する。}
 hint.sharepoint-on-replicated-volumes: {en: "Keep its disks on volumes that are not replicated, and use a standby farm.", ja: ディスクをレプリケートしないボリュームに置き、スタンバイ ファームを使用する。}
 hint.one-machine-of-several: {en: "Allow at least two virtual machines.", ja: "仮想マシンを 2 台以上にする。"}
 hint.replica-on-an-older-release: {en: "Upgrade the replica hosts, or check the configuration version of every machine; it cannot be lowered.", ja: "複製先のホストをアップグレードするか、全仮想マシンの構成バージョンを確認する。構成バージョンは後から下げられない。"}

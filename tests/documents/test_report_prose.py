@@ -118,7 +118,7 @@ def test_what_is_merely_unanswered_is_not_called_unsupported():
     (row,) = re.findall(r"(?m)^\| Guest cluster \|.*", report(advice, "en"))
     assert "not supported" not in row
     advice = advised(CLUSTER + "  - {name: A, site: S, product: print-server, guest_system: 2022}")
-    assert "- Guest cluster (**not supported**)" in report(advice, "en")
+    assert "- Guest cluster: **not supported**" in report(advice, "en")
 
 
 @pytest.mark.parametrize(("language", "rest"), [("en", "One other"), ("ja", "要件が 1 件")])

@@ -79,7 +79,13 @@ RULES = in_stage(
     ),
     rule(
         "stretched_cluster_replicates_the_disks_of_exchange",
-        when(host_cluster_chosen=YES, witness_two_places=YES, places_replication=_REPLICATED),
+        # a DAG keeps its own copies, and does not rely on those of the volumes
+        when(
+            host_cluster_chosen=YES,
+            witness_two_places=YES,
+            places_replication=_REPLICATED,
+            deployment=one_of("standalone"),
+        ),
         then=Finding(id="exchange-on-replicated-volumes", severity=WARNING),
         cites="exchange-is-not-copied-by-volume",
     ),
