@@ -1,13 +1,15 @@
 """A 16:9 page of shapes, lines and texts at fixed places, grouped into parts.
 
 Coordinates are pixels of 1600 x 900, with y downwards. What is drawn later lies on top.
+Every shape and line has a key, by which a text names its owner and a line its two ends.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Hashable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from itertools import count as numbers
 
 from diagrams.measure import shortened, width_of
 from facts.visible_text import visible
@@ -30,6 +32,10 @@ PINK, GREY = ("#9C3D76", "#F8E3EF"), (MUTED, "#F7F8FA")
 Point = tuple[float, float]
 Wording = str | Sequence[str]
 """A text, or several from the longest to the shortest: the first that fits is taken."""
+Key = Hashable
+"""Unique on a page, such as ``("switch", site, 0)``; it may be named before it is drawn."""
+RAIL: Key = "rail"
+"""The end of a line that lies on another line, or is the open end of a rail."""
 _TAIL_GAP = "\u2002"
 
 
@@ -68,17 +74,23 @@ class Shape:
     pen: float
     form: str
     dashed: bool
+    key: Key = None
 
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """A line through points; ``arrow`` is the size of its head, ``dash`` the length of a dash."""
+    """A line through points; ``arrow`` is the size of its head, ``dash`` the length of a dash.
+
+    ``ends`` are the keys of the shapes that it joins; a stroke of an icon has none.
+    """
 
     points: tuple[Point, ...]
     colour: str
     pen: float
     arrow: float
     dash: int
+    key: Key = None
+    ends: tuple[Key, Key] | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,6 +105,8 @@ class Text:
     align: str
     tail: str
     tail_colour: str
+    owner: Key = None
+    """The key of the shape or line that it labels; a heading has none."""
 
 
 @dataclass
@@ -114,15 +128,29 @@ class Canvas:
     def __init__(self) -> None:
         self.parts: list[Part] = []
         self._open: Part | None = None
+        self._numbers = numbers()
+        self._body: Key = None
+        self._body_key: Key = None
 
     @contextmanager
-    def part(self, kind: str, name: str = "", count: int = 0) -> Iterator[None]:
-        """Group what is drawn within."""
+    def part(self, kind: str, name: str = "", count: int = 0, *, key: Key = None) -> Iterator[None]:
+        """Group what is drawn within; its first shape or line is its body, and gets the ``key``."""
         outer, self._open = self._open, Part(kind, name, count)
+        bodies, self._body, self._body_key = (self._body, self._body_key), None, key
         self.parts.append(self._open)
         yield
+        self._body, self._body_key = bodies
         self._open = outer and Part(outer.kind, outer.name)
         self.parts += [self._open] if self._open else []
+
+    def _key(self, given: Key) -> Key:
+        is_body = self._open is not None and self._body is None
+        if given is None and is_body:
+            given = self._body_key
+        key = next(self._numbers) if given is None else given
+        if is_body:
+            self._body = key
+        return key
 
     def _add(self, element: Shape | Line | Text) -> None:
         if self._open is None:
@@ -139,9 +167,12 @@ class Canvas:
         form: str = "rounded",
         *,
         dashed: bool = False,
-    ) -> None:
-        """A shape that fills a rectangle."""
-        self._add(Shape(rect, fill, stroke, pen, form, dashed))
+        key: Key = None,
+    ) -> Key:
+        """A shape that fills a rectangle; returns its key."""
+        key = self._key(key)
+        self._add(Shape(rect, fill, stroke, pen, form, dashed, key))
+        return key
 
     def shape(
         self,
@@ -151,13 +182,16 @@ class Canvas:
         stroke: str = CLEAR,
         pen: float = 2,
         form: str = "box",
-    ) -> None:
-        """A shape around a point."""
-        self.box(Rect(at[0] - size[0] / 2, at[1] - size[1] / 2, *size), fill, stroke, pen, form)
+        *,
+        key: Key = None,
+    ) -> Key:
+        """A shape around a point; returns its key."""
+        rect = Rect(at[0] - size[0] / 2, at[1] - size[1] / 2, *size)
+        return self.box(rect, fill, stroke, pen, form, key=key)
 
-    def disc(self, at: Point, size: float, fill: str, stroke: str = CLEAR, pen: float = 2) -> None:
-        """A circle around a point."""
-        self.shape(at, (size, size), fill, stroke, pen, "ellipse")
+    def disc(self, at: Point, size: float, fill: str, stroke: str = CLEAR, pen: float = 2) -> Key:
+        """A circle around a point; returns its key."""
+        return self.shape(at, (size, size), fill, stroke, pen, "ellipse")
 
     def line(
         self,
@@ -166,9 +200,13 @@ class Canvas:
         pen: float = 3,
         arrow: float = 0,
         dash: int = 0,
-    ) -> None:
-        """A line, with an arrowhead at its last point if ``arrow`` is given."""
-        self._add(Line(tuple(points), colour, pen, arrow, dash))
+        *,
+        ends: tuple[Key, Key] | None = None,
+    ) -> Key:
+        """A line, with an arrowhead at its last point if ``arrow`` is given; returns its key."""
+        key = self._key(None)
+        self._add(Line(tuple(points), colour, pen, arrow, dash, key, ends))
+        return key
 
     def text(
         self,
@@ -182,10 +220,12 @@ class Canvas:
         align: str = "left",
         tail: Wording = "",
         tail_colour: str = MUTED,
+        on: Key = None,
     ) -> float:
         """One line that begins, is centred or ends at a point; returns its width.
 
         A text that has no room is shortened at its end, a tail is left out.
+        It labels the shape or line ``on``, or else the body of its part.
         """
         texts = _alternatives(wording)
         if not texts or room < size:
@@ -196,7 +236,8 @@ class Canvas:
         width += width_of(after, size)
         left = at[0] - {"left": 0, "centre": width / 2, "right": width}[align]
         rect = Rect(left, at[1] - size / 2, width, size)
-        self._add(Text(rect, text, size, colour, bold, align, after, tail_colour))
+        owner = self._body if on is None else on
+        self._add(Text(rect, text, size, colour, bold, align, after, tail_colour, owner))
         return width
 
 
