@@ -14,7 +14,6 @@ from knowledge.text.estate.assessment import (
     COLUMNS,
     TableRow,
     cure_groups,
-    cure_text,
     is_self_explaining,
     reason_text,
     requirement_text,
@@ -22,6 +21,7 @@ from knowledge.text.estate.assessment import (
     table_rows,
     unchecked_text,
 )
+from knowledge.text.estate.cures import cure_text
 from knowledge.text.estate.failures import (
     assumed_texts,
     condition_words,

@@ -17,7 +17,8 @@ from knowledge.estate.capacity.measured_use import overcommitted_gb
 from knowledge.estate.capacity.site_capacity import planned_ratio, ratio_for, runs_exchange
 from knowledge.search.cures import cure_of
 from knowledge.text.catalogue import phrase
-from knowledge.text.estate.assessment import cure_groups, cure_text, reason_text, verdict_text
+from knowledge.text.estate.assessment import cure_groups, reason_text, verdict_text
+from knowledge.text.estate.cures import cure_text
 from knowledge.text.estate.order import description, unit
 from knowledge.text.search.refusals import refusals
 from knowledge.text.sentences import sentences

@@ -13,7 +13,7 @@ from knowledge.search.proposals.variants import recommended
 from knowledge.search.what_if.analysis import inquiries
 from knowledge.search.what_if.search import ANY_OPTION
 from knowledge.tables.worthwhile_answers import worthwhile_answers
-from knowledge.text.estate.assessment import cure_text
+from knowledge.text.estate.cures import cure_text
 from knowledge.text.search.refusals import Refusal, refusals
 
 AS_OF = "2026-11-22"

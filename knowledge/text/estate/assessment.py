@@ -6,8 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from math import ceil, inf
 
-from facts.question_bank import Value, by_id
-from knowledge.advice import Advice
+from facts.question_bank import by_id
 from knowledge.estate.assessment.as_found import IN_DOUBT, ON_ONE_HOST
 from knowledge.estate.assessment.denials import is_denied
 from knowledge.estate.assessment.evaluate import Assessment
@@ -17,20 +16,15 @@ from knowledge.estate.assessment.model import Measure, Row, Status, Step, Values
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Event, Workload
 from knowledge.estate.capacity.failures import Span
 from knowledge.estate.capacity.replica_changes import RANGE
-from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.guidance import guidance
-from knowledge.search.changes import Change, Point
-from knowledge.search.cures import Cure, cure_of, waits_for_refusal
 from knowledge.search.trials import MISSED
-from knowledge.text.catalogue import first_phrase, listed, phrase
+from knowledge.text.catalogue import phrase
 from knowledge.text.estate.capacity import bandwidth_text, names_text
-from knowledge.text.estate.one_cluster import joining_action, joining_conditions
-from knowledge.text.explanation import answer_text, decision_label, duration_text, option_label
+from knowledge.text.explanation import decision_label, duration_text, option_label
 from knowledge.text.fields import in_words
-from knowledge.text.remedies import joined_actions, remedy_words
-from knowledge.text.sentences import capitalised, comma_list, sentences, series, with_separators
+from knowledge.text.sentences import comma_list, sentences, series, with_separators
 
-_TIMES = (Measure.SURVIVAL, Measure.RTO, Measure.RPO)
+TIMES = (Measure.SURVIVAL, Measure.RTO, Measure.RPO)
 _UNITS = {
     Measure.MEMORY: "GB",
     Measure.DISK: "GB",
@@ -239,7 +233,7 @@ def required_text(row: Row, language: str) -> str:
     measure = _measure_text(row, language)
     if row.required is None:
         return measure
-    if row.measure in _TIMES:
+    if row.measure in TIMES:
         return f"{measure} {duration_text(row.required, language)}"
     amount = f"{row.required:,} {_UNITS[row.measure]}"
     if row.least_required is not None:
@@ -253,7 +247,7 @@ def achieved_text(row: Row, language: str) -> str:
     """The range that is reached, or the supply."""
     if row.measure in _UNITS and row.achieved:
         return f"{row.achieved[0]:,.0f} {_UNITS[row.measure]}"
-    if row.measure not in _TIMES or row.status is Status.UNKNOWN:
+    if row.measure not in TIMES or row.status is Status.UNKNOWN:
         return "–"
     what = "loss" if row.measure is Measure.RPO else "outage"
     if reverts_without_data(row):
@@ -358,82 +352,6 @@ def _questions(keys: Iterable[AnswerKey], own: str, language: str) -> str:
         ),
         language,
     )
-
-
-def cure_text(advice: Advice, row: Row, language: str) -> str:
-    """What to change so that a missed row is met; empty for other rows."""
-    text = _remedy_text(advice, row, language)
-    if text and row.assumed_change_at and row.status in MISSED:
-        first = phrase("assessment.cure.state-change", language, site=row.assumed_change_at)
-        return sentences((first, text), language)
-    return text
-
-
-def _remedy_text(advice: Advice, row: Row, language: str) -> str:
-    if row.status not in MISSED:
-        in_doubt = row.reason.startswith(IN_DOUBT)
-        return phrase(f"assessment.hint.{IN_DOUBT}", language) if in_doubt else ""
-    if waits_for_refusal(advice, row):
-        return phrase("assessment.hint.refused", language)
-    cure = cure_of(advice, row)
-    if cure is None:
-        keys = (f"assessment.hint.{key}" for key in (row.reason, row.measure, row.event, "other"))
-        return first_phrase(keys, language)
-    limit = _settings(cure.changes[-1:], row.workload, language) if cure.concedes else ""
-    if cure.concedes and not cure.reaches:
-        return phrase("assessment.cure.concede", language, changes=limit)
-    texts = [phrase("assessment.cure.nearest", language)] if cure.concedes else []
-    texts.append(_instruction(cure, row.workload, language))
-    if cure.one_cluster:
-        texts.append(joining_conditions(cure.one_cluster, language))
-    if cure.reaches and cure.reaches[1] and row.measure in _TIMES:
-        key = "loss" if row.measure is Measure.RPO else "outage"
-        time = span_text(cure.reaches, language)
-        texts.append(phrase(f"assessment.cure.reaches.{key}", language, time=time))
-    if cure.concedes:
-        texts.append(phrase("assessment.cure.relax", language, changes=limit))
-    return sentences(texts, language)
-
-
-def _instruction(cure: Cure, workload: str, language: str) -> str:
-    changes = cure.changes[:-1] if cure.concedes else cure.changes
-    actions = [joining_action(cure.one_cluster, language)] if cure.one_cluster else []
-    text = joined_actions([*actions, *change_actions(changes, workload, language)], "and", language)
-    if any(answer.question == ROLE_WISH and value != "none" for answer, value in changes):
-        return phrase("assessment.cure.clustered-role", language, actions=text)
-    text = capitalised(text) if language == "en" else text
-    return phrase("assessment.cure", language, actions=text)
-
-
-def change_actions(changes: Iterable[Change], workload: str, language: str) -> list[str]:
-    """Changed answers as instructions; mere settings come last, and do not name ``workload``."""
-    alike: dict[tuple[str, Value], list[Point]] = {}
-    for point, value in changes:
-        alike.setdefault((point.question, value), []).append(point)
-    actions: list[str] = []
-    settings: list[Change] = []
-    for (question, value), points in alike.items():
-        who = listed([point.label for point in points], language, "rule_words.list.and")
-        text = answer_text(points[0].asks, value, language)
-        if action := remedy_words(question, value, who, text, language):
-            actions.append(action)
-        else:
-            settings += ((point, value) for point in points)
-    if settings:
-        joined = _settings(settings, workload, language)
-        actions.append(phrase("inquiry.cure", language, changes=joined))
-    return actions
-
-
-def _settings(changes: Iterable[Change], workload: str, language: str) -> str:
-    texts = []
-    for point, value in changes:
-        label = phrase("assessment.cure.item", language, what=point.asks.label[language])
-        if (point.entity, point.label) != ("workload", workload):
-            label = phrase("assessment.of", language, what=label, name=point.label)
-        text = answer_text(point.asks, value, language)
-        texts.append(phrase("assessment.cure.change", language, what=label, value=text))
-    return listed(texts, language, "inquiry.changes.and")
 
 
 def cure_groups(assessment: Assessment) -> Iterator[tuple[Row, ...]]:

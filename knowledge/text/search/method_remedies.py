@@ -8,7 +8,7 @@ from knowledge.search.proposals.method_rows import Method
 from knowledge.search.proposals.methods import MethodTable
 from knowledge.terms import Verdict
 from knowledge.text.catalogue import first_phrase, phrase
-from knowledge.text.estate.assessment import change_actions
+from knowledge.text.estate.cures import change_actions
 from knowledge.text.estate.one_cluster import joining_action, joining_conditions
 from knowledge.text.explanation import answer_text, duration_text, option_label
 from knowledge.text.remedies import joined_actions, remedy_words

@@ -9,7 +9,8 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.search.cures import cure_of
 from knowledge.search.trials import advice_after
 from knowledge.text.catalogue import LANGUAGES
-from knowledge.text.estate.assessment import cure_text, reason_text
+from knowledge.text.estate.assessment import reason_text
+from knowledge.text.estate.cures import cure_text
 from tests.support.sized_designs import AS_OF, design_text, sized_design
 
 DC = {"product": "ad-domain-controller", "instances": 2, "deployment": "multi-master"}
