@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from diagrams.picture.model import ARRAYS, Cluster, Line, Service, Site, Texts, Topology
+from diagrams.picture.model import Cluster, Line, Service, Site, Texts, Topology
 from diagrams.picture.services import services, witness_of
 from diagrams.picture.words import text, texts
 from facts.question_bank import by_id
@@ -78,8 +78,9 @@ def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> C
         (text("each", language, size=size), size) if size and count != "1" else (size,),
         cluster.clustered,
         (tuple(names[: counts[0]]), tuple(names[counts[0] :]))[: len(counts)],
-        storage.kind,
-        texts(f"storage.{storage.kind}", language) or texts("storage.none", language),
+        storage.array or storage.kind,
+        texts(f"storage.{storage.array or storage.kind}", language)
+        or texts("storage.none", language),
         (text("comma", language).join(filter(None, (*capacity[:1], resiliency))), *capacity),
         witness_of(cluster.witness, title[0], of_hosts=True),
         blueprint.choice("replica_broker", cluster.site).option == "broker",
@@ -143,7 +144,7 @@ def _site(
         paths,
         1 if "iscsi-host" in first.single_networks else _PATHS,
         (text("comma", language).join(filter(None, (switches[0], speed))), speed or switches[0]),
-        _terabytes(spaces, language) if first.storage.kind in ARRAYS else (),
+        _terabytes(spaces, language) if first.storage.array else (),
         texts(f"mirror.{'asynchronous' if 'asynchronous' in mirror else mirror}", language),
         any(
             part.kind is PartKind.LOAD_BALANCER and part.place.site == name

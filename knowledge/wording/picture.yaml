@@ -49,6 +49,9 @@ cluster.stretched.2: {en: "One cluster, {count} hosts", ja: "{count} ノード �
 cluster.named: {en: "{name} cluster, {count} hosts", ja: "{name}クラスター、{count} 台"}
 cluster.named.2: {en: "{name}, {count} hosts", ja: "{name}、{count} 台"}
 cluster.named.3: {en: "…{end}, {count} hosts", ja: "…{end}、{count} 台"}
+cluster.named.one: {en: "{name}, 1 host", ja: "{name}、1 台"}
+cluster.named.2.one: {en: "{name}, 1 host", ja: "{name}、1 台"}
+cluster.named.3.one: {en: "…{end}, 1 host", ja: "…{end}、1 台"}
 cluster.standalone: {en: "{count} standalone hosts", ja: "スタンドアロン {count} 台"}
 cluster.standalone.one: {en: Standalone host, ja: スタンドアロン}
 cluster.open: {en: "{title} (still open)", ja: "{title} (未確定)"}

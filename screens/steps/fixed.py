@@ -9,6 +9,7 @@ import streamlit as st
 from facts.answers import site_answers
 from facts.question_bank import PROPOSE, by_id
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.storage_parts import SECOND_STORAGE
 from knowledge.search.proposals.open_points import STORAGE, storage_is_open
 from knowledge.text.sentences import comma_list
 from screens.questionnaire.questionnaire import choose_place
@@ -39,6 +40,9 @@ def show() -> None:
         show_storage(place)
         if not storage_is_open(state.design().site(*place.names)):
             checkbox(place, ui_text("screens.fixed.storage-owned"), {"existing.storage": "yes"})
+            answers = state.design().site(*place.names).answers
+            if answers.get("existing.storage") == answers.get("witness.two_places") == "yes":
+                checkbox(place, ui_text("screens.fixed.storage-in-both"), {SECOND_STORAGE: "yes"})
         grid(place, DISKS, 1, _hinted(place))
     with reserves:
         st.markdown(f"### {ui_text('screens.fixed.reserves')}", anchors=False)

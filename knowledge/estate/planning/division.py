@@ -18,6 +18,8 @@ from facts.cluster_plan import (
 )
 from facts.design import Design, same_name
 from knowledge.advice import Advice
+from knowledge.decisions import RESTARTING
+from knowledge.estate.blueprint.choices import Choice, Firmness
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Origin, Role, Workload
 from knowledge.estate.blueprint.placement import batches_at, grouped, pieces, spread, working_hosts
 from knowledge.estate.capacity.site_capacity import space_needed
@@ -47,7 +49,20 @@ def divided(blueprint: Blueprint, advice: Advice) -> Blueprint:
     workloads = {name: _placed(workload, places) for name, workload in blueprint.workloads.items()}
     added = _moved(blueprint.added_controllers, places)
     placed = replace(blueprint, clusters=clusters, workloads=workloads, added_controllers=added)
-    return _with_shared_volumes(replace(placed, plan_faults=faults))
+    placed = replace(placed, plan_faults=faults)
+    return _with_shared_volumes(_without_restart_on_one_host(placed))
+
+
+def _without_restart_on_one_host(blueprint: Blueprint) -> Blueprint:
+    """The rules choose for the site, but a single host has no other to restart its machines on."""
+    workloads, choices = dict(blueprint.workloads), dict(blueprint.choices)
+    for name, workload in blueprint.workloads.items():
+        homes = (blueprint.clusters[vm.cluster] for vm in workload.machines_as(Role.MEMBER))
+        if workload.host_layer in RESTARTING and {home.hosts for home in homes} == {1}:
+            workloads[name] = replace(workload, host_layer="nothing", hosts_cover=frozenset())
+            choices["host_layer", name] = Choice("nothing", Firmness.FIRM)
+            choices["pair", name] = Choice(f"{workload.guest_layer}+nothing", Firmness.FIRM)
+    return replace(blueprint, workloads=workloads, choices=choices)
 
 
 def _faults(

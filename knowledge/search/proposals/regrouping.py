@@ -12,6 +12,7 @@ from facts.question_bank import Value, by_id
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.storage_parts import SECOND_STORAGE
 from knowledge.search.changes import edited
 from knowledge.search.proposals.open_points import (
     STORAGE,
@@ -111,7 +112,14 @@ def _joined_answers(main: Entity, annex: Entity) -> dict[str, Value | None]:
         answers["host_release"] = annex.answers["host_release"]
     if main.answers.get("wishes.witness") == "disk":  # it would stand in one of the locations
         answers["wishes.witness"] = None
+    if _has_storage(main) or _has_storage(annex):
+        shared = (annex.answers.get(kind) == "yes" == main.answers.get(kind) for kind in _ARRAYS)
+        answers[SECOND_STORAGE] = "yes" if _has_storage(annex) and any(shared) else "no"
     return answers
+
+
+def _has_storage(site: Entity) -> bool:
+    return site.answers.get("existing.storage", site.answers.get("standing")) == "yes"
 
 
 def _storage_over_both(site: Entity, *, by_array: bool) -> Iterator[tuple[str, dict[str, Value]]]:
@@ -190,6 +198,11 @@ def _with_recovery_building(design: Design, site: Entity, copied: set[str]) -> D
         first["host_count"] = hosts - hosts // 2
         local = {key: "no" for key in by_id("site") if key.startswith(STORAGE)}
         second |= {"host_count": hosts // 2, **local}
+    if first.pop(SECOND_STORAGE, None) == "yes":
+        second |= {
+            "existing.storage": "yes",
+            **{key: first[key] for key in _ARRAYS if key in first},
+        }
     near = site.answers.get("places.round_trip", "up-to-5") in ("up-to-1", "up-to-5")
     line: Mapping[str, Value] = {"round_trip": "up-to-5"} if near else {}
     sites = (replace(site, answers=first) if other is site else other for other in design.sites)

@@ -125,6 +125,7 @@ fixed.reserves: {en: Reserves, ja: 余裕の見込み}
 fixed.by-cluster: {en: proposed for each cluster, ja: クラスターごとに提案}
 fixed.storage: {en: Kind of storage, ja: ストレージの種類}
 fixed.storage-owned: {en: We already have this storage, ja: 保有しているストレージを使う}
+fixed.storage-in-both: {en: The second building has one too, ja: 2 棟目にも保有している}
 storage.propose: {en: Propose it, ja: 提案に任せる}
 storage.local: {en: No shared storage, ja: 共有ストレージなし}
 fixed.owned: {en: Equipment and licences that you already have, ja: 保有している機器とライセンス}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.blueprint.client_access import needs_balancer
-from knowledge.estate.blueprint.model import Blueprint, Workload
+from knowledge.estate.blueprint.model import Blueprint, Copy, Workload
 from knowledge.estate.blueprint.parts import AZURE, BUILDINGS, THIRD_PLACE, PartKind, Place
 from knowledge.estate.capacity.failures import Failure
 
@@ -24,6 +24,11 @@ class PartsLeft:
         self._of_hosts: dict[_Use, set[Place]] = {}
         self._of_guests: dict[_Use, set[Place]] = {}
         self._lines: set[frozenset[str]] = set()
+        self._licensed = {
+            part.site
+            for part in blueprint.infrastructure
+            if part.kind is PartKind.REPLICATION_LICENCE
+        }
         for part in blueprint.infrastructure:
             if part.to:
                 self._lines.add(frozenset((part.site, part.to.site)))
@@ -60,7 +65,8 @@ class PartsLeft:
         if copy:
             target = self._blueprint.clusters[copy.target].site
             connected = target == site or frozenset((site, target)) in self._lines
-            if not (connected and is_reached(target) and self._has_storage(copy.target, failure)):
+            stored = self._has_storage(copy.target, failure) and self._is_licensed(copy)
+            if not (connected and stored and is_reached(target)):
                 denied.update(_BY_COPY)
         if workload.offsite:
             in_azure = (PartKind.AZURE, PartKind.LINE, *[PartKind.LOAD_BALANCER] * balanced)
@@ -73,10 +79,17 @@ class PartsLeft:
     def _has_storage(self, name: str, failure: Failure) -> bool:
         cluster = self._blueprint.clusters[name]
         site, array = cluster.site, cluster.storage.array
+        kinds = _storage_kinds(array)
+        if array and cluster.storage.replication.startswith("array") and failure.id in PLACES:
+            kinds += (PartKind.REPLICATION_LICENCE,)
         return all(
-            _remains(self._of_hosts.get((kind, site, array)), site, failure)
-            for kind in _storage_kinds(array)
+            _remains(self._of_hosts.get((kind, site, array)), site, failure) for kind in kinds
         )
+
+    def _is_licensed(self, copy: Copy) -> bool:
+        """Whether the arrays at both ends may replicate, if it is they that make the copy."""
+        ends = (self._blueprint.clusters[name].site for name in (copy.source, copy.target))
+        return copy.kind != "array-replication" or self._licensed.issuperset(ends)
 
 
 def _storage_kinds(array: str) -> tuple[PartKind, ...]:
