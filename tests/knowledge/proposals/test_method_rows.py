@@ -334,9 +334,9 @@ def test_a_site_in_operation_is_recommended_the_method_that_cures_it():
 
 
 def test_a_method_adds_the_parts_that_it_relies_on_and_the_owner_lacks():
-    def added(site, event, method):
+    def added(site, event, method, workload="product: web-server, deployment: farm"):
         site = f"host_release: 2025, host_count: 4, shared_storage: {{fc-san: yes}}, {site}"
-        row = table(alone(site, "product: web-server, deployment: farm")).method(event, method)
+        row = table(alone(site, workload)).method(event, method)
         return sorted((part.kind, part.place.building) for part in row.adds.parts)
 
     assert added("", HOST, "load-balancer") == [("load-balancer", 0)]
@@ -348,7 +348,7 @@ def test_a_method_adds_the_parts_that_it_relies_on_and_the_owner_lacks():
         ("load-balancer", 0),
     ]
     buildings = "witness: {two_places: yes}, places: {replication: array}, existing: {storage: yes}"
-    assert added(buildings, SITE, "stretched-cluster") == [
-        *(("array", 2), ("line", 1), ("load-balancer", 2)),
+    assert added(buildings, SITE, "stretched-cluster", "product: other") == [
+        *(("array", 2), ("line", 1)),
         *(("replication-licence", 1), ("replication-licence", 2), ("storage-switch", 2)),
     ]
