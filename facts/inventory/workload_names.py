@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 
-from facts.design import same_name
+from facts.design import Entity, same_name
 from facts.inventory.workloads import OTHER, ProposedWorkload, series_of
 from facts.question_bank import by_id
 from facts.scalars import MAX_NAME_LENGTH
@@ -37,6 +37,18 @@ def workload_names(
         details = (*map(proposal.common, varying), sites[proposal.site] * several_sites)
         names.append(_free_name(own.get(index) or _name(proposal, details, language), taken))
     return names
+
+
+def is_generated(workload: Entity) -> bool:
+    """Whether a workload still has a name like those made of its machines' names or product."""
+    if not workload.machines:
+        return False
+    product = by_id("workload")["product"].words.get(str(workload.answers.get("product")), {})
+    names = {machine.name for machine in workload.machines}
+    titles = (*product.values(), *_UNNAMED.values())
+    beginnings = (*(f"{name} {sign} " for name in names for sign in "+…"), *product.values())
+    beginnings += tuple(f"{title} (" for title in titles)
+    return workload.name in (*names, *titles) or workload.name.startswith(beginnings)
 
 
 def _by_group(

@@ -11,6 +11,7 @@ from functools import cached_property
 from typing import ClassVar
 
 from facts.cluster_plan import GENERAL, Plan
+from facts.design import Entity
 from knowledge.estate.blueprint.answer_key import AnswerKey as AnswerKey
 from knowledge.estate.blueprint.cable_plan import Cable, Port
 from knowledge.estate.blueprint.choices import Choice
@@ -436,6 +437,8 @@ class Blueprint:
     """Domain controllers for sites that have none, each modelled on a workload of its domain."""
     infrastructure: tuple[Part, ...] = ()
     """Everything that it relies on besides hosts and machines."""
+    entities: Mapping[str, Entity] = field(default_factory=dict, compare=False, repr=False)
+    """Each workload as the design states it, only to name its systems and its tier."""
 
     def parts_of(self, site: str) -> tuple[Part, ...]:
         """The parts that a site uses and pays for, wherever they stand."""

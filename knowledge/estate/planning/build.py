@@ -118,6 +118,7 @@ def _build(advice: Advice) -> Blueprint:
         links=links,
         clusters={cluster.name: cluster for cluster in clusters.values()},
         workloads={name: workloads[name] for name in TopologicalSorter(graph).static_order()},
+        entities={name: design.workload(name) for name in workloads},
         dependencies=dependencies,
         directories=directories,
         obstacles=obstacles(advice),

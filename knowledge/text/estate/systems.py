@@ -1,0 +1,69 @@
+"""Names a set of machines as the customer would: by its systems, else its tier, else its kind.
+
+Names are put in as they were typed: whoever shows them escapes them.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+
+from facts.inventory.workload_names import is_generated
+from facts.question_bank import by_id
+from facts.tiers import QUESTION as TIER
+from knowledge.estate.blueprint.model import Blueprint, Role, Workload
+from knowledge.text.catalogue import catalogue, phrase
+from knowledge.text.sentences import comma_list
+
+_MAX_LISTED, _MAX_MACHINES = 4, 2
+
+
+def system_name(blueprint: Blueprint, workloads: Iterable[Workload], language: str) -> str:
+    """The name of the machines of some workloads, or of parts of workloads."""
+    return system_names(blueprint, workloads, language)[0]
+
+
+def system_names(
+    blueprint: Blueprint, workloads: Iterable[Workload], language: str
+) -> tuple[str, ...]:
+    """The name of the machines of some workloads, then others for where there is less room."""
+    workloads = list(workloads)
+    counts = Counter(name for workload in workloads for name in _systems(blueprint, workload))
+    complete = not counts.pop("", 0)
+    names = [name for name, _ in counts.most_common()]
+    if complete and len(names) == 1:
+        return (names[0],)
+    tiers = {str(blueprint.entities[workload.name].answers.get(TIER, "")) for workload in workloads}
+    forms = [comma_list(names, language)] if complete and len(names) <= _MAX_LISTED else []
+    if not counts:
+        members = [vm.name for workload in workloads for vm in workload.machines_as(Role.MEMBER)]
+        forms += [comma_list(members, language)] if len(members) <= _MAX_MACHINES else []
+    forms += [
+        phrase("systems.and-others", language, names=comma_list(names[:count], language))
+        for count in range(min(len(names) - complete, _MAX_LISTED - 1), 0, -1)
+    ]
+    forms += tiers if len(tiers) == 1 else ()
+    return tuple(filter(None, (*forms, _kind(workloads, language))))
+
+
+def _systems(blueprint: Blueprint, workload: Workload) -> Iterator[str]:
+    """The system of each member; empty where nobody has named it."""
+    entity = blueprint.entities[workload.name]
+    typed = "" if is_generated(entity) else workload.name
+    for vm in workload.machines_as(Role.MEMBER):
+        if vm.number <= len(entity.machines):
+            listed = entity.machines[vm.number - 1]
+            yield listed.group or listed.purpose or typed
+        elif not entity.machines:
+            yield typed
+
+
+def _kind(workloads: Sequence[Workload], language: str) -> str:
+    products = {workload.product for workload in workloads}
+    if len(products) == 1 and (product := products.pop()) != "other":
+        if f"systems.product.{product}" in catalogue():
+            return phrase(f"systems.product.{product}", language)
+        if words := by_id("workload")["product"].words.get(product):
+            return words[language]
+    linux = {workload.guest_system for workload in workloads} == {"linux"}
+    return phrase("systems.linux" if linux else "systems.servers", language)
