@@ -16,7 +16,9 @@ from documents.chapters import (
     requirements,
     risks,
     settings,
+    stated,
     summary,
+    upgrade,
     vsphere,
 )
 from documents.chapters.appendices import inputs, notes
@@ -142,6 +144,7 @@ def _design(context: Context, drawings: Mapping[str, str]) -> Iterator[str]:
         "guests": limited("guests", settings.guests(context)),
         "remote": limited("remote", protection.copies(context)),
         "replica": limited("replica", settings.replica(context)),
+        "upgrade": upgrade.section(context),
         "variants": variants(context),
     }
     titled = {f"rationale.section.{key}": part for key, part in sections.items()}
@@ -169,6 +172,7 @@ def _risks(context: Context) -> Iterator[str]:
     sections = {
         "report.summary.risks": risks.section(context),
         "report.summary.assumptions": assumptions.in_brief(context),
+        "rationale.section.stated": stated.section(context),
     }
     yield from _sections(context, sections, 5)
     yield context.text("report.summary.limits")

@@ -6,79 +6,36 @@ import re
 from collections.abc import Iterator, Sequence
 
 from documents.writing.context import Context
-from documents.writing.grouping import grouped
 from documents.writing.markdown import bullets, escape, heading, prose
-from facts.question_bank import UNKNOWN
 from knowledge.advice import Noted
 from knowledge.estate.assessment.findings import findings_of
+from knowledge.estate.assessment.risks import risks_of, waits_for_hosts
 from knowledge.terms import SERIOUS, Severity
-from knowledge.text.explanation import noted_name, noted_texts
-from knowledge.text.grounds import is_proposed
+from knowledge.text.estate.risks import is_certain, risk_title
+from knowledge.text.explanation import noted_texts
 from knowledge.text.search.sizings import overcommitment_text
 from knowledge.text.sentences import taken_apart
-from knowledge.verdicts import FIRM
 
 MAX_RISKS = 10
 MAX_CASES = 2
 _COMMAND = re.compile(r" ?\([^()`]*(?:`[^`]*`[^()`]*)+\)")
 
 
-def by_kind(context: Context) -> list[list[Noted]]:
-    """Serious findings by kind: the gravest, surest and widest first."""
-    alike = grouped(
-        ((_severity(finding), finding.id), finding)
-        for finding in findings_of(context.advice)
-        if finding.severity in SERIOUS and not _waits_for_hosts(context, finding)
-    )
-    return sorted(
-        alike.values(),
-        key=lambda group: (
-            SERIOUS.index(_severity(group[0])),
-            not any(_is_certain(context, finding) for finding in group),
-            -len(group),
-            group[0].id,
-        ),
-    )
-
-
-def _waits_for_hosts(context: Context, finding: Noted) -> bool:
-    """Without the release or number of the hosts, nearly every risk of a site is possible."""
-    if finding.status == FIRM or finding.subject != "site":
-        return False
-    answers = context.answers.sites[finding.name]
-    return any(answers[key].value == UNKNOWN for key in ("host_release", "host_count"))
-
-
-def _is_certain(context: Context, finding: Noted) -> bool:
-    """Whether it rests on stated answers and on this design's own proposals alone."""
-    assumed = ((*entity.partition(":"), question) for entity, question in finding.assumed)
-    return finding.status == FIRM and all(
-        is_proposed(context.advice, kind, name, question) for kind, _, name, question in assumed
-    )
-
-
-def _severity(finding: Noted) -> str:
-    """What is only possible never outranks what is certain."""
-    return finding.severity if finding.status == FIRM else Severity.WARNING
-
-
 def title(context: Context, group: Sequence[Noted]) -> str:
-    """The name of a risk, marked as unconfirmed if it is certain for nobody."""
-    name = prose(noted_name(group[0], context.language))
-    certain = any(_is_certain(context, finding) for finding in group)
-    return name if certain else context.text("rationale.risk.unconfirmed", what=name)
+    """The name of a risk."""
+    return prose(risk_title(context.advice, group, context.language))
 
 
 def section(context: Context) -> Iterator[str]:
     """The table of risks."""
     rows = [
         [
-            context.label(f"severity.{_severity(group[0])}"),
-            title(context, group),
-            _whom(context, group),
-            _text(context, group),
+            context.label(f"severity.{risk.severity}"),
+            title(context, risk.findings),
+            _whom(context, risk.findings),
+            _text(context, risk.findings),
         ]
-        for group in by_kind(context)
+        for risk in risks_of(context.advice)
     ]
     if overcommitted := overcommitment_text(context.advice, context.language):
         names = (
@@ -87,7 +44,7 @@ def section(context: Context) -> Iterator[str]:
         labels = map(context.label, (f"severity.{Severity.WARNING}", "sizing.overcommitted.name"))
         rows.append([*labels, context.whom(names), escape(overcommitted)])
     serious = (finding for finding in findings_of(context.advice) if finding.severity in SERIOUS)
-    waiting = [finding.name for finding in serious if _waits_for_hosts(context, finding)]
+    waiting = [finding.name for finding in serious if waits_for_hosts(context.advice, finding)]
     if rows:
         head = context.columns("severity", "risk", "whom", "consequence")
         yield from context.short_table(context.text("report.summary.risks"), head, rows, MAX_RISKS)
@@ -98,7 +55,9 @@ def section(context: Context) -> Iterator[str]:
 
 
 def _whom(context: Context, group: Sequence[Noted]) -> str:
-    certain = dict.fromkeys(finding.whom for finding in group if _is_certain(context, finding))
+    certain = dict.fromkeys(
+        finding.whom for finding in group if is_certain(context.advice, finding)
+    )
     possible = [finding.whom for finding in group if finding.whom not in certain]
     parts = [context.whom(certain or possible, group[0].subject)]
     if certain and possible:

@@ -12,11 +12,14 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import bullets, escape, heading, prose, table
 from facts.question_bank import by_id
+from knowledge.estate.assessment.denials import is_denied
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.assessment.risks import MAX_NAMED, risks_of
 from knowledge.estate.blueprint.model import AnswerKey, Cluster, Event
 from knowledge.search.proposals.regrouping import TWO_SITES
 from knowledge.search.proposals.variants import variants_of
+from knowledge.text.catalogue import listed
 from knowledge.text.estate.assessment import event_key, span_text, verdict_text
 from knowledge.text.search.refusals import Refusal, refusals
 from knowledge.text.search.trade_offs import conditions
@@ -106,11 +109,7 @@ def _outage(context: Context, rows: Sequence[Row]) -> str:
 def _to_decide(context: Context) -> Iterator[str]:
     yield from requirements.cures(context)
     yield from (context.text("rationale.decide.answer", what=text) for text in _unanswered(context))
-    if groups := risks.by_kind(context):
-        key = "decide.risks" if groups[1:] else "decide.risk"
-        yield context.text(
-            f"rationale.{key}", count=len(groups), what=risks.title(context, groups[0])
-        )
+    yield from _risks(context)
     asked = {key for answers in context.advice.design.proposed.values() for key in answers}
     if asked:
         kinds = {_PROPOSED.get(key.partition(".")[0], "other") for key in asked}
@@ -127,6 +126,15 @@ def _to_decide(context: Context) -> Iterator[str]:
             status = context.text(f"proposals.status.{assessment_of(variant.advice).status}")
             yield context.text("rationale.decide.replica-building", status=status)
     yield context.text("rationale.decide.approve")
+
+
+def _risks(context: Context) -> Iterator[str]:
+    if ranked := risks_of(context.advice):
+        titles = (risks.title(context, risk.findings) for risk in ranked[:MAX_NAMED])
+        quoted = [context.text("rule_words.quoted", text=title) for title in titles]
+        what = listed(quoted, context.language, "rule_words.list.and")
+        key = "risks" if ranked[MAX_NAMED:] else "few-risks" if ranked[1:] else "risk"
+        yield context.text(f"rationale.decide.{key}", count=len(ranked), what=what)
 
 
 def proposed(context: Context) -> Iterator[str]:
@@ -226,7 +234,8 @@ def _witness_of(site: str, context: Context) -> str:
 def _unanswered(context: Context) -> Iterator[str]:
     """Open questions and figures that a verdict waits for, each once with all whom it concerns."""
     rows = context.assessment.rows
-    missing = [key for row in rows if row.status is Status.UNKNOWN for key in row.missing]
+    waiting = (row for row in rows if row.status is Status.UNKNOWN or is_denied(row))
+    missing = [key for row in waiting for key in row.missing]
     asked: dict[str, list[str]] = {}
     open_keys = [AnswerKey(q.entity, q.name, q.question) for q in context.advice.open_questions]
     for answer in (*open_keys, *missing):

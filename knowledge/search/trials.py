@@ -16,6 +16,7 @@ from knowledge.advice import Advice, DecisionTaken
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.model import Row, Status
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.iscsi_disks import holds_iscsi_disks
 from knowledge.guidance import guidance
 from knowledge.incremental_cache import IncrementalCache
 from knowledge.reasoning.advisor import advise, concluded, runners
@@ -61,6 +62,9 @@ def is_small(advice: Advice) -> bool:
 def excerpt(advice: Advice, workload: str) -> Design:
     """The design reduced to one workload and its providers."""
     blueprint, needed = blueprint_of(advice), {workload}
+    # without them, the others at their sites would be suspected of holding those disks
+    holders = filter(holds_iscsi_disks, advice.design.workloads)
+    needed.update({holder.answers.get("site"): holder.name for holder in holders}.values())
     for name in reversed(list(blueprint.workloads)):
         if name in needed:
             needed.update(*(dependency.providers for dependency in blueprint.dependencies[name]))

@@ -21,6 +21,8 @@ class Effect:
     via: tuple[str, ...] = ()
     standing: bool = False
     wished: str = ""
+    loses_data: bool = False
+    asks: str = ""
 
     @property
     def on_recovery(self) -> bool:

@@ -4,6 +4,8 @@
 #   via       only recoveries that take one of these ways (rules of assessment/consequences.py)
 #   standing  only at a site in operation
 #   wished    only where the option of this decision was asked for
+#   loses_data  the rows on data lost are lowered too
+#   asks      the question about the workload whose answer settles it
 # The first entry of a finding that applies counts. Its words are `reason.` and `hint.` in wording/assessment.yaml.
 - {finding: one-adapter-alone, status: not-met}
 - {finding: too-few-adapters, status: not-met, wished: network_pattern}
@@ -25,3 +27,4 @@
 - {finding: live-migration-between-domains, status: at-risk, via: [move]}
 - {finding: no-live-migration-with-alua, status: at-risk, via: [move]}
 - {finding: generic-role-sees-little, status: at-risk, event: service-failure}
+- {finding: iscsi-disks-not-copied, status: at-risk, event: site-loss, loses_data: true, asks: second_copy.data}

@@ -31,6 +31,8 @@ host_storage_chosen: {en: storage of the host cluster, ja: ホスト クラス�
 guests_reach_iscsi: {en: guests connect to iSCSI storage directly, ja: ゲスト OS から iSCSI ストレージに接続する}
 network_speed: {en: speed of the network adapters, ja: NIC の速度}
 planned_ports_suffice: {en: the hosts have the ports for the networks planned apart, ja: 専用として計画したネットワークに必要なポートがある}
+plan_leaves_out_cluster_network: {en: the planned networks leave no ports for cluster traffic, ja: クラスターの通信に使用できるポートが残らない}
+migration_on_rdma_ports: {en: live migration can use the RDMA ports of storage and cluster, ja: ライブ マイグレーションに RDMA ポートを使用できる}
 plan_takes_all_ports: {en: the planned networks leave no ports for another, ja: 計画したネットワーク以外に使用できるポートがない}
 separate_adapters_suffice: {en: there are enough network adapters for separate networks, ja: 専用のネットワークに必要な NIC がある}
 storage_apart_adapters_suffice: {en: there are enough network adapters for a SET switch and dedicated ports, ja: SET スイッチと専用ポートに必要な NIC がある}

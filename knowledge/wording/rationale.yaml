@@ -43,9 +43,13 @@ decide.answer: {en: "**Answer**: {what}", ja: "**要回答**: {what}"}
 decide.proposed: {en: "**Confirm what is proposed** where nothing was specified: {what} (chapters 3 and 4).", ja: "**提案内容の確認**: {what}は、指定がないため本書で提案した (3 章、4 章)。"}
 decide.provide: {en: "**Provide or confirm**: {what}.", ja: "**前提条件の確認**: {what}。"}
 decide.replica-building: {en: "**Consider** Hyper-V Replica to the second building instead. It needs no mirrored storage and is failed over by hand; that design {status}.", ja: "**代替案の検討**: 2 つ目の建物に Hyper-V レプリカを置く案もある (判定: {status})。ストレージの同期は不要だが、切り替えは手動になる。"}
-decide.risks: {en: "**Accept or remove the {count} risks** of chapter 5, beginning with “{what}”.", ja: "**リスクの受容または対策**: 「{what}」など {count} 件 (5 章)。"}
+decide.risks: {en: "**Accept or remove the {count} risks** of chapter 5, beginning with {what}.", ja: "**リスクの受容または対策**: {what}など {count} 件 (5 章)。"}
 decide.approve: {en: "**Approve** the order list (chapter 4) and the assumptions (chapter 5).", ja: "**承認**: 調達品 (4 章) と仮定 (5 章)。"}
-decide.risk: {en: "**Accept or remove the risk** “{what}” (chapter 5).", ja: "**リスクの受容または対策**: 「{what}」(5 章)。"}
+decide.risk: {en: "**Accept or remove the risk** {what} (chapter 5).", ja: "**リスクの受容または対策**: {what}(5 章)。"}
+decide.few-risks: {en: "**Accept or remove the {count} risks** of chapter 5: {what}.", ja: "**リスクの受容または対策**: {what}の {count} 件 (5 章)。"}
+section.stated: {en: Further stated answers, ja: そのほかの指定条件}
+section.upgrade: {en: Upgrade of the hosts, ja: ホストのアップグレード}
+upgrade: {en: "from {start} to {end}.", ja: "{start}から{end}に移行する。"}
 no-sizes: {en: "No sizes of machines are given, so the capacity is not calculated.", ja: 仮想マシンのサイズが提示されていないため、容量は算定していない。}
 no-rows: {en: No requirement is stated that could be checked., ja: 判定の対象となる要件は提示されていない。}
 all-failures: {en: "The table includes failures that no requirement covers.", ja: 要件の対象としていない障害も含めて示す。}

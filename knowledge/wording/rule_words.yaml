@@ -257,6 +257,10 @@ clause.network_speed: {en: "the speed of the network adapters is {value}", ja: "
 clause.network_speed.not-rdma: {en: the network adapters are not known to support RDMA, ja: NIC が RDMA に対応しているという回答がない}
 clause.planned_ports_suffice.yes: {en: the hosts have the ports for the networks that are planned apart, ja: 専用として計画したネットワークに必要な数の NIC ポートがある}
 clause.planned_ports_suffice.no: {en: no plan of separate networks fits the ports of the hosts, ja: ホストの NIC ポートに収まる専用ネットワークの計画がない}
+clause.plan_leaves_out_cluster_network.yes: {en: the planned networks leave no ports for cluster traffic, ja: 計画したネットワーク以外に、クラスターの通信に使用できる NIC ポートがない}
+clause.plan_leaves_out_cluster_network.no: {en: no plan takes the ports of the cluster traffic, ja: クラスターの通信用の NIC ポートを、ほかのネットワークの計画で使い切っていない}
+clause.migration_on_rdma_ports.yes: {en: live migration can use the RDMA ports of storage and cluster, ja: ストレージとクラスター用の RDMA ポートをライブ マイグレーションに使用できる}
+clause.migration_on_rdma_ports.no: {en: live migration has no RDMA ports of storage and cluster to use, ja: ライブ マイグレーションに使用できるストレージとクラスター用の RDMA ポートがない}
 clause.plan_takes_all_ports.yes: {en: the planned networks leave no ports for another, ja: 計画したネットワーク以外に使用できる NIC ポートがない}
 clause.plan_takes_all_ports.no: {en: no plan of separate networks uses up the ports, ja: 専用ネットワークの計画で NIC ポートを使い切っていない}
 clause.separate_adapters_suffice.yes: {en: there are enough network adapters (NICs) for separate networks, ja: 専用のネットワークに必要な数の NIC ポートがある}

@@ -14,6 +14,7 @@ from facts.left_out import UNSUPPORTED
 from facts.question_bank import by_id
 from knowledge.advice import Advice
 from knowledge.estate.assessment.as_found import IN_DOUBT
+from knowledge.estate.assessment.denials import is_denied
 from knowledge.estate.assessment.evaluate import Assessment, assessment_of
 from knowledge.estate.assessment.model import Row, Status, worst
 from knowledge.estate.blueprint.model import DAILY_CHANGE
@@ -68,6 +69,9 @@ def show(index: Index, rows: Sequence[Row]) -> None:
     if site := rows[0].assumed_change_at:
         with st.container(width=_FIELD_WIDTH):
             short_field(Place("site", (site,)), DAILY_CHANGE, _CHANGE_FIELD)
+    for key in rows[0].missing if is_denied(rows[0]) else ():
+        with st.container(width=_FIELD_WIDTH):
+            short_field(Place(key.entity, (key.name,)), key.question, _CHANGE_FIELD)
     if cure is None:
         return
     only_concedes = cure.concedes and not cure.reaches

@@ -75,6 +75,8 @@ _ROLLED_UP: Mapping[Stage, Mapping[str, tuple[Value, ...]]] = {
         "separate_adapters_suffice": _YES_NO,
         "planned_ports_suffice": _YES_NO,
         "plan_takes_all_ports": _YES_NO,
+        "plan_leaves_out_cluster_network": _YES_NO,
+        "migration_on_rdma_ports": _YES_NO,
         "storage_apart_adapters_suffice": _YES_NO,
         "converged_adapters_suffice": _YES_NO,
     },

@@ -7,7 +7,7 @@ from dataclasses import replace
 from math import ceil
 
 from knowledge.estate.assessment.model import Measure, Row, Status
-from knowledge.estate.blueprint.model import Blueprint, Denial, Event
+from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Denial, Event
 from knowledge.estate.capacity.site_capacity import growth_of
 from knowledge.tables.denials import effects
 
@@ -43,9 +43,10 @@ def with_denials(blueprint: Blueprint, rows: Iterable[Row]) -> Iterator[Row]:
     unreplicated = dict(_unreplicated(blueprint))
     for row in rows:
         result = row
-        if by_subject and row.measure in _RECOVERY:
+        if by_subject and row.measure in (*_RECOVERY, Measure.RPO):
             for denial in _concerning(blueprint, row, by_subject):
-                result = _lowered(result, denial)
+                if row.measure in _RECOVERY or denial.effect.loses_data:
+                    result = _lowered(result, denial)
         if row.event is Event.SITE and row.measure in (*_RECOVERY, Measure.RPO):
             short = unreplicated.get(row.workload)
             if short and short.status.rank < result.status.rank:
@@ -85,8 +86,12 @@ def _lowered(row: Row, denial: Denial) -> Row:
         status, reason = Status.UNKNOWN, "answer-missing"
     if row.status.rank <= status.rank:
         return row
+    asked = (
+        (AnswerKey(denial.subject, denial.name, denial.effect.asks),) if denial.effect.asks else ()
+    )
+    missing = denial.missing or asked
     return replace(
-        row, status=status, reason=reason, values=(), records=denial.records, missing=denial.missing
+        row, status=status, reason=reason, values=(), records=denial.records, missing=missing
     )
 
 

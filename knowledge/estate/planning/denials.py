@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from knowledge.advice import Advice, Noted
 from knowledge.estate.blueprint.model import AnswerKey, Denial
+from knowledge.estate.planning.iscsi_disks import incomplete_copies
 from knowledge.reasoning.resolved_answers import answers_of
 from knowledge.tables.denials import Effect, effects
 from knowledge.terms import CRITICAL, WARNING, ReasonStatus
@@ -26,6 +27,7 @@ def denials(advice: Advice) -> Iterator[Denial]:
         yield Denial(
             effect, finding.subject, finding.name, tuple(records), missing, finding.cluster
         )
+    yield from incomplete_copies(advice)
 
 
 def _is_critical_if_assumptions_hold(advice: Advice, finding: Noted) -> bool:

@@ -88,8 +88,16 @@ def put_patterns(site: Findings) -> None:
     shared = {option: len(groups) * _redundant() for option, groups in PORT_GROUPS.items()}
     plans = [f"networks_{field_of(kind)}_{part}" for kind in NETWORKS for part in _PLANNED]
     read = dict.fromkeys(("adapters", *NEEDED_WHERE.values(), "wishes_network_pattern", *plans))
-    as_planned = _plan_fits(values, needed)
+    read["host_storage_chosen"] = None
+    with_cluster_network = _plan_fits(values, needed)
+    without = all_of(
+        [_may_share_cluster_traffic(values), _plan_fits(values, needed | {"csv": "no"})]
+    )
+    as_planned = any_of([with_cluster_network, without])
     fact.derive("planned_ports_suffice", as_planned, *read)
+    crowded_out = all_of([without, equals(with_cluster_network, "no")])
+    fact.derive("plan_leaves_out_cluster_network", crowded_out, *read)
+    _put_migration_path(site)
     for pattern in ("separate", *shared):
         kinds = _APART if pattern in shared else NETWORKS
         every = [needed.get(kind, "yes") for kind in kinds]
@@ -103,6 +111,39 @@ def put_patterns(site: Findings) -> None:
             outcome = any_of([outcome, as_planned])
             fields["planned_ports_suffice"] = None
         fact.derive(f"{field_of(pattern)}_adapters_suffice", outcome, "adapters", *fields)
+
+
+def _may_share_cluster_traffic(values: Mapping[str, Value]) -> str:
+    """Whether a plan for machines and management is silent on it, and it carries no pool."""
+    apart = (f"networks_{field_of(kind)}_plan" for kind in PORT_GROUPS["storage-apart"][0])
+    return all_of(
+        [
+            *(equals(values[plan], "own-network") for plan in apart),
+            equals(values["networks_csv_plan"], "none"),
+            equals(equals(values["host_storage_chosen"], "s2d"), "no"),
+        ]
+    )
+
+
+def _put_migration_path(site: Findings) -> None:
+    """Add whether live migration runs over SMB on RDMA ports that carry no machines."""
+    values = site.fact.values
+    on_pool = equals(values["host_storage_chosen"], "s2d")
+    rdma = any_of(
+        [
+            all_of([on_pool, equals(values["s2d_network"], "rdma-25")]),
+            all_of([equals(on_pool, "no"), equals(values["live_migration_rdma"], "yes")]),
+        ]
+    )
+    shared = any_of(
+        [
+            equals(values["networks_csv_plan"], "nothing"),
+            str(values["plan_leaves_out_cluster_network"]),
+        ]
+    )
+    read = ("host_storage_chosen", "s2d_network", "live_migration_rdma", "networks_csv_plan")
+    on_ports = all_of([rdma, equals(shared, "no")])
+    site.fact.derive("migration_on_rdma_ports", on_ports, *read, "plan_leaves_out_cluster_network")
 
 
 def _plan_fits(values: Mapping[str, Value], needed: Mapping[str, str]) -> str:

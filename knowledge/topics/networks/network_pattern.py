@@ -175,6 +175,15 @@ SHARED = tuple(
 )
 
 _KEPT = "workable-network-plan-is-kept"
+_SEPARATE_CLUSTER: dict[str, Predicate] = {
+    "host_cluster_chosen": YES,
+    "wishes_network_pattern": unlike(*PORT_GROUPS),
+}
+_NO_PORTS_FOR_MIGRATION: dict[str, Predicate] = {
+    "networks_live_migration_plan": unlike("own-network"),
+    "plan_takes_all_ports": YES,
+    **_SEPARATE_CLUSTER,
+}
 
 AS_PLANNED = (
     *(
@@ -188,17 +197,24 @@ AS_PLANNED = (
     ),
     rule(
         "plan_leaves_no_ports_for_live_migration",
-        when(
-            networks_live_migration_plan=unlike("own-network"),
-            plan_takes_all_ports=YES,
-            host_cluster_chosen=YES,
-            wishes_network_pattern=unlike(*PORT_GROUPS),
-        ),
-        then=(
-            About("network.live-migration", "own-network").objection(INAPPLICABLE),
-            Finding(id="live-migration-shares-a-network", severity=WARNING),
-        ),
+        when(**_NO_PORTS_FOR_MIGRATION),
+        then=About("network.live-migration", "own-network").objection(INAPPLICABLE),
         cites=(_KEPT, "live-migration-network"),
+    ),
+    rule(
+        "live_migration_without_ports_crowds_other_traffic",
+        when(migration_on_rdma_ports=NO, **_NO_PORTS_FOR_MIGRATION),
+        then=Finding(id="live-migration-shares-a-network", severity=WARNING),
+        cites=(_KEPT, "live-migration-network", "mixed-traffic-discouraged"),
+    ),
+    rule(
+        "plan_leaves_no_ports_for_cluster_traffic",
+        when(plan_leaves_out_cluster_network=YES, **_SEPARATE_CLUSTER),
+        then=(
+            About("network.csv", "own-network").objection(INAPPLICABLE),
+            Finding(id="cluster-traffic-shares-a-network", severity=WARNING),
+        ),
+        cites=(_KEPT, "csv-network"),
     ),
 )
 

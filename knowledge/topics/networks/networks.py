@@ -28,6 +28,11 @@ def _where_needed(kind: str) -> dict[str, Predicate]:
     return {NEEDED_WHERE[kind]: YES} if kind in NEEDED_WHERE else {}
 
 
+def _where_sharing_harms(kind: str) -> dict[str, Predicate]:
+    on_other_ports = {"migration_on_rdma_ports": NO} if kind == "live-migration" else {}
+    return {**_where_needed(kind), **on_other_ports}
+
+
 NEEDED = in_stage(
     Stage.LAYOUT,
     *(
@@ -63,7 +68,7 @@ SHARED = in_stage(
     *(
         rule(
             f"{field_of(kind)}_traffic_would_share_a_network",
-            when(**_where_needed(kind)),
+            when(**_where_sharing_harms(kind)),
             then=About(f"network.{kind}", "nothing").objection(INSUFFICIENT, "network-path")
             if kind in _INDISPENSABLE
             else About(f"network.{kind}", "nothing").objection(DISCOURAGED),
@@ -75,10 +80,19 @@ SHARED = in_stage(
 
 SHARED_ON_PURPOSE = in_stage(
     Stage.LAYOUT,
+    rule(
+        "live_migration_is_storage_traffic_on_rdma_ports",
+        when(migration_on_rdma_ports=YES, host_cluster_chosen=YES),
+        then=About("network.live-migration", "nothing").finding("live-migration-on-rdma-ports"),
+        cites="live-migration-is-storage-traffic",
+    ),
     *(
         rule(
             f"{field_of(kind)}_network_may_be_converged",
-            when(**_where_needed(kind), **{f"networks_{field_of(kind)}_plan": one_of("nothing")}),
+            when(
+                **_where_sharing_harms(kind),
+                **{f"networks_{field_of(kind)}_plan": one_of("nothing")},
+            ),
             then=Finding(id="shared-network-planned", severity=INFO, **_SEPARATE),
             cites="converged-networking",
         )

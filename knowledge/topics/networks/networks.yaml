@@ -253,3 +253,14 @@
   certainty: implied
   values: {adapters: 2}
   checked: 2026-12-25
+
+- id: live-migration-is-storage-traffic
+  en: >-
+    Microsoft counts live migration over SMB as storage traffic, so it may use the RDMA ports of storage and cluster.
+  ja: >-
+    Microsoft は、SMB によるライブ マイグレーションをストレージの通信に分類している。そのため、ストレージとクラスター用の RDMA ポートを共用できる。
+  sources:
+    - {id: azure-local-host-networks, section: Network traffic types}
+  strength: optional
+  certainty: implied
+  checked: 2026-12-26

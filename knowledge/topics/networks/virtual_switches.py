@@ -14,11 +14,12 @@ from knowledge.rules import (
     Task,
     field_of,
     in_stage,
+    one_of,
     rule,
     unlike,
     when,
 )
-from knowledge.terms import DISCOURAGED, INAPPLICABLE, INFO
+from knowledge.terms import DISCOURAGED, INAPPLICABLE, INFO, WARNING
 
 _CMDLET_FROM = FromRecord("switch-cmdlets-from-2012", "from_release")
 
@@ -147,3 +148,13 @@ TASKS = (
 )
 
 RULES = in_stage(Stage.LAYOUT, *OF_THE_GUESTS, *OF_THE_HOSTS, *FOR_SET, *SHARING, *VLANS, *TASKS)
+
+RULES += in_stage(
+    Stage.OPTIONS,
+    rule(
+        "vendor_is_asked_about_the_switch",
+        when(product=one_of("other"), deployment=one_of("vendor")),
+        then=Finding(id="vendor-pair-needs-the-switch", severity=WARNING),
+        cites="vendor-pair-may-move-a-mac-address",
+    ),
+)

@@ -85,3 +85,19 @@
   certainty: implied
   values: {from_release: "2012"}
   checked: 2026-12-25
+
+- id: vendor-pair-may-move-a-mac-address
+  en: >-
+    A pair that moves a shared address between its machines may need MAC address spoofing on their virtual adapters,
+    as Network Load Balancing does in unicast mode. Only its vendor can say.
+  ja: >-
+    共有アドレスを仮想マシン間で引き継ぐ冗長構成では、ユニキャスト モードの NLB と同様に、仮想ネットワーク アダプターで MAC アドレスのスプーフィングが必要になることがある。要否は、製品のベンダーに確認する。
+  sources:
+    - {id: nlb-operation-modes, section: Configure virtual environments in unicast mode}
+  applies: {deployment: [vendor]}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Microsoft describes this for NLB. The virtual switch treats any other product that sends from a shared MAC address alike.
+    ja: Microsoft の説明は NLB に関するものである。共有の MAC アドレスから送信するほかの製品も、仮想スイッチでは同じ扱いになる。
+  checked: 2026-12-26

@@ -128,6 +128,12 @@ STEPS = in_stage(
 CAUTIONS = in_stage(
     Stage.SETTLEMENT,
     rule(
+        "move_between_releases_can_fail",
+        when(upgrade_step=_MOVES),
+        then=Finding(id="move-between-releases-can-fail", severity=INFO),
+        cites="move-between-releases-can-fail",
+    ),
+    rule(
         "mixed_releases_are_for_weeks",
         when(**_ROLLS),
         then=Finding(id="mixed-releases-for-weeks", severity=INFO),

@@ -255,3 +255,15 @@
   strength: forbidden
   certainty: stated
   checked: 2026-12-25
+
+- id: move-between-releases-can-fail
+  en: >-
+    Live migration can fail between hosts that differ in updates, firmware or virtual switches. After a move to a newer
+    release it may work in one direction only.
+  ja: >-
+    更新プログラム、ファームウェア、仮想スイッチが異なるホスト間では、ライブ マイグレーションが失敗することがある。新しいバージョンへの移動後は、逆方向に移動できないこともある。
+  sources:
+    - {id: live-migration-troubleshooting, section: VM configuration version mismatch; Common issues quick reference table}
+  strength: recommended
+  certainty: implied
+  checked: 2026-12-26

@@ -5,8 +5,16 @@ finding.too-few-adapters:
   ja: 各ホストの NIC のポートが不足している。冗長化するネットワークごとに 2 ポート、共用の仮想スイッチに 2 ポート、それ以外のネットワークごとに 1 ポートが必要である。NIC 1 つの障害で通信が途絶えるおそれがあるため、NIC を追加する。
 finding.live-migration-shares-a-network:
   name: {en: Live migration has no network of its own, ja: ライブ マイグレーション専用のネットワークがない}
-  en: The planned networks take all ports, so live migration uses the cluster network. A migration can fill that network and delay cluster and storage traffic. Limit its bandwidth, or add two ports for it.
-  ja: 計画したネットワークで全ポートを使用するため、ライブ マイグレーションはクラスター用ネットワークを共用する。移行中の通信が帯域幅を使い切り、クラスターやストレージの通信を遅らせることがある。帯域幅を制限するか、専用に 2 ポートを追加する。
+  en: The planned networks take all ports, so live migration uses the network of the cluster traffic. A migration can fill that network and delay cluster and storage traffic. Limit its bandwidth, or add two ports for it.
+  ja: 計画したネットワークで全ポートを使用するため、ライブ マイグレーションは、クラスターの通信と同じネットワークを使用する。移行中の通信が帯域幅を使い切り、クラスターやストレージの通信を遅らせることがある。帯域幅を制限するか、専用に 2 ポートを追加する。
+finding.cluster-traffic-shares-a-network:
+  name: {en: The cluster has no network of its own, ja: クラスター専用のネットワークがない}
+  en: The planned networks take all ports, so heartbeats and CSV traffic use the management network. If that fails or fills, the host can drop out of the cluster. Add two ports for the cluster, or join the ports in one switch with a virtual adapter for each kind of traffic.
+  ja: 計画したネットワークで全ポートを使用するため、ハートビートと CSV の通信は管理用ネットワークを共用する。その障害や輻輳で、ホストがクラスターから切り離されることがある。クラスター用に 2 ポートを追加するか、全ポートを 1 つの仮想スイッチにまとめて、通信の種類ごとに仮想 NIC を設ける。
+finding.live-migration-on-rdma-ports:
+  name: {en: Live migration uses the RDMA ports, ja: ライブ マイグレーションでの RDMA ポートの共用}
+  en: Live migration runs over SMB on the RDMA ports of storage and cluster. It needs no ports of its own once its bandwidth is limited.
+  ja: ライブ マイグレーションは、ストレージとクラスター用の RDMA ポートで SMB を使用する。帯域幅を制限すれば、専用のポートは不要である。
 finding.shared-network-planned:
   name: {en: Shared network in the plan, ja: ネットワークの共用}
   en: "In your plan this kind of traffic shares a network. That is fine only as a converged network: one virtual switch on a team, a virtual adapter of the management OS for each kind of traffic, VLANs and QoS weights. For a proposal, enter the speed of the adapters and select a converged network."
@@ -267,3 +275,7 @@ task.separate-vmq-processors:
   name: {en: Assign processors for VMQ, ja: VMQ 用プロセッサの割り当て}
   en: If the teamed adapters use VMQ, give each its own processors with `Set-NetAdapterVmq -BaseProcessorNumber` and `-MaxProcessors`, and check that event 106 is not logged.
   ja: チーミングした NIC で VMQ を使用する場合は、`Set-NetAdapterVmq` の `-BaseProcessorNumber` と `-MaxProcessors` で NIC ごとに別のプロセッサを割り当て、イベント 106 が記録されないことを確認する。
+finding.vendor-pair-needs-the-switch:
+  name: {en: The vendor's failover may need settings of the virtual switch, ja: 製品独自の切り替えに仮想スイッチの設定が必要な場合がある}
+  en: "If the pair moves a MAC address, the virtual switch drops its traffic by default. Ask the vendor what it needs from the virtual switch: MAC address spoofing, multicast, a VLAN trunk, or a network for its heartbeat. Then test a failover between two hosts."
+  ja: MAC アドレスを引き継ぐ方式の場合、既定の仮想スイッチではその通信が破棄される。仮想スイッチに必要な設定 (MAC アドレスのスプーフィング、マルチキャスト、VLAN トランク、ハートビート用のネットワーク) をベンダーに確認し、別々のホスト間で切り替えを試験する。

@@ -54,8 +54,8 @@ finding.standard-edition-clusters:
   ja: Windows Server 2012 以降の Standard エディションには、フェールオーバー クラスタリングが含まれる。そのため、Standard エディションでもホスト クラスターを構成できる。
 finding.rolling-upgrade-possible:
   name: {en: Rolling upgrade is possible, ja: ローリング アップグレードが可能}
-  en: "The host cluster can be upgraded node by node to the next release, without stopping the virtual machines: {path}."
-  ja: "ホスト クラスターは、仮想マシンを停止せずに、ノードを 1 台ずつ次のバージョンへアップグレードできる ({path})。"
+  en: "The host cluster can be upgraded node by node to the next release: {path}. The virtual machines keep running as long as live migration between the two releases works. Once the functional level is raised, there is no way back."
+  ja: "ホスト クラスターは、ノードを 1 台ずつ次のバージョンへアップグレードできる ({path})。バージョン間のライブ マイグレーションが成功する限り、仮想マシンは停止しない。機能レベルを上げた後は、元に戻せない。"
 finding.rolling-upgrade-in-steps:
   name: {en: No direct upgrade to the target release, ja: 目標のバージョンへ直接アップグレードできないクラスター}
   en: "A rolling upgrade goes one release at a time: {path}. At each step, upgrade all nodes and raise the functional level. Alternatively, build a new cluster and migrate the virtual machines."
@@ -72,6 +72,10 @@ finding.no-in-place-upgrade:
   name: {en: No in-place upgrade to this release, ja: インプレース アップグレードできないバージョン}
   en: An in-place upgrade from the current release of the hosts to the target release is not supported. Upgrade through a release in between, or reinstall the hosts and migrate the virtual machines.
   ja: 現在のバージョンから移行先のバージョンへのインプレース アップグレードはサポートされない。間のバージョンを経由するか、ホストを新規にインストールして仮想マシンを移行する。
+finding.move-between-releases-can-fail:
+  name: {en: A move between releases can fail, ja: バージョン間の移動は失敗することがある}
+  en: A live migration between releases can fail. Update all hosts first, try it with a test machine, and agree on a window in which machines may be shut down and moved.
+  ja: バージョンの異なるホスト間のライブ マイグレーションは、失敗することがある。事前に全ホストを更新して試験用の仮想マシンで確認し、停止して移動する場合に備えて作業時間帯を確保する。
 finding.mixed-releases-for-weeks:
   name: {en: Two releases for up to four weeks, ja: バージョンの混在は 4 週間以内}
   en: During the upgrade the cluster can run two releases, but finish within four weeks. Until then manage it from a node with the newer release, and do not change the storage.

@@ -315,6 +315,14 @@ finding.backup-stops-replication:
   name: {en: Backing up a replica stops its replication, ja: レプリカのバックアップ中のレプリケーション停止}
   en: While these hosts back up a replica, it receives no changes, so a disaster loses more data; afterwards it may need a resynchronization. Leave replicas out of the backup.
   ja: これらのホストでレプリカをバックアップしている間は変更が届かないため、災害時に失うデータが増える。終了後に再同期が必要になることもある。レプリカは、バックアップの対象から除く。
+finding.iscsi-disks-not-copied:
+  name: {en: iSCSI disks of the guests are not replicated, ja: ゲスト OS の iSCSI ディスクが複製されない}
+  en: Guests at this site connect to iSCSI storage, but no workload says that it does. The copy holds only virtual hard disks, so after a disaster a machine with such disks would start without their data. State which machines hold them.
+  ja: このサイトではゲスト OS から iSCSI ストレージに接続するが、どのワークロードが該当するかは回答されていない。複製されるのは仮想ハード ディスクだけであり、該当する仮想マシンは、被災後にそのデータがない状態で起動する。どの仮想マシンが該当するかを確認する。
+finding.iscsi-disks-not-in-host-backup:
+  name: {en: iSCSI disks of the guests are not backed up, ja: ゲスト OS の iSCSI ディスクがバックアップされない}
+  en: A backup from the hosts leaves out disks that a guest attaches by iSCSI. Find out which machines hold such disks, and back them up inside the guests.
+  ja: ゲスト OS から iSCSI で接続したディスクは、ホストからのバックアップに含まれない。該当する仮想マシンを確認し、ゲスト OS 内でバックアップする。
 finding.disks-not-in-host-backup:
   name: {en: Host-level backup does not include all disks, ja: ホスト側のバックアップに含まれないディスク}
   en: Host-level backup does not include pass-through disks, virtual Fibre Channel or in-guest iSCSI. Back up their data inside the guest.

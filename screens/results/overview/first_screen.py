@@ -11,7 +11,9 @@ from functools import partial
 import streamlit as st
 
 from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.risks import MAX_NAMED, risks_of
 from knowledge.search.proposals.variants import variants_of
+from knowledge.text.estate.risks import risk_title
 from knowledge.text.search.trade_offs import conditions
 from screens.common.advice_index import Index, current_index
 from screens.questionnaire.goto_question import focus_widget
@@ -58,9 +60,17 @@ def show() -> Callable[[], None] | None:
                 st.container(key="result-requires").markdown(
                     f"**{ui_text('screens.variants.takes')}**: {escaped(needed)}"
                 )
+            _show_risks(index)
         with beside:
             picture_panel.show()
     return search
+
+
+def _show_risks(index: Index) -> None:
+    if ranked := risks_of(index.advice):
+        titles = (risk_title(index.advice, risk.findings, current()) for risk in ranked[:MAX_NAMED])
+        label = ui_text("screens.row.risks", count=len(ranked))
+        st.container(key="result-risks").markdown(f"**{label}**: {escaped(' / '.join(titles))}")
 
 
 def _show_row(index: Index, name: str, *, is_open: bool) -> None:

@@ -345,3 +345,49 @@
       live-migration-shares-a-network of Six: warning
     findings: [live-migration-shares-a-network of Six]
     absent_findings: [live-migration-shares-a-network of Eight, too-few-adapters of Six]
+
+- name: Live migration shares the RDMA ports of the storage without a drawback.
+  covers: [live-migration-is-storage-traffic]
+  design: |
+    sites:
+      - name: Main
+        host_release: 2025
+        host_count: 4
+        shared_storage: {s2d: yes}
+        s2d: {network: rdma-25}
+        adapters: 6
+        networks: {guest-service: {plan: own-network}, management: {plan: own-network}}
+    workloads:
+      - {name: APP, site: Main, product: other}
+  expect:
+    verdicts: {nothing of network.live-migration of Main: suitable}
+    severities: {live-migration-on-rdma-ports of Main: info}
+    absent_findings: [live-migration-shares-a-network of Main]
+
+- name: Two planned teams on four ports leave the cluster without a network of its own.
+  covers: [workable-network-plan-is-kept]
+  design: |
+    sites:
+      - name: Main
+        host_release: 2025
+        host_count: 3
+        shared_storage: {fc-san: yes}
+        adapters: 4
+        networks: {guest-service: {plan: own-network}, management: {plan: own-network}}
+    workloads:
+      - {name: APP, site: Main, product: other}
+  expect:
+    decisions: {network_pattern of Main: separate, network.csv of Main: nothing}
+    severities: {cluster-traffic-shares-a-network of Main: warning}
+
+- name: The vendor of a pair is asked what it needs from the virtual switch.
+  covers: [vendor-pair-may-move-a-mac-address]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 3, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: PAIR, site: Main, product: other, deployment: vendor}
+      - {name: APP, site: Main, product: other}
+  expect:
+    severities: {vendor-pair-needs-the-switch of PAIR: warning}
+    absent_findings: [vendor-pair-needs-the-switch of APP]

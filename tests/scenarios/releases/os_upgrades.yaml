@@ -286,3 +286,15 @@
     decisions: {platform of Main: host-cluster}
     findings: [host-support-runs of Main, new-hosts-in-extended-support of Main]
     open_questions: [standing of Main]
+
+- name: An upgrade is not promised without the caveat that a move can fail.
+  covers: [move-between-releases-can-fail]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, standing: yes, upgrade_to: 2025, host_count: 3, shared_storage: {iscsi: yes}}
+      - {name: Other, host_release: 2022, standing: yes, host_count: 3, shared_storage: {iscsi: yes}}
+    workloads:
+      - {name: APP, site: Main, product: other}
+  expect:
+    severities: {move-between-releases-can-fail of Main: info}
+    absent_findings: [move-between-releases-can-fail of Other]

@@ -1,0 +1,78 @@
+"""The stated answers that no other chapter is sure to show."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from documents.writing.markdown import bullets
+from facts.answers import GIVEN, Answer
+from knowledge.decisions import DECISIONS
+from knowledge.estate.blueprint.model import Event
+
+MAX_LINES = 5
+_DESCRIPTIVE = ("site", "role", "tier", "product", "deployment", "guest_system", "instances")
+_ALWAYS_SHOWN = (
+    *("processors", "memory", "disk_gb", "survive"),
+    *("host_release", "host_count", "host_memory", "volume_gb", "adapters"),
+)
+"""Questions, or families of them, that have their place in other chapters."""
+_WISHES = {decision.wish for decision in DECISIONS.values()}
+"""Each is built, refused, or named after the verdict as not followed."""
+
+
+def section(context: Context) -> Iterator[str]:
+    """A line for those who share some answers."""
+    subjects = grouped(
+        ((entity, _text(context, answer)), name)
+        for entity, name in _owners(context)
+        for answer in context.answers_of(entity, name).values()
+        if _is_in_force(answer) and not _is_shown(context, name, answer)
+    )
+    alike = grouped(((entity, tuple(names)), text) for (entity, text), names in subjects.items())
+    lines = [
+        context.text(
+            "report.summary.line",
+            name=context.label("entity.design")
+            if entity == "design"
+            else context.whom(names, entity),
+            said=context.series(texts),
+        )
+        for (entity, names), texts in alike.items()
+    ]
+    if lines:
+        title = context.text("rationale.section.stated")
+        yield from context.shortened(title, lines, MAX_LINES, bullets)
+
+
+def _owners(context: Context) -> Iterator[tuple[str, str]]:
+    yield "design", ""
+    yield from (("site", name) for name in context.sites)
+    yield from sorted(("link", link.name) for link in context.advice.design.links)
+    yield from sorted(("workload", name) for name in context.answers.workloads)
+
+
+def _is_in_force(answer: Answer) -> bool:
+    question = answer.question
+    departs = answer.status == GIVEN and answer.value != question.default
+    return departs and question.kind not in ("text", "date")
+
+
+def _is_shown(context: Context, name: str, answer: Answer) -> bool:
+    key, blueprint = answer.question.id, context.blueprint
+    family, _, member = key.partition(".")
+    if family in ("tolerated", "disaster"):
+        rows = (row for event in Event for row in context.rows.get((name, event), ()))
+        return any(row.required == answer.value for row in rows)
+    if family == "shared_storage":
+        return any(cluster.storage.kind == member for cluster in blueprint.clusters_at(name))
+    if key == "second_copy.site":
+        copy = blueprint.workloads[name].copy
+        return copy is not None and blueprint.clusters[copy.target].site == answer.value
+    return family in (*_DESCRIPTIVE, *_ALWAYS_SHOWN) or key in _WISHES
+
+
+def _text(context: Context, answer: Answer) -> str:
+    value = context.answer(answer.question, answer.value)
+    return context.text("rationale.decided", what=context.question(answer.question), option=value)

@@ -1,0 +1,55 @@
+"""A stated upgrade of the hosts: its path and its conditions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from documents.writing.markdown import prose
+from facts.releases import is_release
+from knowledge.advice import Noted
+from knowledge.guidance import guidance
+from knowledge.text.explanation import noted_text
+
+_FIELDS = ("upgrade_to", "upgrade_step", "in_place_path")
+"""What the rules on an upgrade read."""
+
+
+def section(context: Context) -> Iterator[str]:
+    """A paragraph for the sites that go the same way."""
+    upgraded = (
+        site
+        for site in context.sites
+        if is_release(str(context.answers.sites[site]["upgrade_to"].value))
+    )
+    for text, sites in grouped((_paragraph(context, site), site) for site in upgraded).items():
+        yield context.text("report.summary.line", name=context.names(sites), said=text)
+
+
+def _paragraph(context: Context, site: str) -> str:
+    answers = (context.answers.sites[site][key] for key in ("host_release", "upgrade_to"))
+    start, end = (context.answer(answer.question, answer.value) for answer in answers)
+    findings = [
+        finding
+        for finding in context.advice.findings
+        if (finding.subject, finding.name) == ("site", site) and _is_on_upgrade(context, finding)
+    ]
+    # the way first: only its rules read the target
+    findings.sort(key=lambda finding: not _read(context, finding) & {"upgrade_to", "in_place_path"})
+    texts = dict.fromkeys(_cited(context, finding) for finding in findings)
+    return context.sentences([context.text("rationale.upgrade", start=start, end=end), *texts])
+
+
+def _read(context: Context, finding: Noted) -> set[str]:
+    return {fact.field for key in finding.reasons for fact in context.advice.reasons[key].facts}
+
+
+def _is_on_upgrade(context: Context, finding: Noted) -> bool:
+    return not _read(context, finding).isdisjoint(_FIELDS)
+
+
+def _cited(context: Context, finding: Noted) -> str:
+    reasons = context.advice.reasons
+    records = (guidance()[name] for key in finding.reasons for name in reasons[key].guidance[-1:])
+    return context.cite(prose(noted_text(finding, context.language, reasons)), *records)

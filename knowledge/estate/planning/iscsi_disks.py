@@ -1,0 +1,64 @@
+"""Sites whose guests are stated to use iSCSI, while no workload says that it does."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from facts.answers import ASSUMED, GIVEN
+from facts.design import Entity
+from knowledge.advice import Advice
+from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Denial
+from knowledge.estate.planning.guest_groups import GUESTS_USE_ISCSI
+from knowledge.reasoning.resolved_answers import answers_of
+from knowledge.tables.denials import effects
+
+NOT_COPIED, NOT_BACKED_UP = "iscsi-disks-not-copied", "iscsi-disks-not-in-host-backup"
+HOST_BACKUP = "host-backup-sees-virtual-disks-only"
+_DISKS = "second_copy.data"
+_OF_VIRTUAL_DISKS = {
+    HYPER_V_REPLICA: "replica-copies-virtual-disks-only",
+    "storage-replica": "storage-replica-between-clusters",
+    SITE_RECOVERY: "site-recovery-takes-virtual-disks",
+    BACKUP_RESTORE: HOST_BACKUP,
+}
+"""The copies that leave out what a guest attaches itself, and the records that say so."""
+
+
+def holds_iscsi_disks(workload: Entity) -> bool:
+    """Whether a workload says that its guests connect to iSCSI storage."""
+    answers = workload.answers
+    return answers.get(_DISKS) == "iscsi" or answers.get("guest_storage.iscsi") == "yes"
+
+
+def _suspects(advice: Advice) -> Iterator[tuple[str, str]]:
+    """Each site and workload that may hold the disks which nobody has claimed."""
+    design, answers = advice.design, answers_of(advice)
+    sites = {site.name for site in design.sites if site.answers.get(GUESTS_USE_ISCSI) == "yes"}
+    sites -= {str(own.answers.get("site")) for own in design.workloads if holds_iscsi_disks(own)}
+    for name, own in answers.workloads.items():
+        if own["site"].value in sites and own[_DISKS].status != GIVEN:
+            yield str(own["site"].value), name
+
+
+def _backs_up_from_hosts(advice: Advice, site: str) -> bool:
+    return answers_of(advice).sites[site]["machine_backup"].value == "from-host"
+
+
+def sites_with_gaps_in_backup(advice: Advice) -> list[str]:
+    """Those that are backed up from the hosts."""
+    return sorted({site for site, _ in _suspects(advice) if _backs_up_from_hosts(advice, site)})
+
+
+def incomplete_copies(advice: Advice) -> Iterator[Denial]:
+    """A denial for each copy that is complete only if the assumption about the disks holds."""
+    for site, name in sorted(_suspects(advice)):
+        decision = advice.decision("second_copy", name)
+        kind = next(iter(decision.racing), decision.fallback)
+        if kind == BACKUP_RESTORE and not _backs_up_from_hosts(advice, site):
+            continue
+        if (
+            kind in _OF_VIRTUAL_DISKS
+            and answers_of(advice).workloads[name][_DISKS].status == ASSUMED
+        ):
+            yield Denial(effects()[NOT_COPIED][0], "workload", name, (_OF_VIRTUAL_DISKS[kind],), ())

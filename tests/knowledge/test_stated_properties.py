@@ -1,0 +1,109 @@
+"""Seeded properties: a trivial workload disturbs nothing, and no stated answer goes unheard."""
+
+from dataclasses import replace
+
+import pytest
+
+from documents.report import report
+from documents.writing.markdown import escape
+from facts.answers import GIVEN
+from facts.design import Entity
+from knowledge.decisions import DECISIONS
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.risks import risks_of
+from knowledge.estate.blueprint.model import Event
+from knowledge.reasoning.advisor import advise
+from knowledge.search.changes import Point, answers_in, changed, owners
+from knowledge.search.proposals.method_changes import chosen_method
+from knowledge.search.proposals.variants import recommended
+from knowledge.text.explanation import answer_text
+from tests.support.random_designs import random_design
+from tests.support.random_estates import TOPOLOGIES, random_estate
+from tests.support.stated_designs import AS_OF
+
+DESCRIPTIVE = ("site", "product", "role", "tier", "guest_system", "instances")
+TOPICS = {decision.wish: topic for topic, decision in DECISIONS.items()}
+
+
+def with_trivial_workload(design):
+    """A small server beside the first workload, which has to survive nothing."""
+    home = design.workloads[0].answers["site"]
+    needs = {"survive.host": "no", "survive.site": "no", "memory": 1, "processors": 1, "disk_gb": 1}
+    trivial = Entity("Trivial", {"site": home, "product": "other", **needs})
+    return replace(design, workloads=(*design.workloads, trivial))
+
+
+def methods(advice):
+    return {
+        (name, event): chosen_method(workload, event)
+        for name, workload in assessment_of(advice).blueprint.workloads.items()
+        for event in (Event.HOST, Event.SITE)
+        if name != "Trivial"
+    }
+
+
+def check_undisturbed(before, after):
+    assert methods(after) == methods(before)
+    risks, later = (
+        [(risk.severity, risk.findings[0].id) for risk in risks_of(advice)]
+        for advice in (before, after)
+    )
+    assert [risk for risk in later if risk in risks] == risks
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_a_trivial_workload_hides_no_risk_and_changes_no_method(seed):
+    design = random_design(seed, workloads=2)
+    before = advise(design, AS_OF)
+    check_undisturbed(before, advise(with_trivial_workload(design), AS_OF, before))
+
+
+@pytest.mark.parametrize(("seed", "topology"), [*enumerate(TOPOLOGIES)])
+def test_nor_does_it_where_the_architecture_is_proposed(seed, topology):
+    design = random_estate(seed, 6, topology)
+    before = recommended(design, AS_OF)
+    check_undisturbed(before, recommended(with_trivial_workload(design), AS_OF, before))
+
+
+def result(advice):
+    assessment = assessment_of(advice)
+    choices = [(decision.id, decision.outcome) for decision in advice.decisions if decision.shown]
+    blueprint = assessment.blueprint
+    refused = blueprint.unfollowed, blueprint.obstacles
+    return assessment.rows, assessment.order, assessment.unchecked, choices, refused
+
+
+def is_named(advice, text, point, value):
+    """Whether the report lists the answer, or shows what it asks for as built or required."""
+    assessment, label = assessment_of(advice), escape(point.asks.label["en"])
+    blueprint = assessment.blueprint
+    if f"{label}: {escape(answer_text(point.asks, value, 'en'))}".lower() in text.lower():
+        return True
+    if topic := TOPICS.get(point.question):
+        decision = advice.decision(topic, point.label)
+        return decision.chosen == value or not decision.in_force
+    if point.question.startswith("shared_storage."):
+        built = {cluster.storage.kind for cluster in blueprint.clusters_at(point.label)}
+        return point.question.removeprefix("shared_storage.") in built
+    if point.question == "second_copy.site":
+        copy = blueprint.workloads[point.label].copy
+        return copy and blueprint.clusters[copy.target].site == value
+    if point.question == "adapters":
+        return f"has {value}" in text
+    return any((row.workload, row.required) == (point.label, value) for row in assessment.rows)
+
+
+@pytest.mark.parametrize("seed", [1, 2])
+def test_every_stated_answer_changes_the_result_or_is_in_the_main_text(seed):
+    advice = advise(random_design(seed, workloads=2), AS_OF)
+    text, unheard = report(advice, "en"), []
+    for entity, names in owners(advice.design):
+        for key, answer in answers_in(advice, entity, names).items():
+            point, question = Point(entity, names, key), answer.question
+            exempt = key in DESCRIPTIVE or question.kind in ("text", "date")
+            if answer.status != GIVEN or answer.value == question.default or exempt:
+                continue
+            if not is_named(advice, text, point, answer.value):
+                without = advise(changed(advice.design, [(point, None)]), AS_OF, advice)
+                unheard += [point] if result(without) == result(advice) else []
+    assert not unheard
