@@ -11,15 +11,14 @@ from facts.answers import GIVEN, Answer
 from knowledge.decisions import DECISIONS
 from knowledge.estate.blueprint.model import Event
 
-MAX_LINES = 5
+MAX_LINES = 10
 _DESCRIPTIVE = ("site", "role", "tier", "product", "deployment", "guest_system", "instances")
 _ALWAYS_SHOWN = (
     *("processors", "memory", "disk_gb", "survive"),
     *("host_release", "host_count", "host_memory", "volume_gb", "adapters"),
 )
 """Questions, or families of them, that have their place in other chapters."""
-_WISHES = {decision.wish for decision in DECISIONS.values()}
-"""Each is built, refused, or named after the verdict as not followed."""
+_TOPICS = {decision.wish: topic for topic, decision in DECISIONS.items()}
 
 
 def section(context: Context) -> Iterator[str]:
@@ -70,7 +69,10 @@ def _is_shown(context: Context, name: str, answer: Answer) -> bool:
     if key == "second_copy.site":
         copy = blueprint.workloads[name].copy
         return copy is not None and blueprint.clusters[copy.target].site == answer.value
-    return family in (*_DESCRIPTIVE, *_ALWAYS_SHOWN) or key in _WISHES
+    if key in _TOPICS:  # one that is displaced is named after the verdict
+        decision = context.advice.decision(_TOPICS[key], name)
+        return decision.chosen == answer.value or not decision.in_force
+    return family in (*_DESCRIPTIVE, *_ALWAYS_SHOWN)
 
 
 def _text(context: Context, answer: Answer) -> str:

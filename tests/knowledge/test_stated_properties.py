@@ -93,7 +93,7 @@ def is_named(advice, text, point, value):
     return any((row.workload, row.required) == (point.label, value) for row in assessment.rows)
 
 
-@pytest.mark.parametrize("seed", [1, 2])
+@pytest.mark.parametrize("seed", [1, 10])
 def test_every_stated_answer_changes_the_result_or_is_in_the_main_text(seed):
     advice = advise(random_design(seed, workloads=2), AS_OF)
     text, unheard = report(advice, "en"), []

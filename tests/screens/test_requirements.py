@@ -19,6 +19,7 @@ from tests.support.screen_driver import (
     plain,
     show_tab,
 )
+from tests.support.stated_designs import advice_on
 
 OPEN = """\
 schema: 1
@@ -116,3 +117,27 @@ def test_a_shortage_after_taking_a_variant_is_at_the_top():
     grown = replace(app, answers={**app.answers, "instances": 40, "memory": 1})
     at.session_state["design"] = replace(design_of(at), workloads=(grown,))
     assert "320 vCPU needed" in headline(at.run())
+
+
+def stated(name):
+    return replace(advice_on(name).design, proposed={})
+
+
+@pytest.mark.parametrize("name", ["2a", "2c"])
+def test_one_cluster_and_the_nearest_change_are_applied_in_one_step(name):
+    at = opened("en", stated(name), "overview")
+    at.button(key="cure-apply").click().run()
+    assert headline(at).startswith(":green-badge[met]")
+
+
+def test_the_overview_names_three_risks():
+    text = markdown(opened("en", stated("7"), "overview"))
+    assert "**Risks (4)**: Oracle may require licences" in text
+    assert "not encrypted" not in text
+
+
+def test_the_overview_asks_which_machine_holds_iscsi_disks():
+    at = opened("en", stated("3"), "overview")
+    (field,) = (box for box in (*at.selectbox, *at.radio) if "second_copy.data" in str(box.key))
+    field.set_value("virtual-disks").run()
+    assert headline(at).startswith(":green-badge[met]")

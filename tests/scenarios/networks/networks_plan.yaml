@@ -361,6 +361,7 @@
       - {name: APP, site: Main, product: other}
   expect:
     verdicts: {nothing of network.live-migration of Main: suitable}
+    findings: [live-migration-on-rdma-ports of Main]
     severities: {live-migration-on-rdma-ports of Main: info}
     absent_findings: [live-migration-shares-a-network of Main]
 
@@ -378,6 +379,7 @@
       - {name: APP, site: Main, product: other}
   expect:
     decisions: {network_pattern of Main: separate, network.csv of Main: nothing}
+    findings: [cluster-traffic-shares-a-network of Main]
     severities: {cluster-traffic-shares-a-network of Main: warning}
 
 - name: The vendor of a pair is asked what it needs from the virtual switch.
@@ -389,5 +391,6 @@
       - {name: PAIR, site: Main, product: other, deployment: vendor}
       - {name: APP, site: Main, product: other}
   expect:
+    findings: [vendor-pair-needs-the-switch of PAIR]
     severities: {vendor-pair-needs-the-switch of PAIR: warning}
     absent_findings: [vendor-pair-needs-the-switch of APP]

@@ -296,5 +296,6 @@
     workloads:
       - {name: APP, site: Main, product: other}
   expect:
+    findings: [move-between-releases-can-fail of Main]
     severities: {move-between-releases-can-fail of Main: info}
     absent_findings: [move-between-releases-can-fail of Other]
