@@ -12,7 +12,10 @@ from knowledge.decisions import DECISIONS
 from knowledge.estate.blueprint.model import Event
 
 MAX_LINES = 10
-_DESCRIPTIVE = ("site", "role", "tier", "product", "deployment", "guest_system", "instances")
+_DESCRIPTIVE = (
+    *("site", "role", "tier", "guest_system", "instances"),
+    *("product", "product_release", "sql_edition", "deployment"),
+)
 _ALWAYS_SHOWN = (
     *("processors", "memory", "disk_gb", "survive"),
     *("host_release", "host_count", "host_memory", "volume_gb", "adapters"),

@@ -21,7 +21,7 @@ from tests.support.random_designs import random_design
 from tests.support.random_estates import TOPOLOGIES, random_estate
 from tests.support.stated_designs import AS_OF
 
-DESCRIPTIVE = ("site", "product", "role", "tier", "guest_system", "instances")
+DESCRIPTIVE = ("site", "product", "role", "tier", "guest_system", "instances", "product_release")
 TOPICS = {decision.wish: topic for topic, decision in DECISIONS.items()}
 
 
