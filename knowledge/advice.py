@@ -96,6 +96,8 @@ class DecisionTaken:
     Where nothing is acceptable, ``fallback`` is the option that comes closest, and ``gap`` names
     the requirements that it misses (``misses.*`` in the wording).
 
+    ``beside`` is an option that is built as well, or may be: an off-site backup beside a replica.
+
     ``rests_on`` are the decisions about sites that its reasons rest on: whatever bears on one of
     those bears on this decision too (``knowledge.reasoning.explain.dependents`` follows them).
     """
@@ -114,6 +116,7 @@ class DecisionTaken:
     in_force: bool = True
     fallback: str = ""
     gap: tuple[str, ...] = ()
+    beside: str = ""
 
     def option(self, name: str) -> Option:
         """The option of that name; raises StopIteration when the topic has none."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from diagrams.picture.effects import Incident
 from diagrams.picture.model import ARRAYS, Cluster, Member, Service, Site, Topology, Witness
@@ -122,9 +123,10 @@ class Describer:
         return self.text("description.copy", target=target, how=how)
 
     def protection(self, service: Service) -> tuple[str, ...]:
-        """The service's method, shared disks, witness and copy."""
+        """The service's method, shared disks, witness and copies."""
         witness, disks = self.witness(service.witness), self.shared_disks(service)
-        return service.method[0], disks, witness, self.copy(service)
+        backup = [self.copy(replace(service, copy=service.backup))] if service.backup else []
+        return service.method[0], disks, witness, self.copy(service), *backup
 
 
 def _overview(words: Describer, page: Overview) -> Iterator[str]:

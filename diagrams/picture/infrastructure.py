@@ -460,7 +460,7 @@ def _outside_places(scene: Scene) -> Iterator[tuple[str, list[Witness], int, set
             yield place, witnesses, 0, users
     for place in ("azure", "off-site"):
         services = scene.topology.services_on(sites)
-        copied = [service for service in services if service.copy and service.copy.place == place]
+        copied = [service for service in services if service.place == place]
         if copied:
             machines = sum(len(service.members) for service in copied)
             yield place, [], machines, {sites[service.cluster] for service in copied}

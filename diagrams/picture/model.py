@@ -67,6 +67,14 @@ class Service:
     copy: Copy | None = None
     witness: Witness | None = None
     shared_disks: str = ""
+    backup: Copy | None = None
+    """Off site, beside a ``copy`` on another host."""
+
+    @property
+    def place(self) -> str:
+        """Which of the ``PLACES`` keeps a copy of it; empty for none."""
+        copy = self.backup or self.copy
+        return copy.place if copy else ""
 
     @property
     def is_group(self) -> bool:

@@ -80,7 +80,7 @@ def pages(topology: Topology) -> tuple[Overview | Page, ...]:
 def outside_places(topology: Topology, clusters: Sequence[Cluster]) -> bool:
     """Whether some clusters have a witness or a copy outside the sites."""
     names = {cluster.name for cluster in clusters}
-    copies = (service.copy.place for service in topology.services_on(names) if service.copy)
+    copies = (service.place for service in topology.services_on(names))
     witnesses = (witness.place for name in names for witness in topology.witnesses(name))
     return any(place in PLACES for place in (*copies, *witnesses))
 

@@ -40,7 +40,8 @@ def services(blueprint: Blueprint, language: str) -> tuple[Service, ...]:
             if part.product != CONTROLLER:
                 result.append(service)
                 continue
-            key = (part.cluster, service.copy.kind + service.copy.cluster if service.copy else "")
+            route = service.copy.kind + service.copy.cluster if service.copy else ""
+            key = (part.cluster, route + service.place)
             if key in directories:
                 result[directories[key]] = _joined(result[directories[key]], service)
             else:
@@ -76,6 +77,7 @@ def _service(blueprint: Blueprint, workload: Workload, language: str) -> Service
     disks = ""
     if kind == "guest-cluster" and (way := blueprint.choice("guest_storage", workload.name).option):
         disks = option_label("guest_storage", way, language)
+    copy, offsite = _copy(workload, kind, len(here), language), _offsite(workload, language)
     return Service(
         kind,
         title,
@@ -83,9 +85,10 @@ def _service(blueprint: Blueprint, workload: Workload, language: str) -> Service
         (workload.name,),
         workload.cluster,
         tuple(_members(workload, kind, here, language)),
-        _copy(workload, kind, len(here), language),
+        copy or offsite,
         witness_of(workload.group.witness if workload.group else None, title[0], of_hosts=False),
         disks,
+        offsite if copy else None,
     )
 
 
@@ -138,10 +141,14 @@ def _members(
         yield Member(label, state, hosts.index(vm.host) if vm.host and not vm.copied else None)
 
 
+def _offsite(workload: Workload, language: str) -> Copy | None:
+    if (offsite := workload.offsite) is None:
+        return None
+    place = "azure" if offsite.kind == SITE_RECOVERY else "off-site"
+    return Copy(offsite.kind, texts(f"copy.{offsite.kind}", language), (), place=place)
+
+
 def _copy(workload: Workload, kind: str, members: int, language: str) -> Copy | None:
-    if offsite := workload.offsite:
-        place = "azure" if offsite.kind == SITE_RECOVERY else "off-site"
-        return Copy(offsite.kind, texts(f"copy.{offsite.kind}", language), (), place=place)
     copy = workload.copy
     certain = workload.machines_as(Role.MEMBER, Role.STANDBY, Role.REPLICA, Role.WITNESS)
     machines = [vm for vm in certain if vm.copied or vm.cluster != workload.cluster]

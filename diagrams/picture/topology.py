@@ -223,7 +223,7 @@ def _protection(assessment: Assessment, running: Sequence[Service], language: st
 
 def _target(blueprint: Blueprint, service: Service) -> str:
     """The site or the place, marked by a slash, to which a service is copied."""
-    if service.copy is None or service.copy.place:
-        return f"/{service.copy.place}" if service.copy else ""
+    if service.copy is None or service.place:
+        return f"/{service.place}" if service.copy else ""
     site = blueprint.clusters[service.copy.cluster].site
     return "" if site == blueprint.clusters[service.cluster].site else site

@@ -132,7 +132,7 @@ def runner_up(context: Context, decision: DecisionTaken) -> Option | None:
     others = [
         option
         for option in decision.options
-        if option.id != taken and (option.wished or option.verdict != _IDLE)
+        if option.id not in (taken, decision.beside) and (option.wished or option.verdict != _IDLE)
     ]
     return max(
         others,
@@ -228,7 +228,9 @@ def alternatives(context: Context, topics: Collection[str]) -> Iterator[str]:
         if decision.topic not in topics or not may_be_in_force(context.advice, decision):
             continue
         for option in decision.options:
-            if option.id != decision.chosen and (option.wished or option.verdict != _IDLE):
+            if option.id not in (decision.chosen, decision.beside) and (
+                option.wished or option.verdict != _IDLE
+            ):
                 why = why_not(context, decision, option)
                 key = (_named(context, decision, option), context.verdict(option), why)
                 concerned.setdefault(decision.topic, {}).setdefault(key, []).extend(names)

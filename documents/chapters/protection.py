@@ -108,6 +108,8 @@ def remote_label(context: Context, workload: Workload) -> str:
         label = context.text("rationale.copy.at", what=label, site=escape(site))
     if workload.extension and (third := workload.extension.site):
         label = context.text("rationale.copy.extended", what=label, site=escape(third))
+    if workload.copy and workload.offsite:
+        label = context.text("rationale.copy.with-backup", what=label)
     return _marked(context, label, decision)
 
 
@@ -274,6 +276,9 @@ def _remote(context: Context, group: Group) -> Iterator[str]:
     required = _requires(first, Event.SITE)
     taken = context.built(decision).settled
     for_host = "host" in decision.gap or all(map(_covered_by_copy, group))
+    if taken and decision.beside:
+        yield context.text("rationale.required.copy-for-host")
+        yield _mechanism(context, group, taken)
     if required:
         yield _required(context, group, Event.SITE)
     else:
@@ -284,7 +289,10 @@ def _remote(context: Context, group: Group) -> Iterator[str]:
         yield context.undecided(decision)
         yield context.still_open(decision)
         return
-    yield _mechanism(context, group, taken)
+    if decision.beside:
+        yield context.text(f"rationale.copy.{decision.beside}")
+    else:
+        yield _mechanism(context, group, taken)
     if required:
         yield _missed(context, group, Event.SITE)
     yield fallback_gap(context, decision)

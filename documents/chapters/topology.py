@@ -132,7 +132,7 @@ class _Detailed(_Chart):
             self.nodes.append(f"{node}d[({_label(words.shared_disks(first))})]")
             self.edges.append(f"{node} --- {node}d")
         self._witness(node, first.witness, len(services))
-        if copy and not is_local:
+        if copy := first.backup if is_local else copy:
             target = self._ids.get(copy.cluster) or copy.place.replace("-", "")
             if copy.place:
                 self._outside[target] = f"[({_label(text(f'place.{copy.place}', words.language))})]"

@@ -40,6 +40,7 @@ converged_adapters_suffice: {en: there are enough network adapters for a converg
 adapters_needed: {en: network adapters needed, ja: 必要な NIC の数}
 adapters_suffice: {en: the hosts have enough network adapters, ja: ホストに必要な数の NIC がある}
 needs_copy_on_another_host: {en: a copy on another host has to cover a host failure, ja: ホストの障害には、別ホストへの複製で備える}
+backup_beside_replica: {en: an off-site backup covers the loss of the site beside a replica on another host, ja: 別ホストのレプリカと併用する遠隔地バックアップで、サイトの被災に備えられる}
 replica_interval_best: {en: best verdict among the replication frequencies, ja: レプリケーションの頻度の最良の判定}
 takes_part_in_replication: {en: the site sends or receives replicas, ja: サイトがレプリケーションの対象である}
 survive_any_failure: {en: at least one type of failure at the site must be survived, ja: サイト内の障害に備える必要がある}

@@ -73,6 +73,7 @@ takes.rto: {en: "It takes {span}.", ja: "所要時間は{span}である。"}
 takes.rpo: {en: "The changes of {span} are lost.", ja: "データ損失は{span}である。"}
 only-waits: {en: "The method is fast enough, but {provider} is not.", ja: "この方式自体は間に合うが、依存先の{provider}の復旧が間に合わない。"}
 conflict.host-loss: {en: "It does not combine with the method for a host failure: {other}.", ja: "ホスト障害に備える方式 ({other}) と併用できない。"}
+not-chained: {en: Site Recovery supports no extended or chained replication., ja: Site Recovery は、拡張レプリケーションやチェーン レプリケーションをサポートしない。}
 conflict.site-loss: {en: "It does not combine with the method for the loss of the site: {other}.", ja: "サイト被災に備える方式 ({other}) と併用できない。"}
 replaces.host-loss: {en: "It does away with the present method for a host failure: {other}.", ja: "ホスト障害に備える現在の方式 ({other}) は使用できなくなる。"}
 replaces.site-loss: {en: "It does away with the present method for the loss of the site: {other}.", ja: "サイト被災に備える現在の方式 ({other}) は使用できなくなる。"}

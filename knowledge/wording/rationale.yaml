@@ -124,6 +124,7 @@ added: {en: "The design adds {count} virtual machines for this.", ja: "このた
 added.one: {en: "The design adds one virtual machine for this.", ja: "このために仮想マシンを 1 台追加する。"}
 copy.at: {en: "{what}, at {site}", ja: "{site}に{what}"}
 copy.extended: {en: "{what}, extended to {site}", ja: "{what} (さらに{site}へ拡張レプリケーション)"}
+copy.with-backup: {en: "{what}, and an off-site backup", ja: "{what}、および遠隔地バックアップ"}
 copy.interval: {en: "{what} every {time}", ja: "{what} ({time}間隔)"}
 copy.synchronous: {en: "{what}, synchronous", ja: "{what} (同期)"}
 copy.asynchronous: {en: "{what}, asynchronous", ja: "{what} (非同期)"}

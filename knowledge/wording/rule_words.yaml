@@ -294,6 +294,8 @@ clause.host_layer_chosen: {en: "the host-level protection is {value}", ja: "ホ�
 clause.guest_storage_chosen: {en: "the storage of the guest cluster is {value}", ja: "ゲスト クラスターのストレージが{value}である"}
 clause.needs_copy_on_another_host.yes: {en: a host failure has to be covered by a copy on another host, ja: ホストの障害に別ホストへの複製で備える必要がある}
 clause.needs_copy_on_another_host.no: {en: a host failure does not have to be covered by a copy on another host, ja: ホストの障害に別ホストへの複製で備える必要がない}
+clause.backup_beside_replica.yes: {en: an off-site backup can cover the loss of the site beside a replica on another host, ja: 別ホストのレプリカと併用する遠隔地バックアップでサイトの被災に備えられる}
+clause.backup_beside_replica.no: {en: no off-site backup covers the loss of the site beside a replica on another host, ja: 別ホストのレプリカと遠隔地バックアップの併用ではサイトの被災に備えられない}
 clause.replica_interval_best: {en: "the best verdict among the replication intervals is {value}", ja: "レプリケーションの頻度の最良の判定が{value}である"}
 
 # What an earlier rule concluded, or did not

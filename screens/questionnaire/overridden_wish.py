@@ -36,7 +36,7 @@ def _outcome_text(advice: Advice, decision: DecisionTaken, wished: str) -> str:
         return _irrelevance_text(advice, decision)
     leading = decision.leading
     first = escaped(option_label(decision.topic, leading or "none", current()))
-    if leading != wished and wished not in decision.contenders:
+    if wished not in (leading, decision.beside) and wished not in decision.contenders:
         key = "screens.wish.instead" if decision.chosen else "screens.wish.instead-for-now"
         instead = ui_text(key if leading else "screens.wish.none", option=first)
         return instead + _objection_text(advice, decision, wished)

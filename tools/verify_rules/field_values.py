@@ -129,6 +129,7 @@ _ROLLED_UP: Mapping[Stage, Mapping[str, tuple[Value, ...]]] = {
             if DECISIONS[topic].subject == "workload"
         },
         "replica_interval_best": VERDICTS,
+        "backup_beside_replica": _YES_NO,
     },
 }
 """Fields worked out between the stages, by the first stage that may read them."""

@@ -13,6 +13,7 @@ from facts.answers import NOT_ASKED, resolve
 from facts.design import Design
 from knowledge.advice import Advice, DecisionTaken, Option
 from knowledge.decisions import DECISIONS, PAIRS, Decision, decisions_of
+from knowledge.reasoning.explain.missing_conclusions import facts_about
 
 LEVELS = ("not-applicable", "not-supported", "insufficient", "discouraged")
 _RANK = {**{level: place for place, level in enumerate(LEVELS)}, "suitable": 4, "recommended": 4}
@@ -52,10 +53,21 @@ def disagreements(advice: Advice) -> Iterator[tuple[DecisionTaken, str]]:
                 if decision.topic == "pair":
                     said = _of_pairs(said, heard, (subject, first))
                 expected = _expected(said, decision, asked)
+            if _brings_a_replica(advice, name, *expected):
+                expected = "hyper-v-replica", expected[1]
             if not _in_force(decision, decisions):
                 expected = "", expected[1]
             if what := _difference(taken, *expected):
                 yield taken, what
+
+
+def _brings_a_replica(advice: Advice, name: str, chosen: str, verdicts: Mapping[str, str]) -> bool:
+    """Whether the backup would be chosen where a replica can stand beside it."""
+    return (
+        chosen == "backup-restore"
+        and _RANK[verdicts["hyper-v-replica"]] >= _RANK["discouraged"]
+        and facts_about(advice, "workload", name)["backup_beside_replica"].value == "yes"
+    )
 
 
 def _in_force(decision: Decision, decisions: Mapping[str, DecisionTaken]) -> bool:

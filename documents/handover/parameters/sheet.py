@@ -100,6 +100,8 @@ class _Parameters:
         if topic == "second_copy" and option:
             workload = self.blueprint.workloads[name]
             text = copy_option_label(self.blueprint, workload, option, self.language)
+            if workload.copy and workload.offsite:
+                text = self.text("rationale.copy.with-backup", what=text)
         if firmness is Firmness.FIRM:
             return Cell(text)
         key = "undecided" if firmness is Firmness.OPEN else "closest"

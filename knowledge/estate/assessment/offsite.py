@@ -163,7 +163,8 @@ def _restores(
     due, growth = deadlines(blueprint), 1 + blueprint.growth_at(site) / 100
     queue = sorted((workload for workload, _ in protected), key=lambda workload: due[workload.name])
     disks = {
-        workload.name: [vm.size.disk for vm in workload.machines_as(*Role)] for workload in queue
+        workload.name: [vm.size.disk for vm in workload.machines_as(*Role) if not vm.copied]
+        for workload in queue
     }
     totals = accumulate(sum(filter(None, sizes)) * GIB / _MB for sizes in disks.values())
     restored_by = {due[name]: total for name, total in zip(disks, totals, strict=True)}

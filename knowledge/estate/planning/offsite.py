@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
-from knowledge.estate.blueprint.model import CHANGE_RATE, DAILY_CHANGE, OffsiteCopy
+from knowledge.estate.blueprint.model import CHANGE_RATE, DAILY_CHANGE, HYPER_V_REPLICA, OffsiteCopy
 from knowledge.estate.planning.reader import Reader, number
 from knowledge.guidance import figure
 from knowledge.reasoning.resolved_answers import answers_of
@@ -18,8 +18,10 @@ _GB_PER_TB = 1024
 
 
 def build_offsite(reader: Reader, site: str) -> OffsiteCopy | None:
-    """The off-site copy of a workload, if that is its second copy."""
+    """The off-site copy of a workload, if that is its second copy or stands beside its replica."""
     kind = reader.option("second_copy")
+    if kind == HYPER_V_REPLICA:
+        kind = reader.advice.decision("second_copy", reader.name).beside
     answers = answers_of(reader.advice).sites[site]
     mbps, age, throughput, lead = (number(answers[key].value) for key in OFFSITE_FIGURES)
     if kind == BACKUP_RESTORE:

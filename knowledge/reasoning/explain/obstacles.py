@@ -77,7 +77,11 @@ def refused_wish(advice: Advice, decision: DecisionTaken) -> str:
     for option in decision.options:
         if option.wished and not in_force:
             return option.id
-        if option.wished and option.id not in decision.racing and option.objections:
+        if (
+            option.wished
+            and option.id not in (*decision.racing, decision.beside)
+            and option.objections
+        ):
             return option.id
     return ""
 

@@ -14,9 +14,9 @@ CRITERIA = ("wished", "verdict", "merits", "order")
 
 
 def lost(advice: Advice, decision: DecisionTaken, option: str) -> Lost | None:
-    """Why an option is not the one; None for the one chosen, or foremost while none is."""
+    """Why an option is not the one; None for one that is built, or foremost while none is."""
     front = decision.leading
-    if option == front:
+    if option in (front, decision.beside):
         return None
     if not front:
         return Lost("unacceptable", "")
@@ -35,6 +35,7 @@ def lost(advice: Advice, decision: DecisionTaken, option: str) -> Lost | None:
         partner = advice.decision(PARTNER[decision.topic], decision.name)
         if override_of(advice, partner):  # only what goes with that layer was weighed
             behind = [pair for pair in behind if layer_of(partner.topic, pair) == partner.chosen]
+    ahead += filter(None, [decision.beside])  # it may have won for both
     first = max(_place(advice, judged, name, "low") for name in ahead)
     other = max(_place(advice, judged, name, "high") for name in behind)
     differing = (

@@ -59,4 +59,4 @@ def _wishes(advice: Advice) -> Iterator[Unfollowed]:
 def _is_followed(decision: DecisionTaken, option: str) -> bool:
     if DECISIONS[decision.topic].planned and not decision.in_force:
         return option in _ON_SHARED_PORTS
-    return option in (*decision.racing, decision.fallback)
+    return option in (*decision.racing, decision.fallback, decision.beside)

@@ -22,6 +22,7 @@ from knowledge.decisions import DECISIONS, decisions_of, layer_of
 from knowledge.incremental_cache import IncrementalCache
 from knowledge.reasoning.engine.stage_runner import Findings, missed_by
 from knowledge.reasoning.inference.assumptions import unknown_and_assumed
+from knowledge.reasoning.inference.backup_beside_replica import beside
 from knowledge.reasoning.inference.dependencies import (
     Bearings,
     ByQuestion,
@@ -202,6 +203,7 @@ class _Part:
             in_force=judgement.in_force,
             fallback=fallback,
             gap=self._gap(key, fallback) if fallback else (),
+            beside=beside(self.subject, topic),
         )
 
     def _gap(self, key: str, fallback: str) -> tuple[str, ...]:

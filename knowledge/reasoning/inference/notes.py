@@ -8,13 +8,24 @@ from facts.answers import ASSUMED
 from knowledge.advice import Conflict, Noted, Reason, decision_id
 from knowledge.decisions import DECISIONS, Decision
 from knowledge.reasoning.engine.stage_runner import Findings, in_force
+from knowledge.reasoning.inference.backup_beside_replica import stands_beside
 from knowledge.reasoning.inference.drawbacks import drawbacks
 from knowledge.reasoning.inference.subject_builder import may_wish, wish_for
 from knowledge.reasoning.inference.workload_traits import holds_whatever_is_assumed
 from knowledge.reasoning.premises import premise_of
 from knowledge.rules import Stage
 from knowledge.terms import ReasonStatus, Severity
-from knowledge.verdicts import ACCEPTABLE, FIRM, OPEN, OVERRULED, all_of, is_taken, rank, workable
+from knowledge.verdicts import (
+    ACCEPTABLE,
+    FIRM,
+    OPEN,
+    OVERRULED,
+    all_of,
+    any_of,
+    is_taken,
+    rank,
+    workable,
+)
 
 _MEANT_WHEN_OMITTED = ("standing", "upgrade_to")
 """Questions whose default is no assumption: omitting them means no upgrade, or a new site."""
@@ -145,7 +156,9 @@ def _counts(subject: Findings, topic: str, option: str) -> str:
     """``firm``, ``open`` or empty: whether an option, and all it depends on, is taken."""
     if not topic:
         return FIRM
-    taken = is_taken(subject.judgements[topic], option)
+    taken = any_of(
+        [is_taken(subject.judgements[topic], option), stands_beside(subject, topic, option)]
+    )
     return {"yes": FIRM, "unknown": OPEN, "no": ""}[
         all_of([taken, in_force(subject, DECISIONS[topic])])
     ]

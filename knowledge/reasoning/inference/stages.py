@@ -13,6 +13,10 @@ from knowledge.decisions import (
     layer_of,
 )
 from knowledge.reasoning.engine.stage_runner import Findings, StageRunner, in_force
+from knowledge.reasoning.inference.backup_beside_replica import (
+    put_backup_beside_replica,
+    with_replica,
+)
 from knowledge.reasoning.inference.feasibility import judge_ground_of_site, judge_ground_of_workload
 from knowledge.reasoning.inference.layer_verdicts import layer_judgement
 from knowledge.reasoning.inference.network_adapters import put_adapters, put_iscsi, put_patterns
@@ -131,6 +135,7 @@ class Inference:
     def _options_and_copies_of_workload(self, workload: Findings) -> None:
         self._stage(Stage.OPTIONS, workload)
         _decide_options(workload)
+        put_backup_beside_replica(workload)
         self._stage(Stage.COPIES, workload)
         _decide(workload, "second_copy", "monitoring", "replica_interval", "replica_authentication")
 
@@ -255,6 +260,8 @@ def _decide(findings: Findings, *topics: str) -> None:
         wished = wish_for(findings.fact, topic)
         perhaps = decision.options if may_wish(findings.fact, topic) else ()
         judged = judge(findings.all_weights(topic), (wished,), perhaps)
+        if topic == "second_copy":
+            judged = with_replica(judged, findings)
         if in_force(findings, decision) == "no":
             judged = Judgement(judged.options, in_force=False)
         findings.judgements[topic] = overridden(judged, findings.fact, topic)

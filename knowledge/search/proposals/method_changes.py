@@ -87,10 +87,11 @@ class MethodDesign:
 
 def chosen_method(workload: Workload, event: Event) -> str:
     """The method by which a workload recovers; empty for none."""
-    copy = workload.copy or workload.offsite
+    copy = workload.copy
     if event is Event.SITE:
-        leaves = workload.copy is None or workload.copy.remote or workload.copy.kind == STRETCHED
-        return copy.kind if copy and leaves else ""
+        if copy and (copy.remote or copy.kind == STRETCHED):
+            return copy.kind
+        return workload.offsite.kind if workload.offsite else ""
     restarts = workload.host_layer in RESTARTING
     if workload.guest_layer != "nothing" and not (restarts and _has_no_partner_here(workload)):
         return workload.guest_layer
@@ -148,6 +149,8 @@ def with_method(
     else:
         edits, decisions = _site_edits(design, entity, workload, method), ("second_copy",)
         design = _surviving_the_site(design, blueprint, workload, method, new_site)
+        if method == BACKUP_RESTORE and _may_need_a_replica(blueprint, workload):
+            forced = []  # an override would take the backup alone
         if other is Other.KEPT:
             edits |= _keeping_the_partners(workload, proposed, method)
         elif other is Other.DROPPED:
@@ -166,6 +169,12 @@ def with_method(
         largest = replace(max(parts, key=_size), name=name)
         return MethodDesign(_replaced(design, name, (largest,)), (name,), len(parts) - 1)
     return MethodDesign(_replaced(design, name, parts), tuple(part.name for part in parts))
+
+
+def _may_need_a_replica(blueprint: Blueprint, workload: Workload) -> bool:
+    cluster = blueprint.clusters[workload.cluster]
+    asked = any(need.event is Event.HOST for need in workload.requirements)
+    return asked and not (cluster.clustered or cluster.hosts == 1 or workload.group)
 
 
 def _forcing(event: Event, method: str) -> list[Override]:
@@ -235,7 +244,8 @@ def _keeping_the_copy(workload: Workload, method: str) -> Edits:
 
 def _site_edits(design: Design, entity: Entity, workload: Workload, method: str) -> Edits:
     edits: Edits = {_COPY_WISH: method}
-    if method != HYPER_V_REPLICA:
+    local = workload.copy is not None and not workload.copy.remote
+    if method != HYPER_V_REPLICA and not (method == BACKUP_RESTORE and local):
         edits |= dict.fromkeys(_OF_A_REPLICA)
     if is_in_guests(chosen_method(workload, Event.HOST)):
         return edits

@@ -283,6 +283,8 @@ class MethodTable:
             if instead and (instead.id == chosen.id or chosen.id == HOST_CLUSTER):
                 return beside
             needed = any(need.event is Event.HOST for need in self.workload.requirements)
+            if needed and not instead and _covers_the_host(beside):
+                instead = beside
             verdict = Verdict.INSUFFICIENT if needed and not instead else beside.verdict
             return replace(beside, verdict=verdict, conflict=Conflict(chosen, instead))
         own_limit = beside.miss is not None and beside.miss.event is beside.event
@@ -392,6 +394,15 @@ def _of_other_event(row: Method) -> Method | None:
         return None
     other = by_the_rules(row.advice, row.name, event, method, chosen=False)
     return replace(other, workload=row.workload)
+
+
+def _covers_the_host(row: Method) -> bool:
+    """Whether the copy of a row for the loss of the site also answers a host failure."""
+    return not any(
+        other.status is Status.NOT_MET
+        for other in assessment_of(row.advice).rows
+        if (other.workload, other.event) == (row.name, Event.HOST)
+    )
 
 
 def _is_single_controller(advice: Advice, name: str) -> bool:

@@ -8,6 +8,7 @@ from dataclasses import replace
 from facts.design import Design
 from knowledge.advice import Advice
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.proposals.azure_instead import with_azure
 from knowledge.search.proposals.candidates import (
     STANDALONE,
     Candidate,
@@ -80,8 +81,12 @@ class Completer:
             judged.append((protection, self._size(with_proposed(design, protection))))
             return judged[-1][1]
 
+        def best(protection: Proposed) -> Advice:
+            first, other = judge(protection), judge(with_azure(judge(protection), protection))
+            return first if other is first else min(first, other, key=shortfall)
+
         if not any(may_propose(design, workload) for workload in design.workloads):
-            return judge({})
+            return best({})
         # the kind of shared storage makes no difference to what guests need
         topology = (pattern.two_places, pattern.id == STANDALONE) if pattern else (False, False)
         if topology not in self._protection and (sample := _sample(candidate.design)):
@@ -94,7 +99,7 @@ class Completer:
             if not topology[0] and (large or not any(shortfall(judge(self._protection[topology])))):
                 # standalone hosts will not come first, so they get no search of their own
                 self._protection.setdefault((False, True), self._protection[topology])
-        return judge(self._protection[topology])
+        return best(self._protection[topology])
 
     def _size(self, design: Design) -> Advice:
         like = self._sized if self._sized and _same_machines(self._sized.design, design) else None

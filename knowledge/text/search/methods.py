@@ -9,6 +9,7 @@ from math import inf
 
 from facts.answers import ASSUMED
 from knowledge.advice import Advice, Reason
+from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.assessment.failures.situation import may_go_unwatched
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Origin
@@ -350,11 +351,15 @@ def _conflict(method: Method, language: str) -> _Cited:
     if not (conflict := method.conflict):
         return "", ()
     event, refused = conflict.chosen.event, conflict.refused
-    kind = "conflict" if refused else "replaces"
+    chained = {method.id, conflict.chosen.id} == {HYPER_V_REPLICA, SITE_RECOVERY}
+    kind = "conflict" if refused or chained else "replaces"
     other = method_label(conflict.chosen, language)
     texts = [phrase(f"methods.{kind}.{event}", language, other=other)]
     records: tuple[Guidance, ...] = ()
-    if refused and refused.objection:
+    if chained:
+        records = (guidance()["site-recovery-is-not-chained"],)
+        texts.append(phrase("methods.not-chained", language))
+    elif refused and refused.objection:
         against, records = _against(refused, refused.objection, language)
         texts.append(against)
     if conflict.instead and method.verdict not in BARRING:

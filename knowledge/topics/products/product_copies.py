@@ -41,16 +41,19 @@ def _refused(copy: str) -> Conclusion:
     return About("second_copy", copy).objection(NOT_SUPPORTED)
 
 
-RULES = in_stage(
-    Stage.COPIES,
-    _excluded("copied-volumes", *map(_refused, _OF_VOLUMES)),
-    _excluded("site-recovery", _refused(SITE_RECOVERY)),
+BACKUP = in_stage(
+    Stage.OPTIONS,
     _excluded(
         "host-backup",
         _refused(BACKUP_RESTORE),
         Finding(id="host-backup-not-for-product", severity=WARNING),
         machine_backup=_FROM_THE_HOSTS,
     ),
+)
+COPIES = in_stage(
+    Stage.COPIES,
+    _excluded("copied-volumes", *map(_refused, _OF_VOLUMES)),
+    _excluded("site-recovery", _refused(SITE_RECOVERY)),
     rule(
         "site_recovery_is_the_exception_for_sharepoint",
         when(offsite_azure=YES),
@@ -100,3 +103,5 @@ RULES = in_stage(
         cites="sharepoint-standby-farm",
     ),
 )
+
+RULES = (*BACKUP, *COPIES)

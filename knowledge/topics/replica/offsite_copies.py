@@ -35,6 +35,7 @@ _WHY_SLOW = {**_PURPOSE, SITE_RECOVERY: "site-recovery-to-azure"}
 _STEPS = {SITE_RECOVERY: ("site-recovery-registers-every-node",), BACKUP_RESTORE: ()}
 _LIMITS, _DISKS = "site-recovery-limits", "site-recovery-disk-limits"
 _PLAIN, _NAMED = "site-recovery-is-for-plain-machines", "named-site-before-off-site-copies"
+_BY_HAND = "replica-switch-by-hand-takes-time"
 _VIRTUAL_ONLY = "host-backup-sees-virtual-disks-only"
 _OUTSIDE = one_of("pass-through", "virtual-fibre-channel", "iscsi")
 _FROM_HOST, _NO_BACKUP = one_of("from-host", "server-backup"), one_of("checkpoints", "none")
@@ -137,6 +138,15 @@ AZURE = (
         INAPPLICABLE,
         second_copy_back_to=one_of("longer"),
     ),
+    _objection_if_available(
+        SITE_RECOVERY,
+        "is_no_faster_than_a_replica_for_the_host",
+        (_TIMES[SITE_RECOVERY], _BY_HAND, "site-recovery-is-not-chained"),
+        DISCOURAGED,
+        "tolerated-outage",
+        backup_beside_replica=YES,
+        tolerated_outage=Below(FromRecord(_BY_HAND, "usual_outage_s")),
+    ),
 )
 BACKUP = (
     *_common_rules(BACKUP_RESTORE),
@@ -158,6 +168,8 @@ BACKUP = (
         machine_backup=_FROM_HOST,
         second_copy_data=_OUTSIDE,
     ),
+)
+BACKUP_OF_GUEST_CLUSTERS = (
     _objection_if_available(
         BACKUP_RESTORE,
         "leaves_out_what_guests_share",
@@ -205,4 +217,8 @@ PREREQUISITES = (
     ),
 )
 
-RULES = in_stage(Stage.COPIES, *AZURE, *BACKUP, *PREREQUISITES)
+RULES = (
+    # a replica within the site counts on the backup, so that is judged first
+    *in_stage(Stage.OPTIONS, *BACKUP),
+    *in_stage(Stage.COPIES, *AZURE, *BACKUP_OF_GUEST_CLUSTERS, *PREREQUISITES),
+)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from knowledge.decisions import COPY_LOSSES, NEEDS_A_COPY, RESTARTING, About, pair
 from knowledge.rules import (
+    NO,
     YES,
     AtLeast,
     Below,
@@ -117,7 +118,7 @@ BY_HAND = in_stage(
             cites=record,
         )
         for purpose, condition, outage in (
-            ("the_site", when(survive_site=YES), "disaster_outage"),
+            ("the_site", when(survive_site=YES, backup_beside_replica=NO), "disaster_outage"),
             ("the_host", when(NEEDS_A_COPY), "tolerated_outage"),
         )
         for suffix, record, key, level in (

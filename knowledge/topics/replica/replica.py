@@ -142,7 +142,7 @@ REQUIREMENTS = (
     ),
     rule(
         "hyper_v_replica_within_the_site_does_not_survive_it",
-        when(survive_site=YES, target_kind=one_of("other-host", "none")),
+        when(survive_site=YES, target_kind=one_of("other-host", "none"), backup_beside_replica=NO),
         then=HYPER_V_REPLICA.objection(INSUFFICIENT, "site"),
         cites="site-loss-needs-a-copy-elsewhere",
     ),

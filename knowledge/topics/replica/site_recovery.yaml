@@ -23,6 +23,17 @@
   certainty: stated
   checked: 2026-12-25
 
+- id: site-recovery-is-not-chained
+  en: >-
+    Azure Site Recovery supports no extended or chained replication, so it cannot be added to a Hyper-V Replica of the
+    same virtual machine.
+  ja: Azure Site Recovery は拡張レプリケーションやチェーン レプリケーションをサポートしないため、同じ仮想マシンで Hyper-V レプリカと併用できない。
+  sources:
+    - {id: site-recovery-hyper-v-questions, section: "Can I extend replication?"}
+  strength: forbidden
+  certainty: implied
+  checked: 2026-12-26
+
 - id: site-recovery-between-sites-ended
   en: >-
     Since November 2019, Azure Site Recovery can no longer be set up between two of your own sites managed by VMM. Use

@@ -34,6 +34,15 @@ _STRETCHED_BY_STORAGE_REPLICA: dict[str, Predicate] = {
     "places_replication": one_of("storage-replica", "storage-replica-asynchronous"),
 }
 
+DFS_RESTORE = in_stage(
+    Stage.OPTIONS,
+    rule(
+        "dfs_member_is_not_restored_from_the_host",
+        when(offsite_backup=YES, machine_backup=_FROM_HOST, **_DFS_MEMBER),
+        then=_RESTORE.objection(NOT_SUPPORTED),
+        cites="dfs-members-are-backed-up-inside",
+    ),
+)
 DFS_REPLICATION = in_stage(
     Stage.COPIES,
     rule(
@@ -46,12 +55,6 @@ DFS_REPLICATION = in_stage(
         "copy_by_dfs_replication_is_not_backed_up_from_the_host",
         when(machine_backup=_FROM_HOST),
         then=_BY_FILES.finding("dfs-member-in-host-backup", WARNING),
-        cites="dfs-members-are-backed-up-inside",
-    ),
-    rule(
-        "dfs_member_is_not_restored_from_the_host",
-        when(offsite_backup=YES, machine_backup=_FROM_HOST, **_DFS_MEMBER),
-        then=_RESTORE.objection(NOT_SUPPORTED),
         cites="dfs-members-are-backed-up-inside",
     ),
     rule(
@@ -235,6 +238,7 @@ DIRECTORY = (
 )
 
 RULES = (
+    *DFS_RESTORE,
     *DFS_REPLICATION,
     *STORAGE_REPLICA,
     *HYPER_V_REPLICA_AND_BACKUP,

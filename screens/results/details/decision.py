@@ -70,7 +70,7 @@ def show_collapsed(index: Index, decision: DecisionTaken) -> None:
     if decision.provisional:
         line += f" ({ui_text('screens.mark.provisional')})"
     for option in decision.options:
-        if option.wished and option.id not in (built, *decision.racing):
+        if option.wished and option.id not in (built, decision.beside, *decision.racing):
             key = "screens.plan-lost" if DECISIONS[topic].planned else "screens.wish-lost"
             mark = badge(ui_text(key), "orange")
             line += f" {mark} {escaped(option_label(topic, option.id, language))}"

@@ -28,7 +28,7 @@ def option_line(index: Index, decision: DecisionTaken, option: Option) -> str:
     """The line of an option, as Markdown."""
     name = escaped(option_label(decision.topic, option.id, current()))
     marks = [verdict_badge(option.verdict), name]
-    if option.id == decision.chosen:
+    if decision.chosen and option.id in (decision.chosen, decision.beside):
         marks[1:] = [f"**{name}** ({ui_text('screens.mark.chosen')})"]
     elif option.id == decision.provisional:
         marks.append(f"({ui_text('screens.mark.provisional')})")
@@ -44,7 +44,7 @@ def option_line(index: Index, decision: DecisionTaken, option: Option) -> str:
 
 def _why_lost(advice: Advice, decision: DecisionTaken, option: Option) -> str:
     """Why an option lost, in one sentence; empty if it has not."""
-    if option.id in decision.racing:
+    if option.id in (*decision.racing, decision.beside):
         return ""
     if against := objection_summary(advice, option):
         return against
