@@ -17,7 +17,7 @@ from knowledge.search.proposals.variants import variants_of
 from knowledge.terms import Verdict
 from knowledge.text.catalogue import catalogue, first_phrase
 from knowledge.text.explanation import fact_value, override_words
-from knowledge.text.grounds import facts_sentence, no_guest_storage_named, with_proposals
+from knowledge.text.grounds import facts_sentence, is_proposed, no_guest_storage_named, with_proposals
 from knowledge.text.search.methods import COMBINING, combining_text
 from knowledge.text.search.proposals import cards
 from knowledge.text.search.refusals import gravest
@@ -187,6 +187,10 @@ def why_not(context: Context, decision: DecisionTaken, option: Option) -> str:
     winner = context.option(decision.topic, defeat.to)
     if defeat.criterion == "overridden":
         return context.text("report.reason.other-overridden", chosen=winner)
+    if defeat.criterion == "wished" and is_proposed(
+        context.advice, decision.subject, decision.name, DECISIONS[decision.topic].wish
+    ):
+        return context.text("report.reason.proposed", chosen=winner)
     if defeat.criterion in ("wished", "planned"):
         return context.text("report.reason.wish", chosen=winner)
     key = f"drawback.{decision.topic}.{option.id}"

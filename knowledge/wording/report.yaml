@@ -141,6 +141,7 @@ reason.overridden: {en: "Approved exception: {reason} (approved by {by}, until: 
 reason.against: {en: "Accepted drawback: {said}", ja: "留意点: {said}"}
 reason.other-overridden: {en: "“{chosen}” was taken as an approved exception.", ja: "採用できるが、例外承認により「{chosen}」とした。"}
 reason.open: {en: "It may still be chosen once the open questions are answered.", ja: "未回答の質問によっては、採用する可能性がある。"}
+reason.proposed: {en: "It is possible, but “{chosen}” is proposed for the requirements of this design.", ja: "採用は可能だが、本設計の要件に合わせて「{chosen}」を提案した。"}
 reason.wish: {en: "It would work, but “{chosen}” was asked for.", ja: "採用は可能だが、希望または計画に従い「{chosen}」とした。"}
 alternatives.none: {en: There were no alternatives to consider., ja: 検討の対象となる代替案はない。}
 

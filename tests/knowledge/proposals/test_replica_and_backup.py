@@ -25,7 +25,8 @@ RESTORE = "backup: yes, backup_hours: 24, restore_mb_s: 100, lead_hours: 8"
 WITH_AZURE = f"{RESTORE}, azure: yes, azure_mbps: 500"
 
 
-def advice_on(wish="none", offsite=WITH_AZURE, outage="2 h", loss="1 d", hosts=2, site=""):
+def advice_on(wish="", offsite=WITH_AZURE, outage="2 h", loss="1 d", hosts=2, site=""):
+    wishes = f", wishes: {{second_copy: {wish}}}" if wish else ""
     loaded = parse(f"""schema: 1
 sites:
 - {{name: S, host_release: 2022, host_count: {hosts}, standing: yes, offsite: {{{offsite}}},
@@ -33,7 +34,7 @@ sites:
 workloads:
 - {{name: FS, site: S, product: file-server, deployment: standalone, disk_gb: 1000,
    survive: {{site: yes}}, tolerated: {{loss: 15 min, outage: {outage}}},
-   disaster: {{loss: {loss}, outage: 3 d}}, wishes: {{second_copy: {wish}}}}}
+   disaster: {{loss: {loss}, outage: 3 d}}{wishes}}}
 """)
     assert loaded.design, loaded.problems
     return recommended(loaded.design, AS_OF)
@@ -44,7 +45,7 @@ def built(advice):
     return chosen_method(workload, HOST), chosen_method(workload, SITE)
 
 
-@pytest.mark.parametrize("wish", ["none", REPLICA, BACKUP])
+@pytest.mark.parametrize("wish", ["", REPLICA, BACKUP])
 def test_each_event_is_judged_by_its_own_copy(wish):
     advice = advice_on(wish)
     assert built(advice) == (REPLICA, BACKUP)
@@ -67,7 +68,7 @@ def test_each_event_is_judged_by_its_own_copy(wish):
     ("answers", "expected"),
     [
         ({"wish": AZURE}, ("", AZURE)),
-        ({"outage": "30 min"}, (REPLICA, BACKUP)),  # Azure would be no faster
+        ({"outage": "10 min"}, (REPLICA, BACKUP)),  # Azure would be no faster
         ({"loss": "4 h"}, ("", AZURE)),  # the backup is a day old
         ({"loss": "4 h", "wish": BACKUP}, (REPLICA, BACKUP)),
         ({"loss": "4 h", "offsite": RESTORE}, (REPLICA, BACKUP)),

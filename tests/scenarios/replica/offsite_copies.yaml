@@ -91,3 +91,26 @@
       azure-site-recovery of second_copy of THIRD: not-applicable
       backup-restore of second_copy of NAMED: discouraged
       backup-restore of second_copy of THIRD: not-applicable
+
+- name: Without shared storage a replica covers the host and the backup the site.
+  covers: [site-recovery-is-not-chained]
+  design: |
+    sites:
+      - name: Main
+        host_release: 2022
+        host_count: 2
+        shared_storage: {fc-san: no, iscsi: no, shared-sas: no, smb3: no, s2d: no}
+        offsite: {azure: yes, backup: yes}
+    workloads:
+      - {name: PLAIN, site: Main, product: other, survive: {site: yes}}
+      - {name: SOON, site: Main, product: other, survive: {site: yes}, tolerated: {outage: 10 min}}
+      - {name: RECENT, site: Main, product: other, survive: {site: yes}, disaster: {loss: 15 min}}
+  expect:
+    decisions:
+      second_copy of PLAIN: hyper-v-replica
+      second_copy of SOON: hyper-v-replica
+      second_copy of RECENT: azure-site-recovery
+    verdicts:
+      azure-site-recovery of second_copy of SOON: discouraged
+      hyper-v-replica of second_copy of RECENT: insufficient
+    tasks: [copy-by-backup-restore of PLAIN, copy-by-backup-restore of SOON]
