@@ -17,7 +17,12 @@ from knowledge.search.proposals.variants import variants_of
 from knowledge.terms import Verdict
 from knowledge.text.catalogue import catalogue, first_phrase
 from knowledge.text.explanation import fact_value, override_words
-from knowledge.text.grounds import facts_sentence, is_proposed, no_guest_storage_named, with_proposals
+from knowledge.text.grounds import (
+    facts_sentence,
+    is_proposed,
+    no_guest_storage_named,
+    with_proposals,
+)
 from knowledge.text.search.methods import COMBINING, combining_text
 from knowledge.text.search.proposals import cards
 from knowledge.text.search.refusals import gravest
