@@ -1,0 +1,48 @@
+"""Which failures a design is required to survive, and which of them documents show."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from knowledge.estate.assessment.evaluate import Assessment
+from knowledge.estate.assessment.model import Row
+from knowledge.estate.blueprint.model import Event
+from knowledge.estate.capacity.failures import EVENTS, Failure, gravest
+
+STRONGEST_FIRST = (Event.SITE, Event.ISOLATION, Event.HOST)
+
+
+def is_about(row: Row, failure: Failure) -> bool:
+    """Whether the requirement of a workload's row applies to a failure."""
+    if not row.workload or row.event is not EVENTS.get(failure.id):
+        return False
+    if row.event is not Event.SITE:
+        return True
+    return failure.site in row.lost_sites and not (row.one_location and failure.id == "site")
+
+
+def required_failures(assessment: Assessment) -> tuple[Failure, ...]:
+    """Each failure that has a requirement, once for a site: one of each event, then the others."""
+    rows: dict[str, list[Row]] = {}
+    for row in assessment.rows:
+        rows.setdefault(row.workload, []).append(row)
+    required: dict[tuple[str, str], Failure] = {}
+    for failure in sorted(assessment.failures, key=lambda failure: -failure.harm):
+        names = (name for fate in failure.fates for name in fate.workloads)
+        if any(is_about(row, failure) for name in names for row in rows.get(name, ())):
+            required.setdefault((failure.site, failure.id), failure)
+    seen, ranked = Counter[Event](), []
+    for failure in required.values():
+        event = EVENTS[failure.id]
+        seen[event] += 1
+        ranked.append(((seen[event], STRONGEST_FIRST.index(event)), failure))
+    return tuple(failure for _, failure in sorted(ranked, key=lambda pair: pair[0]))
+
+
+def shown_failures(assessment: Assessment, limit: int) -> tuple[Failure, ...]:
+    """The required failures, then the most harmful of the others."""
+    ordered = (*required_failures(assessment), *gravest(assessment.failures, limit))
+    unique: dict[tuple[str, str], Failure] = {}
+    for failure in ordered:
+        unique.setdefault((failure.site, failure.id), failure)
+    return tuple(unique.values())[:limit]
