@@ -19,6 +19,7 @@ from knowledge.tables.storage_space import TB
 _SWITCH_SPEEDS = {"below-10": "1g", "from-10": "10g", "rdma": "10g", "rdma-25": "25g"}
 _ADAPTER_SPEEDS = {**_SWITCH_SPEEDS, "rdma": "10g-rdma", "rdma-25": "25g-rdma"}
 _ON_ETHERNET = ("iscsi", "smb3")
+_ISCSI_NETWORKS = {"iscsi-host", "iscsi-guest"}
 _HBAS = {"fc-san": "fc", "shared-sas": "sas"}
 _Usable = tuple[int, bool]
 """Bytes to order, and whether missing figures may raise them."""
@@ -110,8 +111,16 @@ def _ethernet(site: str, clusters: Sequence[Cluster], arrays: Sequence[Part]) ->
     if not ports:
         return
     fastest = max(ports, key=["", *_SWITCH_SPEEDS.values()].index)
-    on_ethernet = sum(array.of in _ON_ETHERNET for array in arrays)
-    ports[fastest] += on_ethernet * figure(PATHS, "array_ports")
+    iscsi = (
+        _SWITCH_SPEEDS.get(port.speed, "")
+        for cluster in clusters
+        for port in cluster.host.ports
+        if not _ISCSI_NETWORKS.isdisjoint(port.networks)
+    )
+    speeds = {"iscsi": next(iscsi, fastest), "smb3": fastest}
+    for array in arrays:
+        if array.of in _ON_ETHERNET:
+            ports[speeds[array.of]] += figure(PATHS, "array_ports")
     attached = (cluster for cluster in clusters if cluster.storage.attached in _ON_ETHERNET)
     ports[fastest] += sum(cluster.hosts or 1 for cluster in attached) * figure(PATHS, "paths")
     at_least = not all(cluster.host.ports_settled and cluster.hosts for cluster in clusters)

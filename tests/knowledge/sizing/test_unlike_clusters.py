@@ -60,7 +60,7 @@ def test_the_order_counts_the_ports_of_each(result):
         ("host-port", "25g-rdma"): 5 * 2,
         ("host-port", "10g"): 5 * 4 + 2 * 6,
         ("switch-port", "25g"): 5 * 2,
-        ("switch-port", "10g"): 5 * 4 + 2 * 4,
+        ("switch-port", "10g"): 5 * 4 + 2 * 4 + 4,  # and those of the guests' iSCSI target
     }
 
 
