@@ -156,8 +156,8 @@ def _named(scene: Scene, band: Band, has_chips: bool) -> tuple[Texts, Texts]:
     elif service.copy and not band.sends:
         site = scene.topology.target_site(service)
         parts.append(scene.texts("copied-to", site=site) if site else service.copy.label)
-        parts += [scene.texts(f"kept.{service.place}")] if service.backup else []
         parts += [service.copy.detail] if in_site and service.copy.detail else []
+        parts += [scene.texts(f"kept.{service.place}")] if service.backup else []
         if band.held and not has_chips:
             parts.append(scene.texts("rest.held", count=band.held))
     return service.title, (*_joined(scene, parts), *service.method[2:])

@@ -123,6 +123,8 @@ def _choice(context: Context, decision: DecisionTaken) -> str:
     if not decision.chosen:
         return context.sentences([context.undecided(decision), context.still_open(decision)])
     option = context.option_in(decision, decision.chosen)
+    if decision.beside:
+        option = context.text("rationale.copy.with-backup", what=option)
     why = why_taken(context, decision)
     return context.sentences([context.text("handover.record.chosen", option=option), why])
 
