@@ -292,7 +292,9 @@ def _conflict_decides(method: Method) -> bool:
         return method.miss.event not in (method.event, Event.NORMAL)
     if method.workload is None:
         return conflict.refused is not None
-    return method.verdict in BARRING and not method.objection
+    return method.verdict in BARRING and not (
+        method.objection and level_of(method.objection) in BARRING
+    )
 
 
 def drawback_text(method: Method, language: str) -> str:

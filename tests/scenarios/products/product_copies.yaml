@@ -67,6 +67,7 @@
       - {name: POST, site: Other, product: exchange}
   expect:
     findings: [exchange-on-replicated-volumes of MAIL]
+    severities: {exchange-on-replicated-volumes of MAIL: warning}
     absent_findings: [exchange-on-replicated-volumes of POST]
 
 - name: Backups from the hosts have to know Exchange, SQL Server and domain controllers.
