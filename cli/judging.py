@@ -6,7 +6,6 @@ import datetime
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from facts.design_file import parse
 from facts.scalars import ScalarProblem, read_date
 from facts.visible_text import visible
 
@@ -26,7 +25,7 @@ def judge(call: Invocation, design: Design | None = None, date: str = "") -> Adv
     advice = recommended(with_release(call, design), date)
     if call.options.variant:
         advice = take_variant(call, advice, call.options.variant)
-    elif (number := signed_variant(advice)) > 1:
+    elif number := signed_variant(advice):
         call.warn("cli.other-variant-signed", number=number)
     call.progress.stage = "rendering"
     return advice
@@ -50,34 +49,27 @@ def with_release(call: Invocation, design: Design) -> Design:
 
 def take_variant(call: Invocation, advice: Advice, number: int) -> Advice:
     """The advice on a variant, numbered as ``propose`` lists them."""
-    from knowledge.search.proposals.variants import variants_of
+    from knowledge.search.proposals.variants import proposal_of, with_variant
 
-    variants = variants_of(advice)
-    if len(variants) == 1:
+    count = len(proposal_of(advice).variants)
+    if count == 1:
         call.warn("cli.variant-no-effect")
         return advice
-    if number > len(variants):
-        raise call.error("cli.no-such-variant", count=len(variants))
-    if number == 1:
-        return advice
-    variant = variants[number - 1]
-    # Documents take the first variant for the chosen one and explain why it ranks first. Standing
-    # alone, this one keeps its equipment on the order list and is not called the recommended one.
-    variant.advice.once("variants", lambda: (variant,))
-    return variant.advice
+    if number > count:
+        raise call.error("cli.no-such-variant", count=count)
+    return with_variant(advice, number)
 
 
 def signed_variant(advice: Advice) -> int:
-    """The number of the variant whose sites were signed last; 1 if there is no such variant."""
+    """The number of the variant whose sites were signed last, if another is chosen; else 0."""
     if not (advice.design.signed and advice.design.proposed):
-        return 1
-    from knowledge.search.proposals.variants import taken, variants_of
+        return 0
+    from knowledge.search.comparison.signing import signed_number
+    from knowledge.search.proposals.variants import proposal_of
 
-    signed = parse(advice.design.signed[-1].design).design
-    for number, variant in enumerate(variants_of(advice), start=1):
-        if signed and taken(variant.design).sites == signed.sites:
-            return number
-    return 1
+    proposal = proposal_of(advice)
+    number = signed_number(proposal)
+    return 0 if number == proposal.chosen else number
 
 
 def parse_date(call: Invocation, flag: str, text: str | None) -> str:

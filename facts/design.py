@@ -26,13 +26,14 @@ class Entity:
     """A site or a workload: its name as the architect wrote it, and its answers by question id.
 
     ``machines`` are a workload's machines from an inventory. ``overrides`` are options chosen
-    regardless of their verdict.
+    regardless of their verdict. ``adopted`` are proposals that the user took (``facts.adoption``).
     """
 
     name: str
     answers: Mapping[str, Value] = field(default_factory=dict)
     machines: tuple[Machine, ...] = ()
     overrides: tuple[Override, ...] = ()
+    adopted: Mapping[str, Value] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)

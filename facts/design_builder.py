@@ -9,7 +9,7 @@ from typing import TypeVar
 
 import yaml
 
-from facts import dependencies, host_catalogue, tiers
+from facts import adoption, dependencies, host_catalogue, tiers
 from facts.answer_text import read_scalar
 from facts.design import SCHEMA, Design, Entity, Link, same_name
 from facts.files.strict_yaml import Node, StrictReader, written_as
@@ -35,8 +35,8 @@ LISTS = {
 OTHER_KEYS = {
     "design": ("schema", "prices", "left_out", *LISTS),
     "link": ("between",),
-    "site": ("name", "overrides"),
-    "workload": ("name", "overrides", "machines"),
+    "site": ("name", "overrides", adoption.KEY),
+    "workload": ("name", "overrides", "machines", adoption.KEY),
 }
 """The keys of each entity that are not question ids; the default is ``name`` alone."""
 _Row = TypeVar("_Row")
@@ -123,7 +123,20 @@ class Builder:
 
     def _site(self, name: str, fields: dict[str, Node], node: Node) -> Entity:
         overrides = tuple(read_overrides(self.reader, fields.pop("overrides", None)))
-        return Entity(name, self._answers("site", fields, node), overrides=overrides)
+        adopted = self._adopted("site", fields)
+        return Entity(name, self._answers("site", fields, node), (), overrides, adopted)
+
+    def _adopted(self, entity: str, fields: dict[str, Node]) -> dict[str, Value]:
+        """Take the adopted answers out of the fields."""
+        node = fields.pop(adoption.KEY, None)
+        written = self.reader.mapping(node) if node is not None else None
+        bank, values = by_id(entity), {}
+        for path, child in self._flattened(entity, written or {}):
+            if not adoption.may_be_adopted(path):
+                self.reader.unknown_key(child, path, [*filter(adoption.may_be_adopted, bank)])
+            elif (value := self._value(bank[path], child)) is not None:
+                values[path] = value
+        return values
 
     def _workloads(self, nodes: list[Node], names: dict[str, str]) -> Iterator[Entity]:
         for name, fields, node in self._named(nodes, names):
@@ -132,10 +145,11 @@ class Builder:
                 overrides = tuple(read_overrides(self.reader, fields.pop("overrides", None)))
                 self.dependency_nodes[name] = fields.get(dependencies.QUESTION, node)
                 copy = fields.get("second_copy", node)
+                adopted = self._adopted("workload", fields)
                 answers = self._answers("workload", fields, node)
                 if "site" in answers and answers["site"] == answers.get("second_copy.site"):
                     self.reader.problem("copy-at-own-site", copy, found=str(answers["site"]))
-                yield Entity(name, answers, machines, overrides)
+                yield Entity(name, answers, machines, overrides, adopted)
 
     def _table(
         self, key: str, fields: dict[str, Node], read: Callable[[str], tuple[_Row, ...]]

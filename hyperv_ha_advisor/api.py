@@ -66,8 +66,10 @@ def _with_models(design: Design, path: Path) -> Design:
     return with_catalogue(design, models)
 
 
-def assess(design: Design, as_of: datetime.date | str | None = None, *, variant: int = 1) -> Result:
-    """Complete a design with the recommended variant, or another one, and assess it.
+def assess(
+    design: Design, as_of: datetime.date | str | None = None, *, variant: int | None = None
+) -> Result:
+    """Complete a design with its chosen variant, or the one of that number, and assess it.
 
     ``as_of`` is a date or ``YYYY-MM-DD``; by default the design's own date, else today. Raises
     ValueError for any other value, and for a variant that does not exist.
@@ -79,7 +81,9 @@ def assess(design: Design, as_of: datetime.date | str | None = None, *, variant:
         as_of = str(design.answers.get("as_of", "")) or datetime.date.today()
     if isinstance(as_of, datetime.datetime):
         as_of = as_of.date()
-    advice = with_variant(recommended(design, str(as_of)), variant)
+    advice = recommended(design, str(as_of))
+    if variant is not None:
+        advice = with_variant(advice, variant)
     assessment = assessment_of(advice)
     return Result(assessment.status.value, assessment.exit_status, advice, assessment)
 

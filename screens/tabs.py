@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 import streamlit as st
 
 from knowledge.estate.planning.measurements import measurements_of
-from knowledge.search.proposals.variants import variants_of
+from knowledge.search.proposals.variants import proposal_of
 from screens.common.advice_index import current_index
 from screens.results import downloads, methods, order, requirements, sizing, summary, variants
 from screens.results.details import decisions, failures, findings_and_tasks
@@ -56,7 +56,10 @@ def _with_content(tab: str) -> Sequence[str]:
         return [name for name in screens if name in (open_tab.FIRST, "advice", "workloads")]
     if tab == "details":
         return screens
-    contents = {"variants": variants_of(index.advice)[1:], "sizing": measurements_of(index.design)}
+    contents = {
+        "variants": proposal_of(index.advice).variants[1:],
+        "sizing": measurements_of(index.design),
+    }
     return [name for name in screens if contents.get(name, True)]
 
 

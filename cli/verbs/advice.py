@@ -26,9 +26,11 @@ def _check(call: Invocation) -> Result:
 def _propose(call: Invocation) -> Result:
     advice = judge(call)
     from documents.summaries.proposals import proposals
-    from knowledge.search.proposals.variants import variants_of
+    from knowledge.search.proposals.variants import proposal_of
 
-    return Result(proposals(variants_of(advice), call.language), advice)
+    proposal = proposal_of(advice)
+    adopted = proposal.chosen if proposal.is_adopted else 0
+    return Result(proposals(proposal.variants, call.language, adopted=adopted), advice)
 
 
 def _methods(call: Invocation) -> Result:

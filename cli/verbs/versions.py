@@ -102,7 +102,7 @@ def _compare_with_signature(call: Invocation, design: Design, date: str) -> Resu
     from knowledge.search.proposals.variants import recommended
 
     advice = recommended(design, date)
-    if (number := signed_variant(advice)) > 1:
+    if number := signed_variant(advice):
         call.note(phrase("cli.signed-variant-compared", call.language, number=number))
         advice = take_variant(call, advice, number)
     changes = since_signed(advice, date)
@@ -113,9 +113,8 @@ def _compare_with_signature(call: Invocation, design: Design, date: str) -> Resu
 
 def _compare_with_change(call: Invocation, design: Design, date: str) -> Result:
     from documents.summaries.comparison import comparison
-    from knowledge.search.comparison.advices import of_variant
     from knowledge.search.comparison.next_release import moved, way_there
-    from knowledge.search.proposals.variants import recommended, variants_of
+    from knowledge.search.proposals.variants import proposal_of, recommended, with_variant
     from knowledge.text.search.comparison import what_if_name
     from knowledge.text.search.proposals import names
 
@@ -127,10 +126,10 @@ def _compare_with_change(call: Invocation, design: Design, date: str) -> Result:
     after = recommended(upgraded, date, before)
     variant_name = None
     if number:
-        variant_names = names(variants_of(after), language)
+        variant_names = names(proposal_of(after).variants, language)
         if number > len(variant_names):
             raise call.error("cli.no-such-variant", count=len(variant_names))
-        variant_name, after = variant_names[number - 1], of_variant(after, number)
+        variant_name, after = variant_names[number - 1], with_variant(after, number)
     steps = way_there(before, release) if release else None
     titles = (
         phrase("comparison.as-it-is", language),

@@ -6,13 +6,14 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
+from facts import adoption
 from facts.design import SCHEMA
 from facts.design_builder import LISTS
 from facts.left_out import OWN_COLUMNS, REASONS
 from facts.machines import DETAIL_COLUMNS, HEADING
 from facts.overrides import MAX_OVERRIDES, OVERRIDE_KEYS, REQUIRED_OVERRIDE_KEYS
 from facts.prices import CODE_PATTERN
-from facts.question_bank import UNKNOWN, Question, questions
+from facts.question_bank import UNKNOWN, Question, by_id, questions
 from facts.scalars import MAX_NAME_LENGTH, MAX_TEXT_LENGTH
 from facts.signatures import KEYS, REQUIRED_KEYS
 from facts.tiers import OBJECTIVES
@@ -104,10 +105,12 @@ def design_schema() -> dict[str, Any]:
         "$defs": {
             "name": _NAME,
             "overrides": _OVERRIDES,
-            "site": _object(own, "site", ["name"]),
+            "site": _object({**own, **_adopted("site")}, "site", ["name"]),
             "tier": _object({"name": _NAME_REFERENCE}, "workload", ["name"], OBJECTIVES),
             "link": _object({"between": between}, "link", ["between"]),
-            "workload": _object({**own, "machines": _MACHINES}, "workload", ["name"]),
+            "workload": _object(
+                {**own, **_adopted("workload"), "machines": _MACHINES}, "workload", ["name"]
+            ),
         },
     }
 
@@ -115,6 +118,13 @@ def design_schema() -> dict[str, Any]:
 def schema_text() -> str:
     """The schema as a file for editors."""
     return json.dumps(design_schema(), ensure_ascii=False, indent=2) + "\n"
+
+
+def _adopted(entity: str) -> dict[str, Any]:
+    adoptable = tuple(filter(adoption.may_be_adopted, by_id(entity)))
+    description = "The variant that was taken. Stated answers come first, and this forbids nothing."
+    answers = _object({}, entity, [], adoptable)
+    return {adoption.KEY: {"description": description, **answers, "required": []}}
 
 
 def _lists() -> dict[str, Any]:

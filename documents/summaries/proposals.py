@@ -9,22 +9,30 @@ from documents.writing.markdown import bullets, document, escape, heading, table
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.open_points import leaves_architecture_open
-from knowledge.search.proposals.variants import Variant
+from knowledge.search.proposals.variants import Variant, default_number
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import wishes_text
-from knowledge.text.search.proposals import always_bought_text, cards, comparison
+from knowledge.text.search.proposals import always_bought_text, cards, comparison, lead_text
 from knowledge.text.search.sizings import overcommitment_text
 from knowledge.text.search.trade_offs import growth_warning, shortcomings
 
 
-def proposals(variants: Sequence[Variant], language: str) -> str:
-    """A card for each variant and the table, or that there is nothing to choose from."""
+def proposals(variants: Sequence[Variant], language: str, *, adopted: int = 0) -> str:
+    """A card for each variant and the table, or that there is nothing to choose from.
+
+    ``adopted`` is the number of the variant that the user took.
+    """
+    chosen = variants[(adopted or default_number(variants)) - 1]
     if len(variants) < 2 and not leaves_architecture_open(variants[0].design):
         return document([phrase("proposals.settled", language), *_sizings(variants[0], language)])
-    parts = [heading(1, phrase("proposals.title", language)), *_cards(variants, language)]
+    parts = [
+        heading(1, phrase("proposals.title", language)),
+        lead_text(variants, adopted, language),
+    ]
+    parts += _cards(variants, language)
     if len(variants) > 1:
         parts += _side_by_side(variants, language)
-    return document([*parts, *_sizings(variants[0], language)])
+    return document([*parts, *_sizings(chosen, language)])
 
 
 def _sizings(variant: Variant, language: str) -> list[str]:
@@ -35,7 +43,6 @@ def _sizings(variant: Variant, language: str) -> list[str]:
 
 def _cards(variants: Sequence[Variant], language: str) -> Iterator[str]:
     summaries = cards(variants, language)
-    yield phrase(f"proposals.lead.{summaries[0].status}", language)
     wishes = wishes_text(blueprint_of(variants[0].advice), language)
     yield from map(escape, (wishes, growth_warning(variants[0], language)))
     for number, card in enumerate(summaries, 1):

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Mapping
+from dataclasses import replace
 from datetime import date
 from functools import partial
 from typing import Any, TypeVar
 
+from facts.adoption import adopted_answers
 from facts.cluster_plan import cluster_names, plan_of
 from facts.design import Design
 from facts.once import Once
@@ -35,6 +37,8 @@ def advise(design: Design, as_of: str, before: Advice | None = None) -> Advice:
     """
     if not _is_date(as_of):
         raise ValueError(f"as_of must be a date in the form YYYY-MM-DD, not {as_of!r}")
+    if not design.proposed and (fixed := adopted_answers(design)):
+        design = replace(design, proposed=fixed)
     return infer(design, as_of, runners(), before)
 
 

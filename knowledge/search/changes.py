@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from itertools import combinations
 from typing import TypeVar
 
+from facts.adoption import left_by_edit
 from facts.answers import Answer, resolve
 from facts.design import Design, Entity, Link
 from facts.question_bank import Question, Value, by_id, questions
@@ -64,6 +65,8 @@ def edited(owner: _Answerable, answers: Mapping[str, Value | None]) -> _Answerab
         return owner
     merged = {**owner.answers, **answers}
     kept = {question: value for question, value in merged.items() if value is not None}
+    if isinstance(owner, Entity) and owner.adopted:
+        return replace(owner, answers=kept, adopted=left_by_edit(owner, answers))
     return replace(owner, answers=kept)
 
 

@@ -18,7 +18,7 @@ from knowledge.estate.capacity.failures import Span
 from knowledge.estate.planning.workloads import limit_question
 from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import Change, Point, answer_at
-from knowledge.search.proposals.variants import OneCluster, one_cluster_for
+from knowledge.search.proposals.variant_search import OneCluster, one_cluster_for
 from knowledge.search.remedies import Changes, achievable_limit, is_shortage, remedies
 from knowledge.search.trials import MISSED, advice_after, excerpt, is_small, worse_than
 from knowledge.tables.worthwhile_answers import is_ruled_out

@@ -76,6 +76,15 @@ reasons: {en: Reasons in detail, ja: 理由の詳細}
 
 # Cards (knowledge/text/search/trade_offs.py).
 lead.met: {en: Variant 1 is recommended. It meets the requirements., ja: 案 1 を推奨する。この案は要件を満たす。}
+lead.conditional:
+  en: Variant 1 is recommended. It meets the requirements if you provide what it names.
+  ja: 案 1 を推奨する。記載の前提条件を用意すれば、この案は要件を満たす。
+lead.as-answered:
+  en: "Until you take it (`--variant 1`), all other results describe variant {number}, which needs nothing beyond your answers."
+  ja: "案 1 を採用する (`--variant 1`) までは、他の結果は、現在の回答だけで構成できる案 {number} を前提とする。"
+lead.adopted:
+  en: "You have taken variant {number}; all other results describe it."
+  ja: "採用しているのは案 {number} であり、他の結果はこの案を前提とする。"
 lead.unknown:
   en: Variant 1 is recommended. Some answers are missing to confirm that it meets the requirements; `assess` names them.
   ja: 案 1 を推奨する。ただし、要件を満たすかどうかの判定に必要な回答が不足している。不足している回答は `assess` で確認できる。

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 import streamlit as st
 
 from documents.writing.markdown import bullets, table
-from knowledge.search.proposals.variants import Variant, adopted, variants_of
+from knowledge.search.proposals.variants import Proposal, proposal_of
 from knowledge.text.search.proposals import Card, Comparison, always_bought_text, cards, comparison
 from knowledge.text.sentences import series
 from screens.common.advice_index import Index
@@ -24,7 +24,8 @@ _COUNTED = "warnings"
 
 def show(index: Index) -> None:
     """Show what each variant saves and gives up, with a button that adopts it."""
-    variants = variants_of(index.advice)
+    proposal = proposal_of(index.advice)
+    variants = proposal.variants
     with st.container(key="variants", gap="xsmall"):
         columns = st.columns(len(variants))
         for column, variant, card in zip(
@@ -37,7 +38,7 @@ def show(index: Index) -> None:
                     ui_text("screens.variants.take"),
                     key=f"take\n{variant.key}",
                     on_click=_adopt,
-                    args=(variant,),
+                    args=(proposal, variants.index(variant) + 1),
                     type="primary" if first else "secondary",
                     width="stretch",
                 )
@@ -82,7 +83,7 @@ def _count(warnings: Sequence[str]) -> str:
     return nothing[0] if tuple(warnings) == nothing else str(len(warnings))
 
 
-def _adopt(variant: Variant) -> None:
-    """Turn the variant's proposals into answers; this can be undone."""
-    state.commit_quietly(adopted(variant.design))
+def _adopt(proposal: Proposal, number: int) -> None:
+    """Adopt a variant; this can be undone."""
+    state.commit_quietly(proposal.choose(number).given)
     open_tab.go_to(open_tab.FIRST)

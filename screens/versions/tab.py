@@ -16,10 +16,10 @@ from facts.scalars import MAX_NAME_LENGTH
 from facts.signatures import MAX_SIGNATURES
 from knowledge.advice import Advice
 from knowledge.search.comparison import signing
-from knowledge.search.comparison.advices import compared, of_variant
+from knowledge.search.comparison.advices import compared
 from knowledge.search.comparison.next_release import Way, moved, way_there
 from knowledge.search.comparison.signing import Since, signed
-from knowledge.search.proposals.variants import recommended, variants_of
+from knowledge.search.proposals.variants import proposal_of, recommended, with_variant
 from knowledge.text.search.comparison import Table, migration_lines, remarks, tables, what_if_name
 from knowledge.text.search.proposals import names
 from knowledge.text.search.since_signed import causes, heading_words, in_brief, records
@@ -124,8 +124,9 @@ def _comparisons(advice: Advice) -> Iterator[tuple[str, _Outcome]]:
     known = [HOST_RELEASES.index(release) for release in releases if release in HOST_RELEASES]
     for release in reversed(HOST_RELEASES[min(known) + 1 :] if known else ()):
         yield what_if_name(release, None, None, current()), partial(_with_release, advice, release)
-    for number, name in enumerate(names(variants_of(advice), current()), 1):
-        if number > 1:
+    proposal = proposal_of(advice)
+    for number, name in enumerate(names(proposal.variants, current()), 1):
+        if number != proposal.chosen:
             yield name, partial(_as_variant, advice, number)
     today = datetime.date.today()
     for years in _YEARS:
@@ -140,7 +141,7 @@ def _with_release(advice: Advice, release: str) -> tuple[Advice, Way | None]:
 
 
 def _as_variant(advice: Advice, number: int) -> tuple[Advice, Way | None]:
-    return of_variant(advice, number), None
+    return with_variant(advice, number), None
 
 
 def _on_date(advice: Advice, date: str) -> tuple[Advice, Way | None]:

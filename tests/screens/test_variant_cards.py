@@ -5,8 +5,10 @@ from __future__ import annotations
 import pytest
 from streamlit.testing.v1 import AppTest
 
+from cli.judging import today
+from knowledge.search.proposals.variants import propose
 from knowledge.text.catalogue import LANGUAGES, phrase
-from tests.support.screen_driver import answer, asking, design_of, key, markdown, opened
+from tests.support.screen_driver import answer, design_of, key, markdown, opened
 
 
 def answered(language: str) -> AppTest:
@@ -34,14 +36,12 @@ def test_two_answers_bring_variants(language: str) -> None:
     assert phrase("proposals.row.why", language) in markdown(at)
 
 
-def test_a_variant_becomes_answers_that_can_be_taken_back() -> None:
+def test_a_variant_is_adopted_as_in_python_and_can_be_taken_back() -> None:
     at = answered("en")
     before = design_of(at)
-    assert "host_count" not in before.sites[0].answers
     at.button(key=takes(at)[1]).click().run()
     assert not at.exception
-    assert any(name.startswith("shared_storage.") for name in design_of(at).sites[0].answers)
-    assert takes(at) == []
-    assert "Alternatives" not in asking(at, "screens-result-en").options
+    assert design_of(at) == propose(before, today()).choose(2).given
+    assert design_of(at).sites[0].answers == before.sites[0].answers
     at.button(key="undo-button").click().run()
     assert design_of(at) == before

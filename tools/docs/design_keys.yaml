@@ -50,6 +50,7 @@ introductions:
     ja: "組み込みのモデルに代えて、ホストの提案に使用するサーバー モデルである。[記述例 (英語)](sizing.md#your-own-models)"
 # Values of questions whose kind says too little.
 values:
+  adopted: {en: keys of this table, ja: この表のキー}
   host_catalogue: {en: a list of models (below), ja: モデルのリスト (後述)}
   clusters.plan: {en: "`\"general: 8; DMZ: 3, 16 cores, 200 GB\"` ([format](sizing.md#several-clusters))", ja: "`\"general: 8; DMZ: 3, 16 cores, 200 GB\"` ([書式](sizing.md#several-clusters))"}
   tier: {en: name of a tier, ja: 重要度区分の名前}
@@ -71,6 +72,7 @@ meanings:
   prices: {en: Unit prices of the order list, ja: 調達品の単価}
   name: {en: Name, ja: 名前}
   between: {en: The two sites, ja: 接続する 2 つのサイト}
+  adopted: {en: "Answers of the variant that was taken; they forbid nothing", ja: "採用した構成案の回答 (他の選択肢は禁止しない)"}
   overrides: {en: Overrides (below), ja: 例外承認 (後述)}
   machines: {en: Virtual machines, ja: 仮想マシン}
   processors: {en: Virtual processors, ja: 仮想プロセッサ数}

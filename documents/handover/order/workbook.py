@@ -16,7 +16,7 @@ from knowledge.estate.assessment.order_item import Item
 from knowledge.estate.assessment.prices import NEEDS_PRICE, amount, subtotal, unpriced
 from knowledge.estate.licensing.cores import LIST_PRICES, list_prices
 from knowledge.guidance import guidance, sources
-from knowledge.search.proposals.variants import variants_of
+from knowledge.search.proposals.variants import proposal_of
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import verdict_text
 from knowledge.text.estate.order import closing_notes, description, quantity, site_orders, unit
@@ -50,7 +50,9 @@ def alternatives(advice: Advice) -> list[Item]:
     """Items that are not ordered, but whose prices could change what is."""
     order = assessment_of(advice).order
     items = [*order]
-    items += [item for other in variants_of(advice) for item in assessment_of(other.advice).order]
+    items += [
+        item for other in proposal_of(advice).variants for item in assessment_of(other.advice).order
+    ]
     items += [
         replace(item, of=edition)
         for item in items

@@ -18,7 +18,6 @@ from knowledge.rules import LEVELS
 from knowledge.search.changes import Owner, answers_in
 from knowledge.search.comparison.estate import Key, PlacedMachine, machines_by_key, rows_by_key
 from knowledge.search.comparison.names import Names, Renaming, Who
-from knowledge.search.proposals.variants import variants_of
 from knowledge.terms import Severity
 from knowledge.verdicts import OPEN, OVERRULED
 
@@ -163,15 +162,6 @@ def changed_purchases(
 ) -> tuple[tuple[Difference[Item], ...], int]:
     """The items to order that differ, and the number of the others."""
     return _differences(_bought(before), _bought(after), names, _ORDERED, whole=True)
-
-
-def of_variant(advice: Advice, number: int) -> Advice:
-    """The advice on another variant of the same design, counted from 1; raises IndexError."""
-    every = variants_of(advice)
-    wanted = every[number - 1]
-    others = tuple(variant for variant in every if variant is not wanted)
-    wanted.advice.once("variants", lambda: (wanted, *others))
-    return wanted.advice
 
 
 def _differences(

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from itertools import filterfalse
 
+from facts.adoption import may_be_adopted
 from facts.answers import GIVEN, Answer
-from facts.design import Design
+from facts.design import Design, Entity
 from facts.design_file import parse, write
 from facts.design_migration import salvaged
+from facts.question_bank import Value
 from facts.signatures import Signature
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.reasoning.advisor import advise
@@ -17,7 +19,7 @@ from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.standing import standing
 from knowledge.search.comparison.advices import Comparison, Difference, choices, compared
 from knowledge.search.comparison.estate import recorded_rows
-from knowledge.search.proposals.variants import taken
+from knowledge.search.proposals.variants import Proposal, taken
 from knowledge.terms import SERIOUS
 from knowledge.verdicts import FIRM
 
@@ -107,6 +109,25 @@ def since_signed(
         )
     knowledge = tuple(_knowledge_changes(signature, then))
     return Since(signature, knowledge, answers, calendar, advice, reassessed)
+
+
+def signed_number(proposal: Proposal) -> int:
+    """The number of the variant with the platform that was signed last; 0 if there is none."""
+    design = _signed_design(proposal.given.signed[-1])
+    if design is None:
+        return 0
+
+    def platform(sites: Iterable[Entity]) -> set[tuple[str, str, Value]]:
+        answers = ((site.name, *answer) for site in sites for answer in site.answers.items())
+        return {answer for answer in answers if may_be_adopted(answer[1])}
+
+    # the sizes may have followed the load since
+    alike = [
+        (sites != design.sites, number != proposal.chosen, number)
+        for number, variant in enumerate(proposal.variants, 1)
+        if platform(sites := taken(variant.design).sites) == platform(design.sites)
+    ]
+    return min(alike)[-1] if alike else 0
 
 
 def _with_proposals_apart(comparison: Comparison, design: Design) -> Comparison:

@@ -24,7 +24,7 @@ from knowledge.search.proposals.method_changes import STRETCHED
 from knowledge.search.proposals.method_rows import Method
 from knowledge.search.proposals.methods import METHODS, MethodTable
 from knowledge.search.proposals.open_points import TWO_PLACES
-from knowledge.search.proposals.variants import OneCluster, one_cluster_for
+from knowledge.search.proposals.variant_search import OneCluster, one_cluster_for
 from knowledge.search.remedies import achievable_limit, is_shortage, remedies
 from knowledge.tables.method_support import BY_EDITION, DISKS
 from knowledge.tables.worthwhile_answers import LATER, worthwhile, worthwhile_answers

@@ -1,4 +1,4 @@
-"""Designs that need something the user has not stated. They are shown but never recommended."""
+"""Designs that need something the user has not stated. They count only once they are taken."""
 
 from __future__ import annotations
 

@@ -1,309 +1,159 @@
-"""Up to three complete variants of a design, each assessed, the recommended one first."""
+"""The variants of a design, and the choice of one: a value that every route shares."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
-from itertools import chain, islice
-from operator import attrgetter
 
-from facts.design import Design, Entity
+from facts.adoption import adopted_answers, reopened
+from facts.design import Design
 from knowledge.advice import Advice
-from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
-from knowledge.estate.planning.build import blueprint_of
-from knowledge.reasoning.explain.obstacles import Obstacle, obstacles
-from knowledge.search.proposals.candidates import Candidate, OwnPatterns, candidates, takes
-from knowledge.search.proposals.offers import offers
-from knowledge.search.proposals.open_points import (
-    STORAGE,
-    TWO_PLACES,
-    open_sites,
-    proposed_for,
-    storage_is_open,
-)
-from knowledge.search.proposals.ranking import Measures, equipment, measured, ranked, shortfall
-from knowledge.search.proposals.regrouping import (
-    ONE_CAMPUS,
-    TWO_SITES,
-    Pair,
-    divided,
-    is_blank_annex,
-    joined,
-    near_pairs,
-)
-from knowledge.search.proposals.search import Completer, can_be_built
-from knowledge.search.proposals.site_patterns import own_patterns
-from knowledge.search.trials import MISSED
-from knowledge.tables.design_patterns import DesignPattern
+from knowledge.reasoning.advisor import advise
+from knowledge.search.proposals.open_points import Proposed, with_proposed
+from knowledge.search.proposals.taking import adopted, architecture_of, taken
+from knowledge.search.proposals.variant_search import MAX_SHOWN, Variant, searched
 
-MAX_SHOWN = 3
-MAX_PAIRS = 2
-"""Pairs of near sites that are tried as one cluster for the variants."""
-_CHOICE = "choice of variants"
-_VIRTUAL_FC = "virtual-fibre-channel"
-_ARCHITECTURE = (
-    *(STORAGE, TWO_PLACES, "places.", "clusters.max_hosts", "host_release", "upgrade_to"),
-    *("deployment", "instances", "guest_", "second_copy.", "survive."),
-)
-"""Prefixes of the questions that make up a variant; the other proposals follow the load."""
+__all__ = [
+    "MAX_SHOWN",
+    "Proposal",
+    "Variant",
+    "adopted",
+    "default_number",
+    "proposal_of",
+    "propose",
+    "recommended",
+    "taken",
+    "variants",
+    "variants_of",
+    "with_variant",
+]
+_PROPOSAL = "proposal"
 
 
 @dataclass(frozen=True)
-class Variant:
-    """A whole design that is proposed, with the advice on it.
+class Proposal:
+    """A design, its variants with the recommended one first, and the number of the chosen one.
 
-    ``pattern`` is empty where nothing about hosts and storage was left to propose. ``condition``
-    names what the user would have to provide or confirm; such a variant is never the first.
+    Chosen is the variant that the design has adopted, else the first without a condition.
     """
 
-    pattern: str
-    advice: Advice
-    condition: str = ""
+    given: Design
+    variants: tuple[Variant, ...]
+    chosen: int
 
     @property
-    def key(self) -> str:
-        """What identifies it among the variants of its design."""
-        return self.condition or self.pattern
+    def variant(self) -> Variant:
+        """The chosen variant."""
+        return self.variants[self.chosen - 1]
 
     @property
-    def measures(self) -> Measures:
-        """What it is ranked by; calculated on first use."""
-        work = partial(measured, self.advice, self.pattern)
-        return self.advice.once(f"measures as {self.pattern}", work)
+    def advice(self) -> Advice:
+        """The advice on the chosen variant."""
+        return self.variant.advice
 
     @property
-    def design(self) -> Design:
-        """The design as given, with the proposals."""
-        return self.advice.design
+    def is_adopted(self) -> bool:
+        """Whether the choice is the user's."""
+        return bool(adopted_answers(self.given))
+
+    def choose(self, number: int) -> Proposal:
+        """The proposal once a variant, counted from 1, is adopted; ValueError if there is none.
+
+        Its ``given`` is the design to keep. A variant's condition becomes answers in it.
+        """
+        if not 1 <= number <= len(self.variants):
+            raise ValueError(f"there is no variant {number}; this design has {len(self.variants)}")
+        design = adopted(self.variants[number - 1].design)
+        return propose(design, self.advice.as_of, self.advice)
 
 
-@dataclass(frozen=True)
-class OneCluster:
-    """Two near sites, and the variant in which they form one cluster."""
+def propose(design: Design, as_of: str, before: Advice | None = None) -> Proposal:
+    """The variants of a design; ``before``, an advice on an earlier state, only saves work."""
+    design, earlier = replace(design, proposed={}), _by_key(before)
+    found = list(searched(reopened(design), as_of, before, earlier))
+    fixed = adopted_answers(design)
+    chosen = default_number(found)
+    if fixed:
+        chosen = _agreeing(found, fixed)
+        if not chosen:
+            found.append(_around(design, fixed, found[default_number(found) - 1].advice))
+            chosen = len(found)
+    variant = found[chosen - 1]
+    if (complete := replace(design, proposed=variant.design.proposed)) != variant.design:
+        variant = found[chosen - 1] = replace(
+            variant, advice=advise(complete, as_of, variant.advice)
+        )
+    # without the advice itself: a reference cycle would keep it alive
+    others = [other for other in found if other is not variant]
+    pattern = variant.pattern
+    variant.advice.once(_PROPOSAL, lambda: (chosen, pattern, others))
+    return Proposal(design, tuple(found), chosen)
 
-    sites: Pair
-    variant: Variant
 
-    @property
-    def design(self) -> Design:
-        """The answers once it is taken."""
-        return adopted(self.variant.design)
+def default_number(found: Sequence[Variant]) -> int:
+    """The number of the variant that is chosen while nothing is adopted."""
+    return next(number for number, variant in enumerate(found, 1) if not variant.condition)
+
+
+def _agreeing(found: Sequence[Variant], fixed: Proposed) -> int:
+    """The number of the variant that has all adopted answers, and the fewest others; else 0."""
+    agreeing = []
+    for number, variant in enumerate(found, 1):
+        own = architecture_of(variant.design)
+        if not variant.condition and all(
+            answers.items() <= own.get(entity, {}).items() for entity, answers in fixed.items()
+        ):
+            agreeing.append((own != fixed, number))
+    return min(agreeing, default=(True, 0))[1]
+
+
+def _around(design: Design, fixed: Proposed, before: Advice) -> Variant:
+    """The best design around adopted answers that none of the variants has."""
+    found = searched(taken(design), before.as_of, before, {})
+    best = found[default_number(found) - 1]
+    complete = with_proposed(replace(design, proposed=best.design.proposed), fixed)
+    return Variant(best.pattern, advise(complete, before.as_of, best.advice))
+
+
+def _by_key(advice: Advice | None) -> Mapping[str, Advice]:
+    """The earlier advice of each variant, which is the best start for its next one."""
+    if advice is None or advice.worked_out(_PROPOSAL) is None:
+        return {}
+    return {variant.key: variant.advice for variant in proposal_of(advice).variants}
+
+
+def proposal_of(advice: Advice) -> Proposal:
+    """The proposal for the design of an advice, as ``propose`` gives it."""
+    if (kept := advice.worked_out(_PROPOSAL)) is None:
+        return advice.once("proposed anew", lambda: propose(advice.design, advice.as_of, advice))
+    chosen, pattern, others = kept
+    every = (*others[: chosen - 1], Variant(pattern, advice), *others[chosen - 1 :])
+    return Proposal(replace(advice.design, proposed={}), every, chosen)
 
 
 def variants(design: Design, as_of: str, before: Advice | None = None) -> tuple[Variant, ...]:
-    """The variants of a design, the recommended one first; a single one if nothing is open.
-
-    ``before``, an advice on an earlier state of the design, only saves work.
-    """
-    own = own_patterns(design, as_of, before)
-    possible = _search(candidates(design, as_of, own), as_of, before, own)
-    best = possible[0]
-    offered = sorted(
-        islice(chain(_joined(design, best), _offered(design, best, own)), MAX_SHOWN - 1),
-        key=lambda offer: shortfall(offer.advice),
-    )
-    last = [*_with_replica_building(design, best)]
-    return (*(best, *offered, *possible[1:])[: MAX_SHOWN - len(last)], *last)
-
-
-def _search(
-    platforms: Iterable[Candidate], as_of: str, before: Advice | None, own: OwnPatterns
-) -> list[Variant]:
-    """The best variant of each family, ranked; the first that was tried if none can be built."""
-    families: dict[str, list[Variant]] = {}
-    refused: list[Variant] = []
-    search, earlier = Completer(as_of, before), _by_pattern(before)
-    for candidate in platforms:
-        pattern, name = candidate.pattern, candidate.name
-        family = pattern.family if pattern else ""
-        if pattern and _is_beaten(pattern, families.get(family, ())):
-            continue
-        variant = Variant(name, search.complete(candidate, earlier.get(name)))
-        if can_be_built(variant.advice, pattern, _following(variant.design, own)):
-            families.setdefault(family, []).append(variant)
-        else:
-            refused.append(variant)
-            search.forget()
-    measures = attrgetter("measures")
-    best = [ranked(members, measures)[0] for members in families.values()]
-    return ranked(best, measures) or refused[:1]
-
-
-def _offered(design: Design, best: Variant, own: OwnPatterns) -> Iterator[Variant]:
-    """Offers that meet more than the best variant."""
-    if not any(map(storage_is_open, design.sites)):
-        return
-    for condition, offered in offers(design, best.advice):
-        built = _built(offered, condition, best, own)
-        yield from islice((v for v in built if shortfall(v.advice) < shortfall(best.advice)), 1)
-
-
-def _built(offered: Design, condition: str, best: Variant, own: OwnPatterns) -> Iterator[Variant]:
-    """An offer on the platform of the best variant, else on the first two that can be built."""
-    as_of = best.advice.as_of
-    # a site that is offered a second building is searched anew
-    kept = {
-        site.name: own[site.name]
-        for site in offered.sites
-        if site.name in own and takes(site, own[site.name])
-    }
-    platforms = list(candidates(offered, as_of, kept))
-    same = [platform for platform in platforms if platform.name == best.pattern]
-    for platform in same or platforms[:2]:
-        advice = Completer(as_of, best.advice).complete(platform)
-        if can_be_built(advice, platform.pattern, _following(offered, kept)):
-            yield Variant(platform.name, advice, condition)
-
-
-def _joined(design: Design, best: Variant) -> Iterator[Variant]:
-    """One cluster over two near sites where it meets more, or as much for a blank second site."""
-    if not (pairs := near_pairs(design)):
-        return
-    assessment = assessment_of(best.advice)
-    exposed = {
-        assessment.blueprint.workloads[row.workload].site
-        for row in assessment.rows
-        if row.workload and row.event is Event.SITE and row.status in MISSED
-    }
-    worthwhile = (pair for pair in pairs if exposed & {*pair} or is_blank_annex(design, pair))
-    for pair in islice(worthwhile, MAX_PAIRS):
-        if variant := _as_one_cluster(best.advice, pair):
-            after, before = shortfall(variant.advice), shortfall(best.advice)
-            if after < before or (after == before and is_blank_annex(design, pair)):
-                yield variant
-
-
-def one_cluster_for(advice: Advice, workload: str) -> Iterator[OneCluster]:
-    """The clusters that a workload's site could form with a near one."""
-    site = assessment_of(advice).blueprint.workloads[workload].site
-    pairs = [pair for pair in near_pairs(advice.design) if site in pair]
-    for pair in pairs[:MAX_PAIRS]:
-        if variant := _as_one_cluster(advice, pair):
-            yield OneCluster(pair, variant)
-
-
-def _as_one_cluster(advice: Advice, pair: Pair) -> Variant | None:
-    """The best design with one cluster over two near sites; None if none can be built."""
-
-    def search() -> Variant | None:
-        found = []
-        for condition, design in joined(replace(advice.design, proposed={}), pair, advice):
-            for variant in _built(design, condition, Variant("", advice), {}):
-                clusters = blueprint_of(variant.advice).clusters_at(pair[0])
-                if all(c.stretched and c.campus == (condition == ONE_CAMPUS) for c in clusters):
-                    if not any(shortfall(variant.advice)):
-                        return variant
-                    found.append(variant)
-        return min(found, key=lambda variant: shortfall(variant.advice), default=None)
-
-    return advice.once(f"one cluster over {pair}", search)
-
-
-def _with_replica_building(design: Design, best: Variant) -> Iterator[Variant]:
-    """Hyper-V Replica to the second of two buildings, where that misses nothing more."""
-    if not (offered := divided(design, best.advice)):
-        return
-    for variant in islice(_built(offered, TWO_SITES, best, {}), 1):
-        copies = (workload.copy for workload in blueprint_of(variant.advice).workloads.values())
-        replicates = any(copy and copy.kind == HYPER_V_REPLICA for copy in copies)
-        # what is only at risk is the price that the comparison shows
-        if replicates and shortfall(variant.advice)[:2] <= shortfall(best.advice)[:2]:
-            yield variant
-
-
-def _following(design: Design, own: OwnPatterns) -> list[str]:
-    """The sites that take the pattern of a variant."""
-    return [site.name for site in design.sites if site.name not in own]
-
-
-def _by_pattern(advice: Advice | None) -> dict[str, Advice]:
-    """The earlier advice of each variant, which is the best start for its next one."""
-    if advice is None or advice.worked_out(_CHOICE) is None:
-        return {}
-    return {variant.key: variant.advice for variant in variants_of(advice)}
-
-
-def _is_beaten(pattern: DesignPattern, family: Sequence[Variant]) -> bool:
-    """Whether its family has a variant with less equipment to which nothing objects."""
-    return any(
-        len(equipment(variant.pattern)) < len(pattern.equipment)
-        and not variant.measures["overruled"]
-        and variant.measures["price"] is None
-        and not any(
-            _concerns_storage(obstacle, variant.design) for obstacle in obstacles(variant.advice)
-        )
-        for variant in family
-    )
-
-
-def _concerns_storage(obstacle: Obstacle, design: Design) -> bool:
-    """Whether another kind of SAN at an open site could lift it."""
-    sites = {site.name for site in open_sites(design)}
-    if any(site.name == obstacle.name for site in design.sites):
-        return obstacle.name in sites
-    answers = design.workload(obstacle.name).answers
-    needs_fc = obstacle.option == _VIRTUAL_FC or (
-        obstacle.kind == "stated" and answers.get(f"guest_storage.{_VIRTUAL_FC}") == "yes"
-    )
-    return needs_fc and answers.get("site") in sites
+    """The variants of a design, the recommended one first; one if nothing is left to choose."""
+    proposal = propose(design, as_of, before)
+    return (proposal.variant,) if proposal.is_adopted else proposal.variants
 
 
 def recommended(design: Design, as_of: str, before: Advice | None = None) -> Advice:
-    """The advice on the best variant of a design; the design itself where nothing is open."""
-    best, *others = variants(design, as_of, before)
-    # without the advice itself: a reference cycle would keep it alive
-    best.advice.once(_CHOICE, lambda: (best.pattern, others))
-    return best.advice
+    """The advice on the chosen variant of a design; the design itself where nothing is open."""
+    return propose(design, as_of, before).advice
 
 
 def variants_of(advice: Advice) -> tuple[Variant, ...]:
-    """The variants that an advice was chosen from, itself the first."""
-    choice = advice.worked_out(_CHOICE)
-    if choice is None:
-        design = replace(advice.design, proposed={})
-        return advice.once("variants", lambda: variants(design, advice.as_of, advice))
-    pattern, others = choice
-    return (Variant(pattern, advice), *others)
+    """The chosen variant of an advice's design, then those that it was preferred to.
+
+    One that the user took against the ranking stands alone: the ranking is not its reason.
+    """
+    proposal = proposal_of(advice)
+    if proposal.chosen != default_number(proposal.variants):
+        return (proposal.variant,)
+    return (proposal.variant, *(v for v in proposal.variants if v is not proposal.variant))
 
 
 def with_variant(advice: Advice, number: int) -> Advice:
-    """The advice once a variant, counted from 1, is taken; raises ValueError if there is none."""
-    every = variants_of(advice)
-    if not 1 <= number <= len(every):
-        raise ValueError(f"there is no variant {number}; this design has {len(every)}")
-    variant = every[number - 1]
-    return (
-        advice if number == 1 else recommended(taken(variant.design), advice.as_of, variant.advice)
-    )
-
-
-def taken(design: Design) -> Design:
-    """The design with everything proposed turned into answers, the sizes too."""
-    return _answered(design, lambda _: True)
-
-
-def adopted(design: Design) -> Design:
-    """The design with its proposed architecture as answers; the sizes go on following the load."""
-    return _answered(design, lambda question: question.startswith(_ARCHITECTURE))
-
-
-def _answered(design: Design, fixes: Callable[[str], bool]) -> Design:
-    def given(kind: str, entity: Entity) -> Entity:
-        proposed = proposed_for(design, kind, entity.name)
-        fixed = {key: value for key, value in proposed.items() if fixes(key)}
-        kept = {key: value for key, value in entity.answers.items() if key not in fixed}
-        new_storage = any(key.startswith(STORAGE) and fixed[key] == "yes" for key in fixed)
-        if new_storage and kept.get("standing") == "yes":
-            kept.setdefault("existing.storage", "no")  # or it would leave the order list
-        if "places.replication" in fixed and kept.get("standing") == "yes":
-            kept.setdefault("existing.second_storage", "no")
-        return replace(entity, answers={**kept, **fixed}) if fixed else entity
-
-    return replace(
-        design,
-        sites=tuple(given("site", entity) for entity in design.sites),
-        workloads=tuple(given("workload", entity) for entity in design.workloads),
-        proposed={},
-    )
+    """The advice once a variant, counted from 1, is chosen; raises ValueError if there is none."""
+    proposal = proposal_of(advice)
+    return advice if number == proposal.chosen else proposal.choose(number).advice

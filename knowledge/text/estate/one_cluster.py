@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.proposals.variants import OneCluster
+from knowledge.search.proposals.variant_search import OneCluster
 from knowledge.text.catalogue import phrase
 from knowledge.text.sentences import series
 

@@ -18,7 +18,7 @@ from knowledge.guidance import guidance
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles
 from knowledge.search.proposals.ranking import standing
 from knowledge.search.proposals.regrouping import JOINED, TWO_SITES
-from knowledge.search.proposals.variants import Variant
+from knowledge.search.proposals.variants import Variant, default_number
 from knowledge.tables.design_patterns import design_patterns
 from knowledge.terms import Severity
 from knowledge.text.catalogue import catalogue, phrase
@@ -33,7 +33,7 @@ from knowledge.text.explanation import (
     option_label,
 )
 from knowledge.text.search import trade_offs
-from knowledge.text.sentences import capitalised, series
+from knowledge.text.sentences import capitalised, sentences, series
 
 _STORAGE, _PLACE = "storage", "place"
 _MAY_BE_NONE = ("takes", "missed", "buy", "warnings")
@@ -70,6 +70,20 @@ class Card:
     gives_up: tuple[str, ...]
     gains: tuple[str, ...]
     takes: tuple[str, ...]
+
+
+def lead_text(variants: Sequence[Variant], adopted: int, language: str) -> str:
+    """Which variant is recommended, and which one the other results describe if not that."""
+    first = variants[0]
+    status = assessment_of(first.advice).status
+    key = f"proposals.lead.{status}"
+    if first.condition and status is Status.MET:
+        key = "proposals.lead.conditional"
+    parts = [phrase(key, language)]
+    if (chosen := adopted or default_number(variants)) > 1:
+        reason = "adopted" if adopted else "as-answered"
+        parts.append(phrase(f"proposals.lead.{reason}", language, number=chosen))
+    return sentences(parts, language)
 
 
 def cards(variants: Sequence[Variant], language: str) -> tuple[Card, ...]:

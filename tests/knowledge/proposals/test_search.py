@@ -138,12 +138,12 @@ def test_a_site_in_operation_gets_a_deployment_only_on_request():
 )
 def test_a_second_place_is_offered_and_never_assumed(limits, condition):
     options = search({"A": OPEN, "APP": surviving(**limits)})
-    assert [(item.condition, assessment_of(item.advice).status) for item in options[:2]] == [
-        ("", "not-met"),
-        (condition, "met"),
-    ]
-    assert "No design was found" in proposals(options, "en")
-    assert cards(options, "ja")[1].takes
+    statuses = [(item.condition, assessment_of(item.advice).status) for item in options]
+    assert (statuses[0], statuses[-1]) == ((condition, "met"), ("", "not-met"))
+    assert "Until you take it" in proposals(options, "en")
+    assert cards(options, "ja")[0].takes
+    as_answered = replace(options[-1].design, proposed={})
+    assert assessment_of(recommended(as_answered, AS_OF)).status == "not-met"
 
 
 def test_a_stated_platform_is_cured_by_an_off_site_copy():

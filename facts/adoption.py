@@ -1,0 +1,73 @@
+"""Adopted answers: proposals that the user took. They stay fixed, and yield to stated answers."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+
+from facts.answers import BLANKS
+from facts.design import Design, Entity
+from facts.question_bank import UNKNOWN, Value
+
+KEY = "adopted"
+_STORAGE = "shared_storage."
+_OF_STORAGE = (_STORAGE, "places.", "clusters.")
+_ARCHITECTURE = (
+    *(_STORAGE, "witness.two_places", "places.", "clusters.max_hosts", "host_release"),
+    *("upgrade_to", "deployment", "instances", "guest_", "second_copy.", "survive."),
+)
+_PLATFORM_WISHES = ("wishes.platform", "wishes.host_storage")
+
+
+def may_be_adopted(question: str) -> bool:
+    """Whether it is part of a variant; other proposals follow the load and the list of sites."""
+    return question.startswith(_ARCHITECTURE) and question != "second_copy.site"
+
+
+def adopted_answers(design: Design) -> dict[str, dict[str, Value]]:
+    """The adopted answers that are in force, by entity as in ``Design.proposed``."""
+    kinds = {"site": design.sites, "workload": design.workloads}
+    return {
+        f"{kind}:{entity.name}": answers
+        for kind, entities in kinds.items()
+        for entity in entities
+        if entity.adopted and (answers := in_force(entity))
+    }
+
+
+def in_force(entity: Entity) -> dict[str, Value]:
+    """What is adopted and not stated; a stated storage or deployment takes its details along."""
+    stated = {key: value for key, value in entity.answers.items() if _is_stated(value)}
+    deployment = entity.adopted.get("deployment")
+    if deployment and stated.get("deployment", deployment) != deployment:
+        return {}
+    has_storage = any(key.startswith(_STORAGE) and stated[key] == "yes" for key in stated)
+    replaced = has_storage and any(key.startswith(_STORAGE) for key in entity.adopted)
+    return {
+        key: value
+        for key, value in entity.adopted.items()
+        if key not in stated and not (replaced and key.startswith(_OF_STORAGE))
+    }
+
+
+def _is_stated(value: Value) -> bool:
+    return value not in (UNKNOWN, *BLANKS)
+
+
+def left_by_edit(entity: Entity, questions: Collection[str]) -> Mapping[str, Value]:
+    """What stays adopted once the user answers questions: a new preference reopens the choice."""
+    is_workload = "site" in entity.answers
+    if any(key.startswith("wishes." if is_workload else _PLATFORM_WISHES) for key in questions):
+        return {}
+    return {key: value for key, value in entity.adopted.items() if key not in questions}
+
+
+def reopened(design: Design) -> Design:
+    """The design as it was stated: nothing is adopted or proposed."""
+
+    def stated(entities: tuple[Entity, ...]) -> tuple[Entity, ...]:
+        return tuple(replace(own, adopted={}) if own.adopted else own for own in entities)
+
+    return replace(
+        design, sites=stated(design.sites), workloads=stated(design.workloads), proposed={}
+    )

@@ -1,0 +1,59 @@
+"""Taking the proposals of a design: adopting its architecture, or stating everything."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+
+from facts.adoption import adopted_answers, may_be_adopted
+from facts.design import Design, Entity
+from facts.question_bank import Value
+from knowledge.search.proposals.open_points import STORAGE, Proposed
+
+
+def architecture_of(design: Design) -> Proposed:
+    """The proposals that make up a variant."""
+    parts = {
+        entity: {key: value for key, value in answers.items() if may_be_adopted(key)}
+        for entity, answers in design.proposed.items()
+    }
+    return {entity: answers for entity, answers in parts.items() if answers}
+
+
+def adopted(design: Design) -> Design:
+    """The design with its proposed architecture adopted; the sizes go on following the load."""
+    if not design.proposed:
+        return design
+    return _each(design, architecture_of(design), lambda own, fixed: replace(own, adopted=fixed))
+
+
+def taken(design: Design) -> Design:
+    """The design with everything proposed or adopted turned into answers, the sizes too."""
+    return _each(design, design.proposed or adopted_answers(design), _stating)
+
+
+def _stating(entity: Entity, fixed: Mapping[str, Value]) -> Entity:
+    kept = {key: value for key, value in entity.answers.items() if key not in fixed}
+    new_storage = any(key.startswith(STORAGE) and fixed[key] == "yes" for key in fixed)
+    if new_storage and kept.get("standing") == "yes":
+        kept.setdefault("existing.storage", "no")  # or it would leave the order list
+    if "places.replication" in fixed and kept.get("standing") == "yes":
+        kept.setdefault("existing.second_storage", "no")
+    return replace(entity, answers={**kept, **fixed}, adopted={})
+
+
+def _each(
+    design: Design,
+    answers: Mapping[str, Mapping[str, Value]],
+    change: Callable[[Entity, Mapping[str, Value]], Entity],
+) -> Design:
+    def changed(kind: str, entity: Entity) -> Entity:
+        own = answers.get(f"{kind}:{entity.name}", {})
+        return change(entity, own) if own or entity.adopted else entity
+
+    return replace(
+        design,
+        sites=tuple(changed("site", entity) for entity in design.sites),
+        workloads=tuple(changed("workload", entity) for entity in design.workloads),
+        proposed={},
+    )

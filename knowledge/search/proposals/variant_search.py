@@ -1,0 +1,260 @@
+"""The search for up to three complete variants of a design, each assessed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from itertools import chain, islice
+from operator import attrgetter
+
+from facts.adoption import reopened
+from facts.design import Design
+from knowledge.advice import Advice
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Status
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.explain.obstacles import Obstacle, obstacles
+from knowledge.search.proposals.candidates import Candidate, OwnPatterns, candidates, takes
+from knowledge.search.proposals.offers import offers
+from knowledge.search.proposals.open_points import (
+    open_sites,
+    storage_is_open,
+)
+from knowledge.search.proposals.ranking import Measures, equipment, measured, ranked, shortfall
+from knowledge.search.proposals.regrouping import (
+    ONE_CAMPUS,
+    TWO_SITES,
+    Pair,
+    divided,
+    is_blank_annex,
+    joined,
+    near_pairs,
+)
+from knowledge.search.proposals.search import Completer, can_be_built
+from knowledge.search.proposals.site_patterns import own_patterns
+from knowledge.search.proposals.taking import adopted
+from knowledge.search.trials import MISSED
+from knowledge.tables.design_patterns import DesignPattern
+
+MAX_SHOWN = 3
+MAX_PAIRS = 2
+"""Pairs of near sites that are tried as one cluster for the variants."""
+_FAILURE = {Status.AT_RISK: 1, Status.NOT_MET: 2}
+_VIRTUAL_FC = "virtual-fibre-channel"
+
+
+@dataclass(frozen=True)
+class Variant:
+    """A whole design that is proposed, with the advice on it.
+
+    ``pattern`` is empty where nothing about hosts and storage was left to propose. ``condition``
+    names what the user would have to provide or confirm; such a variant is never chosen unasked.
+    """
+
+    pattern: str
+    advice: Advice
+    condition: str = ""
+
+    @property
+    def key(self) -> str:
+        """What identifies it among the variants of its design."""
+        return self.condition or self.pattern
+
+    @property
+    def measures(self) -> Measures:
+        """What it is ranked by; calculated on first use."""
+        work = partial(measured, self.advice, self.pattern)
+        return self.advice.once(f"measures as {self.pattern}", work)
+
+    @property
+    def design(self) -> Design:
+        """The design as given, with the proposals."""
+        return self.advice.design
+
+
+@dataclass(frozen=True)
+class OneCluster:
+    """Two near sites, and the variant in which they form one cluster."""
+
+    sites: Pair
+    variant: Variant
+
+    @property
+    def design(self) -> Design:
+        """The answers once it is taken."""
+        return adopted(self.variant.design)
+
+
+def searched(
+    design: Design, as_of: str, before: Advice | None, earlier: Mapping[str, Advice]
+) -> tuple[Variant, ...]:
+    """The variants of a design, the recommended one first; a single one if nothing is open.
+
+    ``before`` and ``earlier``, the advices on an earlier state by ``Variant.key``, only save work.
+    """
+    own = own_patterns(design, as_of, before)
+    possible = _search(candidates(design, as_of, own), Completer(as_of, before), earlier, own)
+    best = possible[0]
+    offered = sorted(
+        islice(chain(_joined(design, best), _offered(design, best, own)), MAX_SHOWN - 1),
+        key=lambda offer: shortfall(offer.advice),
+    )
+    last = [*_with_replica_building(design, best)]
+    shown = (*(best, *offered, *possible[1:])[: MAX_SHOWN - len(last)], *last)
+    return _failing_ones_last(shown)
+
+
+def _failing_ones_last(shown: Sequence[Variant]) -> tuple[Variant, ...]:
+    """A variant with a condition goes before the first one that misses what it meets."""
+
+    def failure(variant: Variant) -> int:
+        return _FAILURE.get(assessment_of(variant.advice).status, 0)
+
+    ordered: list[Variant] = []
+    for variant in shown:
+        worse = (
+            position
+            for position, other in enumerate(ordered)
+            if variant.condition and failure(other) > failure(variant)
+        )
+        ordered.insert(next(worse, len(ordered)), variant)
+    return tuple(ordered)
+
+
+def _search(
+    platforms: Iterable[Candidate],
+    search: Completer,
+    earlier: Mapping[str, Advice],
+    own: OwnPatterns,
+) -> list[Variant]:
+    """The best variant of each family, ranked; the first that was tried if none can be built."""
+    families: dict[str, list[Variant]] = {}
+    refused: list[Variant] = []
+    for candidate in platforms:
+        pattern, name = candidate.pattern, candidate.name
+        family = pattern.family if pattern else ""
+        if pattern and _is_beaten(pattern, families.get(family, ())):
+            continue
+        variant = Variant(name, search.complete(candidate, earlier.get(name)))
+        if can_be_built(variant.advice, pattern, _following(variant.design, own)):
+            families.setdefault(family, []).append(variant)
+        else:
+            refused.append(variant)
+            search.forget()
+    measures = attrgetter("measures")
+    best = [ranked(members, measures)[0] for members in families.values()]
+    return ranked(best, measures) or refused[:1]
+
+
+def _offered(design: Design, best: Variant, own: OwnPatterns) -> Iterator[Variant]:
+    """Offers that meet more than the best variant."""
+    if not any(map(storage_is_open, design.sites)):
+        return
+    for condition, offered in offers(design, best.advice):
+        built = _built(offered, condition, best, own)
+        yield from islice((v for v in built if shortfall(v.advice) < shortfall(best.advice)), 1)
+
+
+def _built(offered: Design, condition: str, best: Variant, own: OwnPatterns) -> Iterator[Variant]:
+    """An offer on the platform of the best variant, else on the first two that can be built."""
+    as_of = best.advice.as_of
+    # a site that is offered a second building is searched anew
+    kept = {
+        site.name: own[site.name]
+        for site in offered.sites
+        if site.name in own and takes(site, own[site.name])
+    }
+    platforms = list(candidates(offered, as_of, kept))
+    same = [platform for platform in platforms if platform.name == best.pattern]
+    for platform in same or platforms[:2]:
+        advice = Completer(as_of, best.advice).complete(platform)
+        if can_be_built(advice, platform.pattern, _following(offered, kept)):
+            yield Variant(platform.name, advice, condition)
+
+
+def _joined(design: Design, best: Variant) -> Iterator[Variant]:
+    """One cluster over two near sites where it meets more, or as much for a blank second site."""
+    if not (pairs := near_pairs(design)):
+        return
+    assessment = assessment_of(best.advice)
+    exposed = {
+        assessment.blueprint.workloads[row.workload].site
+        for row in assessment.rows
+        if row.workload and row.event is Event.SITE and row.status in MISSED
+    }
+    worthwhile = (pair for pair in pairs if exposed & {*pair} or is_blank_annex(design, pair))
+    for pair in islice(worthwhile, MAX_PAIRS):
+        if variant := _as_one_cluster(best.advice, pair):
+            after, before = shortfall(variant.advice), shortfall(best.advice)
+            if after < before or (after == before and is_blank_annex(design, pair)):
+                yield variant
+
+
+def one_cluster_for(advice: Advice, workload: str) -> Iterator[OneCluster]:
+    """The clusters that a workload's site could form with a near one."""
+    site = assessment_of(advice).blueprint.workloads[workload].site
+    pairs = [pair for pair in near_pairs(advice.design) if site in pair]
+    for pair in pairs[:MAX_PAIRS]:
+        if variant := _as_one_cluster(advice, pair):
+            yield OneCluster(pair, variant)
+
+
+def _as_one_cluster(advice: Advice, pair: Pair) -> Variant | None:
+    """The best design with one cluster over two near sites; None if none can be built."""
+
+    def search() -> Variant | None:
+        found = []
+        for condition, design in joined(reopened(advice.design), pair, advice):
+            for variant in _built(design, condition, Variant("", advice), {}):
+                clusters = blueprint_of(variant.advice).clusters_at(pair[0])
+                if all(c.stretched and c.campus == (condition == ONE_CAMPUS) for c in clusters):
+                    if not any(shortfall(variant.advice)):
+                        return variant
+                    found.append(variant)
+        return min(found, key=lambda variant: shortfall(variant.advice), default=None)
+
+    return advice.once(f"one cluster over {pair}", search)
+
+
+def _with_replica_building(design: Design, best: Variant) -> Iterator[Variant]:
+    """Hyper-V Replica to the second of two buildings, where that misses nothing more."""
+    if not (offered := divided(design, best.advice)):
+        return
+    for variant in islice(_built(offered, TWO_SITES, best, {}), 1):
+        copies = (workload.copy for workload in blueprint_of(variant.advice).workloads.values())
+        replicates = any(copy and copy.kind == HYPER_V_REPLICA for copy in copies)
+        # what is only at risk is the price that the comparison shows
+        if replicates and shortfall(variant.advice)[:2] <= shortfall(best.advice)[:2]:
+            yield variant
+
+
+def _following(design: Design, own: OwnPatterns) -> list[str]:
+    """The sites that take the pattern of a variant."""
+    return [site.name for site in design.sites if site.name not in own]
+
+
+def _is_beaten(pattern: DesignPattern, family: Sequence[Variant]) -> bool:
+    """Whether its family has a variant with less equipment to which nothing objects."""
+    return any(
+        len(equipment(variant.pattern)) < len(pattern.equipment)
+        and not variant.measures["overruled"]
+        and variant.measures["price"] is None
+        and not any(
+            _concerns_storage(obstacle, variant.design) for obstacle in obstacles(variant.advice)
+        )
+        for variant in family
+    )
+
+
+def _concerns_storage(obstacle: Obstacle, design: Design) -> bool:
+    """Whether another kind of SAN at an open site could lift it."""
+    sites = {site.name for site in open_sites(design)}
+    if any(site.name == obstacle.name for site in design.sites):
+        return obstacle.name in sites
+    answers = design.workload(obstacle.name).answers
+    needs_fc = obstacle.option == _VIRTUAL_FC or (
+        obstacle.kind == "stated" and answers.get(f"guest_storage.{_VIRTUAL_FC}") == "yes"
+    )
+    return needs_fc and answers.get("site") in sites

@@ -1,0 +1,90 @@
+"""Choosing a variant gives one result on every route, and what is adopted forbids nothing."""
+
+import json
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+import hyperv_ha_advisor as advisor
+from advise import main
+from facts.adoption import adopted_answers, reopened
+from facts.design_file import load, parse, write
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.advisor import advise
+from knowledge.search.changes import Point, answer_at, at_site, changed
+from knowledge.search.proposals.variants import propose, recommended
+from knowledge.tables.worthwhile_answers import is_ruled_out
+from tests.support.random_estates import TOPOLOGIES, random_estate
+
+AS_OF = "2026-12-25"
+FIRM = Path(__file__).parents[3] / "examples" / "sized-small-firm-2025.yaml"
+SMALL = """
+schema: 1
+sites: [{name: HQ, host_release: 2025}]
+workloads: [{name: App, site: HQ, product: other, memory: 8, processors: 2, disk_gb: 200}]
+"""
+
+
+def storage(advice):
+    return next(iter(blueprint_of(advice).clusters.values())).storage.kind
+
+
+@pytest.fixture(scope="module")
+def standalone():
+    proposal = propose(parse(SMALL).design, AS_OF)
+    return proposal.choose([v.pattern for v in proposal.variants].index("standalone") + 1)
+
+
+@pytest.mark.parametrize("seed", range(len(TOPOLOGIES)))
+def test_a_chosen_variant_is_the_one_that_was_shown(seed):
+    proposal = propose(random_estate(seed, 9, list(TOPOLOGIES)[seed]), AS_OF)
+    for number, variant in enumerate(proposal.variants, 1):
+        saved = parse(write(proposal.choose(number).given)).design
+        shown, kept = assessment_of(variant.advice), assessment_of(recommended(saved, AS_OF))
+        assert (kept.rows, kept.order) == (shown.rows, shown.order)
+
+
+def test_command_python_and_saved_choice_agree(capsys):
+    design = load(FIRM).design
+    main(["assess", str(FIRM), "--variant", "3", "--as-of", AS_OF, "--lang", "en"])
+    by_command = json.loads(capsys.readouterr().out)
+    in_python = advisor.assess(design, AS_OF, variant=3)
+    saved = advisor.assess(parse(write(propose(design, AS_OF).choose(3).given)).design, AS_OF)
+    assert by_command == in_python.to_dict() == saved.to_dict()
+    assert advisor.report(in_python) == advisor.report(saved)
+
+
+def test_adopted_answers_stay_apart_and_forbid_nothing(standalone):
+    assert reopened(standalone.given) == parse(SMALL).design
+    assert "adopted:" in write(standalone.given)
+    iscsi = Point("site", ("HQ",), "shared_storage.iscsi")
+    for advice in (standalone.advice, advise(standalone.given, AS_OF)):
+        assert answer_at(advice, iscsi).value == "no"
+        assert not is_ruled_out(answer_at(advice, iscsi))
+
+
+@pytest.mark.parametrize(
+    ("answers", "kind"),
+    [({"shared_storage.fc-san": "yes"}, "fc-san"), ({"wishes.platform": "host-cluster"}, "s2d")],
+)
+def test_a_later_answer_comes_before_what_was_adopted(standalone, answers, kind):
+    assert storage(recommended(changed(standalone.given, at_site("HQ", answers)), AS_OF)) == kind
+
+
+def test_another_variant_can_be_chosen_afterwards(standalone):
+    assert storage(standalone.choose(1).advice) == "s2d"
+
+
+def test_adopted_answers_that_no_variant_has_are_built():
+    design = parse(SMALL.replace("2025}", "2025, adopted: {shared_storage: {fc-san: yes}}}")).design
+    proposal = propose(design, AS_OF)
+    assert storage(proposal.advice) == "fc-san"
+    assert replace(proposal.advice.design, proposed={}) == design
+    assert adopted_answers(design) == {"site:HQ": {"shared_storage.fc-san": "yes"}}
+
+
+def test_only_answers_of_a_variant_can_be_adopted():
+    loaded = parse(SMALL.replace("2025}", "2025, adopted: {host_count: 3}}"))
+    assert [problem.code for problem in loaded.problems] == ["unknown-key"]
