@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
 from diagrams import icons
 from diagrams.canvas import (
     AMBER,
     BLUE,
+    CLEAR,
     EDGE,
     GREEN,
     GREY,
@@ -18,18 +20,22 @@ from diagrams.canvas import (
     NAVY,
     PATHS,
     PINK,
+    RAIL,
     RED,
     STEEL,
     WHITE,
     Canvas,
     Colours,
+    Key,
     Rect,
+    fitting,
 )
 from diagrams.network_model import ATTACHED, INSIDE, Box, Group, HostNetworks
 from facts.visible_text import visible
 from knowledge.estate.blueprint.cable_plan import Port
 from knowledge.estate.blueprint.choices import Firmness
 from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.blueprint.storage_traffic import STORAGE_REPLICA
 
 _FRAME, _HOST = Rect(16, 66, 1568, 780), Rect(32, 112, 1098, 722)
 _ROWS = Rect(46, 172, 420, 656)
@@ -37,8 +43,9 @@ _ROWS = Rect(46, 172, 420, 656)
 _SWITCH, _TEAM, _PORT = (492, 186), (704, 190), (920, 228)
 """Left edge and width of the other columns. Ports stand out of the host."""
 _RAILS, _SWITCHES, _STORAGE_RAILS = (1272, 1290), ((1390, 290), (1490, 340)), (1570, 1556)
-_STORAGE_AREA = Rect(1310, 400, 232, 0)
-"""Where the storage behind the switches begins."""
+_STORAGE_AREA = Rect(1310, 372, 232, 456)
+"""Where the storage behind the switches stands."""
+_CARD, _CARD_GAP = 170, 12
 _LINE, _BAND, _PORT_PITCH, _LEGEND = 27, 104, 44, 874
 _LOOKS = {
     "guest-service": (GREEN, "machine"),
@@ -73,17 +80,26 @@ def _lines(host: HostNetworks) -> Iterator[str]:
     yield line(host.text("title"), visible(host.title), host.headline)
     yield line(host.name, host.release, host.hosts, host.shortage)
     for group in host.groups:
-        way = (describe(group.switch), describe(group.team) if group.ports else group.team.name)
+        way = [describe(group.switch), describe(group.team) if group.ports else group.team.name]
+        if group.switch_per_port:
+            way = [f"{way[0]} × {len(group.ports)}"]
         for box in group.networks:
-            yield line(box.name, host.mark(box), box.detail, box.remark, *way, *box.warning[:1])
+            yield line(
+                box.name, host.mark(box), box.detail, box.remark, box.note, *way, *box.warning[:1]
+            )
         names = host.joined(network.name for network in group.networks)
         for port in group.ports:
-            name = host.text("port", number=port.number)
+            name = host.text("port", number=port.number or "+")
             yield line(name, names, host.speed(port), host.vlan(port), host.other_end(port.switch))
     if host.storage and host.storage.kind in (*ATTACHED, *INSIDE):
         yield line(host.text("disks"), describe(host.storage))
     for target, switches in host.targets:
-        yield line(target.name, host.mark(target), host.joined(map(host.other_end, switches)))
+        yield line(
+            target.name,
+            host.mark(target),
+            target.detail,
+            host.joined(map(host.other_end, switches)),
+        )
     yield from host.without[:1]
 
 
@@ -117,8 +133,10 @@ class _Drawing:
 
     def _frames(self) -> None:
         canvas, host = self.canvas, self.host
-        canvas.text((16, 32), 1330, host.headline, size=36, bold=True)
-        canvas.text((_FRAME.right, 38), 220, host.text("title"), MUTED, align="right")
+        with canvas.part("title"):
+            size = 36 if fitting([host.headline], 1330, 36, bold=True) else 28
+            canvas.text((16, 32), 1330, host.headline, size=size, bold=True)
+            canvas.text((_FRAME.right, 38), 220, host.text("title"), MUTED, align="right")
         with canvas.part("site", host.site):
             canvas.box(_FRAME, GROUND, STEEL)
             canvas.text((34, 90), 1400, host.title, size=26, bold=True, tail=host.release)
@@ -128,12 +146,12 @@ class _Drawing:
             canvas.text((220, 143), 440, host.name, bold=True, tail=host.hosts)
             canvas.text((_HOST.right - 14, 143), 440, host.shortage, RED, bold=True, align="right")
 
-    def _outline(self, rect: Rect, box: Box, colours: Colours) -> None:
+    def _outline(self, rect: Rect, box: Box, colours: Colours) -> Key:
         """Dashed while it is open, and red where it is not acceptable."""
         self.marks.add(box.firmness)
         is_open = box.firmness is Firmness.OPEN
         stroke, pen = (colours[0], 2) if is_open or box.firmness is Firmness.FIRM else (RED, 3)
-        self.canvas.box(rect, WHITE if is_open else colours[1], stroke, pen, dashed=is_open)
+        return self.canvas.box(rect, WHITE if is_open else colours[1], stroke, pen, dashed=is_open)
 
     def _labels(self, rect: Rect, box: Box) -> None:
         lines = [(box.name, INK), (box.detail, MUTED), (self.host.mark(box), _mark_colour(box))]
@@ -145,9 +163,10 @@ class _Drawing:
     def _network(self, box: Box, y: float) -> None:
         canvas, (colours, glyph) = self.canvas, _LOOKS.get(box.kind, _STORAGE_LOOK)
         mark, left, room = self.host.mark(box), _ROWS.left + 46, _ROWS.width - 52
-        below = [line for line in ((box.detail, MUTED), (box.warning, RED)) if line[0]]
-        first, *others = _spread(y, 1 + len(below))
-        with canvas.part("network", box.kind):
+        lines = ((box.warning, RED), (box.note, AMBER[0]), (box.detail, MUTED))
+        below = [line for line in lines if line[0]][1::-1]
+        first, *others = _spread(y, 1 + len(below), min(_LINE, self.band / 3 - 1))
+        with canvas.part("network", box.kind, key=("network", box.kind)):
             self._outline(Rect(_ROWS.left, y - self.band / 2, _ROWS.width, self.band), box, colours)
             icons.glyph(canvas, _ROWS.left + 24, first, glyph, colours)
             tail = (self.host.joined((mark, box.remark)), mark or box.remark)
@@ -161,69 +180,104 @@ class _Drawing:
         """Networks with their virtual switch and team; returns where their ports belong."""
         canvas, middle = self.canvas, (ys[0] + ys[-1]) / 2
         port_ys = _spread(middle, len(group.ports), _PORT_PITCH + 16 * (len(ys) > 1))
+        ports = list(zip(group.ports, port_ys, strict=True))
         height = ys[-1] - ys[0] + self.band
         top = middle - height / 2
+        if group.switch and group.switch_per_port:
+            self._switch_per_port(group.networks[0], group.switch, ports)
+            self._network(group.networks[0], middle)
+            return ports
+        switch, team = ((kind, group.networks[0].kind) for kind in ("virtual-switch", "team"))
         with canvas.part("cables"):
             for network, y in zip(group.networks, ys, strict=True):
                 end = _TEAM[0] if group.ports and not group.switch else _SWITCH[0]
-                colour = _LOOKS.get(network.kind, _STORAGE_LOOK)[0][0]
-                canvas.line([(_ROWS.right, y), (end, y)], colour, 4)
+                ends = ("network", network.kind), switch if group.switch else team
+                canvas.line([(_ROWS.right, y), (end, y)], _colour(network), 4, ends=ends)
             if group.switch:
-                canvas.line([(sum(_SWITCH), middle), (_TEAM[0], middle)], NAVY, 4)
-            for port, y in zip(group.ports, port_ys, strict=True):
-                canvas.line([(sum(_TEAM), y), (_PORT[0], y)], _path_colour(port))
+                way = [(sum(_SWITCH), middle), (_TEAM[0], middle)]
+                canvas.line(way, NAVY, 4, ends=(switch, team))
+            for port, y in ports:
+                canvas.line([(sum(_TEAM), y), (_PORT[0], y)], _path_colour(port), ends=(team, port))
         for network, y in zip(group.networks, ys, strict=True):
             self._network(network, y)
         if group.switch:
             rect = Rect(_SWITCH[0], top, _SWITCH[1], height)
-            self._box("virtual-switch", rect, group.switch, (BLUE[0], WHITE))
+            self._box("virtual-switch", rect, group.switch, (BLUE[0], WHITE), switch)
         if group.ports:
-            self._box("team", Rect(_TEAM[0], top, _TEAM[1], height), group.team, GREY)
+            self._box("team", Rect(_TEAM[0], top, _TEAM[1], height), group.team, GREY, team)
         else:
             rect = Rect(_SWITCH[0], top, _HOST.right - 14 - _SWITCH[0], height)
-            with canvas.part("no-ports"):
+            with canvas.part("no-ports", key=team):
                 self._outline(rect, group.team, GREY)
                 canvas.text(rect.centre, rect.width - 20, group.team.name, align="centre")
-        return list(zip(group.ports, port_ys, strict=True))
+        return ports
 
-    def _box(self, kind: str, rect: Rect, box: Box, colours: Colours) -> None:
-        with self.canvas.part(kind, box.kind):
+    def _switch_per_port(
+        self, network: Box, switch: Box, ports: Sequence[tuple[Port, float]]
+    ) -> None:
+        canvas = self.canvas
+        for port, y in ports:
+            key, rect = (
+                ("virtual-switch", port),
+                Rect(_SWITCH[0], y - 19, sum(_TEAM) - _SWITCH[0], 38),
+            )
+            with canvas.part("cables"):
+                ends = ("network", network.kind), key
+                canvas.line([(_ROWS.right, y), (rect.left, y)], _colour(network), 4, ends=ends)
+                canvas.line([(rect.right, y), (_PORT[0], y)], _path_colour(port), ends=(key, port))
+            with canvas.part("virtual-switch", switch.kind, key=key):
+                self._outline(rect, switch, (BLUE[0], WHITE))
+                tail = self.host.mark(switch) or switch.detail
+                canvas.text(
+                    rect.centre, rect.width - 10, switch.name, bold=True, align="centre", tail=tail
+                )
+
+    def _box(self, kind: str, rect: Rect, box: Box, colours: Colours, key: Key) -> None:
+        with self.canvas.part(kind, box.kind, key=key):
             self._outline(rect, box, colours)
             self._labels(rect, box)
 
     def _port(self, port: Port, y: float) -> None:
         canvas, (left, width), colour = self.canvas, _PORT, _path_colour(port)
-        number = str(port.number)
-        with canvas.part("port", number, 1):
+        number = str(port.number or "+")
+        with canvas.part("port" if port.number else "further-port", number, 1, key=port):
             canvas.box(Rect(left, y - 17, width, 34), WHITE, colour, 3, "box")
-            canvas.box(Rect(left, y - 17, 40, 34), colour, form="box")
+            badge = canvas.box(Rect(left, y - 17, 40, 34), colour, form="box")
             ink = "#000000" if colour == PATHS[1] else WHITE
-            canvas.text((left + 20, y), 38, number, ink, bold=True, align="centre")
+            canvas.text((left + 20, y), 38, number, ink, bold=True, align="centre", on=badge)
             canvas.text((left + 48, y), width - 52, self.host.speed(port))
             canvas.text((left + width + 10, y - 18), 110, self.host.vlan(port), MUTED)
 
     def _switches(self, cables: Sequence[tuple[Port, float]]) -> None:
         """Each cable joins the rail of its switch, or leads to the other host."""
         canvas, host = self.canvas, self.host
-        self._targets()
+        direct = [(port, y) for port, y in cables if not port.switch]
+        self._targets(direct[-1][1] + 40 + _CARD_GAP if direct else 0)
         with canvas.part("cables"):
             for switch in reversed(host.switches):
                 (x, y), rail, colour = _SWITCHES[switch - 1], _RAILS[switch - 1], PATHS[switch - 1]
-                ys = [down for port, down in cables if port.switch == switch]
-                canvas.line([(rail, min(y, *ys)), (rail, max(y, *ys))], colour)
-                canvas.line([(rail, y), (x, y), (x, 214), (1440, 214), (1440, 196)], colour)
-                for down in ys:
-                    canvas.line([(sum(_PORT), down), (rail, down)], colour)
+                own, key = (
+                    [cable for cable in cables if cable[0].switch == switch],
+                    ("switch", switch),
+                )
+                ys = [y, *(down for _, down in own)]
+                canvas.line([(rail, min(ys)), (rail, max(ys))], colour, ends=(RAIL, RAIL))
+                canvas.line([(rail, y), (x - icons.SWITCH_WIDTH / 2, y)], colour, ends=(RAIL, key))
+                way = [(x, y - 14), (x, 214), (1440, 214), (1440, 196)]
+                canvas.line(way, colour, ends=(key, "users"))
+                for port, down in own:
+                    canvas.line([(sum(_PORT), down), (rail, down)], colour, ends=(port, RAIL))
                     canvas.disc((rail, down), 9, colour)
         for switch in host.switches:
-            with canvas.part("switch", host.site, 1):
+            with canvas.part("switch", host.site, 1, key=("switch", switch)):
                 icons.switch(canvas, *_SWITCHES[switch - 1], switch - 1)
         if host.switches:
-            with canvas.part("users"):
+            with canvas.part("users", key="users"):
+                canvas.shape((1440, 170), (72, 52), CLEAR)
                 icons.users(canvas, 1440, 170)
                 name = host.text("users" if host.host_count == 1 else "users-and-hosts")
                 canvas.text((1440, 126), _STORAGE_AREA.width, name, align="centre")
-        if direct := [(port, y) for port, y in cables if not port.switch]:
+        if direct:
             self._partner(direct)
 
     def _partner(self, cables: Sequence[tuple[Port, float]]) -> None:
@@ -232,64 +286,100 @@ class _Drawing:
         x, y = rect.centre
         with canvas.part("cables"):
             for port, down in cables:
-                canvas.line([(sum(_PORT), down), (rect.left, down)], _path_colour(port), 4)
-        with canvas.part("partner"):
+                way = [(sum(_PORT), down), (rect.left, down)]
+                canvas.line(way, _path_colour(port), 4, ends=(port, "partner"))
+        with canvas.part("partner", key="partner"):
             canvas.box(rect, LANE, EDGE)
             icons.server(canvas, x, y - 18, 160, 42)
             canvas.text((x, y + 26), rect.width - 10, self.host.other_end(0), align="centre")
 
-    def _targets(self) -> None:
-        """Storage behind the switches; it gives way to the other end of direct cables."""
+    def _cards(self, count: int, below: float) -> list[Rect]:
+        """Places for storage behind the switches, between direct cables and attached storage."""
+        area, attached = _STORAGE_AREA, self.disks and self.disks.kind in ATTACHED
+        bottom = area.bottom - (self.pitch + _CARD_GAP if attached else 0)
+        pitch = min(_CARD + _CARD_GAP, (bottom - max(area.top, below) + _CARD_GAP) / max(count, 1))
+        tops = (bottom + _CARD_GAP - pitch * (count - n) for n in range(count))
+        return [Rect(area.left, top, area.width, pitch - _CARD_GAP) for top in tops]
+
+    def _targets(self, below: float) -> None:
         canvas, targets = self.canvas, self.host.targets
-        direct = any(not port.switch for port in self.host.ports)
-        top = _STORAGE_AREA.top + (246 if direct else 0 if self.disks or len(targets) > 1 else 230)
-        cards = [
-            Rect(_STORAGE_AREA.left, top + 190 * n, _STORAGE_AREA.width, 170)
-            for n in range(len(targets))
-        ]
+        cards = self._cards(len(targets), below)
         with canvas.part("cables"):
-            for (_, switches), card in zip(targets, cards, strict=True):
+            for (target, switches), card in zip(targets, cards, strict=True):
                 for switch in switches:
-                    x, y = _SWITCHES[switch - 1]
-                    rail, down = _STORAGE_RAILS[switch - 1], card.top + (80, 32)[switch - 1]
-                    way = [(x, y), (rail, y), (rail, down), (card.right, down)]
-                    canvas.line(way, PATHS[switch - 1])
+                    (x, y), rail = _SWITCHES[switch - 1], _STORAGE_RAILS[switch - 1]
+                    down = card.centre[1] + (14, -14)[switch - 1]
+                    way = [
+                        (x + icons.SWITCH_WIDTH / 2, y),
+                        (rail, y),
+                        (rail, down),
+                        (card.right, down),
+                    ]
+                    canvas.line(way, PATHS[switch - 1], ends=(("switch", switch), target))
         for (target, _), card in zip(targets, cards, strict=True):
-            with canvas.part("storage", target.kind):
+            with canvas.part("storage", target.kind, key=target):
                 self._outline(card, target, (EDGE, WHITE))
-                icons.array(canvas, card.centre[0], card.top + 56)
-                self._labels(Rect(card.left, card.top + 106, card.width, 60), target)
+                icon = 0
+                if card.height > _CARD - 16 and target.kind == STORAGE_REPLICA:
+                    icon = 76
+                    icons.server(canvas, card.centre[0], card.top + 48, 160, 42)
+                elif card.height > _CARD - 16:
+                    icon = 104
+                    icons.array(canvas, card.centre[0], card.top + 56)
+                self._labels(
+                    Rect(card.left, card.top + icon, card.width, card.height - icon), target
+                )
 
     def _disks(self, storage: Box, y: float) -> None:
         """The row of storage that no numbered port leads to."""
         canvas, host, inside = self.canvas, self.host, storage.kind in INSIDE
         with canvas.part("cables"):
-            canvas.line([(_ROWS.right, y), (_SWITCH[0] if inside else _TEAM[0], y)], AMBER[0], 4)
+            way = [(_ROWS.right, y), (_SWITCH[0] if inside else _TEAM[0], y)]
+            canvas.line(
+                way, AMBER[0], 4, ends=(("network", "disks"), storage if inside else "mpio")
+            )
         self._network(Box("disks", host.text("disks"), storage.detail, storage.firmness), y)
         if inside:
             rect = Rect(_SWITCH[0], y - self.band / 2, _HOST.right - 14 - _SWITCH[0], self.band)
-            with canvas.part("storage", storage.kind):
+            with canvas.part("storage", storage.kind, key=storage):
                 self._outline(rect, storage, (EDGE, WHITE))
                 icons.drives(canvas, rect.left + 60, y)
                 canvas.text((rect.left + 116, y), rect.width - 126, storage.name)
             return
         team = Box("mpio", host.text("team.mpio"))
-        self._box("team", Rect(_TEAM[0], y - self.band / 2, _TEAM[1], self.band), team, GREY)
+        self._box(
+            "team", Rect(_TEAM[0], y - self.band / 2, _TEAM[1], self.band), team, GREY, "mpio"
+        )
         card = Rect(
             _STORAGE_AREA.left, y - self.band / 2, _STORAGE_RAILS[0] - _STORAGE_AREA.left, self.band
         )
         for path, down in enumerate(_spread(y, 2, _PORT_PITCH)):
-            with canvas.part("storage-path", storage.kind, 1):
-                canvas.line([(sum(_TEAM), down), (card.left, down)], PATHS[path])
-                canvas.box(Rect(_PORT[0], down - 17, _PORT[1], 34), WHITE, PATHS[path], 3, "box")
-                canvas.text((_PORT[0] + 48, down), 176, host.text(f"adapter.{storage.kind}"))
-                if storage.kind == "fc-san":
-                    icons.switch(canvas, 1228, down, path)
-        with canvas.part("storage", storage.kind):
+            self._storage_path(storage, path, down)
+        with canvas.part("storage", storage.kind, key=storage):
             self._outline(card, storage, (EDGE, WHITE))
             icons.array(canvas, card.left + 42, y)
             label = Box(storage.kind, storage.name, firmness=storage.firmness)
             self._labels(Rect(card.left + 76, card.top, card.width - 76, card.height), label)
+
+    def _storage_path(self, storage: Box, path: int, y: float) -> None:
+        """From MPIO through an adapter, and a Fibre Channel switch, to the storage."""
+        canvas, adapter, switch = self.canvas, ("adapter", path), ("storage-switch", path)
+        stops: list[tuple[Key, float, float]] = [
+            ("mpio", _TEAM[0], sum(_TEAM)),
+            (adapter, _PORT[0], sum(_PORT)),
+        ]
+        stops += [(switch, 1188, 1268)] * (storage.kind == "fc-san")
+        with canvas.part("cables"):
+            for (start, _, left), (end, right, _) in pairwise(
+                [*stops, (storage, _STORAGE_AREA.left, 0)]
+            ):
+                canvas.line([(left, y), (right, y)], PATHS[path], ends=(start, end))
+        with canvas.part("storage-path", storage.kind, 1, key=adapter):
+            canvas.box(Rect(_PORT[0], y - 17, _PORT[1], 34), WHITE, PATHS[path], 3, "box")
+            canvas.text((_PORT[0] + 48, y), 176, self.host.text(f"adapter.{storage.kind}"))
+        if storage.kind == "fc-san":
+            with canvas.part("storage-switch", key=switch):
+                icons.switch(canvas, 1228, y, path)
 
     def _legend(self) -> None:
         canvas, host, left = self.canvas, self.host, 18.0
@@ -300,15 +390,21 @@ class _Drawing:
                 left += 80 + canvas.text((left + 50, _LEGEND), 300, host.text("legend.paths"))
             for firmness in (Firmness.OPEN, Firmness.CLOSEST):
                 if firmness in self.marks:
-                    self._outline(Rect(left, _LEGEND - 12, 40, 24), Box("", "", "", firmness), GREY)
+                    key = self._outline(
+                        Rect(left, _LEGEND - 12, 40, 24), Box("", "", "", firmness), GREY
+                    )
                     text = host.text(f"legend.{firmness}")
-                    left += 80 + canvas.text((left + 50, _LEGEND), 440, text)
-            at = (_FRAME.right, _LEGEND)
-            canvas.text(at, _FRAME.right - left, host.without, MUTED, align="right")
+                    left += 80 + canvas.text((left + 50, _LEGEND), 440, text, on=key)
+        at = (_FRAME.right, _LEGEND)
+        canvas.text(at, _FRAME.right - left, host.without, MUTED, align="right")
 
 
 def _spread(middle: float, count: int, pitch: float = _LINE) -> list[float]:
     return [middle + (number - (count - 1) / 2) * pitch for number in range(count)]
+
+
+def _colour(network: Box) -> str:
+    return _LOOKS.get(network.kind, _STORAGE_LOOK)[0][0]
 
 
 def _path_colour(port: Port) -> str:

@@ -3,17 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import groupby
 from operator import attrgetter
 
 from facts.question_bank import by_id
 from facts.releases import is_release
-from knowledge.decisions import CONVERGING, NETWORKS, PORT_GROUPS
-from knowledge.estate.blueprint.cable_plan import Port, host_name
+from knowledge.decisions import CONVERGING, NETWORKS
+from knowledge.estate.blueprint.cable_plan import Port, host_name, paths
 from knowledge.estate.blueprint.choices import Choice, Firmness
 from knowledge.estate.blueprint.model import Blueprint
-from knowledge.reasoning.explain.shared_ports import OWN, PATTERN, team_below
+from knowledge.estate.blueprint.storage_traffic import (
+    SMB_STORAGE,
+    STORAGE_REPLICA,
+    replica_path,
+    smb_ports,
+)
+from knowledge.reasoning.explain.shared_ports import OWN, PATTERN
 from knowledge.text.catalogue import catalogue, phrase
 from knowledge.text.explanation import option_label
 from knowledge.text.sentences import comma_list
@@ -25,7 +31,10 @@ INSIDE = ("s2d", "local")
 
 @dataclass(frozen=True, slots=True)
 class Box:
-    """A network, virtual switch, team or storage; ``warning`` is about the user's plan."""
+    """A network, virtual switch, team or storage; ``warning`` is about the user's plan.
+
+    A ``note`` says what else a network carries, or where its paths are joined.
+    """
 
     kind: str
     name: str
@@ -33,6 +42,7 @@ class Box:
     firmness: Firmness = Firmness.FIRM
     remark: str = ""
     warning: tuple[str, ...] = ()
+    note: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +53,11 @@ class Group:
     switch: Box | None
     team: Box
     ports: tuple[Port, ...]
+
+    @property
+    def switch_per_port(self) -> bool:
+        """Whether each port has a virtual switch of its own, so that no team joins them."""
+        return self.switch is not None and len(paths(self.ports)) > 1
 
 
 class HostNetworks:
@@ -66,7 +81,11 @@ class HostNetworks:
             self.shared[f"network.{kind}"] = Choice(OWN, Firmness.FIRM if needed else Firmness.OPEN)
             firmness = Firmness.FIRM if role else Firmness.OPEN
             self.shared[f"network_role.{kind}"] = Choice(role, firmness)
-        self.groups = (*self._connected(), *self._unconnected())
+        self.smb_ports, self.replica = (
+            smb_ports(self.cluster),
+            replica_path(blueprint, self.cluster),
+        )
+        self.groups = (*self._connected(), *self._unconnected(), *self._smb())
         self.storage = self._storage()
 
     def texts(self, key: str, /, **values: object) -> tuple[str, ...]:
@@ -117,7 +136,9 @@ class HostNetworks:
             pattern = "converged"
         if pattern == "converged" and self.ports[-1].networks[0] not in CONVERGING:
             pattern = "converged-but-iscsi"
-        return self.text(f"headline.{pattern}", ports=self.text("ports", count=len(self.ports)))
+        text = self.text(f"headline.{pattern}", ports=self.text("ports", count=len(self.ports)))
+        more = len(self.smb_ports)
+        return self.text("headline.smb", headline=text, count=more) if more else text
 
     @property
     def hosts(self) -> str:
@@ -129,7 +150,7 @@ class HostNetworks:
     def shortage(self) -> str:
         """A warning where the hosts have fewer ports than are drawn."""
         count = self.blueprint.sites[self.site].stated_adapters
-        too_few = count is not None and count < len(self.ports)
+        too_few = count is not None and count < len(self.ports) + len(self.smb_ports)
         return self.text("too-few", count=count) if too_few else ""
 
     @property
@@ -142,7 +163,7 @@ class HostNetworks:
     @property
     def switches(self) -> list[int]:
         """The physical switches that cables lead to, counted from 1."""
-        return sorted({port.switch for port in self.ports} - {0})
+        return sorted({port.switch for port in (*self.ports, *self.smb_ports)} - {0})
 
     @property
     def targets(self) -> list[tuple[Box, list[int]]]:
@@ -156,6 +177,12 @@ class HostNetworks:
             guests = all("iscsi-host" not in port.networks for port in self.ports)
             name = self.text("storage.guests" if guests else "storage.iscsi")
             result.append((Box("iscsi", name), iscsi))
+        if self.replica:
+            places = [self.text("replica.building")] * self.replica.other_building
+            partner = Box(
+                STORAGE_REPLICA, self.text("replica"), self.joined((*places, *self.replica.sites))
+            )
+            result.append((partner, sorted({port.switch for port in self.replica.ports} - {0})))
         return result
 
     @property
@@ -171,22 +198,38 @@ class HostNetworks:
         return phrase(f"network.short.{kind}", self.language)
 
     def _connected(self) -> Iterator[Group]:
-        pattern = self._choice(PATTERN)
-        for kinds, ports in groupby(self.ports, attrgetter("networks")):
-            if f"network.{kinds[0]}" in self.shared:
-                on_switch = kinds[0] in PORT_GROUPS[pattern.option][0]
-                way = team_below(self.cluster.host.release) if on_switch else "separate-segments"
-                team = pattern._replace(option=way)
-                switch = pattern._replace(option="shared-switch" if on_switch else "no-switch")
-            else:
-                team = self._choice(f"network_redundancy.{kinds[0]}")
-                switch = self._choice(f"virtual_switch.{kinds[0]}")
-            yield Group(
-                tuple(map(self._network, kinds)),
-                self._switch(switch),
-                Box(team.option, self.text(f"team.{team.option}"), firmness=team.firmness),
-                tuple(ports),
+        for kinds, alike in groupby(self.ports, attrgetter("networks")):
+            ports, topics = (
+                tuple(alike),
+                (f"network_redundancy.{kinds[0]}", f"virtual_switch.{kinds[0]}"),
             )
+            shared = f"network.{kinds[0]}" in self.shared
+            team, switch = (self._choice(PATTERN if shared else topic).firmness for topic in topics)
+            way = ports[0].redundancy
+            group = Group(
+                tuple(map(self._network, kinds)),
+                self._switch(Choice(ports[0].virtual_switch, switch)),
+                Box(way, self.text(f"team.{way}"), firmness=team),
+                ports,
+            )
+            if group.switch_per_port:
+                name = (
+                    self.text("mpio-in-guests")
+                    if kinds == ("iscsi-guest",) and way == "mpio"
+                    else group.team.name
+                )
+                note = self.joined((name, self.mark(group.team)))
+                networks = tuple(
+                    replace(box, note=self.joined((note, box.note))) for box in group.networks
+                )
+                group = replace(group, networks=networks)
+            yield group
+
+    def _smb(self) -> Iterator[Group]:
+        if self.smb_ports:
+            firmness = self._choice("host_storage").firmness
+            network = Box(SMB_STORAGE, self.text("smb-storage"), self.text("role.0"), firmness)
+            yield Group((network,), None, Box("smb", self.text("team.smb")), self.smb_ports)
 
     def _unconnected(self) -> Iterator[Group]:
         """Networks that the hosts need or may need, and that have no ports."""
@@ -214,6 +257,7 @@ class HostNetworks:
             self._choice(f"network.{kind}").firmness,
             self.joined(remarks),
             self._warning(kind),
+            self.text("with-replica") if self.replica and self.replica.network == kind else "",
         )
 
     def _role(self, kind: str) -> str:
@@ -260,7 +304,7 @@ class HostNetworks:
         return Box(choice.option, self.text("switch"), detail, choice.firmness)
 
     def _storage(self) -> Box | None:
-        kind = self.cluster.storage.kind
+        kind = self.cluster.storage.array or self.cluster.storage.kind
         names = self.texts(f"storage.{kind}")
         if not names:
             return None

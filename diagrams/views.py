@@ -14,7 +14,7 @@ from diagrams.picture.paging import Overview
 from diagrams.picture.picture import Picture
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.blueprint.cable_plan import Port
+from knowledge.estate.blueprint.storage_traffic import replica_path
 from knowledge.estate.planning.build import blueprint_of
 
 
@@ -69,9 +69,10 @@ def network_pages(advice: Advice, language: str) -> list[ViewPage]:
     """One page for each site, or for each way in which its clusters are connected."""
     blueprint, pages = blueprint_of(advice), []
     for site in blueprint.sites:
-        alike: dict[tuple[Port, ...], list[str]] = {}
+        alike: dict[object, list[str]] = {}
         for cluster in blueprint.clusters_at(site):
-            alike.setdefault(cluster.host.ports, []).append(cluster.name)
+            wiring = cluster.host.ports, cluster.storage.kind, replica_path(blueprint, cluster)
+            alike.setdefault(wiring, []).append(cluster.name)
         for names in alike.values():
             shown = names if len(alike) > 1 else []
             own = blueprint_of(advice.of_cluster(names[0])) if shown else blueprint

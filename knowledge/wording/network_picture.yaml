@@ -6,6 +6,7 @@ headline.storage-apart: {en: "{ports} per host; storage and cluster traffic have
 headline.separate: {en: "{ports} per host, on separate networks", ja: "ホストあたり{ports}、専用ネットワークで構成"}
 headline.open: {en: The ports of the hosts are not settled yet, ja: ホストのポート構成は未確定}
 headline.none: {en: No network has ports of its own, ja: 専用ポートを持つネットワークはない}
+headline.smb: {en: "{headline}; {count} more for SMB", ja: "{headline}。SMB 用に別途 {count} ポート"}
 ports: {en: "{count} ports", ja: "{count} ポート"}
 ports.one: {en: One port, ja: 1 ポート}
 hosts: {en: "each of the {count} hosts is like this", ja: "ホスト {count} 台とも同じ構成"}
@@ -21,6 +22,12 @@ role.open: {en: cluster role still open, ja: クラスターでの役割は未�
 role.none: {en: no possible cluster role, ja: 採用できる役割なし}
 metric: {en: manual metric, ja: 手動メトリック}
 with-s2d: {en: with S2D, ja: S2D と共用}
+with-replica: {en: also carries Storage Replica, ja: 記憶域レプリカの通信と共用}
+mpio-in-guests: {en: MPIO in the guests, ja: MPIO はゲスト内で構成}
+smb-storage: {en: SMB storage, ja: SMB ストレージ用}
+team.smb: {en: Multichannel, ja: マルチチャネル}
+replica: {en: Storage Replica, ja: 記憶域レプリカ}
+replica.building: {en: other building, ja: もう一方の建物}
 switch: {en: Virtual switch, ja: 仮想スイッチ}
 switch.own-switch: {en: guests only, ja: ゲスト専用}
 switch.host-switch: {en: host only, ja: ホスト専用}

@@ -1,5 +1,6 @@
 """The drawing of one host's networks."""
 
+from collections import defaultdict
 from dataclasses import replace
 from functools import cache
 from itertools import combinations
@@ -7,11 +8,17 @@ from xml.etree import ElementTree
 
 import pytest
 
-from diagrams.canvas import HEIGHT, SIZE, WIDTH, Text
+from diagrams.canvas import HEIGHT, SIZE, WIDTH, Line, Text
 from diagrams.dot import as_dot
 from diagrams.network import network_canvas, network_text
 from diagrams.rendering import render
+from documents.handover.build.manual_steps import manual_steps
+from documents.handover.build.values import cluster_values
+from documents.writing.context import Context
 from facts.design import Design, Entity
+from facts.prices import Kind
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.blueprint.cable_plan import Port
 from knowledge.estate.blueprint.choices import Choice, Firmness
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
@@ -25,6 +32,7 @@ TEAMS = {
     for kind in ("guest-service", "management", "csv")
     for question, answer in (("plan", "own-network"), ("redundancy", "set"))
 }
+STRETCHED = {"witness.two_places": "yes", "places.replication": "storage-replica"}
 SITES = {
     "converged": {**S2D, "s2d.network": "rdma-25", "wishes.network_pattern": "converged"},
     "switchless": {**S2D, "host_count": 2, "s2d.network": "rdma-25"},
@@ -34,6 +42,9 @@ SITES = {
     "sas": {"shared_storage.shared-sas": "yes", "adapters_speed": "below-10"},
     "direct": {**S2D, "host_count": 2, "s2d.network": "rdma-25", "guests_use_iscsi": "yes"},
     "share": {"shared_storage.smb3": "yes", "guests_use_iscsi": "yes"},
+    "guests": {"shared_storage.iscsi": "yes", "guests_use_iscsi": "yes"},
+    "stretched": {"shared_storage.fc-san": "yes", "guests_use_iscsi": "yes", **STRETCHED},
+    "stretched-iscsi": {"shared_storage.iscsi": "yes", **STRETCHED},
     "single": {"host_count": 1, "wishes.platform": "standalone"},
     "unknown": dict.fromkeys(
         ("adapters", "adapters_speed", "guests_use_iscsi", "shared_storage.iscsi"), "unknown"
@@ -42,15 +53,19 @@ SITES = {
 
 
 @cache
-def planned(case, site="Main"):
+def advice_of(case, site="Main"):
     if isinstance(case, int):
-        return blueprint_of(advise(random_design(case, workloads=1), AS_OF))
+        return advise(random_design(case, workloads=1), AS_OF)
     if case == "mistakes":
-        return blueprint_of(advised("planned-networks-2022"))
+        return advised("planned-networks-2022")
     answers = {"host_release": "2022", "host_count": 4, "host_edition": "datacenter"}
     answers |= {"wishes.platform": "host-cluster", **SITES[case]}
     workload = Entity("APP", {"site": site, "product": "other"})
-    return blueprint_of(advise(Design({}, (Entity(site, answers),), (), (workload,)), AS_OF))
+    return advise(Design({}, (Entity(site, answers),), (), (workload,)), AS_OF)
+
+
+def planned(case, site="Main"):
+    return blueprint_of(advice_of(case, site))
 
 
 def texts(canvas, kind=None):
@@ -108,6 +123,70 @@ def test_every_port_is_drawn_once_and_all_text_is_legible(case, language):
 )
 def test_a_design_shows_its_parts(case, kind, expected):
     assert names(network_canvas(planned(case), "Main", "en"), kind) == expected
+
+
+def ports_below(canvas, kind):
+    """For each virtual switch or team, the ports that its lines lead to, also through a team."""
+    onward = defaultdict(list)
+    for line in (line for part in canvas.parts for line in part.elements):
+        if isinstance(line, Line) and line.ends:
+            onward[line.ends[0]].append(line.ends[1])
+
+    def reached(key):
+        return (
+            [key.number]
+            if isinstance(key, Port)
+            else [n for end in onward[key] for n in reached(end)]
+        )
+
+    parts = (part for part in canvas.parts if part.kind == kind and part.name != "mpio")
+    return [(part.name, reached(part.elements[0].key)) for part in parts]
+
+
+@pytest.mark.parametrize("case", [*SITES, "mistakes", *range(12)])
+def test_the_drawing_shows_what_the_build_plan_builds(case):
+    advice = advice_of(case)
+    for cluster in cluster_values(Context(advice, "en")):
+        canvas = network_canvas(cluster.own.blueprint, cluster.site, "en", [cluster.cluster.name])
+        built, steps = cluster.values(), " ".join(manual_steps(cluster))
+        switches = [ports for _, ports in ports_below(canvas, "virtual-switch")]
+        assert switches == [switch["Ports"] for switch in built["Switches"]]
+        teams = ports_below(canvas, "team")
+        assert [ports for way, ports in teams if way == "lbfo-team"] == [
+            team["Ports"] for team in built["Teams"]
+        ]
+        embedded = [switch["Ports"] for switch in built["Switches"] if switch["Embedded"]]
+        assert embedded == [ports for way, ports in teams if way == "set" and ports in switches]
+        assert len(names(canvas, "port")) == len(built["Adapters"])
+        assert len(names(canvas, "further-port")) == 2 * ("connect 2 ports" in steps)
+        assert ("storage-replica" in names(canvas, "storage")) == ("NetworkConstraint" in steps)
+
+
+def test_guests_reach_iscsi_over_a_virtual_switch_for_each_port():
+    canvas = network_canvas(planned("guests"), "Main", "en")
+    assert ports_below(canvas, "virtual-switch")[1:] == [("own-switch", [5]), ("own-switch", [6])]
+    assert names(canvas, "team") == ["set", "mpio"]  # the hosts' own
+    assert "MPIO in the guests" in [text.text for text in texts(canvas, "network")]
+
+
+def test_smb_storage_has_two_more_ports_which_are_ordered():
+    canvas = network_canvas(planned("share"), "Main", "en")
+    assert "smb-storage" in names(canvas, "network")
+    assert len(names(canvas, "further-port")) == 2
+    order = assessment_of(advice_of("share")).order
+    # four hosts, each with two ports for the switch, two for guests' iSCSI and two for SMB
+    assert sum(item.count for item in order if item.kind is Kind.HOST_PORT) == 4 * 6
+
+
+def test_storage_replica_runs_on_the_same_network_in_drawing_and_plan():
+    lines = network_text(planned("stretched"), "Main", "en").split("\n")
+    (carrier,) = (line for line in lines if "also carries Storage Replica" in line)
+    assert carrier.startswith("CSV and cluster:")
+    assert "Storage Replica: other building; switch A, switch B".casefold() in map(
+        str.casefold, lines
+    )
+    (cluster,) = cluster_values(Context(advice_of("stretched"), "en"))
+    assert "“CSV and cluster” (ports: 1, 2)" in " ".join(manual_steps(cluster))
 
 
 def test_what_is_open_or_refused_is_marked():

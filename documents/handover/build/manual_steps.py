@@ -8,6 +8,7 @@ from documents.handover.build.values import ClusterValues
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA
+from knowledge.estate.blueprint.storage_traffic import replica_path, smb_ports
 from knowledge.text.estate.assessment import group_text
 from knowledge.text.explanation import option_label
 from knowledge.text.sentences import comma_list
@@ -22,6 +23,7 @@ def manual_steps(site: ClusterValues) -> list[str]:
 def _steps(site: ClusterValues) -> Iterator[tuple[str, str]]:
     language, text = site.context.language, site.context.text
     scripted = (HYPER_V_REPLICA, "stretched-cluster") if site.cluster.campus else (HYPER_V_REPLICA,)
+    yield from ((step, site.label) for step in _storage_networks(site))
     for name in site.apart_groups():
         yield text(f"handover.manual.{'rooms' if site.cluster.stretched else 'apart'}"), name
     for workload in site.workloads:
@@ -40,3 +42,13 @@ def _steps(site: ClusterValues) -> Iterator[tuple[str, str]]:
             target = escape(site.blueprint.clusters[copy.target].site)
             mode = text(f"handover.manual.{'synchronous' if copy.synchronous else 'asynchronous'}")
             yield text("handover.manual.copy", kind=kind, site=target, mode=mode), workload.name
+
+
+def _storage_networks(site: ClusterValues) -> Iterator[str]:
+    language, text = site.context.language, site.context.text
+    if ports := smb_ports(site.cluster):
+        yield text("handover.manual.smb-ports", count=len(ports))
+    if path := replica_path(site.blueprint, site.cluster):
+        numbers = comma_list((str(port.number) for port in path.ports), language)
+        network = text(f"network.short.{path.network}")
+        yield text("handover.manual.replica-network", network=network, ports=numbers)

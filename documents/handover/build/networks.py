@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from documents.handover.build.parameters import FILL_IN
 from documents.handover.build.scope import ClusterScope, Values
 from knowledge.decisions import GUEST_NETWORKS, HOST_NETWORKS
-from knowledge.estate.blueprint.cable_plan import Port
+from knowledge.estate.blueprint.cable_plan import ADDRESS_EACH, Port, paths
 from knowledge.reasoning.explain.shared_ports import address_groups, role_on_shared_ports, sharing
 
 _NAMES = {
@@ -24,8 +24,6 @@ _SHARED_SWITCH = "Converged"
 _WEIGHTS = {"management": 10, "csv": 10, "live-migration": 40, "iscsi-host": 40}
 """As in the task ``set-bandwidth-weights``."""
 _WITH_HOST_ADAPTER = ("shared-switch", "host-switch")
-_ADDRESS_EACH = ("separate-segments", "mpio")
-"""Ways to be redundant in which each adapter has an address of its own."""
 
 
 class Networks:
@@ -39,10 +37,7 @@ class Networks:
 
     def ports_by_address(self, kind: str) -> list[list[Port]]:
         """The ports of a network: one list for a team, or one for each separate path."""
-        ports = self.scope.ports_of(kind)
-        if ports and self._teaming(kind)[0] not in _ADDRESS_EACH:
-            return [ports]
-        return [[port] for port in ports]
+        return paths(self.scope.ports_of(kind))
 
     def segments(self) -> Iterator[tuple[str, int]]:
         """Each subnet of the hosts, as its network and its first port."""
@@ -76,10 +71,8 @@ class Networks:
 
     def _teaming(self, kind: str) -> tuple[str, str]:
         """The redundancy of a network's ports, and the virtual switch above them."""
-        if kind in self.shared:
-            return self.shared[kind].redundancy, self.shared[kind].switch
-        redundancy = self.scope.taken(f"network_redundancy.{kind}")
-        return redundancy, self.scope.taken(f"virtual_switch.{kind}")
+        ports = self.scope.ports_of(kind)
+        return (ports[0].redundancy, ports[0].virtual_switch) if ports else ("", "")
 
     def switching(self) -> Values:
         """Teams, virtual switches and the adapters that the host has on a switch."""
@@ -97,7 +90,7 @@ class Networks:
                 teams.append({"Name": f"{team} team", "Ports": numbers})
             if switch in ("own-switch", *_WITH_HOST_ADAPTER):
                 for index, ports in enumerate(self.ports_by_address(kind), 1):
-                    label = f"{team} {index}" if redundancy in _ADDRESS_EACH else team
+                    label = f"{team} {index}" if redundancy in ADDRESS_EACH else team
                     switches[label] = {
                         "Name": label,
                         "Ports": [port.number for port in ports],
@@ -123,7 +116,7 @@ class Networks:
         """Each address of a host: on a port, a team or an adapter of a virtual switch."""
         for kind, *_ in self.groups:
             redundancy, switch = self._teaming(kind)
-            alone = redundancy in _ADDRESS_EACH
+            alone = redundancy in ADDRESS_EACH
             interface: str | None = None if alone else f"{_NAMES[kind]} team"
             if switch in _WITH_HOST_ADAPTER:
                 interface = f"vEthernet ({_NAMES[kind]})"

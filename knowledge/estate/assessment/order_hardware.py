@@ -11,6 +11,7 @@ from knowledge.estate.assessment.order_item import Item
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.parts import Part, PartKind
 from knowledge.estate.blueprint.purchase_terms import SiteTerms
+from knowledge.estate.blueprint.storage_traffic import smb_ports
 from knowledge.estate.capacity.site_capacity import SiteCapacity, reserve_of
 from knowledge.estate.planning.storage_parts import PATHS
 from knowledge.guidance import figure
@@ -70,7 +71,7 @@ def _servers(cluster: Cluster, count: int) -> Iterator[Item]:
         model.append(f"over-{host.memory_gb}gb")
     open_count = cluster.hosts is None
     yield Item(site, Kind.SERVER, count, "", open_count, "/".join(model), tuple(details.items()))
-    for port in host.ports:
+    for port in (*host.ports, *smb_ports(cluster)):
         speed = _ADAPTER_SPEEDS.get(port.speed, "")
         yield Item(site, Kind.HOST_PORT, count, speed, open_count or not host.ports_settled)
 
@@ -104,7 +105,7 @@ def _ethernet(site: str, clusters: Sequence[Cluster], arrays: Sequence[Part]) ->
     ports: Counter[str] = Counter()
     sides = 0
     for cluster in clusters:
-        for port in cluster.host.ports:
+        for port in (*cluster.host.ports, *smb_ports(cluster)):
             if port.switch:
                 ports[_SWITCH_SPEEDS.get(port.speed, "")] += cluster.hosts or 1
                 sides = max(sides, port.switch)

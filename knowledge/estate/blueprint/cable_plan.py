@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from facts.question_bank import NOT_APPLICABLE
@@ -18,6 +18,8 @@ STORAGE_VLANS = "storage-vlans-of-network-atc"
 """The record behind the VLANs of storage ports."""
 _DIRECT = "storage-without-switches"
 _SINGLE = "single-nic"
+ADDRESS_EACH = ("separate-segments", "mpio")
+"""Ways to be redundant in which each adapter has an address of its own."""
 _OF_THE_POOL = ("csv", "live-migration")
 """Networks that use the fast adapters of Storage Spaces Direct."""
 
@@ -29,6 +31,7 @@ class Port:
     ``switch`` numbers the physical switch, so that the ports of one network lead to different
     ones; it is 0 for a direct cable to the other host, and always 1 on a single host. ``speed``
     is an answer to the questions on adapters. ``vlan`` is 0 where it is not known yet.
+    ``redundancy`` and ``virtual_switch`` are options of the decisions of those names.
     """
 
     number: int
@@ -36,6 +39,8 @@ class Port:
     switch: int
     speed: str = ""
     vlan: int = 0
+    redundancy: str = ""
+    virtual_switch: str = "no-switch"
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,6 +69,16 @@ def ports_for(redundancy: str) -> int:
     return 1 if redundancy == _SINGLE else int(record.values["adapters"])
 
 
+def paths(ports: Sequence[Port]) -> list[list[Port]]:
+    """The ports of a network: one list for a team, or one for each separate path.
+
+    Each list has its own addresses, and its own virtual switch if the network has one.
+    """
+    if ports and ports[0].redundancy not in ADDRESS_EACH:
+        return [list(ports)]
+    return [[port] for port in ports]
+
+
 def ports(advice: Advice, site: str) -> tuple[Port, ...]:
     """The ports of each host, as far as they are settled: shared ones first."""
     result: list[Port] = []
@@ -72,9 +87,13 @@ def ports(advice: Advice, site: str) -> tuple[Port, ...]:
         result += _ports_of_group(
             advice, site, group, first=len(result) + 1, alone=len(shared) == 1
         )
-    for networks, count in _dedicated_networks(advice, site):
+    for networks, way in _dedicated_networks(advice, site):
         last, speed = len(result), _speed(advice, site, carries_pool=networks[0] in _OF_THE_POOL)
-        result += [Port(last + n, networks, n, speed) for n in range(1, count + 1)]
+        above = choice_of(advice, advice.decision(f"virtual_switch.{networks[0]}", site)).option
+        result += [
+            Port(last + n, networks, n, speed, 0, way, above or "no-switch")
+            for n in range(1, ports_for(way) + 1)
+        ]
     if answers_of(advice).sites[site]["host_count"].value == 1:
         # a second switch would be more redundant than the host behind it
         return tuple(replace(port, switch=1) for port in result)
@@ -93,7 +112,8 @@ def _ports_of_group(
     vlan = _storage_vlan(advice, site) if for_storage else 0
     for n in range(ports_for(group.redundancy)):
         switch = 0 if direct else n + 1
-        yield Port(first + n, group.kinds, switch, speed, vlan + n if vlan else 0)
+        own_vlan = vlan + n if vlan else 0
+        yield Port(first + n, group.kinds, switch, speed, own_vlan, group.redundancy, group.switch)
 
 
 def _speed(advice: Advice, site: str, *, carries_pool: bool) -> str:
@@ -113,8 +133,8 @@ def _storage_vlan(advice: Advice, site: str) -> int:
     return int(record["first_vlan"]) if known else 0
 
 
-def _dedicated_networks(advice: Advice, site: str) -> Iterator[tuple[tuple[str, ...], int]]:
-    """Networks on ports of their own, and how many each has."""
+def _dedicated_networks(advice: Advice, site: str) -> Iterator[tuple[tuple[str, ...], str]]:
+    """Networks on ports of their own, and how each is redundant."""
     open_pattern = bool(advice.decision(PATTERN, site).provisional)
     for kind in NETWORKS:
         if open_pattern and kind in CONVERGING:
@@ -123,4 +143,4 @@ def _dedicated_networks(advice: Advice, site: str) -> Iterator[tuple[tuple[str, 
         redundancy = advice.decision(f"network_redundancy.{kind}", site)
         way = choice_of(advice, redundancy).option
         if own.shown and choice_of(advice, own).settled == OWN and way:
-            yield (kind,), ports_for(way)
+            yield (kind,), way

@@ -166,6 +166,12 @@ manual.stop-action.text:
 manual.rooms: {en: "Move each machine to its `Room` in `values.json`, and spread them evenly over the hosts there.", ja: "各仮想マシンを `values.json` の `Room` が示す部屋に移動し、ホストに均等に分散する。"}
 manual.apart: {en: Put the machines on different hosts. If there are more machines than hosts then spread them evenly., ja: 各仮想マシンを異なるホストに配置する。ホストより台数が多い場合は均等に分散する。}
 manual.group: {en: "Configure quorum in the guests. {group}", ja: "ゲストのクォーラムを構成する。{group}"}
+manual.smb-ports:
+  en: "Besides the numbered ports, connect {count} ports of each host for the file server, each to a different switch. Give them addresses; do not team them."
+  ja: "番号付きのポートとは別に、各ホストの {count} ポートをファイル サーバー用として別々のスイッチに接続する。チーミングはせず、それぞれに IP アドレスを設定する。"
+manual.replica-network:
+  en: "Limit Storage Replica to the network “{network}” (ports: {ports}) with `Set-SRNetworkConstraint`. That network has to reach the hosts that hold the other copy."
+  ja: "`Set-SRNetworkConstraint` で、記憶域レプリカの通信を{network}ネットワーク (ポート {ports}) に限定する。このネットワークは、複製相手のホストまで到達できる必要がある。"
 manual.copy: {en: "Set up {kind} ({mode}, target: {site}).", ja: "{kind}を構成する ({mode}、複製先: {site})。"}
 manual.extend: {en: "Let the hosts at {site} receive replicas (a cluster needs a Replica Broker), then extend the replication from the replica site to them, every {minutes} minutes.", ja: "{site}のホストでレプリカの受信を有効にし (クラスターではレプリカ ブローカーが必要)、レプリカ サイトから {minutes} 分間隔の拡張レプリケーションを構成する。"}
 manual.copy-open: {en: "Replication is not decided. Answer the open questions and create this plan again.", ja: 複製方法は未定である。未回答の質問に回答し、本書を作成し直す。}
