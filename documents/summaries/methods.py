@@ -8,7 +8,7 @@ from math import inf
 from typing import Any
 
 from documents.chapters.appendices.sources import source_list
-from documents.chapters.methods import tables
+from documents.chapters.methods import TableWriter
 from documents.writing.context import Context
 from documents.writing.markdown import document, heading
 from knowledge.advice import Advice
@@ -33,7 +33,7 @@ def methods_markdown(advice: Advice, groups: Groups, language: str) -> str:
         return document([*blocks, phrase("methods.no-workloads", language)])
     blocks.append(phrase("methods.lead", language))
     for names, methods in _tables(advice, groups, language):
-        blocks += [heading(2, context.names(names)), *tables(context, methods)]
+        blocks += [heading(2, context.names(names)), *TableWriter(context).tables(methods)]
         note, records = monitoring_note(methods, language)
         cited = context.cite(note, *records) if note else ""
         blocks.append(context.sentences([cited, *caveats(methods, language)]))

@@ -84,6 +84,8 @@ ends-host-cluster: {en: The hosts then need no cluster of their own., ja: この
 combining.views:
   en: Microsoft recommends running a guest cluster on a host cluster, to protect at both levels; a community guide of 2012 advises against it for its complexity.
   ja: ホスト クラスターとの併用について、Microsoft は両方のレベルで保護できるとして推奨しているが、2012 年のコミュニティの設計ガイドは複雑になるとして推奨していない。
+combining.above: {en: "On combining both clusters, see above.", ja: ホスト クラスターとの併用については、上記を参照。}
+support-as-above: {en: As above., ja: 条件は上記と同じ。}
 combining.discourage: {en: The house rule of this design follows the guide., ja: この設計の社内基準は、併用を推奨しない立場をとる。}
 combining.allow: {en: The house rule of this design follows Microsoft., ja: この設計の社内基準は、併用を認める立場をとる。}
 price: {en: "Against the recommended method ({method}), this preference costs: {costs}.", ja: "推奨方式 ({method}) ではなく希望の方式を採用したため、次の点で不利になる: {costs}。"}

@@ -82,7 +82,7 @@ class Remedy:
 
 def remedy_of(table: MethodTable, row: Method) -> Remedy:
     """What would work in place of a refusal; nothing for a method that holds or cannot apply."""
-    key = f"remedy {table.name} {row.event} {row.id}"
+    key = f"remedy {table.new_site} {table.name} {row.event} {row.id}"
     return table.advice.once(key, lambda: _remedy(table, row))
 
 

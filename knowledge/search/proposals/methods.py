@@ -112,7 +112,7 @@ class MethodTable:
     """
 
     def __init__(self, advice: Advice, name: str, new_site: str) -> None:
-        self.advice, self.name, self._new_site = advice, name, new_site
+        self.advice, self.name, self.new_site = advice, name, new_site
         self.workload = blueprint_of(advice).workloads[name]
         self.on_excerpt = not is_small(advice)
         """Whether methods are tried without the load of unrelated workloads."""
@@ -225,7 +225,7 @@ class MethodTable:
         *,
         trial: bool,
     ) -> MethodDesign:
-        design, site = changed(base.design, changes), self._new_site
+        design, site = changed(base.design, changes), self.new_site
         blueprint = blueprint_of(base)
         return with_method(
             design, blueprint, self.name, event, method, site, other=other, trial=trial

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from knowledge.search.changes import Point
-from knowledge.search.proposals.method_remedies import HOUSE_RULE, Way, remedy_of
+from knowledge.search.proposals.method_remedies import HOUSE_RULE, Way, house_rule_way, remedy_of
 from knowledge.search.proposals.method_rows import Method
 from knowledge.search.proposals.methods import MethodTable
 from knowledge.terms import Verdict
@@ -29,7 +29,7 @@ def remedy_text(table: MethodTable, row: Method, language: str, *, brief: bool =
     if ways := remedy.ways:
         actions = joined_actions((way_words(way, language) for way in ways), "or", language)
         texts = [phrase("assessment.cure", language, actions=capitalised(actions))]
-        if ways[0].row is not row and ways[0].row.verdict is Verdict.DISCOURAGED:
+        if not house_rule_way(row) and ways[0].row.verdict is Verdict.DISCOURAGED:
             reason = drawback_text(ways[0].row, language)
             texts.append(phrase("methods.remedy.drawback", language, reason=reason))
         if remedy.later_disks:

@@ -111,8 +111,11 @@ def event_title(table: MethodTable, event: Event, language: str) -> str:
     return phrase("methods.event.location" if stretched else f"methods.event.{event}", language)
 
 
-def method_text(method: Method, language: str) -> MethodText:
-    """A row in words; a method that cannot be built has no figures."""
+def method_text(method: Method, language: str, *, views: bool = True) -> MethodText:
+    """A row in words; a method that cannot be built has no figures.
+
+    Without ``views`` it refers to those on combining clusters instead of giving them.
+    """
     # what is built is not advised against where it merely may miss a limit
     at_risk = method.chosen and method.miss and method.verdict is Verdict.DISCOURAGED
     verdict = f"assessment.status.{Status.AT_RISK}" if at_risk else f"verdict.{method.verdict}"
@@ -124,7 +127,7 @@ def method_text(method: Method, language: str) -> MethodText:
         support_text(support, language),
         guidance()[support.record] if support.record else None,
         phrase(verdict, language),
-        *_reason(method, language),
+        *_reason(method, language, views=views),
     )
     if method.workload is None:
         return words
@@ -139,7 +142,7 @@ def method_text(method: Method, language: str) -> MethodText:
     )
 
 
-def not_applicable_text(methods: Sequence[Method], language: str) -> str:
+def not_applicable_text(methods: Sequence[Method], language: str, *, hint: bool = True) -> str:
     """One line for the methods that are not meant for a product; empty if there is none."""
     if not methods:
         return ""
@@ -147,7 +150,9 @@ def not_applicable_text(methods: Sequence[Method], language: str) -> str:
     line = phrase("methods.not-applicable", language, methods=labels)
     workload = blueprint_of(methods[0].advice).workloads[methods[0].name]
     unasked = workload.product == "other" and any(method.id in BALANCERS for method in methods)
-    return sentences([line, phrase("methods.unless-stated", language) * unasked], language)
+    return sentences(
+        [line, phrase("methods.unless-stated", language) * (hint and unasked)], language
+    )
 
 
 def inside_guest(method: Method) -> str:
@@ -266,7 +271,7 @@ def _additions(method: Method, language: str) -> Iterator[str]:
         yield order.summary(adds.licences, language)
 
 
-def _reason(method: Method, language: str) -> _Cited:
+def _reason(method: Method, language: str, *, views: bool) -> _Cited:
     """The one thing that decides the verdict, and what else a choice between rows has to know."""
     conflict = _conflict(method, language)
     parts = [_deciding(method, language), conflict]
@@ -276,7 +281,8 @@ def _reason(method: Method, language: str) -> _Cited:
     if method.ends_host_cluster:
         parts.append((phrase("methods.ends-host-cluster", language), ()))
     if method.combines_clusters or (method.ends_host_cluster and method.id == "guest-cluster"):
-        parts.append(combining_text(method.advice, language))
+        above = (phrase("methods.combining.above", language), ())
+        parts.append(combining_text(method.advice, language) if views else above)
     if method.preferred_to and method.preferred_to.need is not Need.SECOND_CONTROLLER:
         parts.append((_price(method, method.preferred_to, language), ()))
     records = dict.fromkeys(record.id for _, cited in parts for record in cited)
