@@ -1,7 +1,7 @@
 """Measures, and writes docs/figures.md: ``python -m benchmarks [PART ...]``.
 
-Parts: commands, engine, inference, inquiry, large-inputs, methods, pictures, proposals, sizing,
-browser (which needs Chromium); all without a name.
+Parts: branches, commands, engine, inference, inquiry, large-inputs, methods, pictures, proposals,
+sizing, browser (which needs Chromium); all without a name.
 """
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ import sys
 from collections.abc import Callable, Iterable, Mapping
 
 from benchmarks import (
+    branches,
     browser,
     commands,
     engine,
@@ -25,6 +26,7 @@ from benchmarks import (
 from benchmarks.figures import Figure, put
 
 PARTS: Mapping[str, Callable[[], Iterable[Figure]]] = {
+    "branches": branches.figures,
     "commands": commands.figures,
     "engine": engine.figures,
     "inference": inference.figures,

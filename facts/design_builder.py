@@ -22,7 +22,7 @@ from facts.scalars import narrow, nearest, several
 from facts.signatures import MAX_SIGNATURES, read_signatures
 from facts.visible_text import excerpt
 
-MAX_SITES, MAX_WORKLOADS = 50, 1000
+MAX_SITES, MAX_WORKLOADS = 60, 1000
 """Far more than any real estate has; larger files would only waste time."""
 LISTS = {
     "sites": MAX_SITES,

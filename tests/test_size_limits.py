@@ -33,7 +33,7 @@ def longest_answers(entity):
 
 @cache
 def largest_design():
-    """50 sites and 1,000 workloads, fully answered, and 20,000 machines with the longest names."""
+    """60 sites and 1,000 workloads, fully answered, and 20,000 machines with the longest names."""
     machine = Machine("", 8, 16.5, 500, 120, "off", "DMZ", "2019", "Windows", ("vsan", "snapshot"))
     answers = {**longest_answers("workload"), "site": "site 0"}
     independent = {
@@ -47,7 +47,7 @@ def largest_design():
         )
         for number in range(1000)
     )
-    sites = (Entity(f"site {number}", longest_answers("site")) for number in range(50))
+    sites = (Entity(f"site {number}", longest_answers("site")) for number in range(60))
     design = Design(longest_answers("design"), tuple(sites), (), tuple(workloads))
     return tiers.define_missing(design)
 
@@ -70,10 +70,10 @@ def test_the_largest_design_is_read_back(form):
 
 
 def test_a_workbook_past_a_limit_is_refused_by_name():
-    design = Design(sites=tuple(Entity(f"site {number}") for number in range(51)))
+    design = Design(sites=tuple(Entity(f"site {number}") for number in range(61)))
     result = read_questionnaire("h.xlsx", hearing_workbook("en", design), "en")
     assert result.design is None
-    assert "51 entries, but at most 50" in result.problems[0]
+    assert "61 entries, but at most 60" in result.problems[0]
 
 
 def test_a_signature_too_many_is_noticed_before_it_is_stored():

@@ -89,10 +89,8 @@ class Describer:
         ]
         if len(spans) == 1:
             return spans
-        return [
-            self.line(text("building", self.language, number=number), [span])
-            for number, span in enumerate(spans, 1)
-        ]
+        names = self.topology.sites[cluster.site].buildings
+        return [self.line(name, [span]) for name, span in zip(names, spans, strict=True)]
 
     def storage(self, cluster: Cluster) -> str:
         """The storage of a cluster with its size; an array is that of the whole site."""

@@ -128,7 +128,7 @@ def _frame(scene: Scene, frame: Frame) -> None:
         left, y, end = rect.left + PAD, rect.top + 24, rect.right - PAD - 104 * lost
         end -= 140 * cut_off
         if site.stretched:
-            building = scene.texts("building", number=frame.location + 1)
+            building = site.buildings[frame.location]
             left += canvas.text((left, y), end - left, building, size=26, bold=True) + 14
             canvas.text((left, y + 1), end - left, site.name, MUTED, size=26, tail=site.role)
         else:

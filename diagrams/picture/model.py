@@ -130,6 +130,7 @@ class Site:
     array: Texts
     mirrored: Texts
     load_balancer: bool
+    buildings: tuple[str, ...]
 
     @property
     def stretched(self) -> bool:

@@ -150,6 +150,7 @@ def _site(
             part.kind is PartKind.LOAD_BALANCER and part.place.site == name
             for part in blueprint.parts_of(name)
         ),
+        building_names(blueprint.sites[name], language),
     )
 
 

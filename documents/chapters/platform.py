@@ -10,12 +10,13 @@ from documents.writing.context import Context
 from documents.writing.markdown import escape
 from knowledge.advice import DecisionTaken
 from knowledge.decisions import DECISIONS
-from knowledge.estate.blueprint.model import Event
+from knowledge.estate.blueprint.model import Event, Location
 from knowledge.reasoning.advisor import facts_of
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.obstacles import may_be_in_force
 from knowledge.reasoning.explain.overridden import override_of
 from knowledge.search.proposals.variants import variants_of
+from knowledge.text.estate.places import building_names
 from knowledge.text.fields import in_words
 from knowledge.text.search import trade_offs
 from knowledge.text.search.proposals import name_of
@@ -91,6 +92,10 @@ def _undecided(context: Context, decision: DecisionTaken) -> str:
 def _witness(context: Context, decision: DecisionTaken) -> Iterator[str]:
     clusters = context.blueprint.clusters_at(decision.name)
     if any(cluster.stretched for cluster in clusters):
+        site = context.blueprint.sites[decision.name]
+        if any(site.buildings):
+            first, second = map(escape, building_names(site, context.language))
+            yield context.text("rationale.buildings", first=first, second=second)
         yield context.text("rationale.witness.need.stretched")
     else:
         two = facts_of(context.advice, "site", decision.name)["host_count"].value == 2
@@ -100,7 +105,10 @@ def _witness(context: Context, decision: DecisionTaken) -> Iterator[str]:
     yield options.reservation(context, decision)
     yield options.runner_up_text(context, decision)
     offline = context.answers.sites[decision.name]["witness.azure"].value == "no"
-    if offline and decision.chosen in ("file-share", "usb-share") and not wished:
+    at_the_site = clusters[0].witness and clusters[0].witness.location is Location.SITE
+    if clusters[0].runs_alone and at_the_site:
+        yield context.text("rationale.witness.at-the-site")
+    elif offline and decision.chosen in ("file-share", "usb-share") and not wished:
         yield context.text("rationale.witness.no-azure")
     if (reason := options.best_merit(context, decision)) and decisive(reason).primary:
         yield context.text(

@@ -12,7 +12,7 @@ from knowledge.advice import DecisionTaken
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.failures.timing import restart_outage
 from knowledge.estate.assessment.model import Measure, Row, Status, worst
-from knowledge.estate.blueprint.model import Event, Origin, Role, Workload
+from knowledge.estate.blueprint.model import CONTROLLER, Event, Origin, Role, Workload
 from knowledge.guidance import Guidance, guidance
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.overridden import override_of
@@ -99,6 +99,8 @@ def remote_label(context: Context, workload: Workload) -> str:
     decision = context.advice.decision("second_copy", workload.name)
     if not context.built(decision).settled:
         return context.outcome(decision)
+    if _is_backed_by_peers(context, workload):
+        return context.text("rationale.copy.peers.name")
     label = prose(copy_label(context.blueprint, workload, context.language))
     if context.built(decision).option == "hyper-v-replica":
         method = context.advice.decision("replica_authentication", workload.name)
@@ -111,6 +113,15 @@ def remote_label(context: Context, workload: Workload) -> str:
     if workload.copy and workload.offsite:
         label = context.text("rationale.copy.with-backup", what=label)
     return _marked(context, label, decision)
+
+
+def _is_backed_by_peers(context: Context, workload: Workload) -> bool:
+    """Whether it is a controller without a copy whose domain also runs at another site."""
+    if workload.product != CONTROLLER or workload.copy or workload.offsite:
+        return False
+    blueprint = context.blueprint
+    others = (site for site in blueprint.sites if site != workload.site)
+    return any(blueprint.has_controller(site, workload.site) for site in others)
 
 
 def _marked(context: Context, label: str, decision: DecisionTaken) -> str:
@@ -293,6 +304,7 @@ def _remote(context: Context, group: Group) -> Iterator[str]:
         yield context.text(f"rationale.copy.{decision.beside}")
     else:
         yield _mechanism(context, group, taken)
+    yield from _added_controllers(context, group)
     if required:
         yield _missed(context, group, Event.SITE)
     yield fallback_gap(context, decision)
@@ -305,6 +317,8 @@ def _remote(context: Context, group: Group) -> Iterator[str]:
 def _mechanism(context: Context, group: Group, taken: str) -> str:
     """How the copy is kept, in the product's terms where the group has only one product."""
     key = f"rationale.copy.{taken}"
+    if _is_backed_by_peers(context, group[0]):
+        return context.text("rationale.copy.peers")
     if taken == "application":
         if not any(_in_two_places(context, workload) for workload in group):
             return context.text("rationale.copy.application-in-one-place")
@@ -312,6 +326,13 @@ def _mechanism(context: Context, group: Group, taken: str) -> str:
         if len({workload.product for workload in group}) == 1 and own in catalogue():
             key = own
     return context.cite(context.text(key), *_source(context, group, "second_copy"))
+
+
+def _added_controllers(context: Context, group: Group) -> Iterator[str]:
+    blueprint, names = context.blueprint, {workload.name for workload in group}
+    added = (vm for vm in blueprint.added_controllers if vm.workload in names)
+    if sites := [blueprint.clusters[vm.cluster].site for vm in added]:
+        yield context.text("rationale.controllers-added", sites=context.whom(sites, "site"))
 
 
 def _in_two_places(context: Context, workload: Workload) -> bool:

@@ -243,6 +243,20 @@
   help:
     en: "The round-trip time (RTT) is how long a packet takes there and back. With synchronous replication, every write waits that long."
     ja: "往復遅延 (RTT) は、パケットの往復に要する時間です。同期レプリケーションでは、書き込みのたびにこの時間の待ちが発生します。"
+- id: places.first_name
+  kind: text
+  ask_when: *places
+  label: {en: "Name of building 1", ja: "建物 1 の名前"}
+  title: {en: "What is the first building or room called?", ja: "1 つ目の建物または部屋の名前は何ですか"}
+  help: &building_name
+    en: "The picture and the documents use this name. Of an odd number of hosts, the first building has one more."
+    ja: "構成図と文書では、この名前を使用します。ホストの台数が奇数の場合は、1 つ目の建物に 1 台多く設置します。"
+- id: places.second_name
+  kind: text
+  ask_when: *places
+  label: {en: "Name of building 2", ja: "建物 2 の名前"}
+  title: {en: "What is the second building or room called?", ja: "2 つ目の建物または部屋の名前は何ですか"}
+  help: *building_name
 - id: host_edition
   kind: word
   change: purchase

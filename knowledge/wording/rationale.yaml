@@ -128,6 +128,9 @@ copy.with-backup: {en: "{what}, and an off-site backup", ja: "{what}、および
 copy.interval: {en: "{what} every {time}", ja: "{what} ({time}間隔)"}
 copy.synchronous: {en: "{what}, synchronous", ja: "{what} (同期)"}
 copy.asynchronous: {en: "{what}, asynchronous", ja: "{what} (非同期)"}
+copy.peers.name: {en: domain controllers at other sites, ja: 他サイトのドメイン コントローラーで代替}
+copy.peers: {en: "No copy is needed, because controllers of the same domain run at another site and hold the same directory.", ja: 同じドメインのコントローラーが別のサイトでも稼働し、同じディレクトリを保持するため、複製は不要である。}
+controllers-added: {en: "One controller is added at each site that would otherwise have none while its line is down ({sites}).", ja: "回線の障害中にドメイン コントローラーを利用できなくなるサイト ({sites}) には、1 台ずつ追加する。"}
 copy.nothing: {en: "No copy of these machines is kept elsewhere, so once destroyed they have to be rebuilt or restored from a backup.", ja: 複製は行わないため、仮想マシンが失われた場合は、再構築またはバックアップからの復元が必要になる。}
 copy.application: {en: A running server receives the changes and can take over., ja: 複製先でもサーバーを稼働させて変更を反映し、引き継ぎに備える。}
 copy.application-in-one-place: {en: "The servers of the service keep its data in step. All of them are at this site, so they do not protect against its loss.", ja: "サービスのサーバー同士でデータを複製する。ただし、すべてこのサイトにあるため、サイトの被災への備えにはならない。"}
@@ -206,6 +209,8 @@ witness.disk: {en: "The hosts already share storage, so a small disk there needs
 witness.cloud: {en: "The hosts can reach Azure, so the witness needs no equipment and does not fail with the site.", ja: "ホストから Azure に接続できるため、クラウド監視であれば、機器を追加せずにサイトの外に票を置ける。"}
 witness.file-share: {en: "A small share on another server is enough for this.", ja: "別のサーバーに小さな共有フォルダーを用意すれば足りる。"}
 witness.usb-share: {en: "A share on a NAS or router provides it without a further server.", ja: "NAS やルーターの共有を使用すれば、サーバーの追加は不要である。"}
+witness.at-the-site: {en: "It has to stand at the site itself, which must keep running while its line is down.", ja: "回線の障害中も稼働を続ける必要があるため、共有はそのサイト内に置く。"}
+buildings: {en: "The hosts stand in {first} and {second}.", ja: "ホストは{first}と{second}に分けて設置する。"}
 witness.no-azure: {en: "A cloud witness would need a connection to Azure, which this design does not count on.", ja: "クラウド監視には Azure への接続が必要であるが、本設計では前提としていない。"}
 members: {en: "There are {votes} members at this site.", ja: "メンバーは、このサイトに {votes} 台配置する。"}
 members.two-sites: {en: "The members are divided between the sites ({votes} here, {remote} there).", ja: "メンバーは、このサイトに {votes} 台、別のサイトに {remote} 台配置する。"}

@@ -1,4 +1,4 @@
-"""Step 2: one room or two buildings, a distant site, and the line to it."""
+"""Step 2: one room or two buildings, a distant site, branches, and the lines to them."""
 
 from __future__ import annotations
 
@@ -10,8 +10,9 @@ import streamlit as st
 from facts.design import Design, Entity
 from facts.design_builder import MAX_SITES
 from facts.question_bank import UNKNOWN, Value, by_id
-from knowledge.estate.blueprint.model import DAILY_CHANGE
+from knowledge.estate.blueprint.model import BUILDING_NAMES, DAILY_CHANGE
 from knowledge.search.proposals.open_points import TWO_PLACES
+from screens.common.summary_text import name_list
 from screens.questionnaire.questionnaire import choose_place
 from screens.questionnaire.widgets import name_widget, remove_button
 from screens.session import selection, state
@@ -19,14 +20,17 @@ from screens.session.design_edits import (
     WHOLE,
     Place,
     answers_at,
+    link_places,
     places_of,
     unused_name,
     with_answers,
     workloads_at,
 )
 from screens.session.tier_edits import has_second_location, with_site_protection
+from screens.steps import branches
 from screens.steps.fields import PLAIN, checkbox, grid, short_field
 from screens.streamlit_support.controlled import choice, switch
+from screens.streamlit_support.escape_markdown import small
 from screens.streamlit_support.language import current, ui_text
 
 _OFFSITE = {
@@ -41,8 +45,14 @@ def show() -> None:
     """Show a card for each site, then one for the line or for adding a distant site."""
     design = state.design()
     sites = places_of(design, "site")
-    if len(sites) > _MAX_CARDS and (chosen := choose_place(design, "site", "main")):
-        sites = (chosen,)
+    with st.container(horizontal=True, vertical_alignment="bottom"):
+        if len(sites) > _MAX_CARDS and (chosen := choose_place(design, "site", "main")):
+            sites = (chosen,)
+        branches.show_add_button(design)
+        if len(design.sites) > _MAX_CARDS:
+            names = name_list([site.name for site in design.sites])
+            count = ui_text("screens.branch.sites", count=len(design.sites), names=names)
+            st.markdown(small(count), width="stretch")
     *cards, last = st.columns(len(sites) + 1, border=True)
     for place, card in zip(sites, cards, strict=True):
         with card:
@@ -50,7 +60,8 @@ def show() -> None:
     with last:
         if len(design.sites) > 1:
             st.markdown(f"### {ui_text('screens.links')}", anchors=False)
-        if link := choose_place(design, "link", "main"):
+        lines = tuple(link for link in link_places(design) if {*sites[0].names} & {*link.names})
+        if link := choose_place(design, "link", "main", lines):
             grid(link, ("replica_mbps", "round_trip"), 1, PLAIN)
             checkbox(
                 WHOLE,
@@ -88,9 +99,9 @@ def _show_offsite(design: Design, place: Place) -> None:
 def _show_site(design: Design, place: Place) -> None:
     answers = answers_at(design, place)
     distant = answers.get("role") == "dr"
-    st.markdown(
-        f"### {ui_text('screens.distant' if distant else 'screens.main-site')}", anchors=False
-    )
+    branch = branches.is_branch(design, place)
+    kind = "distant" if distant else "branch" if branch else "main-site"
+    st.markdown(f"### {ui_text(f'screens.{kind}')}", anchors=False)
     name_widget(place, PLAIN)
     labels = {word: ui_text(f"screens.buildings.{word}") for word in ("no", "yes")}
     key, given = f"{place.key}\nbuildings\n{current()}", answers.get(TWO_PLACES, "no")
@@ -101,9 +112,11 @@ def _show_site(design: Design, place: Place) -> None:
         key,
         given if given in labels else None,
         partial(_on_change, place, TWO_PLACES),
+        horizontal=True,
         captions=[ui_text(f"screens.buildings.{word}.how") for word in labels],
     )
     if given == "yes":
+        grid(place, BUILDING_NAMES, 2, PLAIN)
         short_field(place, "places.round_trip", PLAIN)
     copied = len(design.sites) > 1 or answers.get("offsite.azure") == "yes"
     if copied and workloads_at(design, *place.names):
@@ -118,7 +131,9 @@ def _show_site(design: Design, place: Place) -> None:
             ticked,
             ui_text("screens.distant.redundant.how"),
         )
-    if len(design.sites) > 1 and not workloads_at(design, *place.names):
+    if branch:
+        branches.show_actions(design, place)
+    elif len(design.sites) > 1 and not workloads_at(design, *place.names):
         remove_button(place, PLAIN.scope, icon=":material/delete:")
 
 

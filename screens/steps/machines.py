@@ -9,7 +9,7 @@ import streamlit as st
 from facts.design import Entity
 from facts.design_builder import MAX_WORKLOADS
 from facts.question_bank import UNKNOWN, by_id
-from facts.visible_text import folded
+from facts.visible_text import folded, visible
 from knowledge.tables.typical_sizes import COMMON, TYPICAL, has_typical_size
 from screens.inventory import scope, upload
 from screens.inventory.search_box import search_box
@@ -18,7 +18,7 @@ from screens.session import role_edits, selection, state
 from screens.session.design_edits import Place, is_placeholder
 from screens.session.tier_edits import machine_count
 from screens.steps.fields import CELL, field
-from screens.streamlit_support.controlled import keep_choice
+from screens.streamlit_support.controlled import choice, keep_choice
 from screens.streamlit_support.escape_markdown import escaped, small
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
@@ -27,6 +27,7 @@ from screens.workloads import paste
 _SIZES = {"processors": "processors", "memory": "memory_gb", "disk_gb": "disk_gb"}
 _WIDTHS = {
     "name": 7,
+    "site": 4.6,
     "product": 7.6,
     "sql_edition": 3.2,
     "instances": 1.6,
@@ -98,18 +99,25 @@ def _searched(workloads: list[Entity]) -> list[Entity]:
 
     def matches(workload: Entity) -> bool:
         texts = (f"{vm.name} {vm.purpose} {vm.group}" for vm in workload.machines)
-        text = folded(" ".join((workload.name, *texts)))
+        text = folded(" ".join((workload.name, str(workload.answers.get("site", "")), *texts)))
         return all(word in text for word in words)
 
     return [*filter(matches, workloads)] if words else workloads
+
+
+def _widths() -> dict[str, float]:
+    """The columns; where a machine runs is asked once there are several sites."""
+    several = len(state.design().sites) > 1
+    return {name: width for name, width in _WIDTHS.items() if several or name != "site"}
 
 
 def _show_table(workloads: list[Entity]) -> None:
     pages = [str(number + 1) for number in range(max(1, -(-len(workloads) // _PAGE_SIZE)))]
     keep_choice(_PAGE, pages)
     start = (int(st.session_state[_PAGE]) - 1) * _PAGE_SIZE
-    head = st.container(key="machine-head").columns([*_WIDTHS.values(), 3], gap="xsmall")
-    for name, cell in zip(_WIDTHS, head, strict=False):
+    widths = _widths()
+    head = st.container(key="machine-head").columns([*widths.values(), 3], gap="xsmall")
+    for name, cell in zip(widths, head, strict=False):
         cell.markdown(small(f"**{ui_text(f'screens.column.{name}')}**"))
     for workload in workloads[start : start + _PAGE_SIZE]:
         _show_row(workload)
@@ -136,11 +144,14 @@ def _show_table(workloads: list[Entity]) -> None:
 
 def _show_row(workload: Entity) -> None:
     place, product = Place("workload", (workload.name,)), str(workload.answers.get("product"))
-    *cells, last = st.columns([*_WIDTHS.values(), 3], gap="xsmall", vertical_alignment="center")
-    for question, cell in zip(_WIDTHS, cells, strict=True):
+    widths = _widths()
+    *cells, last = st.columns([*widths.values(), 3], gap="xsmall", vertical_alignment="center")
+    for question, cell in zip(widths, cells, strict=True):
         with cell:
             if question == "name":
                 name_widget(place, CELL)
+            elif question == "site":
+                _show_site(place, workload)
             elif question == "product":
                 _show_product(place, workload)
             elif imported := _imported_figure(workload, question):
@@ -155,6 +166,23 @@ def _show_row(workload: Entity) -> None:
         if has_typical_size(workload):
             st.markdown(f":gray-badge[{ui_text('screens.step.typical')}]", width="content")
         remove_button(place, CELL.scope)
+
+
+def _show_site(place: Place, workload: Entity) -> None:
+    names = {site.name: visible(site.name) for site in state.design().sites}
+    given = workload.answers.get("site")
+    choice(
+        st.selectbox,
+        f"{ui_text('screens.column.site')}: {escaped(workload.name)}",
+        names,
+        key_of(place, by_id("workload")["site"], CELL.scope),
+        given,
+        lambda site: selection.edit_answers(place, {"site": site}),
+        index=0 if given else None,
+        placeholder=ui_text("screens.please-choose"),
+        label_visibility="collapsed",
+        filter_mode="contains",
+    )
 
 
 def _show_product(place: Place, workload: Entity) -> None:
@@ -178,8 +206,7 @@ def _show_product(place: Place, workload: Entity) -> None:
 def _show_load_sharing(workload: Entity) -> None:
     place = Place("workload", (workload.name,))
     labels = {
-        choice: ui_text(f"screens.shared-load.{choice}")
-        for choice in (role_edits.FARM, "standalone")
+        word: ui_text(f"screens.shared-load.{word}") for word in (role_edits.FARM, "standalone")
     }
     key, given = f"{place.key}\nshared-load\n{current()}", workload.answers.get("deployment")
     given = by_id("workload")["deployment"].meaning(given or "", workload.answers)

@@ -26,6 +26,10 @@ from screens.streamlit_support.language import current, ui_text
 
 _ERROR = "tier-error"
 _CARDS_PER_ROW = 3
+_CHECKBOXES = {
+    tiers.SURVIVE_SITE: "screens.tier.site",
+    tiers.SURVIVE_ISOLATION: "screens.tier.isolation",
+}
 
 
 def show() -> None:
@@ -58,16 +62,8 @@ def show_error() -> None:
 def show_limits(position: int, group: str) -> None:
     """Show a tier's RPO and RTO within the site (``tolerated``) or after its loss."""
     tier = _design().tiers[position]
-    if group == "disaster":
-        key = _key(position, tiers.SURVIVE_SITE)
-        st.session_state[key] = tier.answers.get(tiers.SURVIVE_SITE) == "yes"
-        if not st.checkbox(
-            ui_text("screens.tier.site"),
-            key=key,
-            on_change=_on_change,
-            args=(position, tiers.SURVIVE_SITE, key),
-        ):
-            return
+    if group == "disaster" and not _show_checkbox(position, tiers.SURVIVE_SITE):
+        return
     for part, cell in zip(
         ("loss", "outage"), st.columns(2, gap="xsmall", vertical_alignment="bottom"), strict=True
     ):
@@ -85,6 +81,17 @@ def show_limits(position: int, group: str) -> None:
             on_change=_on_change,
             args=(position, question.id, key),
         )
+
+
+def _show_checkbox(position: int, question: str) -> bool:
+    key = _key(position, question)
+    st.session_state[key] = _design().tiers[position].answers.get(question) == "yes"
+    return st.checkbox(
+        ui_text(_CHECKBOXES[question]),
+        key=key,
+        on_change=_on_change,
+        args=(position, question, key),
+    )
 
 
 def _design() -> Design:
@@ -110,6 +117,9 @@ def _show_card(design: Design, position: int) -> None:
     st.markdown(small(f"**{ui_text('screens.row.host')}**"))
     show_limits(position, "tolerated")
     show_limits(position, "disaster")
+    working = [site for site in design.sites if site.answers.get("role") != "dr"]
+    if working[1:] or tiers.SURVIVE_ISOLATION in tier.answers:
+        _show_checkbox(position, tiers.SURVIVE_ISOLATION)
     members = tiers.members(design, tier)
     names = [
         name for member in members for name in [vm.name for vm in member.machines] or [member.name]
@@ -132,7 +142,7 @@ def _show_card(design: Design, position: int) -> None:
 
 def _on_change(position: int, question: str, key: str) -> None:
     design, entry = _design(), st.session_state[key]
-    text = ("yes" if entry else "no") if question == tiers.SURVIVE_SITE else str(entry)
+    text = ("yes" if entry else "no") if question in _CHECKBOXES else str(entry)
     try:
         value = read_scalar(by_id("workload")[question], text)
     except ScalarProblem:

@@ -75,6 +75,9 @@ def _warn_of_losses(parts: Sequence[Part], tier: Entity) -> None:
     """Have the next run say which machines get less protection with this tier's limits."""
     losses = {
         "screens.tier.lost-site": [part for part in parts if _loses_site(part[0], tier)],
+        "screens.tier.lost-isolation": [
+            part for part in parts if _runs_alone(part[0]) and not _runs_alone(tier)
+        ],
         "screens.tier.lost-host": [
             part for part in parts if _is_looser(part[0], tier, "tolerated")
         ],
@@ -168,6 +171,10 @@ def _sentence(key: str, parts: Sequence[Part]) -> str:
 
 def _survives(entity: Entity) -> bool:
     return entity.answers.get(tiers.SURVIVE_SITE) == "yes"
+
+
+def _runs_alone(entity: Entity) -> bool:
+    return entity.answers.get(tiers.SURVIVE_ISOLATION) == "yes"
 
 
 def _loses_site(workload: Entity, tier: Entity) -> bool:

@@ -31,6 +31,7 @@ from knowledge.estate.blueprint.model import UNLISTED, Machine, Role, Workload
 from knowledge.reasoning.explain.obstacles import may_be_in_force
 from knowledge.text.estate.assessment import group_text
 from knowledge.text.estate.cables import cable_row
+from knowledge.text.estate.places import building_names
 from knowledge.text.estate.protection import copy_option_label
 from knowledge.text.explanation import answer_text, decision_label, network_of, option_label
 
@@ -169,8 +170,12 @@ class _Parameters:
             yield item("team-interface", kind, network=self.text(f"network.short.{kind}"))
         if values.clustered:
             yield from map(item, ("cluster-name", "cluster-address"))
+        site = self.blueprint.sites[values.cluster.site]
+        first, second = map(visible, building_names(site, self.language))
         for host in values.host_numbers if values.cluster.stretched else ():
-            yield item("room", host, required=False, host=values.drawn_name(host))
+            words = {"host": values.drawn_name(host), "first": first, "second": second}
+            label = "room.named" if any(site.buildings) else ""
+            yield item("room", host, required=False, label=label, **words)
         if values.witness_place:
             yield item("witness", label=f"witness-{values.witness_place.lower()}")
         if paths := values.iscsi_paths:

@@ -29,6 +29,7 @@ from knowledge.tables.recovery_classes import RecoveryClass
 
 CHANGE_RATE = "second_copy.changed_gb"
 DAILY_CHANGE = "daily_change_percent"
+BUILDING_NAMES = ("places.first_name", "places.second_name")
 CONTROLLER = "ad-domain-controller"
 HYPER_V_REPLICA = "hyper-v-replica"
 UNLISTED = "unlisted"
@@ -53,6 +54,8 @@ class Site:
     outside_controller: bool = False
     """Whether a domain controller that is no part of the design runs here."""
     workgroup_hosts: bool = False
+    buildings: tuple[str, ...] = ("", "")
+    """The names of its two locations, each empty unless it is stated."""
 
 
 @dataclass(frozen=True, slots=True)

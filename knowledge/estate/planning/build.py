@@ -8,12 +8,14 @@ from functools import partial
 from graphlib import TopologicalSorter
 from itertools import combinations
 
+from facts.answers import GIVEN
 from facts.dependencies import resolve_dependencies
 from facts.question_bank import UNKNOWN
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.decisions import RESTARTING
 from knowledge.estate.blueprint.choices import Choice, Firmness, as_found, choice_of
 from knowledge.estate.blueprint.model import (
+    BUILDING_NAMES,
     CHANGE_RATE,
     DAILY_CHANGE,
     HYPER_V_REPLICA,
@@ -155,6 +157,10 @@ def _site(advice: Advice, name: str, role: str) -> Site:
         ),
         outside_controller=answers[LOCAL_CONTROLLER].value == "outside",
         workgroup_hosts=answers["host_trust"].value == "workgroup",
+        buildings=tuple(
+            str(answers[key].value) if answers[key].status == GIVEN else ""
+            for key in BUILDING_NAMES
+        ),
     )
 
 

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from itertools import count
+from itertools import chain, count
 
 from facts.answers import site_answers
 from facts.design import Design, Entity, Link, same_name
 from facts.question_bank import Value, by_id
+from facts.scalars import ScalarProblem, check_name
 from knowledge.advice import Advice
-from knowledge.estate.blueprint.model import Event
+from knowledge.estate.blueprint.model import BUILDING_NAMES, Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.storage_parts import SECOND_STORAGE
 from knowledge.search.changes import edited
@@ -105,6 +106,7 @@ def _joined_answers(main: Entity, annex: Entity) -> dict[str, Value | None]:
         return [value for value in values if isinstance(value, int)]
 
     answers: dict[str, Value | None] = {TWO_PLACES: "yes"}
+    answers |= dict(zip(BUILDING_NAMES, (main.name, annex.name), strict=True))
     answers |= {key: min(figures(key)) for key in _HOST_SIZES if figures(key)}
     if hosts := figures("host_count"):
         answers["host_count"] = min(2 * max(hosts), by_id("site")["host_count"].most)
@@ -187,9 +189,19 @@ def divided(design: Design, best: Advice) -> Design | None:
     return None
 
 
+def _is_name(text: str) -> bool:
+    try:
+        check_name(text)
+    except ScalarProblem:
+        return False
+    return True
+
+
 def _with_recovery_building(design: Design, site: Entity, copied: set[str]) -> Design:
     taken = {same_name(entity.name) for entity in (*design.sites, *design.workloads)}
-    names = (f"{site.name} {number}" for number in count(2))
+    stated = str(site.answers.get(BUILDING_NAMES[1], "")).strip()
+    numbered = (f"{site.name} {number}" for number in count(2))
+    names = chain([stated] if _is_name(stated) else [], numbered)
     name = next(name for name in names if same_name(name) not in taken)
     first = {key: value for key, value in site.answers.items() if not key.startswith("places.")}
     first[TWO_PLACES] = "no"

@@ -140,6 +140,7 @@ item.dns-servers: {en: "DNS servers, separated by commas (empty: those the host 
 item.dns-suffix: {en: Primary DNS suffix, ja: プライマリ DNS サフィックス}
 item.name-pattern: {en: "Naming pattern such as TKY-HV## (optional; proposes empty names)", ja: "命名規則 (任意。例: TKY-HV##。未記入の名前を補完)"}
 item.subnet: {en: "Subnet for {network}, port {number}, such as 10.0.1.0/24 (optional; proposes empty addresses)", ja: "{network} (ポート {number}) のサブネット (任意。例: 10.0.1.0/24。未記入のアドレスを補完)"}
+item.room.named: {en: "Room of {host}: 1 for {first}, 2 for {second} (empty: the first half of the hosts is in room 1)", ja: "{host} の設置場所 (1: {first}、2: {second}。空欄なら前半のホストが 1)"}
 item.room: {en: "Room of {host}, 1 or 2 (empty: the first half of the hosts is in room 1)", ja: "{host} の部屋 (1 または 2。空欄なら前半のホストが 1)"}
 item.team-interface: {en: "Interface name of the vendor's team for {network}", ja: "ベンダー製チームのインターフェイス名 ({network})"}
 item.second-target: {en: IQN of the second controller (if it differs), ja: 第 2 コントローラーの IQN (異なる場合)}

@@ -71,6 +71,7 @@ shared-load: {en: "{name}: do these servers share the load?", ja: "{name}: こ�
 shared-load.farm: {en: "Yes, they serve the same application", ja: はい (同じアプリケーションを提供)}
 shared-load.standalone: {en: "No, each has its own job", ja: いいえ (用途はそれぞれ別)}
 column.name: {en: Name, ja: 名前}
+column.site: {en: Runs at, ja: 稼働サイト}
 column.product: {en: Role, ja: 役割}
 column.sql_edition: {en: Edition, ja: エディション}
 column.instances: {en: Count, ja: 台数}
@@ -84,6 +85,17 @@ buildings.no: {en: One room, ja: 1 か所}
 buildings.no.how: {en: All hosts stand together., ja: すべてのホストを同じ部屋に設置します。}
 buildings.yes: {en: Two buildings, ja: 2 棟に分散}
 buildings.yes.how: {en: "Close together, joined by your own fibre.", ja: 近くの建物どうしを自営の光回線で接続します。}
+branch: {en: Branch or plant, ja: 支店・工場}
+branch.how: {en: "A site with machines of its own. Step 3 asks which of them must keep running with the line down.", ja: その拠点で仮想マシンを稼働させるサイトです。回線障害中も稼働させるかどうかは、手順 3 で指定します。}
+branch.add: {en: Add a branch or plant, ja: 支店・工場を追加}
+branch.default: {en: Branch 1, ja: 拠点 1}
+branch.sites: {en: "{count} sites: {names}", ja: "全 {count} サイト: {names}"}
+branch.empty: {en: No machine runs here yet., ja: ここで稼働する仮想マシンは、まだありません。}
+branch.machines: {en: "Machines that run here: {count}", ja: "ここで稼働する仮想マシン: {count} 台"}
+branch.to-machines: {en: Choose its machines, ja: 仮想マシンを割り当てる}
+branch.twins: {en: More like this one, ja: 同じ構成の拠点の追加数}
+branch.twins.add: {en: Add them, ja: まとめて追加}
+branch.remove: {en: Remove with its machines, ja: 仮想マシンごと削除}
 distant: {en: Distant site, ja: 遠隔地のサイト}
 distant.how: {en: A branch or data centre that receives copies over a line and takes over after a disaster., ja: 回線経由で複製を受け取り、災害時に業務を引き継ぐ支社やデータセンターです。}
 distant.add: {en: Add a distant site, ja: 遠隔地のサイトを追加}
@@ -98,6 +110,7 @@ tier.critical: {en: Critical, ja: 最重要}
 tier.standard: {en: Standard, ja: 標準}
 tier.low: {en: Low priority, ja: 低優先}
 tier.label: {en: Name of the tier, ja: 重要度区分の名前}
+tier.isolation: {en: "**Must keep running with the WAN line down**", ja: "**WAN 回線の障害中も稼働を続ける**"}
 tier.site: {en: "**Must survive the loss of a building or site**", ja: "**建物やサイトの被災にも備える**"}
 tier.tolerated.loss: {en: Data loss (RPO), ja: データ損失 (RPO)}
 tier.tolerated.outage: {en: Downtime (RTO), ja: サービス切替時間 (RTO)}
@@ -111,6 +124,7 @@ tier.no-match: {en: "No machine or workload has “{text}” in its name.", ja: 
 tier.will-move: {en: "**Machines to move: {count}.** {names}", ja: "**移動する仮想マシン: {count} 台** {names}"}
 tier.would-lose-site: {en: "In {tier}, {count} of them would lose disaster protection.", ja: "「{tier}」へ移動すると、このうち {count} 台が災害対策の対象から外れます。"}
 tier.lost-site: {en: "**No longer protected against the loss of a building or site ({count}):** {names}", ja: "**{count} 台が災害対策の対象から外れました:** {names}"}
+tier.lost-isolation: {en: "**May now stop while the line is down ({count}):** {names}", ja: "**{count} 台が回線障害対策の対象から外れました:** {names}"}
 tier.lost-host: {en: "**May now be down longer or lose more data when a host fails ({count}):** {names}", ja: "**{count} 台で、ホスト障害時に許容する停止時間またはデータ損失が大きくなりました:** {names}"}
 tier.looser-site: {en: "**May now be down longer or lose more data in a disaster ({count}):** {names}", ja: "**{count} 台で、被災時に許容する停止時間またはデータ損失が大きくなりました:** {names}"}
 tier.add: {en: Add a tier, ja: 区分を追加}

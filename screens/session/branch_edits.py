@@ -1,0 +1,94 @@
+"""Branches: further sites with machines of their own; no Streamlit here."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from facts.dependencies import resolve_dependencies
+from facts.design import Design, Entity, Link, same_name
+from facts.design_builder import MAX_SITES, MAX_WORKLOADS
+from facts.machines import MAX_MACHINES
+from facts.question_bank import UNKNOWN
+from facts.scalars import MAX_NAME_LENGTH
+from knowledge.search.changes import edited
+from knowledge.search.proposals.open_points import workloads_at
+from knowledge.text.catalogue import phrase
+from screens.session.dependency_edits import dependency_text, rename_workloads, with_dependencies
+from screens.session.design_edits import Place, numbered_names, unused_name, without
+
+
+def with_branch(design: Design, language: str) -> Design:
+    """The design with an empty branch as its last site."""
+    name = unused_name(phrase("screens.branch.default", language), design.sites)
+    release = design.sites[0].answers.get("host_release", UNKNOWN)
+    in_operation = design.sites[0].answers.get("standing") == "yes"
+    branch = Entity(name, {"host_release": UNKNOWN if in_operation else release})
+    return replace(design, sites=(*design.sites, branch))
+
+
+def without_branch(design: Design, name: str) -> Design:
+    """The design without a site and the workloads that run there."""
+    own = (workload.name for workload in workloads_at(design, design.site(name)))
+    return without(rename_workloads(design, dict.fromkeys(own)), Place("site", (name,)))
+
+
+def room_for_twins(design: Design, name: str) -> int:
+    """How many more sites like this one the limits of a design allow."""
+    own = workloads_at(design, design.site(name))
+    listed = sum(len(workload.machines) for workload in design.workloads)
+    needs = (
+        (MAX_SITES - len(design.sites), 1),
+        (MAX_WORKLOADS - len(design.workloads), len(own)),
+        (MAX_MACHINES - listed, sum(len(workload.machines) for workload in own)),
+    )
+    return max(0, min(room // each for room, each in needs if each))
+
+
+def with_twins(design: Design, like: str, count: int) -> Design:
+    """The design with more sites that have the answers, lines and workloads of one, if they fit."""
+    model, taken = design.site(like), {same_name(site.name) for site in design.sites}
+    lines = [link for link in design.links if like in link.between]
+    result = design
+    for name in numbered_names(like, min(count, room_for_twins(design, like)), taken):
+        links = (
+            Link((name, next(end for end in link.between if end != like)), link.answers)
+            for link in lines
+        )
+        result = replace(
+            result,
+            sites=(*result.sites, replace(model, name=name)),
+            links=(*result.links, *links),
+            workloads=(*result.workloads, *_twin_workloads(result, model, name)),
+        )
+    return result
+
+
+def _twin_workloads(design: Design, model: Entity, site: str) -> list[Entity]:
+    """The workloads of a site at another; they depend on each other as the originals do."""
+    own = workloads_at(design, model)
+    taken = {same_name(workload.name) for workload in design.workloads}
+    names: dict[str, str] = {}
+    for workload in own:
+        name = _name_at(workload.name, model.name, site)
+        names[workload.name] = (
+            numbered_names(name, 1, taken)[0] if same_name(name) in taken else name
+        )
+        taken.add(same_name(names[workload.name]))
+    providers = resolve_dependencies(design.workloads)[0]
+    twins = []
+    for workload in own:
+        machines = tuple(
+            replace(vm, name=_name_at(vm.name, model.name, site), host="")
+            for vm in workload.machines
+        )
+        twin = replace(
+            edited(workload, {"site": site}), name=names[workload.name], machines=machines
+        )
+        needed = [names.get(name, name) for name in providers.get(workload.name, ())]
+        twins.append(with_dependencies(twin, dependency_text(needed, taken)))
+    return twins
+
+
+def _name_at(name: str, model: str, site: str) -> str:
+    suffix = f" ({site[-MAX_NAME_LENGTH // 2 :]})"
+    return name.removesuffix(f" ({model})")[: MAX_NAME_LENGTH - len(suffix)] + suffix

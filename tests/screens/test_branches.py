@@ -1,0 +1,62 @@
+"""Branches are added, multiplied and removed; the search finds the question on lines."""
+
+import pytest
+
+from facts.design_builder import MAX_SITES
+from facts.design_file import parse, write
+from facts.question_bank import by_id
+from facts.visible_text import folded
+from screens.questionnaire.questionnaire import _mentions
+from screens.session.branch_edits import room_for_twins, with_branch, with_twins, without_branch
+
+DESIGN = parse(
+    """
+schema: 1
+sites:
+  - {name: HQ, host_release: 2025}
+  - {name: Plant 1, host_release: 2025, host_count: 2}
+links:
+  - {between: [HQ, Plant 1], replica_mbps: 100}
+workloads:
+  - {name: ERP, site: HQ, product: other}
+  - name: DB
+    site: Plant 1
+    product: sql-server
+    machines: |
+      name,processors,memory_gb,disk_gb
+      MESSQL,4,32,300
+  - {name: MES, site: Plant 1, product: other, depends_on: [DB, ERP], survive: {isolation: yes}}
+"""
+).design
+
+
+def test_twins_have_their_own_machines_lines_and_dependencies():
+    design = parse(write(with_twins(DESIGN, "Plant 1", 2))).design
+    assert [site.name for site in design.sites] == ["HQ", "Plant 1", "Plant 2", "Plant 3"]
+    assert design.site("Plant 3").answers["host_count"] == 2
+    assert design.link("HQ", "Plant 3").answers == {"replica_mbps": 100}
+    assert design.workload("DB (Plant 3)").machines[0].name == "MESSQL (Plant 3)"
+    assert design.workload("MES (Plant 3)").answers == {
+        **DESIGN.workload("MES").answers,
+        "site": "Plant 3",
+        "depends_on": "DB (Plant 3), ERP",
+    }
+
+
+def test_twins_stop_at_the_limit_of_sites():
+    design = with_twins(DESIGN, "Plant 1", 1000)
+    assert (len(design.sites), room_for_twins(design, "Plant 1")) == (MAX_SITES, 0)
+    assert parse(write(design)).design is not None
+
+
+def test_removing_a_branch_takes_its_machines_and_lines_only():
+    assert without_branch(with_twins(DESIGN, "Plant 1", 1), "Plant 2") == DESIGN
+    assert without_branch(with_branch(DESIGN, "en"), "Branch 1") == DESIGN
+
+
+@pytest.mark.parametrize(
+    "word",
+    ["WAN", "line", "offline", "isolated", "cut off", "回線", "回線断", "孤立", "オフライン"],
+)
+def test_the_search_finds_the_requirement(word):
+    assert _mentions(by_id("workload")["survive.isolation"], {}, folded(word).split())
