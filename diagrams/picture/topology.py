@@ -19,6 +19,7 @@ from knowledge.estate.capacity.site_capacity import Space
 from knowledge.tables.storage_space import TB
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.outline import hosts_by_location
+from knowledge.text.estate.places import building_names
 from knowledge.text.explanation import option_label
 
 _GIGABITS = {"below-10": 1, "from-10": 10, "rdma": 10, "rdma-25": 25}
