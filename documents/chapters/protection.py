@@ -116,8 +116,10 @@ def remote_label(context: Context, workload: Workload) -> str:
 
 
 def _is_backed_by_peers(context: Context, workload: Workload) -> bool:
-    """Whether it is a controller without a copy whose domain also runs at another site."""
-    if workload.product != CONTROLLER or workload.copy or workload.offsite:
+    """Whether it is a controller that is copied nowhere and whose domain also runs at another site."""
+    copy = workload.copy
+    copied = workload.offsite or (copy and (copy.remote or copy.kind != "application"))
+    if workload.product != CONTROLLER or copied:
         return False
     blueprint = context.blueprint
     others = (site for site in blueprint.sites if site != workload.site)

@@ -209,7 +209,7 @@ witness.disk: {en: "The hosts already share storage, so a small disk there needs
 witness.cloud: {en: "The hosts can reach Azure, so the witness needs no equipment and does not fail with the site.", ja: "ホストから Azure に接続できるため、クラウド監視であれば、機器を追加せずにサイトの外に票を置ける。"}
 witness.file-share: {en: "A small share on another server is enough for this.", ja: "別のサーバーに小さな共有フォルダーを用意すれば足りる。"}
 witness.usb-share: {en: "A share on a NAS or router provides it without a further server.", ja: "NAS やルーターの共有を使用すれば、サーバーの追加は不要である。"}
-witness.at-the-site: {en: "It has to stand at the site itself, which must keep running while its line is down.", ja: "回線の障害中も稼働を続ける必要があるため、共有はそのサイト内に置く。"}
+witness.at-the-site: {en: "The share has to stand at the site itself, which must keep running while its line is down.", ja: "回線の障害中も稼働を続ける必要があるため、共有はそのサイト内に置く。"}
 buildings: {en: "The hosts stand in {first} and {second}.", ja: "ホストは{first}と{second}に分けて設置する。"}
 witness.no-azure: {en: "A cloud witness would need a connection to Azure, which this design does not count on.", ja: "クラウド監視には Azure への接続が必要であるが、本設計では前提としていない。"}
 members: {en: "There are {votes} members at this site.", ja: "メンバーは、このサイトに {votes} 台配置する。"}

@@ -103,6 +103,8 @@ def _show_site(design: Design, place: Place) -> None:
     kind = "distant" if distant else "branch" if branch else "main-site"
     st.markdown(f"### {ui_text(f'screens.{kind}')}", anchors=False)
     name_widget(place, PLAIN)
+    if branch:
+        branches.show_actions(design, place)
     labels = {word: ui_text(f"screens.buildings.{word}") for word in ("no", "yes")}
     key, given = f"{place.key}\nbuildings\n{current()}", answers.get(TWO_PLACES, "no")
     choice(
@@ -112,11 +114,12 @@ def _show_site(design: Design, place: Place) -> None:
         key,
         given if given in labels else None,
         partial(_on_change, place, TWO_PLACES),
-        horizontal=True,
         captions=[ui_text(f"screens.buildings.{word}.how") for word in labels],
     )
     if given == "yes":
-        grid(place, BUILDING_NAMES, 2, PLAIN)
+        for question, cell in zip(BUILDING_NAMES, st.columns(2), strict=True):
+            with cell:
+                short_field(place, question, PLAIN)
         short_field(place, "places.round_trip", PLAIN)
     copied = len(design.sites) > 1 or answers.get("offsite.azure") == "yes"
     if copied and workloads_at(design, *place.names):
@@ -131,9 +134,7 @@ def _show_site(design: Design, place: Place) -> None:
             ticked,
             ui_text("screens.distant.redundant.how"),
         )
-    if branch:
-        branches.show_actions(design, place)
-    elif len(design.sites) > 1 and not workloads_at(design, *place.names):
+    if not branch and len(design.sites) > 1 and not workloads_at(design, *place.names):
         remove_button(place, PLAIN.scope, icon=":material/delete:")
 
 

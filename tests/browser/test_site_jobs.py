@@ -39,6 +39,7 @@ def test_a_city_office_in_two_named_buildings_takes_at_most_20_clicks(open_page)
     user.tick(user.text("buildings.yes"))
     for question, name in (("first_name", "本庁舎"), ("second_name", "防災センター")):
         user.type(user.field("site", site, "main", f"places.{question}"), name)
+    user.page.screenshot(path="/tmp/sites-h.png")
     user.next("needs")
     user.next("fixed")
     user.choose(user.field("site", site, "storage"), user.text("storage.fc-san"))
@@ -66,11 +67,13 @@ def test_a_head_office_with_three_plants_takes_at_most_16_clicks(open_page):
     assert user.clicks <= 16
     expect(widget(user.page, "status-met")).to_be_visible()
     assert "Outage while the site is cut off" in rationale
-    assert "It has to stand at the site itself" in rationale
+    assert "has to stand at the site itself" in rationale
     design = parse(file_of(user.page)).design
-    assert design.workload("PC-OPC").answers["survive.isolation"] == "yes"
+    alone = [item for item in design.workloads if item.answers.get("survive.isolation") == "yes"]
+    assert sum(len(item.machines) for item in alone) == 12
     picker = widget(user.page, "picture-failure-en").locator("input")
     user.choose(picker, "Plant B: The site is cut off")
+    user.page.screenshot(path="/tmp/sites-i.png")
     assert "nothing stops" in picture_text(user)
 
 
@@ -96,5 +99,4 @@ def test_three_like_branches_are_entered_by_hand_in_at_most_22_clicks(open_page)
     for step in ("machines", "locations", "needs"):
         tab(user.page, step, "ja")
         at_rest(user.page)
-        user.page.screenshot(path=f"/tmp/sites-{step}.png")
         assert violations(user.page) == [], step

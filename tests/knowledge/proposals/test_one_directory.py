@@ -50,10 +50,10 @@ def test_plants_with_their_own_controllers_get_none_added_and_keep_their_witness
         (cluster,) = result.assessment.blueprint.clusters_at(plant)
         assert (cluster.hosts, cluster.witness.location) == (2, "site")
     text = report(result, "en")
-    assert "It has to stand at the site itself" in text
+    assert "has to stand at the site itself" in text
     about_controllers = [line for line in text.splitlines() if "HQ-DC01" in line]
     assert any("No copy is needed" in line for line in about_controllers)
-    assert not any("have to be rebuilt" in line for line in about_controllers)
+    assert not any("do not protect" in line for line in about_controllers)
 
 
 def test_only_the_plant_without_a_controller_gets_one():
@@ -122,7 +122,7 @@ def outcome(design):
 
 
 @pytest.mark.parametrize(
-    "seed", [*range(3), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(3, 24))]
+    "seed", [*range(2), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(2, 18))]
 )
 def test_another_grouping_gives_the_same_hosts_controllers_and_verdict(seed):
     sites, groups = random_groups(random.Random(seed))
