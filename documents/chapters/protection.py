@@ -116,7 +116,7 @@ def remote_label(context: Context, workload: Workload) -> str:
 
 
 def _is_backed_by_peers(context: Context, workload: Workload) -> bool:
-    """Whether it is a controller that is copied nowhere and whose domain also runs at another site."""
+    """Whether it is a controller that is copied nowhere, while its domain runs elsewhere too."""
     copy = workload.copy
     copied = workload.offsite or (copy and (copy.remote or copy.kind != "application"))
     if workload.product != CONTROLLER or copied:
