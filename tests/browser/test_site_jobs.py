@@ -1,5 +1,6 @@
 """Estates in several places, entered through the four steps alone."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -39,7 +40,6 @@ def test_a_city_office_in_two_named_buildings_takes_at_most_20_clicks(open_page)
     user.tick(user.text("buildings.yes"))
     for question, name in (("first_name", "本庁舎"), ("second_name", "防災センター")):
         user.type(user.field("site", site, "main", f"places.{question}"), name)
-    user.page.screenshot(path="/tmp/sites-h.png")
     user.next("needs")
     user.next("fixed")
     user.choose(user.field("site", site, "storage"), user.text("storage.fc-san"))
@@ -59,7 +59,10 @@ def test_a_head_office_with_three_plants_takes_at_most_16_clicks(open_page):
     user.next("needs")
     require_isolation(user, 0)
     for prefix in ("PA-", "PB-", "PC-"):
-        user.type(widget(user.page, "tier-machines").locator("input"), prefix)
+        search = widget(user.page, "tier-machines").locator("input")
+        user.click(search)
+        search.fill(prefix)
+        user.click(user.page.get_by_role("option", name=re.compile(r"4 matches|^Add")).first)
     user.page.keyboard.press("Escape")
     user.press("tier-move-0")
     finish(user)

@@ -171,7 +171,7 @@ class _Parameters:
         if values.clustered:
             yield from map(item, ("cluster-name", "cluster-address"))
         site = self.blueprint.sites[values.cluster.site]
-        first, second = map(visible, building_names(site, self.language))
+        first, second = building_names(site, self.language)
         for host in values.host_numbers if values.cluster.stretched else ():
             words = {"host": values.drawn_name(host), "first": first, "second": second}
             label = "room.named" if any(site.buildings) else ""

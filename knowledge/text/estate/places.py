@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from facts.visible_text import visible
 from knowledge.estate.blueprint.model import Site
 from knowledge.text.catalogue import phrase
 
@@ -9,6 +10,6 @@ from knowledge.text.catalogue import phrase
 def building_names(site: Site, language: str) -> tuple[str, ...]:
     """The two locations of a site, by number where the design gives no name."""
     return tuple(
-        name or phrase("picture.building", language, number=number)
+        visible(name.strip()) or phrase("picture.building", language, number=number)
         for number, name in enumerate(site.buildings, 1)
     )
