@@ -76,7 +76,6 @@ def test_a_head_office_with_three_plants_takes_at_most_16_clicks(open_page):
     assert sum(len(item.machines) for item in alone) == 12
     picker = widget(user.page, "picture-failure-en").locator("input")
     user.choose(picker, "Plant B: The site is cut off")
-    user.page.screenshot(path="/tmp/sites-i.png")
     assert "nothing stops" in picture_text(user)
 
 
