@@ -17,6 +17,7 @@ _UTF_8_CODE_PAGE = 65001
 _DESIGN_SUFFIXES = (".yaml", ".yml")
 _VERBS_BY_SUFFIX = {
     ".docx": ("word",),
+    ".pptx": ("slides",),
     ".xlsx": ("parameters", "tests", "hearing", "order"),
     ".zip": ("bundle", "build", "decisions"),
 }

@@ -121,6 +121,12 @@ class Part:
     count: int = 0
     elements: list[Shape | Line | Text] = field(default_factory=list)
 
+    @property
+    def moves_as_one(self) -> bool:
+        """Whether it is a group for an editor; lines between other parts follow their ends."""
+        connects = any(isinstance(element, Line) and element.ends for element in self.elements)
+        return len(self.elements) > 1 and (isinstance(self.elements[0], Shape) or not connects)
+
 
 class Canvas:
     """Collects the parts of a page."""

@@ -51,12 +51,21 @@ def test_the_bundle_holds_what_can_still_be_made(python, tmp_path):
     assert "Pictures are left out" in errors
     with zipfile.ZipFile(bundle) as archive:
         names = set(archive.namelist())
-    assert {"design.md", "hearing-sheet.xlsx", "build-plan/build-plan.md"} <= names
+    assert {
+        "design.md",
+        "hearing-sheet.xlsx",
+        "build-plan/build-plan.md",
+        "slides-notice.txt",
+    } <= names
 
 
 @pytest.mark.parametrize(
     ("library", "arguments"),
-    [("lxml", ["word", DESIGN]), ("python_calamine", ["import", RELEASED / "hearing.en.xlsx"])],
+    [
+        ("lxml", ["word", DESIGN]),
+        ("PIL", ["slides", DESIGN]),
+        ("python_calamine", ["import", RELEASED / "hearing.en.xlsx"]),
+    ],
 )
 def test_a_verb_that_needs_the_library_says_so(python, tmp_path, library, arguments):
     result = python(library, "advise.py", *arguments, "-o", tmp_path / "out")

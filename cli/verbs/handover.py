@@ -62,6 +62,12 @@ def _word(call: Invocation) -> Result:
     return Result(content, advice)
 
 
+def _slides(call: Invocation) -> Result:
+    if reason := native.load_failure(native.SLIDES):
+        raise call.error("native.slides", reason=reason)
+    return _file(call)
+
+
 def _filled_sheet(call: Invocation, advice: Advice) -> Parameters | None:
     path = call.options.parameters
     if not path:
@@ -110,6 +116,7 @@ VERBS = (
     Verb("build", _build, (DESIGN,), (PARAMETERS, *JUDGING), binary=True),
     Verb("tests", write_form, (DESIGN,), JUDGING, binary=True),
     Verb("drawio", _file, (DESIGN,), JUDGING),
+    Verb("slides", _slides, (DESIGN,), JUDGING, binary=True),
     Verb("decisions", _file, (DESIGN,), JUDGING, binary=True),
     Verb("sarif", _sarif, (DESIGN,), JUDGING),
     Verb("bundle", _bundle, (DESIGN,), (PARAMETERS, *JUDGING), binary=True),

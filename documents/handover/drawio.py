@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import html
-from collections.abc import Mapping
+from collections.abc import Sequence
+from itertools import pairwise
+from math import dist
 from xml.etree import ElementTree as Xml
 
 from diagrams.canvas import (
@@ -12,6 +14,7 @@ from diagrams.canvas import (
     HEIGHT,
     WIDTH,
     Canvas,
+    Key,
     Line,
     Part,
     Point,
@@ -19,6 +22,7 @@ from diagrams.canvas import (
     Shape,
     Text,
 )
+from diagrams.labels import labels_of
 from diagrams.views import VIEWS, page_name
 from facts.visible_text import visible
 from knowledge.advice import Advice
@@ -33,11 +37,6 @@ _FORMS = {
     "hexagon": "shape=hexagon;",
     "folder": "shape=folder;tabWidth=16;tabHeight=5;",
 }
-_CONNECTING, _CONNECTED = ("cables", "copy"), ("host", "switch", "band")
-"""Lines of the first kinds of part are glued to the parts of the second at whose edge they end.
-
-Cables run to the middle of a switch.
-"""
 _PAGE = {"page": "1", "pageWidth": str(WIDTH), "pageHeight": str(HEIGHT), "grid": "0", "math": "0"}
 
 
@@ -48,65 +47,129 @@ def drawio(advice: Advice, language: str) -> str:
         for index, page in enumerate(VIEWS[view].pages(advice, language)):
             title = phrase(f"handover.page.{view}", language, name=visible(page.title)).strip(" :")
             diagram = Xml.SubElement(root, "diagram", id=page_name(view, index), name=title)
-            _Page(Xml.SubElement(diagram, "mxGraphModel", _PAGE)).draw(page.canvas())
+            _Page(Xml.SubElement(diagram, "mxGraphModel", _PAGE), page.canvas()).draw()
     Xml.indent(root, "")
     return Xml.tostring(root, encoding="unicode") + "\n"
 
 
 class _Page:
-    def __init__(self, model: Xml.Element) -> None:
+    def __init__(self, model: Xml.Element, canvas: Canvas) -> None:
         self._cells = Xml.SubElement(model, "root")
         Xml.SubElement(self._cells, "mxCell", id="0")
         Xml.SubElement(self._cells, "mxCell", {"id": "1", "parent": "0"})
+        self._parts = {f"{part.kind or 'part'}-{n}": part for n, part in enumerate(canvas.parts)}
+        self._shapes = {
+            element.key: (f"{name}-{number}", element.rect)
+            for name, part in self._parts.items()
+            for number, element in enumerate(part.elements)
+            if isinstance(element, Shape)
+        }
+        self._labels = labels_of(canvas)
 
-    def draw(self, canvas: Canvas) -> None:
-        """A group for each part, in the order in which they are painted."""
-        parts = {f"{it.kind or 'part'}-{n}": it for n, it in enumerate(canvas.parts) if it.elements}
-        bounds = {name: _bounds(part) for name, part in parts.items()}
-        ends = {name: bounds[name] for name, part in parts.items() if part.kind in _CONNECTED}
-        for name, part in parts.items():
-            self._box({"id": name, "parent": "1", "style": "group;"}, bounds[name], (0, 0))
-            origin = bounds[name].left, bounds[name].top
+    def draw(self) -> None:
+        """The parts in the order in which they are painted."""
+        for name, part in self._parts.items():
+            parent, origin = "1", (0.0, 0.0)
+            if part.moves_as_one:
+                bounds = _bounds(part)
+                self._box({"id": name, "parent": "1", "style": "group;"}, bounds, origin)
+                parent, origin = name, (bounds.left, bounds.top)
             for number, element in enumerate(part.elements):
-                cell = {"id": f"{name}-{number}", "parent": name}
+                cell = {"id": f"{name}-{number}", "parent": parent}
                 match element:
                     case Shape():
-                        self._box(cell | {"style": _shape_style(element)}, element.rect, origin)
-                    case Text():
-                        self._box(cell | _text(element), element.rect, origin)
+                        self._shape(cell, element, origin)
                     case Line():
-                        self._line(cell, element, origin, ends if part.kind in _CONNECTING else {})
+                        self._line(cell, element, origin)
+                    case Text() if element not in self._labels.get(element.owner, ()):
+                        self._text(cell, element, origin)
 
     def _box(self, cell: dict[str, str], rect: Rect, origin: Point) -> None:
         size = {"width": _number(rect.width), "height": _number(rect.height), "as": "geometry"}
         vertex = Xml.SubElement(self._cells, "mxCell", cell, vertex="1")
         Xml.SubElement(vertex, "mxGeometry", _at((rect.left, rect.top), origin) | size)
 
-    def _line(
-        self, cell: dict[str, str], line: Line, origin: Point, ends: Mapping[str, Rect]
-    ) -> None:
+    def _text(self, cell: dict[str, str], text: Text, origin: Point) -> None:
+        style = f"text;connectable=0;{_font(text)}"
+        self._box(cell | {"value": _value(text), "style": style}, text.rect, origin)
+
+    def _shape(self, cell: dict[str, str], shape: Shape, origin: Point) -> None:
+        """Its first text is its label; further ones are its children."""
+        rect, texts = shape.rect, self._labels.get(shape.key, [])
+        cell["style"] = _shape_style(shape)
+        if texts:
+            cell["value"] = _value(texts[0])
+            cell["style"] += _font(texts[0]) + _spacing(texts[0], rect)
+        self._box(cell, rect, origin)
+        for number, text in enumerate(texts[1:]):
+            child = {"id": f"{cell['id']}-{number}", "parent": cell["id"]}
+            self._text(child, text, (rect.left, rect.top))
+
+    def _line(self, cell: dict[str, str], line: Line, origin: Point) -> None:
         style = f"rounded=0;strokeColor={line.colour};strokeWidth={line.pen:g};"
         style += f"endArrow=block;endSize={4 * line.arrow:g};" if line.arrow else "endArrow=none;"
-        style += f"dashed=1;fixDash=1;dashPattern={line.dash} {line.dash * 0.6:g};" * bool(
-            line.dash
-        )
+        if line.dash:
+            style += f"dashed=1;fixDash=1;dashPattern={line.dash} {line.dash * 0.6:g};"
         edge = Xml.SubElement(self._cells, "mxCell", cell, edge="1")
         geometry = Xml.SubElement(edge, "mxGeometry", {"relative": "1", "as": "geometry"})
         first, *turns, last = line.points
-        for end, side, point in (("source", "exit", first), ("target", "entry", last)):
+        keys: tuple[Key, Key] = line.ends or (None, None)
+        ends = (("source", "exit", first), ("target", "entry", last))
+        for (end, side, point), key in zip(ends, keys, strict=True):
             Xml.SubElement(geometry, "mxPoint", _at(point, origin) | {"as": f"{end}Point"})
-            for name, rect in reversed([*ends.items()]):  # a band lies on top of its hosts
-                x, y = (point[0] - rect.left) / rect.width, (point[1] - rect.top) / rect.height
-                shares = {round(x, 3), round(y, 3)}
-                touches = not shares.isdisjoint((0, 1)) or name.startswith("switch")
-                if touches and min(shares) >= 0 and max(shares) <= 1:
-                    edge.set(end, name)
-                    style += f"{side}X={x:.4f};{side}Y={y:.4f};{side}Perimeter=0;"
-                    break
+            if key in self._shapes:
+                name, rect = self._shapes[key]
+                edge.set(end, name)
+                style += _glued(side, point, rect)
         edge.set("style", style)
         if turns:
             array = Xml.SubElement(geometry, "Array", {"as": "points"})
             array.extend(Xml.Element("mxPoint", _at(turn, origin)) for turn in turns)
+        for number, text in enumerate(self._labels.get(line.key, ())):
+            label, place = edge, geometry
+            if number:
+                child = {"id": f"{cell['id']}-{number}", "parent": cell["id"], "vertex": "1"}
+                label = Xml.SubElement(self._cells, "mxCell", child, connectable="0")
+                place = Xml.SubElement(label, "mxGeometry", geometry.attrib)
+            label.set("value", _value(text))
+            label.set("style", f"{label.get('style', 'edgeLabel;')}{_font(text)}")
+            offset = _at(_anchor(text.rect, text.align), _middle(line.points))
+            Xml.SubElement(place, "mxPoint", offset | {"as": "offset"})
+
+
+def _glued(side: str, point: Point, rect: Rect) -> str:
+    """The place on a shape at which a line ends, and how far beside it."""
+    style = f"{side}Perimeter=0;"
+    for axis, at, size in (
+        ("x", point[0] - rect.left, rect.width),
+        ("y", point[1] - rect.top, rect.height),
+    ):
+        within = min(max(at, 0), size)
+        style += f"{side}{axis.upper()}={within / size:.4f};{side}D{axis}={_number(at - within)};"
+    return style
+
+
+def _middle(points: Sequence[Point]) -> Point:
+    """The point halfway along a line, from which draw.io places its labels."""
+    left = sum(dist(start, end) for start, end in pairwise(points)) / 2
+    for start, end in pairwise(points):
+        length = dist(start, end)
+        if 0 < left <= length:
+            share = left / length
+            return start[0] + (end[0] - start[0]) * share, start[1] + (end[1] - start[1]) * share
+        left -= length
+    return points[0]
+
+
+def _anchor(rect: Rect, align: str) -> Point:
+    return {"left": rect.left, "centre": rect.centre[0], "right": rect.right}[align], rect.centre[1]
+
+
+def _spacing(text: Text, rect: Rect) -> str:
+    """Spacing on one side moves a centred label by half as much."""
+    (x, y), (home_x, home_y) = _anchor(text.rect, text.align), _anchor(rect, text.align)
+    side, factor = {"left": ("Left", 1), "centre": ("Left", 2), "right": ("Right", -1)}[text.align]
+    return f"spacing{side}={round(factor * (x - home_x))};spacingTop={round(2 * (y - home_y))};"
 
 
 def _shape_style(shape: Shape) -> str:
@@ -115,18 +178,20 @@ def _shape_style(shape: Shape) -> str:
     return style + "dashed=1;" * shape.dashed
 
 
-def _text(text: Text) -> dict[str, str]:
+def _value(text: Text) -> str:
     """A label is plain text; only one in two styles has to be HTML, and is escaped."""
-    value = text.text
-    if text.tail:
-        tail_style = f"color:{text.tail_colour};font-weight:normal"
-        value = f'{html.escape(value)}<span style="{tail_style}">{html.escape(text.tail)}</span>'
-    style = (
-        f"text;html={bool(text.tail):d};spacing=0;verticalAlign=middle;"
+    if not text.tail:
+        return text.text
+    style = f"color:{text.tail_colour};font-weight:normal"
+    return f'{html.escape(text.text)}<span style="{style}">{html.escape(text.tail)}</span>'
+
+
+def _font(text: Text) -> str:
+    return (
+        f"html={bool(text.tail):d};spacing=0;verticalAlign=middle;labelBackgroundColor=none;"
         f"align={text.align.replace('centre', 'center')};fontFamily={FONTS};"
         f"fontSize={text.size};fontColor={text.colour};fontStyle={text.bold:d};"
     )
-    return {"value": value, "style": style}
 
 
 def _bounds(part: Part) -> Rect:

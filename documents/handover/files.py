@@ -37,6 +37,7 @@ FILES: Mapping[str, File] = MappingProxyType(
         "build": File("build-plan.zip", _ZIP),
         "tests": File("acceptance-tests.xlsx", _WORKBOOK),
         "drawio": File("design.drawio", "application/vnd.jgraph.mxfile"),
+        "slides": File("design.pptx", f"{_OFFICE}.presentationml.presentation"),
         "decisions": File("decisions.zip", _ZIP),
         "sarif": File("findings.sarif", "application/sarif+json"),
         "word": File("design.docx", f"{_OFFICE}.wordprocessingml.document"),
@@ -74,10 +75,9 @@ def make_all(
     """Every file by its path; ``drawings`` are PNG files by the names of the views."""
     files: dict[str, bytes] = {}
     for verb, file in FILES.items():
-        if verb == "word" and (reason := native.load_failure(native.WORD)):
-            files["word-notice.txt"] = phrase("native.word", language, reason=reason).encode(
-                "utf-8"
-            )
+        if reason := native.load_failure(native.BY_VERB.get(verb, ())):
+            notice = phrase(f"native.{verb}", language, reason=reason)
+            files[f"{verb}-notice.txt"] = notice.encode("utf-8")
             continue
         result = _content(verb, advice, language, drawings=drawings, parameters=parameters)
         if isinstance(result, bytes):
@@ -88,7 +88,7 @@ def make_all(
     return files
 
 
-def _content(
+def _content(  # noqa: C901 (one case for each verb)
     verb: str,
     advice: Advice,
     language: str,
@@ -120,6 +120,10 @@ def _content(
             from documents.handover.drawio import drawio
 
             return drawio(advice, language).encode("utf-8")
+        case "slides":
+            from documents.handover.slides.deck import slide_deck
+
+            return slide_deck(advice, language)
         case "decisions":
             from documents.handover.decision_records import decision_records
 

@@ -2,6 +2,9 @@
 word:
   en: "Word documents cannot be written here, because a library did not load ({reason}). The design document is still available as Markdown."
   ja: "ライブラリを読み込めないため、この環境では Word 文書を作成できません ({reason})。基本設計書は Markdown 形式で出力できます。"
+slides:
+  en: "PowerPoint decks cannot be written here, because a library did not load ({reason}). The drawings are still available for draw.io."
+  ja: "ライブラリを読み込めないため、この環境では PowerPoint のスライドを作成できません ({reason})。構成図は draw.io 形式で出力できます。"
 tables:
   en: "This table cannot be shown here, because a library did not load ({reason})."
   ja: "ライブラリを読み込めないため、この環境では表を表示できません ({reason})。"

@@ -14,9 +14,9 @@ def require_tables() -> bool:
     return _require("native.tables", native.TABLES)
 
 
-def require_word() -> bool:
-    """Whether Word documents can be written; if not, a message is shown."""
-    return _require("native.word", native.WORD)
+def require_file(verb: str) -> bool:
+    """Whether a hand-over file can be written; if not, a message is shown."""
+    return _require(f"native.{verb}", native.BY_VERB.get(verb, ()))
 
 
 def _require(message_key: str, modules: tuple[str, ...]) -> bool:

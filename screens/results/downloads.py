@@ -18,7 +18,7 @@ from documents.report import report
 from facts.design_file import write
 from knowledge.advice import Advice
 from screens.common.file_buttons import download_button, file_button
-from screens.common.native_features import require_word
+from screens.common.native_features import require_file
 from screens.results import filled_parameters
 from screens.results.details.sensitivity import show_all_checks
 from screens.session import state
@@ -28,7 +28,7 @@ from screens.streamlit_support.escape_markdown import small
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
 
-_FOR_PEOPLE = ("word", "order", "parameters", "tests")
+_FOR_PEOPLE = ("word", "slides", "order", "parameters", "tests")
 _FOR_ENGINEERS = ("build", "drawio")
 _FOR_TOOLS = ("decisions", "sarif")
 _PREVIEW_HEIGHT = 500
@@ -44,7 +44,7 @@ def show() -> None:
     with people.container(key="files-people", gap="xsmall"):
         st.markdown("## " + ui_text("screens.files.people"))
         for verb in _FOR_PEOPLE:
-            if verb != "word" or require_word():
+            if require_file(verb):
                 _handover_button(verb, advice)
         if renderer() == "none":
             st.warning(ui_text("native.drawings"))

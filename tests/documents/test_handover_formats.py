@@ -11,6 +11,8 @@ from xml.etree import ElementTree as Xml
 import pytest
 import yaml
 
+from diagrams.canvas import RAIL, WHITE, Canvas, Line, Rect, Text
+from diagrams.views import VIEWS, View, ViewPage, page_name
 from documents.handover.decision_records import decision_records
 from documents.handover.drawio import drawio
 from documents.handover.files import FILES, make_all, make_file
@@ -147,16 +149,63 @@ def test_sarif_has_what_code_scanning_requires_and_tells_a_workload_from_its_sit
     assert write(design).splitlines()[line - 2] == "workloads:"
 
 
-def test_a_host_moves_as_one_and_takes_its_cables_along():
+def test_a_host_moves_as_one():
     file = Xml.fromstring(drawio(advised(REFERENCE), "en"))
     assert [page.get("id") for page in file] == ["physical", "network", "network-2"]
     cells = {cell.get("id"): cell for cell in file[0].iter("mxCell")}
     (host,) = [cell.get("parent") for cell in cells.values() if cell.get("value") == "HV-01"]
     assert (cells[host].get("style"), cells[host].get("parent")) == ("group;", "1")
     assert sum(cell.get("parent") == host for cell in cells.values()) > 3
-    assert (
-        sum(cell.get("target") == host for cell in cells.values()) == 4
-    )  # A and B, to users and storage
+
+
+def lines_and_cells(advice, views):
+    pages = {page.get("id"): page for page in Xml.fromstring(drawio(advice, "en"))}
+    for view in views:
+        for index, page in enumerate(VIEWS[view].pages(advice, "en")):
+            yield page.canvas(), [*pages[page_name(view, index)].iter("mxCell")]
+
+
+@pytest.mark.parametrize("example", [REFERENCE, PLANNED, "two-workgroup-hosts-2022"])
+def test_lines_are_attached_and_labels_belong_to_their_shapes(example):
+    for canvas, cells in lines_and_cells(advised(example), ["network"]):
+        elements = [(part, element) for part in canvas.parts for element in part.elements]
+        keys = [element.key for _, element in elements if not isinstance(element, Text)]
+        assert len(keys) == len(set(keys))
+        lines = [(part, element) for part, element in elements if isinstance(element, Line)]
+        edges = [cell for cell in cells if cell.get("edge")]
+        for (part, line), edge in zip(lines, edges, strict=True):
+            assert line.ends or part.kind not in ("cables", "copy", "line")
+            attached = [end != RAIL for end in line.ends or (RAIL, RAIL)]
+            assert [bool(edge.get(end)) for end in ("source", "target")] == attached, line
+        owners = {cell.get("id") for cell in cells if cell.get("value")}
+        free = [
+            cell
+            for cell in cells
+            if cell.get("style", "").startswith("text;") and cell.get("parent") not in owners
+        ]
+        headings = [text for _, text in elements if isinstance(text, Text) and text.owner is None]
+        assert len(free) == len(headings) <= 3, [cell.get("value") for cell in free]
+
+
+def test_fields_decide_what_is_attached_and_labelled(monkeypatch):
+    canvas = Canvas()
+    canvas.box(Rect(0, 0, 100, 100), WHITE, key="touched")
+    canvas.box(Rect(300, 0, 100, 100), WHITE, key="named")
+    line = canvas.line([(100, 50), (290, 25)], ends=(RAIL, "named"))
+    canvas.text((195, 10), 90, "copy", align="centre", on=line)
+    canvas.text((310, 20), 90, "name", on="named")
+    canvas.text((10, 50), 90, "first", on="touched")
+    canvas.box(Rect(0, 70, 100, 30), WHITE)
+    canvas.text((10, 85), 90, "on top", on="touched")
+    monkeypatch.setitem(VIEWS, "physical", View(lambda *_: [ViewPage("", lambda: canvas, str)]))
+    page = Xml.fromstring(drawio(advised(REFERENCE), "en"))[0]
+    cells = {cell.get("value"): cell for cell in page.iter("mxCell")}
+    edge = cells["copy"]
+    assert (edge.get("source"), edge.get("target")) == (None, cells["name"].get("id"))
+    assert "entryX=0.0000;entryDx=-10;entryY=0.2500;" in edge.get("style")
+    assert edge.find("mxGeometry/mxPoint[@as='offset']").attrib["y"] == "-27.5"
+    assert "spacingLeft=10;spacingTop=-60;" in cells["name"].get("style")
+    assert cells["on top"].get("parent") == "1"  # as a label it would be hidden
 
 
 def test_places_of_a_text_that_is_no_design():

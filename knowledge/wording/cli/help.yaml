@@ -27,6 +27,7 @@ verb.parameters: {en: "write the parameter sheet (Excel)", ja: "パラメータ�
 verb.build: {en: "write the build plan with scripts (ZIP)", ja: "構築手順書とスクリプト (ZIP) を作成"}
 verb.tests: {en: "write the acceptance tests (Excel)", ja: "障害試験仕様書 (Excel) を作成"}
 verb.drawio: {en: "write editable drawings (draw.io)", ja: "編集可能な構成図 (draw.io) を作成"}
+verb.slides: {en: "write editable slides (PowerPoint)", ja: "編集可能なスライド (PowerPoint) を作成"}
 verb.decisions: {en: "write decision records (ZIP of Markdown, MADR)", ja: "意思決定記録 (MADR 形式の Markdown の ZIP) を作成"}
 verb.sarif: {en: "write findings for code scanning (SARIF)", ja: "コード スキャン用の指摘事項 (SARIF) を出力"}
 verb.bundle: {en: "write all documents as one ZIP file", ja: "すべての文書を 1 つの ZIP ファイルに出力"}

@@ -1,0 +1,30 @@
+"""Which texts of a canvas an editable format can put on their shapes and lines."""
+
+from __future__ import annotations
+
+from diagrams.canvas import CLEAR, Canvas, Key, Line, Rect, Shape, Text
+
+
+def labels_of(canvas: Canvas) -> dict[Key, list[Text]]:
+    """The texts of each owner, in their order.
+
+    A label is painted with its owner, so a text that a later shape would hide is left out.
+    """
+    labels: dict[Key, list[Text]] = {}
+    painted: list[Rect] = []
+    painted_before: dict[Key, int] = {}
+    for element in (element for part in canvas.parts for element in part.elements):
+        if isinstance(element, Shape | Line):
+            if isinstance(element, Shape) and element.fill != CLEAR:
+                painted.append(element.rect)
+            painted_before[element.key] = len(painted)
+        elif element.owner in painted_before:
+            later = painted[painted_before[element.owner] :]
+            if not any(_overlap(rect, element.rect) for rect in later):
+                labels.setdefault(element.owner, []).append(element)
+    return labels
+
+
+def _overlap(first: Rect, second: Rect) -> bool:
+    across = min(first.right, second.right) - max(first.left, second.left)
+    return across > 1 and min(first.bottom, second.bottom) - max(first.top, second.top) > 1

@@ -1,0 +1,1 @@
+"""The drawings as a PowerPoint deck."""

@@ -1,0 +1,104 @@
+"""The slides of a design: its topology, each required failure, and its networks."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Iterator
+from datetime import datetime
+from functools import partial
+
+from pptx import Presentation
+from pptx.opc.constants import RELATIONSHIP_TYPE
+from pptx.presentation import Presentation as Deck
+from pptx.slide import SlideLayout
+from pptx.util import Emu
+
+from diagrams.canvas import HEIGHT, WIDTH, Canvas
+from diagrams.picture.description import describe_failure
+from diagrams.views import VIEWS, ViewPage, picture_of
+from documents.handover.slides.shapes import draw, emu
+from documents.handover.slides.text import FONT, JAPANESE_FONT, write_notes
+from documents.writing.archive import zipped_again
+from facts.visible_text import excerpt
+from knowledge.advice import Advice
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.required_failures import required_failures
+from knowledge.text.catalogue import phrase
+
+MAX_SLIDES = 12
+"""Of each kind; a last slide counts the rest."""
+_TITLE_ONLY = 5
+"""The place of that layout in the library's template."""
+_THEME_FONTS = {
+    b'<a:latin typeface="Calibri"/>': f'<a:latin typeface="{FONT}"/>'.encode(),
+    '<a:font script="Jpan" typeface="ＭＳ Ｐゴシック"/>'.encode(): (
+        f'<a:font script="Jpan" typeface="{JAPANESE_FONT}"/>'.encode()
+    ),
+}
+"""So that text which the user adds looks like ours."""
+
+
+def slide_deck(advice: Advice, language: str) -> bytes:
+    """The file; the notes of each slide say in words what it shows."""
+    deck, layout = _empty_deck()
+    for page in _pages(advice, language):
+        slide = deck.slides.add_slide(layout)
+        draw(slide, page.canvas(), language)
+        write_notes(slide, page.words(), language)
+    properties = deck.core_properties
+    properties.title = excerpt(str(advice.design.answers.get("project", "")))
+    properties.author = excerpt(str(advice.design.answers.get("author", "")))
+    properties.last_modified_by = properties.comments = ""
+    properties.created = properties.modified = datetime.fromisoformat(advice.as_of)
+    target = io.BytesIO()
+    deck.save(target)
+    return zipped_again(target.getvalue(), _THEME_FONTS)
+
+
+def _pages(advice: Advice, language: str) -> Iterator[ViewPage]:
+    picture = picture_of(advice, language)
+    kinds = {
+        "physical": VIEWS["physical"].pages(advice, language),
+        "failures": [
+            ViewPage(
+                "", partial(picture.after, failure), partial(describe_failure, picture, failure)
+            )
+            for failure in required_failures(assessment_of(advice))
+        ],
+        "network": VIEWS["network"].pages(advice, language) if advice.design.sites else [],
+    }
+    omitted = []
+    for kind, pages in kinds.items():
+        yield from pages[:MAX_SLIDES]
+        if rest := len(pages[MAX_SLIDES:]):
+            omitted.append(phrase(f"handover.slides.omitted.{kind}", language, count=rest))
+    if omitted:
+        title = phrase("handover.slides.omitted", language)
+        yield ViewPage(title, partial(_list_page, title, omitted), str)
+
+
+def _list_page(title: str, lines: list[str]) -> Canvas:
+    canvas = Canvas()
+    with canvas.part("title"):
+        canvas.text((16, 32), WIDTH - 32, title, size=36, bold=True)
+    for number, line in enumerate(lines):
+        canvas.text((60, 160 + 60 * number), WIDTH - 120, line, size=30)
+    return canvas
+
+
+def _empty_deck() -> tuple[Deck, SlideLayout]:
+    """The library's template, widened to 16:9 and without its preview and printer settings."""
+    deck = Presentation()
+    stretch = emu(WIDTH) / (deck.slide_width or 1)
+    deck.slide_width, deck.slide_height = emu(WIDTH), emu(HEIGHT)
+    for size in deck.element.xpath("p:sldSz"):
+        size.attrib.pop("type", None)
+    for page in (deck.slide_master, *deck.slide_layouts):
+        for frame in page.element.xpath(".//p:sp/p:spPr/a:xfrm"):
+            frame.x, frame.cx = Emu(round(frame.x * stretch)), Emu(round(frame.cx * stretch))
+    unwanted = (RELATIONSHIP_TYPE.THUMBNAIL, RELATIONSHIP_TYPE.PRINTER_SETTINGS)
+    for owner in (deck.part, deck.part.package):
+        for name, relation in list(owner._rels.items()):  # no public way to list them
+            if relation.reltype in unwanted:
+                owner.drop_rel(name)
+    return deck, deck.slide_layouts[_TITLE_ONLY]

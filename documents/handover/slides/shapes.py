@@ -1,0 +1,176 @@
+"""A canvas on a slide, as native shapes, connectors and text."""
+
+from __future__ import annotations
+
+from math import dist
+from typing import Any
+
+from pptx.enum.shapes import MSO_CONNECTOR, MSO_SHAPE
+from pptx.oxml import parse_xml
+from pptx.oxml.ns import nsdecls, qn
+from pptx.slide import Slide
+from pptx.util import Emu
+
+from diagrams.canvas import CLEAR, WIDTH, Canvas, Key, Line, Rect, Shape, Text
+from diagrams.labels import labels_of
+from documents.handover.slides.text import EMU_PER_PIXEL, colour, write
+from facts.visible_text import excerpt
+
+_FORMS = {
+    "box": MSO_SHAPE.RECTANGLE,
+    "rounded": MSO_SHAPE.ROUNDED_RECTANGLE,
+    "ellipse": MSO_SHAPE.OVAL,
+    "cylinder": MSO_SHAPE.CAN,
+    "diamond": MSO_SHAPE.DIAMOND,
+    "hexagon": MSO_SHAPE.HEXAGON,
+    "folder": MSO_SHAPE.SNIP_1_RECTANGLE,
+}
+_RECTANGLES = ("box", "rounded")
+_RADIUS, _SLACK, _GLUE = 11, 0.3, 1
+"""The corners; how much wider than measured a text may turn out; the reach of a connection site."""
+
+
+def emu(pixels: float) -> Emu:
+    """A length of the canvas on a slide."""
+    return Emu(round(pixels * EMU_PER_PIXEL))
+
+
+def draw(slide: Slide, canvas: Canvas, language: str) -> None:
+    """Each part becomes a group, and the heading the title of the slide."""
+    _Drawing(slide, canvas, language).draw()
+
+
+class _Drawing:
+    """The library's classes of shapes share no typed interface, hence ``Any``."""
+
+    def __init__(self, slide: Slide, canvas: Canvas, language: str) -> None:
+        self.slide, self.canvas, self.language = slide, canvas, language
+        self.labels = labels_of(canvas)
+        self.inside: set[Text] = set()
+        self.rectangles: dict[Key, tuple[Any, Rect]] = {}
+        self.connectors: list[tuple[Any, Line]] = []
+
+    def draw(self) -> None:
+        shapes: Any = self.slide.shapes
+        title = shapes.title
+        shapes.turbo_add_enabled = True  # else each new shape searches the slide for a free id
+        groups = []
+        for part in self.canvas.parts:
+            made = []
+            for element in part.elements:
+                match element:
+                    case Shape():
+                        made.append(self._shape(shapes, element))
+                    case Line():
+                        made.append(self._line(shapes, element))
+                    case Text() if part.kind == "title" and element.bold and not title.text:
+                        title.left, title.top, title.width, title.height = _frame(_room(element))
+                        write(title.text_frame, element, self.language)
+                    case Text() if element not in self.inside:
+                        made.append(shapes.add_textbox(*_frame(_room(element))))
+                        write(made[-1].text_frame, element, self.language)
+            if part.moves_as_one and made[1:]:
+                groups.append((part, made))
+        for connector, line in self.connectors:
+            self._glue(connector, line)
+        shapes.turbo_add_enabled = False
+        for part, made in groups:
+            group = shapes.add_group_shape()
+            made[0].element.addprevious(group.element)
+            group.element.extend(shape.element for shape in made)
+            group.element.recalculate_extents()
+            group.name = excerpt(f"{part.kind} {part.name}".strip())
+
+    def _shape(self, shapes: Any, shape: Shape) -> Any:
+        rect = shape.rect
+        made = shapes.add_shape(_FORMS[shape.form], *_frame(rect))
+        radius = min(_RADIUS, rect.width / 3, rect.height / 3) * (shape.form == "rounded")
+        if radius:
+            made.adjustments[0] = radius / min(rect.width, rect.height)
+        _paint(made, shape.fill, shape.stroke, shape.pen, shape.dashed)
+        if shape.form in _RECTANGLES:
+            self.rectangles[shape.key] = made, rect
+            corner = radius * 0.29  # what the preset keeps free of text
+            area = Rect(
+                rect.left + corner,
+                rect.top + corner,
+                rect.width - 2 * corner,
+                rect.height - 2 * corner,
+            )
+            for text in self.labels.get(shape.key, [])[:1]:
+                if margins := _margins(text, area):
+                    write(made.text_frame, text, self.language, margins)
+                    self.inside.add(text)
+        return made
+
+    def _line(self, shapes: Any, line: Line) -> Any:
+        first, *others = [(emu(x), emu(y)) for x, y in line.points]
+        if others[1:]:
+            builder = shapes.build_freeform(*first).add_line_segments(others, close=False)
+            made = builder.convert_to_shape()
+            # the library's freeforms bypass its counter of ids
+            made.element.xpath("p:nvSpPr/p:cNvPr")[0].set("id", str(shapes._next_shape_id))
+        else:
+            made = shapes.add_connector(MSO_CONNECTOR.STRAIGHT, *first, *others[0])
+            self.connectors.append((made, line))
+        head = ("lg" if 10 * line.arrow > 4 * line.pen else "med") if line.arrow else ""
+        _paint(made, CLEAR, line.colour, line.pen, bool(line.dash), head)
+        return made
+
+    def _glue(self, connector: Any, line: Line) -> None:
+        """PowerPoint holds a connector only at the middle of a side."""
+        ends = (connector.begin_connect, line.points[0]), (connector.end_connect, line.points[-1])
+        for key, (connect, point) in zip(line.ends or (), ends, strict=False):
+            if key in self.rectangles:
+                made, rect = self.rectangles[key]
+                x, y = rect.centre
+                sites = ((x, rect.top), (rect.left, y), (x, rect.bottom), (rect.right, y))
+                for number, site in enumerate(sites):
+                    if dist(site, point) <= _GLUE:
+                        connect(made, number)
+
+
+def _paint(made: Any, fill: str, stroke: str, pen: float, dashed: bool, head: str = "") -> None:
+    """Replace the template's shadow and gradient. The library's setters take half a deck's time."""
+    for style in made.element.findall(qn("p:style")):
+        made.element.remove(style)
+    dash = '<a:prstDash val="dash"/>' * dashed
+    tip = f'<a:tailEnd type="triangle" w="med" len="{head}"/>' * bool(head)
+    line = f'<a:ln w="{emu(pen)}">{_fill(stroke)}{dash}{tip}</a:ln>'
+    made.element.spPr.extend(parse_xml(f"<a:spPr {nsdecls('a')}>{_fill(fill)}{line}</a:spPr>"))
+
+
+def _fill(code: str) -> str:
+    solid = code != CLEAR
+    return (
+        f'<a:solidFill><a:srgbClr val="{colour(code)}"/></a:solidFill>' if solid else "<a:noFill/>"
+    )
+
+
+def _frame(rect: Rect) -> tuple[Emu, Emu, Emu, Emu]:
+    return emu(rect.left), emu(rect.top), emu(rect.width), emu(rect.height)
+
+
+def _room(text: Text) -> Rect:
+    """The place of a text, with room on its open side for a wider font."""
+    rect = text.rect
+    free = {"left": WIDTH - rect.right, "centre": 0, "right": rect.left}[text.align]
+    slack = max(0, min(rect.width * _SLACK + text.size, free))
+    left = rect.left - slack * (text.align == "right")
+    return Rect(left, rect.top - text.size / 4, rect.width + slack, rect.height + text.size / 2)
+
+
+def _margins(text: Text, area: Rect) -> tuple[float, float, float, float] | None:
+    """What puts a text in its place within a shape; None if it needs a box of its own."""
+    room, (x, y) = _room(text), text.rect.centre
+    if room.left < area.left or room.right > area.right or not area.top < y < area.bottom:
+        return None
+    across, down = 2 * (x - area.centre[0]), 2 * (y - area.centre[1])
+    left, right = {
+        "left": (room.left - area.left, 0),
+        "centre": (max(across, 0), max(-across, 0)),
+        "right": (0, area.right - room.right),
+    }[text.align]
+    if down and area.height - abs(down) < room.height:  # programs differ on text that overflows
+        return None
+    return left, max(down, 0), right, max(-down, 0)

@@ -1,0 +1,75 @@
+"""Text on slides and in their notes, with fonts for English and Japanese."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from pptx.dml.color import RGBColor
+from pptx.enum.text import MSO_ANCHOR, MSO_AUTO_SIZE, PP_ALIGN
+from pptx.oxml.xmlchemy import OxmlElement
+from pptx.slide import Slide
+from pptx.text.text import TextFrame
+from pptx.util import Centipoints, Emu
+
+from diagrams.canvas import Text
+
+FONT, JAPANESE_FONT = "Arial", "Yu Gothic"
+"""Office has both on Windows and macOS, and their widths are those that the canvas measures."""
+EMU_PER_PIXEL = 7620
+"""A canvas fills a slide of 13 1/3 by 7 1/2 inches."""
+_CENTIPOINTS_PER_PIXEL = 60
+_ALIGN = {"left": PP_ALIGN.LEFT, "centre": PP_ALIGN.CENTER, "right": PP_ALIGN.RIGHT}
+_LANGUAGES = {"en": "en-US", "ja": "ja-JP"}
+_BEFORE_CODE = re.compile(r"(?<=_)(?=x[0-9A-Fa-f]{4}_)")
+"""Office reads ``_x0041_`` as a character, unless it is spread over two runs."""
+
+
+def colour(code: str) -> RGBColor:
+    """A colour of the canvas."""
+    return RGBColor.from_string(code.removeprefix("#"))
+
+
+def write(
+    frame: TextFrame, text: Text, language: str, margins: tuple[float, ...] = (0, 0, 0, 0)
+) -> None:
+    """One line in a frame, with margins in pixels at the left, top, right and bottom.
+
+    LibreOffice centres a line that may not wrap, so only centred ones are set that way.
+    """
+    frame.auto_size, frame.vertical_anchor = MSO_AUTO_SIZE.NONE, MSO_ANCHOR.MIDDLE
+    frame.word_wrap = text.align != "centre"
+    frame.margin_left, frame.margin_top, frame.margin_right, frame.margin_bottom = (
+        Emu(round(margin * EMU_PER_PIXEL)) for margin in margins
+    )
+    paragraph = frame.paragraphs[0]
+    paragraph.alignment = _ALIGN[text.align]
+    for words, ink, bold in (
+        (text.text, text.colour, text.bold),
+        (text.tail, text.tail_colour, False),
+    ):
+        for font in _add_runs(paragraph, words, language):
+            font.size, font.bold = Centipoints(text.size * _CENTIPOINTS_PER_PIXEL), bold
+            font.color.rgb = colour(ink)
+
+
+def write_notes(slide: Slide, words: str, language: str) -> None:
+    """A paragraph for each line."""
+    if words and (frame := slide.notes_slide.notes_text_frame):
+        for number, line in enumerate(words.split("\n")):
+            _add_runs(frame.add_paragraph() if number else frame.paragraphs[0], line, language)
+
+
+def _add_runs(paragraph: Any, words: str, language: str) -> list[Any]:
+    """Returns the fonts of the new runs."""
+    fonts = []
+    for piece in filter(None, _BEFORE_CODE.split(words)):
+        run = paragraph.add_run()
+        run.text, run.font.name = piece, FONT
+        properties = run.font._element  # the library sets no East Asian font
+        properties.set("lang", _LANGUAGES[language])
+        east_asian = OxmlElement("a:ea")
+        east_asian.set("typeface", JAPANESE_FONT)
+        properties.append(east_asian)
+        fonts.append(run.font)
+    return fonts

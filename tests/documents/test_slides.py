@@ -1,0 +1,138 @@
+"""The PowerPoint deck: native shapes and text that say what the canvas says."""
+
+import io
+import zipfile
+from collections import Counter
+from functools import cache
+
+import pytest
+from pptx import Presentation
+from pptx.enum.shapes import MSO_SHAPE_TYPE
+
+from diagrams.canvas import RED, Canvas, Rect, Text
+from diagrams.views import VIEWS
+from documents.handover.slides import deck
+from documents.handover.slides.shapes import draw
+from facts.design import Design, Entity
+from facts.visible_text import visible
+from knowledge.reasoning.advisor import advise
+from tests.support.example_advice import AS_OF
+from tests.support.hostile_texts import HOSTILE_TEXTS
+
+pytestmark = pytest.mark.usefixtures("nothing_searched")
+
+
+@cache
+def two_buildings(name="Harbour"):
+    site = {"host_release": "2022", "host_count": 4, "shared_storage.fc-san": "yes"}
+    site |= {"witness.two_places": "yes", "witness.azure": "yes"}
+    site |= {"places.replication": "storage-replica"}
+    workload = {"site": name, "product": "other", "survive.site": "yes"}
+    design = Design({"project": name}, (Entity(name, site),), (), (Entity("Gate", workload),))
+    return advise(design, AS_OF)
+
+
+@cache
+def written(language):
+    return deck.slide_deck(two_buildings(), language)
+
+
+def slides_of(content):
+    return list(Presentation(io.BytesIO(content)).slides)
+
+
+def leaves(shapes):
+    for shape in shapes:
+        yield from leaves(shape.shapes) if shape.shape_type == MSO_SHAPE_TYPE.GROUP else [shape]
+
+
+def texts(slide):
+    return [shape.text for shape in leaves(slide.shapes) if shape.has_text_frame and shape.text]
+
+
+def drawn(canvas):
+    presentation = Presentation()
+    slide = presentation.slides.add_slide(presentation.slide_layouts[5])
+    draw(slide, canvas, "en")
+    return slide
+
+
+def test_the_design_comes_first_then_each_required_failure_then_the_network():
+    design, building, host, network = (
+        slide.shapes.title.text for slide in slides_of(written("en"))
+    )
+    assert design
+    assert "location" in building or "building" in building
+    assert "host" in host
+    assert "ports per host" in network
+
+
+@pytest.mark.parametrize("language", ["en", "ja"])
+def test_every_text_of_the_canvas_is_native_text_once(language):
+    slides = slides_of(written(language))
+    for slide, view in ((slides[0], "physical"), (slides[-1], "network")):
+        page = VIEWS[view].pages(two_buildings(), language)[0]
+        elements = (element for part in page.canvas().parts for element in part.elements)
+        expected = [text.text + text.tail for text in elements if isinstance(text, Text)]
+        assert Counter(texts(slide)) == Counter(expected)
+        assert slide.notes_slide.notes_text_frame.text == page.words()
+    for slide in slides:
+        ids = slide.element.xpath("//p:cNvPr/@id")
+        assert len(ids) == len(set(ids))
+        assert not slide.element.xpath("//p:pic")
+        for run in slide.element.xpath("//a:rPr"):
+            assert [child.tag.rpartition("}")[2] for child in run] == ["solidFill", "latin", "ea"]
+            assert run[2].get("typeface") == "Yu Gothic"
+            assert run.get("lang").startswith(language)
+
+
+def test_the_file_is_the_same_on_any_day():
+    assert deck.slide_deck(two_buildings(), "en") == written("en")
+    with zipfile.ZipFile(io.BytesIO(written("en"))) as archive:
+        assert {entry.date_time[0] for entry in archive.infolist()} == {1980}
+        assert all(name.endswith((".xml", ".rels")) for name in archive.namelist())
+    assert Presentation(io.BytesIO(written("en"))).core_properties.created.isoformat()[:10] == AS_OF
+
+
+def test_hostile_names_stay_text():
+    names = [*HOSTILE_TEXTS, "a_x0041_b", "</a:t><a:fld/>", "\x0b\x00\uffff"]
+    canvas = Canvas()
+    for name in names:
+        with canvas.part("host", name):
+            canvas.box(Rect(0, 0, 9, 9), RED)
+            canvas.text((0, 20), 1e6, name)
+    slide = drawn(canvas)
+    assert texts(slide) == [shown for name in names if (shown := visible(name).strip())]
+    assert not [text for text in slide.element.xpath("//a:t/text()") if "_x0041_" in text]
+
+
+def test_a_hostile_site_name_reaches_slides_notes_and_properties():
+    name = '<a:t>&"{0}本社'
+    content = deck.slide_deck(two_buildings(name), "ja")
+    network = slides_of(content)[-1]
+    assert any(text.startswith(name) for text in texts(network))
+    assert name in network.notes_slide.notes_text_frame.text
+    assert Presentation(io.BytesIO(content)).core_properties.title == name
+
+
+def test_a_label_is_in_its_shape_and_an_arrow_is_glued():
+    canvas = Canvas()
+    canvas.line([(200, 150), (400, 150)], arrow=1, ends=("from", "to"))
+    for key, left in (("from", 100), ("to", 400)):
+        canvas.box(Rect(left, 100, 100, 100), RED, key=key)
+        canvas.text((left + 50, 150), 90, key, align="centre", on=key)
+    slide = drawn(canvas)
+    ids = {shape.text: str(shape.shape_id) for shape in slide.shapes if shape.has_text_frame}
+    assert slide.element.xpath("//a:stCxn/@id | //a:endCxn/@id") == [ids["from"], ids["to"]]
+    assert not slide.element.xpath("//p:cNvSpPr[@txBox]")
+
+
+def test_a_last_slide_counts_what_is_left_out(monkeypatch):
+    monkeypatch.setattr(deck, "MAX_SLIDES", 1)
+    *shown, last = slides_of(deck.slide_deck(two_buildings(), "en"))
+    assert len(shown) == 3
+    assert texts(last)[1].startswith("Further required failures: 1.")
+
+
+def test_a_design_without_sites_has_one_slide():
+    assert len(slides_of(deck.slide_deck(advise(Design(), AS_OF), "en"))) == 1
