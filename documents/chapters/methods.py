@@ -73,8 +73,8 @@ class TableWriter:
                 for method in shown
                 if not (method.workload or method.cannot_apply)
             ]
-            if folded := [method for method in shown if method.cannot_apply]:
-                text = not_applicable_text(folded, context.language, hint=not self.for_print)
+            folded = [method for method in shown if method.cannot_apply]
+            if text := not_applicable_text(folded, context.language, hint=not self.for_print):
                 lines.append(escape(text))
             if lines:
                 yield bullets(lines)

@@ -261,6 +261,8 @@ def _with_sql_edition(facts: Facts, support: Support) -> Support:
 def _own_availability(facts: Facts) -> Support:
     deployments = _settling_on(facts, "application")
     best = _best(_said(deployed, "application") for deployed in deployments)
+    if facts["product"] == "configuration-manager":
+        return _own_copy(facts)  # its passive server may stand at either site
     return _with_sql_edition(facts, best) if best else _NOTHING_FOUND
 
 
@@ -274,6 +276,8 @@ def _own_copy(facts: Facts) -> Support:
     present = [deployed for deployed in keeping if deployed == facts]
     plain = [deployed for deployed in keeping if deployed["deployment"] not in ("fci", "clustered")]
     best = _best(_said(deployed, "own-copy") for deployed in present or plain)
+    if best and facts["deployment"] == "ag":
+        best = _with_sql_edition(facts, best)
     return _if_it_runs(facts, best) if best else _NOTHING_FOUND
 
 

@@ -102,6 +102,7 @@
     - pool-too-small
     - vendor-decides-on-support
     - sharepoint-on-replicated-volumes
+    - dag-on-replicated-volumes
     - exchange-on-replicated-volumes
     - host-backup-not-for-product
     - exchange-on-a-file-share

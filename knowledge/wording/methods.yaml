@@ -49,8 +49,8 @@ monitoring.heartbeat:
   ja: 仮想マシンの監視は、ハートビートが途絶えた仮想マシンを再起動する。この設計では、サービス単位の監視は行わない。
 adds.machines: {en: "{count} machines", ja: "仮想マシン {count} 台"}
 adds.machines.one: {en: "{count} machine", ja: "仮想マシン {count} 台"}
-adds.local: {en: "{count} more machines at this site", ja: "このサイトにも仮想マシン {count} 台"}
-adds.local.one: {en: "{count} more machine at this site", ja: "このサイトにも仮想マシン {count} 台"}
+adds.local: {en: "{count} more machines at this site", ja: "元のサイトにも仮想マシン {count} 台"}
+adds.local.one: {en: "{count} more machine at this site", ja: "元のサイトにも仮想マシン {count} 台"}
 adds.replicas: {en: "room for {count} replicas", ja: "レプリカ {count} 台分の容量"}
 adds.replicas.one: {en: "room for {count} replica", ja: "レプリカ {count} 台分の容量"}
 adds.site: {en: a second site with hosts and a line, ja: 第 2 サイト (ホストと回線)}
@@ -64,22 +64,26 @@ miss.at-risk: {en: "May miss: {what}.", ja: "{what}を満たさないおそれ�
 meets: {en: "Meets {what}.", ja: "{what}を満たす。"}
 both: {en: "{first} and {second}", ja: "{first}、{second}"}
 requirement: {en: the requirement, ja: 要件}
-need.cures: {en: "Meets {what}, where the present design falls short.", ja: "現在の設計と異なり、{what}を満たす。"}
+need.cures: {en: "Meets {what}, where the present design falls short.", ja: "現在の設計では満たせない{what}を満たす。"}
 need.only: {en: "No other method is sure to meet {what}.", ja: "{what}を確実に満たすのは、この方式だけである。"}
 need.second-controller: {en: "With a single controller, every logon stops until it is back.", ja: ドメイン コントローラーが 1 台では、その復旧まで認証がすべて停止する。}
 no-limit.host-loss: {en: "It survives the failure, and no limit is set on the outage.", ja: ホスト障害から復旧でき、停止時間の上限は指定されていない。}
 no-limit.site-loss: {en: "It survives the loss, and no limit is set on the outage.", ja: サイト被災から復旧でき、停止時間の上限は指定されていない。}
 takes.rto: {en: "It takes {span}.", ja: "所要時間は{span}である。"}
-takes.rpo: {en: "The changes of {span} are lost.", ja: "データ損失は{span}である。"}
+takes.rpo: {en: "Data lost: {span}.", ja: "データ損失は{span}である。"}
 only-waits: {en: "The method is fast enough, but {provider} is not.", ja: "この方式自体は間に合うが、依存先の{provider}の復旧が間に合わない。"}
 conflict.host-loss: {en: "It does not combine with the method for a host failure: {other}.", ja: "ホスト障害に備える方式 ({other}) と併用できない。"}
 not-chained: {en: Site Recovery supports no extended or chained replication., ja: Site Recovery は、拡張レプリケーションやチェーン レプリケーションをサポートしない。}
 conflict.site-loss: {en: "It does not combine with the method for the loss of the site: {other}.", ja: "サイト被災に備える方式 ({other}) と併用できない。"}
 replaces.host-loss: {en: "It does away with the present method for a host failure: {other}.", ja: "ホスト障害に備える現在の方式 ({other}) は使用できなくなる。"}
 replaces.site-loss: {en: "It does away with the present method for the loss of the site: {other}.", ja: "サイト被災に備える現在の方式 ({other}) は使用できなくなる。"}
-in-its-place: {en: "{method} takes its place.", ja: "代わりに{method}を使用する。"}
+in-its-place: {en: "{method} takes its place.", ja: "その役割は{method}が担う。"}
 nothing-in-its-place.host-loss: {en: "Without that, the requirements for a host failure are missed.", ja: その方式をやめると、ホスト障害時の要件を満たせない。}
 nothing-in-its-place.site-loss: {en: "Without that, the requirements for the loss of the site are missed.", ja: その方式をやめると、サイト被災時の要件を満たせない。}
+remote-first:
+  en: With a single server here, its partner at the other site would take over before the restart, across the line.
+  ja: このサイトのサーバーが 1 台だけになると、再起動より先に、回線の向こうにある別サイトのサーバーが引き継いでしまう。
+not-for-the-host: {en: "As the only copy it would also have to cover a host failure, whose limits it misses.", ja: ただし、唯一のコピーとしてホスト障害にも使用することになり、その要件は満たせない。}
 ends-host-cluster: {en: The hosts then need no cluster of their own., ja: この場合、ホストをクラスター化する必要はなくなる。}
 combining.views:
   en: Microsoft recommends running a guest cluster on a host cluster, to protect at both levels; a community guide of 2012 advises against it for its complexity.

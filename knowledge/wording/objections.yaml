@@ -12,8 +12,8 @@ load_balancer_does_not_serve_stateful_services: *stateless
 log_shipping_is_for_sql_server: {en: Log shipping is a feature of SQL Server., ja: ログ配布は SQL Server の機能である。}
 dfs_replication_is_for_file_servers: {en: DFS Replication is for file servers., ja: DFS レプリケーションはファイル サーバー向けの機能である。}
 array_replication_needs_arrays_at_both_ends:
-  en: It needs a storage array at each site, which this design does not have.
-  ja: 両方のサイトにストレージ装置が必要だが、この設計にはない。
+  en: It needs storage arrays of the same kind at both sites, and this design has no such pair.
+  ja: 両方のサイトに同じ種類のストレージ装置が必要だが、この設計ではそろっていない。
 azure_site_recovery_needs_a_later_release:
   en: Azure Site Recovery needs hosts of a later release.
   ja: Azure Site Recovery を使用するには、より新しいバージョンのホストが必要である。

@@ -143,8 +143,9 @@ def _show_rows(index: Index, table: MethodTable, methods: Sequence[Method]) -> N
     for method in methods:
         if not method.cannot_apply:
             _show_row(index, table, method)
-    if folded := [method for method in methods if method.cannot_apply]:
-        st.markdown(small(escaped(not_applicable_text(folded, current()))))
+    folded = [method for method in methods if method.cannot_apply]
+    if text := not_applicable_text(folded, current()):
+        st.markdown(small(escaped(text)))
 
 
 def _show_row(index: Index, table: MethodTable, method: Method) -> None:

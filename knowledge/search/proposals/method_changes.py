@@ -15,7 +15,7 @@ from facts.overrides import Override
 from facts.question_bank import UNKNOWN, Value
 from facts.scalars import MAX_NAME_LENGTH
 from knowledge.advice import Advice
-from knowledge.decisions import BACKUP_RESTORE, RESTARTING, SITE_RECOVERY
+from knowledge.decisions import BACKUP_RESTORE, ON_HOST_CLUSTER, RESTARTING, SITE_RECOVERY
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Event, Role, Workload
@@ -443,11 +443,13 @@ def _unsized(design: Design, site: str) -> dict[str, Value]:
 
 
 def _with_storage_for_copy(design: Design, before: Advice, name: str) -> Design:
-    """Copies of a cluster's volumes need a cluster on like storage at the other site."""
+    """Copies of volumes or shared disks need a cluster on like storage at the other site."""
     answers = {**proposed_for(design, "workload", name), **design.workload(name).answers}
     home = blueprint_of(before).clusters_at(str(answers["site"]))[0]
     target = str(answers.get("second_copy.site", "none"))
-    if answers.get("wishes.second_copy") not in VOLUME_COPIES or target == "none":
+    shares_a_disk = any(answers.get(f"guest_storage.{kind}") == "yes" for kind in ON_HOST_CLUSTER)
+    copies = (*VOLUME_COPIES, *[HYPER_V_REPLICA] * shares_a_disk)
+    if answers.get("wishes.second_copy") not in copies or target == "none":
         return design
     if not (home.clustered and storage_is_open(design.site(target))):
         return design

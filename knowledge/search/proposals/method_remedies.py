@@ -26,7 +26,7 @@ from knowledge.search.proposals.methods import METHODS, MethodTable
 from knowledge.search.proposals.open_points import TWO_PLACES
 from knowledge.search.proposals.variant_search import OneCluster, one_cluster_for
 from knowledge.search.remedies import achievable_limit, is_shortage, remedies
-from knowledge.tables.method_support import BY_EDITION, DISKS
+from knowledge.tables.method_support import BY_EDITION, DISKS, UNREPLICATED
 from knowledge.tables.worthwhile_answers import LATER, worthwhile, worthwhile_answers
 from knowledge.terms import BARRING, Verdict
 
@@ -168,7 +168,8 @@ def _ways(table: MethodTable, row: Method) -> Iterator[Way]:
     if points[TWO_PLACES]:
         spread = [(point, "yes") for point in points[TWO_PLACES]]
         mirror = replace(points[TWO_PLACES][0], question="places.replication")
-        mirrored = (tried(*spread, (mirror, kind)) for kind in ("array", "storage-replica"))
+        kinds = () if UNREPLICATED in row.support.conditions else ("array", "storage-replica")
+        mirrored = (tried(*spread, (mirror, kind)) for kind in kinds)
         if way := tried(*spread) or next(filter(None, mirrored), None):
             yield way
     # room is left for a later release, which is a way of another kind

@@ -66,7 +66,8 @@ class Method:
     ``objection`` or ``miss`` explains a lowered verdict. ``servers`` counts unrelated servers that
     each get a partner; a ``sampled`` method was tried on one of them. A chosen method may be
     ``preferred_to`` the recommended one. One that ``ends_host_cluster`` leaves the hosts no
-    machine to restart.
+    machine to restart. With ``remote_first``, a partner at another site would take over before
+    a restart.
     """
 
     event: Event
@@ -85,6 +86,7 @@ class Method:
     servers: int = 1
     sampled: bool = False
     ends_host_cluster: bool = False
+    remote_first: bool = False
     need: Need | None = None
     conflict: Conflict | None = None
     preferred_to: Method | None = None
@@ -110,10 +112,18 @@ class Method:
 
     @property
     def is_barred(self) -> bool:
-        """Whether a design with this method would be refused."""
-        return self.verdict in BARRING or bool(
-            self.objection and level_of(self.objection) in BARRING
+        """Whether no design that the rules accept has this method."""
+        return (
+            self.remote_first
+            or self.verdict in BARRING
+            or bool(self.objection and level_of(self.objection) in BARRING)
         )
+
+    @property
+    def misses_only_the_host(self) -> bool:
+        """Whether a copy for the loss of the site is faulted for a limit on a host failure."""
+        missed = self.objection.slots.get("misses") if self.objection else ""
+        return self.event is Event.SITE and missed in ("tolerated-outage", "tolerated-loss")
 
     @property
     def holds(self) -> bool:
@@ -249,7 +259,19 @@ def assessed(
         row = replace(row, verdict=Verdict.UNDETERMINED)
     elif _is_only_outdone(row, outage, miss):
         row = replace(row, verdict=Verdict.DISCOURAGED)
+    elif not miss and row.misses_only_the_host:
+        # the present design misses that too, or the assessment would have found it worse
+        verdict = Verdict.DISCOURAGED if row.is_barred else Verdict.SUITABLE
+        row = replace(row, verdict=verdict, objection=row.objection if row.is_barred else None)
     return replace(row, outage=outage, loss=loss)
+
+
+def behind_a_remote_partner(row: Method) -> Method:
+    """The row of a restart, judged by its own event although a remote partner comes first."""
+    missed = (figure for figure in (row.outage, row.loss) if figure and figure.status in MISSED)
+    miss = min(missed, key=lambda figure: figure.status.rank, default=None)
+    verdict = _verdict_of(miss) if miss else Verdict.DISCOURAGED
+    return replace(row, verdict=verdict, miss=miss, remote_first=True)
 
 
 def _is_only_outdone(row: Method, outage: Row, miss: Row | None) -> bool:

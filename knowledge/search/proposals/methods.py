@@ -38,6 +38,7 @@ from knowledge.search.proposals.method_rows import (
     Conflict,
     Need,
     assessed,
+    behind_a_remote_partner,
     by_the_rules,
     choices_of,
     figures_of,
@@ -282,7 +283,7 @@ class MethodTable:
             # partners that come with a copy add to the host cluster, they do not replace it
             if instead and (instead.id == chosen.id or chosen.id == HOST_CLUSTER):
                 return beside
-            needed = any(need.event is Event.HOST for need in self.workload.requirements)
+            needed = self._need(Event.HOST) not in (Need.NOT_ASKED, Need.CURES)
             if needed and not instead and _covers_the_host(beside):
                 instead = beside
             verdict = Verdict.INSUFFICIENT if needed and not instead else beside.verdict
@@ -312,6 +313,9 @@ class MethodTable:
         if instead and instead.id == chosen.id:
             return free
         worse = free.miss is not None and free.miss.event is Event.SITE
+        stays = blueprint_of(beside.advice).workloads[beside.name].copy
+        if worse and free.id == HOST_CLUSTER and stays and stays.automatic:
+            return behind_a_remote_partner(free)
         refused = copy if copy.verdict in BARRING and beside.id != HYPER_V_REPLICA else None
         return replace(free, conflict=Conflict(chosen, None if worse else instead, refused))
 

@@ -10,6 +10,7 @@ from math import inf
 from facts.answers import ASSUMED
 from knowledge.advice import Advice, Reason
 from knowledge.decisions import SITE_RECOVERY
+from knowledge.estate.assessment.denials import is_denied
 from knowledge.estate.assessment.failures.situation import may_go_unwatched
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Origin
@@ -23,7 +24,12 @@ from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
 from knowledge.search.changes import answer_at
 from knowledge.search.proposals.deployments import BALANCERS
-from knowledge.search.proposals.method_changes import HOST_CLUSTER, MAX_SERVERS_TRIED, STRETCHED
+from knowledge.search.proposals.method_changes import (
+    HOST_CLUSTER,
+    MAX_SERVERS_TRIED,
+    STRETCHED,
+    is_in_guests,
+)
 from knowledge.search.proposals.method_remedies import HOUSE_RULE
 from knowledge.search.proposals.method_rows import Need, level_of
 from knowledge.search.proposals.methods import (
@@ -144,6 +150,7 @@ def method_text(method: Method, language: str, *, views: bool = True) -> MethodT
 
 def not_applicable_text(methods: Sequence[Method], language: str, *, hint: bool = True) -> str:
     """One line for the methods that are not meant for a product; empty if there is none."""
+    methods = [method for method in methods if not _comes_with_the_product(method)]
     if not methods:
         return ""
     labels = comma_list((method_label(method, language) for method in methods), language)
@@ -155,6 +162,13 @@ def not_applicable_text(methods: Sequence[Method], language: str, *, hint: bool 
     )
 
 
+def _comes_with_the_product(method: Method) -> bool:
+    """Whether it is a balancer that stands among what the product's own method adds."""
+    by_product = method.objection is not None and is_tagged(method.objection, Tag.PRODUCT)
+    conditional = method.support.level is SupportLevel.CONDITIONAL
+    return method.id == "load-balancer" and by_product and conditional
+
+
 def inside_guest(method: Method) -> str:
     """The response to a failure inside a guest: ``takeover``, ``restart`` or ``nothing``.
 
@@ -163,6 +177,13 @@ def inside_guest(method: Method) -> str:
     workload = method.workload
     if workload is None:
         return ""
+    if (
+        workload.copy
+        and workload.copy.joins_group
+        and workload.copy.automatic
+        and is_in_guests(method.id)
+    ):
+        return "takeover"  # also by a partner at the other site
     if Event.GUEST in workload.guests_cover and workload.group and workload.group.members > 1:
         return "takeover" if Event.SERVICE in workload.guests_cover else "takeover-system"
     if Event.GUEST in workload.hosts_cover:
@@ -227,7 +248,7 @@ def method_label(method: Method, language: str) -> str:
 
 
 def _figure(row: Row | None, span: Span | None, what: str, language: str) -> str:
-    if row is None or row.status is Status.UNKNOWN:
+    if row is None or row.status is Status.UNKNOWN or (span is None and row.missing):
         return phrase("methods.unknown", language)
     if span is None or span[0] == inf:
         return phrase(f"methods.{what}.unbounded", language)
@@ -274,13 +295,19 @@ def _additions(method: Method, language: str) -> Iterator[str]:
 def _reason(method: Method, language: str, *, views: bool) -> _Cited:
     """The one thing that decides the verdict, and what else a choice between rows has to know."""
     conflict = _conflict(method, language)
-    parts = [_deciding(method, language), conflict]
+    # what a method does to the other event is of no interest once it fails its own
+    too_weak = method.miss and method.miss.event is method.event and method.verdict in BARRING
+    parts = [_deciding(method, language), *[conflict] * (not too_weak)]
     if _conflict_decides(method):
         rows = (row for row in (method.outage, method.loss) if row and row.status in MISSED)
         parts = [(_missed(method, row, language), ()) for row in islice(rows, 1)] + [conflict]
     if method.ends_host_cluster:
         parts.append((phrase("methods.ends-host-cluster", language), ()))
-    if method.combines_clusters or (method.ends_host_cluster and method.id == "guest-cluster"):
+    if method.remote_first and not too_weak:
+        parts.append((phrase("methods.remote-first", language), ()))
+    if BY_EDITION in method.support.conditions:
+        parts = parts[:1]
+    elif method.combines_clusters or (method.ends_host_cluster and method.id == "guest-cluster"):
         above = (phrase("methods.combining.above", language), ())
         parts.append(combining_text(method.advice, language) if views else above)
     if method.preferred_to and method.preferred_to.need is not Need.SECOND_CONTROLLER:
@@ -314,6 +341,12 @@ def _deciding(method: Method, language: str) -> _Cited:
         return phrase(f"support.{BY_EDITION}", language), (guidance()[support.record],)
     if miss := method.miss:
         return _missed(method, miss, language), tuple(guidance()[key] for key in published(miss))
+    if method.remote_first:
+        return _merit(method, language), ()
+    if method.misses_only_the_host and method.verdict is Verdict.DISCOURAGED:
+        return sentences(
+            [_merit(method, language), phrase("methods.not-for-the-host", language)], language
+        ), ()
     if method.verdict is Verdict.UNDETERMINED:
         row = next((row for row in (method.outage, method.loss) if row and row.missing), None)
         return reason_text(row, language) if row else phrase("methods.undetermined", language), ()
@@ -331,6 +364,8 @@ def _deciding(method: Method, language: str) -> _Cited:
 
 
 def _missed(method: Method, miss: Row, language: str) -> str:
+    if is_denied(miss):
+        return reason_text(miss, language, named=False)  # no limit is at fault
     own = miss.event is method.event and miss.measure in _LIMITS
     what = required_text(miss, language) if own else requirement_text(miss, language)
     special = f"methods.miss.{miss.status}.{miss.measure}"

@@ -136,6 +136,18 @@ WHO_NEEDS_IT = in_stage(
         cites="shared-storage-is-clustered",
     ),
     rule(
+        "hosts_in_two_places_need_a_cluster_to_survive_one",
+        when(
+            survive_site=YES,
+            witness_two_places=YES,
+            target_kind=unlike("other-site"),
+            guests_meet_host=YES,
+            host_cluster_workable=YES,
+        ),
+        then=Need(what="host-cluster"),
+        cites="stretched-cluster-survives-a-place",
+    ),
+    rule(
         "wished_host_layer_needs_a_host_cluster",
         when(wishes_host_layer=one_of(*RESTARTING), host_cluster_workable=YES),
         then=Need(what="host-cluster"),

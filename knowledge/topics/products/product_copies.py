@@ -93,6 +93,17 @@ COPIES = in_stage(
         cites="exchange-is-not-copied-by-volume",
     ),
     rule(
+        "dag_is_kept_off_the_replicated_volumes",
+        when(
+            host_cluster_chosen=YES,
+            witness_two_places=YES,
+            places_replication=_REPLICATED,
+            deployment=one_of("dag"),
+        ),
+        then=Finding(id="dag-on-replicated-volumes", severity=WARNING),
+        cites="exchange-is-not-copied-by-volume",
+    ),
+    rule(
         "sharepoint_spans_two_places_only_nearby",
         then=About("second_copy", "stretched-cluster").task("confirm-farm-latency"),
         cites="sharepoint-stretches-within-a-millisecond",

@@ -7,6 +7,10 @@ finding.exchange-on-replicated-volumes:
   name: {en: Exchange on replicated volumes, ja: レプリケートされるボリューム上の Exchange}
   en: The cluster replicates its volumes between the two locations. Exchange provides for other replication than its own only through its Third Party Replication API. Use a DAG on volumes that are not replicated, or have the vendor of the storage confirm support.
   ja: このクラスターは 2 か所の間でボリュームをレプリケートするが、Exchange が DAG 以外の複製として想定しているのは、サード パーティ レプリケーション API を使用するものだけである。レプリケートしないボリュームで DAG を構成するか、ストレージのベンダーにサポートの可否を確認する。
+finding.dag-on-replicated-volumes:
+  name: {en: The DAG needs volumes that are not replicated, ja: レプリケートしないボリュームが必要な DAG}
+  en: The cluster replicates its volumes between the two locations, and Exchange is not supported on them without its Third Party Replication API. Give the members in each location volumes that are not replicated; the DAG keeps the copies.
+  ja: このクラスターは 2 か所の間でボリュームをレプリケートするが、サード パーティ レプリケーション API を使用しない複製は Exchange でサポートされない。各場所のメンバーにはレプリケートしないボリュームを割り当て、複製は DAG に任せる。
 finding.sharepoint-on-replicated-volumes:
   name: {en: SharePoint on replicated volumes, ja: レプリケートされるボリューム上の SharePoint}
   en: The cluster replicates its volumes between the two locations, which Microsoft does not support for the disks of a running SharePoint farm. Keep them on volumes that are not replicated and use a standby farm, or obtain Microsoft's consent.

@@ -92,11 +92,11 @@ def test_the_host_cluster_keeps_an_availability_replica_at_the_other_site():
     assert (row.holds, row.workload.copy.kind, row.conflict) == (True, "application", None)
 
 
-def test_a_dag_that_the_site_needs_is_named_as_the_conflict_of_a_single_server():
+def test_a_single_exchange_server_is_judged_by_its_restart_beside_the_remote_member():
     methods = table(with_a_second_site("name: W, product: exchange, disaster: {outage: 4 h}"))
     row = methods.method(HOST, "host-cluster")
-    assert (row.conflict.chosen.id, row.conflict.instead) == ("application", None)
-    assert "(DAG)" in method_text(row, "en").reason
+    assert (row.verdict, row.figures[0], row.usable) == ("discouraged", (120, 360), False)
+    assert "across the line" in method_text(row, "en").reason
 
 
 def test_one_host_is_the_reason_against_its_cluster():
@@ -352,3 +352,37 @@ def test_a_method_adds_the_parts_that_it_relies_on_and_the_owner_lacks():
         *(("array", 2), ("line", 1)),
         *(("replication-licence", 1), ("replication-licence", 2), ("storage-switch", 2)),
     ]
+
+
+def test_a_limit_for_a_host_failure_does_not_count_against_a_copy_of_the_site():
+    site = f"host_release: 2019, host_count: 2, standing: yes, {NO_STORAGE}"
+    methods = table(alone(site, "product: dhcp-server, tolerated: {outage: 5 min}"))
+    assert {verdicts(methods, SITE)[key] for key in ("hyper-v-replica", "storage-replica")} == {
+        "suitable"
+    }
+
+
+def test_disks_that_a_copy_leaves_out_are_the_reason_and_not_its_time():
+    advice = on_a_san("product: other, disaster: {outage: 8 h}", site=", guests_use_iscsi: yes")
+    reason = method_text(table(advice).method(SITE, "hyper-v-replica"), "en").reason
+    assert "iSCSI" in reason
+    assert "RTO" not in reason
+
+
+def test_the_new_site_of_a_guest_cluster_gets_the_cluster_that_its_replica_needs():
+    methods = table(on_a_san("product: message-queuing, deployment: clustered"))
+    assert methods.method(SITE, "hyper-v-replica").usable
+
+
+def test_exchange_is_not_pointed_to_mirrored_arrays():
+    methods = table(on_a_san("product: exchange"))
+    assert not remedy_of(methods, methods.method(SITE, "stretched-cluster")).ways
+
+
+def test_a_farm_in_two_buildings_gets_the_cluster_that_spans_them():
+    site = "host_release: 2025, host_count: 4, shared_storage: {fc-san: yes}"
+    places = "witness: {two_places: yes}, places: {replication: array}"
+    advice = alone(
+        f"{site}, {places}", "product: web-server, deployment: farm, survive: {site: yes}"
+    )
+    assert table(advice).method(SITE, "stretched-cluster").chosen

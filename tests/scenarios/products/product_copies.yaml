@@ -64,10 +64,11 @@
       - {name: Other, host_release: 2022, host_count: 4, shared_storage: {fc-san: yes}}
     workloads:
       - {name: MAIL, site: Main, product: exchange}
+      - {name: DAG, site: Main, product: exchange, deployment: dag}
       - {name: POST, site: Other, product: exchange}
   expect:
-    findings: [exchange-on-replicated-volumes of MAIL]
-    severities: {exchange-on-replicated-volumes of MAIL: warning}
+    findings: [exchange-on-replicated-volumes of MAIL, dag-on-replicated-volumes of DAG]
+    severities: {exchange-on-replicated-volumes of MAIL: warning, dag-on-replicated-volumes of DAG: warning}
     absent_findings: [exchange-on-replicated-volumes of POST]
 
 - name: Backups from the hosts have to know Exchange, SQL Server and domain controllers.
