@@ -47,6 +47,9 @@ def services(blueprint: Blueprint, language: str) -> tuple[Service, ...]:
             else:
                 directories[key] = len(result)
                 result.append(service)
+    for vm in blueprint.added_controllers:
+        alone = replace(blueprint.workloads[vm.workload], group=None, copy=None, offsite=None)
+        result.append(_service(blueprint, alone.with_machines((vm,)), language))
     return tuple(_as_directory(service, blueprint, language) for service in result)
 
 
@@ -186,9 +189,7 @@ def _as_directory(service: Service, blueprint: Blueprint, language: str) -> Serv
     """Controllers stand in for each other whatever their deployment is called."""
     if blueprint.workloads[service.workloads[0]].product != CONTROLLER:
         return service
-    peers = blueprint.directories[blueprint.clusters[service.cluster].site]
-    running = (blueprint.workloads[name].machines_as(Role.MEMBER, Role.STANDBY) for name in peers)
-    if sum(map(len, running)) <= 1:
+    if len(blueprint.controllers_of(blueprint.clusters[service.cluster].site)) <= 1:
         return service
     members = tuple(
         replace(

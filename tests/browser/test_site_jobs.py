@@ -70,6 +70,7 @@ def test_a_head_office_with_three_plants_takes_at_most_16_clicks(open_page):
     assert user.clicks <= 16
     expect(widget(user.page, "status-met")).to_be_visible()
     assert "Outage while the site is cut off" in rationale
+    expect(widget(user.page, "answer-site")).to_contain_text("The site is cut off")
     assert "has to stand at the site itself" in rationale
     design = parse(file_of(user.page)).design
     alone = [item for item in design.workloads if item.answers.get("survive.isolation") == "yes"]

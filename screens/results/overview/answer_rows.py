@@ -47,6 +47,8 @@ def title(name: str, assessment: Assessment) -> str:
 
 def lines(name: str, design: Design, assessment: Assessment) -> list[str]:
     """The answer of one row as lines of Markdown, the most important first."""
+    if name == "site":
+        return [*_isolation(assessment), *_recovery(design, assessment, Event.SITE)]
     if name in EVENTS:
         return _recovery(design, assessment, EVENTS[name])
     if name == "databases":
@@ -252,6 +254,16 @@ def _recovery(design: Design, assessment: Assessment, event: Event) -> list[str]
     if others := [name for name in assessment.blueprint.workloads if name not in by_workload]:
         result.append(f"**{_short_names(others)}**: {ui_text('screens.row.not-required')}")
     return result
+
+
+def _isolation(assessment: Assessment) -> list[str]:
+    """One line on the workloads that fare worst while their site is cut off, if that is asked."""
+    rows = [row for row in assessment.rows if row.event is Event.ISOLATION]
+    if not rows:
+        return []
+    status = worst(row.status for row in rows)
+    names = _short_names([*dict.fromkeys(row.workload for row in rows if row.status is status)])
+    return [f"{status_badge(status)} **{ui_text('assessment.event.isolation')}**: {names}"]
 
 
 def _slowest(rows: Sequence[Row]) -> list[str]:
