@@ -145,6 +145,13 @@ def test_a_planned_site_gets_one_controller_which_is_sized_and_ordered():
     assert sorted((vm.workload, vm.new) for vm in on_hosts) == [("DC", True), ("MES", False)]
     ordered = [item for item in result.assessment.order if ("workload", "DC") in item.details]
     assert [item.site for item in ordered] == ["C"]
+    fates = {
+        failure.id: fate.what
+        for failure in result.assessment.failures
+        for fate in failure.fates
+        if failure.site == "C" and "DC" in fate.workloads
+    }
+    assert (fates["isolation"], fates["site"]) == ("unaffected", "switches")
 
 
 def test_the_added_controller_is_the_partner_of_a_lone_one():

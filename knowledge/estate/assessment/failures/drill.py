@@ -6,12 +6,20 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from math import inf
 
+from knowledge.estate.assessment.failures import timing
 from knowledge.estate.assessment.failures.outcomes import Aftermath, Lines, Outcome
 from knowledge.estate.assessment.failures.situation import Estate
 from knowledge.estate.assessment.failures.timing import BY_COPY
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.offsite import FROM_IMAGE, OFFSITE_WAYS
-from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Cluster, Event, Workload
+from knowledge.estate.blueprint.model import (
+    CONTROLLER,
+    Blueprint,
+    Cluster,
+    Event,
+    Machine,
+    Workload,
+)
 from knowledge.estate.capacity import failures, packing
 from knowledge.estate.capacity.failure_drill import Platform
 from knowledge.estate.capacity.failures import Failure, Fate
@@ -118,6 +126,9 @@ def with_fates(trial: Trial, estate: Estate) -> Failure:
     alike: dict[Fate, list[str]] = {}
     for workload in workloads:
         alike.setdefault(_fate(workload, trial, estate), []).append(workload.name)
+    for vm in estate.blueprint.added_controllers:
+        if vm.cluster == failure.cluster:
+            alike.setdefault(_fate_of_added(vm, failure, estate), []).append(vm.workload)
     grouped = sorted(
         (replace(fate, workloads=tuple(sorted(names))) for fate, names in alike.items()),
         key=lambda fate: (-failures.FATES.index(fate.what), fate.workloads),
@@ -176,6 +187,20 @@ def _fate(workload: Workload, trial: Trial, estate: Estate) -> Fate:
         waits_for,
         best.way if best.way in FROM_IMAGE else "",
         best.way in FROM_IMAGE and not workload.stateful,
+    )
+
+
+def _fate_of_added(controller: Machine, failure: Failure, estate: Estate) -> Fate:
+    """A controller is only added beside others at another site, which stand in for it."""
+    if failure.id != "domain-controller" and not failure.causes - {"line-lost"}:
+        return Fate(failures.UNAFFECTED, ())
+    workload, way = estate.blueprint.workloads[controller.workload], "other-controller"
+    cluster = estate.blueprint.clusters[controller.cluster]
+    return Fate(
+        failures.SWITCHES,
+        (),
+        outage=timing.outage(way, workload, failure, estate.work[workload.name])[0],
+        loss=timing.loss(way, workload, cluster, failure, None)[0],
     )
 
 
