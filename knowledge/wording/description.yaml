@@ -21,6 +21,10 @@ place.off-site: {en: a place off site, ja: 遠隔地}
 state.running: {en: running, ja: 稼働}
 state.standby: {en: standby, ja: 待機}
 state.off: {en: "off", ja: 停止中}
+extended: {en: Extended replication, ja: 拡張レプリケーション}
+ownership.owned: {en: owned, ja: 既存}
+ownership.new: {en: new, ja: 新規}
+ownership.unknown: {en: not known whether owned, ja: 既存か新規かは未確認}
 merged.groups:
   en: Workloads that are protected alike are merged to stay within the limits of Mermaid.
   ja: Mermaid の上限に収めるため、保護方式が同じワークロードをまとめている。

@@ -14,6 +14,7 @@ from documents.chapters.topology import flowchart, mermaid
 from documents.report import report
 from facts.design import Design, Entity
 from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.blueprint.parts import PartKind
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
 from tests.documents.test_report import AS_OF, HOSTILE, example
@@ -50,9 +51,57 @@ def test_every_copy_is_an_arrow_to_the_hosts_that_keep_it():
     assert sorted(arrows) == [(way, "c1") for way in ways]
 
 
+def one_site(**answers):
+    site = {"host_release": "2025", "host_count": 4, "host_edition": "datacenter"}
+    site |= {key.replace("__", "."): value for key, value in answers.items()}
+    workload = Entity("Gate", {"site": "Harbour", "product": "other"})
+    return advise(Design({}, (Entity("Harbour", site),), (), (workload,)), AS_OF)
+
+
+def two_buildings(**answers):
+    return one_site(witness__two_places="yes", witness__azure="yes", **answers)
+
+
+def test_each_building_has_its_hosts_and_array_and_an_arrow_joins_the_arrays():
+    advice = two_buildings(
+        shared_storage__iscsi="yes",
+        places__replication="storage-replica",
+        places__second_name="Annex",
+    )
+    block, arrays = mermaid(assessment_of(advice), "en"), []
+    for name, hosts in (("Building 1", "HV-01, HV-02"), ("Annex", "HV-03, HV-04")):
+        inside = block.partition(f'["{name}"]')[2].partition("\n  end")[0]
+        assert hosts in inside
+        arrays += re.findall(r'(\w+)\[\("iSCSI storage', inside)
+    first, second = arrays
+    assert f'{first} ==>|"Storage Replica<br/>synchronous"| {second}' in block
+
+
+def test_an_array_for_guests_and_a_stated_backup_are_shown():
+    advice = one_site(shared_storage__s2d="yes", guests_use_iscsi="yes", offsite__backup="yes")
+    block = mermaid(assessment_of(advice), "en")
+    assert '[("iSCSI storage<br/>' in block
+    assert 's0 ==>|"Backup"| offsite' in block
+
+
+def test_the_third_copy_is_an_arrow_from_the_second():
+    sites = tuple(
+        Entity(name, {"host_release": "2025", "host_count": 2, "role": role})
+        for name, role in (("A", "main"), ("B", "dr"), ("C", "dr"))
+    )
+    answers = {"site": "A", "product": "other", "survive.site": "yes", "second_copy.site": "B"}
+    answers |= {"second_copy.third_place": "yes", "wishes.second_copy": "hyper-v-replica"}
+    design = Design({}, sites, (), (Entity("APP", answers),))
+    block = mermaid(assessment_of(advise(design, AS_OF)), "en")
+    (second,) = set(re.findall(r'==>\|"Hyper-V Replica.*\| (\w+)', block))
+    ((source, third),) = re.findall(r'(\w+) ==>\|"Extended replication.*\| (\w+)', block)
+    assert source == second != third
+
+
 def crowded(sites, routes, name="S{}", alike=1):
     """Each site copies availability groups to so many others."""
-    model = topology(assessment_of(example("reference-design-2022")), "en")
+    assessment = assessment_of(example("reference-design-2022"))
+    model, blueprint = topology(assessment, "en"), assessment.blueprint
     site, group = model.sites["Yokohama"], next(it for it in model.services if it.witness)
     names = [name.format(number) for number in range(sites)]
     clusters = {it: replace(site.clusters[0], name=it, site=it) for it in names}
@@ -63,7 +112,13 @@ def crowded(sites, routes, name="S{}", alike=1):
         for _ in range(alike)
     )
     places = {it: replace(site, name=it, clusters=(clusters[it],)) for it in names}
-    return replace(model, sites=places, clusters=clusters, services=services)
+    planned = dict.fromkeys(names, blueprint.clusters[site.clusters[0].name])
+    array = next(part for part in blueprint.parts_of("Yokohama") if part.kind is PartKind.ARRAY)
+    arrays = tuple(
+        replace(array, site=it, place=replace(array.place, site=it), clusters=(it,)) for it in names
+    )
+    blueprint = replace(blueprint, clusters=planned, infrastructure=arrays)
+    return replace(model, sites=places, clusters=clusters, services=services), blueprint
 
 
 @pytest.mark.parametrize(
@@ -77,7 +132,7 @@ def crowded(sites, routes, name="S{}", alike=1):
     ],
 )
 def test_a_large_chart_keeps_to_the_limits_and_says_what_it_merged(model, note):
-    chart = flowchart(crowded(*model))
+    chart = flowchart(*crowded(*model))
     assert len(chart) <= 50_000
     assert 0 < len(re.findall(r" (?:---|-->|-\.-|<?==>)", chart)) <= 500
     assert note in chart
@@ -91,13 +146,14 @@ def test_mermaid_parses_every_block():
     sites = tuple(Entity(name, {"host_release": "2022", "host_count": 1}) for name in NAMES)
     sample = [*scenarios()[::60], *(item for item in scenarios() if "offsite" in item.file)]
     advices = [example("reference-design-2022"), advise(Design(sites=sites), AS_OF)]
+    advices.append(two_buildings(shared_storage__iscsi="yes", places__first_name=NAMES[-5]))
     advices += [advice_for(item.name) for item in sample]
     diagrams = [
         mermaid(assessment_of(advice), language).removeprefix("```mermaid\n").removesuffix("```")
         for advice in advices
         for language in LANGUAGES
     ]
-    diagrams += [flowchart(crowded(50, routes)) for routes in (1, 40)]
+    diagrams += [flowchart(*crowded(50, routes)) for routes in (1, 40)]
     result = subprocess.run(
         [node, "--input-type=module", "--eval", SCRIPT.read_text(encoding="utf-8")],
         cwd=PARSER,
