@@ -27,7 +27,7 @@ _BEFORE_CODE = re.compile(r"(?<=_)(?=x[0-9A-Fa-f]{4}_)")
 
 def colour(code: str) -> RGBColor:
     """A colour of the canvas."""
-    return RGBColor.from_string(code.removeprefix("#"))
+    return RGBColor(*bytes.fromhex(code.removeprefix("#")))
 
 
 def write(
@@ -55,7 +55,8 @@ def write(
 
 def write_notes(slide: Slide, words: str, language: str) -> None:
     """A paragraph for each line."""
-    if words and (frame := slide.notes_slide.notes_text_frame):
+    if words:
+        frame: Any = slide.notes_slide.notes_text_frame
         for number, line in enumerate(words.split("\n")):
             _add_runs(frame.add_paragraph() if number else frame.paragraphs[0], line, language)
 
