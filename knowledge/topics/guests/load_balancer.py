@@ -45,7 +45,6 @@ POSSIBLE = in_stage(
         then=(LOAD_BALANCER.objection(INAPPLICABLE), GUEST_NLB.objection(INAPPLICABLE)),
         cites=FieldRecord(record_field_of("load-balancer")),
         tag=Tag.PRODUCT,
-        tag=Tag.PRODUCT,
     ),
     rule(
         "product_has_no_farm_to_balance",
