@@ -21,7 +21,7 @@ from facts.question_bank import by_id
 
 CHOSEN, UNSUPPORTED, OFF = "chosen", "unsupported", "off"
 REASONS = (
-    *(CHOSEN, UNSUPPORTED, OFF, "physical"),
+    *(CHOSEN, UNSUPPORTED, OFF, "retired", "out-of-scope", "physical"),
     *("template", "placeholder", "platform", "controller", "clone"),
 )
 """Why a machine is left out: by the architect's decision, or for what it is."""

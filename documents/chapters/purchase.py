@@ -8,7 +8,7 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import bullets, escape, heading, table
 from facts.question_bank import NO_LIMIT
-from knowledge.estate.blueprint.listed import lacks_memory
+from knowledge.estate.blueprint.listed import lacks_sizes
 from knowledge.guidance import guidance
 from knowledge.text.estate.order import (
     UNCONFIRMED,
@@ -30,7 +30,7 @@ def chapter(context: Context) -> Iterator[str]:
     for order in site_orders(assessment, language):
         yield f"**{escape(order.site)}**"
         rows = [[escape(cell) for cell in row] for row in order.rows]
-        if rows or not lacks_memory(assessment.blueprint, order.site):  # else a note says why
+        if rows or not lacks_sizes(assessment.blueprint, order.site):  # else a note says why
             yield table(order.head, rows) if rows else context.text("order.nothing")
         steps = dict(order.explanations).get(context.text("order.hardware"), ())
         yield context.sentences(

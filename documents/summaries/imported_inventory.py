@@ -13,7 +13,7 @@ from facts.design import Design, Entity
 from facts.design_file import parse, write
 from facts.files.decoding import codec_of
 from facts.files.design_comments import with_comments
-from facts.inventory.columns.assignments import ADD, BadAssignment, column_mapping
+from facts.inventory.columns.assignments import ADD, IGNORE, BadAssignment, column_mapping
 from facts.inventory.customer_tiers import MAX_TIERS, offered, values_of, with_tiers
 from facts.inventory.reading import read
 from facts.inventory.records import Inventory
@@ -178,7 +178,9 @@ def _summary_lines(inventory: Inventory, language: str, options: ImportOptions) 
             text = inventory_summary.question_text(table, question, language)
             either = single and not question.taken and ("disk" in table.proposed or table.disks)
             key = "inventory.question.disk-options" if either else "inventory.question.options"
-            text = phrase(key, language, question=text, **column)
+            text = phrase(
+                key, language, question=text, otherwise=question.otherwise or IGNORE, **column
+            )
             lines.append(phrase("cli.warning", language, text=text))
     for part in (
         inventory_summary.taken_lines,

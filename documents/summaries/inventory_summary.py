@@ -12,7 +12,7 @@ from facts.inventory.records import LEFT_OUT, ColumnQuestion, Inventory, ListedM
 from facts.inventory.selection import left_out
 from facts.inventory.updating import Change, Update
 from facts.inventory.workloads import Evidence, Hint, ProposedWorkload
-from facts.machines import OBSTACLES
+from facts.machines import FIGURES, OBSTACLES
 from facts.problems import Problem
 from facts.question_bank import by_id
 from facts.visible_text import excerpt, visible
@@ -42,13 +42,14 @@ def question_text(table: TablePreview, question: ColumnQuestion, language: str) 
     """What is unclear about a column, with some of its values."""
     cells = (row[question.place] for row in table.rows if question.place < len(row))
     form = "unread" if not question.taken else "taken" if question.count is None else "each"
+    is_size = question.figure in FIGURES
     return phrase(
-        f"inventory.question.{form}",
+        f"inventory.question.{form if is_size else question.figure}",
         language,
         count=table.columns[question.count or 0],
         column=table.columns[question.place],
         values=", ".join([*dict.fromkeys(filter(None, cells))][:_MAX_VALUES]) or "…",
-        figure=phrase(f"inventory.size.{question.figure}", language),
+        figure=phrase(f"inventory.size.{question.figure}", language) if is_size else "",
     )
 
 
@@ -111,7 +112,7 @@ def taken_lines(
 def _measurement_lines(machines: Sequence[ListedMachine], language: str) -> Iterator[str]:
     running = [machine for machine in machines if machine.on is not False]
     for name, figures in (
-        ("load", [(vm.load, (vm.processors or 0) / 100) for vm in running if vm.load]),
+        ("load", [(vm.load, vm.processors / 100) for vm in running if vm.load and vm.processors]),
         ("iops", [(vm.iops, 1.0) for vm in running if vm.iops]),
     ):
         if figures:

@@ -67,7 +67,7 @@ _NOT_A_SUM = re.compile(
     r"|使用|利用|空き|残|最大|最小|計|起動|動的|予定|うち|内|各|から|または|拡張|変更"
 )
 """Words by which the amounts of a cell may be parts, limits or alternatives of each other."""
-_COUNTED = re.compile(r"(v?cpus?|v?cores?|sockets?|processors?|c|コア|ソケット|個|基)$")
+_COUNTED = re.compile(r"(v?cpus?|v?cores?|sockets?|processors?|c|コア|ソケット|個|基|台|式)$")
 
 
 class NumberError(ValueError):
@@ -183,6 +183,7 @@ def count(cell: str) -> int | None:
     plain = re.sub(r"(?<=.)\([^()]*[x×*][^()]*\)$", "", _plain(cell[:_MAX_CELL]))
     if plain in NOTHING:
         return None
+    plain = re.sub(r"^1 ?(cpu|socket|ソケット)[ /,、]*(?=\d+ ?(cores?|コア)$)", "", plain)
     texts = (_COUNTED.sub("", part.strip()) for part in re.split("[x×*]", plain))
     factors = [number(text, whole=False) for text in texts]
     if "%" in plain or not all(factor is not None and factor.is_integer() for factor in factors):

@@ -13,10 +13,13 @@ from facts.inventory import products
 from facts.inventory.columns.meanings import meaning, named
 from facts.inventory.figures import GIB, NOTHING, UNITS
 from facts.inventory.guest_systems import best_description, guest_system, is_unsupported
+from facts.inventory.hypervisors import is_other_hypervisor
 from facts.inventory.measurements import MeasuredRows
+from facts.inventory.quantities import numbered_names, spelled_names
 from facts.inventory.records import ListedMachine, SharedDisk
 from facts.inventory.row_kinds import RowKinds
 from facts.inventory.rows import MAX_COUNT, Row, Rows
+from facts.inventory.scope_words import stated_reason
 from facts.inventory.system_names import system_names
 from facts.machines import MAX_MACHINES
 from facts.scalars import MAX_NAME_LENGTH, MAX_TEXT_LENGTH
@@ -26,28 +29,21 @@ MAX_ROWS = 3 * MAX_MACHINES
 """The limit for machines and excluded rows together."""
 _ON = re.compile(
     r"(power(ed)?|パワー|電源)?(on|オン)|running.*|started|paused|up|online|active|true|yes|1|[○〇]"
-    r"|(実行|稼働|稼動|起動|運用|使用|利用)中?|.*予定|live|inuse|normal|正常|production|本番"
+    r"|(実行|稼働|稼動|起動|運用|使用|利用)中?|.*予定|live|inuse|installed|operational|inservice|normal|正常|production|本番"
 )
 _OFF = re.compile(
-    r"(power(ed)?|パワー|電源)?(off|オフ|断)(line|critical)?|suspended|saved|stopped|(shut)?down"
-    r"|retired|decomm?(issioned)?|inactive|deallocated|notrunning|false|no|0|×|サスペンド中?"
+    r"(power(ed)?|パワー|電源)?(off|オフ|断)(line|critical)?|suspended|saved|stopped|halted|shutoff|nonactive|(shut)?down"
+    r"|retired|decomm?(issioned)?|inactive|deallocated|notrunning|nonoperational|false|no|0|×|サスペンド中?"
     r"|(停止|休止|廃止|廃棄|撤去|削除|シャットダウン)(中|済み?)?|保存完了|[未非]稼[働動]|未使用"
 )
 _POSSIBLE_TOTAL = re.compile(r"全? ?\d+ ?(台|件|vms?|servers?|machines?)|.*[^会設統時集]計|全体")
 """Labels that mark a total if the figures add up; 会計 (accounting) and its like are machines."""
 _VSPHERE_HEADING = re.compile(r"vmware|vcenter|esx|^guestid$|provisioned ?space|srm placeholder")
 _VSPHERE_VALUE = re.compile(r"vmware|vsphere|\besx|\.vmx\b|(or later|以降) \(")
-_OTHER_HYPERVISOR = re.compile(
-    "hyper-? ?v|ahv|kvm|xen|xcp|citrix|proxmox|qemu|ovirt|rhe?v|openstack|virtualbox|oracle vm"
-    "|azure|aws|ec2|gcp|physical|bare ?metal|物理"
-)
 _PROVISIONED = re.compile("provisioned|プロビジョニング")
-_SEVERAL_NAMES = re.compile(r".*\d ?([~〜,、・]|\.\.+) ?[\w#-]*\d")
-"""WEB01～03 and AP01, AP02."""
 _APPLICATION = re.compile("application|service|アプリケーション")
-_DESCRIPTION = re.compile("description|説明|概要")
 _ROLES = ("role", "role_else", "software")
-_PLAIN_CORES = re.compile("(cpu)?(cores?|コア)数?")
+_NOTES = ("description", "notes")
 _SUMMED = {"processors": "processors", "memory": "memory_gb", "disk": "disk_gb"}
 ROW_NUMBER = re.compile("no|#|項番|番号|連番")
 _DISK_HEADING = re.compile(r"path|file|format|thin|controller|scsi|lun|bus|letter|mount|パス|形式")
@@ -75,11 +71,14 @@ class MachineRows:
         """For each machine its place in the list, its unread cells, and its disks so far."""
         self._machine_places = [*self._machine_columns()]
         self._numbered = 0
+        self._quantities: dict[int, int] = {}
+        """The number of machines, by line, where a row stands for several."""
+        self._further_machines = 0
         self.measured = MeasuredRows(rows)
         below = rows.table.lines[rows.layout.row + 1 :]
         for question in rows.layout.questions:
             for index in question.rows:
-                rows.doubt(below[index], question.figure)
+                rows.doubt(below[index], *question.doubted)
         headings = [heading.lower() for heading in rows.layout.headings]
         self._vsphere = rows.from_rvtools or any(map(_VSPHERE_HEADING.search, headings))
         self._has_powerstate = "powerstate" in headings
@@ -104,14 +103,20 @@ class MachineRows:
             reason = self._kinds.reason(row, name, has_power=has_power)
             with rows.quietly(reason in ("total", "bare", "host", "physical")):
                 machine = self._machine(line, row, name, reason)
-                if not reason:
-                    self._check_row(line, row, name)
+                if not reason and (line, self.columns["name"].place) in rows.table.struck:
+                    rows.report("inventory-struck", line, "name", name)
+                if reason not in ("total", "bare", "example", "unnamed"):
+                    self._count_machines(line, row, name)
             if not self._is_further_disk(machine, row):
                 self._add(machine)
             names.update(() if reason else (name or line,))
-            if len(self.machines) > MAX_ROWS or len(names) > MAX_MACHINES + _MAX_TOTALS:
+            if (
+                len(self.machines) + self._further_machines > MAX_ROWS
+                or len(names) > MAX_MACHINES + _MAX_TOTALS
+            ):
                 break
-        return [*map(self._with_doubts, self._with_systems())]
+        listed = map(self._with_doubts, self._with_systems())
+        return [member for machine in listed for member in self._members(machine)]
 
     def _with_systems(self) -> list[ListedMachine]:
         """Without a column of systems, the purposes name them."""
@@ -124,15 +129,29 @@ class MachineRows:
         doubts = self.rows.doubts[0].union(self.rows.doubts.get(machine.line, ()))
         return replace(machine, doubts=frozenset(doubts)) if doubts else machine
 
-    def _check_row(self, line: int, row: Row, name: str) -> None:
-        """Report a row that counts as one machine, but may stand for several or for none."""
+    def _count_machines(self, line: int, row: Row, name: str) -> None:
+        """Note a row that stands for several machines, by its quantity or by its names."""
         rows = self.rows
-        counted = folded(rows.text(row, "quantity")).rstrip("台式") not in ("", "1")
-        if counted or _SEVERAL_NAMES.fullmatch(folded(name)):
-            rows.report("inventory-quantity", line, "quantity" if counted else "name", name)
+        stated = rows.count(line, row, "quantity")
+        spelled = len(spelled_names(name, stated))
+        unreadable = stated is None and _label(rows.text(row, "quantity"))
+        if unreadable or (stated and spelled not in (1, stated)):
             rows.doubt(line)
-        if (line, self.columns["name"].place) in rows.table.struck:
-            rows.report("inventory-struck", line, "name", name)
+        quantity = min(max(stated or 1, spelled), MAX_ROWS + 1)
+        if quantity > 1:
+            self._quantities[line] = quantity
+            self._further_machines += quantity - 1
+            if quantity != stated:
+                rows.report("inventory-quantity", line, "name", name)
+
+    def _members(self, machine: ListedMachine) -> list[ListedMachine]:
+        """The machines for which a row stands, each of the row's size."""
+        quantity = self._quantities.get(machine.line)
+        if not quantity or machine.left_out == "total":
+            return [machine]
+        names = spelled_names(machine.name, quantity)
+        names = names if len(names) == quantity else numbered_names(machine.name, quantity)
+        return [replace(machine, name=name, member=index) for index, name in enumerate(names)]
 
     def _machine_columns(self) -> Iterator[int]:
         """The unread columns in which the rows for the disks of one machine would agree."""
@@ -214,6 +233,8 @@ class MachineRows:
         if is_sum and len(figures) > 1 and len(self.machines) >= _MIN_SUMMED:
             self.rows.report("inventory-like-total", machine.line, "name", machine.name)
             self.rows.doubt(machine.line)
+        quantity = self._quantities.get(machine.line, 1)
+        figures = {field: value * quantity for field, value in figures.items()}
         if reason != "example":
             self._sums.update(figures)
         if reason in ("host", "physical"):
@@ -242,9 +263,8 @@ class MachineRows:
         startup = rows.gigabytes(line, row, "memory")
         assigned = rows.gigabytes(line, row, "assigned_memory") or 0
         disk_gb, with_overhead = self._disk(line, row)
-        other_hypervisor = (
-            self._hyper_v or reason == "physical" or _is_other(rows.text(row, "hypervisor"))
-        )
+        elsewhere = is_other_hypervisor(rows.text(row, "hypervisor"))
+        other_hypervisor = self._hyper_v or elsewhere or self._kinds.is_physical(row)
         obstacles = {
             "snapshot": rows.yes(row, "snapshots"),
             "raw-disk": rows.yes(row, "raw"),
@@ -290,6 +310,7 @@ class MachineRows:
             replicating=rows.text(row, "replica").lower() == "primary",
             replica_seconds=rows.count(line, row, "replication_seconds"),
             left_out=reason,
+            perhaps_out=self._kinds.perhaps_out(row, name, system),
             table=rows.table.place,
             line=line,
         )
@@ -303,41 +324,28 @@ class MachineRows:
 
     def _purpose(self, row: Row) -> str:
         """What it is for. Remarks and annotations are not kept: they may hold anything."""
-        notes = self.columns.get("notes")
-        if "role" not in self.columns and notes and _DESCRIPTION.match(named(notes.heading)[0]):
-            return _label(self.rows.text(row, "notes"))
+        if "role" not in self.columns:
+            return _label(self.rows.text(row, "description"))
         texts = (_label(self.rows.text(row, field)) for field in ("role", "role_else"))
         return _label(" / ".join(dict.fromkeys(filter(None, texts))))
 
     def _power(self, line: int, row: Row) -> bool | None:
         text = self.rows.text(row, "power")
         on = _is_on(text)
-        if on is None and _label(text):
+        if on is None and _label(text) and not stated_reason(text):
             self.rows.report("inventory-power", line, "power", text)
         return on
 
     def _processors(self, line: int, row: Row) -> int | None:
         rows = self.rows
-        count, cores = rows.count(line, row, "processors"), rows.count(line, row, "cores")
-        if count and cores and cores > count:
-            if re.search("^v|仮想", folded(self.columns["processors"].heading)):
-                return count
-            rows.report("inventory-cores", line, "cores", str(cores))
-            rows.doubt(line, "processors")
-            return cores
+        if count := rows.count(line, row, "processors") or rows.count(line, row, "cores"):
+            return count
         sockets = rows.count(line, row, "sockets") or 0
-        per_cpu = self.columns.get("cores_per_socket")
-        if count and per_cpu and meaning(per_cpu.heading).has("processors"):
-            return min(MAX_COUNT, count * (rows.count(line, row, "cores_per_socket") or 1))
-        if count or cores:
-            column = self.columns["processors" if count else "cores"]
-            if sockets > 1 and _PLAIN_CORES.fullmatch(named(column.heading)[0]):
-                rows.report("inventory-sockets", line, column, str(count or cores))
-                rows.doubt(line, "processors")
-            return count or cores
-        if per_cpu and per_cpu.heading == "cores":  # Proxmox leaves out a single socket
+        per_socket = self.columns.get("cores_per_socket")
+        if per_socket and per_socket.heading == "cores":  # Proxmox leaves out a single socket
             sockets = sockets or 1
-        return min(MAX_COUNT, sockets * (rows.count(line, row, "cores_per_socket") or 0))
+        cores = sockets * (rows.count(line, row, "cores_per_socket") or 0)
+        return min(MAX_COUNT, cores * (rows.count(line, row, "threads") or 1))
 
     def _disk(self, line: int, row: Row) -> tuple[float | None, bool]:
         """The size of all disks, and whether it includes swap files and snapshots."""
@@ -382,10 +390,14 @@ class MachineRows:
             return "web-server", self.columns["web_found"].heading
         role = ";".join(rows.text(row, field) for field in _ROLES)[:MAX_TEXT_LENGTH]
         stated = products.by_role(role, "" if system == "other" else system)
-        note = rows.text(row, "notes")[:MAX_TEXT_LENGTH]
-        if stated[0] or not note or products.by_name(name, system)[0]:
+        note = "; ".join(filter(None, (rows.text(row, field) for field in _NOTES)))
+        group = "" if role.strip(";") else rows.text(row, "group")
+        if stated[0] or not (note or group):
             return stated
-        return products.by_note(note, system)
+        noted = products.by_note(note[:MAX_TEXT_LENGTH], system)
+        noted = noted if noted[0] else products.by_note(group[:MAX_NAME_LENGTH], system)
+        # a note that agrees with the name confirms it
+        return noted if products.by_name(name, system)[0] in ("", noted[0]) else stated
 
     def _description(self, row: Row) -> str:
         texts = [
@@ -394,7 +406,7 @@ class MachineRows:
             if (text := self.rows.text(row, field))
         ]
         texts += [
-            self.rows.text(row, field) for field in ("software", "role", "role_else", "notes")
+            self.rows.text(row, field) for field in ("software", "role", "role_else", *_NOTES)
         ]
         return "; ".join(filter(None, texts))[:MAX_TEXT_LENGTH]
 
@@ -457,12 +469,6 @@ def _total(*sizes: float | None) -> float | None:
 @lru_cache(1024)
 def _label(text: str) -> str:
     return "" if folded(text) in NOTHING - {"na"} else text[:MAX_NAME_LENGTH].strip()
-
-
-@lru_cache(256)
-def _is_other(hypervisor: str) -> bool:
-    text = folded(hypervisor)
-    return bool(_OTHER_HYPERVISOR.search(text)) and not re.search("vmware|vsphere|esx", text)
 
 
 @lru_cache(256)

@@ -21,7 +21,7 @@ _AROUND = re.compile(
 )
 """Words around a figure, and the lower end of a range."""
 _MAX_IOPS = 999_999_999
-_RUNNING = ("", "platform", "controller", "clone")
+_RUNNING = ("", "platform", "controller", "clone", "out-of-scope")
 """Machines that load their hosts, by the reason for leaving them out."""
 
 

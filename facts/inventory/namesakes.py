@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from math import isclose
 
-from facts.inventory.records import ListedMachine, best_measured
+from facts.inventory.records import ListedMachine, Origin, best_measured
 
 _IDENTITY = ("site", "cluster", "center", "environment")
 _SIZES = {"processors": "processors", "memory": "memory_gb", "disk": "disk_gb"}
@@ -35,8 +35,8 @@ def _split(name: str) -> tuple[str, str]:
 
 def earlier_listings(
     machines: Sequence[ListedMachine], earlier: Sequence[ListedMachine], *, same_form: bool
-) -> dict[int, int]:
-    """For machines of one table, by line, the position of each among the ``earlier`` ones.
+) -> dict[Origin, int]:
+    """For machines of one table, by origin, the position of each among the ``earlier`` ones.
 
     Other sizes are accepted if the table mostly repeats. Tables of the ``same_form`` may be those
     of several sites with equal names, so there only another spelling of a name counts.
@@ -52,15 +52,15 @@ def earlier_listings(
         for position in candidates[:_MAX_NAMESAKES]:
             other = earlier[position]
             if _may_be_same(vm, other) and not (same_form and vm.name == other.name):
-                pairs[vm.line] = position
+                pairs[vm.origin] = position
                 candidates.remove(position)
                 break
     if 2 * len(pairs) > len(listed):
         return pairs
     return {
-        vm.line: pairs[vm.line]
+        vm.origin: pairs[vm.origin]
         for vm in listed
-        if vm.line in pairs and not differing_sizes(vm, earlier[pairs[vm.line]])
+        if vm.origin in pairs and not differing_sizes(vm, earlier[pairs[vm.origin]])
     }
 
 

@@ -12,7 +12,7 @@ from typing import Any
 from facts.files.own_yaml import read_own
 from facts.once import Once
 from facts.question_bank import by_id
-from facts.scalars import narrow
+from facts.scalars import MAX_NAME_LENGTH, narrow
 from facts.visible_text import folded
 
 SQL_SERVER, EXCHANGE, CONTROLLER = "sql-server", "exchange", "ad-domain-controller"
@@ -40,6 +40,12 @@ _ID = re.compile(
 """A GUID or a hash, whose letters spell "ad" or "dc" by chance."""
 _OTHER_ORACLE = re.compile(
     r"oracle ?(enterprise )?(linux|solaris|vm|java|jdk|client|weblogic|http|クライアント)"
+)
+_OTHER_MEANINGS = re.compile(
+    r"(azure|entra) ?ad|\bad[ -]?(fs|cs|connect|hoc)|ad ?(連携|同期)"
+    r"|(data|file|stock|foreign|currency|document|key|edi|information|partner) exchange"
+    r"|exchange (rate|online|feed)"
+    r"|(remote desktop|リモート ?デスクトップ|rds) ?(gateway|licens|web|ゲートウェイ|ライセンス)"
 )
 _SITE_CODE = range(2, 8)
 """Possible lengths of the site code in a name such as NYCDC01."""
@@ -113,10 +119,15 @@ def _is_role(parts: _Parts, index: int) -> bool:
 def by_role(role: str, guest_system: str = "") -> tuple[str, str]:
     """The product that a description names, and the words that do; empty texts where none does."""
     text = _OTHER_ORACLE.sub("", _OTHER_SQL.sub("", folded(role)))
-    text = re.sub(r"(azure|entra) ?ad|\bad[ -]?(fs|cs|connect|hoc)|(data|file) exchange", "", text)
+    text = _OTHER_MEANINGS.sub("", text)
     for pattern, word, product in _role_patterns():
         if word[:2] in text and pattern.search(text) and runs_on(product, guest_system):
             return product, word
+    for word in re.findall(
+        r"(?:^|[;/,])\s*([a-z]+) ?(?:server|サーバー?)?[ #0-9]*(?=$|[;/,(])", text
+    ):
+        if word in _words("alone") and runs_on(_by_word("name_parts")[word], guest_system):
+            return _by_word("name_parts")[word], word
     return "", ""
 
 
@@ -150,6 +161,29 @@ def platform_reason(name: str, system: str) -> str:
     return "platform" if of_platform(name, system) else ""
 
 
+def platform_purpose(texts: Sequence[str]) -> str:
+    """``platform`` or ``controller`` if the first text, or all together, name only an appliance."""
+    filled = [folded(text[:MAX_NAME_LENGTH]) for text in texts if text]
+    for text in (*filled[:1], " ".join(filled)):
+        if match := _own_purposes().search(text):
+            rest = re.sub("|".join(_tables()["purpose_filler"]), "", _own_purposes().sub("", text))
+            if not re.search(r"[^\W\d_]", rest):
+                return match.lastgroup or ""
+    return ""
+
+
+def mentions_platform(text: str, system: str) -> bool:
+    """Whether a machine may be an appliance of the old platform, by its texts or its system."""
+    return "photon" in system.lower() or bool(_own_purposes().search(folded(text)))
+
+
+@cache
+def _own_purposes() -> re.Pattern[str]:
+    words: Mapping[str, Sequence[str]] = _tables()["own_purposes"]
+    groups = "|".join(f"(?P<{reason}>{'|'.join(own)})" for reason, own in words.items())
+    return re.compile(f"(?<![a-z])(?:{groups})(?![a-z])")
+
+
 @cache
 def _own_names() -> re.Pattern[str]:
     names: Mapping[str, Sequence[str]] = _tables()["own_names"]
@@ -162,7 +196,7 @@ def of_platform(name: str, system: str) -> bool:
     if re.search(r"win|\bws|20[012][0-9]|red ?hat|rhel", plain) and "esx" not in plain:
         return False
     words = {word for word, _ in _parts(name)}
-    if "esxi" in plain:
+    if "esxi" in plain or ("photon" in plain and words & _words("on_photon")):
         return True
     known = words & (_words("platform") | _words("platform_products"))
     # a fragment of a name is not enough: the system, or all of the name, has to agree

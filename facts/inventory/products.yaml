@@ -32,14 +32,14 @@ qualifiers: [server, srv, svr, sv, vm, prod, prd, test, tst, dev, stg, qa, uat, 
 roles:
   sql-server: [sql server, ms sql, sql express, sql]
   exchange: [exchange server, exchange]
-  ad-domain-controller: [domain controller, active directory, ad ds, ad, ドメイン コントローラ, ドメコン, アクティブ ディレクトリ]
-  print-server: [print server, プリント サーバ, プリンタ サーバ, 印刷サーバ]
+  ad-domain-controller: [domain controller, domain controllers, ドメイン サーバ, active directory, ad ds, ad, ドメイン コントローラ, ドメコン, アクティブ ディレクトリ]
+  print-server: [print server, print services, プリント サーバ, プリンタ サーバ, 印刷サーバ]
   dns-server: [dns]
   dhcp-server: [dhcp]
-  file-server: [file server, ファイル サーバ, ファイル共有]
+  file-server: [file server, file share, file shares, file services, 共有フォルダ, ファイル サーバ, ファイル共有]
   web-server: [iis, web server, web サーバ]
   remote-desktop-broker: [connection broker, 接続ブローカー]
-  remote-desktop-session-host: [session host, セッション ホスト]
+  remote-desktop-session-host: [session host, セッション ホスト, remote desktop, terminal server, terminal services, remoteapp, rdsh, リモート デスクトップ, ターミナル サーバ, ターミナル サービス]
   message-queuing: [msmq, message queuing]
   sharepoint: [sharepoint]
   skype-for-business: [skype for business, lync]
@@ -48,18 +48,26 @@ roles:
   configuration-manager: [configuration manager, sccm, mecm]
   dynamics: [dynamics]
   oracle-database: [oracle database, oracle db, oracle, オラクル]
+# Words of name_parts that name a role if they are all that a purpose says.
+alone: [dc, rodc, rds, file, print]
 # Products that also run on Linux; any other one is not meant by the name of a Linux machine.
 on_linux: [sql-server, oracle-database]
 # Machines of the platform that is left behind.
 platform: [vcls, vcsa, vcenter, nsxmgr, vrops, vrli, vrslcm]
 # Names that customers use too: they count on Photon OS, or with no other word than platform_roles.
 platform_products: [nsx, nsxt, hcx]
+on_photon: [vc, vcs, psc, srm, vrms, vra, vro, vrni, aria, vidm, sddc, skyline, loginsight]
 platform_roles: [manager, mgr, edge, controller, ctrl, connector, cloud, ix, ne, wo, vmware]
 # Whole names, as regular expressions, that a platform gives its own machines, by the reason for
 # leaving them out. The file servers of Nutanix (FSVM) hold the customer's data and are not here.
 own_names:
   # Nutanix, Cisco HyperFlex, HPE SimpliVity and StoreVirtual, Dell PowerFlex, StorMagic
-  controller: ['ntnx-.*-cvm', 'stctlvm([-_ ].*)?', 'omnistackvc.*', 'storevirtual[-_ ]?vsa.*', 'scaleio-[0-9][0-9.-]*', '(stormagic[-_ ]?)?svsan[-_ ]?(vsa)?[-_ ]?[0-9]*']
+  controller: ['ntnx-.*-cvm', '(nutanix|ntnx)[-_ ]?cvm[-_ 0-9a-z]{0,4}', 'stctlvm([-_ ].*)?', 'omnistackvc.*', 'storevirtual[-_ ]?vsa.*', 'scaleio-[0-9][0-9.-]*', '(stormagic[-_ ]?)?svsan[-_ ]?(vsa)?[-_ ]?[0-9]*']
   # Horizon instant and linked clones, Citrix Machine Creation Services
   clone: ['cp-(template|replica|parent)-[0-9a-f-]{8,}', '(replica|source)-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}', 'preparation - .+', '.+-basedisk-datastore-[0-9]+']
-  platform: ['ntnx-.*-pcvm(-[0-9]+)?', 'prism[-_ ]?central.*', 'vxrail[-_ ]?manager.*', 'z-vrah?-.+', 'supervisorcontrolplanevm.*']
+  platform: ['ntnx-.*-pcvm(-[0-9]+)?', 'prism[-_ ]?central.*', '(nutanix|ntnx)[-_ ]?(move|foundation|witness|prism|pc)([-_ 0-9].*)?', 'hostedengine', 'xoa', 'control domain on host.*', 'vsan[-_ ]?witness.*', 'sddc[-_ ]?manager.*', 'vsphere[-_ ]?replication.*', 'vxrail[-_ ]?manager.*', 'z-vrah?-.+', 'supervisorcontrolplanevm.*']
+# The same in a purpose, which may hold no other words than those of purpose_filler.
+own_purposes:
+  controller: ['cvm', 'controller ?vm', 'コントローラー? ?vm', 'omnistack', 'simplivity ovc', 'storage controller vm']
+  platform: ['vcenter', 'vcsa', 'vcls', 'vsphere (replication|cluster services?)', 'platform services controller', 'site recovery manager', 'nsx(-?[tv])?', 'hcx', 'vrops', 'vrealize( operations| log insight| automation)?', 'aria operations( for logs)?', 'sddc manager', 'vxrail manager', 'vsan (witness|監視)', 'prism( central)?', 'nutanix move']
+purpose_filler: [vmware, vsphere, nutanix, hpe, dell, server, appliance, manager, management, mgmt, edge, controller, node, virtual, primary, secondary, infrastructure, vm, 'v(?=[0-9])', 仮想化?, 基盤, 環境, 統合, 管理, 運用, 'サーバー?', アプライアンス, ストレージ, 制御, マシン, 号機, 用]

@@ -254,7 +254,7 @@ class _InventoryBuilder:
             repeated = not machine.left_out and self._is_repeated(
                 machine, heading_id, cells[machine.line]
             )
-            if (position := earlier.get(machine.line)) is not None:
+            if (position := earlier.get(machine.origin)) is not None:
                 if differing_sizes(self.machines[position], machine):
                     rows.report("inventory-listed-twice", machine.line, "name", machine.name)
                 self.machines[position] = completed(self.machines[position], machine)

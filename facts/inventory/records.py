@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from facts.machines import DOUBTS, MEASUREMENT_KINDS, OBSTACLES, Machine
+from facts.machines import DOUBTS, FIGURES, MEASUREMENT_KINDS, OBSTACLES, Machine
 from facts.problems import Problem
 from facts.scalars import MAX_NAME_LENGTH
 
@@ -18,6 +18,8 @@ LEFT_OUT = (
     "clone",
     "host",
     "physical",
+    "retired",
+    "out-of-scope",
     "replica",
     "duplicate",
     "unnamed",
@@ -39,6 +41,7 @@ LOSING_ROWS = {
     )
 }
 """Problems because of which machines may be missing."""
+Origin = tuple[str, int, int]
 
 
 @dataclass(frozen=True)
@@ -56,11 +59,12 @@ class Column:
 
 @dataclass(frozen=True, slots=True)
 class ColumnQuestion:
-    """A column that may hold one of FIGURES; until confirmed it is read only if ``taken``.
+    """A column that may hold the field ``figure``; until confirmed it is read only if ``taken``.
 
     ``count`` is a column beside it that counts disks, so that it may be the size of each. With
     ``instead`` it can only replace the column that is read, not add to it. ``rows`` are those whose
-    figure the answer would change, counted from the first below the headings.
+    figure the answer would change, counted from the first below the headings. ``otherwise`` is
+    the field that it holds if the answer is no.
     """
 
     figure: str
@@ -69,6 +73,13 @@ class ColumnQuestion:
     count: int | None = None
     instead: bool = field(default=False, compare=False)
     rows: frozenset[int] = field(default=frozenset(), compare=False, repr=False)
+    otherwise: str = ""
+
+    @property
+    def doubted(self) -> tuple[str, ...]:
+        """The sizes that the answer may change."""
+        figure = "processors" if self.figure == "cores_per_socket" else self.figure
+        return (figure,) if figure in FIGURES else FIGURES
 
 
 class Measured(NamedTuple):
@@ -144,6 +155,8 @@ class ListedMachine:
     site_assumed: bool = False
     left_out: str = ""
     taken_back: bool = False
+    perhaps_out: str = ""
+    """``scope``, ``copy`` or ``platform`` if the list hints that it need not be sized."""
     group: str = ""
     """The customer's name for the system or application that it is part of."""
     group_derived: bool = False
@@ -164,11 +177,13 @@ class ListedMachine:
     doubts: frozenset[str] = field(default=frozenset(), compare=False)
     table: str = field(default="", compare=False)
     line: int = field(default=0, compare=False)
+    member: int = field(default=0, compare=False)
+    """Its position among the machines for which one row stands."""
 
     @property
-    def origin(self) -> tuple[str, int]:
-        """The table and the line that list it."""
-        return self.table, self.line
+    def origin(self) -> Origin:
+        """The table and the line that list it, and its position there."""
+        return self.table, self.line, self.member
 
     @property
     def shared(self) -> tuple[str, ...]:

@@ -9,9 +9,17 @@ from facts.inventory import products
 from facts.inventory.columns.meanings import named
 from facts.inventory.figures import NOTHING
 from facts.inventory.guest_systems import guest_system
+from facts.inventory.hypervisors import is_hardware_maker
 from facts.inventory.rows import Row, Rows
+from facts.inventory.scope_words import (
+    IN_SCOPE,
+    is_yes,
+    mentions_retirement,
+    scope_of_cell,
+    stated_reason,
+)
 from facts.machines import FIGURES
-from facts.scalars import MAX_NAME_LENGTH
+from facts.scalars import MAX_NAME_LENGTH, MAX_TEXT_LENGTH
 from facts.visible_text import folded
 
 DESCRIBING = (*FIGURES, "sockets", "system", "system_else", "power")
@@ -38,7 +46,12 @@ _KIND_HEADING = re.compile(
     r"|.*(区分|種別|形態|分類)|物理仮想|仮想物理"
 )
 _YES_NO_HEADING = re.compile(r"(?:is)?(?:(virtual|vm|仮想化?)|physical|物理)")
+_MAKER_HEADING = re.compile("manufacturer|vendor|make|メーカー?|製造元|ベンダー?")
+_COPY = re.compile(
+    r"(?<![a-z])(replica|template|te?mpl|tpl|golden|gold|clone)(?![a-z])|テンプレート"
+)
 _NO = {"no", "n", "false", "0", "×", "いいえ"}
+_PURPOSES = ("role", "role_else", "description", "group", "software", "notes")
 _MAX_KINDS = 12
 """The limit of distinct values in a column that gives the kind of server."""
 
@@ -55,6 +68,8 @@ class RowKinds:
             for host, name in pairs
             if _short_host_name(host) != _short_host_name(name)
         } - {""}
+        self._ticks_only = not any(is_yes(rows.text(row, "scope")) for _, row in rows)
+        self._purposes = [field for field in _PURPOSES if field in rows.layout.columns]
         # a list of physical servers alone is one of servers to be virtualised
         self._has_virtual = bool(self._kinds) and any(
             self._kind(row) in ("", "virtual") and self.describes(row)
@@ -83,11 +98,57 @@ class RowKinds:
             "replica": rows.text(row, "replica").lower().endswith("replica"),
             "bare": not known and self._is_label(row, name),
             "host": kind == "host" or (kind != "virtual" and self._is_host(row, name, system)),
-            "physical": kind == "physical" and self._has_virtual,
+            "physical": kind == "physical" and self._has_virtual and not self._is_to_move(row),
             "controller": rows.yes(row, "controller_vm"),
         }
         reason = next((reason for reason, applies in reasons.items() if applies), "")
-        return reason or products.platform_reason(name, system)
+        return (
+            reason
+            or products.platform_reason(name, system)
+            or products.platform_purpose([rows.text(row, field) for field in self._purposes])
+            or self._stated_reason(row)
+        )
+
+    def is_physical(self, row: Row) -> bool:
+        """Whether a row is marked as a physical server."""
+        return self._kind(row) == "physical"
+
+    def perhaps_out(self, row: Row, name: str, system: str) -> str:
+        """``scope``, ``copy`` or ``platform`` where a row only hints that it is not moved."""
+        rows, scope = self.rows, self._scope(row)
+        fields = (*self._purposes, "power", "lifecycle")
+        text = "; ".join(rows.text(row, field) for field in fields)[:MAX_TEXT_LENGTH]
+        ends = rows.text(row, "end_date") not in NOTHING or mentions_retirement(text)
+        if scope not in (None, IN_SCOPE) or (ends and not self._is_to_move(row)):
+            return "scope"
+        if _COPY.search(name.lower()):
+            return "copy"
+        return "platform" if products.mentions_platform(text, system) else ""
+
+    def _scope(self, row: Row) -> str | None:
+        """What the column on the scope says; None without one."""
+        column = self.rows.layout.columns.get("scope")
+        text = self.rows.text(row, "scope")
+        return column and scope_of_cell(column.heading, text, ticks_only=self._ticks_only)
+
+    def _is_to_move(self, row: Row) -> bool:
+        """Whether the list expressly includes it in the migration."""
+        column = self.rows.layout.columns.get("scope")
+        if column is None or scope_of_cell(column.heading, "yes", ticks_only=False) != IN_SCOPE:
+            return False
+        return self._scope(row) == IN_SCOPE
+
+    def _stated_reason(self, row: Row) -> str:
+        """Whether the list calls it retired or out of scope."""
+        if self._is_to_move(row):
+            return ""
+        fields = ("lifecycle", "power", "environment", "notes")
+        reasons = [stated_reason(self.rows.text(row, field)) for field in fields]
+        reasons += [
+            self._scope(row) or "",
+            "out-of-scope" * (self.rows.text(row, "quantity") == "0"),
+        ]
+        return next((reason for reason in reasons if reason not in ("", IN_SCOPE)), "")
 
     def _reason_from_label(
         self, row: Row, name: str, system: str, *, has_power: bool = False
@@ -121,7 +182,7 @@ class RowKinds:
     def _is_host(self, row: Row, name: str, system: str) -> bool:
         if _short_host_name(name) in self._hosts or _HOST_SYSTEM.search(system.lower()):
             return True
-        texts = (self.rows.text(row, field) for field in ("role", "group", "notes"))
+        texts = (self.rows.text(row, field) for field in ("role", "group", "description", "notes"))
         return any(_HOST.fullmatch(_plain(text)) for text in texts if text)
 
     def _kind(self, row: Row) -> str:
@@ -137,7 +198,7 @@ class RowKinds:
         layout = self.rows.layout
         read = {column.place: field for field, column in layout.columns.items()}
         for place, heading in enumerate(() if self.rows.from_rvtools else layout.headings):
-            if read.get(place) not in (None, "hypervisor", "environment"):
+            if read.get(place) not in (None, "hypervisor", "environment", "lifecycle"):
                 continue
             name, cells = named(heading)[0], self._few_values(place)
             if yes_no := _YES_NO_HEADING.fullmatch(name):
@@ -149,6 +210,8 @@ class RowKinds:
                     yield place, {cell: no if folded(cell) in _NO else yes for cell in answers}
                     continue
             kinds = {cell: _kind_of(cell) for cell in cells}
+            if read.get(place) == "hypervisor" and _MAKER_HEADING.search(name):
+                kinds |= dict.fromkeys(filter(is_hardware_maker, cells), "physical")
             if place in read:  # "Hyper-V" there is what a machine runs on
                 kinds = {cell: kind for cell, kind in kinds.items() if kind != "host"}
             elif "virtual" not in kinds.values() and not _KIND_HEADING.fullmatch(name):

@@ -22,7 +22,7 @@ Row = Sequence[Cell]
 _YES = {"true", "yes", "y", "x", "はい", "有", "有り", "あり", "○", "〇", "●", "✓", "wahr", "vrai"}
 _DITTO = {"〃", "同上", "上に同じ", "仝", "々", "↑", '"', "″", "”", "''", "ditto", "same as above"}
 _ERRORS = {"#N/A", "#REF!", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#NULL!"}
-_COUNTS = ("processors", "cores", "sockets", "cores_per_socket")
+_COUNTS = ("processors", "cores", "sockets", "cores_per_socket", "threads", "quantity")
 """Fields in which an Excel error is reported, as in amounts. Elsewhere it counts as empty."""
 _MAX_REPORTS = 3
 """Problems of one kind in one column that are reported singly; the others are counted."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from facts.inventory.records import ListedHost, ListedMachine
+from facts.inventory.records import ListedHost, ListedMachine, Origin
 from facts.scalars import MAX_NAME_LENGTH
 
 _SHARED_FILES = (".vhds", ".vhdx")
@@ -68,14 +68,14 @@ def _places(
     return {name: own if own in targets else home for name, own in place.items()}
 
 
-def _guest_clusters(machines: Sequence[ListedMachine]) -> dict[tuple[str, int], str]:
+def _guest_clusters(machines: Sequence[ListedMachine]) -> dict[Origin, str]:
     """For each machine that shares a virtual disk with another, the first such disk."""
     users: dict[tuple[str, str], list[ListedMachine]] = {}
     for vm in machines:
         for path in () if vm.left_out else vm.shared:
             if path.lower().endswith(_SHARED_FILES):
                 users.setdefault((vm.cluster, path.casefold()), []).append(vm)
-    nodes: dict[tuple[str, int], str] = {}
+    nodes: dict[Origin, str] = {}
     for (cluster, path), sharing in sorted(users.items()):
         for vm in sharing if sharing[1:] else ():
             nodes.setdefault(vm.origin, f"{cluster} {path}")

@@ -8,7 +8,7 @@ from dataclasses import replace
 from fnmatch import translate
 from typing import TypeVar
 
-from facts.inventory.records import Inventory, ListedMachine
+from facts.inventory.records import Inventory, ListedMachine, Origin
 from facts.left_out import REASONS, LeftOut
 from facts.visible_text import folded
 
@@ -33,7 +33,7 @@ def named(entries: Iterable[_Named], pattern: str, name: Callable[[_Named], str]
     return [entry for entry in entries if expression.match(folded(name(entry)))]
 
 
-def excluding(inventory: Inventory, reasons: Mapping[tuple[str, int], str]) -> Inventory:
+def excluding(inventory: Inventory, reasons: Mapping[Origin, str]) -> Inventory:
     """Leave out the machines of these origins, each for its reason."""
     leaving = (
         replace(machine, left_out=reasons[machine.origin], taken_back=False)

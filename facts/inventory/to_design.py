@@ -136,7 +136,8 @@ def site_answers(
         answers["vsphere.leaving"] = "yes"
         old = [host for host in hosts if not host.in_operation]
         # a column with another name in every row holds the guests' own host names
-        named = len(used - {""}) if len(used) < len(machines) else 0
+        sources = {machine.host for machine in machines if not machine.other_hypervisor}
+        named = len(sources - {""}) if len(used) < len(machines) else 0
         figures = {
             "vsphere.hosts": len(old) or named,
             "vsphere.host_memory": _smallest(old, "memory_gb"),

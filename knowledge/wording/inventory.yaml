@@ -11,7 +11,10 @@ size.disk: {en: disk space, ja: ディスク容量}
 question.unread: {en: "The column “{column}” ({values}) is not counted. Is it {figure}?", ja: "列「{column}」({values}) は集計に含めていません。{figure}の列ですか。"}
 question.taken: {en: "The column “{column}” ({values}) is read as {figure}. Is that right?", ja: "列「{column}」({values}) を{figure}として読み取りました。正しいですか。"}
 question.each: {en: "The column “{column}” ({values}) is counted once, although “{count}” states several disks. Is it their total?", ja: "列「{count}」には複数のディスクがありますが、列「{column}」({values}) は 1 回だけ加算しています。この値は合計ですか。"}
-question.options: {en: "{question} If so, add --column \"{scope}{field}={number}\"; if not, --column \"{scope}ignore={number}\". Until then the report says that the sum is in doubt.", ja: "{question}該当する場合は --column \"{scope}{field}={number}\"、該当しない場合は --column \"{scope}ignore={number}\" を指定してください。それまでは、報告書に要確認と記載します。"}
+question.cores_per_socket: {en: "Does the column “{column}” ({values}) count the cores of each socket, so that it is to be multiplied?", ja: "列「{column}」({values}) は、ソケット (CPU) 1 個あたりのコア数ですか。現在はソケット数を掛けずに集計しています。"}
+question.quantity: {en: "The sizes of a row are multiplied by the column “{column}” ({values}). Are they those of each machine?", ja: "各行のスペックに、列「{column}」({values}) の台数を掛けて集計しています。スペックは 1 台あたりの値ですか。"}
+question.scope: {en: "The column “{column}” ({values}) is not read. Does it say which machines are to be migrated?", ja: "列「{column}」({values}) は読み取っていません。移行対象かどうかを示す列ですか。"}
+question.options: {en: "{question} If so, add --column \"{scope}{field}={number}\"; if not, --column \"{scope}{otherwise}={number}\". Until then the report says that the sum is in doubt.", ja: "{question}該当する場合は --column \"{scope}{field}={number}\"、該当しない場合は --column \"{scope}{otherwise}={number}\" を指定してください。それまでは、報告書に要確認と記載します。"}
 question.disk-options: {en: "{question} If it is a further disk, add --column \"{scope}disk+={number}\"; if it is the total, --column \"{scope}disk={number}\"; if neither, --column \"{scope}ignore={number}\". Until then the report says that the sum is in doubt.", ja: "{question}追加のディスクであれば --column \"{scope}disk+={number}\"、合計であれば --column \"{scope}disk={number}\"、どちらでもなければ --column \"{scope}ignore={number}\" を指定してください。それまでは、報告書に要確認と記載します。"}
 measured.load: {en: "Processor load, measured for {count} ({kinds}): {sum} busy cores.", ja: "プロセッサの負荷: {count} 台の実測値 ({kinds}) の合計は {sum} コア相当"}
 measured.iops: {en: "IOPS, measured for {count} ({kinds}): {sum}.", ja: "IOPS: {count} 台の実測値 ({kinds}) の合計は {sum}"}
@@ -30,6 +33,8 @@ reason.placeholder: {en: placeholders of Site Recovery Manager, ja: Site Recover
 reason.platform: {en: virtual machines of the old platform itself, ja: 移行元基盤の管理用仮想マシン}
 reason.controller: {en: storage controllers of a hyperconverged platform, ja: HCI のストレージ コントローラー}
 reason.clone: {en: internal clones of a desktop broker, ja: VDI 製品が内部で使うクローン}
+reason.retired: {en: marked as retired in the list, ja: 一覧で廃止とされているマシン}
+reason.out-of-scope: {en: marked as out of scope in the list, ja: 一覧で移行対象外とされているマシン}
 reason.unsupported: {en: guest OS not supported on the new hosts, ja: 移行先でサポートされないゲスト OS}
 reason.chosen: {en: by the architect's decision, ja: 設計者の判断による除外}
 desktops: {en: "This is a desktop estate: {count} virtual machines run a client release of Windows. They are sized like servers; the broker and the licences for desktops are not designed.", ja: "仮想デスクトップ (VDI) が中心の環境です ({count} 台がクライアント版の Windows)。サーバーと同じ方法でサイジングします。接続ブローカーとデスクトップのライセンスは設計しません。"}
@@ -74,6 +79,9 @@ doubt.disk_gb: {en: "Is the unit right? The disk space in GB is unlikely ({count
 doubt.exceeds-hosts: {en: "The running virtual machines have far more memory than the hosts. Check the units, and whether hosts are missing.", ja: "稼働中の仮想マシンのメモリが、ホストの合計を大きく上回っています。単位と、ホストの記載漏れを確認してください。"}
 doubt.same-name: {en: "Listed more than once with different details, and counted each time ({count}): {names}", ja: "同じ名前で内容の異なる行を、別々の仮想マシンとして数えています ({count} 件): {names}"}
 doubt.site-assumed: {en: "No site is stated, so that of neighbouring virtual machines is assumed ({count}): {names}", ja: "サイトの記載がないため、ほかの行から推定しました ({count} 台): {names}"}
+doubt.perhaps-out-of-scope: {en: "Are these to be migrated? The list leaves that open or speaks of retiring them. They are sized until you leave them out ({count}): {names}", ja: "移行対象かどうかを確認してください。一覧では未確定か、廃止などの記載があります。除外するまではサイジングに含めます ({count} 台): {names}"}
+doubt.perhaps-copy: {en: "By their names these may be templates or replicas. They are sized until you leave them out ({count}): {names}", ja: "名前から、テンプレートまたはレプリカの可能性があります。除外するまではサイジングに含めます ({count} 台): {names}"}
+doubt.perhaps-platform: {en: "Do these only serve the old platform? They are sized until you leave them out ({count}): {names}", ja: "移行元基盤の管理専用でないか確認してください。除外するまではサイジングに含めます ({count} 台): {names}"}
 doubt.guest-sees-more: {en: "The guest sees more space than its virtual disks hold, so it may use outside storage. Only the virtual disks are counted ({count}): {names}", ja: "ゲスト OS から見える容量が仮想ディスクより大きく、外部ストレージを使用している可能性があります。集計は仮想ディスクのみです ({count} 台): {names}"}
 doubt.load-of-hosts: {en: "The load of the hosts is shared among their running virtual machines, whose own figures are missing or lower ({count}).", ja: "仮想マシンごとの負荷の記載がないか、ホストの値より低いため、ホストの負荷を稼働中の仮想マシンに按分しました ({count} 台)。"}
 doubt.memory-grown: {en: "Dynamic memory counts as assigned, which is more than at startup ({count}): {names}", ja: "動的メモリは、起動時の値より大きい現在の割り当て量で計算します ({count} 台): {names}"}

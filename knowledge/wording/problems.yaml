@@ -70,10 +70,8 @@ inventory-other-headings: {en: "A second table has {found} where the first has {
 inventory-total: {en: "{expected}: this total differs from the sum of the lines above (stated / read: {found}). Check that no line is missing or misread.", ja: "{expected}: 合計が、上の行を足した値と一致しません (記載 / 読み取り: {found})。行の不足や値の誤りがないか確認してください。"}
 inventory-like-total: {en: "{found} is as large as the lines above together. It is imported as a virtual machine; if it is a total, call it Total.", ja: "{found} の値は、上の行の合計と同じです。仮想マシンとして取り込みます。合計の行であれば、名前を「合計」にしてください。"}
 inventory-further-disk: {en: "This line is taken as a further disk of {found}.", ja: "この行は {found} の追加のディスクとして加算します。"}
-inventory-quantity: {en: "{expected}: the line of {found} counts as one virtual machine. Give each a line of its own.", ja: "{expected}: {found} の行は 1 台として数えます。仮想マシンごとに行を分けてください。"}
+inventory-quantity: {en: "{expected}: {found} is read as several virtual machines, each with the sizes in this line.", ja: "{expected}: {found} は複数の仮想マシンとして読み取り、この行のスペックを 1 台あたりの値とします。"}
 inventory-power: {en: "{expected}: {found} means neither on nor off. The virtual machine counts as running.", ja: "{expected}: {found} が稼働中か停止中か判断できません。稼働中として扱います。"}
-inventory-cores: {en: "{expected}: {found} is more than the number of CPUs and is taken as the number of virtual processors. If it counts per CPU, add a column vCPU.", ja: "{expected}: CPU 数より大きいため、{found} を仮想プロセッサ数とします。CPU 1 個あたりの値であれば、vCPU の列を追加してください。"}
-inventory-sockets: {en: "{expected}: {found} is taken as the cores of all sockets together. If it counts per socket, name the heading \"Cores per socket\".", ja: "{expected}: {found} を全ソケットの合計コア数とします。ソケットあたりの値であれば、見出しを「ソケットあたりのコア数」にしてください。"}
 inventory-struck: {en: "{found} is struck through, but imported. Delete its line if it no longer exists.", ja: "{found} には取り消し線がありますが、取り込みます。対象外であれば、行を削除してください。"}
 inventory-unread-disks: {en: "{found} has disks whose size could not be read. They are missing from its disk space.", ja: "{found} には、サイズを取得できなかったディスクがあります。その分はディスク容量に含まれていません。"}
 inventory-unreachable: {en: "The host {found} could not be reached, so its virtual machines are missing. Run the script again when it is up.", ja: "ホスト {found} に接続できなかったため、その仮想マシンは含まれていません。ホストの稼働中に、スクリプトを再実行してください。"}

@@ -40,7 +40,7 @@ def show_doubts(review: Review) -> None:
 
 
 def _show_question(table: TablePreview, question: ColumnQuestion) -> None:
-    answers = {question.figure: "yes", IGNORE: "no"}
+    answers = {question.figure: "yes", question.otherwise or IGNORE: "no"}
     if question.count is not None:  # if it is the size of each, the list has to be corrected
         answers = {ADD: "yes"}
     elif question.figure == "disk" and not question.taken:

@@ -100,7 +100,7 @@ def test_merged_cells_ditto_marks_and_a_total():
         ["設置場所", "サーバ名", "OS", "CPU数", "メモリ(GB)", "ディスク(GB)", "状態"],
         ["東京", "APP01", "Windows Server 2019", 2, 8, 100, "稼働中"],
         ["", "APP02", "同上", 2, "", 100, "パワーオフ"],
-        ["〃", "APP03", "〃", "〃", 8, 100, "廃止"],
+        ["〃", "APP03", "〃", "〃", 8, 100, "休止"],
         ["", "合計(3台)", "", 6, 24, 300],
     ]
     content = sheet(rows, lambda tab: [tab.merge_range(cells, "") for cells in ("A3:A4", "E3:E4")])
@@ -180,11 +180,6 @@ def test_what_is_unclear_is_reported(rows, code):
 )
 def test_unlikely_figures_are_questioned(rows, kinds):
     assert [doubt.kind for doubt in doubts(read_text(HEAD + rows).machines, ())] == kinds
-
-
-def test_a_row_that_stands_for_several_machines_is_reported():
-    inventory = read_text("VM,CPU,RAM,台数\nA,2,8,1台\nB,2,8,3")
-    assert [(item.code, item.found) for item in inventory.problems] == [("inventory-quantity", "B")]
 
 
 def test_ids_count_within_one_vcenter():
@@ -288,7 +283,6 @@ def test_bytes_that_excel_shortened_keep_their_size():
     [
         ("サーバ名,CPU,メモリ\nWEB01～03,4,16", "inventory-quantity", (2, 1)),
         ('VM,CPU,RAM\n"AP01, AP02",4,16', "inventory-quantity", (2, 1)),
-        ("サーバ名,CPU(ソケット),CPU(コア),メモリ\nA,2,4,16", "inventory-sockets", (2, 3)),
         ("Item,A,B,C\n\nvCPU,4,2,many\nRAM (GB),8,8,8", "inventory-number", (3, 4)),
     ],
 )

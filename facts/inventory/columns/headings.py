@@ -20,7 +20,10 @@ from facts.inventory.columns.measurement_columns import (
     measurement_columns,
     measurement_kind,
 )
+from facts.inventory.columns.processor_columns import PER_SOCKET, with_processors_settled
+from facts.inventory.columns.quantity_columns import quantity_questions, row_totals
 from facts.inventory.columns.size_columns import SizeColumns
+from facts.inventory.columns.value_columns import columns_by_values, scope_questions
 from facts.inventory.guest_systems import guest_system
 from facts.inventory.records import Column, ColumnQuestion
 from facts.inventory.tables import RVTOOLS_TABS, Cell, Table
@@ -45,6 +48,11 @@ FIELDS = (
     "environment",
     LOAD,
     IOPS,
+    "sockets",
+    PER_SOCKET,
+    "quantity",
+    "scope",
+    "hypervisor",
 )
 """The fields that a user can assign to columns."""
 AMOUNTS = ("memory", "disk", "used")
@@ -80,7 +88,7 @@ _FIGURE = re.compile(r"\d[\d.,\s]*([kmgt]i?b?|v?cpus?|cores?|コア)?")
 _WITH_UNIT = ("shared_sizes", "shared_files", "host_memory", "replicated")
 """Fields of ``columns.yaml`` whose heading may have a unit: "OS (GB)" names no system."""
 _SUPPLEMENTS = {
-    "processors": ("cores", "sockets"),
+    "processors": ("cores",),
     "memory": ("assigned_memory",),
     "disk": ("provisioned", "guest_disk"),
     "system": ("system_else",),
@@ -109,7 +117,8 @@ class Layout:
     @property
     def has_sizes(self) -> bool:
         """Whether it has columns for both processors and memory."""
-        return "processors" in self.columns and "memory" in self.columns
+        counted = "processors" in self.columns or {"sockets", PER_SOCKET} <= self.columns.keys()
+        return counted and "memory" in self.columns
 
     @property
     def has_measurements(self) -> bool:
@@ -231,6 +240,8 @@ def mapped(table: Table, places: Mapping[str, int]) -> Layout:
             parts = [name for name in columns if field == IOPS and name.startswith(MORE_IOPS)]
             for supplement in (*_SUPPLEMENTS.get(field, ()), *parts):
                 columns.pop(supplement, None)
+    if PER_SOCKET in columns.keys() - base.columns.keys() and "processors" in columns:
+        columns.setdefault("sockets", columns.pop("processors"))
     if added and not disks and "disk" in columns:
         disks = [columns.pop("disk")]
     disks = [replace(disk, unit=places.get("disk_unit") or disk.unit) for disk in disks]
@@ -302,14 +313,26 @@ def _layout(
             del free[column.place]
     if kind != MACHINES:
         return Layout(kind, row, columns, (), headings)
+    sure_quantity = "quantity" in columns
+    if other_quantity := columns.pop("quantity_else", None):
+        columns.setdefault("quantity", other_quantity)
+    for place in row_totals(columns["quantity"], free, below) if "quantity" in columns else ():
+        del free[place]
     sizes = SizeColumns(free, below)
-    columns = sizes.columns | columns
+    columns, questions = with_processors_settled(sizes.columns | columns, below)
+    if "quantity" in columns:
+        questions += quantity_questions(columns, below, sure=sure_quantity)
+    if "memory" in columns or "processors" in columns:
+        columns |= columns_by_values(free, below, columns)
+        taken = {column.place for column in columns.values()}
+        unread = {place: heading for place, heading in free.items() if place not in taken}
+        questions += scope_questions(unread if "scope" not in columns else {}, below)
     virtual = "processors" in columns and "vcpu" in columns["processors"].heading.lower()
     if virtual and "name" not in columns and "host" in columns:
         columns["name"] = columns.pop("host")  # with virtual processors, the guest's host name
     if "group" in columns and _holds_systems(columns["group"], below):
         columns.setdefault("system", columns.pop("group"))
-    return Layout(kind, row, columns, sizes.disks, headings, sizes.questions)
+    return Layout(kind, row, columns, sizes.disks, headings, [*sizes.questions, *questions])
 
 
 def _holds_systems(column: Column, rows: Sequence[Sequence[Cell]]) -> bool:

@@ -24,6 +24,10 @@ _DATABASE_PREFIX = re.compile(r"^vInfo(?=[A-Z])")
 _SIGNS = re.compile(r"[^\w#]|_")
 _CHANGE_OF_CASE = re.compile(r"(?<=[a-z]{2})(?=[A-Z])|(?<=[A-Z]{2})(?=[A-Z][a-z]{2})")
 _WORD = re.compile(r"[a-z]+|[0-9]+|#|[^\W_a-z0-9]+")
+_EACH = re.compile(
+    r"(?:/|\bper)\s*(?:1?台|vm|server|node|instance|machine|unit|サーバー?|ノード)(?![a-z])"
+    r"|[1一]?(?:台|vm|サーバー?)\s*(?:あたり|当たり|当り|毎|ごと)|単体|各"
+)
 REMARK = re.compile(r"\([^)%]*\)|\[[^\]%]*\]|※.*")
 _RESOURCES = {
     "processors": {"processors", "cores", "sockets"},
@@ -82,6 +86,7 @@ def meaning(heading: str) -> Meaning:
         " ", re.sub(r"[KMGT]i ?B", lambda match: f" {match[0].upper()}", plain)
     )
     text = _without_unit(re.sub(r"(?<=[KMGT]I) (?=B)", "", spaced))[0]
+    text = _EACH.sub(" each ", text)
     kinds = {*_kinds(text)} - {UNKNOWN_WORD} | {*_kinds(REMARK.sub(" ", text))}
     if re.search(r"^[c-z] ?:", text):
         kinds.add("disk")

@@ -56,7 +56,9 @@ class _Candidate:
         pairs = [[*map(_amount, text.split("/"))] for text in self.cells.values() if "/" in text]
         sizes = [(pair[0], pair[1]) for pair in pairs if len(pair) == 2]
         known = [(_gb(*used), _gb(*whole)) for used, whole in sizes if used and whole]
-        measured = self.has("use") or any(not _is_round(used) for used, _ in known)
+        # a tool such as Prism writes GiB, and never two disks in a cell
+        by_tool = all("iB" in text for text in self.cells.values() if "/" in text)
+        measured = by_tool or self.has("use") or any(not _is_round(used) for used, _ in known)
         return bool(known) and measured and all(used <= whole for used, whole in known)
 
     @cached_property

@@ -10,10 +10,11 @@ size: [size, capacity, space, amount, 容量, サイズ, 量]
 provisioned: [provisioned, provisioning, プロビジョニング]
 count: [count, number, num, n, nr, "no", "#", qty, quantity, 数, 本数, 個数, 台数, 個, 本]
 total: [total, sum, all, overall, 合計, 総, 計, 全, 全体]
+each: [each]
 maximum: [max, maximum, 最大]
 startup: [startup, 起動, 起動時]
 assigned: [assigned]
-virtual: [v, virtual, 仮想]
+virtual: [v, virtual, logical, 仮想, 論理]
 guest: [guest, ゲスト]
 # current use, as opposed to what a machine has
 use: [used, use, usage, consumed, active, demand, peak, avg, average, file, committed, 使用, 利用, 消費, 平均, ピーク]
@@ -32,5 +33,5 @@ no_size: [
   ip, ipv, mask, prefix, subnet, mtu, user, rack, budget, rpo, rto, sla, retention, delay, timeout, code, vmid, ユーザ, ラック, 金額, 円, 時間, コード, 内線,
   率, 周波数, クロック, 予約, 制限, 最小, 空き, 残, 種別, 種類, 形式, 型番, 名, パス, ホスト, クラスタ, 推奨, 移行後, 移行先, 新, 費用, 単価,
   増加, スナップショット, 年, 日, 番号]
-filler: [vm, machine, server, of, in, "on", the, hard, logical, local, allocated, allocation, configured, installed, current, existing, source, as, is,
-  仮想マシン, サーバ, ハード, 論理, 割り当て, 割当て, 割当, 搭載, 現行, 現状, 現在, 既存, 移行前, 移行元, 済み, 済, した, された, の, 用, 構成]
+filler: [vm, machine, server, of, in, "on", the, hard, local, allocated, allocation, configured, installed, current, existing, source, as, is,
+  仮想マシン, サーバ, ハード, 割り当て, 割当て, 割当, 搭載, 現行, 現状, 現在, 既存, 移行前, 移行元, 済み, 済, した, された, の, 用, 構成]

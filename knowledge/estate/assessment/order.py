@@ -11,7 +11,7 @@ from knowledge.estate.assessment.model import Values
 from knowledge.estate.assessment.order_hardware import hardware
 from knowledge.estate.assessment.order_item import Item, summed
 from knowledge.estate.assessment.order_parts import line_items, part_items
-from knowledge.estate.blueprint.listed import lacks_memory
+from knowledge.estate.blueprint.listed import lacks_sizes
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Role
 from knowledge.estate.capacity.measured_use import Iops, iops_at
 from knowledge.estate.capacity.replication import Replication
@@ -27,7 +27,7 @@ def order_list(
     """The items of each site; other ways to license appear only in the notes."""
     instances = sql.instances_by_cluster(blueprint)
     for site in blueprint.sites:
-        sized = not lacks_memory(blueprint, site)
+        sized = not lacks_sizes(blueprint, site)
         items = [*hardware(blueprint, site, capacities)] if sized else []
         items += part_items(blueprint, site, capacities, sized=sized)
         items += line_items(blueprint, site, lines)

@@ -11,7 +11,7 @@ from facts.prices import Kind
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Values
 from knowledge.estate.blueprint.client_access import CLIENT_ACCESS
-from knowledge.estate.blueprint.listed import lacks_memory
+from knowledge.estate.blueprint.listed import lacks_sizes
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Origin, Role
 from knowledge.estate.blueprint.parts import BUILDINGS, Ownership, Part, PartKind
 from knowledge.estate.blueprint.purchase_terms import OWNABLE
@@ -42,7 +42,7 @@ def hardware_notes(assessment: Assessment, site: str) -> Iterator[Note]:
     """What is left out because it exists, and where sizes come from."""
     terms = assessment.blueprint.terms.at(site)
     kinds = {item.kind for item in assessment.order if item.site == site}
-    if lacks_memory(assessment.blueprint, site):
+    if lacks_sizes(assessment.blueprint, site):
         yield _note("no-memory")
     hosted = {vm.workload for vm in assessment.blueprint.machines_at(site)}
     if kinds and (typical := sorted(hosted & assessment.blueprint.terms.typical)):

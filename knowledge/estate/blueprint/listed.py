@@ -5,12 +5,14 @@ from __future__ import annotations
 from knowledge.estate.blueprint.model import Blueprint, Origin, Workload
 
 
-def lacks_memory(blueprint: Blueprint, site: str) -> bool:
-    """Whether the hosts of a site would be sized from a list that states no memory."""
+def lacks_sizes(blueprint: Blueprint, site: str) -> bool:
+    """Whether the hosts of a site would be sized from a list without memory or processors."""
     listed = [vm for vm in blueprint.machines_at(site) if vm.name]
-    origins = (cluster.origins.get("host_memory") for cluster in blueprint.clusters_at(site))
-    unsized = bool(listed) and all(vm.size.memory is None for vm in listed)
-    return unsized and Origin.GIVEN not in origins
+    return bool(listed) and any(
+        all(getattr(vm.size, figure) is None for vm in listed)
+        and all(own.origins.get(supply) is not Origin.GIVEN for own in blueprint.clusters_at(site))
+        for figure, supply in (("memory", "host_memory"), ("processors", "host_cores"))
+    )
 
 
 def sure_product(workload: Workload) -> str:

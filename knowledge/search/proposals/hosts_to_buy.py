@@ -20,7 +20,7 @@ from facts.host_catalogue import catalogue_of
 from facts.question_bank import UNKNOWN, Value, by_id
 from facts.releases import HOST_RELEASES
 from knowledge.advice import Advice
-from knowledge.estate.blueprint.listed import lacks_memory
+from knowledge.estate.blueprint.listed import lacks_sizes
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.blueprint.placement import batches_at
 from knowledge.estate.capacity import limits
@@ -75,7 +75,7 @@ def fitted(advice: Advice, design: Design, site: Entity, fewest: int) -> Mapping
     if not bought and (stated or count is None):
         return {}
     blueprint = blueprint_of(advice)
-    sized = stated or count or not lacks_memory(blueprint, site.name)
+    sized = stated or count or not lacks_sizes(blueprint, site.name)
     batches = list(batches_at(blueprint, design, site.name)) if sized else []
     terms = _terms(advice, site, answers, fewest)
     if stated:

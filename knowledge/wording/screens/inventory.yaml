@@ -75,6 +75,11 @@ inventory.tiers.environment: {en: "Use the environments in the list as tiers: {v
 columns.used: {en: "Space in use", ja: "ディスク使用量"}
 columns.load: {en: "Processor load (%)", ja: "プロセッサ使用率 (%)"}
 columns.iops: {en: "IOPS", ja: "IOPS"}
+columns.sockets: {en: "Sockets", ja: "ソケット数"}
+columns.cores_per_socket: {en: "Cores per socket", ja: "ソケットあたりのコア数"}
+columns.quantity: {en: "Number of machines", ja: "台数"}
+columns.scope: {en: "To be migrated", ja: "移行対象"}
+columns.hypervisor: {en: "Hypervisor", ja: "仮想化基盤"}
 columns.memory_unit: {en: "Unit of RAM", ja: "メモリの単位"}
 columns.disk_unit: {en: "Unit of disks", ja: "ディスクの単位"}
 columns.explained: {en: "Choose which column of {table} holds what, at least the names of the virtual machines. The first rows are shown below.", ja: "{table} の各列の内容を指定します。少なくとも仮想マシン名の列を選択してください。下に先頭の行を表示しています。"}

@@ -17,7 +17,7 @@ from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row, Status, worst
 from knowledge.estate.assessment.order_item import Item, summed
 from knowledge.estate.assessment.utilisation import RESOURCES, utilisation
-from knowledge.estate.blueprint.listed import lacks_memory
+from knowledge.estate.blueprint.listed import lacks_sizes
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Event, Role, Workload
 from knowledge.tables.storage_space import TB
 from knowledge.text.estate.assessment import achieved_text, reason_text, required_text, subject_text
@@ -55,7 +55,7 @@ def lines(name: str, design: Design, assessment: Assessment) -> list[str]:
         return _databases(assessment)
     if name == "order":
         blueprint = assessment.blueprint
-        if any(lacks_memory(blueprint, site) for site in blueprint.sites) and not assessment.order:
+        if any(lacks_sizes(blueprint, site) for site in blueprint.sites) and not assessment.order:
             return [ui_text("order.note.no-memory")]
         return _order(assessment.order)
     describe = {"storage": _storage, "cluster": _cluster}[name]

@@ -111,6 +111,13 @@ def test_no_hosts_are_ordered_from_a_list_without_memory():
     assert assess(unsized, AS_OF).status == "met"
 
 
+def test_a_list_without_processors_or_disks_is_unknown():
+    result = judged("VM,RAM (GB),Disk (GB)\nA,16,100\nB,16,100")
+    assert (result.status, result.assessment.order) == ("unknown", ())
+    assert judged("VM,vCPU,RAM (GB)\nA,2,16\nB,2,16").status == "unknown"
+    assert judged("VM,vCPU,RAM (GB),Disk (GB)\nA,2,16,100\nB,2,16,100").status == "met"
+
+
 @pytest.mark.parametrize(("role", "clusters", "sure"), [("", 1, False), ("Exchange 2019", 2, True)])
 def test_a_name_alone_buys_no_cluster(role, clusters, sure):
     rows = "".join(f"app{number},8,16,100,,Win2022\n" for number in range(300))

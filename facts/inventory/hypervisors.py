@@ -1,0 +1,43 @@
+"""Recognises what a machine runs on from the words of an inventory."""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache
+
+from facts.visible_text import folded
+
+_VSPHERE = re.compile("vmware|vsphere|esx")
+_OTHER = re.compile(
+    "hyper-? ?v|ahv|kvm|xen|xcp|citrix|proxmox|qemu|ovirt|rhe?v|openstack|virtualbox|oracle vm"
+    "|nutanix|acropolis|openshift|azure|aws|amazon|ec2|gcp|google|microsoft corp"
+)
+_PHYSICAL = re.compile("physical|bare ?metal|物理")
+_MAKER = re.compile(
+    r"(dell|hpe?|hewlett|lenovo|ibm|fujitsu|nec|hitachi|cisco|supermicro)\b|富士通|日立"
+)
+_FILLER = re.compile(
+    r"microsoft|windows|server|virtual|platform|host|inc|oration|cloud|stack|hci|local|ve|ng|vm"
+    r"|\bi\b|[\W\d_]|仮想|基盤|サーバー?"
+)
+
+
+@lru_cache(256)
+def is_other_hypervisor(cell: str) -> bool:
+    """Whether a cell names a platform that is not vSphere."""
+    text = folded(cell)
+    return bool(_OTHER.search(text) or _PHYSICAL.search(text)) and not _VSPHERE.search(text)
+
+
+def is_hardware_maker(cell: str) -> bool:
+    """Whether a cell names a maker of servers, where a virtual machine has its platform."""
+    text = folded(cell)
+    return bool(_MAKER.match(text)) and not (_VSPHERE.search(text) or _OTHER.search(text))
+
+
+def is_platform_name(cell: str) -> bool:
+    """Whether a cell is the name of a platform and no more; a host such as esx01 is not."""
+    text = folded(cell)
+    rest = _OTHER.sub(" ", _VSPHERE.sub(" ", text))
+    numbered = re.search(r"[a-z][-_]?\d\d", text)
+    return rest != text and not numbered and not _FILLER.sub("", rest)

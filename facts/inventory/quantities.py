@@ -1,0 +1,43 @@
+"""The names of the machines for which one row stands."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+
+from facts.scalars import MAX_NAME_LENGTH
+
+_RANGE = re.compile(r"(.*?)([0-9]{1,6}) ?([~〜]|\.\.+|-| to ) ?(?:\1)?([0-9]{1,6})")
+_LIST = re.compile(r" ?[,、・/] ?")
+_NUMBERED = re.compile(r"(.*?)([0-9]+)")
+_COUNTED = re.compile(
+    r"(.+?) ?(?:(?:×|(?<= )x) ?([1-9][0-9]?)台?(?<!x64)(?<!x86)|[ (]([1-9][0-9]?)台\)?)"
+)
+_MAX_RANGE = 1000
+
+
+def spelled_names(name: str, quantity: int | None) -> list[str]:
+    """The names in "WEB01~03", "AP01, AP02" or "DB x2"; "WEB01-03" needs the quantity to agree."""
+    text = unicodedata.normalize("NFKC", name)
+    if counted := _COUNTED.fullmatch(text):
+        return numbered_names(counted[1], int(counted[2] or counted[3]))
+    if (match := _RANGE.fullmatch(text)) and match[1]:
+        stem, first, sign, last = match.groups()
+        end = int(first[: -len(last)] + last)  # SV101~03 ends with 103
+        numbers = range(int(first), end + 1)
+        if 1 < len(numbers) <= _MAX_RANGE and (sign != "-" or len(numbers) == quantity):
+            return [f"{stem}{number:0{len(first)}}" for number in numbers]
+    first, *others = parts = _LIST.split(text)
+    numbered = _NUMBERED.fullmatch(first)
+    if others and numbered and numbered[1] and all(map(_NUMBERED.fullmatch, others)):
+        names = [first[: -len(part)] + part if part.isdecimal() else part for part in others]
+        short = all(len(part) <= len(numbered[2]) for part in others if part.isdecimal())
+        if short and ("/" not in text or len(parts) == quantity):
+            return [first, *names]
+    return parts if len(parts) == quantity and all(parts) else [name]
+
+
+def numbered_names(name: str, quantity: int) -> list[str]:
+    """Names for machines that the list only counts."""
+    stem = name[: MAX_NAME_LENGTH - 6]
+    return [f"{stem}-{number}" for number in range(1, quantity + 1)] if quantity > 1 else [name]

@@ -1,0 +1,87 @@
+"""Words by which a list says that a machine is retired, or is not to be migrated."""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache
+
+from facts.inventory.columns.meanings import named
+from facts.visible_text import folded
+
+RETIRED, OUT_OF_SCOPE, IN_SCOPE = "retired", "out-of-scope", "in-scope"
+_RETIRED = re.compile(
+    r"retired|decomm?(issioned|ed)?|disposed|scrapped|deleted|removed|destroyed|terminated"
+    r"|(廃止|廃棄|撤去|削除|除却|退役|返却|解約|(運用|利用|使用|サービス)終了)(済み?|完了)?"
+)
+_OUT = re.compile(
+    r"outofscope|notinscope|descoped|(donot|dont|not?|willnot|wont)(tobe|be)?migrat(ed?|ion|ing)"
+    r"|移行(の?対象外|しない|せず|不要|なし|無し)|(スコープ|更改対象)外"
+)
+_STAYS = re.compile(
+    r"retire|(tobe)(retired|decommissioned)|retain|exclude[d]?|skip|out|stay|remain"
+    r"|対象外|非対象|除外|残置|現状維持|据え?置き?|(廃止|廃棄|撤去|削除)(予定|する)"
+)
+_MOVES = re.compile(
+    r"in(scope)?|included?|migrate|move|rehost|replatform|liftand?shift|[pv]2v|convert|rebuild"
+    r"|hyperv|(移行)?対象|移行(する|予定)?|(新規|再)構築|(wave|phase|第)?\d+[次期]?"
+)
+_YES = re.compile(r"yes|y|true|1|[○〇◯◎●✓✔レ]|はい|要|必要|可|する|有り?|あり")
+_NO = re.compile(r"no|n|false|0|[×✕✖✗☓]|いいえ|否|不要|不可|しない|無し?|なし")
+_NEGATIVE_HEADING = re.compile("対象外|除外|廃止|廃棄|撤去|exclu|outof|retire|decom|donot")
+_RETIRED_HEADING = re.compile("廃止|廃棄|撤去|retire|decom")
+_MENTION = re.compile(
+    r"\bretire|decom|out of scope|not in scope|(not?|n't) (to )?(be )?migrat|to be (delet|remov)"
+    r"|廃止|廃棄|撤去|退役|削除予定|移行(の?対象外|しない|せず|不要)|^対象外"
+)
+
+
+@lru_cache(1024)
+def stated_reason(cell: str) -> str:
+    """RETIRED or OUT_OF_SCOPE for a cell that says so under any heading, else empty."""
+    text = _plain(cell)
+    return RETIRED if _RETIRED.fullmatch(text) else OUT_OF_SCOPE if _OUT.fullmatch(text) else ""
+
+
+@lru_cache(1024)
+def scope_of_cell(heading: str, cell: str, *, ticks_only: bool) -> str:
+    """What a cell in a column on the scope says; empty if that is unclear.
+
+    With ``ticks_only`` the column holds no refusal, so an empty cell may be one.
+    """
+    text, name = _plain(cell), named(heading)[0]
+    if reason := stated_reason(cell):
+        return reason
+    if _STAYS.fullmatch(text):
+        return OUT_OF_SCOPE
+    if _NEGATIVE_HEADING.search(name):
+        if _YES.fullmatch(text) or text in ("x", "済", "済み", "対象"):
+            return RETIRED if _RETIRED_HEADING.search(name) else OUT_OF_SCOPE
+        return IN_SCOPE if not text or _NO.fullmatch(text) else ""
+    if _NO.fullmatch(text) or (text == "x" and not ticks_only):
+        return OUT_OF_SCOPE
+    return IN_SCOPE if _YES.fullmatch(text) or _MOVES.fullmatch(text) or text == "x" else ""
+
+
+def is_yes(cell: str) -> bool:
+    """Whether a cell is a tick or a word for yes."""
+    return bool(_YES.fullmatch(_plain(cell)))
+
+
+def is_refusal(cell: str) -> bool:
+    """Whether a cell would leave a machine out, were its column on the scope."""
+    return scope_of_cell("", cell, ticks_only=False) in (RETIRED, OUT_OF_SCOPE)
+
+
+def is_yes_or_no(cell: str) -> bool:
+    """Whether a cell could answer whether a machine is migrated."""
+    return bool(scope_of_cell("", cell, ticks_only=False)) and not _plain(cell)[-1:].isdecimal()
+
+
+@lru_cache(4096)
+def mentions_retirement(text: str) -> bool:
+    """Whether a free text speaks of retiring a machine or not migrating it."""
+    return bool(_MENTION.search(folded(text)))
+
+
+def _plain(cell: str) -> str:
+    return re.sub(r"(?<=.)(\(|[,、]| - ).*|[\s_'’.:/&-]", "", folded(cell[:80]))

@@ -1,0 +1,218 @@
+"""Ledgers and exports of a CMDB: sockets, quantities, scope, platforms and purposes."""
+
+import pytest
+
+from facts.inventory.columns.assignments import column_mapping
+from facts.inventory.doubts import doubts
+from facts.inventory.reading import read_text
+from facts.inventory.selection import excluding
+from facts.inventory.to_design import to_design
+from facts.inventory.workloads import identified, propose
+
+SIZES = "CPU,RAM (GB),Disk (GB)"
+
+
+def totals(inventory):
+    fields = ("processors", "memory_gb", "disk_gb")
+    sums = (sum(getattr(vm, field) or 0 for vm in inventory.machines) for field in fields)
+    return (len(inventory.machines), *sums)
+
+
+def settled(text, *assignments):
+    inventory = read_text(text, column_mapping(read_text(text), assignments))
+    assert (inventory.problems, inventory.lists[0].questions) == ((), ())
+    assert not any(vm.doubts for vm in inventory.machines)
+    return inventory
+
+
+def with_column(heading, *cells):
+    rows = (f"SV{number},4,16,100,{cell}" for number, cell in enumerate(cells, 1))
+    return "\n".join((f"Name,{SIZES},{heading}", *rows))
+
+
+def notices(inventory):
+    return {doubt.kind: doubt.names for doubt in doubts(inventory.machines, ())}
+
+
+@pytest.mark.parametrize(
+    "headings",
+    [
+        "ソケット数,コア数/ソケット",
+        "CPU数,1CPUあたりのコア数",
+        "CPUソケット,コア/CPU",
+        "Sockets,Cores/Socket",
+        "Number of CPUs,Cores per CPU",
+        "CPU count,CPU core count",
+        "cpu_count,cpu_core_count",
+    ],
+)
+def test_sockets_are_multiplied_by_their_cores(headings):
+    text = f"Name,{headings},RAM (GB),Disk (GB)\nA,2,4,16,100\nB,2,2,16,100"
+    assert totals(settled(text)) == (2, 12, 32, 200)
+
+
+@pytest.mark.parametrize("headings", ["CPU数,コア数", "Sockets,Cores", "CPU(ソケット),CPU(コア)"])
+def test_cores_that_may_be_the_total_are_asked_about_in_every_row(headings):
+    text = f"Name,{headings},RAM (GB),Disk (GB)\nA,2,4,16,100\nB,2,2,16,100\nC,1,2,8,50"
+    assert [vm.name for vm in read_text(text).machines if vm.doubts] == ["A", "B"]
+    assert totals(settled(text, "cores_per_socket=3"))[1] == 14
+    assert totals(settled(text, "processors=3"))[1] == 8
+    assert totals(settled(text + "\nD,2,1,8,50"))[1] == 16  # one core is no total of two sockets
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "システム名,サーバ名,台数,vCPU,メモリ(GB),ディスク(GB)\nAD,SV301～02,2,2,4,80\n人事,SV101～03,3,4,16,300",
+        "サーバ名,台数,vCPU/台,メモリ(GB)/台,ディスク(GB)/台\nA,2台,2,4,80\nB,3台,4,16,300",
+        "サーバ名,VM数,1台あたりCPU,1台あたりメモリ,1台あたりディスク\nA,2,2,4,80\nB,3,4,16,300",
+        "Name,Count,vCPU per VM,RAM per VM (GB),Disk per VM (GB)\nA,2,2,4,80\nB,3,4,16,300",
+        f"Name,Qty,{SIZES},Total vCPU,Total RAM (GB),Total disk (GB)\n"
+        "A,2,2,4,80,4,8,160\nB,3,4,16,300,12,48,900",
+        f"Name,Qty,{SIZES}\nA,2,2,4,80\nB,3,4,16,300\nC,0,8,8,80",
+        f"Name,Qty,{SIZES}\nA,2,2,4,80\nB,3,4,16,300\nTotal,5,16,56,1060",
+    ],
+)
+def test_a_row_counts_as_often_as_its_quantity(text):
+    assert totals(settled(text)) == (5, 16, 56, 1060)
+
+
+@pytest.mark.parametrize(
+    ("name", "names"),
+    [
+        ("SV109～10", ["SV109", "SV110"]),
+        ("WEB01-02", ["WEB01", "WEB02"]),
+        ("AP01/02", ["AP01", "AP02"]),
+        ("east、west", ["east", "west"]),
+        ("WEB ×2", ["WEB-1", "WEB-2"]),
+        ("WEB", ["WEB-1", "WEB-2"]),
+    ],
+)
+def test_each_machine_of_a_row_has_a_name_and_leaves_alone(name, names):
+    inventory = settled(f"Name,Qty,{SIZES}\n{name},2,2,4,80")
+    assert [vm.name for vm in inventory.machines] == names
+    rest = excluding(inventory, {inventory.machines[0].origin: "chosen"})
+    assert [vm.name for vm in rest.machines] == names[1:]
+
+
+def test_sizes_that_may_be_sums_of_a_group_are_asked_about():
+    text = f"Name,Number of VMs,{SIZES}\nERP,2,8,32,400"
+    assert read_text(text).machines[0].doubts
+    assert totals(settled(text, "quantity=2")) == (2, 16, 64, 800)
+    assert totals(settled(text, "ignore=2")) == (1, 8, 32, 400)
+
+
+@pytest.mark.parametrize(
+    ("heading", "kept", "dropped", "reason"),
+    [
+        ("移行対象", "○", "×", "out-of-scope"),
+        ("移行要否", "要", "不要", "out-of-scope"),
+        ("移行方針", "V2V", "廃止", "retired"),
+        ("対象外", "", "○", "out-of-scope"),
+        ("In scope?", "Yes", "No", "out-of-scope"),
+        ("Migrate?", "Yes (wave 2)", "N - decommission", "out-of-scope"),
+        ("Disposition", "Rehost", "Retain", "out-of-scope"),
+        ("状態", "稼働中", "廃止済", "retired"),
+        ("Install Status", "Installed", "Retired", "retired"),
+        ("Phase", "Live", "Decommissioned", "retired"),
+        ("備考", "", "移行対象外", "out-of-scope"),
+    ],
+)
+def test_retired_and_out_of_scope_rows_are_left_out(heading, kept, dropped, reason):
+    inventory = settled(with_column(heading, kept, dropped))
+    assert (inventory.left_out, notices(inventory)) == ({reason: ("SV2",)}, {})
+    design = to_design(propose(inventory), "en", left_out=inventory.excluded)
+    assert [(entry.machine.name, entry.reason) for entry in design.left_out] == [("SV2", reason)]
+
+
+@pytest.mark.parametrize("heading", ["バックアップ対象", "監視", "Monitoring scope"])
+def test_the_scope_of_something_else_leaves_nothing_out(heading):
+    assert totals(settled(with_column(heading, "○", "×", "対象外")))[0] == 3
+
+
+@pytest.mark.parametrize(
+    ("heading", "clear", "unclear"),
+    [("移行対象", "○", "△"), ("Notes", "", "To be retired in May"), ("廃止予定日", "-", "2027/3")],
+)
+def test_a_machine_that_may_be_out_of_scope_is_sized_and_named(heading, clear, unclear):
+    inventory = settled(with_column(heading, clear, unclear))
+    assert notices(inventory) == {"perhaps-out-of-scope": ("SV2",)}
+
+
+def test_an_unknown_column_on_the_migration_is_asked_about():
+    text = with_column("Move to new cluster", "Y", "N")
+    assert [vm.name for vm in read_text(text).machines if vm.doubts] == ["SV2"]
+    assert settled(text, "scope=5").left_out == {"out-of-scope": ("SV2",)}
+
+
+def test_a_physical_server_that_is_to_be_migrated_is_sized():
+    text = with_column("区分,移行対象", "仮想,○", "物理,○", "物理,×")
+    assert settled(text).left_out == {"physical": ("SV3",)}
+
+
+@pytest.mark.parametrize("heading", ["仮想化プラットフォーム", "Runs on", "Manufacturer"])
+def test_only_machines_on_vsphere_and_their_hosts_count_as_such(heading):
+    cells = ("hv01,Hyper-V", "esx01,VMware ESX Server", "esx01,VMware ESX Server")
+    inventory = settled(with_column(f"ホスト,{heading}", *cells))
+    assert [vm.other_hypervisor for vm in inventory.machines] == [True, False, False]
+    assert to_design(propose(inventory), "en").sites[0].answers["vsphere.hosts"] == 1
+
+
+def test_the_platform_to_move_to_is_not_the_present_one():
+    assert not settled(with_column("移行先", "Hyper-V")).machines[0].other_hypervisor
+
+
+@pytest.mark.parametrize("heading", ["Short description", "内容", "What it does"])
+def test_a_description_names_the_product(heading):
+    purposes = {
+        "Exchange 2019 mailbox": "exchange",
+        "SQL Server 2017 Standard": "sql-server",
+        "Domain controller": "ad-domain-controller",
+        "DC": "ad-domain-controller",
+        "リモートデスクトップ": "remote-desktop-session-host",
+        "Stock exchange price feed": "",
+    }
+    machines = settled(with_column(heading, *purposes)).machines
+    assert {vm.purpose: vm.product for vm in machines} == purposes
+
+
+def test_the_name_of_a_system_names_the_product():
+    machines = settled(with_column("システム名", "AD", "人事")).machines
+    assert [identified(vm).product for vm in machines] == ["ad-domain-controller", ""]
+
+
+def test_appliances_are_known_by_their_purpose():
+    purposes = (
+        "vCenter Server",
+        "仮想基盤管理(vCSA)",
+        "Nutanix CVM",
+        "vCenter / Veeam",
+        "販売管理",
+    )
+    inventory = settled(with_column("用途", *purposes) + "\nNutanix-Move,2,8,50,")
+    assert inventory.left_out == {
+        "platform": ("SV1", "SV2", "Nutanix-Move"),
+        "controller": ("SV3",),
+    }
+    assert notices(inventory) == {"perhaps-platform": ("SV4",)}
+
+
+def test_use_and_capacity_in_whole_numbers():
+    head = "VM Name,Cores,Memory Capacity,Storage\n"
+    inventory = settled(head + "erp,4,16 GiB,100 GiB / 200 GiB\napp,2,8 GiB,30 GiB / 60 GiB")
+    assert [(vm.used_gb, vm.disk_gb) for vm in inventory.machines] == [(100, 200), (30, 60)]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "AssetName,NrProcessors,NumberOfLogicalProcessors,RAM (GB),Manufacturer\n"
+        'A,2,8,16,"VMware, Inc."\nB,2,64,256,Dell Inc.',
+        "VM,Virtual Sockets,Cores Per Socket,Threads per core,RAM (GB)\n"
+        "A,2,2,2,16\nHostedEngine,4,1,1,16",
+        "ホスト名,サーバ種別,CPU,メモリ,ミドルウェア\n"
+        "A,ファイルサーバ,1ソケット8コア,16,\nB,管理サーバ,4,19,vCenter Server 7",
+    ],
+)
+def test_other_tools_and_ledgers(text):
+    assert totals(settled(text)) == (1, 8, 16, 0)
