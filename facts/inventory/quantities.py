@@ -32,7 +32,7 @@ def spelled_names(name: str, quantity: int | None) -> list[str]:
     if others and numbered and numbered[1] and all(map(_NUMBERED.fullmatch, others)):
         names = [first[: -len(part)] + part if part.isdecimal() else part for part in others]
         short = all(len(part) <= len(numbered[2]) for part in others if part.isdecimal())
-        if short and ("/" not in text or len(parts) == quantity):
+        if short and names[0] > first and ("/" not in text or len(parts) == quantity):
             return [first, *names]
     return parts if len(parts) == quantity and all(parts) else [name]
 

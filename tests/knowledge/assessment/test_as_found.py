@@ -112,10 +112,10 @@ def test_no_hosts_are_ordered_from_a_list_without_memory():
 
 
 def test_a_list_without_processors_or_disks_is_unknown():
-    result = judged("VM,RAM (GB),Disk (GB)\nA,16,100\nB,16,100")
+    result = judged("VM,OS,RAM (GB),Disk (GB)\nA,Win2022,16,100\nB,Win2022,16,100")
     assert (result.status, result.assessment.order) == ("unknown", ())
-    assert judged("VM,vCPU,RAM (GB)\nA,2,16\nB,2,16").status == "unknown"
-    assert judged("VM,vCPU,RAM (GB),Disk (GB)\nA,2,16,100\nB,2,16,100").status == "met"
+    assert judged("VM,OS,vCPU,RAM (GB)\nA,Win2022,2,16\nB,Win2022,2,16").status == "unknown"
+    assert judged("VM,OS,vCPU,RAM,Disk\nA,Win2022,2,16,100\nB,Win2022,2,16,100").status == "met"
 
 
 @pytest.mark.parametrize(("role", "clusters", "sure"), [("", 1, False), ("Exchange 2019", 2, True)])
