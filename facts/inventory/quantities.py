@@ -29,7 +29,12 @@ def spelled_names(name: str, quantity: int | None) -> list[str]:
             return [f"{stem}{number:0{len(first)}}" for number in numbers]
     first, *others = parts = _LIST.split(text)
     numbered = _NUMBERED.fullmatch(first)
-    if others and numbered and numbered[1] and all(map(_NUMBERED.fullmatch, others)):
+    if (
+        others
+        and numbered
+        and numbered[1][-1:] not in ("", ".")
+        and all(map(_NUMBERED.fullmatch, others))
+    ):
         names = [first[: -len(part)] + part if part.isdecimal() else part for part in others]
         short = all(len(part) <= len(numbered[2]) for part in others if part.isdecimal())
         if short and names[0] > first and ("/" not in text or len(parts) == quantity):

@@ -129,7 +129,7 @@ class RowKinds:
         """What the column on the scope says; None without one."""
         column = self.rows.layout.columns.get("scope")
         text = self.rows.text(row, "scope")
-        return column and scope_of_cell(column.heading, text, ticks_only=self._ticks_only)
+        return scope_of_cell(column.heading, text, ticks_only=self._ticks_only) if column else None
 
     def _is_to_move(self, row: Row) -> bool:
         """Whether the list expressly includes it in the migration."""

@@ -79,7 +79,7 @@ def test_source_clusters_used_space_and_an_empty_site():
 
 
 def test_too_many_sites_are_merged_with_a_notice():
-    design, summary = run("VM,CPU,RAM,Site\n" + "".join(f"M{n},2,8,S{n}\n" for n in range(51)))
+    design, summary = run("VM,CPU,RAM,Site\n" + "".join(f"M{n},2,8,S{n}\n" for n in range(61)))
     assert len(design.sites) == 1
     assert "more sites than a design holds" in summary
 
