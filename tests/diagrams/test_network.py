@@ -189,6 +189,21 @@ def test_storage_replica_runs_on_the_same_network_in_drawing_and_plan():
     assert "“CSV and cluster” (ports: 1, 2)" in " ".join(manual_steps(cluster))
 
 
+def test_storage_replica_to_another_site_takes_the_routed_network_at_both_ends():
+    answers = {"host_release": "2022", "host_count": 2, "host_edition": "datacenter"}
+    answers |= {"shared_storage.fc-san": "yes", "wishes.platform": "host-cluster"}
+    sites = (Entity("Main", answers), Entity("Far", answers | {"role": "dr"}))
+    workload = {"site": "Main", "product": "other", "survive.site": "yes"}
+    workload |= {"second_copy.site": "Far", "wishes.second_copy": "storage-replica"}
+    advice = advise(Design({}, sites, (), (Entity("APP", workload),)), AS_OF)
+    for cluster, partner in zip(
+        cluster_values(Context(advice, "en")), ("Far", "Main"), strict=True
+    ):
+        text = network_text(blueprint_of(advice), cluster.site, "en")
+        assert f"Storage Replica: {partner};" in text
+        assert "Storage Replica to the network “Management”" in " ".join(manual_steps(cluster))
+
+
 def test_what_is_open_or_refused_is_marked():
     assert "still open" in [
         text.text for text in texts(network_canvas(planned("unknown"), "Main", "en"))
