@@ -42,6 +42,7 @@ def question_text(table: TablePreview, question: ColumnQuestion, language: str) 
     """What is unclear about a column, with some of its values."""
     cells = (row[question.place] for row in table.rows if question.place < len(row))
     form = "unread" if not question.taken else "taken" if question.count is None else "each"
+    form = "planned" if question.planned else form
     is_size = question.figure in FIGURES
     return phrase(
         f"inventory.question.{form if is_size else question.figure}",

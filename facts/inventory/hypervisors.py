@@ -9,7 +9,7 @@ from facts.visible_text import folded
 
 _VSPHERE = re.compile("vmware|vsphere|esx")
 _OTHER = re.compile(
-    "hyper-? ?v|ahv|kvm|xen|xcp|citrix|proxmox|qemu|ovirt|rhe?v|openstack|virtualbox|oracle vm"
+    "hyper-? ?v|ahv|kvm|xen|xcp|citrix|proxmox|qemu|lxc|ovirt|rhe?v|openstack|virtualbox|oracle vm"
     "|nutanix|acropolis|openshift|azure|aws|amazon|ec2|gcp|google|microsoft corp"
 )
 _PHYSICAL = re.compile("physical|bare ?metal|物理")
@@ -39,5 +39,5 @@ def is_platform_name(cell: str) -> bool:
     """Whether a cell is the name of a platform and no more; a host such as esx01 is not."""
     text = folded(cell)
     rest = _OTHER.sub(" ", _VSPHERE.sub(" ", text))
-    numbered = re.search(r"[a-z][-_]?\d\d", text)
+    numbered = re.search(r"[a-z][-_/]?\d\d", text)
     return rest != text and not numbered and not _FILLER.sub("", rest)

@@ -277,7 +277,7 @@ class MachineRows:
             processors=self._processors(line, row) or None,
             memory_gb=max(startup or 0, assigned) or None,
             disk_gb=disk_gb,
-            used_gb=rows.gigabytes(line, row, "used"),
+            used_gb=self._used(line, row, disk_gb),
             guest_system=guest_system(system),
             system=system[:MAX_NAME_LENGTH].strip(),
             host=rows.text(row, "host"),
@@ -369,6 +369,13 @@ class MachineRows:
         if "provisioned" not in self.columns:
             return total, False
         return rows.gigabytes(line, row, "provisioned"), True
+
+    def _used(self, line: int, row: Row, disk_gb: float | None) -> float | None:
+        rows = self.rows
+        if "used" in self.columns or not disk_gb or "%" in rows.text(row, "free"):
+            return rows.gigabytes(line, row, "used")
+        free = rows.gigabytes(line, row, "free")
+        return None if free is None or free > disk_gb else round(disk_gb - free, 3)
 
     def _guest_sees_more(self, line: int, row: Row, disk_gb: float | None) -> bool:
         """Whether the guest has space beyond its virtual disks, which puts their size in doubt."""

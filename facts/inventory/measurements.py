@@ -9,7 +9,13 @@ from contextlib import suppress
 from dataclasses import replace
 
 from facts.inventory import figures
-from facts.inventory.columns.measurement_columns import IOPS, LOAD, LOAD_ELSE, measurement_kind
+from facts.inventory.columns.measurement_columns import (
+    IOPS,
+    LOAD,
+    LOAD_ELSE,
+    is_proxmox_load,
+    measurement_kind,
+)
 from facts.inventory.records import ListedHost, ListedMachine, Measured
 from facts.inventory.rows import Row, Rows
 from facts.scalars import narrow
@@ -40,14 +46,16 @@ class MeasuredRows:
         self._in_megahertz = {"mhz_used", "mhz_most"} <= columns.keys()
         self.fields = {*self._kinds, *[LOAD] * self._in_megahertz} - {LOAD_ELSE}
         """Which of load and IOPS the table holds."""
-        if LOAD in columns:
+        fraction = LOAD in columns and is_proxmox_load(columns[LOAD].heading, rows.layout.headings)
+        self._scale = 100 if fraction else 1
+        if LOAD in columns and not fraction:
             self._check_scale()
 
     def load(self, line: int, row: Row) -> Measured | None:
         """The percentage of the processors that is busy."""
         for field in filter(self._kinds.__contains__, (LOAD, LOAD_ELSE)):
-            if percent := round(self._number(line, row, field, 100), 3):
-                return Measured(percent, self._kinds[field])
+            if percent := round(self._number(line, row, field, 100) * self._scale, 3):
+                return Measured(min(100, percent), self._kinds[field])
         if self._in_megahertz:
             used, most = (self._number(line, row, name) for name in ("mhz_used", "mhz_most"))
             if most and (percent := round(100 * used / most, 3)):

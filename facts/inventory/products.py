@@ -41,6 +41,15 @@ _ID = re.compile(
 _OTHER_ORACLE = re.compile(
     r"oracle ?(enterprise )?(linux|solaris|vm|java|jdk|client|weblogic|http|クライアント)"
 )
+_USE_OF_PRODUCT = re.compile(
+    r"(?:sql ?(?:server|サーバー?)?|oracle|exchange|sccm|mecm|scom|active directory|(?<![a-z])ad)"
+    r" ?(?:[0-9]{2,4}[cg]?)? ?[の用]? ?(?:native |odbc ?)?"
+    r"(?:client(?! access)|driver|agent|management (?:studio|tools)|クライアント|ドライバ"
+    r"|エージェント|管理ツール|[にへと]?の?(?:接続|連携|参加)|を(?:参照|監視))"
+    r"|\b(?:connect(?:s|ed|ing)? to|client (?:of|for)|depends on|joined to|monitors)\b[^;,()]*"
+    r"|接続先[^;,、()]*"
+)
+"""A product that the machine only uses."""
 _OTHER_MEANINGS = re.compile(
     r"(azure|entra) ?ad|\bad[ -]?(fs|cs|connect|hoc)|ad ?(連携|同期)"
     r"|(data|file|stock|foreign|currency|document|key|edi|information|partner) exchange"
@@ -118,7 +127,7 @@ def _is_role(parts: _Parts, index: int) -> bool:
 @lru_cache(4096)
 def by_role(role: str, guest_system: str = "") -> tuple[str, str]:
     """The product that a description names, and the words that do; empty texts where none does."""
-    text = _OTHER_ORACLE.sub("", _OTHER_SQL.sub("", folded(role)))
+    text = _OTHER_ORACLE.sub("", _OTHER_SQL.sub("", _USE_OF_PRODUCT.sub("", folded(role))))
     text = _OTHER_MEANINGS.sub("", text)
     for pattern, word, product in _role_patterns():
         if word[:2] in text and pattern.search(text) and runs_on(product, guest_system):
@@ -174,7 +183,10 @@ def platform_purpose(texts: Sequence[str]) -> str:
 
 def mentions_platform(text: str, system: str) -> bool:
     """Whether a machine may be an appliance of the old platform, by its texts or its system."""
-    return "photon" in system.lower() or bool(_own_purposes().search(folded(text)))
+    plain = folded(text)
+    clauses = re.split("[;,。、]", plain) if _own_purposes().search(plain) else []
+    own = (clause for clause in clauses if not _MENTION.search(clause))
+    return "photon" in system.lower() or any(map(_own_purposes().search, own))
 
 
 @cache

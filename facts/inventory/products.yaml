@@ -21,8 +21,8 @@ name_parts:
 # Parts that count inside a word too, as in wsqltest2.
 anywhere: [sql, exch, dhcp, sccm, mecm, scvmm, rdsh, rdcb, msmq, oracle, sharepoint]
 # Parts that count at the end of a numbered word, as in NYCDC01, unless it ends like one of no_roles.
-after_site: [dc, fs, file, web, iis, dns, prn, print, mbx, scom, rds]
-no_roles: [adfs, aadc, hdfs, profile, sprint, blueprint, fingerprint, ards, ords]
+after_site: [dc, ad, fs, file, web, iis, dns, prn, print, mbx, scom, rds]
+no_roles: [adfs, aadc, hdfs, profile, sprint, blueprint, fingerprint, ards, ords, cad, oad, ead, pad, uad, mad, rad, bad, iad]
 # Parts that also name a data centre, a site or a service pack; never the role beside other_roles.
 ambiguous: [dc, ad, pdc, sp, ts]
 other_roles: [app, ap, db, erp, crm, sap, mail, backup, mon, proxy, vdi, jump, wsus, connect]
@@ -69,5 +69,5 @@ own_names:
 # The same in a purpose, which may hold no other words than those of purpose_filler.
 own_purposes:
   controller: ['cvm', 'controller ?vm', 'コントローラー? ?vm', 'omnistack', 'simplivity ovc', 'storage controller vm']
-  platform: ['vcenter', 'vcsa', 'vcls', 'vsphere (replication|cluster services?)', 'platform services controller', 'site recovery manager', 'nsx(-?[tv])?', 'hcx', 'vrops', 'vrealize( operations| log insight| automation)?', 'aria operations( for logs)?', 'sddc manager', 'vxrail manager', 'vsan (witness|監視)', 'prism( central)?', 'nutanix move']
+  platform: ['vcenter', 'vcsa', 'vcls', 'vsphere (replication|data protection|update manager|cluster services?)', 'platform services controller', 'site recovery manager', 'nsx(-?[tv])?', 'hcx', 'vrops', 'vrealize( operations| log insight| automation)?', 'aria operations( for logs)?', 'sddc manager', 'vxrail manager', 'vsan (witness|監視)', 'prism( central)?', 'nutanix move']
 purpose_filler: [vmware, vsphere, nutanix, hpe, dell, server, appliance, manager, management, mgmt, edge, controller, node, virtual, primary, secondary, infrastructure, vm, 'v(?=[0-9])', 仮想化?, 基盤, 環境, 統合, 管理, 運用, 'サーバー?', アプライアンス, ストレージ, 制御, マシン, 号機, 用]

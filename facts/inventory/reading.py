@@ -199,8 +199,9 @@ class _InventoryBuilder:
 
     def _add_deferred_tables(self) -> None:
         """Add the tables whose kind depends on the other tables."""
-        for rows in sorted(self.incomplete, key=lambda rows: _only_measures(rows.layout)):
-            self._add_incomplete(rows)
+        for rows in self.incomplete:
+            if not _only_measures(rows.layout):
+                self._add_incomplete(rows)
         for table, nameless in self.nameless.values():
             has_list = any(listed.file == table.file for listed in self.lists)
             if not has_list and not self._exceeds_limit(table, nameless):
@@ -212,6 +213,9 @@ class _InventoryBuilder:
                     else Problem("inventory-names-guessed", found=name, path=table.place)
                 )
                 self._add_machines(Rows(table, nameless))
+        for rows in self.incomplete:
+            if _only_measures(rows.layout):
+                self._add_incomplete(rows)
         host_files = {table.file for table in self.host_tables}
         other_files = any(table.file not in host_files for table in self.unread)
         if self.lists or other_files or any(host.vsphere for host in self.hosts):

@@ -64,7 +64,7 @@ class ColumnQuestion:
     ``count`` is a column beside it that counts disks, so that it may be the size of each. With
     ``instead`` it can only replace the column that is read, not add to it. ``rows`` are those whose
     figure the answer would change, counted from the first below the headings. ``otherwise`` is
-    the field that it holds if the answer is no.
+    the field that it holds if the answer is no. A ``planned`` size is that after the migration.
     """
 
     figure: str
@@ -74,6 +74,7 @@ class ColumnQuestion:
     instead: bool = field(default=False, compare=False)
     rows: frozenset[int] = field(default=frozenset(), compare=False, repr=False)
     otherwise: str = ""
+    planned: bool = False
 
     @property
     def doubted(self) -> tuple[str, ...]:

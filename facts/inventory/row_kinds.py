@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from facts.inventory import products
 from facts.inventory.columns.meanings import named
+from facts.inventory.columns.value_columns import may_hold_remarks
 from facts.inventory.figures import NOTHING
 from facts.inventory.guest_systems import guest_system
 from facts.inventory.hypervisors import is_hardware_maker
@@ -70,6 +71,7 @@ class RowKinds:
         } - {""}
         self._ticks_only = not any(is_yes(rows.text(row, "scope")) for _, row in rows)
         self._purposes = [field for field in _PURPOSES if field in rows.layout.columns]
+        self._hinting = dict(self._hinting_columns())
         # a list of physical servers alone is one of servers to be virtualised
         self._has_virtual = bool(self._kinds) and any(
             self._kind(row) in ("", "virtual") and self.describes(row)
@@ -106,6 +108,7 @@ class RowKinds:
             reason
             or products.platform_reason(name, system)
             or products.platform_purpose([rows.text(row, field) for field in self._purposes])
+            or ("" if name.isascii() else products.platform_purpose([name]))
             or self._stated_reason(row)
         )
 
@@ -118,12 +121,23 @@ class RowKinds:
         rows, scope = self.rows, self._scope(row)
         fields = (*self._purposes, "power", "lifecycle")
         text = "; ".join(rows.text(row, field) for field in fields)[:MAX_TEXT_LENGTH]
-        ends = rows.text(row, "end_date") not in NOTHING or mentions_retirement(text)
+        ends = rows.text(row, "end_date") not in NOTHING or mentions_retirement(f"{name}; {text}")
+        ends = ends or any(at < len(row) and row[at] in own for at, own in self._hinting.items())
         if scope not in (None, IN_SCOPE) or (ends and not self._is_to_move(row)):
             return "scope"
         if _COPY.search(name.lower()):
             return "copy"
-        return "platform" if products.mentions_platform(text, system) else ""
+        return "platform" if products.mentions_platform(f"{name}; {text}", system) else ""
+
+    def _hinting_columns(self) -> Iterator[tuple[int, set[str]]]:
+        """The unread columns that speak of retiring a machine, each with the cells that do."""
+        read = {column.place for column in self.rows.layout.columns.values()}
+        for place, heading in enumerate(self.rows.layout.headings):
+            if place not in read and may_hold_remarks(heading):
+                cells = {row[place] for _, row in self.rows if place < len(row)}
+                texts = (cell for cell in cells if isinstance(cell, str))
+                if hints := {text for text in texts if mentions_retirement(text[:MAX_TEXT_LENGTH])}:
+                    yield place, hints
 
     def _scope(self, row: Row) -> str | None:
         """What the column on the scope says; None without one."""

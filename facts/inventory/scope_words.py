@@ -18,19 +18,25 @@ _OUT = re.compile(
     r"|移行(の?対象外|しない|せず|不要|なし|無し)|(スコープ|更改対象)外"
 )
 _STAYS = re.compile(
-    r"retire|(tobe)(retired|decommissioned)|retain|exclude[d]?|skip|out|stay|remain"
+    r"retire|(tobe)(retired|decommissioned)|retain|exclude[d]?|skip|out|stay|remain|stays?(asis|put)?|(keep|leave)asis|(not|nolonger)(needed|required)\w*"
     r"|対象外|非対象|除外|残置|現状維持|据え?置き?|(廃止|廃棄|撤去|削除)(予定|する)"
 )
 _MOVES = re.compile(
-    r"in(scope)?|included?|migrate|move|rehost|replatform|liftand?shift|[pv]2v|convert|rebuild"
-    r"|hyperv|(移行)?対象|移行(する|予定)?|(新規|再)構築|(wave|phase|第)?\d+[次期]?"
+    r"in(scope)?|included?|migrate|move|rehost|replatform|lift(and)?shift|[pv]2v|convert|rebuild"
+    r"|hyperv|(移行)?対象|(単純|そのまま)?移行(する|予定)?|(新規|再)構築|(wave|phase|第)?\d+[次期]?"
+)
+_GONE = re.compile(r"\b(retired|decommissioned|deleted)\b|(廃止|廃棄|撤去|削除)済")
+_NOT_YET = re.compile(
+    r"\b(not|be|if|after|once|until|before|old|migrat\w*|move\w*)\b|[?旧]|移行|予定"
 )
 _YES = re.compile(r"yes|y|true|1|[○〇◯◎●✓✔レ]|はい|要|必要|可|する|有り?|あり")
 _NO = re.compile(r"no|n|false|0|[×✕✖✗☓]|いいえ|否|不要|不可|しない|無し?|なし")
 _NEGATIVE_HEADING = re.compile("対象外|除外|廃止|廃棄|撤去|exclu|outof|retire|decom|donot")
 _RETIRED_HEADING = re.compile("廃止|廃棄|撤去|retire|decom")
 _MENTION = re.compile(
-    r"\bretire|decom|out of scope|not in scope|(not?|n't) (to )?(be )?migrat|to be (delet|remov)"
+    r"\bretire|decom|out of scope|not in scope|(not?|n't) (to )?(be )?migrat|to be remov"
+    r"|\bdelet|(switched|powered|turned) off|no longer|not (needed|required|used|in use)|unused"
+    r"|obsolete|sunset|削除済|未使用|利用終了|使用していない|停止予定"
     r"|廃止|廃棄|撤去|退役|削除予定|移行(の?対象外|しない|せず|不要)|^対象外"
 )
 
@@ -51,6 +57,8 @@ def scope_of_cell(heading: str, cell: str, *, ticks_only: bool) -> str:
     text, name = _plain(cell), named(heading)[0]
     if reason := stated_reason(cell):
         return reason
+    if _GONE.search(folded(cell)) and not _NOT_YET.search(folded(cell)):
+        return RETIRED
     if _STAYS.fullmatch(text):
         return OUT_OF_SCOPE
     if _NEGATIVE_HEADING.search(name):
@@ -65,6 +73,15 @@ def scope_of_cell(heading: str, cell: str, *, ticks_only: bool) -> str:
 def is_yes(cell: str) -> bool:
     """Whether a cell is a tick or a word for yes."""
     return bool(_YES.fullmatch(_plain(cell)))
+
+
+def names_a_move(cell: str) -> bool:
+    """Whether a cell is a way to migrate, such as "Lift and shift"."""
+    return bool(
+        re.fullmatch(
+            "rehost|replatform|lift(and)?shift|[pv]2v|migrate|(単純)?移行(する)?", _plain(cell)
+        )
+    )
 
 
 def is_refusal(cell: str) -> bool:

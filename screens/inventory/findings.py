@@ -43,7 +43,7 @@ def _show_question(table: TablePreview, question: ColumnQuestion) -> None:
     answers = {question.figure: "yes", question.otherwise or IGNORE: "no"}
     if question.count is not None:  # if it is the size of each, the list has to be corrected
         answers = {ADD: "yes"}
-    elif question.figure == "disk" and not question.taken:
+    elif question.figure == "disk" and not (question.taken or question.planned):
         has_disks = "disk" in table.proposed or table.disks
         answers = {ADD: "add", "disk": "instead", IGNORE: "no"} if has_disks else answers
         if question.instead:

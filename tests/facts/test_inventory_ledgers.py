@@ -4,7 +4,8 @@ import pytest
 
 from facts.inventory.columns.assignments import column_mapping
 from facts.inventory.doubts import doubts
-from facts.inventory.reading import read_text
+from facts.inventory.products import by_name
+from facts.inventory.reading import read, read_text
 from facts.inventory.selection import excluding
 from facts.inventory.to_design import to_design
 from facts.inventory.workloads import identified, propose
@@ -216,3 +217,73 @@ def test_use_and_capacity_in_whole_numbers():
 )
 def test_other_tools_and_ledgers(text):
     assert totals(settled(text)) == (1, 8, 16, 0)
+
+
+@pytest.mark.parametrize(
+    "head",
+    [
+        "ホスト名,現行,,,更改後,,\n,コア数,メモリ(GB),HDD(GB),コア数,メモリ(GB),HDD(GB)",
+        "Name,As-is,,,To-be,,\n,vCPU,RAM (GB),Disk (GB),vCPU,RAM (GB),Disk (GB)",
+        "Name,Site A,,,Phase two,,\n,Cores,RAM (GB),HDD (GB),Cores,RAM (GB),HDD (GB)",
+        "Name,vCPU,RAM (GB),Disk (GB),New vCPU,New RAM (GB),New disk (GB)",
+    ],
+)
+def test_present_and_planned_sizes_are_never_combined(head):
+    text = head + "\nA,4,16,100,4,16,100\nB,8,64,800,12,128,1200"
+    inventory = read_text(text)
+    assert totals(inventory) == (2, 12, 80, 900)
+    assert [len(vm.doubts) for vm in inventory.machines] == [0, 3]
+    assert totals(settled(text, "ignore=5", "ignore=6", "ignore=7")) == (2, 12, 80, 900)
+    assert totals(settled(text, "processors=5", "memory=6", "disk=7")) == (2, 16, 144, 1300)
+
+
+def test_a_plan_in_words_leaves_out_what_is_gone():
+    cells = ("Lift and shift", "Switched off & deleted Oct 26", "Not needed afterwards")
+    inventory = settled(with_column("Plan", *cells, "Move once SV2 is deleted"))
+    assert inventory.left_out == {"retired": ("SV2",), "out-of-scope": ("SV3",)}
+
+
+def test_any_column_may_hint_at_retirement():
+    inventory = settled(with_column("Review", "Fine", "No longer used; ask the owner"))
+    assert notices(inventory) == {"perhaps-out-of-scope": ("SV2",)}
+
+
+def test_a_client_of_a_product_is_not_the_product():
+    clients = (
+        "会計AP(SQL Serverクライアント導入)",
+        "App that connects to SQL Server",
+        "勤怠(AD連携)",
+    )
+    machines = settled(with_column("用途", "会計DB(SQL Server 2019)", *clients)).machines
+    assert [vm.product for vm in machines] == ["sql-server", "", "", ""]
+
+
+def test_a_host_name_is_preferred_to_a_label():
+    rows = "ファイルサーバ,fs01,4,16,500\n仮想化管理サーバ(vCenter),m1,4,8,50"
+    text = f"サーバ名称,ホスト名,{SIZES}\n{rows}"
+    inventory = settled(text)
+    assert [(vm.name, vm.purpose) for vm in inventory.machines] == [("fs01", "ファイルサーバ")]
+    assert inventory.left_out == {"platform": ("m1",)}
+    hosted = settled(text.replace("fs01", "esx01").replace("m1", "esx02"))
+    assert [(vm.name, vm.host) for vm in hosted.machines] == [("ファイルサーバ", "esx01")]
+
+
+def test_a_monitoring_tool_calls_the_machines_hosts():
+    sizes = "ホスト,CPU数,メモリ(GB),ディスク(GB),空き容量(GB)\nad01,2,8,100,60\nfs01,4,16,500,100"
+    loads = "ホスト,対象月,CPU使用率 最大(%)\nad01,9月,10\nad01,10月,30\nfs01,9月,50"
+    machines = read([("a.csv", sizes.encode()), ("b.csv", loads.encode())]).machines
+    found = [(vm.name, vm.used_gb, vm.load.value) for vm in machines]
+    assert found == [("ad01", 40, 30), ("fs01", 400, 50)]
+
+
+def test_headings_of_aria_and_the_load_of_proxmox():
+    head = "Summary|Parent Cluster,Summary|Guest Operating System|Guest OS Full Name"
+    (machine,) = settled(with_column(head, "CL1,Windows Server 2019")).machines
+    assert (machine.cluster, machine.guest_system) == ("CL1", "2019")
+    (machine,) = settled("name,maxcpu,cpu,maxmem\na,4,0.25,8589934592").machines
+    assert (machine.processors, machine.load) == (4, (25, "moment"))
+
+
+def test_a_controller_behind_a_site_code():
+    names = ("FKAD01", "lonad02", "upload01", "TKCAD01")
+    assert [bool(by_name(name, "2019")[0]) for name in names] == [True, True, False, False]

@@ -20,6 +20,7 @@ from facts.inventory.columns.measurement_columns import (
     measurement_columns,
     measurement_kind,
 )
+from facts.inventory.columns.name_columns import names_guests, with_own_names
 from facts.inventory.columns.processor_columns import PER_SOCKET, with_processors_settled
 from facts.inventory.columns.quantity_columns import quantity_questions, row_totals
 from facts.inventory.columns.size_columns import SizeColumns
@@ -83,9 +84,11 @@ _BY_TAB = {
     "vSnapshot": SNAPSHOTS,
     "vDatastore": DATASTORES,
 }
-_AS_IS = re.compile(r"^(current|existing|source|as ?-?is|現行|現状|現在の?|既存|移行[前元])")
+_AS_IS = re.compile(
+    r"^(current|existing|source|as ?-?is|現行|現状|現在の?|既存|移行[前元]|更[改新]前)"
+)
 _FIGURE = re.compile(r"\d[\d.,\s]*([kmgt]i?b?|v?cpus?|cores?|コア)?")
-_WITH_UNIT = ("shared_sizes", "shared_files", "host_memory", "replicated")
+_WITH_UNIT = ("free", "shared_sizes", "shared_files", "host_memory", "replicated")
 """Fields of ``columns.yaml`` whose heading may have a unit: "OS (GB)" names no system."""
 _SUPPLEMENTS = {
     "processors": ("cores",),
@@ -147,6 +150,9 @@ def without_name_heading(table: Table) -> Layout | None:
         cells = {str(row[place]).strip() for row in rows if place < len(row)}
         has_letters = all(re.search(r"[^\W\d]", text) for text in cells)
         distinct = len(cells) == len(rows) > 1 and has_letters
+        if distinct and taken.get(place) == "host" and names_guests(layout.columns["host"], rows):
+            others = {field: column for field, column in layout.columns.items() if field != "host"}
+            return replace(layout, columns={"name": Column(place, heading), **others})
         if distinct and taken.get(place) in ("host", "cluster", "site"):  # perhaps their sums
             lists_machines = "system" in layout.columns or "power" in layout.columns
             return _with_row_numbers(layout, table) if lists_machines else None
@@ -290,7 +296,8 @@ def _join_headings(above: Sequence[str], below: Sequence[str]) -> Iterator[str]:
         qualifies = meaning(group).resource and meaning(lower).has("use", "no_size")
         # nor is "Average" below "Memory %"
         qualifies = bool(qualifies or (meaning(group).has("no_size") and measurement_kind(lower)))
-        known = _is_size(both) or (is_measurement(both) and not _ranks(MACHINES, lower))
+        planned = meaning(group).has("planned") and lower != upper
+        known = planned or _is_size(both) or (is_measurement(both) and not _ranks(MACHINES, lower))
         if known or (qualifies and not _ranks(MACHINES, lower)) or _ranks(MACHINES, both):
             yield both
         else:
@@ -327,9 +334,7 @@ def _layout(
         taken = {column.place for column in columns.values()}
         unread = {place: heading for place, heading in free.items() if place not in taken}
         questions += scope_questions(unread if "scope" not in columns else {}, below)
-    virtual = "processors" in columns and "vcpu" in columns["processors"].heading.lower()
-    if virtual and "name" not in columns and "host" in columns:
-        columns["name"] = columns.pop("host")  # with virtual processors, the guest's host name
+    columns = with_own_names(columns, below)
     if "group" in columns and _holds_systems(columns["group"], below):
         columns.setdefault("system", columns.pop("group"))
     return Layout(kind, row, columns, sizes.disks, headings, [*sizes.questions, *questions])
@@ -410,6 +415,7 @@ def _ranks(kind: str, heading: str) -> Mapping[str, int]:
     spellings = [name]
     if not ("%" in text or meaning(heading).has("use")):
         spellings += [named(REMARK.sub("", text))[0], named(text.partition("/")[0])[0]]
+        spellings.append(named(text.rpartition("|")[2])[0])  # a path in Aria Operations
         spellings.append(named(_AS_IS.sub("", text))[0])
     for penalty, spelling in enumerate(dict.fromkeys(spellings)):
         ranks = {

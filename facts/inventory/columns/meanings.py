@@ -86,7 +86,7 @@ def meaning(heading: str) -> Meaning:
         " ", re.sub(r"[KMGT]i ?B", lambda match: f" {match[0].upper()}", plain)
     )
     text = _without_unit(re.sub(r"(?<=[KMGT]I) (?=B)", "", spaced))[0]
-    text = _EACH.sub(" each ", text)
+    text = re.sub(r"\bto[ -]be\b", "tobe", _EACH.sub(" each ", text))
     kinds = {*_kinds(text)} - {UNKNOWN_WORD} | {*_kinds(REMARK.sub(" ", text))}
     if re.search(r"^[c-z] ?:", text):
         kinds.add("disk")

@@ -59,6 +59,8 @@ def measurement_columns(
         if (form := _load_form(text, about))
         and (form == "percent" or (not of_get_vm and _in_percent(place, rows, bare=form == "use")))
     ]
+    if is_proxmox_load("cpu", [*texts.values()]):
+        loads += [place for place, text in texts.items() if text == "cpu"]
     loads.sort(key=lambda place: _ORDER.index(_stated_kind(texts[place])))
     chosen = dict(zip((LOAD, LOAD_ELSE), loads, strict=False))
     operations = _of_best_kind([place for place, text in texts.items() if _is_iops(text)], texts)
@@ -70,6 +72,11 @@ def measurement_columns(
     return {field: Column(place, headings[place]) for field, place in chosen.items()}
 
 
+def is_proxmox_load(heading: str, headings: Sequence[str]) -> bool:
+    """Whether it is the busy fraction of a machine's processors at this moment."""
+    return heading == "cpu" and ("maxcpu" in headings or {"cpus", "maxmem"} <= {*headings})
+
+
 def is_measurement(heading: str) -> bool:
     """Whether a heading names a processor load or IOPS."""
     return _load_form(_plain(heading), "") == "percent" or _is_iops(_plain(heading))
@@ -79,6 +86,8 @@ def measurement_kind(heading: str, headings: Sequence[str] = ()) -> str:
     """The kind of figure below a heading, beside these others; empty if nothing says it."""
     if kind := _stated_kind(_plain(heading)):
         return kind
+    if is_proxmox_load(heading, headings):
+        return "moment"
     return "percentile" if any(_AZURE_REPORT.search(_plain(text)) for text in headings) else ""
 
 

@@ -154,8 +154,11 @@ class SizeColumns:
                 described.append(candidate.source)
             elif heading and not candidate.has("no_size"):
                 by_resource[candidate.meaning.resource].append(candidate)
+        planned = _set_plans_aside(by_resource)
         self._maximum_counts = any(map(_is_use_beside_maximum, by_resource.values()))
         self._has_total = False
+        memory = [column.source.heading for column in by_resource["memory"]]
+        self._regrouped = len({*memory}) < len(memory)
         self._processors(by_resource["processors"])
         self._memory(by_resource["memory"])
         if described:
@@ -163,6 +166,28 @@ class SizeColumns:
             return
         self._disks(by_resource["disk"])
         self._others(by_resource[""], handmade=len(headings) <= _MAX_HANDMADE)
+        for name, plans in planned.items():
+            self._ask_about_plans(name, plans, by_resource[name])
+
+    def _ask_about_plans(
+        self, name: str, plans: Sequence[_Candidate], present: Sequence[_Candidate]
+    ) -> None:
+        """The present sizes count; ask where the planned ones are larger."""
+        whole = [self.columns[name]] if name in self.columns else self.disks * (name == "disk")
+        places = {column.place for column in whole}
+        read = [column for column in present if column.source.place in places]
+        plans = [column for column in plans if column.is_numeric and not _counts(name, column)]
+        plans = _having(plans, "total")[:1] or plans
+        parts = plans if name == "disk" else plans[-1:]
+        rows = {row for column in parts for row in column.values}
+        larger = frozenset(
+            row for row in rows if _sum_in(row, parts) > _sum_in(row, read) * (1 + _TOLERANCE)
+        )
+        for column in parts if larger else ():
+            place, alone = column.source.place, len(parts) == 1
+            self.questions.append(
+                ColumnQuestion(name, place, instead=alone, rows=larger, planned=alone)
+            )
 
     def _as_proxmox(self, disks: list[Column]) -> None:
         """In the configuration of a machine there, ``cores`` are those of each socket."""
@@ -185,6 +210,8 @@ class SizeColumns:
             ),
         )
         cores = [column for column in ranked[1:] if column.has("cores") and column.understood]
+        if ranked and ranked[0].has("cores"):  # two columns of cores are no factors
+            cores = []
         self._take("cores", cores)
         # beside a count, "CPU max" is a share of it
         others = (column for column in _lacking(ranked[1:], "maximum") if column not in cores[:1])
@@ -212,7 +239,7 @@ class SizeColumns:
         sizes = [column for column in candidates if not _counts_disks(column)]
         uses = [column for column in sizes if column.has("use", "physical") and not column.is_pair]
         sizes = [column for column in sizes if column not in uses]
-        parts = _parts(sizes)
+        parts = _parts(sizes, regrouped=self._regrouped)
         wholes = [column for column in sizes if column not in parts and not column.is_part]
         provisioned = _having(wholes, "provisioned")
         wholes.sort(
@@ -308,7 +335,7 @@ class SizeColumns:
             if larger and not (rival.has("physical") or _differ_in_unit(rival, best)):
                 repeats = (
                     name != "disk" or rival.has("total", "maximum") or _mostly_equal(rival, best)
-                )
+                ) or (self._regrouped)
                 self._ask(name, rival, instead=larger if repeats else frozenset())
 
     def _take(self, name: str, ranked: Iterable[_Candidate]) -> None:
@@ -332,6 +359,25 @@ class SizeColumns:
             self.questions.append(question)
 
 
+def _set_plans_aside(by_resource: dict[str, list[_Candidate]]) -> dict[str, list[_Candidate]]:
+    """Remove and return the planned sizes of each resource that also has present ones."""
+    planned = {}
+    for name, columns in by_resource.items():
+        present = _lacking(columns, "planned")
+        if not name or any(not column.has("use") for column in present):
+            planned[name], by_resource[name] = _having(columns, "planned"), present
+    planned.pop("", None)
+    return planned
+
+
+def _sum_in(row: int, columns: Sequence[_Candidate]) -> float:
+    return sum(column.values.get(row, 0) for column in columns)
+
+
+def _counts(name: str, column: _Candidate) -> bool:
+    return name == "disk" and _counts_disks(column)
+
+
 def _counts_disks(column: _Candidate) -> bool:
     if column.has_unit or column.has("size", "provisioned"):
         return False
@@ -341,15 +387,20 @@ def _counts_disks(column: _Candidate) -> bool:
     return column.has("count") or (whole and 0 < column.typical <= _MAX_DISKS)
 
 
-def _parts(sizes: Sequence[_Candidate]) -> list[_Candidate]:
-    """Columns of single disks, without their subtotals."""
+def _parts(sizes: Sequence[_Candidate], *, regrouped: bool) -> list[_Candidate]:
+    """Columns of single disks, without their subtotals.
+
+    Where the other sizes come twice as well (``regrouped``), a repeated heading is no second disk.
+    """
     known = [column for column in sizes if column.understood]
     parts = [column for column in known if column.is_part]
     numeric = (column for column in known if column.is_numeric and column not in parts)
     plain = _lacking(numeric, "total", "provisioned", "maximum")
     media = _having(plain, "medium")
     repeated = len({column.source.heading for column in plain}) == 1
-    parts += media if media[1:] else plain if plain[1:] and repeated else []
+    alike = media if media[1:] else plain if plain[1:] and repeated else []
+    if len({column.source.heading for column in alike}) == len(alike) or not regrouped:
+        parts += alike
     further = _lacking(_having(parts, "further"), "total")
     subtotals = [column for column in _having(parts, "total") if further and column.equals(further)]
     return [column for column in parts if column not in subtotals]

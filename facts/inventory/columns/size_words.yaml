@@ -23,15 +23,18 @@ physical: [physical, actual, 物理, 実]
 # one of several disks
 first: [os, system, boot, root, primary, システム]
 further: [data, log, db, temp, swap, other, extra, additional, second, secondary, 追加, その他, 他, 増設, データ, ログ]
-# measures, settings and plans, and what belongs to something else than the machine
+# sizes after the migration, beside the present ones
+planned: [target, new, planned, proposed, future, after, tobe, requested,
+  移行後, 移行先, 更改後, 更新後, 変更後, 導入後, 構築後, 統合後, リプレース後, リプレイス後, 次期, 新, 新規, 計画, 予定, 希望, 要求]
+# measures and settings, and what belongs to something else than the machine
 no_size: [
   percent, pct, ratio, rate, utilization, utilisation, hz, mhz, ghz, speed, clock, iops, io, op, mbp, throughput, latency, read, write, ready,
   readiness, wait, shares, unshared, reservation, reserve, reserved, limit, overhead, ballooned, balloon, swapped, buffer, weight,
   min, minimum, free, available, remaining, uncommitted, type, model, name, label, path, id, format, mode, status, enabled, hot, hotadd, thin, controller,
-  lun, scsi, key, host, cluster, target, recommended, new, planned, cost, price, growth, change, snapshot, checkpoint, replication,
+  lun, scsi, key, host, cluster, recommended, cost, price, growth, change, snapshot, checkpoint, replication,
   video, gpu, passthrough, numa, thread, block, sector, cache, network, net, nic, vlan, port, year, date, day, version, generation, priority, uptime,
   ip, ipv, mask, prefix, subnet, mtu, user, rack, budget, rpo, rto, sla, retention, delay, timeout, code, vmid, ユーザ, ラック, 金額, 円, 時間, コード, 内線,
-  率, 周波数, クロック, 予約, 制限, 最小, 空き, 残, 種別, 種類, 形式, 型番, 名, パス, ホスト, クラスタ, 推奨, 移行後, 移行先, 新, 費用, 単価,
+  率, 周波数, クロック, 予約, 制限, 最小, 空き, 残, 種別, 種類, 形式, 型番, 名, パス, ホスト, クラスタ, 推奨, 費用, 単価,
   増加, スナップショット, 年, 日, 番号]
-filler: [vm, machine, server, of, in, "on", the, hard, local, allocated, allocation, configured, installed, current, existing, source, as, is,
-  仮想マシン, サーバ, ハード, 割り当て, 割当て, 割当, 搭載, 現行, 現状, 現在, 既存, 移行前, 移行元, 済み, 済, した, された, の, 用, 構成]
+filler: [vm, machine, server, of, in, "on", the, hard, local, allocated, allocation, configured, installed, current, existing, source, as, is, before, old, present, for, configuration, hardware,
+  仮想マシン, サーバ, ハード, 割り当て, 割当て, 割当, 搭載, 現行, 現状, 現在, 既存, 移行前, 更改前, 更新前, 変更前, 旧, 現, 環境, 基盤, スペック, 移行元, 済み, 済, した, された, の, 用, 構成]

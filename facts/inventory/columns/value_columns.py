@@ -9,7 +9,7 @@ from facts.inventory import products
 from facts.inventory.columns.meanings import meaning, named
 from facts.inventory.hypervisors import is_hardware_maker, is_platform_name
 from facts.inventory.records import Column, ColumnQuestion
-from facts.inventory.scope_words import is_refusal, is_yes_or_no, stated_reason
+from facts.inventory.scope_words import is_refusal, is_yes_or_no, names_a_move, stated_reason
 from facts.inventory.tables import Cell
 from facts.scalars import MAX_NAME_LENGTH
 
@@ -30,9 +30,10 @@ _Rows = Sequence[Sequence[Cell]]
 def columns_by_values(
     free: Mapping[int, str], rows: _Rows, known: Mapping[str, Column]
 ) -> dict[str, Column]:
-    """The columns of the platform, the life cycle and the description that no heading names."""
+    """The columns of the platform, scope, life cycle and description that no heading names."""
     tests: dict[str, Callable[[str, set[str]], bool]] = {
         "hypervisor": _names_platforms,
+        "scope": _names_moves,
         "lifecycle": _names_retired,
     }
     if known.keys().isdisjoint(("role", "description")):
@@ -57,13 +58,17 @@ def scope_questions(free: Mapping[int, str], rows: _Rows) -> Iterator[ColumnQues
             yield ColumnQuestion("scope", place, rows=refused)
 
 
+def may_hold_remarks(heading: str) -> bool:
+    """Whether a column may speak of the machine itself, not of its backup or its disks."""
+    return not (_OF_SOMETHING_ELSE.search(named(heading)[0]) or meaning(heading).resource)
+
+
 def _filled(free: Mapping[int, str], rows: _Rows) -> Iterator[tuple[int, str, set[str]]]:
     for place, heading in free.items():
-        name = named(heading)[0]
-        if heading and not (_OF_SOMETHING_ELSE.search(name) or meaning(heading).resource):
+        if heading and may_hold_remarks(heading):
             cells = {row[place] for row in rows if place < len(row)} - {""}
             if cells and len(cells) <= _MAX_TEXTS:
-                yield place, name, {*map(str, cells)}
+                yield place, named(heading)[0], {*map(str, cells)}
 
 
 def _names_platforms(name: str, values: set[str]) -> bool:
@@ -71,6 +76,10 @@ def _names_platforms(name: str, values: set[str]) -> bool:
         return False
     others = [cell[:MAX_NAME_LENGTH] for cell in values if not is_hardware_maker(cell)]
     return 0 < len(others) <= 2 * sum(map(is_platform_name, others))
+
+
+def _names_moves(_: str, values: set[str]) -> bool:
+    return any(map(names_a_move, values))
 
 
 def _names_retired(_: str, values: set[str]) -> bool:

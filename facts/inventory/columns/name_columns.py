@@ -1,0 +1,53 @@
+"""Tells a machine's own host name from a label for it and from the host that it runs on."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+
+from facts.inventory.columns.meanings import named
+from facts.inventory.columns.measurement_columns import IOPS, LOAD
+from facts.inventory.records import Column
+from facts.inventory.tables import Cell
+
+_PLAIN_HOST = re.compile("host(name)?|computername|ホスト名?")
+_VIRTUAL = re.compile("vm|virtual|仮想")
+_HYPERVISOR = re.compile(
+    r"esx|hv|hyper|host|node|pve|kvm|xen|ahv|ntnx|ホスト|^[\d.]+$", re.IGNORECASE
+)
+_HOST_NAME = re.compile(r"[A-Za-z0-9_.\\-]+")
+_Rows = Sequence[Sequence[Cell]]
+
+
+def with_own_names(found: Mapping[str, Column], rows: _Rows) -> dict[str, Column]:
+    """The columns with the guests' host names as the name, where no better one exists."""
+    columns = dict(found)
+    host, label = columns.get("host"), columns.get("name")
+    if host is None:
+        return columns
+    if label is None:
+        virtual = "processors" in columns and "vcpu" in columns["processors"].heading.lower()
+        measures = "memory" not in columns and (LOAD in columns or IOPS in columns)
+        if virtual or (measures and names_guests(host, rows)):
+            columns["name"] = columns.pop("host")
+    elif names_guests(host, rows) and not _VIRTUAL.search(named(label.heading)[0]):
+        names, labels = _cells(host, rows), _cells(label, rows)
+        descriptive = sum(not _HOST_NAME.fullmatch(text) for text in labels)
+        distinct = 10 * len({*names}) >= 9 * len(names)
+        if distinct and 2 * descriptive > len(labels) and 2 * len(names) > len(labels):
+            columns["name"] = columns.pop("host")
+            columns.setdefault("role_else" if "role" in columns else "role", label)
+    return columns
+
+
+def names_guests(host: Column, rows: _Rows) -> bool:
+    """Whether a column called "Host" holds names unlike those of virtualisation hosts."""
+    if not _PLAIN_HOST.fullmatch(named(host.heading)[0]):
+        return False
+    names = _cells(host, rows)
+    return 2 * sum(bool(_HYPERVISOR.search(name)) for name in names) < len(names)
+
+
+def _cells(column: Column, rows: _Rows) -> list[str]:
+    texts = (str(row[column.place]).strip() for row in rows if column.place < len(row))
+    return [*filter(None, texts)]
