@@ -65,7 +65,7 @@ own_names:
   controller: ['ntnx-.*-cvm', '(nutanix|ntnx)[-_ ]?cvm[-_ 0-9a-z]{0,4}', 'stctlvm([-_ ].*)?', 'omnistackvc.*', 'storevirtual[-_ ]?vsa.*', 'scaleio-[0-9][0-9.-]*', '(stormagic[-_ ]?)?svsan[-_ ]?(vsa)?[-_ ]?[0-9]*']
   # Horizon instant and linked clones, Citrix Machine Creation Services
   clone: ['cp-(template|replica|parent)-[0-9a-f-]{8,}', '(replica|source)-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}', 'preparation - .+', '.+-basedisk-datastore-[0-9]+']
-  platform: ['ntnx-.*-pcvm(-[0-9]+)?', 'prism[-_ ]?central.*', '(nutanix|ntnx)[-_ ]?(move|foundation|witness|prism|pc)([-_ 0-9].*)?', 'hostedengine', 'xoa', 'control domain on host.*', 'vsan[-_ ]?witness.*', 'sddc[-_ ]?manager.*', 'vsphere[-_ ]?replication.*', 'vxrail[-_ ]?manager.*', 'z-vrah?-.+', 'supervisorcontrolplanevm.*']
+  platform: ['ntnx-.*-pcvm(-[0-9]+)?', 'prism[-_ ]?central.*', '(nutanix|ntnx)[-_ ]?(move|foundation|witness|prism|pc)([-_ 0-9].*)?', 'vcls( \([0-9]+\)|-[0-9a-f][0-9a-f-]{3,})', 'hostedengine', 'xoa', 'control domain on host.*', 'vsan[-_ ]?witness.*', 'sddc[-_ ]?manager.*', 'vsphere[-_ ]?replication.*', 'vxrail[-_ ]?manager.*', 'z-vrah?-.+', 'supervisorcontrolplanevm.*']
 # The same in a purpose, which may hold no other words than those of purpose_filler.
 own_purposes:
   controller: ['cvm', 'controller ?vm', 'コントローラー? ?vm', 'omnistack', 'simplivity ovc', 'storage controller vm']

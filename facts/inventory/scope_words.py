@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-from facts.inventory.columns.meanings import named
 from facts.visible_text import folded
 
 RETIRED, OUT_OF_SCOPE, IN_SCOPE = "retired", "out-of-scope", "in-scope"
@@ -54,7 +53,7 @@ def scope_of_cell(heading: str, cell: str, *, ticks_only: bool) -> str:
 
     With ``ticks_only`` the column holds no refusal, so an empty cell may be one.
     """
-    text, name = _plain(cell), named(heading)[0]
+    text, name = _plain(cell), _plain(heading)
     if reason := stated_reason(cell):
         return reason
     if _GONE.search(folded(cell)) and not _NOT_YET.search(folded(cell)):

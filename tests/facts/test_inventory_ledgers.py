@@ -280,8 +280,8 @@ def test_headings_of_aria_and_the_load_of_proxmox():
     head = "Summary|Parent Cluster,Summary|Guest Operating System|Guest OS Full Name"
     (machine,) = settled(with_column(head, "CL1,Windows Server 2019")).machines
     assert (machine.cluster, machine.guest_system) == ("CL1", "2019")
-    (machine,) = settled("name,maxcpu,cpu,maxmem\na,4,0.25,8589934592").machines
-    assert (machine.processors, machine.load) == (4, (25, "moment"))
+    (machine,) = settled("name,maxcpu,cpu,mem,maxmem\na,4,0.25,4294967296,8589934592").machines
+    assert (machine.processors, machine.memory_gb, machine.load) == (4, 8, (25, "moment"))
 
 
 def test_a_controller_behind_a_site_code():

@@ -155,7 +155,9 @@ class SizeColumns:
             elif heading and not candidate.has("no_size"):
                 by_resource[candidate.meaning.resource].append(candidate)
         planned = _set_plans_aside(by_resource)
-        self._maximum_counts = any(map(_is_use_beside_maximum, by_resource.values()))
+        self._maximum_counts = "maxmem" in headings.values() or any(
+            map(_is_use_beside_maximum, by_resource.values())
+        )
         self._has_total = False
         memory = [column.source.heading for column in by_resource["memory"]]
         self._regrouped = len({*memory}) < len(memory)
