@@ -216,9 +216,9 @@ class MachineRows:
     def _add(self, machine: ListedMachine) -> None:
         reason = machine.left_out
         figures = {key: value for key, name in _SUMMED.items() if (value := getattr(machine, name))}
-        differing = [field for field, value in figures.items() if not self._is_sum(field, value)]
-        is_sum = bool(figures) and not differing and not machine.system and machine.on is None
-        is_sum = is_sum and bool(machine.name)
+        may_sum = reason == "total" or not (machine.system or machine.on is not None)
+        differing = [key for key in figures if not (may_sum and self._is_sum(key, figures[key]))]
+        is_sum = bool(figures and machine.name) and not differing
         unlabelled = reason == "unnamed" or _POSSIBLE_TOTAL.fullmatch(machine.name.lower())
         if reason == "total" or (is_sum and unlabelled and len(self.machines) > 1):
             if self._sums and not re.search("average|平均", machine.name.lower()):
