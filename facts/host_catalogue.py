@@ -28,6 +28,7 @@ _RANGES = {
     "memory_gb": (16, 245_760),
     "drives": (1, 99),
     "drive_gb": (100, 100_000),
+    "hdd_gb": (100, 100_000),
 }
 _DRIVES = ("drives", "drive_gb")
 
@@ -42,6 +43,7 @@ class HostModel:
     memory_gb: tuple[int, ...]
     drives: tuple[int, ...] = ()
     drive_gb: tuple[int, ...] = ()
+    hdd_gb: tuple[int, ...] = ()
 
 
 Catalogue = tuple[HostModel, ...]
@@ -50,6 +52,11 @@ Catalogue = tuple[HostModel, ...]
 def catalogue_of(design: Design) -> Catalogue:
     """The design's own models, or else the built-in ones."""
     return from_answer(str(design.answers.get(QUESTION, "")))
+
+
+def with_hard_disks(catalogue: Catalogue) -> Catalogue:
+    """The models that name hard disks, with these as their drives; empty if none does."""
+    return tuple(replace(model, drive_gb=model.hdd_gb) for model in catalogue if model.hdd_gb)
 
 
 def with_catalogue(design: Design, catalogue: Catalogue) -> Design:
@@ -102,7 +109,7 @@ def _model(reader: StrictReader, node: Node) -> HostModel | None:
     if fields is None:
         return None
     reader.check_keys(fields, keys)
-    optional = _DRIVES if fields.keys().isdisjoint(_DRIVES) else ()
+    optional = ("hdd_gb", *(_DRIVES if fields.keys().isdisjoint((*_DRIVES, "hdd_gb")) else ()))
     if missing := [key for key in keys if key not in fields and key not in optional]:
         reader.problem("model-incomplete", node, ", ".join(missing))
         return None

@@ -56,11 +56,16 @@ def parse_price(text: str) -> Decimal | None:
     return Decimal(digits.replace(",", "")) if _NUMBER.fullmatch(digits) else None
 
 
-def price_of(code: str, prices: Prices) -> Decimal | None:
-    """The price of a code or of its longest prefix: ``server`` prices every server."""
+def price_key(code: str, prices: Prices) -> str:
+    """The code or its longest prefix that has a price: ``server`` prices every server."""
     while code and code not in prices:
         code = code.rpartition("/")[0]
-    return prices.get(code)
+    return code
+
+
+def price_of(code: str, prices: Prices) -> Decimal | None:
+    """The price that applies to a code."""
+    return prices.get(price_key(code, prices))
 
 
 def read_prices(reader: StrictReader, node: Node | None) -> dict[str, Decimal]:

@@ -7,6 +7,7 @@ from collections.abc import Callable, Sequence
 import streamlit as st
 
 from knowledge.estate.planning.measurements import measurements_of
+from knowledge.search.host_counts import varied_cluster
 from knowledge.search.proposals.variants import proposal_of
 from screens.common.advice_index import current_index
 from screens.results import downloads, methods, order, requirements, sizing, summary, variants
@@ -56,8 +57,9 @@ def _with_content(tab: str) -> Sequence[str]:
         return [name for name in screens if name in (open_tab.FIRST, "advice", "workloads")]
     if tab == "details":
         return screens
+    proposal = proposal_of(index.advice)
     contents = {
-        "variants": proposal_of(index.advice).variants[1:],
+        "variants": proposal.variants[1:] or proposal.is_adopted or varied_cluster(index.advice),
         "sizing": measurements_of(index.design),
     }
     return [name for name in screens if contents.get(name, True)]

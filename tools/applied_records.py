@@ -17,6 +17,7 @@ _ROOT = Path(__file__).parents[1]
 _CALCULATIONS = (
     *(_ROOT / "knowledge/estate").rglob("*.py"),
     _ROOT / "knowledge/tables/resiliency.py",
+    _ROOT / "knowledge/tables/cost_weights.py",
 )
 _ROLLBACK = "source-machine-is-the-way-back"
 """No code reads it; the text ``leaving.rollback`` restates it beside the waves."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from documents.writing.context import Context
@@ -13,7 +13,7 @@ from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.obstacles import may_be_in_force
 from knowledge.reasoning.explain.overridden import override_of
 from knowledge.reasoning.explain.rejected_options import lost
-from knowledge.search.proposals.variants import variants_of
+from knowledge.search.proposals.variants import Variant, variants_of
 from knowledge.terms import Verdict
 from knowledge.text.catalogue import catalogue, first_phrase
 from knowledge.text.explanation import fact_value, override_words
@@ -23,8 +23,9 @@ from knowledge.text.grounds import (
     no_guest_storage_named,
     with_proposals,
 )
+from knowledge.text.search.costs import cost_text
 from knowledge.text.search.methods import COMBINING, combining_text
-from knowledge.text.search.proposals import cards
+from knowledge.text.search.proposals import cards, cost_basis_text
 from knowledge.text.search.refusals import gravest
 from knowledge.verdicts import FIRM, VERDICTS
 
@@ -219,15 +220,23 @@ def variants(context: Context) -> Iterator[str]:
     yield context.text(
         "rationale.variants", name=escape(first.name), status=escape(first.status_text)
     )
-    head = ("builds", "status", "gains", "saves", "gives-up", "takes")
+    head = ("builds", "status", "cost", "gains", "saves", "gives-up", "takes")
     rows = [
-        [(card.name,), (card.status_text,), card.gains, card.saves, card.gives_up, card.takes]
-        for card in others
+        [(card.name,), (card.status_text,), cost, card.gains, card.saves, card.gives_up, card.takes]
+        for card, cost in zip(others, _costs(context, compared), strict=True)
     ]
     yield sparse_table(
         [context.label(f"proposals.row.{key}") for key in head],
         [[escape(context.series(cell)) or "–" for cell in row] for row in rows],
     )
+    yield escape(cost_basis_text(compared, context.language))
+
+
+def _costs(context: Context, compared: Sequence[Variant]) -> Iterator[tuple[str, ...]]:
+    for other in compared[1:]:
+        cost = other.measures.cost_against(compared[0].measures)
+        name = context.label("cost.recommended")
+        yield (cost_text(cost, name, context.language),) if cost else ()
 
 
 def alternatives(context: Context, topics: Collection[str]) -> Iterator[str]:

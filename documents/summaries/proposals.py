@@ -8,11 +8,19 @@ from documents.chapters.sizing_table import sizing_table, sizings_side_by_side
 from documents.writing.markdown import bullets, document, escape, heading, table
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.host_counts import HostCount, host_counts
 from knowledge.search.proposals.open_points import leaves_architecture_open
 from knowledge.search.proposals.variants import Variant, default_number
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import wishes_text
-from knowledge.text.search.proposals import always_bought_text, cards, comparison, lead_text
+from knowledge.text.search.costs import host_count_table, host_count_title
+from knowledge.text.search.proposals import (
+    always_bought_text,
+    cards,
+    comparison,
+    cost_basis_text,
+    lead_text,
+)
 from knowledge.text.search.sizings import overcommitment_text
 from knowledge.text.search.trade_offs import growth_warning, shortcomings
 
@@ -30,9 +38,24 @@ def proposals(variants: Sequence[Variant], language: str, *, adopted: int = 0) -
         lead_text(variants, adopted, language),
     ]
     parts += _cards(variants, language)
+    counts = host_counts(chosen.advice)
+    parts += _host_counts(counts, language)
+    parts.append(escape(cost_basis_text(variants, language, (count.cost for count in counts))))
     if len(variants) > 1:
         parts += _side_by_side(variants, language)
     return document([*parts, *_sizings(chosen, language)])
+
+
+def _host_counts(counts: Sequence[HostCount], language: str) -> list[str]:
+    if len(counts) < 2:
+        return []
+    head, rows = host_count_table(counts, language)
+    question = next(key for count in counts for key in count.answers)
+    return [
+        heading(2, escape(host_count_title(counts, language))),
+        table([*map(escape, head)], [[*map(escape, row)] for row in rows]),
+        phrase("cost.counts.how", language, key=question),
+    ]
 
 
 def _sizings(variant: Variant, language: str) -> list[str]:
@@ -53,6 +76,8 @@ def _cards(variants: Sequence[Variant], language: str) -> Iterator[str]:
             "status": (card.status_text,),
             "short": tuple(shortcomings(variants[number - 1], language)),
             "builds": card.builds,
+            "outage": card.outages,
+            "cost": (card.cost,) if card.cost else (),
             "takes": card.takes,
             "gains": card.gains,
             "saves": card.saves,

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from heapq import heappop, heappush
 from itertools import count
 from math import inf
 
-from knowledge.advice import Advice
+from knowledge.advice import Advice, Noted
 from knowledge.estate.assessment.denials import is_denied
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row, Status
@@ -22,9 +22,10 @@ from knowledge.search.proposals.variant_search import OneCluster, one_cluster_fo
 from knowledge.search.remedies import Changes, achievable_limit, is_shortage, remedies
 from knowledge.search.trials import MISSED, advice_after, excerpt, is_small, worse_than
 from knowledge.tables.worthwhile_answers import is_ruled_out
+from knowledge.terms import ReasonStatus, Severity
 
-MAX_TRIALS = 10
-"""Changed designs that are assessed for one row."""
+MAX_TRIALS, MAX_LARGE_TRIALS = 10, 3
+"""Changed designs that are assessed for one row; the second for the whole of a large design."""
 _EFFORT = {
     **dict.fromkeys(("offsite.backup", "offsite.azure"), 6),
     "shared_storage.s2d": 5,
@@ -41,13 +42,15 @@ class Cure:
     """Answers to change, after two sites are joined if there is ``one_cluster``.
 
     The last change of a cure that ``concedes`` lowers the requirement to what is achieved: at
-    present, or with the rest of the cure, which then ``reaches`` that range.
+    present, or with the rest of the cure, which then ``reaches`` that range. ``drawbacks`` are
+    the warnings that it brings.
     """
 
     changes: tuple[Change, ...]
     concedes: bool = False
     reaches: Span | None = None
     one_cluster: OneCluster | None = None
+    drawbacks: tuple[Noted, ...] = field(default=(), compare=False)
 
 
 def cure_of(advice: Advice, row: Row) -> Cure | None:
@@ -71,11 +74,14 @@ def _cure(advice: Advice, row: Row) -> Cure | None:
     if waits_for_refusal(advice, row):
         return None
     changes = next(_untried(advice, row), None)
-    cures = [Cure(tuple(changes.items()))] if changes else []
+    cures = []
     if changes and is_small(advice):
-        cures = _search(advice, row)
-    elif changes and _needs_trial(row, changes):
-        cures = _search(advise(excerpt(advice, row.workload), advice.as_of, advice), row)
+        cures = _search(advice, row, MAX_TRIALS)
+    elif changes and _concerns_one_workload(row, changes):
+        part = advise(excerpt(advice, row.workload), advice.as_of, advice)
+        cures = _search(part, row, MAX_TRIALS)
+    elif changes:
+        cures = _search(advice, row, MAX_LARGE_TRIALS)
     if all(cure.concedes for cure in cures):
         cures += _joining(advice, row)
     if limit := achievable_limit(row):
@@ -99,7 +105,7 @@ def _joining(advice: Advice, target: Row) -> Iterator[Cure]:
         trial = joined.variant.advice
         if goal.still_missed(trial) is None:
             reaches = next((row.achieved for row in goal.rows_in(trial)), None)
-            yield Cure((), reaches=reaches, one_cluster=joined)
+            yield Cure((), reaches=reaches, one_cluster=joined, drawbacks=goal.drawbacks(trial))
         elif nearer := goal.nearer(trial, ()):
             yield replace(nearer, one_cluster=joined)
 
@@ -109,8 +115,8 @@ def _across_sites(row: Row) -> Hashable:
     return row.workload, row.event, row.measure
 
 
-def _needs_trial(row: Row, changes: Changes) -> bool:
-    """The remedy for a shortage or a limit is arithmetic, and stands without a trial."""
+def _concerns_one_workload(row: Row, changes: Changes) -> bool:
+    """The remedy for a shortage or a limit has to be tried on all machines."""
     widens_line = any(point.question == "replica_mbps" for point in changes)
     return bool(row.chain) and not is_shortage(row) and not widens_line
 
@@ -124,7 +130,7 @@ def _untried(advice: Advice, row: Row) -> Iterator[Changes]:
             yield new
 
 
-def _search(advice: Advice, target: Row) -> list[Cure]:
+def _search(advice: Advice, target: Row, trials: int) -> list[Cure]:
     """The cheapest remedies after which the row is met; else those that come nearer to it."""
     goal, nearer = _Goal(advice, target, lambda row: row.key), []
     queue: list[tuple[int, int, Changes]] = []
@@ -137,14 +143,14 @@ def _search(advice: Advice, target: Row) -> list[Cure]:
             heappush(queue, (effort, next(serial), changes))
 
     extend(advice, target, {})
-    for _ in range(MAX_TRIALS):
+    for _ in range(trials):
         if not queue:
             break
         changes = heappop(queue)[2]
         trial = advice_after(advice, changes.items())
         left = goal.still_missed(trial)
         if left is None:
-            return [Cure(tuple(changes.items()))]
+            return [Cure(tuple(changes.items()), drawbacks=goal.drawbacks(trial))]
         if cure := goal.nearer(trial, tuple(changes.items())):
             nearer.append(cure)
         if left not in seen and left.status in MISSED:
@@ -153,12 +159,24 @@ def _search(advice: Advice, target: Row) -> list[Cure]:
     return nearer
 
 
+def _warnings(advice: Advice) -> Iterator[Noted]:
+    for noted in advice.findings:
+        if noted.severity != Severity.INFO and noted.status == ReasonStatus.FIRM:
+            yield noted
+
+
 class _Goal:
     """A row that is to be met while nothing else gets worse; ``key`` finds rows again."""
 
     def __init__(self, advice: Advice, target: Row, key: Callable[[Row], Hashable]) -> None:
         self._target, self._key = target, key
         self._is_worse = worse_than(assessment_of(advice).rows, key)
+        self._known = {noted.id for noted in _warnings(advice)}
+
+    def drawbacks(self, trial: Advice) -> tuple[Noted, ...]:
+        """The warnings that the design did not have before, one of each kind."""
+        new = {noted.id: noted for noted in _warnings(trial) if noted.id not in self._known}
+        return tuple(new.values())
 
     def rows_in(self, trial: Advice) -> list[Row]:
         """What became of the row."""
@@ -180,5 +198,10 @@ class _Goal:
             if limit and (row.required or 0) < limit < (achievable_limit(self._target) or inf):
                 relaxed = _relaxed(row, limit)
                 if self.still_missed(advice_after(trial, [relaxed])) is None:
-                    return Cure((*changes, relaxed), concedes=True, reaches=row.achieved)
+                    return Cure(
+                        (*changes, relaxed),
+                        concedes=True,
+                        reaches=row.achieved,
+                        drawbacks=self.drawbacks(trial),
+                    )
         return None

@@ -40,6 +40,12 @@
   edition: "2025-02-10"
   read_on: 2026-11-22
 
+- id: choose-drives
+  title: Choose drives for Azure Stack HCI and Windows Server clusters
+  url: https://learn.microsoft.com/windows-server/storage/storage-spaces/choose-drives
+  edition: "2025-02-10"
+  read_on: 2026-12-26
+
 - id: plan-volumes
   title: Plan volumes on Azure Stack HCI and Windows Server clusters
   url: https://learn.microsoft.com/windows-server/storage/storage-spaces/plan-volumes

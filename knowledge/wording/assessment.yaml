@@ -273,6 +273,7 @@ cure.concede: {en: "No tried change of this design reaches it. Use a product or 
 cure.nearest: {en: "No tried change reaches it; this one comes nearest.", ja: "検討した範囲の設計変更では達成できない。最も近づくのは次の変更である。"}
 cure.reaches.outage: {en: "The outage is then {time}.", ja: "停止時間は {time}になる。"}
 cure.reaches.loss: {en: "The data lost is then {time}.", ja: "データ損失は {time}になる。"}
+cure.drawbacks: {en: "New risks with this change: {what}.", ja: "この変更で生じるリスク: {what}。"}
 cure.relax: {en: "Agree to relax {changes}.", ja: "そのうえで、{changes}緩和することを合意する。"}
 cure.item: {en: "“{what}”", ja: "「{what}」"}
 cure.clustered-role: {en: "Make it a clustered role, with its disks on the cluster's storage. Then {actions}.", ja: "ディスクをクラスターのストレージに置き、クラスターの役割として登録する。そのうえで、{actions}。"}

@@ -79,6 +79,7 @@ detail.installed: {en: "{value} GB of memory installed", ja: "搭載メモリ {v
 detail.for-machines: {en: "{value} GB of memory for virtual machines plus the host's own", ja: "仮想マシン用メモリ {value} GB (ホスト用は別途)"}
 detail.drive-tb: {en: "{value} TB", ja: "{value} TB"}
 detail.per-host: {en: "{value} per host", ja: "ホストあたり{value}台"}
+detail.hard-disks: {en: "HDD with a flash cache", ja: "フラッシュ キャッシュ付きの HDD"}
 detail.per-array: {en: "{value} TB in each", ja: "装置あたり {value} TB"}
 detail.iops: {en: "for {value} IOPS at the site", ja: "サイト全体で {value} IOPS"}
 detail.replicating: {en: "with replication", ja: "レプリケーション機能付き"}
@@ -132,6 +133,7 @@ note.extended: {en: "{names}: this site keeps the third copy (extended replicati
 note.extended-not-exempt: {en: "These hosts keep the copy of a replica. They are licensed in full; ask the reseller whether Software Assurance exempts them.", ja: "拡張レプリケーションの複製先であるため、ライセンスを通常どおり計上する。ソフトウェア アシュアランスで不要になるかは、販売店に確認する。"}
 note.reused: {en: "Reused vSphere hosts ({hosts}) are not ordered; check that they match the host size.", ja: "再利用する vSphere ホスト{hosts}台は調達しない。ホストの仕様を満たすことを確認する。"}
 note.typical: {en: "{names}: the sizes equal the typical starting values. Confirm them before ordering.", ja: "{names}: サイズは目安の初期値と同じである。発注前に確認すること。"}
+note.bulk: {en: "Most of the space holds files or other bulk data, so it is ordered as hard disks with a flash cache. Have the supplier confirm that the busy machines get enough flash.", ja: "容量の大半はファイルなどの大容量データであるため、フラッシュ キャッシュ付きの HDD を調達する。負荷の高い仮想マシンに十分なフラッシュがあることは、販売元に確認する。"}
 note.reserve: {en: "No growth is stated, so {percent} % of the capacity is left in reserve.", ja: "増加率の指定がないため、容量の {percent} % を予備とする。"}
 note.space: {en: "Virtual disks take {disks} TB with any planned growth, and {needed} TB with checkpoints, logs and free space.", ja: "仮想ディスク (増加の計画があれば加算) は {disks} TB、チェックポイント、ログ、空き領域を加えると {needed} TB である。"}
 note.unsized: {en: "The capacity cannot be quoted until these have a disk size: {names}.", ja: "次のワークロードはディスク容量が未記入のため、必要な容量を確定できない: {names}。"}

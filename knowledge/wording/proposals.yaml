@@ -33,7 +33,12 @@ why.by_hand:
 why.overruled: {en: It follows a preference or exception that the next one does not., ja: 次の案では反映できない希望や例外を反映できるため}
 why.at_risk: {en: Fewer requirements are at risk than in the next one., ja: 満たせないおそれのある要件が次の案よりも少ないため}
 why.unknown: {en: The next one cannot be assessed without further answers., ja: 次の案は、追加の回答がないと判定できないため}
-why.price: {en: By your prices it costs less than the next one., ja: 入力された単価では、次の案よりも費用が低いため}
+why.cost: {en: It clearly costs less than the next one., ja: 次の案よりも費用が明らかに低いため}
+why.close: {en: The cost is a close call., ja: 費用は僅差である。}
+why.restart:
+  en: Its virtual machines restart automatically, and the next one does not save enough to give that up.
+  ja: 仮想マシンが自動的に再起動し、次の案にはそれを手放すほどの費用の差がないため
+why.conditional: {en: It meets what the designs without its condition miss., ja: この前提条件がない案では満たせない要件を満たすため}
 why.deployments: {en: Fewer workloads need a second server than in the next one., ja: サーバーの追加が必要なワークロードが次の案よりも少ないため}
 why.as-answered: {en: It is the best design that the present answers allow., ja: 現在の回答の範囲で最も適した構成であるため}
 why.offered: {en: It depends on something that the answers do not state., ja: 回答にない条件を前提とするため}
@@ -105,6 +110,9 @@ status.not-met: {en: misses a requirement, ja: 満たせない要件がある}
 status.unknown: {en: cannot be assessed yet, ja: まだ判定できない}
 if: {en: "{status} (conditional)", ja: "{status} (条件付き)"}
 row.status: {en: Assessment, ja: 判定}
+row.outage: {en: Longest outage, ja: 最長の停止時間}
+row.cost: {en: Cost, ja: 費用}
+outage: {en: "{event}: {time}", ja: "{event}: {time}"}
 row.short: {en: Not met or at risk, ja: 未達またはそのおそれ}
 row.builds: {en: Design, ja: 構成}
 row.takes: {en: To provide or confirm, ja: 用意または確認すること}

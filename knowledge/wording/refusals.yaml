@@ -15,6 +15,7 @@ verdict.unanswered: {en: "is not possible with the answers that had to be assume
 none: {en: "{what}: no option meets the requirements", ja: "{what}: 要件を満たす選択肢がない"}
 idle: {en: "{what}: the preferred option, {option}, does not apply", ja: "{what}: 希望された「{option}」は本構成に適用されない"}
 as-for: {en: "the same as for the host configuration of {name}", ja: "{name}の「ホストの構成」と同じ"}
+still-discouraged: {en: "Even if it could be built, it would be discouraged. {said}", ja: "構築できるようにしても、推奨されない。{said}"}
 instead: {en: "use “{option}” instead", ja: "代わりに「{option}」とする"}
 against: {en: "Reason against “{option}”: {said}", ja: "「{option}」を採用できない理由: {said}"}
 fallback: {en: "The closest option is “{option}” (not met: {missed}).", ja: "次善の選択肢は「{option}」である (満たさない要件: {missed})。"}

@@ -14,6 +14,7 @@ from diagrams.picture.description import describe, describe_failure
 from diagrams.picture.picture import Picture
 from diagrams.rendering import minified, render
 from diagrams.views import ViewPage
+from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.capacity.failures import Failure
 from screens.session import state
@@ -63,6 +64,16 @@ def of_page(index: int) -> Drawing:
     pages = picture()
     stem = f"topology-{index + 1}" if pages.pages[1:] else "topology"
     return _cached_drawing(stem, lambda: Drawing(pages.canvas(index), stem, describe(pages, index)))
+
+
+def of_variant(advice: Advice) -> Drawing | None:
+    """The first page of the picture of any advice; None if it has no page."""
+
+    def draw() -> Drawing | None:
+        pages = Picture(assessment_of(advice), current())
+        return Drawing(pages.canvas(0), "variant", describe(pages, 0)) if pages.pages else None
+
+    return advice.once(f"screen variant {current()}", draw)
 
 
 def of_failure(failure: Failure) -> Drawing:

@@ -17,6 +17,7 @@ from diagrams.views import network_pages
 from documents import native
 from documents.writing.markdown import bullets
 from facts.visible_text import visible
+from knowledge.advice import Advice
 from knowledge.estate.capacity.failures import Failure
 from knowledge.text.estate.failures import failure_text
 from screens.common.file_buttons import download_button
@@ -73,6 +74,12 @@ def show_failure(failure: Failure) -> None:
         ):
             _show_buttons(drawing)
         _show_framed(drawing)
+
+
+def show_variant(advice: Advice) -> None:
+    """Show the first page of a variant's picture, without controls."""
+    if drawing := drawings.of_variant(advice):
+        _show_image(drawing)
 
 
 def _failure_labels(failures: Mapping[str, Failure]) -> dict[str, str]:

@@ -7,59 +7,100 @@ from collections.abc import Sequence
 import streamlit as st
 
 from documents.writing.markdown import bullets, table
+from facts.adoption import reopened
+from knowledge.search.host_counts import host_counts as counts_of
 from knowledge.search.proposals.variants import Proposal, proposal_of
-from knowledge.text.search.proposals import Card, Comparison, always_bought_text, cards, comparison
+from knowledge.text.search.proposals import (
+    Card,
+    Comparison,
+    always_bought_text,
+    cards,
+    comparison,
+    cost_basis_text,
+)
 from knowledge.text.sentences import series
 from screens.common.advice_index import Index
 from screens.common.status import COLOURS
 from screens.common.verdict_badge import badge
+from screens.results import host_counts, picture_panel
 from screens.session import open_tab, state
-from screens.streamlit_support.escape_markdown import escaped
+from screens.streamlit_support.escape_markdown import escaped, small
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
+from screens.streamlit_support.polite import polite
 
 _COUNTED = "warnings"
 """The row that shows only a count, because the findings have their own screen."""
 
 
 def show(index: Index) -> None:
-    """Show what each variant saves and gives up, with a button that adopts it."""
+    """Show each variant with a button that adopts it, then the neighbouring numbers of hosts."""
     proposal = proposal_of(index.advice)
     variants = proposal.variants
     with st.container(key="variants", gap="xsmall"):
-        columns = st.columns(len(variants))
-        for column, variant, card in zip(
-            columns, variants, cards(variants, current()), strict=True
-        ):
-            first = variant is variants[0]
-            with column.container(border=True, height="stretch", vertical_alignment="distribute"):
-                st.markdown(_card(card, recommended=first), anchors=False)
-                st.button(
-                    ui_text("screens.variants.take"),
-                    key=f"take\n{variant.key}",
-                    on_click=_adopt,
-                    args=(proposal, variants.index(variant) + 1),
-                    type="primary" if first else "secondary",
-                    width="stretch",
-                )
-        with details(ui_text("screens.variants.table"), "variants-table", compact=True) as expander:
-            if expander.open:
-                st.markdown(_table(comparison(variants, current())))
+        if variants[1:]:
+            _show_cards(proposal)
+            label = ui_text("screens.variants.table")
+            with details(label, "variants-table", compact=True) as expander:
+                if expander.open:
+                    st.markdown(_table(comparison(variants, current())))
+        host_counts.show(index.advice)
+        more = (count.cost for count in counts_of(index.advice))
+        if basis := cost_basis_text(variants, current(), more):
+            st.markdown(small(escaped(polite(basis))))
+        if proposal.is_adopted:
+            label = ui_text("screens.variants.reopen")
+            st.button(label, key="variants-reopen", type="tertiary", on_click=_reopen)
 
 
-def _card(card: Card, *, recommended: bool) -> str:
-    marks = [badge(ui_text("screens.variants.recommended"), "blue")] if recommended else []
+def _show_cards(proposal: Proposal) -> None:
+    variants = proposal.variants
+    shown = zip(st.columns(len(variants)), variants, cards(variants, current()), strict=True)
+    for number, (column, variant, card) in enumerate(shown, 1):
+        with column.container(border=True, height="stretch", vertical_alignment="distribute"):
+            with st.container(gap="xsmall"):
+                st.markdown(_head(card, number, proposal), anchors=False)
+                picture_panel.show_variant(variant.advice)
+                st.markdown(_body(card))
+            st.button(
+                ui_text("screens.variants.take"),
+                key=f"take\n{number}",
+                on_click=_adopt,
+                args=(proposal, number),
+                type="primary" if number == 1 else "secondary",
+                width="stretch",
+                disabled=proposal.is_adopted and number == proposal.chosen,
+            )
+
+
+def _head(card: Card, number: int, proposal: Proposal) -> str:
+    marks = [badge(ui_text("screens.variants.recommended"), "blue")] if number == 1 else []
+    if number == proposal.chosen and (proposal.is_adopted or number > 1):
+        key = "adopted" if proposal.is_adopted else "shown"
+        marks.append(badge(ui_text(f"screens.variants.{key}"), "gray"))
     marks.append(badge(card.status_text, COLOURS[card.status]))
-    parts = [f"## {escaped(card.name)}", " ".join(marks), bullets(map(escaped, card.builds))]
+    name = ui_text("proposals.variant", number=number, name=escaped(card.name))
+    return f"## {name}\n\n{' '.join(marks)}"
+
+
+def _body(card: Card) -> str:
+    glance = {"outage": series(card.outages, current()), "cost": card.cost}
+    parts = [
+        f"**{ui_text(f'proposals.row.{key}')}**: {escaped(text)}"
+        for key, text in glance.items()
+        if text
+    ]
+    parts.append(bullets(map(escaped, card.builds)))
     sections = {
+        "takes": card.takes,
         "saves": card.saves,
         "gains": card.gains,
         "gives-up": card.gives_up,
-        "takes": card.takes,
     }
     for key, lines in sections.items():
         if lines:
-            parts += [f"**{ui_text(f'screens.variants.{key}')}**", bullets(map(escaped, lines))]
+            text = escaped(series(lines, current()))
+            parts.append(f"**{ui_text(f'screens.variants.{key}')}**: {text}")
     return "\n\n".join(parts)
 
 
@@ -87,3 +128,7 @@ def _adopt(proposal: Proposal, number: int) -> None:
     """Adopt a variant; this can be undone."""
     state.commit_quietly(proposal.choose(number).given)
     open_tab.go_to(open_tab.FIRST)
+
+
+def _reopen() -> None:
+    state.commit(reopened(state.design()))

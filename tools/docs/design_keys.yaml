@@ -105,4 +105,5 @@ meanings:
   sockets: {en: Processors (sockets), ja: プロセッサ (ソケット) 数}
   cores_per_socket: {en: Cores of a processor, ja: プロセッサあたりのコア数}
   drives: {en: Capacity drives for S2D, ja: S2D の容量ドライブの本数}
+  hdd_gb: {en: Size of a hard disk (GB), ja: HDD 1 本の容量 (GB)}
   drive_gb: {en: Size of a capacity drive (GB), ja: 容量ドライブ 1 本の容量 (GB)}

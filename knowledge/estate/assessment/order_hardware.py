@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from math import ceil
 
 from facts.prices import Kind
-from knowledge.estate.assessment.order_item import Item
+from knowledge.estate.assessment.order_item import HARD_DISKS, Item
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.parts import Part, PartKind
-from knowledge.estate.blueprint.purchase_terms import SiteTerms
 from knowledge.estate.blueprint.storage_traffic import smb_ports
+from knowledge.estate.capacity.bulk_data import keeps_bulk_data
 from knowledge.estate.capacity.site_capacity import SiteCapacity, reserve_of
 from knowledge.estate.planning.storage_parts import PATHS
 from knowledge.guidance import figure
@@ -48,7 +49,7 @@ def hardware(
             yield Item(site, Kind.HOST_PORT, new * paths, details=(("for-storage", ""),))
         if not array and cluster.storage.kind in ("s2d", "local"):
             space = usable(blueprint, cluster, capacities[cluster.name])
-            yield from _drives(cluster, attached, space, terms)
+            yield from _drives(blueprint, cluster, attached, space)
     if "switches" not in terms.owned:
         yield from _ethernet(site, clusters, arrays)
 
@@ -70,23 +71,30 @@ def _servers(cluster: Cluster, count: int) -> Iterator[Item]:
         details["for-machines"] = host.memory_gb
         model.append(f"over-{host.memory_gb}gb")
     open_count = cluster.hosts is None
-    yield Item(site, Kind.SERVER, count, "", open_count, "/".join(model), tuple(details.items()))
+    server = Item(site, Kind.SERVER, count, "", open_count, "/".join(model), tuple(details.items()))
+    memory = host.installed_memory_gb or host.memory_gb
+    yield replace(server, cores=host.cores or 0, size_gb=memory or 0)
     for port in (*host.ports, *smb_ports(cluster)):
         speed = _ADAPTER_SPEEDS.get(port.speed, "")
         yield Item(site, Kind.HOST_PORT, count, speed, open_count or not host.ports_settled)
 
 
-def _drives(cluster: Cluster, hosts: int, space: _Usable, terms: SiteTerms) -> Iterator[Item]:
+def _drives(blueprint: Blueprint, cluster: Cluster, hosts: int, space: _Usable) -> Iterator[Item]:
     site, host, kind = cluster.site, cluster.host, cluster.storage.kind
+    terms = blueprint.terms.at(site)
     if host.drives and host.drive_gb:
         media = "hdd" if terms.media.startswith("hdd") else "flash"
         details = (("drive-tb", f"{host.drive_gb / 1000:g}"), ("per-host", host.drives))
         model = f"{host.drive_gb}gb"
-        yield Item(site, Kind.DRIVE, hosts * host.drives, media, model=model, details=details)
+        drives = Item(site, Kind.DRIVE, hosts * host.drives, media, model=model, details=details)
+        yield replace(drives, size_gb=host.drive_gb)
     elif hosts:
         size, at_least = space
         terabytes = max(1, ceil(size * hosts / (cluster.hosts or 1) / TB))
-        yield Item(site, Kind.HOST_CAPACITY, terabytes, kind, at_least)
+        slow = terms.media.startswith("hdd") if kind == "s2d" else keeps_bulk_data(blueprint, site)
+        yield Item(
+            site, Kind.HOST_CAPACITY, terabytes, kind, at_least, details=(HARD_DISKS,) * slow
+        )
     if kind == "s2d" and terms.media == "hdd-and-cache":
         yield Item(site, Kind.CACHE_DRIVE, hosts * figure(PATHS, "cache_drives"), at_least=True)
 

@@ -8,6 +8,8 @@ from dataclasses import dataclass, replace
 from facts.prices import Kind
 from knowledge.estate.assessment.model import Values
 
+HARD_DISKS = ("hard-disks", "")
+"""The detail of a capacity that need not be flash."""
 _POSITION = {kind: position for position, kind in enumerate(Kind)}
 
 
@@ -18,6 +20,7 @@ class Item:
     ``of`` is the edition, speed or type, and ``model`` whatever else sets the price. ``details``
     only describe it. ``at_least`` marks a count that missing figures may raise.
     Where the count is the high end of an assumption, it is ``above_least`` more than the low end.
+    ``cores`` and ``size_gb`` are those of one server, with its memory, or of one drive.
     """
 
     site: str
@@ -28,6 +31,8 @@ class Item:
     model: str = ""
     details: Values = ()
     above_least: int = 0
+    cores: int = 0
+    size_gb: int = 0
 
     @property
     def code(self) -> str:

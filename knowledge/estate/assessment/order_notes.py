@@ -10,17 +10,20 @@ from math import ceil
 from facts.prices import Kind
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Values
+from knowledge.estate.assessment.order_item import HARD_DISKS
 from knowledge.estate.blueprint.client_access import CLIENT_ACCESS
 from knowledge.estate.blueprint.listed import lacks_sizes
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Origin, Role
 from knowledge.estate.blueprint.parts import BUILDINGS, Ownership, Part, PartKind
 from knowledge.estate.blueprint.purchase_terms import OWNABLE
+from knowledge.estate.capacity.bulk_data import BULK, keeps_bulk_data
 from knowledge.estate.capacity.measured_use import USED_SPACE, iops_at, overcommitted_gb
 from knowledge.estate.capacity.site_capacity import RESERVE, reserve_of
 from knowledge.estate.licensing import sql, windows
-from knowledge.estate.licensing.cores import LIST_PRICES, edition_prices, list_prices
+from knowledge.estate.licensing.cores import edition_prices
 from knowledge.estate.planning.storage_parts import PATHS
 from knowledge.guidance import figure
+from knowledge.tables.cost_weights import LIST_PRICES, list_prices
 from knowledge.tables.storage_space import GB, GIB, TB
 
 
@@ -66,6 +69,7 @@ def hardware_notes(assessment: Assessment, site: str) -> Iterator[Note]:
         raw = (cluster.hosts or 0) * (cluster.host.drives or 0) * (cluster.host.drive_gb or 0) * GB
         if Kind.DRIVE in kinds and raw and (usable := cluster.storage.usable_bytes):
             yield _note("pool", cluster=cluster.label, raw=_tb(raw), usable=_tb(usable))
+    yield from _media_notes(assessment, site)
     yield from _measured_notes(assessment.blueprint, site)
     if Kind.SWITCH in kinds:
         ports, array = figure(PATHS, "switch_ports"), figure(PATHS, "array_ports")
@@ -110,6 +114,13 @@ def _space_notes(assessment: Assessment, clusters: Sequence[Cluster]) -> Iterato
             yield _note("reserve", RESERVE, percent=max(reserves))
     if unsized := sorted({name for space in spaces for name in space.left_out}):
         yield _note("unsized", names="\n".join(unsized))
+
+
+def _media_notes(assessment: Assessment, site: str) -> Iterator[Note]:
+    ordered = (item for item in assessment.order if item.site == site)
+    slow = any(item.of == "hdd" or HARD_DISKS in item.details for item in ordered)
+    if slow and keeps_bulk_data(assessment.blueprint, site):
+        yield _note("bulk", BULK)
 
 
 def _measured_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:

@@ -9,9 +9,10 @@ from math import ceil
 from facts.prices import Kind
 from knowledge.estate.assessment.model import Values
 from knowledge.estate.assessment.order_hardware import usable
-from knowledge.estate.assessment.order_item import Item
+from knowledge.estate.assessment.order_item import HARD_DISKS, Item
 from knowledge.estate.blueprint.model import Blueprint, Role
 from knowledge.estate.blueprint.parts import THIRD_PLACE, Ownership, Part, PartKind
+from knowledge.estate.capacity.bulk_data import keeps_bulk_data
 from knowledge.estate.capacity.replication import Replication, is_to_be_ordered
 from knowledge.estate.capacity.site_capacity import SiteCapacity
 from knowledge.tables.storage_space import GIB, TB
@@ -88,7 +89,8 @@ def _array(
     feature = (("replicating", ""),) if replicating else ()
     yield Item(site, Kind.STORAGE_SYSTEM, 1, array.of, details=(*purpose, *feature, *where))
     per_array = (("per-array", terabytes),) if alike > 1 else ()
-    details = (*purpose, *per_array, *where)
+    media = (HARD_DISKS,) if clusters and keeps_bulk_data(blueprint, site) else ()
+    details = (*purpose, *media, *per_array, *where)
     yield Item(site, Kind.ARRAY_CAPACITY, terabytes, array.of, at_least, details=details)
 
 

@@ -17,7 +17,8 @@ RESOURCES = (Measure.MEMORY, Measure.PROCESSORS, Measure.DISK)
 class Usage:
     """Demand, with growth, and supply of a resource: GB or virtual processors.
 
-    Disk space includes its reserves. It is not ``complete`` if some machines have no figure.
+    Disk space includes its reserves, of which ``planned_free`` tells. It is not ``complete`` if
+    some machines have no figure.
     """
 
     resource: Measure
@@ -25,11 +26,17 @@ class Usage:
     needed: int
     offered: int
     complete: bool
+    planned_free: int = 0
 
     @property
     def percent(self) -> int:
         """Rounded up, so that a shortage never shows as 100."""
         return -(-100 * self.needed // self.offered)
+
+    @property
+    def used_percent(self) -> int:
+        """The share that the machines themselves take."""
+        return -(-100 * (self.needed - self.planned_free) // self.offered)
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +78,8 @@ def utilisation(assessment: Assessment) -> Mapping[str, Utilisation]:
     for row in assessment.rows:
         if row.measure in RESOURCES and row.required and row.achieved and row.achieved[0] > 0:
             needed = int(dict(row.values).get("with_reserve", row.required))
-            usage = Usage(row.measure, row.event, needed, int(row.achieved[0]), not row.missing)
+            offered, free = int(row.achieved[0]), needed - row.required
+            usage = Usage(row.measure, row.event, needed, offered, not row.missing, free)
             key = (row.cluster, row.measure)
             worst[key] = max(worst.get(key, usage), usage, key=lambda candidate: candidate.percent)
     return {

@@ -8,9 +8,9 @@ from itertools import product
 
 from facts.host_catalogue import Catalogue
 from knowledge.guidance import figure
+from knowledge.tables.cost_weights import host_weight, of_drive, typical
 
 RESERVE = "host-keeps-memory-for-itself"
-WEIGHTS = "house-size-of-a-host"
 Drives = tuple[int, int]
 """The number of capacity drives in a host, and the GB of each."""
 
@@ -39,9 +39,8 @@ class Configuration:
 
     @property
     def weight(self) -> float:
-        """What it counts for in a comparison, in cores."""
-        cores = max(self.cores, figure(WEIGHTS, "least_cores"))
-        return cores + figure(WEIGHTS, "server") + self.installed_gb / figure(WEIGHTS, "memory_gb")
+        """What it counts for in a comparison, without its drives."""
+        return host_weight(self.cores, self.installed_gb)
 
 
 def memory_for_machines(installed_gb: int) -> int:
@@ -68,10 +67,11 @@ def configurations(catalogue: Catalogue, wanted: Wanted) -> tuple[Configuration,
 def _matching(catalogue: Catalogue, wanted: Wanted) -> list[Configuration]:
     hosts = []
     for model in catalogue:
+        sizes = (*model.drive_gb, *model.hdd_gb) if wanted.drive_gb else model.drive_gb
         drives = _by_weight(
             {
                 (count, size)
-                for count, size in product(model.drives, model.drive_gb)
+                for count, size in product(model.drives, sizes)
                 if wanted.drives in (None, count) and wanted.drive_gb in (None, size)
             }
         )
@@ -105,5 +105,7 @@ def _customised(host: Configuration, wanted: Wanted) -> Configuration:
 
 
 def _by_weight(drives: set[Drives]) -> tuple[Drives, ...]:
-    bay = figure(WEIGHTS, "drive_bay_gb")
-    return tuple(sorted(drives, key=lambda option: (option[0] * (option[1] + bay), option)))
+    def weight(option: Drives) -> float:
+        return option[0] * typical(of_drive(option[1], hard_disk=False))
+
+    return tuple(sorted(drives, key=lambda option: (weight(option), option)))

@@ -6,23 +6,16 @@ from decimal import Decimal
 from math import ceil
 
 from facts.prices import Kind, Prices
-from knowledge.guidance import figure, guidance
+from knowledge.guidance import figure
+from knowledge.tables.cost_weights import list_prices
 
 PACKS = "core-licences-come-in-packs"
-LIST_PRICES = {Kind.WINDOWS_LICENCE: "windows-list-prices", Kind.SQL_LICENCE: "sql-list-prices"}
 
 
 def in_packs(cores: int) -> int:
     """Cores rounded up to whole packs."""
     pack = figure(PACKS, "cores")
     return ceil(cores / pack) * pack
-
-
-def list_prices(kind: Kind) -> dict[str, Decimal]:
-    """US dollars per core, by edition."""
-    values = dict(guidance()[LIST_PRICES[kind]].values)
-    cores = int(values.pop("cores"))
-    return {edition: Decimal(price) / cores for edition, price in values.items()}
 
 
 def edition_prices(kind: Kind, prices: Prices, *, assurance: bool) -> dict[str, Decimal]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
 
@@ -152,6 +153,19 @@ def is_recovery_site(design: Design, site: Entity) -> bool:
     return not workloads_at(design, site) and any(receives)
 
 
+def main_sites(design: Design) -> dict[str, Entity]:
+    """For each recovery site, the site that sends it the most workloads."""
+    senders: dict[str, Counter[str]] = {}
+    for workload in design.workloads:
+        if target := copied_to(design, workload):
+            senders.setdefault(str(target), Counter())[str(workload.answers.get("site"))] += 1
+    return {
+        site.name: design.site(max(sorted(own), key=own.__getitem__))
+        for site in design.sites
+        if (own := senders.get(site.name)) and is_recovery_site(design, site)
+    }
+
+
 def _needs_no_cluster(design: Design, site: Entity) -> bool:
     """Whether shared storage would go unused: there is one host, or nothing has to move."""
     if not (storage_is_open(site) and _fits(site, _pattern(STANDALONE))) or _preferred(site):
@@ -181,7 +195,7 @@ def branches(design: Design) -> frozenset[str]:
     sites = [site for site in design.sites if storage_is_open(site) and _has_work(design, site)]
     if not sites[1:]:
         return frozenset()
-    small = [site for site in sites if _is_small(design, site) and _stands_alone(design, site)]
+    small = [site for site in sites if is_small_site(design, site) and _stands_alone(design, site)]
     if len(small) == len(sites):
         # small sites that copy to each other are one estate; otherwise the variants need a subject
         if any(copied_to(design, workload) for workload in design.workloads):
@@ -334,7 +348,7 @@ def _answers(design: Design, site: Entity, pattern: DesignPattern) -> dict[str, 
     hosts = pattern.host_count
     if pattern.id == STANDALONE and not _has_work(design, site):
         hosts = figure(RECOVERY_SITE, "hosts")
-    elif pattern.id == "s2d" and _is_small(design, site) and _allows_two_hosts(design, site):
+    elif pattern.id == "s2d" and is_small_site(design, site) and _allows_two_hosts(design, site):
         hosts = figure(SMALL_ESTATE, "hosts")
     answers = {**pattern.answers, "host_count": hosts}
     if pattern.beyond:
@@ -357,7 +371,7 @@ def _machines_at(design: Design, site: Entity) -> list[tuple[float | None, float
     return sizes
 
 
-def _is_small(design: Design, site: Entity) -> bool:
+def is_small_site(design: Design, site: Entity) -> bool:
     """Whether one ordinary server carries the machines of a site."""
     sizes = [memory for memory, _ in _machines_at(design, site)]
     stated = [size for size in sizes if size is not None]

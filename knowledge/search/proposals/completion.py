@@ -24,7 +24,7 @@ from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure, guidance
 from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals import hosts_to_buy
-from knowledge.search.proposals.candidates import SMALL_ESTATE
+from knowledge.search.proposals.candidates import SMALL_ESTATE, main_sites
 from knowledge.search.proposals.open_points import (
     STORAGE,
     TWO_PLACES,
@@ -73,12 +73,15 @@ def completed(
 def _proposed(advice: Advice | None, design: Design, *, sized: bool) -> Proposed:
     """All that is proposed for a design; sizes and shared disks follow from an advice."""
     proposed: Proposed = {name: dict(answers) for name, answers in design.proposed.items()}
-    for site in design.sites:
+    mains = main_sites(design) if advice and sized else {}
+    for site in sorted(design.sites, key=lambda site: site.name in mains):
         name = f"site:{site.name}"
         answers = proposed.get(name, {})
         if advice and sized:
             fewest = int(answers.get("host_count", figure(CLUSTER, "hosts")))
-            answers.update(hosts_to_buy.fitted(advice, design, site, fewest))
+            main = mains.get(site.name)
+            models = {**main.answers, **proposed.get(f"site:{main.name}", {})} if main else {}
+            answers.update(hosts_to_buy.fitted(advice, design, site, fewest, models))
         known = {**site.answers, **answers}
         if plan := read_plan(str(known.get(QUESTION, ""))):
             answers.pop("host_count", None)

@@ -10,13 +10,14 @@ from facts.cluster_plan import (
     FIGURES,
     GENERAL,
     QUESTION,
+    Plan,
     PlannedCluster,
     inherited,
     read_plan,
     write_plan,
 )
 from facts.design import Design, Entity
-from facts.host_catalogue import catalogue_of
+from facts.host_catalogue import catalogue_of, with_hard_disks
 from facts.question_bank import UNKNOWN, Value, by_id
 from facts.releases import HOST_RELEASES
 from knowledge.advice import Advice
@@ -24,6 +25,7 @@ from knowledge.estate.blueprint.listed import lacks_sizes
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.blueprint.placement import batches_at
 from knowledge.estate.capacity import limits
+from knowledge.estate.capacity.bulk_data import keeps_bulk_data
 from knowledge.estate.capacity.configurations import Wanted
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.reader import number
@@ -37,6 +39,7 @@ from knowledge.search.proposals.open_points import (
     proposed_for,
 )
 from knowledge.search.sizing.demand import Terms
+from knowledge.search.sizing.same_models import in_models_of
 from knowledge.search.sizing.site_plan import (
     DIVISION,
     completed_plan,
@@ -48,6 +51,7 @@ from knowledge.tables.windows_releases import span_of, state_on
 RELEASE = "latest-release-is-recommended"
 SIZE = "house-size-of-a-host"
 MAX_HOSTS = "clusters.max_hosts"
+MEDIA, _HARD_DISKS = "s2d.media", "hdd-and-cache"
 _S2D = "s2d-at-most-16-servers"
 _WITHOUT_UPDATES = ("esu", "ended")
 
@@ -63,11 +67,14 @@ def release(site: Entity, as_of: str) -> Mapping[str, Value]:
     return {"upgrade_to": latest} if ended else {}
 
 
-def fitted(advice: Advice, design: Design, site: Entity, fewest: int) -> Mapping[str, Value]:
+def fitted(
+    advice: Advice, design: Design, site: Entity, fewest: int, main: Mapping[str, Value]
+) -> Mapping[str, Value]:
     """Number and size of the hosts of a site, or its ``clusters.plan`` if it is divided.
 
     ``fewest`` is the pattern's minimum. ``advice`` supplies the machines and may be about other
-    hosts. A resource for which no machine states a need is not sized.
+    hosts. A resource for which no machine states a need is not sized. ``main`` are the answers
+    of the site whose models a recovery site should take.
     """
     answers = {**site_answers(site), **proposed_for(design, "site", site.name)}
     stated, bought = read_plan(str(site.answers.get(QUESTION, ""))), are_to_be_bought(site)
@@ -78,23 +85,52 @@ def fitted(advice: Advice, design: Design, site: Entity, fewest: int) -> Mapping
     sized = stated or count or not lacks_sizes(blueprint, site.name)
     batches = list(batches_at(blueprint, design, site.name)) if sized else []
     terms = _terms(advice, site, answers, fewest)
+    media: dict[str, Value] = {}
+    if bought and _suits_hard_disks(terms, site, stated):
+        media = {MEDIA: _HARD_DISKS}
+        terms = replace(terms, media=_HARD_DISKS)
+    if terms.media.startswith("hdd"):
+        terms = replace(terms, catalogue=with_hard_disks(terms.catalogue) or terms.catalogue)
     if stated:
         plan = completed_plan(batches, terms, stated)
-        return {} if plan == inherited(stated) else {QUESTION: write_plan(plan)}
+        return media if plan == inherited(stated) else {**media, QUESTION: write_plan(plan)}
     if count is None:
         plan = proposed_plan(batches, terms, answers)
     else:
         plan = plan_for_count(batches, terms, answers, count)
+    if bought and not plan[1:] and terms.wanted == Wanted() and (model := _model_of(main)):
+        plan = in_models_of(model, plan[0], batches, terms, fixed=count is not None)
     if not bought:
         plan = tuple(PlannedCluster(cluster.group, cluster.hosts) for cluster in plan)
     if len(plan) > 1 or (plan[0].group != GENERAL and any(batch.asked for batch in batches)):
-        return {QUESTION: write_plan(plan)}
+        return {**media, QUESTION: write_plan(plan)}
     figures = {FIGURES[key]: value for key, value in plan[0].figures.items()}
-    return {
+    return media | {
         question: value
         for question, value in figures.items()
         if is_blank(site.answers, question) or (question == "host_count" and count is None)
     }
+
+
+def _suits_hard_disks(terms: Terms, site: Entity, stated: Plan) -> bool:
+    """Whether a pool for bulk data has its drives left open; a campus cluster takes only flash."""
+    sized = terms.wanted.drive_gb or any(cluster.drive_gb for cluster in stated)
+    return (
+        terms.pooled
+        and not (terms.cluster.stretched or sized)
+        and is_open(site.answers, MEDIA)
+        and bool(with_hard_disks(terms.catalogue))
+        and keeps_bulk_data(terms.blueprint, site.name)
+    )
+
+
+def _model_of(answers: Mapping[str, Value]) -> PlannedCluster | None:
+    """The hosts of a site, or those of its first cluster."""
+    if plan := read_plan(str(answers.get(QUESTION, ""))):
+        return plan[0]
+    sizes = {key: number(answers.get(question, UNKNOWN)) for key, question in FIGURES.items()}
+    known = {key: size for key, size in sizes.items() if size}
+    return PlannedCluster(GENERAL, 1).with_figures(known) if known else None
 
 
 def _terms(advice: Advice, site: Entity, answers: Mapping[str, Value], fewest: int) -> Terms:
@@ -127,7 +163,7 @@ def _terms(advice: Advice, site: Entity, answers: Mapping[str, Value], fewest: i
         wanted=Wanted(*(number(site.answers.get(question, UNKNOWN)) for question in sizes)),
         pooled=pooled,
         resiliency=cluster.storage.resiliency if cluster.storage.resiliency in wishes else "",
-        media=str(answers.get("s2d.media", "all-flash")),
+        media=str(answers.get(MEDIA, "all-flash")),
         fewest=fewest,
         most=_max_hosts(cluster, site, answers, pooled=pooled),
     )

@@ -1,4 +1,4 @@
-"""The order of variants: the user's choices, then the assessment, then simplicity and cost."""
+"""The order of variants: the user's choices, then the assessment, then cost, then simplicity."""
 
 from __future__ import annotations
 
@@ -7,12 +7,15 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import TypeVar
 
+from facts.prices import Prices
 from knowledge.advice import Advice
 from knowledge.decisions import RESTARTING
+from knowledge.estate.assessment.cost import RelativeCost, relative_cost
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Row, Status
-from knowledge.estate.assessment.prices import total
-from knowledge.estate.blueprint.model import Cluster
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.assessment.order_item import Item
+from knowledge.estate.blueprint.listed import lacks_memory
+from knowledge.estate.blueprint.model import Cluster, Event, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import figure
 from knowledge.reasoning.inference.overrides import WITHOUT_EFFECT
@@ -20,16 +23,39 @@ from knowledge.search.proposals.candidates import (
     RECOVERY_SITE,
     holds_copies_only,
     is_recovery_site,
+    is_small_site,
     pattern_at,
 )
 from knowledge.search.proposals.open_points import storage_is_open
+from knowledge.tables.cost_weights import WEIGHTS
 from knowledge.tables.design_patterns import design_patterns
 from knowledge.terms import ReasonStatus, Severity
 
-Measures = Mapping[str, float | None]
-"""Less is better. A measure that one of the variants lacks is not compared."""
+COST, RESTART = "cost", "restart"
+_RESTART = "restart-by-itself-before-by-hand"
 _OPEN_QUESTIONS = "open questions"
 _T = TypeVar("_T")
+
+
+@dataclass(frozen=True)
+class Measures:
+    """What a variant is ranked by. Of the ``counts``, less is better.
+
+    ``order`` is None where hosts cannot be sized, so that the list says nothing of the cost.
+    """
+
+    counts: Mapping[str, int]
+    order: tuple[Item, ...] | None
+    prices: Prices
+
+    def __getitem__(self, name: str) -> int:
+        return self.counts[name]
+
+    def cost_against(self, other: Measures) -> RelativeCost | None:
+        """Its cost relative to another variant of the design."""
+        if self.order is None or other.order is None:
+            return None
+        return relative_cost(self.order, other.order, self.prices)
 
 
 @dataclass(frozen=True)
@@ -78,23 +104,28 @@ class Preference:
     """A ranking criterion: less of a measure is better, according to the cited records."""
 
     measure: str
-    of: Callable[[Part], float | None]
+    of: Callable[[Part], int]
     cites: tuple[str, ...]
 
 
 @dataclass(frozen=True)
 class Standing:
-    """The preference that ranks one variant before another; ``firm`` if no unknown affects it."""
+    """The measure that ranks one variant before another; ``firm`` if no unknown affects it."""
 
-    preference: Preference
+    measure: str
+    cites: tuple[str, ...]
     firm: bool
 
 
 def measured(advice: Advice, pattern: str, sites: frozenset[str] = frozenset()) -> Measures:
     """What the preferences compare, of the whole design or of some sites."""
     part = Part(advice, pattern, sites)
-    measures = {preference.measure: preference.of(part) for preference in PREFERENCES}
-    return measures | {_OPEN_QUESTIONS: len(advice.open_questions)}
+    counts = {preference.measure: preference.of(part) for preference in (*NEEDS, *CLOSE_CALLS)}
+    counts[_OPEN_QUESTIONS] = len(advice.open_questions)
+    blueprint = blueprint_of(advice)
+    sized = not any(lacks_memory(blueprint, site) for site in blueprint.sites if part.has(site))
+    order = tuple(item for item in assessment_of(advice).order if part.has(item.site))
+    return Measures(counts, order if sized else None, advice.design.prices)
 
 
 def shortfall(advice: Advice) -> tuple[int, int, int]:
@@ -107,24 +138,51 @@ def ranked(variants: Sequence[_T], measures: Callable[[_T], Measures]) -> list[_
     """The variants, the best one first; equal ones keep their order. One alone is not measured."""
     if len(variants) < 2:
         return list(variants)
-    names = [
-        preference.measure
-        for preference in PREFERENCES
-        if all(measures(variant)[preference.measure] is not None for variant in variants)
-    ]
-    return sorted(variants, key=lambda variant: [measures(variant)[name] for name in names])
+    left = sorted(variants, key=lambda variant: _key(measures(variant), (*NEEDS, *CLOSE_CALLS)))
+    result = []
+    while left:
+        needs = _key(measures(left[0]), NEEDS)
+        equals = [own for own in map(measures, left) if _key(own, NEEDS) == needs]
+        unbeaten = (
+            position
+            for position, own in enumerate(equals)
+            if not any(wins_by_cost(other, own) for other in equals if other is not own)
+        )
+        result.append(left.pop(next(unbeaten, 0)))
+    return result
+
+
+def _key(measures: Measures, preferences: Sequence[Preference]) -> list[int]:
+    return [measures[preference.measure] for preference in preferences]
+
+
+def wins_by_cost(first: Measures, second: Measures) -> bool:
+    """Whether the first is clearly cheaper, by more than a restart that it gives up is worth."""
+    cost = second.cost_against(first)
+    if cost is None or cost.sign <= 0:
+        return False
+    worth = 1 + figure(_RESTART, "premium_percent") / 100
+    return first[RESTART] <= second[RESTART] or cost.ratio is None or cost.ratio > worth
 
 
 def standing(first: Measures, second: Measures) -> Standing | None:
     """Why the first variant ranks before the second; None if it does not."""
-    for preference in PREFERENCES:
-        left, right = first[preference.measure], second[preference.measure]
-        if left is not None and right is not None and left != right:
-            doubts = (
-                ["unknown", _OPEN_QUESTIONS] if preference.measure == "warnings" else ["unknown"]
+
+    def because(measure: str, cites: tuple[str, ...]) -> Standing:
+        doubts = ["unknown", _OPEN_QUESTIONS] if measure == "warnings" else ["unknown"]
+        return Standing(measure, cites, not any(first[name] or second[name] for name in doubts))
+
+    if _key(first, NEEDS) == _key(second, NEEDS):
+        if wins_by_cost(first, second):
+            return because(
+                COST, (WEIGHTS, _RESTART) if first[RESTART] > second[RESTART] else (WEIGHTS,)
             )
-            in_doubt = any(first[name] or second[name] for name in doubts)
-            return Standing(preference, not in_doubt) if left < right else None
+        if wins_by_cost(second, first):
+            return None
+    for preference in (*NEEDS, *CLOSE_CALLS):
+        left, right = first[preference.measure], second[preference.measure]
+        if left != right:
+            return because(preference.measure, preference.cites) if left < right else None
     return None
 
 
@@ -203,33 +261,48 @@ def _at_risk(part: Part) -> int:
     return len({requirement_key(row) for row in part.rows if row.status is Status.AT_RISK})
 
 
-def _by_hand(part: Part) -> int:
+def _not_restarted(part: Part) -> list[Workload]:
     """Workloads whose machines do not restart, even if a partner takes over meanwhile."""
     advice = part.advice
     blueprint, manual = blueprint_of(advice), manual_workloads(advice)
-    sites = (
-        workload.site
-        for name, workload in blueprint.workloads.items()
-        if name in manual or not blueprint.clusters[workload.cluster].clustered
-    )
     copies_only = {
         site.name for site in advice.design.sites if holds_copies_only(advice.design, site)
     }
-    working = (site for site in sites if site not in copies_only)
-    return sum(map(part.has, (*working, *unmanaged_sites(advice))))
+    return [
+        workload
+        for name, workload in blueprint.workloads.items()
+        if name in manual or not blueprint.clusters[workload.cluster].clustered
+        if workload.site not in copies_only and part.has(workload.site)
+    ]
+
+
+def _by_hand(part: Part) -> int:
+    """Workloads without a restart, except at small sites whose stated limits allow that."""
+    design, without = part.advice.design, _not_restarted(part)
+    manual = manual_workloads(part.advice)
+    in_time = {
+        row.workload
+        for row in part.rows
+        if (row.event, row.measure, row.status) == (Event.HOST, Measure.RTO, Status.MET)
+        and row.required is not None
+    }
+    bound = {
+        workload.site
+        for workload in without
+        if workload.name in manual - in_time
+        and design.workload(workload.name).answers.get("survive.host") != "no"
+    }
+    sites = {workload.site for workload in without}
+    timed = {workload.site for workload in without if workload.name in in_time}
+    free = {site for site in (sites & timed) - bound if is_small_site(design, design.site(site))}
+    unmanaged = sum(map(part.has, unmanaged_sites(part.advice)))
+    return unmanaged + sum(workload.site not in free for workload in without)
 
 
 def _unknown(part: Part) -> int:
     """The sites whose assessment lacks an answer."""
     sites = {cluster.name: cluster.site for cluster in part.clusters}
     return len({sites.get(row.cluster) for row in part.rows if row.status is Status.UNKNOWN})
-
-
-def _price(part: Part) -> float | None:
-    """The total of the order list by the user's prices; None without them."""
-    items = [item for item in assessment_of(part.advice).order if part.has(item.site)]
-    cost = total(items, part.advice.design.prices)
-    return None if cost is None else float(cost)
 
 
 def _deployments(part: Part) -> int:
@@ -245,13 +318,12 @@ def _hosts(part: Part) -> int:
 
 
 def _hardware(part: Part) -> int:
-    """Hosts and other equipment in one figure: no hosts are bought for their drives alone."""
+    """The equipment besides the hosts and their drives."""
     design = part.advice.design
     sites = map(design.site, {cluster.site for cluster in part.clusters if cluster.clustered})
     patterns = [pattern_at(design, site) for site in sites if storage_is_open(site)]
     bought = [pattern.equipment for pattern in patterns if pattern] or [equipment(part.pattern)]
-    others = sum(kind != "drives" for kinds in bought for kind in kinds)
-    return _hosts(part) + others * figure(_SIMPLE[0], "hosts")
+    return sum(kind != "drives" for kinds in bought for kind in kinds)
 
 
 def _warnings(part: Part) -> int:
@@ -265,17 +337,20 @@ def _warnings(part: Part) -> int:
 
 _NEEDS = ("requirements-before-effort",)
 _SIMPLE = ("fewer-kinds-of-equipment-first",)
-PREFERENCES = (
+NEEDS = (
     Preference("overruled", _overruled, _NEEDS),
     Preference("missed", _missed, _NEEDS),
     Preference("at_risk", _at_risk, _NEEDS),
-    Preference("by_hand", _by_hand, ("restart-by-itself-before-by-hand",)),
+    Preference("by_hand", _by_hand, (_RESTART,)),
     Preference("unknown", _unknown, _NEEDS),
-    Preference("price", _price, _NEEDS),
+)
+"""What comes before the cost, in this order."""
+CLOSE_CALLS = (
+    Preference(RESTART, lambda part: len(_not_restarted(part)), (_RESTART,)),
     Preference("deployments", _deployments, _SIMPLE),
     Preference("clusters", lambda part: len(part.clusters), ("one-cluster-before-two",)),
     Preference("equipment", _hardware, _SIMPLE),
     Preference("hosts", _hosts, _SIMPLE),
     Preference("warnings", _warnings, ("fewer-risks-first",)),
 )
-"""In their order; of variants that differ in none of them the order of the patterns decides."""
+"""What decides where the cost does not; after these, the order of the patterns."""

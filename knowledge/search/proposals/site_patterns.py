@@ -5,7 +5,6 @@ Every pattern is tried on all sites at once, and each site is ranked by its own 
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Sequence
 from operator import itemgetter
 
@@ -14,9 +13,9 @@ from knowledge.advice import Advice
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.candidates import (
     OwnPatterns,
-    copied_to,
     holds_copies_only,
     independent_sites,
+    main_sites,
     prepared,
     surveys,
     takes,
@@ -61,14 +60,11 @@ def _groups(design: Design, sites: Sequence[str], tried: Iterable[Advice]) -> se
             for workload in blueprint.workloads.values()
             if workload.copy and workload.copy.kind in VOLUME_COPIES
         ]
-    for site in design.sites:
-        senders = Counter(
-            str(workload.answers.get("site"))
-            for workload in design.workloads
-            if copied_to(design, workload) == site.name
-        )
-        if senders and holds_copies_only(design, site):
-            pairs.append((max(sorted(senders), key=senders.__getitem__), site.name))
+    pairs += [
+        (main.name, name)
+        for name, main in main_sites(design).items()
+        if holds_copies_only(design, design.site(name))
+    ]
     groups = {site.name: frozenset([site.name]) for site in design.sites}
     for first, second in pairs:
         joined = groups.get(first, frozenset()) | groups[second]

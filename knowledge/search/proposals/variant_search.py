@@ -240,7 +240,7 @@ def _is_beaten(pattern: DesignPattern, family: Sequence[Variant]) -> bool:
     return any(
         len(equipment(variant.pattern)) < len(pattern.equipment)
         and not variant.measures["overruled"]
-        and variant.measures["price"] is None
+        and not variant.design.prices
         and not any(
             _concerns_storage(obstacle, variant.design) for obstacle in obstacles(variant.advice)
         )

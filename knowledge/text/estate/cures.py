@@ -15,9 +15,9 @@ from knowledge.search.trials import MISSED
 from knowledge.text.catalogue import first_phrase, listed, phrase
 from knowledge.text.estate.assessment import TIMES, span_text
 from knowledge.text.estate.one_cluster import joining_action, joining_conditions
-from knowledge.text.explanation import answer_text
+from knowledge.text.explanation import answer_text, noted_name
 from knowledge.text.remedies import joined_actions, remedy_words
-from knowledge.text.sentences import capitalised, sentences
+from knowledge.text.sentences import capitalised, sentences, series
 
 
 def cure_text(advice: Advice, row: Row, language: str) -> str:
@@ -52,6 +52,8 @@ def _remedy_text(advice: Advice, row: Row, language: str) -> str:
         texts.append(phrase(f"assessment.cure.reaches.{key}", language, time=time))
     if cure.concedes:
         texts.append(phrase("assessment.cure.relax", language, changes=limit))
+    if drawbacks := series((noted_name(noted, language) for noted in cure.drawbacks), language):
+        texts.append(phrase("assessment.cure.drawbacks", language, what=drawbacks))
     return sentences(texts, language)
 
 

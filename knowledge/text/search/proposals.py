@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from math import inf
 
 from knowledge.decisions import DECISIONS
+from knowledge.estate.assessment.cost import RelativeCost
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.assessment.of_advice import drill
@@ -16,23 +17,22 @@ from knowledge.estate.capacity.packing import ANY_ORDER, NO
 from knowledge.estate.capacity.site_capacity import NOT_STATED
 from knowledge.guidance import guidance
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles
-from knowledge.search.proposals.ranking import standing
+from knowledge.search.proposals.ranking import CLOSE_CALLS, standing
 from knowledge.search.proposals.regrouping import JOINED, TWO_SITES
 from knowledge.search.proposals.variants import Variant, default_number
 from knowledge.tables.design_patterns import design_patterns
 from knowledge.terms import Severity
 from knowledge.text.catalogue import catalogue, phrase
-from knowledge.text.estate.assessment import requirement_text
+from knowledge.text.estate.assessment import requirement_text, span_text
 from knowledge.text.estate.capacity import names_text
 from knowledge.text.estate.order import items_by_site
 from knowledge.text.explanation import (
     decision_label,
-    duration_text,
     guidance_text,
     noted_name,
     option_label,
 )
-from knowledge.text.search import trade_offs
+from knowledge.text.search import costs, trade_offs
 from knowledge.text.sentences import capitalised, sentences, series
 
 _STORAGE, _PLACE = "storage", "place"
@@ -60,6 +60,7 @@ class Card:
 
     ``saves``, ``gives_up`` and ``gains`` compare it with the recommended one, for which they are
     empty. ``takes`` is what the user has to provide or confirm for ``status`` to hold.
+    ``cost`` is relative to the recommended one, and for that one to the second.
     """
 
     name: str
@@ -70,6 +71,8 @@ class Card:
     gives_up: tuple[str, ...]
     gains: tuple[str, ...]
     takes: tuple[str, ...]
+    outages: tuple[str, ...] = ()
+    cost: str = ""
 
 
 def lead_text(variants: Sequence[Variant], adopted: int, language: str) -> str:
@@ -88,13 +91,33 @@ def lead_text(variants: Sequence[Variant], adopted: int, language: str) -> str:
 
 def cards(variants: Sequence[Variant], language: str) -> tuple[Card, ...]:
     """A card for each variant; the first of them is the recommended one."""
-    return tuple(_card(variant, variants[0], language) for variant in variants)
+    return tuple(
+        replace(_card(variant, variants[0], language), cost=_cost(variant, variants, language))
+        for variant in variants
+    )
+
+
+def _cost(variant: Variant, variants: Sequence[Variant], language: str) -> str:
+    number = 2 if variant is variants[0] else 1
+    if not variants[1:]:
+        return ""
+    cost = variant.measures.cost_against(variants[number - 1].measures)
+    name = phrase("cost.variant", language, number=number)
+    return costs.cost_text(cost, name, language) if cost else ""
+
+
+def cost_basis_text(
+    variants: Sequence[Variant], language: str, more: Iterable[RelativeCost | None] = ()
+) -> str:
+    """What the costs of the variants, and some more, rest on; empty if none is compared."""
+    compared = (other.measures.cost_against(variants[0].measures) for other in variants[1:])
+    return costs.basis_text((*compared, *more), language, priced=bool(variants[0].design.prices))
 
 
 def _card(variant: Variant, best: Variant, language: str) -> Card:
     status = assessment_of(variant.advice).status
     label = phrase(f"proposals.status.{status}", language)
-    costs = series(trade_offs.extra_cost(variant, best, language), language)
+    extra = series(trade_offs.extra_cost(variant, best, language), language)
     return Card(
         name=name_of(variant, language),
         status=status,
@@ -103,10 +126,11 @@ def _card(variant: Variant, best: Variant, language: str) -> Card:
         saves=tuple(trade_offs.extra_cost(best, variant, language)),
         gives_up=(
             *trade_offs.advantages(best, variant, language),
-            *([phrase("proposals.costs", language, what=costs)] if costs else []),
+            *([phrase("proposals.costs", language, what=extra)] if extra else []),
         ),
         gains=tuple(trade_offs.advantages(variant, best, language)),
         takes=tuple(trade_offs.conditions(variant, language)),
+        outages=tuple(trade_offs.outages(variant, language)),
     )
 
 
@@ -197,7 +221,9 @@ def _failures(
 ) -> Iterator[tuple[str, tuple[tuple[str, ...], ...]]]:
     """A row with the worst outcome for each failure that affects the variants differently."""
     drills = [_drilled(variant) for variant in variants]
-    every = {key for failures in drills for key in failures}
+    every = {
+        (failure.id, failure.site) for variant in variants for failure in drill(variant.advice)
+    }
     sites = set.intersection(*({site for _, site in failures} for failures in drills))
     for what, site in sorted(every, key=lambda key: (key[1], FAILURES.index(key[0]))):
         failures = [drilled.get((what, site)) for drilled in drills]
@@ -235,7 +261,7 @@ def _fate(failure: Failure, language: str) -> str:
     worst = next((fate for fate in failure.fates if fate.what == failure.worst), None)
     text = phrase(f"proposals.fate.{failure.worst}", language)
     if worst and worst.outage and 0 < worst.outage[0] < inf:
-        time = duration_text(int(worst.outage[0]), language)
+        time = span_text((worst.outage[0], worst.outage[0]), language)
         text = phrase("proposals.fate.from", language, fate=text, time=time)
     if failure.goes_on == "depends":
         text = phrase("proposals.fate.depends", language, fate=text)
@@ -299,6 +325,8 @@ def _why(variant: Variant, variants: Sequence[Variant], language: str) -> tuple[
     behind = [v for v in variants[variants.index(variant) + 1 :] if v.condition != TWO_SITES]
     if variant.condition in (*JOINED, TWO_SITES):
         return (phrase(f"proposals.why.{variant.condition}", language),)
+    if variant.condition and variant is variants[0]:
+        return (phrase("proposals.why.conditional", language),)
     if variant.condition or (behind and behind[0].condition):
         return (
             phrase(f"proposals.why.{'offered' if variant.condition else 'as-answered'}", language),
@@ -306,7 +334,7 @@ def _why(variant: Variant, variants: Sequence[Variant], language: str) -> tuple[
     result = standing(variant.measures, behind[0].measures) if behind else None
     if result is None:
         return ()
-    measure = result.preference.measure
+    measure = result.measure
     reason = phrase(f"proposals.why.{measure}", language)
     if measure in ("missed", "at_risk", "equipment"):
         differences = (
@@ -317,6 +345,9 @@ def _why(variant: Variant, variants: Sequence[Variant], language: str) -> tuple[
         if what := series(differences, language):
             key = "saves" if measure == "equipment" else "better"
             reason = phrase(f"proposals.why.{key}", language, what=what)
+    cost = behind[0].measures.cost_against(variant.measures)
+    if cost and not cost.sign and any(measure == own.measure for own in CLOSE_CALLS):
+        reason = sentences([phrase("proposals.why.close", language), reason], language)
     return (reason if result.firm else phrase("proposals.why.open", language, reason=reason),)
 
 
@@ -329,7 +360,7 @@ def _reasons(variant: Variant, variants: Sequence[Variant], language: str) -> It
     """The guidance behind a variant's rank and its operating effort."""
     behind = variants[variants.index(variant) + 1 :]
     lead = standing(variant.measures, behind[0].measures) if behind else None
-    cited = lead.preference.cites if lead else ()
+    cited = lead.cites if lead else ()
     if variant.condition:
         # it ranks by its condition, not by a preference
         cited = (_CAMPUS_DISTANCE,) if _is_campus(variant) else ()

@@ -22,10 +22,10 @@ from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
 from knowledge.search.changes import Point
 from knowledge.search.remedies import achievable_limit
-from knowledge.search.trials import Progress, advice_after
+from knowledge.search.trials import Progress, advice_after, is_small
 from knowledge.search.what_if.analysis import inquiries
 from knowledge.search.what_if.search import ANY_OPTION, Lift, SearchResult
-from knowledge.terms import BARRING, Verdict
+from knowledge.terms import BARRING, ReasonStatus, Verdict
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.protection import own_copy_words
 from knowledge.text.explanation import (
@@ -178,7 +178,27 @@ def _of_decision(
     sought, answered = search_way_out(advice, decision, obstacle.option)
     others = tuple(cure_words(lift, advice, language) for lift in answered.lifts[1:])
     way_out = way_out_text(advice, decision, sought, answered, language)
+    if remaining := _remaining(advice, decision, sought, answered):
+        text = objection_sentence(remaining, language)
+        if text not in because:
+            still = phrase("refusals.still-discouraged", language, said=text)
+            because = sentences([because, still], language)
     return Refusal((), what, because, way_out, others)
+
+
+def _remaining(
+    advice: Advice, decision: DecisionTaken, sought: str, answered: SearchResult
+) -> Reason | None:
+    """What still discourages an option after its first way out, or without one."""
+    if not sought:
+        return None
+    if answered.lifts and is_small(advice):
+        changes = answered.lifts[0].changes
+        advice = advice.once(f"after {changes}", partial(advice_after, advice, changes))
+    options = (own.option(sought) for own in advice.decisions if own.id == decision.id)
+    reasons = (advice.reasons[key] for option in options for key in option.objections)
+    firm = (reason for reason in reasons if reason.status == ReasonStatus.FIRM)
+    return next((reason for reason in firm if reason.slots["level"] == Verdict.DISCOURAGED), None)
 
 
 def _lacks_only_iscsi(advice: Advice, decision: DecisionTaken, asked: str) -> bool:
@@ -343,7 +363,10 @@ def way_out_text(
             phrase("refusals.second-site", language),
         )
     if instead := _instead(advice, decision, language):
-        ways = [instead] if not lifts or lifts[0].gives_up else [*ways, instead]
+        if not lifts or lifts[0].gives_up:
+            ways = [instead]
+        else:
+            ways.insert(0 if _remaining(advice, decision, sought, answered) else len(ways), instead)
     if ways:
         return joined_actions(ways, "or", language)
     if answered is _NOT_SEARCHED:

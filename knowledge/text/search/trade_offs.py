@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
+from math import inf
 
 from facts.question_bank import by_id
 from knowledge.decisions import OFFSITE
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.assessment.prices import total
 from knowledge.estate.assessment.utilisation import utilisation
-from knowledge.estate.blueprint.model import Location, Origin, Workload
+from knowledge.estate.blueprint.model import Event, Location, Origin, Workload
 from knowledge.estate.capacity.site_capacity import RESERVE, reserve_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import OFFSITE_FIGURES
@@ -21,7 +23,12 @@ from knowledge.search.proposals.regrouping import ONE_STRETCHED
 from knowledge.search.proposals.variants import Variant
 from knowledge.search.trials import MISSED, worse_than
 from knowledge.text.catalogue import catalogue, phrase
-from knowledge.text.estate.assessment import requirement_text, subject_text
+from knowledge.text.estate.assessment import (
+    achieved_text,
+    event_key,
+    requirement_text,
+    subject_text,
+)
 from knowledge.text.estate.one_cluster import cluster_needs
 from knowledge.text.explanation import answer_text
 from knowledge.text.sentences import series
@@ -51,6 +58,23 @@ def architecture(variant: Variant, language: str) -> Iterator[str]:
             deployment=answer_text(by_id("workload")["deployment"], deployment, language),
             members=members,
         )
+
+
+def outages(variant: Variant, language: str) -> Iterator[str]:
+    """The longest outage of any workload when a host fails, and when a site is lost."""
+    assessment = assessment_of(variant.advice)
+    for event in (Event.HOST, Event.SITE):
+        rows = [row for row in assessment.rows if (row.event, row.measure) == (event, Measure.RTO)]
+        known = [row for row in rows if row.achieved or row.status in MISSED]
+        if row := max(known, key=lambda row: (row.achieved or (inf, inf))[::-1], default=None):
+            yield phrase(
+                "proposals.outage",
+                language,
+                event=phrase(
+                    f"assessment.event.{event_key(event, assessment.blueprint)}", language
+                ),
+                time=achieved_text(row, language),
+            )
 
 
 def conditions(variant: Variant, language: str) -> Iterator[str]:
@@ -116,7 +140,7 @@ def shortcomings(variant: Variant, language: str) -> Iterator[str]:
 def extra_cost(variant: Variant, other: Variant, language: str) -> Iterator[str]:
     """What one variant needs more of than another."""
     more = _resources(variant) - _resources(other)
-    own, others = variant.measures["price"], other.measures["price"]
+    own, others = (total(assessment_of(v.advice).order, v.design.prices) for v in (variant, other))
     if own is not None and others is not None and own > others:
         more["price"] = round(own - others)
     for kind, count in more.items():

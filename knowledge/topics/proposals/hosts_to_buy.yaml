@@ -17,9 +17,9 @@
 - id: house-size-of-a-host
   en: >-
     Choose the size and number of hosts together, so that all virtual machines run without the spare hosts. Of the
-    catalogue's configurations take the lightest: a server counts as 32 cores and 64 GB of memory as one, besides its
-    own cores (at least 16). Take the smallest drive set, adding 1000 GB for each bay.
-  ja: 予備のホストを除いても全仮想マシンを稼働できるように、ホストの構成と台数を同時に決める。カタログの構成のうち、コア数 (最低 16) に、サーバー 1 台を 32 コア、メモリ 64 GB を 1 コアと換算して加えた合計が最小のものを選ぶ。ドライブは、1 ベイにつき 1000 GB を加算した合計容量が最小の構成を選ぶ。
+    catalogue's configurations take the one of the lowest relative cost, with 4 network ports and the Datacenter
+    edition for each host, and then the cheapest set of drives.
+  ja: 予備のホストを除いても全仮想マシンを稼働できるように、ホストの構成と台数を同時に決める。カタログの構成のうち、各ホストのネットワーク ポート 4 個と Datacenter エディションを含めた相対的な費用が最小のものを選び、次に、最も安いドライブの構成を選ぶ。
   sources:
     - {id: netapp-hyper-v, section: Right sizing the storage}
   strength: recommended
@@ -28,9 +28,9 @@
     en: >-
       The weights are ours and are not prices. Cores are licensed, and each server takes ports, power and space, so
       neither many small hosts nor a very large spare one is economical.
-    ja: この換算値は本ツールの判断であり、価格ではない。コアにはライセンスが、サーバーにはポート、電源、設置場所が必要なため、小さなホストを多数並べる構成も、予備機が過大になる構成も不経済である。
-  values: {server: 32, memory_gb: 64, least_cores: 16, drive_bay_gb: 1000}
-  checked: 2026-12-19
+    ja: 費用の重みは本ツールの判断であり、価格ではない。コアにはライセンスが、サーバーにはポート、電源、設置場所が必要なため、小さなホストを多数並べる構成も、予備機が過大になる構成も不経済である。
+  values: {ports: 4}
+  checked: 2026-12-26
 
 - id: sas-storage-for-two-hosts
   en: >-

@@ -18,8 +18,9 @@
 - id: restart-by-itself-before-by-hand
   en: >-
     A design in which virtual machines restart automatically after a host failure comes before one in which replicas
-    have to be started by hand.
-  ja: ホストの障害後に仮想マシンが自動で再起動する案を、レプリカを手動で起動する案よりも優先する。
+    have to be started by hand. Only a small site whose stated limits a manual start meets gives that up, and only if
+    the restart costs over 20 % more.
+  ja: ホストの障害後に仮想マシンが自動で再起動する案を、レプリカを手動で起動する案よりも優先する。ただし、指定された許容値を手動の起動で満たせる小規模なサイトでは、自動再起動のための費用の増加が 20 % を超える場合に限り、手動の案を優先する。
   sources:
     - {id: replication-overview, section: Failover and recovery}
     - {id: hyper-v-network-recommendations, section: Cluster traffic}
@@ -30,7 +31,8 @@
       Hosts fail at night too. Hyper-V Replica then waits for an operator, and changes since the last replication are
       lost.
     ja: ホストの障害は夜間にも発生する。Hyper-V レプリカでは、担当者が操作するまで復旧せず、最後のレプリケーション以降の更新も失われる。
-  checked: 2026-12-19
+  values: {premium_percent: 20}
+  checked: 2026-12-26
 
 - id: recovery-site-is-sized-for-its-role
   en: >-
@@ -99,9 +101,9 @@
 
 - id: fewer-kinds-of-equipment-first
   en: >-
-    If everything else is equal, the design with fewer types of equipment to buy and operate comes first, then the one
-    with fewer hosts. A storage system is preferred only where it saves 3 hosts or more.
-  ja: ほかの条件が同じ場合は、購入、運用する機器の種類が少ない案を優先する。それも同じ場合は、ホストの台数が少ない案を優先する。ストレージ装置を使用する案は、ホストを 3 台以上削減できる場合に限り優先する。
+    Where neither is clearly cheaper, the design with fewer types of equipment to buy and operate comes first, then the one
+    with fewer hosts.
+  ja: 費用に明確な差がない場合は、購入、運用する機器の種類が少ない案を優先する。それも同じ場合は、ホストの台数が少ない案を優先する。
   sources:
     - {id: failover-cluster-topologies, section: Understanding fault domains}
     - {id: s2d-overview, section: Deployment options}
@@ -113,8 +115,7 @@
       hosts with their own storage save hardware. Each type of equipment also needs maintenance and updates. If there is
       already a storage array, enter it in the answers and it is used.
     ja: Microsoft によれば、障害ドメインが増えると費用と複雑さが増す。また、中小規模の環境では、ホストのドライブをストレージとして使用するとハードウェアの費用を抑えられる。機器の種類が増えると、保守と更新の手間も増える。既存のストレージ装置がある場合は、回答に含めると、それを使用する案になる。
-  values: {hosts: 3}
-  checked: 2026-12-25
+  checked: 2026-12-26
 
 - id: fewer-risks-first
   en: Among designs with the same equipment, the one with fewer warnings comes first.

@@ -18,6 +18,10 @@ variants.gains: {en: Gains, ja: 利点}
 variants.gives-up: {en: Gives up, ja: 不利な点}
 variants.takes: {en: Requires, ja: 前提条件}
 variants.table: {en: Compare them in a table, ja: 表で比較}
+variants.adopted: {en: In use, ja: 採用中}
+variants.shown: {en: Shown on the other screens, ja: 他の画面に表示中}
+variants.reopen: {en: Leave the choice to the advisor again, ja: 採用を取り消して提案に戻す}
+variants.take-hosts: {en: "Use {count} hosts", ja: "ホスト {count} 台にする"}
 variants.take: {en: Use this variant, ja: この案を採用}
 
 requirements.shortage: {en: "{subject} ({event}): {required} needed, {achieved} available.", ja: "{subject} ({event}): {required}が必要ですが、使用できるのは{achieved}です。"}

@@ -322,11 +322,15 @@ def load_bars(assessment: Assessment, clusters: Sequence[str]) -> str:
         case = ui_text(f"assessment.event.{usage.event}")
         if usage.event is Event.SITE and assessment.blueprint.is_campus:
             case = ui_text("screens.row.building")
+        used = min(usage.used_percent, 100)
+        if free := usage.percent - usage.used_percent:
+            case = ui_text("screens.load.planned-free", n=free)
         if clusters[1:]:
             case = f"{cluster_name(assessment, assessment.blueprint.clusters[name])}: {case}"
         bars.append(
-            f"<div>{label} <b>{'' if usage.complete else '≥ '}{usage.percent} %</b>"
-            f"<div class='bar {status}'><div style='width:{min(usage.percent, 100)}%'></div></div>"
+            f"<div>{label} <b>{'' if usage.complete else '≥ '}{usage.used_percent} %</b>"
+            f"<div class='bar {status}'><div style='width:{used}%'></div>"
+            f"<span style='width:{min(free, 100 - used)}%'></span></div>"
             f"<small>{escape(case)}</small></div>"
         )
     return f"<div class='load-bars'>{''.join(bars) or ui_text('screens.load.unknown')}</div>"

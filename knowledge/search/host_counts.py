@@ -1,0 +1,124 @@
+"""The chosen variant with fewer or more hosts, each count sized and assessed."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+
+from facts.cluster_plan import FIGURES, QUESTION, PlannedCluster, read_plan, write_plan
+from facts.design import Design
+from facts.prices import Kind
+from facts.question_bank import Value, by_id
+from knowledge.advice import Advice
+from knowledge.estate.assessment.cost import RelativeCost, relative_cost
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Status
+from knowledge.estate.blueprint.model import Cluster
+from knowledge.estate.capacity.limits import CLUSTER
+from knowledge.guidance import figure
+from knowledge.search.changes import at_site, changed
+from knowledge.search.proposals.completion import completed
+from knowledge.search.proposals.hosts_to_buy import MEDIA
+from knowledge.search.proposals.taking import adopted
+
+_STEPS = (-1, 1, 2)
+_OF_THE_SIZE = (*FIGURES.values(), QUESTION, MEDIA, "s2d.network", "witness.share")
+"""Proposals that follow from the number of hosts."""
+
+
+@dataclass(frozen=True)
+class HostCount:
+    """A cluster with some number of hosts; ``answers`` about its site give it that number.
+
+    ``licences`` are the Windows Server cores that the site orders, by edition. ``cost`` compares
+    the whole order list with the present one, for which it is None.
+    """
+
+    cluster: Cluster
+    status: Status
+    licences: Mapping[str, int]
+    cost: RelativeCost | None
+    answers: Mapping[str, Value]
+
+
+def host_counts(advice: Advice) -> tuple[HostCount, ...]:
+    """The largest cluster that is bought, and its neighbouring counts; none without sizes."""
+    return advice.once("host counts", lambda: tuple(_host_counts(advice)))
+
+
+def with_host_count(advice: Advice, count: HostCount) -> Design:
+    """The design with that number of hosts, on the platform that it was tried on."""
+    return changed(adopted(advice.design), at_site(count.cluster.site, count.answers))
+
+
+def varied_cluster(advice: Advice) -> Cluster | None:
+    """The largest cluster whose hosts are bought and sized by the advisor."""
+    assessment = assessment_of(advice)
+    buying = {item.site for item in assessment.order if item.kind is Kind.SERVER}
+    clusters = [
+        cluster
+        for cluster in assessment.blueprint.clusters.values()
+        if cluster.site in buying and cluster.hosts and _size_is_open(advice.design, cluster)
+    ]
+    return max(clusters, key=lambda own: (own.hosts or 0) * (own.host.memory_gb or 0), default=None)
+
+
+def _host_counts(advice: Advice) -> Iterator[HostCount]:
+    if (cluster := varied_cluster(advice)) is None:
+        return
+    assessment = assessment_of(advice)
+    hosts, step = cluster.hosts or 0, 1 + cluster.stretched
+    fewest = figure(CLUSTER, "hosts") if cluster.clustered or hosts > 1 else 1
+    for count in sorted([hosts, *(hosts + step * more for more in _STEPS)]):
+        if count == hosts:
+            yield _row(advice, cluster, None, {})
+        elif fewest <= count <= by_id("site")["host_count"].most:
+            answers = _answers(advice.design, cluster, count)
+            trial = _tried(advice, cluster.site, answers)
+            after = assessment_of(trial)
+            built = after.blueprint.clusters_at(cluster.site)[cluster.position]
+            # such as a 17th host of a pool
+            if (built.hosts, built.storage.kind) == (count, cluster.storage.kind):
+                cost = relative_cost(after.order, assessment.order, advice.design.prices)
+                yield _row(trial, built, cost, answers)
+
+
+def _size_is_open(design: Design, cluster: Cluster) -> bool:
+    proposed = design.proposed.get(f"site:{cluster.site}", {})
+    return bool(cluster.host.memory_gb) and not proposed.keys().isdisjoint(
+        (QUESTION, "host_count", "host_memory", "host_cores")
+    )
+
+
+def _answers(design: Design, cluster: Cluster, count: int) -> Mapping[str, Value]:
+    if not cluster.plan:
+        return {"host_count": count}
+    stated = design.site(cluster.site).answers
+    plan = list(read_plan(str(stated.get(QUESTION, "")))) or [
+        PlannedCluster(own.group, own.hosts) for own in cluster.plan
+    ]
+    plan[cluster.position] = replace(plan[cluster.position], hosts=count)
+    total = {"host_count": sum(own.hosts for own in plan)} if cluster.site_hosts else {}
+    return {QUESTION: write_plan(plan), **total}
+
+
+def _tried(advice: Advice, site: str, answers: Mapping[str, Value]) -> Advice:
+    """Sized anew, with the other proposals kept: a whole search for each count would be slow."""
+    design = changed(advice.design, at_site(site, answers))
+    proposed = dict(design.proposed)
+    own = proposed.get(key := f"site:{site}", {})
+    proposed[key] = {question: own[question] for question in own if question not in _OF_THE_SIZE}
+    design = replace(design, proposed=proposed)
+    return completed(design, advice.as_of, advice, sized=True, like=advice)
+
+
+def _row(
+    advice: Advice, cluster: Cluster, cost: RelativeCost | None, answers: Mapping[str, Value]
+) -> HostCount:
+    assessment = assessment_of(advice)
+    licences: Counter[str] = Counter()
+    for item in assessment.order:
+        if (item.kind, item.site) == (Kind.WINDOWS_LICENCE, cluster.site):
+            licences[item.of] += item.count
+    return HostCount(cluster, assessment.status, dict(sorted(licences.items())), cost, answers)

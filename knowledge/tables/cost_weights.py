@@ -1,0 +1,71 @@
+"""The relative weights by which hosts, editions and whole order lists are compared.
+
+They have no currency: the list price of a Datacenter core licence counts as 100.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from decimal import Decimal
+from functools import cache
+
+from facts.prices import Kind
+from knowledge.guidance import figure, guidance
+
+WEIGHTS = "relative-cost-of-an-order-list"
+OVERHEAD = "storage-is-bought-with-its-overhead"
+LIST_PRICES = {Kind.WINDOWS_LICENCE: "windows-list-prices", Kind.SQL_LICENCE: "sql-list-prices"}
+Amounts = Mapping[str, float]
+"""What something consists of, by the names of the weights."""
+_LEAST_CORES = "servers-are-licensed-by-core"
+_GB_PER_TB = 1000
+
+
+@cache
+def weight_range(name: str) -> tuple[float, float]:
+    """The lowest and the highest weight of one unit."""
+    low, high = str(guidance()[WEIGHTS].values[name]).split("-")
+    return float(low), float(high)
+
+
+def typical(amounts: Amounts) -> float:
+    """The weight in the middle of the ranges."""
+    return sum(amount * sum(weight_range(name)) / 2 for name, amount in amounts.items())
+
+
+def list_prices(kind: Kind) -> dict[str, Decimal]:
+    """US dollars per core, by edition."""
+    values = dict(guidance()[LIST_PRICES[kind]].values)
+    cores = int(values.pop("cores"))
+    return {edition: Decimal(price) / cores for edition, price in values.items()}
+
+
+def of_licence(kind: Kind, edition: str) -> Amounts:
+    """A core licence, by its list price."""
+    unit = list_prices(Kind.WINDOWS_LICENCE)["datacenter"]
+    return {"licence": float(list_prices(kind).get(edition, 0) / unit)}
+
+
+def of_server(cores: int, memory_gb: int) -> Amounts:
+    """A server without drives, ports and licences."""
+    return {"server": 1, "core": cores, "memory-gb": memory_gb}
+
+
+def of_capacity(terabytes: float, *, hard_disks: bool) -> Amounts:
+    """Raw capacity; hard disks come with their cache."""
+    if hard_disks:
+        return {"hdd-tb": terabytes, "flash-tb": terabytes * figure(OVERHEAD, "cache") / 100}
+    return {"flash-tb": terabytes}
+
+
+def of_drive(size_gb: int, *, hard_disk: bool) -> Amounts:
+    """A capacity drive in its bay."""
+    return {"drive": 1, **of_capacity(size_gb / _GB_PER_TB, hard_disks=hard_disk)}
+
+
+@cache
+def host_weight(cores: int, memory_gb: int) -> float:
+    """A host as sizes are compared: with its ports and Datacenter, whose cores have a minimum."""
+    cores = max(cores, figure(_LEAST_CORES, "cores"))
+    ports = 2 * figure("house-size-of-a-host", "ports")  # in the host and in the switch
+    return typical({**of_server(cores, memory_gb), "port": ports, "licence": cores})

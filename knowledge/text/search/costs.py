@@ -1,0 +1,90 @@
+"""Relative cost in words, and the table of host counts. No amount of money is made up."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from knowledge.estate.assessment.cost import Basis, RelativeCost
+from knowledge.guidance import guidance
+from knowledge.search.host_counts import HostCount
+from knowledge.tables.cost_weights import WEIGHTS
+from knowledge.text.catalogue import phrase
+from knowledge.text.releases import date_words
+from knowledge.text.sentences import comma_list, series
+
+MAX_GROUPS = 3
+_COLUMNS = ("hosts", "each", "cores", "memory", "licences", "cost", "status")
+
+
+def ratio_text(cost: RelativeCost, other: str, language: str) -> str:
+    """Such as "about 1.4 times variant 2"; a close call is called so."""
+    times = f"{cost.ratio or 0:.1f}"
+    if cost.ratio is None or times in ("0.0", "1.0"):
+        key = {-1: "less", 0: "same", 1: "more"}[cost.sign]
+        key = f"little-{key}" if cost.sign and times == "1.0" else key
+    else:
+        key = "times" if cost.sign else "times-close"
+    return phrase(f"cost.{key}", language, times=times, other=other)
+
+
+def cost_text(cost: RelativeCost, other: str, language: str) -> str:
+    """The ratio, with the items that make the difference."""
+    sides = [
+        phrase(f"cost.for.{side}", language, what=_groups(groups, language))
+        for side, groups in (("more", cost.more), ("less", cost.less))
+        if groups
+    ]
+    text = ratio_text(cost, other, language)
+    return phrase("cost.with", language, cost=text, why=series(sides, language)) if sides else text
+
+
+def _groups(groups: Sequence[str], language: str) -> str:
+    names = (phrase(f"cost.group.{group}", language) for group in groups[:MAX_GROUPS])
+    return comma_list(names, language)
+
+
+def basis_text(costs: Iterable[RelativeCost | None], language: str, *, priced: bool) -> str:
+    """What some comparisons rest on; ``priced`` if the design has any prices."""
+    bases = {cost.basis for cost in costs if cost}
+    if not bases:
+        return ""
+    key = str(bases.pop()) if len(bases) == 1 else Basis.MIXED.value
+    key = "too-few-prices" if priced and key == Basis.WEIGHTS else key
+    date = date_words(str(guidance()[WEIGHTS].checked), language)
+    return phrase(f"cost.basis.{key}", language, date=date)
+
+
+def host_count_title(counts: Sequence[HostCount], language: str) -> str:
+    """The heading of the table, which names the cluster."""
+    return phrase("cost.counts.title", language, cluster=counts[0].cluster.label)
+
+
+def host_count_table(
+    counts: Sequence[HostCount], language: str
+) -> tuple[list[str], list[list[str]]]:
+    """The head, and a row for each count."""
+    head = [phrase(f"cost.counts.{column}", language) for column in _COLUMNS]
+    return head, [_cells(count, language) for count in counts]
+
+
+def _cells(count: HostCount, language: str) -> list[str]:
+    hosts, host = count.cluster.hosts or 0, count.cluster.host
+    memory = host.installed_memory_gb or host.memory_gb or 0
+    size = [phrase("sizing.cores", language, n=host.cores)] if host.cores else []
+    size.append(f"{memory:,} GB")
+    if host.drives and host.drive_gb:
+        terabytes = f"{host.drive_gb / 1000:g}"
+        size.append(phrase("sizing.drives", language, count=host.drives, tb=terabytes))
+    licences = (f"{edition.title()} {cores:,}" for edition, cores in count.licences.items())
+    present = phrase("cost.counts.present", language)
+    return [
+        str(hosts),
+        comma_list(size, language),
+        f"{hosts * host.cores:,}" if host.cores else "–",
+        f"{hosts * memory:,} GB",
+        comma_list(licences, language) or "–",
+        ratio_text(count.cost, present, language)
+        if count.cost
+        else phrase("cost.counts.chosen", language),
+        phrase(f"proposals.status.{count.status}", language),
+    ]

@@ -1,0 +1,86 @@
+- id: relative-cost-of-an-order-list
+  en: >-
+    Without prices, order lists are compared by relative weights, each a range. One design is cheaper than another only
+    if it is so at every point of these ranges. Otherwise the call is close.
+  ja: 単価が入力されていない場合は、品目ごとに幅を持たせた相対的な重みで調達品を比較する。幅の中のどの値でも安くなる場合に限り、その案のほうが安いと判断する。それ以外は僅差として扱う。
+  sources:
+    - {id: failover-cluster-topologies, section: Introduction}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: >-
+      Microsoft names the budget as a criterion and publishes no figures for hardware. The weights are ours and are not
+      prices: the list price of one Datacenter core licence counts as 100, and licences follow their list prices. A
+      server includes its space, power and support, and lines and Azure count for five years. Only a quotation settles a
+      close call.
+    ja: Microsoft は予算を選定基準に挙げているが、ハードウェアの金額は示していない。この重みは本ツールの判断であり、価格ではない。Datacenter の 1 コア分のライセンスの定価を 100 とし、各ライセンスは定価に比例させている。サーバーには設置場所、電源、保守を含め、回線と Azure は 5 年分とする。僅差の場合は見積もりで確認する必要がある。
+  values:
+    licence: 85-110
+    server: 1700-2700
+    core: 20-40
+    memory-gb: 2-4
+    drive: 30-60
+    flash-tb: 50-95
+    hdd-tb: 7-13
+    array-tb: 10-35
+    array: 4300-7500
+    sas-array: 2800-4700
+    replication-licence: 1000-3000
+    port: 25-60
+    fc-port: 120-240
+    switch: 900-2200
+    fc-switch: 1500-3000
+    gpu: 1000-4000
+    load-balancer: 1000-3500
+    witness: 30-250
+    line-mbps: 10-50
+    campus-link: 1500-6000
+    backup-tb: 25-70
+    azure-instance: 300-420
+    azure-tb: 400-900
+  checked: 2026-12-26
+
+- id: storage-is-bought-with-its-overhead
+  en: >-
+    For comparing cost, a usable TB takes 130 % in drives behind RAID and 350 % in a mirrored pool. Hard disks get
+    10 % of their capacity as flash cache.
+  ja: 費用の比較では、実効容量 1 TB に必要なドライブの容量を、RAID では 130 %、ミラーの記憶域プールでは 350 % とする。HDD には、容量の 10 % のフラッシュ キャッシュを加える。
+  sources:
+    - {id: choose-drives, section: Cache}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Microsoft suggests that share of cache as a start. The rest stands for double parity with a spare drive, and for three copies with room for repairs.
+    ja: キャッシュの割合は Microsoft が示す目安である。その他の値は、予備ドライブ付きの二重パリティと、修復用の領域を含む 3 方向ミラーを想定している。
+  values: {raid: 130, pool: 350, cache: 10}
+  checked: 2026-12-26
+
+- id: bulk-data-goes-on-hard-disks
+  en: >-
+    A site with 20000 GB of disks or more gets hard disks behind a flash cache if 70 % of that is bulk data: that of file
+    servers, and of other machines with 200 GB of disk or more for each GB of memory, except databases.
+  ja: ディスクの合計が 20000 GB 以上で、その 70 % 以上が大容量データであるサイトには、フラッシュ キャッシュ付きの HDD を使用する。大容量データとは、ファイル サーバーと、メモリ 1 GB あたり 200 GB 以上のディスクを持つ仮想マシン (データベースを除く) のデータである。
+  sources:
+    - {id: choose-drives, section: Option 2 – Balancing performance and capacity; Option 3 – Maximizing capacity}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: >-
+      Microsoft advises hard disks with a cache where workloads need much capacity. The thresholds are ours. The volumes
+      stay mirrored, because parity is advised only for data that is seldom written.
+    ja: Microsoft は、大容量を必要とするワークロードには、キャッシュ付きの HDD を勧めている。しきい値は本ツールの判断である。パリティが勧められるのは書き込みの少ないデータに限られるため、ボリュームはミラーのままとする。
+  values: {disk_gb: 20000, percent: 70, disk_per_memory: 200}
+  checked: 2026-12-26
+
+- id: recovery-site-takes-the-same-models
+  en: A recovery site gets the host and drive models of its main site, unless its hosts would then cost over 20 % more.
+  ja: 復旧サイトのホストとドライブは、メイン サイトと同じモデルにする。ただし、ホストの費用が 20 % を超えて増える場合を除く。
+  sources:
+    - {id: replication-overview, section: How Hyper-V Replica works}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Replica does not need equal hardware, but one model means one set of spare parts, firmware and procedures.
+    ja: レプリカに同一のハードウェアは必要ないが、モデルをそろえると、保守部品、ファームウェア、手順を共通にできる。
+  values: {percent: 20}
+  checked: 2026-12-26

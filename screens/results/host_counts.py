@@ -1,0 +1,33 @@
+"""The neighbouring numbers of hosts in a table; one click takes another."""
+
+from __future__ import annotations
+
+import streamlit as st
+
+from documents.writing.markdown import table
+from knowledge.advice import Advice
+from knowledge.search.host_counts import HostCount, host_counts, with_host_count
+from knowledge.text.search.costs import host_count_table, host_count_title
+from screens.session import state
+from screens.streamlit_support.escape_markdown import escaped
+from screens.streamlit_support.language import current, ui_text
+
+
+def show(advice: Advice) -> None:
+    """Show the table and its buttons; nothing where no hosts are sized."""
+    with st.spinner(ui_text("screens.sizing.working")):
+        counts = host_counts(advice)
+    if len(counts) < 2:
+        return
+    head, rows = host_count_table(counts, current())
+    st.markdown(f"## {escaped(host_count_title(counts, current()))}", anchors=False)
+    st.markdown(table([*map(escaped, head)], [[*map(escaped, row)] for row in rows]))
+    with st.container(horizontal=True):
+        for count in (count for count in counts if count.answers):
+            hosts = count.cluster.hosts
+            label = ui_text("screens.variants.take-hosts", count=hosts)
+            st.button(label, key=f"hosts-{hosts}", on_click=_on_take, args=(advice, count))
+
+
+def _on_take(advice: Advice, count: HostCount) -> None:
+    state.commit(with_host_count(advice, count))
