@@ -102,7 +102,8 @@ def amounts_of(item: Item) -> Amounts:
             return cost_weights.of_drive(item.size_gb, hard_disk=hard_disks)
         case Kind.HOST_CAPACITY | Kind.ARRAY_CAPACITY:
             raw = figure(OVERHEAD, "pool" if item.of == "s2d" else "raid") / 100
-            in_array = {"array-tb": 1} if item.kind is Kind.ARRAY_CAPACITY else {}
+            premium = "array-hdd-tb" if hard_disks else "array-flash-tb"
+            in_array = {premium: 1} if item.kind is Kind.ARRAY_CAPACITY else {}
             return {**cost_weights.of_capacity(raw, hard_disks=hard_disks), **in_array}
         case Kind.WINDOWS_LICENCE | Kind.SQL_LICENCE:
             return cost_weights.of_licence(item.kind, item.of)

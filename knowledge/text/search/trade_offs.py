@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
+from itertools import islice
 from math import inf
 
+from facts.prices import Kind
 from facts.question_bank import by_id
 from knowledge.decisions import OFFSITE
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -18,7 +20,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import OFFSITE_FIGURES
 from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure
-from knowledge.search.proposals.ranking import equipment, manual_workloads, requirement_key
+from knowledge.search.proposals.ranking import manual_workloads, requirement_key
 from knowledge.search.proposals.regrouping import ONE_STRETCHED
 from knowledge.search.proposals.variants import Variant
 from knowledge.search.trials import MISSED, worse_than
@@ -34,6 +36,7 @@ from knowledge.text.explanation import answer_text
 from knowledge.text.sentences import series
 
 MAX_NAMES = 3
+MAX_UNLIMITED = 50
 
 
 def architecture(variant: Variant, language: str) -> Iterator[str]:
@@ -65,6 +68,9 @@ def outages(variant: Variant, language: str) -> Iterator[str]:
     assessment = assessment_of(variant.advice)
     for event in (Event.HOST, Event.SITE):
         rows = [row for row in assessment.rows if (row.event, row.measure) == (event, Measure.RTO)]
+        if not rows and event is Event.HOST:  # no limit is stated
+            names = islice(assessment.blueprint.workloads, MAX_UNLIMITED)
+            rows = [assessment.recovery(name, event, Measure.RTO) for name in names]
         known = [row for row in rows if row.achieved or row.status in MISSED]
         if row := max(known, key=lambda row: (row.achieved or (inf, inf))[::-1], default=None):
             yield phrase(
@@ -184,7 +190,18 @@ def _resources(variant: Variant) -> Counter[str]:
             for vm in workload.machines
         ),
         clusters=sum(cluster.clustered for cluster in clusters),
-    ) + Counter(equipment(variant.pattern))
+    ) + _equipment(variant)
+
+
+def _equipment(variant: Variant) -> Counter[str]:
+    order = assessment_of(variant.advice).order
+    return Counter(
+        {
+            "drives": any(item.kind in (Kind.DRIVE, Kind.HOST_CAPACITY) for item in order),
+            "storage-system": sum(item.count for item in order if item.kind is Kind.STORAGE_SYSTEM),
+            "fc-switches": any((item.kind, item.of) == (Kind.SWITCH, "fc") for item in order),
+        }
+    )
 
 
 def _redeployed(variant: Variant) -> list[Workload]:

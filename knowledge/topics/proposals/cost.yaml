@@ -22,7 +22,8 @@
     drive: 30-60
     flash-tb: 50-95
     hdd-tb: 7-13
-    array-tb: 10-35
+    array-flash-tb: 20-80
+    array-hdd-tb: 5-20
     array: 4300-7500
     sas-array: 2800-4700
     replication-licence: 1000-3000
