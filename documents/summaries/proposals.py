@@ -22,7 +22,7 @@ from knowledge.text.search.proposals import (
     lead_text,
 )
 from knowledge.text.search.sizings import overcommitment_text
-from knowledge.text.search.trade_offs import growth_warning, shortcomings
+from knowledge.text.search.trade_offs import growth_warning, outages, shortcomings
 
 
 def proposals(variants: Sequence[Variant], language: str, *, adopted: int = 0) -> str:
@@ -76,7 +76,7 @@ def _cards(variants: Sequence[Variant], language: str) -> Iterator[str]:
             "status": (card.status_text,),
             "short": tuple(shortcomings(variants[number - 1], language)),
             "builds": card.builds,
-            "outage": card.outages,
+            "outage": tuple(outages(variants[number - 1], language)),
             "cost": (card.cost,) if card.cost else (),
             "takes": card.takes,
             "gains": card.gains,

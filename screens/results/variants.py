@@ -9,7 +9,7 @@ import streamlit as st
 from documents.writing.markdown import bullets, table
 from facts.adoption import reopened
 from knowledge.search.host_counts import host_counts as counts_of
-from knowledge.search.proposals.variants import Proposal, proposal_of
+from knowledge.search.proposals.variants import Proposal, Variant, proposal_of
 from knowledge.text.search.proposals import (
     Card,
     Comparison,
@@ -18,6 +18,7 @@ from knowledge.text.search.proposals import (
     comparison,
     cost_basis_text,
 )
+from knowledge.text.search.trade_offs import outages
 from knowledge.text.sentences import series
 from screens.common.advice_index import Index
 from screens.common.status import COLOURS
@@ -61,7 +62,7 @@ def _show_cards(proposal: Proposal) -> None:
             with st.container(gap="xsmall"):
                 st.markdown(_head(card, number, proposal), anchors=False)
                 picture_panel.show_variant(variant.advice)
-                st.markdown(_body(card))
+                st.markdown(_body(card, variant))
             st.button(
                 ui_text("screens.variants.take"),
                 key=f"take\n{number}",
@@ -83,8 +84,8 @@ def _head(card: Card, number: int, proposal: Proposal) -> str:
     return f"## {name}\n\n{' '.join(marks)}"
 
 
-def _body(card: Card) -> str:
-    glance = {"outage": series(card.outages, current()), "cost": card.cost}
+def _body(card: Card, variant: Variant) -> str:
+    glance = {"outage": series(outages(variant, current()), current()), "cost": card.cost}
     parts = [
         f"**{ui_text(f'proposals.row.{key}')}**: {escaped(text)}"
         for key, text in glance.items()

@@ -71,7 +71,6 @@ class Card:
     gives_up: tuple[str, ...]
     gains: tuple[str, ...]
     takes: tuple[str, ...]
-    outages: tuple[str, ...] = ()
     cost: str = ""
 
 
@@ -130,7 +129,6 @@ def _card(variant: Variant, best: Variant, language: str) -> Card:
         ),
         gains=tuple(trade_offs.advantages(variant, best, language)),
         takes=tuple(trade_offs.conditions(variant, language)),
-        outages=tuple(trade_offs.outages(variant, language)),
     )
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
-from itertools import islice
 from math import inf
 
 from facts.prices import Kind
@@ -36,7 +35,6 @@ from knowledge.text.explanation import answer_text
 from knowledge.text.sentences import series
 
 MAX_NAMES = 3
-MAX_UNLIMITED = 50
 
 
 def architecture(variant: Variant, language: str) -> Iterator[str]:
@@ -64,12 +62,12 @@ def architecture(variant: Variant, language: str) -> Iterator[str]:
 
 
 def outages(variant: Variant, language: str) -> Iterator[str]:
-    """The longest outage of any workload when a host fails, and when a site is lost."""
+    """The longest outage when a host fails and when a site is lost, of what has to survive it."""
     assessment = assessment_of(variant.advice)
     for event in (Event.HOST, Event.SITE):
         rows = [row for row in assessment.rows if (row.event, row.measure) == (event, Measure.RTO)]
         if not rows and event is Event.HOST:  # no limit is stated
-            names = islice(assessment.blueprint.workloads, MAX_UNLIMITED)
+            names = assessment.blueprint.workloads
             rows = [assessment.recovery(name, event, Measure.RTO) for name in names]
         known = [row for row in rows if row.achieved or row.status in MISSED]
         if row := max(known, key=lambda row: (row.achieved or (inf, inf))[::-1], default=None):
