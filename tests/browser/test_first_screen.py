@@ -82,7 +82,7 @@ def test_a_variant_is_taken(open_page: OpenPage, tmp_path: Path) -> None:
     take.first.click()
     settle(page)
     expect(widget(page, "result-rows")).to_be_visible()
-    assert any(key.startswith("shared_storage.") for key in design_of(page, "en").sites[0].answers)
+    assert any(key.startswith("shared_storage.") for key in design_of(page, "en").sites[0].adopted)
 
 
 @pytest.mark.parametrize("language", JAPANESE_FIRST)

@@ -71,14 +71,8 @@ def outages(variant: Variant, language: str) -> Iterator[str]:
             rows = [assessment.recovery(name, event, Measure.RTO) for name in names]
         known = [row for row in rows if row.achieved or row.status in MISSED]
         if row := max(known, key=lambda row: (row.achieved or (inf, inf))[::-1], default=None):
-            yield phrase(
-                "proposals.outage",
-                language,
-                event=phrase(
-                    f"assessment.event.{event_key(event, assessment.blueprint)}", language
-                ),
-                time=achieved_text(row, language),
-            )
+            key = f"proposals.outage.{event_key(event, assessment.blueprint)}"
+            yield phrase(key, language, time=achieved_text(row, language))
 
 
 def conditions(variant: Variant, language: str) -> Iterator[str]:

@@ -1,0 +1,56 @@
+"""A cure or way out is assessed before it is offered, and names what remains."""
+
+import pytest
+
+from facts.design_file import parse
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.search.cures import cure_of
+from knowledge.search.proposals.variants import recommended
+from knowledge.search.trials import MISSED, advice_after
+from knowledge.text.estate.cures import cure_text
+from knowledge.text.explanation import noted_name
+from knowledge.text.search.refusals import refusals
+
+AS_OF = "2026-12-25"
+ISCSI = "host_count: 2, shared_storage: {iscsi: yes}"
+SIZED = "product: other, processors: 1, memory: 16"
+
+
+def advice_on(site, workload):
+    text = f"""
+    schema: 1
+    sites: [{{name: Main, host_release: 2022, {site}}}]
+    workloads: [{{name: App, site: Main, {workload}}}]
+    """
+    return recommended(parse(text).design, AS_OF)
+
+
+def warnings(advice):
+    serious = (noted for noted in advice.findings if noted.severity != "info")
+    return {noted_name(noted, "en") for noted in serious if noted.status == "firm"}
+
+
+@pytest.mark.parametrize(
+    ("site", "workload", "brings_risks"),
+    [
+        (ISCSI, "product: file-server, deployment: standalone, tolerated: {outage: 1 min}", True),
+        (f"{ISCSI}, host_memory: 32", f"{SIZED}, instances: 3", False),
+        (f"{ISCSI}, host_memory: 512", f"{SIZED}, instances: 400", False),
+    ],
+)
+def test_a_cure_meets_its_row_and_names_every_new_warning(site, workload, brings_risks):
+    advice = advice_on(site, workload)
+    row = next(row for row in assessment_of(advice).rows if row.status in MISSED)
+    cured = advice_after(advice, cure_of(advice, row).changes)
+    assert [own.status for own in assessment_of(cured).rows if own.key == row.key] == ["met"]
+    new, text = warnings(cured) - warnings(advice), cure_text(advice, row, "en")
+    assert bool(new) == brings_risks == ("New risks" in text)
+    assert all(name in text for name in new)
+
+
+def test_a_refusal_names_what_would_still_discourage_the_option():
+    site = "host_count: 3, shared_storage: {s2d: yes}, wishes: {pool_resiliency: dual-parity}"
+    (refusal,) = refusals(advice_on(site, "product: other"), "en")
+    assert "at least 4 servers" in refusal.because
+    assert "slow writes" in refusal.because
+    assert refusal.way_out.index("three-way mirror") < refusal.way_out.index("Number of hosts")
