@@ -12,7 +12,7 @@ from functools import cache
 from facts.prices import Kind
 from knowledge.guidance import figure, guidance
 
-WEIGHTS = "relative-cost-of-an-order-list"
+WEIGHTS = "relative-weights-of-items"
 OVERHEAD = "storage-is-bought-with-its-overhead"
 LIST_PRICES = {Kind.WINDOWS_LICENCE: "windows-list-prices", Kind.SQL_LICENCE: "sql-list-prices"}
 Amounts = Mapping[str, float]

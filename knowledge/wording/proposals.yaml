@@ -112,8 +112,8 @@ if: {en: "{status} (conditional)", ja: "{status} (条件付き)"}
 row.status: {en: Assessment, ja: 判定}
 row.outage: {en: Longest outage, ja: 最長の停止時間}
 row.cost: {en: Cost, ja: 費用}
-outage.host: {en: "{time} when a host fails", ja: "ホスト障害時は{time}"}
-outage.site: {en: "{time} when a site is lost", ja: "サイト被災時は{time}"}
+outage.host-loss: {en: "{time} when a host fails", ja: "ホスト障害時は{time}"}
+outage.site-loss: {en: "{time} when a site is lost", ja: "サイト被災時は{time}"}
 outage.location-loss: {en: "{time} when a building is lost", ja: "建物の被災時は{time}"}
 row.short: {en: Not met or at risk, ja: 未達またはそのおそれ}
 row.builds: {en: Design, ja: 構成}

@@ -14,9 +14,9 @@ from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.order_item import Item
 from knowledge.estate.assessment.prices import NEEDS_PRICE, amount, subtotal, unpriced
-from knowledge.estate.licensing.cores import LIST_PRICES, list_prices
 from knowledge.guidance import guidance, sources
 from knowledge.search.proposals.variants import proposal_of
+from knowledge.tables.cost_weights import LIST_PRICES, list_prices
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import verdict_text
 from knowledge.text.estate.order import closing_notes, description, quantity, site_orders, unit

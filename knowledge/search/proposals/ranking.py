@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from math import inf
 from typing import TypeVar
 
 from facts.prices import Prices
@@ -27,11 +28,11 @@ from knowledge.search.proposals.candidates import (
     pattern_at,
 )
 from knowledge.search.proposals.open_points import storage_is_open
-from knowledge.tables.cost_weights import WEIGHTS
 from knowledge.tables.design_patterns import design_patterns
 from knowledge.terms import ReasonStatus, Severity
 
 COST, RESTART = "cost", "restart"
+_CLEARLY = "relative-cost-of-an-order-list"
 _RESTART = "restart-by-itself-before-by-hand"
 _OPEN_QUESTIONS = "open questions"
 _T = TypeVar("_T")
@@ -175,7 +176,7 @@ def standing(first: Measures, second: Measures) -> Standing | None:
     if _key(first, NEEDS) == _key(second, NEEDS):
         if wins_by_cost(first, second):
             return because(
-                COST, (WEIGHTS, _RESTART) if first[RESTART] > second[RESTART] else (WEIGHTS,)
+                COST, (_CLEARLY, _RESTART) if first[RESTART] > second[RESTART] else (_CLEARLY,)
             )
         if wins_by_cost(second, first):
             return None
@@ -277,26 +278,32 @@ def _not_restarted(part: Part) -> list[Workload]:
 
 
 def _by_hand(part: Part) -> int:
-    """Workloads without a restart, except at small sites whose stated limits allow that."""
-    design, without = part.advice.design, _not_restarted(part)
-    manual = manual_workloads(part.advice)
-    in_time = {
-        row.workload
+    """Workloads without a restart, except at sites that may give it up."""
+    by_site: dict[str, set[str]] = {}
+    for workload in _not_restarted(part):
+        by_site.setdefault(workload.site, set()).add(workload.name)
+    bound = (names for site, names in by_site.items() if not _may_wait(part, site, names))
+    return sum(map(len, bound)) + sum(map(part.has, unmanaged_sites(part.advice)))
+
+
+def _may_wait(part: Part, site: str, names: set[str]) -> bool:
+    """Whether a site is small, and a manual start meets its limits, which have to be stated."""
+    design = part.advice.design
+    if not is_small_site(design, design.site(site)):
+        return False
+    waiting = {
+        name
+        for name in manual_workloads(part.advice) & names
+        if design.workload(name).answers.get("survive.host") != "no"
+    }
+    rows = [
+        row
         for row in part.rows
-        if (row.event, row.measure, row.status) == (Event.HOST, Measure.RTO, Status.MET)
-        and row.required is not None
-    }
-    bound = {
-        workload.site
-        for workload in without
-        if workload.name in manual - in_time
-        and design.workload(workload.name).answers.get("survive.host") != "no"
-    }
-    sites = {workload.site for workload in without}
-    timed = {workload.site for workload in without if workload.name in in_time}
-    free = {site for site in (sites & timed) - bound if is_small_site(design, design.site(site))}
-    unmanaged = sum(map(part.has, unmanaged_sites(part.advice)))
-    return unmanaged + sum(workload.site not in free for workload in without)
+        if row.workload in names and (row.event, row.measure) == (Event.HOST, Measure.RTO)
+    ]
+    limits = {row.workload: row.required for row in rows if row.required is not None}
+    times = [row.achieved[1] if row.achieved else inf for row in rows if row.workload in waiting]
+    return bool(waiting) and waiting <= limits.keys() and max(times) <= min(limits.values())
 
 
 def _unknown(part: Part) -> int:

@@ -189,10 +189,10 @@ def _of_decision(
 def _remaining(
     advice: Advice, decision: DecisionTaken, sought: str, answered: SearchResult
 ) -> Reason | None:
-    """What still discourages an option after its first way out, or without one."""
-    if not sought:
+    """What still discourages an option after the first way out that would allow it."""
+    if not sought or not answered.lifts or answered.lifts[0].gives_up:
         return None
-    if answered.lifts and is_small(advice):
+    if is_small(advice):
         changes = answered.lifts[0].changes
         advice = advice.once(f"after {changes}", partial(advice_after, advice, changes))
     options = (own.option(sought) for own in advice.decisions if own.id == decision.id)

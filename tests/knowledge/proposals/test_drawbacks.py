@@ -14,6 +14,7 @@ from knowledge.text.search.refusals import refusals
 AS_OF = "2026-12-25"
 ISCSI = "host_count: 2, shared_storage: {iscsi: yes}"
 SIZED = "product: other, processors: 1, memory: 16"
+MANY_WORKLOADS = "".join(f"{SIZED}}}, {{name: W{n}, site: Main, " for n in range(21)) + SIZED
 
 
 def advice_on(site, workload):
@@ -35,7 +36,7 @@ def warnings(advice):
     [
         (ISCSI, "product: file-server, deployment: standalone, tolerated: {outage: 1 min}", True),
         (f"{ISCSI}, host_memory: 32", f"{SIZED}, instances: 3", False),
-        (f"{ISCSI}, host_memory: 512", f"{SIZED}, instances: 400", False),
+        (f"{ISCSI}, host_memory: 256", MANY_WORKLOADS, False),
     ],
 )
 def test_a_cure_meets_its_row_and_names_every_new_warning(site, workload, brings_risks):
