@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from itertools import combinations
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from facts.adoption import left_by_edit
 from facts.answers import Answer, resolve
@@ -65,9 +65,10 @@ def edited(owner: _Answerable, answers: Mapping[str, Value | None]) -> _Answerab
         return owner
     merged = {**owner.answers, **answers}
     kept = {question: value for question, value in merged.items() if value is not None}
+    fields: dict[str, Any] = {"answers": kept}
     if isinstance(owner, Entity) and owner.adopted:
-        return replace(owner, answers=kept, adopted=left_by_edit(owner, answers))
-    return replace(owner, answers=kept)
+        fields["adopted"] = left_by_edit(owner, answers)
+    return replace(owner, **fields)
 
 
 def changed(design: Design, changes: Iterable[tuple[Point, Value | None]]) -> Design:

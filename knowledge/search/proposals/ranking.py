@@ -15,7 +15,7 @@ from knowledge.estate.assessment.cost import RelativeCost, relative_cost
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.assessment.order_item import Item
-from knowledge.estate.blueprint.listed import lacks_memory
+from knowledge.estate.blueprint.listed import lacks_sizes
 from knowledge.estate.blueprint.model import Cluster, Event, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import figure
@@ -124,7 +124,7 @@ def measured(advice: Advice, pattern: str, sites: frozenset[str] = frozenset()) 
     counts = {preference.measure: preference.of(part) for preference in (*NEEDS, *CLOSE_CALLS)}
     counts[_OPEN_QUESTIONS] = len(advice.open_questions)
     blueprint = blueprint_of(advice)
-    sized = not any(lacks_memory(blueprint, site) for site in blueprint.sites if part.has(site))
+    sized = not any(lacks_sizes(blueprint, site) for site in blueprint.sites if part.has(site))
     order = tuple(item for item in assessment_of(advice).order if part.has(item.site))
     return Measures(counts, order if sized else None, advice.design.prices)
 
