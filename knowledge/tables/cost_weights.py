@@ -12,7 +12,11 @@ from functools import cache
 from facts.prices import Kind
 from knowledge.guidance import figure, guidance
 
-WEIGHTS = "relative-weights-of-items"
+WEIGHTS = (
+    "relative-weights-of-hosts",
+    "relative-weights-of-storage",
+    "relative-weights-of-networks",
+)
 OVERHEAD = "storage-is-bought-with-its-overhead"
 LIST_PRICES = {Kind.WINDOWS_LICENCE: "windows-list-prices", Kind.SQL_LICENCE: "sql-list-prices"}
 Amounts = Mapping[str, float]
@@ -24,7 +28,8 @@ _GB_PER_TB = 1000
 @cache
 def weight_range(name: str) -> tuple[float, float]:
     """The lowest and the highest weight of one unit."""
-    low, high = str(guidance()[WEIGHTS].values[name]).split("-")
+    ranges = {key: value for own in WEIGHTS for key, value in guidance()[own].values.items()}
+    low, high = str(ranges[name]).split("-")
     return float(low), float(high)
 
 

@@ -133,10 +133,10 @@ def _in_common(order: Sequence[Item], other: Sequence[Item], prices: Prices) -> 
     return [item for item in (*order, *other) if not balance[price_key(item.code, prices)]]
 
 
-def _has_unsized_pool(order: Iterable[Item]) -> bool:
-    return any(
-        (item.kind, item.of) == (Kind.HOST_CAPACITY, "s2d") and item.at_least for item in order
-    )
+def _open_ended(order: Iterable[Item]) -> set[tuple[Kind, str]]:
+    """What missing figures may raise faster than its alternative: a mirror, or Standard."""
+    growing = {(Kind.HOST_CAPACITY, "s2d"), (Kind.WINDOWS_LICENCE, "standard")}
+    return growing & {(item.kind, item.of) for item in order if item.at_least}
 
 
 def _rate(items: Sequence[Item], prices: Prices) -> float:
@@ -180,8 +180,8 @@ class _Scale:
         base = sum(map(self.value, other))
         sign = self.sign(order, other)
         cheaper, dearer = (order, other) if sign < 0 else (other, order)
-        if self.weighs and _has_unsized_pool(cheaper) and not _has_unsized_pool(dearer):
-            sign = 0  # a mirrored pool grows faster with the disks than any other storage
+        if self.weighs and _open_ended(cheaper) - _open_ended(dearer):
+            sign = 0
         return RelativeCost(
             sum(map(self.value, order)) / base if base else None,
             sign,

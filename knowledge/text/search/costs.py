@@ -50,7 +50,7 @@ def basis_text(costs: Iterable[RelativeCost | None], language: str, *, priced: b
         return ""
     key = str(bases.pop()) if len(bases) == 1 else Basis.MIXED.value
     key = "too-few-prices" if priced and key == Basis.WEIGHTS else key
-    date = date_words(str(guidance()[WEIGHTS].checked), language)
+    date = date_words(str(min(guidance()[record].checked for record in WEIGHTS)), language)
     return phrase(f"cost.basis.{key}", language, date=date)
 
 

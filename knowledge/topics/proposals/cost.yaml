@@ -14,42 +14,72 @@
     ja: Microsoft は予算を選定基準に挙げているが、ハードウェアの金額は示していない。僅差の場合は見積もりで確認する必要がある。
   checked: 2026-12-26
 
-- id: relative-weights-of-items
+- id: relative-weights-of-hosts
   en: >-
-    A server weighs 1700-2700, a core 20-40, a GB of memory 2-4, and a Datacenter core licence 85-110. A drive weighs
-    50-95, plus 50-95 for each TB of flash or 7-13 for each TB of hard disk. An array weighs 4300-7500, or 2800-4700
-    with SAS, plus its drives and 20-80 for each usable TB of flash or 5-20 of hard disks; its replication licence
-    1000-3000. A switch weighs 900-2200 and a port 25-60; with Fibre Channel 1500-3000, and an HBA port 120-240. A GPU
-    weighs 1000-4000, a load balancer 1000-3500, a witness 30-250, a Mbps of line 10-50, a link between buildings
-    1500-6000, a TB of backup 25-70, a machine in Azure 300-420, and a TB there 400-900.
-  ja: 重みは、サーバー 1700-2700、1 コア 20-40、メモリ 1 GB 2-4、Datacenter の 1 コア分のライセンス 85-110 とする。ドライブは 1 台 50-95 に、フラッシュは 1 TB あたり 50-95、HDD は 7-13 を加える。ストレージ装置は 4300-7500 (SAS 接続は 2800-4700) に、ドライブの分と、実効容量 1 TB あたり 20-80 (HDD は 5-20) を加え、レプリケーション ライセンスは 1000-3000 とする。スイッチは 900-2200、ポートは 25-60、FC スイッチは 1500-3000、FC の HBA ポートは 120-240 とする。GPU は 1000-4000、ロード バランサーは 1000-3500、クォーラム監視は 30-250、回線は 1 Mbps あたり 10-50、建物間の回線は 1500-6000、バックアップは 1 TB あたり 25-70、Azure は仮想マシン 1 台あたり 300-420、1 TB あたり 400-900 とする。
+    A server weighs 1700-2700, a core 20-40, a GB of memory 2-4, a GPU 1000-4000, and a Datacenter core licence 85-110.
+  ja: 重みは、サーバー 1700-2700、1 コア 20-40、メモリ 1 GB 2-4、GPU 1000-4000、Datacenter の 1 コア分のライセンス 85-110 とする。
   sources:
     - {id: failover-cluster-topologies, section: Introduction}
   strength: recommended
   certainty: judgement
   reasoning:
     en: >-
-      The weights are ours and are not prices: the list price of one Datacenter core licence counts as 100, and licences follow their list prices. A
-      server includes its space, power and support, and lines and Azure count for five years.
-    ja: この重みは本ツールの判断であり、価格ではない。Datacenter の 1 コア分のライセンスの定価を 100 とし、各ライセンスは定価に比例させている。サーバーには設置場所、電源、保守を含め、回線と Azure は 5 年分とする。
+      The weights are ours and are not prices: the list price of one Datacenter core licence counts as 100, and other
+      licences follow their list prices. A server includes its space, power and support.
+    ja: この重みは本ツールの判断であり、価格ではない。Datacenter の 1 コア分のライセンスの定価を 100 とし、他のライセンスは定価に比例させている。サーバーには設置場所、電源、保守を含める。
   values:
-    licence: 85-110
     server: 1700-2700
     core: 20-40
     memory-gb: 2-4
+    gpu: 1000-4000
+    licence: 85-110
+  checked: 2026-12-26
+
+- id: relative-weights-of-storage
+  en: >-
+    A drive weighs 50-95, plus 50-95 for each TB of flash or 7-13 for each TB of hard disk. An array weighs 4300-7500,
+    or 2800-4700 with SAS, plus its drives and 20-80 for each usable TB of flash or 5-20 of hard disks. Its replication
+    licence weighs 1000-3000.
+  ja: ドライブの重みは、1 台 50-95 に、フラッシュは 1 TB あたり 50-95、HDD は 7-13 を加える。ストレージ装置は 4300-7500 (SAS 接続は 2800-4700) に、ドライブの分と、実効容量 1 TB あたり 20-80 (HDD は 5-20) を加える。レプリケーション ライセンスは 1000-3000 とする。
+  sources:
+    - {id: failover-cluster-topologies, section: Introduction}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: >-
+      The unit is that of the hosts. Capacity in an array costs more than the same drives in a server, by a margin that
+      differs widely between makers.
+    ja: 単位はホストの重みと同じである。ストレージ装置の容量は、同じドライブをサーバーに内蔵する場合よりも割高であり、その差はメーカーによって大きく異なる。
+  values:
     drive: 50-95
     flash-tb: 50-95
     hdd-tb: 7-13
-    array-flash-tb: 20-80
-    array-hdd-tb: 5-20
     array: 4300-7500
     sas-array: 2800-4700
+    array-flash-tb: 20-80
+    array-hdd-tb: 5-20
     replication-licence: 1000-3000
-    port: 25-60
-    fc-port: 120-240
+  checked: 2026-12-26
+
+- id: relative-weights-of-networks
+  en: >-
+    A switch weighs 900-2200 and a port 25-60; a Fibre Channel switch 1500-3000 and an HBA port 120-240. A load balancer
+    weighs 1000-3500, a witness 30-250, a Mbps of line 10-50, a link between buildings 1500-6000, a TB of backup 25-70,
+    a machine in Azure 300-420, and a TB there 400-900.
+  ja: 重みは、スイッチ 900-2200、ポート 25-60、FC スイッチ 1500-3000、HBA ポート 120-240、ロード バランサー 1000-3500、クォーラム監視 30-250、回線 1 Mbps 10-50、建物間の回線 1500-6000、バックアップ 1 TB 25-70、Azure の仮想マシン 300-420、Azure の 1 TB 400-900 とする。
+  sources:
+    - {id: failover-cluster-topologies, section: Introduction}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: >-
+      The unit is that of the hosts. Lines and Azure are paid by the month, and count for five years.
+    ja: 単位はホストの重みと同じである。月額で支払う回線と Azure は、5 年分とする。
+  values:
     switch: 900-2200
+    port: 25-60
     fc-switch: 1500-3000
-    gpu: 1000-4000
+    fc-port: 120-240
     load-balancer: 1000-3500
     witness: 30-250
     line-mbps: 10-50
