@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from xlsxwriter.utility import xl_range_abs, xl_rowcol_to_cell
 from xlsxwriter.worksheet import Worksheet
@@ -43,6 +44,7 @@ from facts.design import Design, Entity, Link
 from facts.machines import Machine, cell_text, columns_of
 from facts.question_bank import ENTITIES, Question, by_id, questions
 from facts.visible_text import visible
+from knowledge.search.proposals.taking import taken
 from knowledge.text.catalogue import phrase
 
 _DEFAULT_DATE = "2012-01-01"
@@ -60,8 +62,9 @@ _ANSWER_WIDTH = 24.0
 
 
 def hearing_workbook(language: str, design: Design | None = None) -> bytes:
-    """The workbook (XLSX), with what the design answers."""
-    return _Hearing(language, design or Design()).content()
+    """The workbook (XLSX), with what the design answers or has adopted."""
+    answered = taken(replace(design, proposed={})) if design else Design()
+    return _Hearing(language, answered).content()
 
 
 def _machine_cell(machine: Machine, column: str) -> str | float:

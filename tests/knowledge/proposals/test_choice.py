@@ -14,6 +14,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import Point, answer_at, at_site, changed
+from knowledge.search.comparison.signing import signed, signed_number
 from knowledge.search.proposals.variants import propose, recommended
 from knowledge.tables.worthwhile_answers import is_ruled_out
 from tests.support.random_estates import TOPOLOGIES, random_estate
@@ -88,3 +89,13 @@ def test_adopted_answers_that_no_variant_has_are_built():
 def test_only_answers_of_a_variant_can_be_adopted():
     loaded = parse(SMALL.replace("2025}", "2025, adopted: {host_count: 3}}"))
     assert [problem.code for problem in loaded.problems] == ["unknown-key"]
+
+
+def test_a_signed_variant_is_found_again_when_another_is_recommended():
+    patient = parse(SMALL.replace("200}", "200, tolerated: {outage: 4 h}}")).design
+    proposal = propose(patient, AS_OF)
+    number = [variant.pattern for variant in proposal.variants].index("s2d") + 1
+    signatures = signed(proposal.variants[number - 1].advice, "1.0", AS_OF).signed
+    later = propose(replace(patient, signed=signatures), AS_OF)
+    assert later.chosen != signed_number(later) == number
+    assert storage(advise(parse(signatures[0].design).design, AS_OF)) == "s2d"
