@@ -112,6 +112,20 @@ def backup(canvas: Canvas, x: float, y: float) -> None:
     glyph(canvas, x, y + 6, "restart", (WHITE, STEEL))
 
 
+def file_servers(canvas: Canvas, x: float, y: float) -> None:
+    """The nodes of a file server cluster."""
+    for down in (-24, 24):
+        server(canvas, x, y + down, 70, 32)
+    canvas.line([(x, y - 8), (x, y + 8)], NAVY, 4)
+
+
+def gpu(canvas: Canvas, x: float, y: float) -> None:
+    """A graphics card."""
+    canvas.shape((x, y), (46, 28), STEEL)
+    for across in (-10, 10):
+        canvas.disc((x + across, y), 16, WHITE, NAVY)
+
+
 def cross(canvas: Canvas, x: float, y: float, radius: float = 20) -> None:
     """The mark of what has failed."""
     pen = max(4, radius / 3)
@@ -148,5 +162,11 @@ def glyph(canvas: Canvas, x: float, y: float, name: str, colours: Colours) -> No
             turn = [(x + 10 * sin(step / 4), y - 10 * cos(step / 4)) for step in range(5, 26, 2)]
             canvas.line(turn, ink, 3)
             canvas.line([(x - 3, y - 10), (x + 10, y - 9)], ink, 1, 1)
+        case "licence":
+            canvas.line([(x - 3, y), (x + 12, y), (x + 12, y + 7)], ink, 3)
+            canvas.line([(x + 6, y), (x + 6, y + 6)], ink, 3)
+            canvas.disc((x - 7, y), 12, paper, ink, 3)
         case _:
-            canvas.shape((x, y), (22, 18), paper, ink, 2.5)
+            canvas.shape((x, y - 3), (24, 17), ink)
+            canvas.line([(x, y + 5), (x, y + 10)], ink, 3)
+            canvas.line([(x - 7, y + 11), (x + 7, y + 11)], ink, 3)

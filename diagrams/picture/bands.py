@@ -1,353 +1,308 @@
-"""The bands of a page with their machines, and the copies between them."""
+"""The bands of a page: their names, their machines and how their requirements stand."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
-from itertools import pairwise, zip_longest
+from itertools import pairwise
 
 from diagrams import icons
-from diagrams.canvas import (
-    AMBER,
-    BLUE,
-    GREEN,
-    GREY,
-    INK,
-    MUTED,
-    PINK,
-    RED,
-    SIZE,
-    WHITE,
-    Colours,
-    Rect,
-    fitting,
-)
+from diagrams.canvas import INK, MUTED, SIZE, STEEL, WHITE, Key, Rect, fitting
 from diagrams.measure import width_of
-from diagrams.picture.effects import Effect
-from diagrams.picture.infrastructure import Scene
-from diagrams.picture.layout import Column
-from diagrams.picture.model import OFF, RUNNING, Member, Texts
+from diagrams.picture import marks
+from diagrams.picture.effects import Effect, is_elsewhere
+from diagrams.picture.model import OFF, RUNNING, Member, Service, Texts, state_of, workloads_of
 from diagrams.picture.paging import Band
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA
+from diagrams.picture.placement import Chip, chips
+from diagrams.picture.scene import Scene
+from diagrams.picture.verdicts import MISSED, Verdict
+from knowledge.estate.blueprint.model import Event
 
-_LOOKS: dict[str, tuple[Colours, str]] = {
-    "database": (BLUE, "database"),
-    "mail": (BLUE, "mail"),
-    "directory": (BLUE, "directory"),
-    "servers": (BLUE, "pair"),
-    "nlb": (GREEN, "balancer"),
-    "balanced": (GREEN, "balancer"),
-    "guest-cluster": (AMBER, "pair"),
-    "restart": (GREY, "restart"),
-    "unprotected": (GREY, "machine"),
-}
-_WHOLE_BAND_METHODS = ("restart", "unprotected", "copied")
-_COPIED = (PINK, "copy")
-_CHIP_SHARE, _MAX_CHIP_WIDTH = 0.4, 200
+_MAX_CHIP_WIDTH, _MAX_CHIP_HEIGHT = 210, 36
+_SENDS_TO_PEERS = ("database", "mail", "directory", "servers")
 
 
-@dataclass(frozen=True)
-class _Chip:
-    column: Column
-    members: tuple[Member, ...]
-
-    @property
-    def width(self) -> float:
-        return min(self.column.width - (22 if self.column.width <= 220 else 56), _MAX_CHIP_WIDTH)
-
-    @property
-    def state(self) -> str:
-        states = [member.state for member in self.members]
-        return RUNNING if RUNNING in states else states[0]
-
-
-def draw_bands(scene: Scene) -> set[str]:
-    """Draw them; returns what the legend has to explain."""
-    shown: set[str] = set()
+def draw_bands(scene: Scene) -> None:
+    """Draw them all."""
     for band in scene.page.bands:
-        shown |= _band(scene, band)
-    for row in range(scene.page.rows):
-        senders = [band for band in scene.page.bands if band.row == row and band.sends]
-        if senders:
-            receivers = [band for band in scene.page.bands if band.row == row and band.received]
-            shown |= _copies(scene, senders, receivers)
-    return shown
+        rect, (colours, glyph) = scene.layout.row(band.cluster, band.row), look(band)
+        effect = effect_on(scene, band)
+        own = _own_chips(scene, band)
+        if (own and all(chip.lost for chip in own)) or _is_lost(scene, band):
+            colours = (STEEL, WHITE)
+        with scene.canvas.part("band", band.cluster, band.machines, key=band_key(band)):
+            scene.canvas.box(rect, colours[1], colours[0], 1.5)
+            icons.glyph(scene.canvas, rect.left + 24, _lines(rect)[0], glyph, colours)
+            if own:
+                _own(scene, band, rect, own, effect)
+            else:
+                _received(scene, band, rect, effect)
 
 
-def _look(band: Band) -> tuple[Colours, str]:
-    services = band.services
-    if band.named and services[0].is_group:
-        return _LOOKS[services[0].kind]
-    if band.sends or band.received or band.held:
-        return _COPIED
-    unprotected = all(service.kind == "unprotected" for service in services)
-    return _LOOKS["unprotected" if unprotected else "restart"]
+def band_key(band: Band) -> Key:
+    """What the box of a band is called on the canvas."""
+    return "band", band.cluster, band.row
 
 
-def _effect(scene: Scene, band: Band) -> Effect | None:
-    if scene.incident is None or not band.services:
+def look(band: Band) -> tuple[tuple[str, str], str]:
+    """The colours and the glyph of a band."""
+    return marks.look(band.services, copied=bool(band.sends or band.received or band.held))
+
+
+def effect_on(scene: Scene, band: Band) -> Effect | None:
+    """What a failure does to the services of a band; to received ones, at their home."""
+    if scene.incident is None or not band.services or band.services[0].kind == "replica":
         return None
-    names = (name for service in band.services for name in service.workloads)
-    return scene.incident.effect(band.services[0].cluster, names)
+    effects = (
+        scene.incident.effect(cluster, (name for it in band.services for name in it.workloads))
+        for cluster in dict.fromkeys(service.cluster for service in band.services)
+    )
+    return next(filter(None, effects), None)
 
 
-def _band(scene: Scene, band: Band) -> set[str]:
-    canvas, rect = scene.canvas, scene.layout.row(band.cluster, band.row)
-    (colours, glyph), effect = _look(band), _effect(scene, band)
-    chips = _chips(scene, band)
-    title, note = _named(scene, band, bool(chips)) if band.named else _counted(scene, band)
-    inset = 14 * _has_broker(scene, band)
-    left, room, y = rect.left + 38 + inset, rect.width - 46 - 2 * inset, _lines(rect)[0]
-    with canvas.part("band", band.cluster, band.machines):
-        canvas.box(rect, colours[1], colours[0], 1.5)
-        icons.glyph(canvas, left - 18, y, glyph, colours)
-        marked = 0.0
-        if effect and not band.received:
-            marked = _pill(
-                scene,
-                effect,
-                (rect.right - 6 - inset, y if chips else _lines(rect)[1]),
-                room - min(width_of(title[-1], SIZE, bold=True) + 8, room / 2) * bool(chips),
-            )
-        if chips:
-            canvas.text((left, y), room - marked, title, bold=True, tail=note)
-        else:
-            canvas.text((left, y), room, title, bold=True)
-            room -= marked
-            canvas.text(
-                (left, _lines(rect)[1] - 1), room, fitting(note, room) if marked else note, MUTED
-            )
-        return _members(scene, band, chips, rect, effect)
+def _own_chips(scene: Scene, band: Band) -> list[Chip]:
+    if band.received or not band.services:
+        return []
+    cluster = scene.topology.clusters[band.cluster]
+    return chips(band, cluster, scene.layout.columns(band.cluster), scene.incident)
+
+
+def _is_lost(scene: Scene, band: Band) -> bool:
+    frames = [frame for frame in scene.layout.frames if band.cluster in frame.columns]
+    return all(map(scene.is_lost, frames))
 
 
 def _lines(band: Rect) -> tuple[float, float]:
     """The heights of the two lines of a band."""
-    return band.top + band.height * 0.26, band.top + band.height * 0.73
+    return band.top + band.height * 0.275, band.top + band.height * 0.73
 
 
-def _pill(scene: Scene, effect: Effect, right: tuple[float, float], room: float) -> float:
-    """Draw the failure's effect at the right end of a band; returns its width."""
-    words = fitting(effect.words, room - 18, bold=True) or effect.words[-1]
-    width = min(width_of(words, SIZE, bold=True) + 18, room + 30)
-    quiet = not (effect.recovers or effect.is_bad)
-    with scene.canvas.part("effect", f"{effect.fate.what} {effect.status}"):
-        rect = Rect(right[0] - width, right[1] - 14, width, 28)
-        scene.canvas.box(
-            rect, RED if effect.is_bad else WHITE if quiet else INK, MUTED if quiet else WHITE
-        )
-        scene.canvas.text(
-            rect.centre, width - 8, words, INK if quiet else WHITE, bold=True, align="centre"
-        )
-    return width + 6
+def _chip_height(band: Rect) -> float:
+    return min(band.height * 0.4, _MAX_CHIP_HEIGHT)
 
 
-def _named(scene: Scene, band: Band, has_chips: bool) -> tuple[Texts, Texts]:
-    service = band.services[0]
-    if band.received:
-        return service.title, () if has_chips else _counted(scene, band)[0]
-    count = scene.texts("machines", count=len(service.members))
-    parts: list[Texts] = [] if has_chips else [count]
-    in_site = service.copy is not None and service.copy.cluster == service.cluster
-    parts += [] if in_site and service.kind == "unprotected" else [service.method]
-    if service.shared_disks:
-        parts.append((service.shared_disks,))
-    if service.copy and service.copy.place:
-        parts.append(scene.texts(f"kept.{service.copy.place}"))
-    elif service.copy and not band.sends:
-        site = scene.topology.target_site(service)
-        parts.append(scene.texts("copied-to", site=site) if site else service.copy.label)
-        parts += [service.copy.detail] if in_site and service.copy.detail else []
-        parts += [scene.texts(f"kept.{service.place}")] if service.backup else []
-        if band.held and not has_chips:
-            parts.append(scene.texts("rest.held", count=band.held))
-    return service.title, (*_joined(scene, parts), *service.method[2:])
+def _own_verdict(scene: Scene, band: Band, effect: Effect | None) -> Verdict | None:
+    """A missed requirement; else that on the building or the host. Receivers tell of the site."""
+    if scene.incident:
+        return None if not effect or (band.sends and is_elsewhere(effect.fate)) else effect.verdict
+    if band.services[0].kind == "replica":
+        return None
+    rows = scene.verdicts.rows(workloads_of(band.services))
+    rows = [row for row in rows if not (band.sends and row.event is Event.SITE)]
+    choices = (
+        [row for row in rows if row.status in MISSED],
+        *([row for row in rows if row.event is event] for event in (Event.SITE, Event.HOST)),
+    )
+    verdicts = (scene.verdicts.of(choice, with_event=True) for choice in choices)
+    return next(filter(None, verdicts), None)
 
 
-def _joined(scene: Scene, parts: Sequence[Texts]) -> Texts:
-    """Alternatives that join the parts: long forms, short forms, then fewer parts."""
+def _own(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip], effect: Effect | None) -> None:
+    """The name and the status above the machines on their hosts."""
+    canvas, y = scene.canvas, _lines(rect)[0]
+    title, note = scene.topology.names(band.services), _note(scene, band)
+    room = rect.width - 56
+    if verdict := _own_verdict(scene, band, effect):
+        name = width_of(title[0], SIZE, bold=True) + 12
+        method = width_of(fitting(note, room * 0.4), SIZE) + 12
+        wanted = max(room - name - method, min(room - name, 270), min(room * 0.4, 270))
+        if effect:
+            wanted = max(room - name, min(room * 0.5, 330))
+        scene.shown.add(verdict.mark)
+        what = effect.fate.what if effect else ""
+        room -= marks.pill(canvas, verdict, (rect.right - 8, y), wanted, what) + 6
+    canvas.text((rect.left + 44, y), room, title, bold=True, tail=note, on=band_key(band))
+    _machines(scene, band, rect, own)
+
+
+def _note(scene: Scene, band: Band) -> Texts:
+    """How the machines are protected, and where they are copied unless an arrow shows it."""
+    services, first = band.services, band.services[0]
+    parts: list[Texts] = []
+    if len({service.method for service in services}) == 1:
+        parts += [first.method] * (not (first.local_copies and first.kind == "unprotected"))
+    elif groups := sum(service.is_group for service in services):
+        parts.append(scene.texts("rest.groups", count=groups))
+    if len(services) == 1 and first.shared_disks:
+        parts.append((first.shared_disks,))
+    if local := next((it.copy for it in services if it.local_copies), None):
+        parts += [local.label, *[local.detail] * bool(local.detail)]
+    copied = [service for service in services if service.outward]
+    if copied and len(copied) < len(services):
+        parts.append(scene.texts("rest.copied", count=sum(len(it.members) for it in copied)))
+    elif copied and not band.sends:
+        parts.append(_kept(scene, copied))
+    elif not copied and scene.page.right and first.parts and not local:
+        parts.insert(0, scene.texts("not-copied"))
+    if held := band.held - sum(len(service.local_copies) for service in services):
+        parts.insert(0, scene.texts("rest.held", count=held))
     comma = scene.texts("comma")[0]
     return tuple(
         comma.join(part[min(form, len(part) - 1)] for part in parts[:count])
         for count in range(len(parts), 0, -1)
-        for form in (0, 1)
+        for form in (0, 1, 2)
     )
 
 
-def _counted(scene: Scene, band: Band) -> tuple[Texts, Texts]:
-    services = band.services
-    if band.received:
-        members = [member for copy in band.copies for member in copy.members]
-        if running := sum(member.state != OFF for member in members):
-            return scene.texts("received.copies", count=len(members)), scene.texts(
-                "received.mixed", count=running
+def _kept(scene: Scene, services: Sequence[Service]) -> Texts:
+    names = {service.outward.target for service in services if service.outward}
+    site = scene.topology.site_of(min(names))
+    if len(names) > 1:
+        return scene.texts("method.copied")
+    if site.place:
+        return scene.texts(f"kept.{site.place}")
+    is_home = site is scene.topology.site_of(services[0].cluster)
+    return scene.texts("copied-to", site=min(names) if is_home else site.name)
+
+
+def _counted(scene: Scene, members: Sequence[Member]) -> Texts:
+    off = sum(member.state == OFF for member in members)
+    if off == len(members):
+        return (*scene.texts("received.replicas", count=off), f"× {off}")
+    running = scene.texts("machines", count=len(members) - off)
+    if not off:
+        return running
+    copies = scene.texts("received.replicas", count=off)[0]
+    return (f"{running[1]} + {copies}", f"{len(members) - off} + {off}")
+
+
+def _labels(scene: Scene, band: Band, own: Sequence[Chip], width: float) -> list[Texts]:
+    """Names only if all of them fit, so that no band mixes names, roles and counts."""
+    if band.services[1:] or any(chip.members[1:] for chip in own):
+        labels = [_counted(scene, chip.members) for chip in own]
+    else:
+        labels = [(*chip.members[0].label, "VM") for chip in own]
+    room = width - (32 if any(chip.lost for chip in own) else 12)
+    fit = all(fitting(label[:1], room) for label in labels)
+    return [label if fit else label[1:] for label in labels]
+
+
+def _machines(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip]) -> None:
+    canvas, service, ink = scene.canvas, band.services[0], look(band)[0][0]
+    pitch = min(chip.column.width for chip in own)
+    linked = band.named and bool(own[1:]) and (service.is_group or own[-1].state == OFF)
+    gap = 56 if pitch > 220 else 44 if pitch > 150 and (linked or scene.incident) else 24
+    width, height, y = min(pitch - gap, _MAX_CHIP_WIDTH), _chip_height(rect), _lines(rect)[1]
+    boxes = []
+    for chip, label in zip(own, _labels(scene, band, own, width), strict=True):
+        box = Rect(chip.column.x - width / 2, y - height / 2, width, height)
+        state = "lost" if chip.lost else "took-over" if chip.took_over else chip.state
+        with canvas.part("chip", state, len(chip.members)):
+            boxes.append(
+                (chip, box, marks.chip(canvas, box, label, ink, chip.state, lost=chip.lost))
             )
-        return scene.texts("received.replicas", count=len(members)), scene.texts("received.off")
-    total = band.machines - band.held
-    if not total:
-        return scene.texts("rest.held", count=band.held), ()
-    counts = {
-        "groups": sum(service.is_group for service in services),
-        **{
-            kind: sum(service.machines for service in services if service.kind == kind)
-            for kind in ("unprotected", "restart")
-        },
-        "copied": sum(len(service.members) for service in services if service.copy),
-        "held": band.held,
-    }
-    parts = [
-        scene.texts(
-            f"method.{key}" if count == total and key in _WHOLE_BAND_METHODS else f"rest.{key}",
-            count=count,
-        )
-        for key, count in counts.items()
-        if count
-    ]
-    own = (other for other in scene.page.bands if other.cluster == band.cluster)
-    first = min(own, key=lambda other: other.row)
-    return scene.texts("machines" if first is band else "machines.more", count=total), _joined(
-        scene, parts
-    )
-
-
-def _chips(scene: Scene, band: Band) -> list[_Chip]:
-    """The machines of a named band on their hosts; none where they are only counted."""
-    service, columns = band.services[0] if band.named else None, scene.layout.columns(band.cluster)
-    if service is None:
-        return []
-    copies = service.copy.members if service.copy else ()
-    members = copies if band.received else service.members + (copies if band.held else ())
-    if not service.is_group and len(service.members) > (1 if band.held else len(columns)):
-        return []
-    locations = [
-        [column for column in columns if column.location == location for _ in column.hosts or [""]]
-        for location in (0, 1)
-    ]
-    hosts = [column for pair in zip_longest(*locations) for column in pair if column]
-    placed: dict[Column, list[Member]] = {}
-    for number, member in enumerate(members):
-        host = number if member.host is None else member.host
-        placed.setdefault(hosts[host % len(hosts)], []).append(member)
-    spare = [column for column in hosts if column not in placed]
-    if service.kind == "restart" and len(members) == 1 and spare and not band.received:
-        placed[spare[0]] = [replace(members[0], state=OFF)]  # where it would restart
-    return [_Chip(column, tuple(placed[column])) for column in columns if column in placed]
-
-
-def _labels(scene: Scene, chips: Sequence[_Chip]) -> list[Texts]:
-    """Names only if all of them fit, so that no band mixes names and roles."""
-    if any(chip.members[1:] for chip in chips):
-        return [scene.texts("machines", count=len(chip.members))[1:] for chip in chips]
-    labels = [chip.members[0].label for chip in chips]
-    fit = all(fitting(label[:1], chip.width - 6) for chip, label in zip(chips, labels, strict=True))
-    return [(*(label if fit else label[1:] or label), "VM") for label in labels]
-
-
-def _members(
-    scene: Scene, band: Band, chips: Sequence[_Chip], rect: Rect, effect: Effect | None
-) -> set[str]:
-    if not chips:
-        return set()
-    canvas, incident, service = scene.canvas, scene.incident, band.services[0]
-    ink, y = _look(band)[0][0], _lines(rect)[1]
-    columns = scene.layout.columns(band.cluster)
-    stopped = incident.stops(band.cluster, columns) if incident else []
-    if (
-        incident
-        and incident.id == "domain-controller"
-        and effect
-        and effect.fate.what != "unaffected"
-    ):
-        stopped = [chips[0].column] if not band.received and service.kind == "directory" else []
-    lost = [chip for chip in chips if chip.column in stopped]
-    here = bool(effect and effect.recovers and bool(effect.fate.site) == band.received)
-    left = [chip for chip in chips if chip not in lost]
-    takes_over = next((chip for chip in left if chip.state != RUNNING), next(iter(left), None))
-    takes_over = takes_over if here and (lost or band.received) else None
-    height = rect.height * _CHIP_SHARE
-    for chip, label in zip(chips, _labels(scene, chips), strict=True):
-        state = RUNNING if chip is takes_over or (here and band.received) else chip.state
-        colour = RED if chip in lost else ink
-        filled = state == RUNNING and chip not in lost
-        box = Rect(chip.column.x - chip.width / 2, y - height / 2, chip.width, height)
-        canvas.box(box, colour if filled else WHITE, colour, dashed=state == OFF or chip in lost)
-        canvas.text(box.centre, chip.width - 6, label, WHITE if filled else colour, align="centre")
-        if chip in lost:
-            icons.cross(canvas, box.left - 1, y, 8)
-    _between(scene, band, chips, y, lost, takes_over)
-    if service.witness and service.witness.place == "hosts" and not band.received:
+        scene.shown.add("lost" if chip.lost else chip.state)
+    for (first, left, start), (second, right, end) in pairwise(boxes):
+        way, ends = [(left.right + 3, y), (right.left - 3, y)], (start, end)
+        room = right.left - left.right
+        if first.lost != second.lost and any(chip.took_over for chip in own):
+            order = 1 if first.lost else -1
+            scene.shown.add("takeover")
+            with canvas.part("takeover"):
+                ends = (start, end) if first.lost else (end, start)
+                canvas.line(
+                    way[::order], INK, 6 if room > 40 else 4, min(1.5, room / 30), ends=ends
+                )
+        elif not first.lost and not second.lost and room > 30:
+            _link(scene, band, (first, second), way, ends)
+    if service.witness and service.witness.place == "hosts" and band.named:
         with canvas.part("witness", "hosts", 1):
-            icons.vote(canvas, rect.right - 8, y, 28)
-    return {chip.state for chip in chips} | ({"apart"} if service.is_group and chips[1:] else set())
+            icons.vote(canvas, rect.right - 4, y, 26)
+    if band.named and service.is_group and own[1:] and not any(it.members[1:] for it in own):
+        scene.shown.add("apart")
 
 
-def _between(
+def _link(
     scene: Scene,
     band: Band,
-    chips: Sequence[_Chip],
-    y: float,
-    lost: Sequence[_Chip],
-    takes_over: _Chip | None,
+    pair: tuple[Chip, Chip],
+    way: list[tuple[float, float]],
+    ends: tuple[Key, Key],
 ) -> None:
-    """Draw the links between neighbouring machines, or the takeover after a failure."""
-    canvas, service, ink = scene.canvas, band.services[0], _look(band)[0][0]
-    is_linked = not band.received and (service.is_group or chips[-1].state == OFF)
-    for first, second in pairwise(chips):
-        start = (first.column.x + first.width / 2 + 4, y)
-        end = (second.column.x - second.width / 2 - 4, y)
-        middle, room = ((start[0] + end[0]) / 2, y), end[0] - start[0]
-        if (first in lost) != (second in lost):
-            if takes_over and room > 12:
-                with canvas.part("takeover"):
-                    canvas.line(
-                        (start, end) if first in lost else (end, start), INK, 6, min(1.5, room / 24)
-                    )
-        elif room > 30 and first not in lost and is_linked:
-            for tip in (start, end) if second.state == RUNNING else (end,):
-                canvas.line((middle if second.state == RUNNING else start, tip), ink, 3, 1)
-            if room > 90 and service.shared_disks:
-                canvas.shape(middle, (24, 28), WHITE, ink, 2, "cylinder")
-            elif room > 90 and service.kind == "nlb":
-                icons.balancer(canvas, *middle, 31)
+    """What flows between two neighbours: data from a primary, or the use of shared disks."""
+    canvas, service, ink = scene.canvas, band.services[0], look(band)[0][0]
+    states = [chip.state for chip in pair]
+    middle = ((way[0][0] + way[1][0]) / 2, way[0][1])
+    is_group = band.named and service.is_group
+    if is_group and service.shared_disks:
+        canvas.line(way, ink, 3, ends=ends)
+        canvas.shape(middle, (22, 26), WHITE, ink, 2, "cylinder")
+    elif RUNNING not in states or not (
+        OFF in states or (is_group and service.kind in _SENDS_TO_PEERS)
+    ):
+        return
+    elif states[0] == RUNNING:
+        canvas.line(way, ink, 3, 1, ends=ends)
+        if states[1] == RUNNING:
+            canvas.line([middle, way[0]], ink, 3, 1)
+    else:
+        canvas.line(way[::-1], ink, 3, 1, ends=(ends[1], ends[0]))
 
 
-def _has_broker(scene: Scene, band: Band) -> bool:
-    if not (band.sends or band.received) or not scene.topology.clusters[band.cluster].broker:
-        return False
-    return any(copy.kind == HYPER_V_REPLICA for copy in band.copies)
+def _received(scene: Scene, band: Band, rect: Rect, effect: Effect | None) -> None:
+    """Copies: their name, and below it their count and what they achieve if their site is lost."""
+    canvas, topology, (top, y) = scene.canvas, scene.topology, _lines(rect)
+    members = [member for copy in band.copies for member in copy.members]
+    started = bool(effect and is_elsewhere(effect.fate))
+    if band.received:
+        title, verdict = topology.names(band.services), _received_verdict(scene, band, effect)
+        label = _received_label(scene, band, members, started=started)
+    else:
+        title, verdict = _sources(scene, band), None
+        label = scene.texts("received.copies", count=band.held)
+    onward = {it.relay.copy.cluster for it in band.services if it.relay and it.relay.copy}
+    note = scene.texts("sent-on", site=topology.site_of(min(onward)).name) if onward else ()
+    canvas.text((rect.left + 44, top), rect.width - 56, title, bold=True, tail=note)
+    state = RUNNING if started else state_of(members)
+    room = rect.width - 24
+    needed = marks.pill_width(verdict, room - 130) if verdict else 0
+    width = min(
+        max(width_of(fitting(label, room - needed - 36), SIZE) + 36, 120), room - needed - 8
+    )
+    box = Rect(rect.left + 12, y - _chip_height(rect) / 2, width, _chip_height(rect))
+    lost = _is_lost(scene, band)
+    with canvas.part("chip", "lost" if lost else "took-over" if started else state, band.machines):
+        marks.chip(canvas, box, label, look(band)[0][0], state, lost=lost)
+    scene.shown.add("lost" if lost else state)
+    if verdict:
+        scene.shown.add(verdict.mark)
+        what = effect.fate.what if effect else ""
+        marks.pill(canvas, verdict, (rect.right - 8, y), room - width - 4, what)
+    elif state == OFF and not lost:
+        room -= width + 12
+        canvas.text((box.right + 12, y), room, fitting(scene.texts("received.off"), room), MUTED)
 
 
-def _copies(scene: Scene, senders: Sequence[Band], receivers: Sequence[Band]) -> set[str]:
-    """One arrow across the line, between the nearest bands of a row."""
-    canvas, layout, corridor = scene.canvas, scene.layout, scene.layout.corridor
-    assert corridor is not None
-    middle = corridor.centre[0]
+def _received_verdict(scene: Scene, band: Band, effect: Effect | None) -> Verdict | None:
+    if scene.incident:
+        return effect.verdict if effect and is_elsewhere(effect.fate) else None
+    if band.services[0].kind == "replica":
+        return None  # the loss of two sites is not assessed
+    rows = scene.verdicts.rows(workloads_of(band.services), Event.SITE)
+    return scene.verdicts.of(rows, with_event=True)
 
-    def edge(bands: Sequence[Band]) -> tuple[float, Band]:
-        rects = ((layout.row(band.cluster, band.row), band) for band in bands)
-        edges = ((rect.right if rect.left < middle else rect.left, band) for rect, band in rects)
-        return min(edges, key=lambda candidate: abs(candidate[0] - middle))
 
-    (start, sender), (end, receiver) = edge(senders), edge(receivers)
-    y, way = layout.row(sender.cluster, sender.row).centre[1], 1 if start < end else -1
-    copies = [copy for band in receivers for copy in band.copies]
-    labels, details = {copy.label for copy in copies}, {copy.detail for copy in copies}
-    label = copies[0].label if len(labels) == 1 else scene.texts("copy.several")
-    detail = copies[0].detail if len(details) == len(labels) == 1 else ()
-    detail = scene.texts("copy.ways", count=len(labels)) if len(labels) > 1 else detail
-    effect, ink = _effect(scene, receiver), _look(receiver)[0][0]
-    taken_over = bool(effect and effect.recovers and effect.fate.site)
-    brokers = [x for x, band in ((start, sender), (end, receiver)) if _has_broker(scene, band)]
-    with canvas.part("copy", sender.cluster, sum(len(copy.members) for copy in copies)):
-        canvas.shape((middle, y), (corridor.width - 18, 62), WHITE, form="rounded")
-        points = [(start, y), (end - way * 20 * (end in brokers), y)]
-        solid = taken_over or all(copy.synchronous for copy in copies)
-        canvas.line(
-            points, INK if taken_over else ink, 6 if taken_over else 4, 1.4, 0 if solid else 13
-        )
-        if all(copy.mutual for copy in copies) and not taken_over:
-            canvas.line([(start + way * 30, y), (start, y)], ink, 4, 1.4)
-        canvas.text((middle, y - 17), corridor.width - 10, label, ink, bold=True, align="centre")
-        canvas.text((middle, y + 17), corridor.width - 10, detail, ink, align="centre")
-        for x in brokers:
-            icons.broker(canvas, x, y)
-    return {"copy", *["broker"] * bool(brokers)}
+def _received_label(scene: Scene, band: Band, members: Sequence[Member], *, started: bool) -> Texts:
+    count = len(members)
+    if all(member.state == OFF for member in members):
+        key = "backups" if band.copies[0].place == "off-site" else "replicas"
+        key = "machines" if started else f"received.{key}"
+        return (*scene.texts(key, count=count), f"× {count}")
+    if count == 1:
+        return (members[0].promoted if started else ()) or members[0].label
+    return _counted(scene, members)
+
+
+def _sources(scene: Scene, band: Band) -> Texts:
+    """For copies whose originals are on no band of this page."""
+    topology = scene.topology
+    homes = dict.fromkeys(
+        topology.clusters[service.cluster].site
+        for service in topology.services
+        for sender in (service, service.relay)
+        if sender and sender.copy and sender.copy.cluster == band.cluster
+    )
+    shown = {cluster.site for cluster in scene.page.clusters}
+    names = [name for name in homes if name not in shown] or [*homes]
+    listed = scene.texts("received.of", sites=scene.texts("comma")[0].join(names))
+    counted = scene.texts("received.of", sites=scene.texts("sites", count=len(names))[0])
+    return (listed[0], *counted[not names[1:] :])

@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from diagrams.picture.effects import Incident
+from diagrams.picture.effects import Effect, Incident
 from diagrams.picture.model import ARRAYS, Cluster, Member, Service, Site, Topology, Witness
 from diagrams.picture.paging import Band, Overview, Page
 from diagrams.picture.picture import Picture
-from diagrams.picture.words import text
+from diagrams.picture.words import text, texts
 from facts.visible_text import visible
+from knowledge.estate.blueprint.parts import PartKind
 from knowledge.estate.capacity.failures import Failure
 from knowledge.text.catalogue import phrase
 
@@ -20,7 +21,7 @@ _MAX_NAMES = 4
 def describe(picture: Picture, index: int = 0) -> str:
     """A page below its headline."""
     topology, words = picture.topology, Describer(picture.topology)
-    lines = [words.aside(topology.headline[0], [topology.stamp])]
+    lines = [words.aside(picture.headline(index)[0], [topology.stamp])]
     page = picture.pages[index] if picture.pages else None
     if isinstance(page, Overview):
         lines += _overview(words, page)
@@ -128,7 +129,10 @@ class Describer:
 
 
 def _overview(words: Describer, page: Overview) -> Iterator[str]:
-    topology, names = words.topology, (page.hub, *page.around)
+    topology, names = (
+        words.topology,
+        [it.name for card in page.cards for it in card.sites if not it.place],
+    )
     for site in (topology.sites[name] for name in names):
         own = topology.services_at(site.name)
         details = [
@@ -140,15 +144,27 @@ def _overview(words: Describer, page: Overview) -> Iterator[str]:
             for target, count in topology.copies_from(site.name).items()
         ]
         yield words.line(words.aside(site.name, site.role[:1]), details)
-    for name in page.around:
-        yield from _line(words, page.hub, name)
+    for flow in page.flows:
+        for service in flow.services:
+            if service.kind == "replica" or service.place:
+                yield words.line(
+                    service.title[0], [words.copy(replace(service, copy=service.outward))]
+                )
+    for card, _, _ in page.sides:
+        for site in card.sites:
+            yield from _line(words, page.hub.sites[0].name, site.name)
 
 
 def _page(words: Describer, page: Page, incident: Incident | None) -> Iterator[str]:
     for side in filter(None, (page.left, page.right)):
-        yield _site(words, words.topology.sites[side[0].site], incident)
+        site = words.topology.site_of(side[0].name)
+        yield (
+            words.aside(site.name, side[0].title[:1])
+            if site.place
+            else _site(words, site, incident)
+        )
         for cluster in side:
-            yield _cluster(words, cluster, incident)
+            yield from () if site.place else [_cluster(words, cluster, incident)]
             for band in sorted(page.bands, key=lambda band: band.row):
                 if band.cluster == cluster.name:
                     yield from _band(words, band, incident)
@@ -158,6 +174,7 @@ def _page(words: Describer, page: Page, incident: Incident | None) -> Iterator[s
 
 def _site(words: Describer, site: Site, incident: Incident | None) -> str:
     details = [site.switches[0], text("load-balancer", words.language) * site.load_balancer]
+    details += [text("place.off-site", words.language)] * bool(site.outside(PartKind.BACKUP))
     if site.stretched:
         details += [
             words.text("description.buildings"),
@@ -192,7 +209,7 @@ def _band(words: Describer, band: Band, incident: Incident | None) -> Iterator[s
     alike: dict[tuple[str, ...], list[Service]] = {}
     for service in band.services:
         effect = incident.effect(service.cluster, service.workloads) if incident else None
-        details = (*words.protection(service), effect.words[0] if effect else "")
+        details = (*words.protection(service), _effect(words, effect) if effect else "")
         alike.setdefault(details, []).append(service)
     for details, services in alike.items():
         machines = words.machines(sum(service.machines for service in services))
@@ -203,6 +220,12 @@ def _band(words: Describer, band: Band, incident: Incident | None) -> Iterator[s
         )
     if band.held and not band.named:
         yield text("rest.held", words.language, count=band.held)
+
+
+def _effect(words: Describer, effect: Effect) -> str:
+    verdict = effect.verdict
+    what = words.aside(verdict.achieved[0], verdict.required[:1])
+    return (*texts(f"fate.{verdict.mark}", words.language, fate=what), what)[0]
 
 
 def _line(words: Describer, first: str, second: str) -> Iterator[str]:

@@ -2,34 +2,59 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections import Counter
+from collections.abc import Iterable
 from dataclasses import dataclass
 from math import inf
 
-from diagrams.picture.layout import Column
-from diagrams.picture.model import Texts
+from diagrams.picture.headline import targets
+from diagrams.picture.model import Cluster, Texts
+from diagrams.picture.verdicts import (
+    LOST,
+    MISSED,
+    PLAIN,
+    TIMED,
+    Verdict,
+    Verdicts,
+    deciding,
+    is_agreed,
+    time_text,
+)
 from diagrams.picture.words import text, texts
 from knowledge.estate.assessment.evaluate import Assessment
-from knowledge.estate.assessment.model import Status, worst
+from knowledge.estate.assessment.model import Row, Status, worst
+from knowledge.estate.assessment.required_failures import is_about
 from knowledge.estate.capacity.failures import (
     BY_HAND,
     CUT_OFF,
     DOWN,
-    EVENTS,
     FATES,
     OPEN,
     OWN_COPY,
+    SITE_LOSSES,
     UNAFFECTED,
     Failure,
     Fate,
 )
 from knowledge.text.estate.assessment import span_text
 from knowledge.text.estate.failures import acts_text, failure_text
+from knowledge.text.estate.systems import system_name
 
 _LOST_LOCATION = {"place": 0, "larger-place": 0, "place-and-host": 0, "smaller-place": 1}
 _WHOLE_SITE = ("site", "storage", "switch", "line", "isolation", *_LOST_LOCATION)
 """Failures that hit all clusters of a site at once."""
-_HOSTS_LOST = {"host": 1, "host-in-maintenance": 2}
+_HOST_LOSSES = ("host", "host-in-maintenance", "place-and-host")
+_OFF_SITE = ("restore-backup", "start-in-azure")
+
+
+def recovers(fate: Fate) -> bool:
+    """Whether something takes over."""
+    return fate.what not in (UNAFFECTED, OPEN, CUT_OFF, DOWN)
+
+
+def is_elsewhere(fate: Fate) -> bool:
+    """Whether it takes over at another site, in Azure or from a backup."""
+    return recovers(fate) and bool(fate.site or fate.from_image in _OFF_SITE)
 
 
 @dataclass(frozen=True)
@@ -37,18 +62,7 @@ class Effect:
     """What becomes of the workloads of a band: the worst ``fate``, and how requirements stand."""
 
     fate: Fate
-    status: Status
-    words: Texts
-
-    @property
-    def recovers(self) -> bool:
-        """Whether something takes over."""
-        return self.fate.what not in (UNAFFECTED, OPEN, CUT_OFF, DOWN)
-
-    @property
-    def is_bad(self) -> bool:
-        """Whether it misses a requirement, or the workloads stay down."""
-        return self.status in (Status.NOT_MET, Status.AT_RISK) or self.fate.what in (CUT_OFF, DOWN)
+    verdict: Verdict
 
 
 class Incident:
@@ -56,7 +70,7 @@ class Incident:
 
     def __init__(self, assessment: Assessment, failure: Failure, language: str) -> None:
         self.failure, self.id, self._language = failure, failure.id, language
-        self._assessment = assessment
+        self._assessment, self._verdicts = assessment, Verdicts(assessment, language)
         self.failures = {
             other.cluster: other
             for other in assessment.failures
@@ -69,66 +83,94 @@ class Incident:
             for fate in other.fates
             for name in fate.workloads
         }
-        self._statuses: dict[str, list[Status]] = {}
-        for row in assessment.rows:
-            if row.event is EVENTS.get(failure.id) and row.workload:
-                self._statuses.setdefault(row.workload, []).append(row.status)
+        self._machines = Counter(
+            (cluster, vm.workload)
+            for cluster in self.failures
+            for vm in assessment.blueprint.machines_on(cluster)
+            if vm.certain and not vm.copied
+        )
 
     def takes_frame(self, site: str, location: int) -> bool:
         """Whether a whole site or location is lost."""
         lost = self.id == "site" or _LOST_LOCATION.get(self.id) == location
         return lost and site == self.failure.site
 
-    def lost_columns(self, cluster: str, columns: Sequence[Column]) -> list[Column]:
-        """The columns of a cluster in which a host has failed."""
-        if cluster not in self.failures:
-            return []
-        lost = [
-            column for column in columns if self.takes_frame(self.failure.site, column.location)
-        ]
-        left = [column for column in columns if column not in lost]
-        return lost + left[: _HOSTS_LOST.get(self.id, self.id == "place-and-host")]
+    def lost_hosts(self, cluster: Cluster) -> set[str]:
+        """The hosts of a cluster that have failed."""
+        if cluster.name not in self.failures:
+            return set()
+        lost, left = set[str](), list[str]()
+        for location, hosts in enumerate(cluster.hosts):
+            if self.takes_frame(cluster.site, location):
+                lost.update(hosts)
+            else:
+                left += hosts
+        return lost | {*left[: self.id in _HOST_LOSSES]}
 
-    def stops(self, cluster: str, columns: Sequence[Column]) -> list[Column]:
-        """The columns whose machines stop, also where their hosts run on."""
-        failure = self.failures.get(cluster)
+    def drained_host(self, cluster: Cluster) -> str:
+        """The host that is in maintenance and runs nothing; empty for none."""
+        if self.id != "host-in-maintenance" or cluster.name not in self.failures:
+            return ""
+        return cluster.hosts[-1][-1]
+
+    def stopped_location(self, cluster: Cluster) -> int | None:
+        """The location whose machines stop although its hosts run.
+
+        Without their line the second gives way, which is never the larger one.
+        """
+        if cluster.name not in self.failures or not cluster.hosts[1:]:
+            return None
+        return {"line": 1, "storage": 0}.get(self.id)
+
+    def stopped_hosts(self, cluster: Cluster) -> set[str]:
+        """The hosts whose machines stop, also where the hosts themselves run on."""
+        failure = self.failures.get(cluster.name)
         if failure and failure.goes_on == "no":
-            return list(columns)
-        if failure and self.id in ("line", "storage"):
-            # the smaller location gives way; of equal ones, the first is shown
-            sizes = [
-                sum(len(column.hosts) for column in columns if column.location == at)
-                for at in (0, 1)
-            ]
-            location = self.id == "line" and sizes[1] < sizes[0]
-            return [column for column in columns if column.location == location]
-        return self.lost_columns(cluster, columns)
+            return {host for hosts in cluster.hosts for host in hosts}
+        location = self.stopped_location(cluster)
+        return self.lost_hosts(cluster) if location is None else {*cluster.hosts[location]}
+
+    def fate(self, cluster: str, workloads: Iterable[str]) -> Fate | None:
+        """The worst fate of some workloads; None where the failure does not reach them."""
+        fates = (self._fates.get((cluster, name)) for name in workloads)
+        return max(filter(None, fates), key=_severity, default=None)
 
     def effect(self, cluster: str, workloads: Iterable[str]) -> Effect | None:
         """What becomes of some workloads of a cluster; None where the failure does not reach it."""
         names = [name for name in workloads if (cluster, name) in self._fates]
-        fates = {self._fates[cluster, name] for name in names}
-        if not fates:
+        rows = self._rows(names)
+        missed = [row for row in rows if row.status in MISSED]
+        row = deciding(missed) if missed else None
+        if (fate := self.fate(cluster, [row.workload] if row else names)) is None:
             return None
-        fate = max(fates, key=_severity)
-        status = worst(status for name in names for status in self._statuses.get(name, ()))
-        words = self._fate_words(fate)
-        if len({(fate.what, fate.outage) for fate in fates}) > 1:
-            words = (text("fate.worst", self._language, fate=words[0]), *words)
-        if status in (Status.NOT_MET, Status.AT_RISK):
-            marked = [texts(f"fate.{status}", self._language, fate=form) for form in words]
-            words = (*(forms[0] for forms in marked), marked[0][-1])
-        return Effect(fate, status, words)
+        words, verdicts = self._fate_words(fate), self._verdicts
+        # the requirement shown is that of the workloads whose time is shown
+        own = [it for it in rows if it.workload in fate.workloads and it.measure in TIMED]
+        if row and row.measure not in TIMED and (verdict := verdicts.of([row])):
+            return Effect(fate, verdict)
+        if own:
+            row = row or deciding(own)
+            return Effect(fate, Verdict(row.status, words, verdicts.required(row)))
+        if fate.what == DOWN and self.id in SITE_LOSSES:
+            down = [name for name in names if self._fates[cluster, name].what == DOWN]
+            if len(down) < len(names):
+                count = sum(self._machines[cluster, name] for name in down)
+                words = texts("fate.some-down", self._language, count=count)
+            return Effect(fate, verdicts.exempt(down, words))
+        return Effect(fate, Verdict(LOST if fate.what in (DOWN, CUT_OFF) else PLAIN, words))
+
+    def _rows(self, workloads: Iterable[str]) -> list[Row]:
+        return [row for row in self._verdicts.rows(workloads) if is_about(row, self.failure)]
 
     def _fate_words(self, fate: Fate) -> Texts:
-        if fate.what in (UNAFFECTED, OPEN, CUT_OFF, DOWN):
-            return texts(f"fate.{fate.what}", self._language)
+        language = self._language
+        if not recovers(fate):
+            return texts(f"fate.{fate.what}", language)
         if fate.outage is None or fate.outage[1] == inf:
-            return texts("fate.uncertain", self._language)
-        time = span_text(fate.outage, self._language)
-        longest = span_text((fate.outage[1], fate.outage[1]), self._language)
-        within = text("fate.within", self._language, time=longest)
-        return text(f"fate.{fate.what}", self._language, time=time), time, within
+            return texts("verdict.unbounded" if is_elsewhere(fate) else "fate.uncertain", language)
+        key = "from-backup" if fate.from_image == "restore-backup" else fate.what
+        times = span_text(fate.outage, language), time_text(fate.outage[1], language)
+        return (*(text(f"fate.{key}", language, time=time) for time in times), times[1])
 
     def votes(self, cluster: str) -> Texts:
         """How the votes of a cluster stand; empty where they do not matter."""
@@ -143,10 +185,16 @@ class Incident:
         """What fails, and what follows at worst."""
         language, failure = self._language, self.failure
         what = [failure_text(failure, language)]
-        if len(self._assessment.blueprint.clusters) > 1:
+        if self.id == "site":
+            what = [text("if.named-site", language, site=failure.site), text("if.site", language)]
+        elif len(self._assessment.blueprint.clusters) > 1:
             place = failure.site if self.id in _WHOLE_SITE else failure.label
             what.insert(0, text("failure.at", language, what=what[0], place=place))
         effects = self.summary()
+        status = worst(row.status for row in self._rows(name for _, name in self._fates))
+        if status in MISSED:
+            key = "effect.missed" if status is Status.NOT_MET else "effect.at-risk"
+            effects = tuple(text(key, language, effect=effect) for effect in effects)
         titles = (
             text("failure", language, what=cause, effect=effect)
             for effect in effects
@@ -155,37 +203,67 @@ class Incident:
         return (*titles, what[-1])
 
     def summary(self) -> Texts:
-        """The worst outage and the greatest loss of data among all workloads."""
-        language, fates = self._language, set(self._fates.values())
-        fate = max(fates, key=_severity, default=Fate(UNAFFECTED, ()))
-        longest = max((fate.outage[1] for fate in fates if fate.outage), default=inf)
-        if fate.what == DOWN:
-            effects = [text("effect.down", language, machines=self._machines_down())]
-        elif fate.what in (UNAFFECTED, OPEN, CUT_OFF):
-            effects = [text(f"effect.{fate.what}", language)]
-        elif longest == inf:
-            effects = [text("effect.unbounded", language)]
+        """What returns, where and how fast; then what stays down."""
+        language, fates = self._language, self._fates
+        down = [key for key, fate in fates.items() if fate.what == DOWN]
+        others = [key for key, fate in fates.items() if fate.what != DOWN]
+        count = self._count(down)
+        if down and not others:
+            machines = text("machines", language, count=count)
+            effects = texts("effect.down", language, machines=machines)
         else:
-            key = "effect.by-hand" if fate.what in (OWN_COPY, BY_HAND) else "effect.back"
-            effects = [text(key, language, time=span_text((longest, longest), language))]
-            loss = max((fate.loss[1] for fate in fates if fate.loss), default=inf)
-            if loss < inf and (loss or not any(fate.stateless_image for fate in fates)):
-                time = span_text((loss, loss), language)
-                lost = text("effect.loss" if loss else "effect.no-loss", language, time=time)
-                effects.insert(0, effects[0] + text("comma", language) + lost)
+            effects = self._recovery(others, counted=bool(down))
+        if down and others:
+            names, keys = [name for _, name in down], ["exception.down"]
+            if self.id in SITE_LOSSES and not self._rows(names):
+                agreed = is_agreed(self._assessment.blueprint, names)
+                keys = ["exception.agreed", "exception"][not agreed :]
+            effects = tuple(
+                text(key, language, claim=effect, count=count) for effect in effects for key in keys
+            )
         if any(failure.goes_on == "depends" for failure in self.failures.values()):
             return tuple(text("effect.depends", language, effect=effect) for effect in effects)
-        return tuple(effects)
+        return effects
 
-    def _machines_down(self) -> str:
-        blueprint = self._assessment.blueprint
-        count = sum(
-            vm.cluster == cluster and vm.certain and not vm.copied
-            for (cluster, name), fate in self._fates.items()
-            if fate.what == DOWN
-            for vm in blueprint.workloads[name].machines
-        )
-        return text("machines", self._language, count=count)
+    def _count(self, keys: Iterable[tuple[str, str]]) -> int:
+        return sum(self._machines[key] for key in keys)
+
+    def _recovery(self, keys: list[tuple[str, str]], *, counted: bool) -> Texts:
+        language, blueprint = self._language, self._assessment.blueprint
+        fates = {self._fates[key] for key in keys}
+        fate = max(fates, key=_severity, default=Fate(UNAFFECTED, ()))
+        if fate.what == UNAFFECTED and counted:
+            return texts("effect.some-run", language, count=self._count(keys))
+        if not recovers(fate):
+            return texts(f"effect.{fate.what}", language)
+        slowest = max((fate.outage[1] for fate in fates if fate.outage), default=inf)
+        time = time_text(slowest, language)
+        machines = text("returning", language, count=self._count(keys))
+        if all(map(is_elsewhere, fates)):
+            workloads = (blueprint.workloads[name] for _, name in keys)
+            key = "effect.returns" if slowest < inf else "effect.untimed"
+            effects = [
+                form
+                for target in targets(blueprint, workloads, language)
+                for form in texts(key, language, machines=machines, target=target, time=time)
+            ]
+        elif slowest == inf:
+            return texts("effect.unbounded", language)
+        else:
+            key = "effect.by-hand" if fate.what in (OWN_COPY, BY_HAND) else "effect.back"
+            key = "effect.some-back" if counted else key
+            effects = [text(key, language, machines=machines, time=time)]
+        loss = max((fate.loss[1] for fate in fates if fate.loss), default=inf)
+        if loss < inf and (loss or not any(fate.stateless_image for fate in fates)):
+            key = "effect.loss" if loss else "effect.no-loss"
+            lost = text(key, language, time=time_text(loss, language))
+            losing = [name for (_, name), it in self._fates.items() if _loses(it)]
+            if loss and not is_elsewhere(fate) and len(losing) < len(keys):
+                workloads = (blueprint.workloads[name] for name in losing)
+                name = system_name(blueprint, workloads, language)
+                lost = text("failure.at", language, what=lost, place=name)
+            effects.insert(0, effects[0] + text("comma", language) + lost)
+        return tuple(effects)
 
     def acts(self) -> Texts:
         """What somebody has to do."""
@@ -199,3 +277,7 @@ class Incident:
 
 def _severity(fate: Fate) -> tuple[object, ...]:
     return FATES.index(fate.what), fate.outage or (0, 0), fate.workloads
+
+
+def _loses(fate: Fate) -> bool:
+    return bool(fate.loss and fate.loss[1])

@@ -7,16 +7,18 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from diagrams.canvas import WIDTH, Rect
+from diagrams.picture.floor import floor_items
 from diagrams.picture.model import ARRAYS, Cluster, Site, Topology
 from diagrams.picture.paging import MAX_ROWS, Page
 
 MARGIN, PAD = 16, 16
 TOP, UPLINK, SWITCHES, RAILS, HOSTS, BAR, ROWS = 66, 124, 152, 178, 202, 276, 338
 """Heights that are the same on every page."""
-BAND, LEGEND = 64, 876
-ARRAY_WIDTH, FABRIC_WIDTH, WITNESS_WIDTH = 330, 116, 190
-_PITCH, _STORAGE, _DRIVES, _OUTSIDE = 69, 164, 96, 66
-_CORRIDOR, _ASIDE, _BETWEEN_CLUSTERS = 204, 440, 14
+BAND, LEGEND = 68, 876
+ARRAY_WIDTH, FABRIC_WIDTH, WITNESS_WIDTH = 330, 116, 200
+_PITCH, _STORAGE, _DRIVES, _OUTSIDE = 72, 150, 96, 68
+_CORRIDOR, _ASIDE, _BETWEEN_CLUSTERS = 216, 440, 14
+_BETWEEN_BUILDINGS, _WIDE_GAP, _RECEIVER_WIDTH = 92, 260, 470
 _COLUMN, _MIN_SITE_WIDTH, _MAX_BAND_HEIGHT = 112, 250, 108
 _COLUMN_LIMITS = ((4, 3), (3, 3), (3, 2), (2, 2), (2, 1))
 """Columns of a cluster on the left and on the right, as far as they fit."""
@@ -40,6 +42,12 @@ class Frame:
     location: int
     rect: Rect
     columns: dict[str, list[Column]]
+    clusters: tuple[Cluster, ...]
+
+    @property
+    def key(self) -> tuple[object, ...]:
+        """What its shape is called on the canvas."""
+        return "frame", self.clusters[0].name, self.location
 
     @property
     def all_columns(self) -> list[Column]:
@@ -72,22 +80,23 @@ class Layout:
 
     def row(self, cluster: str, row: int) -> Rect:
         """The place of a band."""
-        inset = 20 if self.columns(cluster)[0].width > 220 else 7
-        height = min(max(BAND, self.pitch * 0.82), _MAX_BAND_HEIGHT)
+        inset = 12 if self.columns(cluster)[0].width > 220 else 7
+        height = min(max(BAND, self.pitch * 0.86), _MAX_BAND_HEIGHT)
         return self.span(cluster, ROWS + (row + 0.5) * self.pitch - height / 2 - 2, height, inset)
 
 
 def layout(topology: Topology, page: Page) -> Layout:
     """Share the width of the page among the frames, by the columns that each has."""
-    sides = [(topology.sites[side[0].site], side) for side in (page.left, page.right) if side]
+    sides = [(topology.site_of(side[0].name), side) for side in (page.left, page.right) if side]
     places = [
         (site, location, clusters, side)
         for side, (site, clusters) in enumerate(sides)
         for location in range(1 + site.stretched)
     ]
-    between = 24 if page.right else _CORRIDOR
+    between = _BETWEEN_BUILDINGS if page.right else _WIDE_GAP
     gaps = [between if a[3] == b[3] else _CORRIDOR for a, b in pairwise(places)]
-    aside = _ASIDE if len(places) == len(page.left) == 1 else 0
+    runs = any(service.workloads for band in page.bands for service in band.services)
+    aside = _ASIDE if runs and len(places) == len(page.left) == 1 else 0
     room = WIDTH - 2 * MARGIN - sum(gaps) - aside
     for limits in _COLUMN_LIMITS[len(places) > 2 or len(page.clusters) > 2 :]:
         stacks = [
@@ -96,30 +105,36 @@ def layout(topology: Topology, page: Page) -> Layout:
         ]
         counts = [sum(map(len, stack.values())) for stack in stacks]
         needs = [
-            max(count * _COLUMN + _margins(len(clusters)), _floor_width(topology, site, clusters))
-            for count, (site, _, clusters, _) in zip(counts, places, strict=True)
+            max(
+                count * _COLUMN + _margins(len(clusters)),
+                _floor_width(topology, clusters, location),
+                _RECEIVER_WIDTH * (side and not site.stretched),
+            )
+            for count, (site, location, clusters, side) in zip(counts, places, strict=True)
         ]
         if sum(needs) <= room:
             break
     widths = _shared(room, needs, counts)
     floor = ROWS + page.rows * _PITCH + 1
     bottom, left, frames = floor + _STORAGE, float(MARGIN), []
-    if all(_has_drives_only(topology, cluster) for cluster in page.clusters):
+    if all(_has_drives_only(topology, place[2], place[1]) for place in places):
         floor = bottom - _DRIVES
-    for (site, location, *_), stack, width, gap in zip(
+    for (site, location, clusters, _), stack, width, gap in zip(
         places, stacks, widths, [*gaps, 0], strict=True
     ):
         rect = Rect(left, TOP, width, bottom - TOP)
-        frames.append(Frame(site, location, rect, _columns(rect, stack, location)))
+        frames.append(Frame(site, location, rect, _columns(rect, stack, location), clusters))
         left += width + gap
     used = max((band.row + 1 for band in page.bands), default=1)
     return Layout(
         tuple(frames),
         floor,
-        min(3 * _PITCH, (floor - ROWS - 1) / used),
-        Rect(frames[-2].rect.right, TOP, _CORRIDOR, bottom - TOP) if page.right else None,
+        min(2 * _PITCH, (floor - ROWS - 1) / used),
+        Rect(frames[sides[0][0].stretched].rect.right, TOP, _CORRIDOR, bottom - TOP)
+        if page.right
+        else None,
         Rect(left + 24, TOP, aside - 24, bottom - TOP) if aside else None,
-        Rect(MARGIN, bottom + 18, WIDTH - 2 * MARGIN, _OUTSIDE - 8)
+        Rect(MARGIN, bottom + 14, WIDTH - 2 * MARGIN, _OUTSIDE - 4)
         if page.rows < MAX_ROWS
         else None,
     )
@@ -132,24 +147,22 @@ def _stacked(hosts: tuple[str, ...], limit: int) -> list[tuple[str, ...]]:
     return [*((host,) for host in hosts[: min(limit, 3) - 1]), hosts[min(limit, 3) - 1 :]]
 
 
-def _has_drives_only(topology: Topology, cluster: Cluster) -> bool:
-    """Whether nothing stands below its hosts but their drives."""
-    places = {witness.place for witness in topology.witnesses(cluster.name)}
-    return cluster.storage not in ARRAYS and places.isdisjoint(("site", "storage"))
+def _has_drives_only(topology: Topology, clusters: Sequence[Cluster], location: int) -> bool:
+    """Whether nothing stands below the hosts but their drives."""
+    return clusters[0].storage not in ARRAYS and not floor_items(topology, clusters, location)
 
 
 def _margins(clusters: int) -> float:
     return 2 * PAD + _BETWEEN_CLUSTERS * (clusters - 1)
 
 
-def _floor_width(topology: Topology, site: Site, clusters: Sequence[Cluster]) -> float:
-    """What the storage and the witness of a site need side by side."""
+def _floor_width(topology: Topology, clusters: Sequence[Cluster], location: int) -> float:
+    """What the storage and the other things on the floor need side by side."""
     storage = clusters[0].storage
+    width = 2 * PAD + WITNESS_WIDTH * len(floor_items(topology, clusters, location))
     if storage not in ARRAYS:
-        return _MIN_SITE_WIDTH
-    witnesses = (witness for cluster in clusters for witness in topology.witnesses(cluster.name))
-    share = not site.stretched and any(witness.place == "site" for witness in witnesses)
-    return 2 * PAD + ARRAY_WIDTH + FABRIC_WIDTH * (storage == "fc-san") + WITNESS_WIDTH * share
+        return max(width, _MIN_SITE_WIDTH)
+    return width + ARRAY_WIDTH + FABRIC_WIDTH * (storage == "fc-san")
 
 
 def _shared(room: float, needs: Sequence[float], counts: Sequence[int]) -> list[float]:

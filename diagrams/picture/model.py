@@ -6,11 +6,16 @@ Texts are plain. A tuple of texts holds alternatives, the longest first.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Mapping
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field
+from functools import cached_property
+
+from knowledge.estate.blueprint.model import Blueprint, Workload
+from knowledge.estate.blueprint.parts import ARRAYS as ARRAYS
+from knowledge.estate.blueprint.parts import Part, PartKind
+from knowledge.text.estate.systems import system_names
 
 Texts = tuple[str, ...]
-ARRAYS = ("fc-san", "iscsi", "shared-sas", "smb3")
 RUNNING, STANDBY, OFF = "running", "standby", "off"
 
 
@@ -19,11 +24,13 @@ class Member:
     """A virtual machine that is ``RUNNING``, on ``STANDBY`` or ``OFF``.
 
     ``host`` numbers the hosts on which the members of a service were found; else it is None.
+    ``promoted`` is its label once it has taken over, if that is another one.
     """
 
     label: Texts
     state: str
     host: int | None = None
+    promoted: Texts = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,6 +45,11 @@ class Copy:
     members: tuple[Member, ...] = ()
     synchronous: bool = False
     mutual: bool = False
+
+    @property
+    def target(self) -> str:
+        """The cluster that receives it, or what stands for its place in ``Topology.places``."""
+        return self.cluster or f"/{self.place}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,7 +66,8 @@ class Witness:
 class Service:
     """Machines on one cluster that are protected together; usually one workload.
 
-    ``kind`` is one of the ``GROUPS``, or ``restart`` or ``unprotected`` for separate machines.
+    ``kind`` is one of the ``GROUPS``, or ``restart`` or ``unprotected`` for separate machines;
+    it is ``replica`` for a ``relay``.
     A ``witness`` on the hosts is a machine besides the ``members``.
     """
 
@@ -69,6 +82,20 @@ class Service:
     shared_disks: str = ""
     backup: Copy | None = None
     """Off site, beside a ``copy`` on another host."""
+    relay: Service | None = None
+    """Its replicas as a service of their cluster, if that sends them on to a third site."""
+    parts: tuple[Workload, ...] = field(default=(), compare=False, repr=False)
+
+    @property
+    def outward(self) -> Copy | None:
+        """The copy that leaves its cluster."""
+        copy = self.backup or self.copy
+        return copy if copy and copy.cluster != self.cluster else None
+
+    @property
+    def local_copies(self) -> tuple[Member, ...]:
+        """The copies that other hosts of its own cluster keep."""
+        return self.copy.members if self.copy and self.copy.cluster == self.cluster else ()
 
     @property
     def place(self) -> str:
@@ -111,6 +138,8 @@ class Cluster:
     witness: Witness | None
     broker: bool
     shortage: Texts = ()
+    owned_hosts: int = 0
+    file_server: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,7 +159,30 @@ class Site:
     array: Texts
     mirrored: Texts
     load_balancer: bool
-    buildings: tuple[str, ...]
+    equipment: tuple[Part, ...] = ()
+    buildings: tuple[str, ...] = ()
+    round_trip: Texts = ()
+    synchronous: bool = True
+    azure_line: Line | None = None
+    release: str = ""
+    status: str = ""
+    """The worst status among the rows on its workloads and clusters."""
+    place: str = ""
+    """Which of the ``PLACES`` it is, if it is no site of the design."""
+
+    def outside(self, kind: PartKind) -> list[Part]:
+        """Its parts of one kind that stand in a third place or in Azure."""
+        return [part for part in self.equipment if part.kind is kind and not part.place.site]
+
+    def parts(self, kind: PartKind, location: int = 0) -> list[Part]:
+        """Its parts of one kind that stand in one of its locations."""
+        return [
+            part
+            for part in self.equipment
+            if part.kind is kind
+            and part.place.site == self.name
+            and max(part.place.building - 1, 0) == location
+        ]
 
     @property
     def stretched(self) -> bool:
@@ -160,6 +212,36 @@ class Topology:
     clusters: Mapping[str, Cluster]
     services: tuple[Service, ...]
     lines: Mapping[frozenset[str], Line]
+    places: Mapping[str, Site]
+    """Azure and the off-site backup as sites without hosts, by ``Copy.target``."""
+    blueprint: Blueprint = field(compare=False, repr=False)
+
+    @cached_property
+    def relays(self) -> tuple[Service, ...]:
+        """The replicas that are sent on to a third site."""
+        return tuple(service.relay for service in self.services if service.relay)
+
+    def site_of(self, cluster: str) -> Site:
+        """The site of a cluster, or the place of a ``Copy.target``."""
+        return self.places.get(cluster) or self.sites[self.clusters[cluster].site]
+
+    def cluster(self, name: str) -> Cluster:
+        """A cluster, or what stands for the place of a ``Copy.target``."""
+        return self.clusters.get(name) or self.places[name].clusters[0]
+
+    def line(self, first: Site, second: Site) -> Line | None:
+        """The line between two sites, or from a site to Azure."""
+        if first.place or second.place:
+            site, place = (second, first) if first.place else (first, second)
+            return site.azure_line if place.place == "azure" else None
+        return self.lines.get(frozenset((first.name, second.name)))
+
+    def names(self, services: Collection[Service]) -> Texts:
+        """What the customer calls the machines of some services."""
+        if len(services) == 1:
+            return next(iter(services)).title
+        parts = (part for service in services for part in service.parts)
+        return system_names(self.blueprint, parts, self.language)
 
     def witnesses(self, cluster: str) -> list[Witness]:
         """The witness of a cluster, and those of the guests on it."""
@@ -188,3 +270,14 @@ class Topology:
             return ""
         site = self.clusters[service.copy.cluster].site
         return "" if site == self.clusters[service.cluster].site else site
+
+
+def workloads_of(services: Iterable[Service]) -> list[str]:
+    """The workloads whose requirements apply to some services."""
+    return [part.name for service in services for part in service.parts]
+
+
+def state_of(members: Iterable[Member]) -> str:
+    """The most active state among some machines."""
+    states = {member.state for member in members}
+    return next((state for state in (RUNNING, STANDBY) if state in states), OFF)

@@ -5,16 +5,18 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from itertools import islice
+from itertools import islice, product
 
-from diagrams.picture.model import PLACES, Cluster, Copy, Service, Topology
+from diagrams.picture.model import PLACES, Cluster, Copy, Service, Topology, Witness
+from diagrams.picture.overview_plan import Overview as Overview
+from diagrams.picture.overview_plan import overviews
+from knowledge.estate.blueprint.parts import Part, PartKind
 
 MAX_ROWS = 5
 MAX_CLUSTERS = 3
 """Clusters of one site on a page; two if another site with several stands beside it."""
 MAX_CONTINUED = 2
 """Further pages for the groups that the first page of some clusters only counts."""
-MAX_SITES_AROUND = 8
 _MAX_TRIED = 12
 
 
@@ -36,8 +38,8 @@ class Band:
 
     @property
     def copies(self) -> list[Copy]:
-        """The second copies of its services."""
-        return [service.copy for service in self.services if service.copy]
+        """The copies of its services that leave their cluster."""
+        return [service.outward for service in self.services if service.outward]
 
     @property
     def machines(self) -> int:
@@ -49,7 +51,7 @@ class Band:
 
 @dataclass(frozen=True)
 class Page:
-    """Clusters of a site on the left, and on the right those of the site that they copy to."""
+    """Clusters of a site on the left, and on the right those that they copy to."""
 
     left: tuple[Cluster, ...]
     right: tuple[Cluster, ...]
@@ -63,77 +65,69 @@ class Page:
         return self.left + self.right
 
 
-@dataclass(frozen=True)
-class Overview:
-    """Sites as cards, around the one that exchanges copies with most of them."""
-
-    hub: str
-    around: tuple[str, ...]
-
-
 def pages(topology: Topology) -> tuple[Overview | Page, ...]:
     """Every page; from three sites on, overviews come first."""
     details = [page for sides in _sides(topology) for page in _continued(topology, *sides)]
-    return (*_overviews(topology), *details)
+    return (*overviews(topology), *details)
 
 
-def outside_places(topology: Topology, clusters: Sequence[Cluster]) -> bool:
-    """Whether some clusters have a witness or a copy outside the sites."""
-    names = {cluster.name for cluster in clusters}
-    copies = (service.place for service in topology.services_on(names))
-    witnesses = (witness.place for name in names for witness in topology.witnesses(name))
-    return any(place in PLACES for place in (*copies, *witnesses))
+def outside_witnesses(topology: Topology, clusters: Sequence[Cluster]) -> dict[str, list[Witness]]:
+    """The witnesses of some clusters in each place that has no frame among them."""
+    names, witnesses = _names(clusters), dict[str, list[Witness]]()
+    for name in filter(topology.clusters.__contains__, names):
+        for witness in topology.witnesses(name):
+            if witness.place in PLACES and f"/{witness.place}" not in names:
+                witnesses.setdefault(witness.place, []).append(witness)
+    return witnesses
+
+
+def outside_backups(topology: Topology, clusters: Sequence[Cluster]) -> list[Part]:
+    """The backups of the sites of some clusters, unless the place of these has a frame."""
+    if "/off-site" in _names(clusters):
+        return []
+    sites = {cluster.site: topology.site_of(cluster.name) for cluster in clusters}
+    return [part for site in sites.values() for part in site.outside(PartKind.BACKUP)]
 
 
 def _routes(topology: Topology) -> dict[str, Counter[str]]:
-    """For each cluster, the clusters of other sites that it copies to, and how many machines."""
+    """For each cluster, the clusters and places beyond its site that get its copies."""
     routes = {name: Counter[str]() for name in topology.clusters}
-    for service in topology.services:
-        if service.copy and topology.target_site(service):
-            routes[service.cluster][service.copy.cluster] += len(service.members)
+    for service in (*topology.services, *topology.relays):
+        copy = service.outward
+        if copy and topology.site_of(copy.target) is not topology.site_of(service.cluster):
+            routes[service.cluster][copy.target] += len(service.members)
     return routes
 
 
-def _overviews(topology: Topology) -> Iterator[Overview]:
-    if len(topology.sites) < 3:
-        return
-    partners: dict[str, dict[str, None]] = {site: {} for site in topology.sites}
-    for service in topology.services:
-        if target := topology.target_site(service):
-            source = topology.clusters[service.cluster].site
-            partners[source][target] = partners[target][source] = None
-    waiting = dict.fromkeys(topology.sites)
-    while waiting:
-        hub = max(
-            partners, key=lambda site: (len(partners[site].keys() & waiting), site in waiting)
-        )
-        waiting.pop(hub, None)
-        around = sorted(waiting, key=lambda site: site not in partners[hub])[:MAX_SITES_AROUND]
-        for site in around:
-            del waiting[site]
-        yield Overview(hub, tuple(around))
-
-
 def _sides(topology: Topology) -> Iterator[tuple[tuple[Cluster, ...], tuple[Cluster, ...]]]:
+    """Clusters with those that get their copies, until every route is on a page."""
     routes, shown = _routes(topology), set[str]()
-    running = {
-        site: sum(service.machines for service in topology.services_at(site))
-        for site in topology.sites
-    }
+    running = Counter[str]()
+    for service in topology.services:
+        running[topology.clusters[service.cluster].site] += service.machines
     # of two sites the main one stands on the left, unless it is empty; of more, the largest leads
-    weight = running.get if len(running) > 2 else lambda site: bool(running[site])
+    weight = running.get if len(topology.sites) > 2 else lambda site: bool(running[site])
     for site in sorted(topology.sites.values(), key=lambda site: -(weight(site.name) or 0)):
-        waiting = [cluster for cluster in site.clusters if not _is_shown(topology, cluster, shown)]
+        waiting = [
+            cluster
+            for cluster in site.clusters
+            if routes[cluster.name] or not _is_shown(topology, cluster, shown)
+        ]
         while waiting:
             left = tuple(waiting[: 1 if site.stretched else MAX_CLUSTERS])
-            right = _partners(topology, left, routes)
-            if len(left) + len(right) > MAX_CLUSTERS + 1:
+            if len(left) + len(_partners(topology, left, routes, shown)) > MAX_CLUSTERS + 1:
                 left = left[:-1]
-                right = _partners(topology, left, routes)
             del waiting[: len(left)]
-            shown.update(_names(left + right))
             # arrows to the other site start at the right and cross as few clusters as possible
-            yield tuple(sorted(left, key=lambda cluster: bool(routes[cluster.name]))), right
+            left = tuple(sorted(left, key=lambda cluster: bool(routes[cluster.name])))
+            while True:
+                right = _partners(topology, left, routes, shown)
+                shown.update(_names(left + right))
+                for source, target in (*product(left, right), *product(right, left)):
+                    routes.get(source.name, Counter()).pop(target.name, None)
+                yield left, right
+                if not any(routes[cluster.name] for cluster in left):
+                    break
 
 
 def _is_shown(topology: Topology, cluster: Cluster, shown: set[str]) -> bool:
@@ -147,21 +141,22 @@ def _names(clusters: Sequence[Cluster]) -> list[str]:
 
 
 def _partners(
-    topology: Topology, left: Sequence[Cluster], routes: dict[str, Counter[str]]
+    topology: Topology, left: Sequence[Cluster], routes: dict[str, Counter[str]], shown: set[str]
 ) -> tuple[Cluster, ...]:
-    """The clusters of one other site that receive most; with two sites, the other in any case."""
-    sent = Counter[str]()
+    """The clusters of one other site that receive most; of two sites, the other in any case."""
+    sent, home = Counter[str](), topology.site_of(left[0].name)
     for cluster in left:
         sent.update(routes[cluster.name])
-    targets = [topology.clusters[name] for name, _ in sent.most_common()]
+    targets = [topology.cluster(name) for name, _ in sent.most_common()]
+    targets.sort(key=lambda cluster: cluster.name in topology.places)
     if not targets and len(topology.sites) == 2:
-        targets = [
-            cluster for cluster in topology.clusters.values() if cluster.site != left[0].site
-        ]
-    if not targets or topology.sites[targets[0].site].stretched:
+        others = (cluster for cluster in topology.clusters.values() if cluster.site != home.name)
+        targets = [cluster for cluster in others if cluster.name not in shown]
+    if not targets:
         return ()
-    together = [cluster for cluster in targets if cluster.site == targets[0].site]
-    return tuple(together[: 1 if topology.sites[left[0].site].stretched else MAX_CLUSTERS - 1])
+    site = topology.site_of(targets[0].name)
+    together = [cluster for cluster in targets if topology.site_of(cluster.name) is site]
+    return tuple(together[: 1 if home.stretched or site.stretched else MAX_CLUSTERS - 1])
 
 
 def _continued(
@@ -186,12 +181,22 @@ class _Planner:
         self, topology: Topology, left: tuple[Cluster, ...], right: tuple[Cluster, ...]
     ) -> None:
         self.left, self.right, self.order = left, right, _names(left + right)
-        self.rows = MAX_ROWS - outside_places(topology, left + right)
+        outside = outside_witnesses(topology, left + right) or outside_backups(
+            topology, left + right
+        )
+        self.rows = MAX_ROWS - bool(outside)
         self.services = topology.services_on(self.order)
         self.held = dict.fromkeys(self.order, 0)
         for service in topology.services:
-            if service.copy and service.copy.cluster in self.held and not self._sends(service):
-                self.held[service.copy.cluster] += len(service.copy.members)
+            relay = service.relay
+            if relay and self._sends(relay):
+                self.services.append(relay)
+                continue
+            for sender in filter(None, (service, relay)):
+                copy = sender.copy
+                is_sent = copy is sender.outward and self._sends(sender)
+                if copy and copy.cluster in self.held and not is_sent:
+                    self.held[copy.cluster] += len(copy.members)
 
     def page(self, named_before: set[int], *, continued: bool) -> Page:
         candidates = [service for service in self.services if id(service) not in named_before]
@@ -213,10 +218,10 @@ class _Planner:
 
     def _sends(self, service: Service) -> bool:
         """Whether its copy crosses from one side of the page to the other."""
-        if service.copy is None or not {service.cluster, service.copy.cluster} <= {*self.order}:
+        copy, left = service.outward, _names(self.left)
+        if copy is None or not {service.cluster, copy.target} <= {*self.order}:
             return False
-        left = _names(self.left)
-        return (service.cluster in left) != (service.copy.cluster in left)
+        return (service.cluster in left) != (copy.target in left)
 
     def _bands(self, named: Sequence[Service], *, divided: bool) -> list[Band] | None:
         """The bands in their rows; None if there are too few rows.
@@ -227,10 +232,9 @@ class _Planner:
         bands: list[Band] = []
         held, ids = dict(self.held), set(map(id, named))
         for service in named:
-            copy, sends = service.copy, self._sends(service)
-            own = len(copy.members) if copy and copy.cluster == service.cluster else 0
+            copy, sends, own = service.outward, self._sends(service), len(service.local_copies)
             held[service.cluster] -= own
-            ends = [service.cluster, *[copy.cluster] * sends] if copy else [service.cluster]
+            ends = [service.cluster, *[copy.target] * sends] if copy else [service.cluster]
             if (row := self._take(ends, taken)) is None:
                 return None
             bands.append(Band(service.cluster, row, (service,), True, sends=sends, held=own))
@@ -264,7 +268,9 @@ class _Planner:
         senders = [name for name in side if any(map(self._sends, rest[name]))]
         received: dict[str, list[Service]] = {}
         for service in (other for name in senders for other in rest[name] if self._sends(other)):
-            received.setdefault(service.copy.cluster if service.copy else "", []).append(service)
+            received.setdefault(service.outward.target if service.outward else "", []).append(
+                service
+            )
         if not senders:
             return []
         if (row := self._take([*senders, *received], taken)) is None:

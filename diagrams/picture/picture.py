@@ -7,11 +7,14 @@ from dataclasses import replace
 
 from diagrams import icons
 from diagrams.canvas import (
+    AMBER,
     EDGE,
     INK,
     MUTED,
     PATHS,
     RED,
+    SIZE,
+    STEEL,
     WHITE,
     WIDTH,
     Canvas,
@@ -19,22 +22,33 @@ from diagrams.canvas import (
     Shape,
     fitting,
 )
-from diagrams.measure import wrapped
+from diagrams.measure import width_of, wrapped
+from diagrams.picture import marks
 from diagrams.picture.bands import draw_bands
+from diagrams.picture.copies import draw_copies
 from diagrams.picture.effects import Incident
-from diagrams.picture.infrastructure import Scene, draw_infrastructure
+from diagrams.picture.headline import headline
+from diagrams.picture.infrastructure import draw_infrastructure
 from diagrams.picture.layout import LEGEND, MARGIN, layout
 from diagrams.picture.model import OFF, RUNNING, STANDBY, Texts
 from diagrams.picture.overview import draw_overview
 from diagrams.picture.paging import Overview, Page, pages
+from diagrams.picture.scene import Scene
+from diagrams.picture.storage import draw_storage
 from diagrams.picture.topology import topology
+from diagrams.picture.verdicts import EXEMPT, LOST, MISSED, Verdicts
 from diagrams.picture.words import text, texts
 from knowledge.estate.assessment.evaluate import Assessment
+from knowledge.estate.assessment.model import Measure, Status
+from knowledge.estate.assessment.required_failures import is_about
 from knowledge.estate.capacity.failures import Failure
 from knowledge.text.sentences import capitalised
 
 _SIDE_NOTE_FAILURES = ("host", "switch", "storage", "site")
-_LEGEND = (RUNNING, STANDBY, OFF, "paths", "copy", "broker", "lost", "takeover")
+_PLACES = {"start-in-azure": "/azure", "restore-backup": "/off-site"}
+_STATUSES = (Status.MET, Status.NOT_MET, EXEMPT)
+_LEGEND: tuple[str, ...] = (RUNNING, STANDBY, OFF, LOST, "takeover", "copy", "sync", *_STATUSES)
+_LEGEND += ("stack", "broker", "licence", "paths")
 
 
 class Picture:
@@ -44,6 +58,7 @@ class Picture:
         self.assessment, self.language = assessment, language
         self.topology = topology(assessment, language)
         self.pages = pages(self.topology)
+        self._verdicts = Verdicts(assessment, language)
 
     def title(self, index: int) -> str:
         """What a page shows, to choose it by."""
@@ -55,6 +70,13 @@ class Picture:
             names[0] = text("comma", self.language).join(cluster.name for cluster in page.left)
         name = " – ".join(names)
         return text("page.continued", self.language, name=name) if page.continued else name
+
+    def headline(self, index: int) -> Texts:
+        """Of three or more sites, a page with clusters speaks of the site on its left."""
+        page = self.pages[index] if self.pages else None
+        if isinstance(page, Page) and len(self.topology.sites) > 2:
+            return headline(self.assessment, self.language, page.left[0].site)
+        return self.topology.headline
 
     def canvas(self, index: int = 0, *, stress_copies: bool = False) -> Canvas:
         """A page; ``stress_copies`` fades everything unrelated to copies."""
@@ -68,33 +90,42 @@ class Picture:
         return self._draw(self.page_of(failure), Incident(self.assessment, failure, self.language))
 
     def page_of(self, failure: Failure) -> int:
-        """The first page that has the cluster of a failure, preferably on its left."""
-        places = [
-            (all(cluster.name != failure.cluster for cluster in page.left), index)
+        """The first page that has the cluster of a failure, if possible beside its recovery."""
+        sites = {fate.site for fate in failure.fates} - {""}
+        places = {_PLACES.get(fate.from_image) for fate in failure.fates}
+        ranks = [
+            (
+                all(cluster.name != failure.cluster for cluster in page.left),
+                not any(it.site in sites or it.name in places for it in page.right),
+                index,
+            )
             for index, page in enumerate(self.pages)
             if isinstance(page, Page)
             and any(cluster.name == failure.cluster for cluster in page.clusters)
         ]
-        return min(places)[1]
+        return min(ranks)[2]
 
     def _draw(self, index: int, incident: Incident | None) -> Canvas:
         canvas = Canvas()
         self._heading(canvas, index, incident)
         page = self.pages[index] if self.pages else None
         if isinstance(page, Overview):
-            draw_overview(canvas, self.topology, page)
+            self._legend(canvas, draw_overview(canvas, self.topology, self._verdicts, page), ())
         elif page:
-            scene = Scene(canvas, self.topology, page, layout(self.topology, page), incident)
+            places = layout(self.topology, page)
+            scene = Scene(canvas, self.topology, self._verdicts, page, places, incident)
             draw_infrastructure(scene)
-            shown = draw_bands(scene)
-            if any(frame.site.paths > 1 for frame in scene.layout.frames):
-                shown.add("paths")
-            if scene.layout.aside:
-                self._aside(canvas, scene.layout.aside, page.left[0].name, incident)
+            draw_storage(scene)
+            draw_bands(scene)
+            if places.corridor:
+                draw_copies(scene, places.corridor)
+            if places.aside:
+                self._aside(scene, places.aside)
+            shown = scene.shown
             note = texts("legend.apart", self.language) if "apart" in shown else ()
             if incident:
-                shown, note = shown - {"paths", "broker"} | {"lost", "takeover"}, incident.acts()
-            self._legend(canvas, shown, note, scene.layout.outside)
+                shown, note = shown - {"paths"} | {LOST}, incident.acts()
+            self._legend(canvas, shown, note, note_first=bool(incident))
         return canvas
 
     def _heading(self, canvas: Canvas, index: int, incident: Incident | None) -> None:
@@ -105,45 +136,79 @@ class Picture:
         with canvas.part("title"):
             colour = RED if self.topology.missed else MUTED
             taken = canvas.text((WIDTH - MARGIN, 36), 400, stamp, colour, align="right")
-            title = incident.title() if incident else self.topology.headline
-            canvas.text((MARGIN, 32), WIDTH - 2 * MARGIN - taken - 24, title, size=30, bold=True)
+            title = incident.title() if incident else self.headline(index)
+            room = WIDTH - 2 * MARGIN - taken - 24
+            size = 30 if fitting(title[:1], room, 30, bold=True) else 26
+            canvas.text((MARGIN, 32), room, title, size=size, bold=True)
 
-    def _aside(self, canvas: Canvas, rect: Rect, cluster: str, incident: Incident | None) -> None:
-        """Draw notes on the main failures, highlighting the one that is shown."""
+    def _aside(self, scene: Scene, rect: Rect) -> None:
+        """Notes on the main failures with their requirements; the one shown is highlighted."""
+        canvas, top = scene.canvas, rect.top + 8
         failures = [
             failure
             for kind in _SIDE_NOTE_FAILURES
             for failure in self.assessment.failures
-            if (failure.cluster, failure.id) == (cluster, kind)
+            if (failure.cluster, failure.id) == (scene.page.left[0].name, kind)
         ]
-        for place, failure in enumerate(failures):
-            top = rect.top + 14 + place * min(170, rect.height / len(failures))
-            summary = Incident(self.assessment, failure, self.language).summary()[0]
-            lines = wrapped(capitalised(summary), rect.width - 20, 24)[:3]
+        for failure in failures:
+            forms = Incident(self.assessment, failure, self.language).summary()
+            texts_in_lines = [wrapped(capitalised(form), rect.width - 20, 24) for form in forms]
+            lines = next((it for it in texts_in_lines if len(it) <= 3), texts_in_lines[-1][:3])
+            names = (name for fate in failure.fates for name in fate.workloads)
+            rows = [row for row in self._verdicts.rows(names) if is_about(row, failure)]
+            limited = [row for row in rows if row.required is not None or row.status in MISSED]
+            timed = [row for row in limited if row.measure is not Measure.RPO]
+            pills = [*filter(None, (self._verdicts.of(timed), self._verdicts.loss(rows)))]
+            if not rows and failure.id == "site":
+                own = (name for fate in failure.fates for name in fate.workloads)
+                pills = [self._verdicts.exempt(own, texts("legend.exempt", self.language))]
+            height = 34 + 31 * len(lines) + 36 * len(pills)
             with canvas.part("note", failure.id):
-                bar = RED if incident and incident.id == failure.id else EDGE
-                canvas.line([(rect.left, top), (rect.left, top + 36 + 31 * len(lines))], bar, 4)
-                heading = texts(f"if.{failure.id}", self.language)
-                canvas.text(
-                    (rect.left + 18, top + 14), rect.width - 18, heading, size=26, bold=True
+                shown = scene.incident and scene.incident.id == failure.id
+                canvas.line(
+                    [(rect.left, top), (rect.left, top + height)], RED if shown else EDGE, 4
                 )
+                heading, room = texts(f"if.{failure.id}", self.language), rect.width - 18
+                canvas.text((rect.left + 18, top + 14), room, heading, size=26, bold=True)
                 for number, line in enumerate(lines):
-                    at = (rect.left + 18, top + 50 + 31 * number)
-                    canvas.text(at, rect.width - 18, line, MUTED, size=24)
+                    canvas.text(
+                        (rect.left + 18, top + 50 + 31 * number), room, line, MUTED, size=24
+                    )
+            for number, verdict in enumerate(reversed(pills)):
+                scene.shown.add(verdict.mark)
+                right = rect.left + 16 + marks.pill_width(verdict, room)
+                marks.pill(canvas, verdict, (right, top + height - 15 - 36 * number), room)
+            top += max(height + 22, min(150, rect.height / len(failures)))
 
     def _legend(
-        self, canvas: Canvas, shown: Collection[str], note: Texts, above: Rect | None
+        self, canvas: Canvas, shown: Collection[str], note: Texts, *, note_first: bool = False
     ) -> None:
-        x, y = MARGIN + 4.0, LEGEND + 4 * bool(above)
+        """Shorter words where the line is full; what somebody has to do is always said."""
+        meanings = {*shown, *[Status.NOT_MET] * (Status.AT_RISK in shown)}
+        entries = {it: texts(f"legend.{it}", self.language) for it in _LEGEND if it in meanings}
+        x, end = MARGIN + 4.0, WIDTH - MARGIN
+        widths = [
+            sum(
+                _symbol_width(it) + 20 + width_of(words[form], SIZE)
+                for it, words in entries.items()
+            )
+            for form in (0, -1)
+        ]
+        kept = fitting(note, end - x - widths[1]) or note[-1] if note_first else ""
+        end -= width_of(kept, SIZE)
         with canvas.part("legend"):
-            for kind in (kind for kind in _LEGEND if kind in shown):
-                _symbol(canvas, kind, x, y)
-                x += (
-                    canvas.text((x + 50, y), 260, texts(f"legend.{kind}", self.language), MUTED)
-                    + 72
-                )
-            room = WIDTH - MARGIN - x
-            canvas.text((WIDTH - MARGIN, y), room, fitting(note, room), MUTED, align="right")
+            for kind, words in entries.items():
+                word = words[0 if MARGIN + widths[0] < end else -1]
+                if x + _symbol_width(kind) + width_of(word, SIZE) + 12 < end:
+                    _symbol(canvas, kind, x, LEGEND)
+                    x += _symbol_width(kind)
+                    x += canvas.text((x, LEGEND), 300, word, MUTED) + 20
+            words_of_note = kept or fitting(note, end - x)
+            canvas.text((WIDTH - MARGIN, LEGEND), WIDTH, words_of_note, MUTED, align="right")
+
+
+def _symbol_width(kind: str) -> float:
+    return 30 if kind in (*_STATUSES, LOST, "licence") else 50
 
 
 def _symbol(canvas: Canvas, kind: str, x: float, y: float) -> None:
@@ -154,9 +219,16 @@ def _symbol(canvas: Canvas, kind: str, x: float, y: float) -> None:
         case "broker":
             icons.broker(canvas, x + 22, y)
         case "lost":
-            icons.cross(canvas, x + 26, y, 10)
-        case "copy":
-            canvas.line([(x - 4, y), (x + 44, y)], MUTED, 4, 1.1, 9)
+            icons.cross(canvas, x + 12, y, 9)
+        case "copy" | "sync":
+            canvas.line([(x - 4, y), (x + 44, y)], MUTED, 4, 1.1, 9 * (kind == "copy"))
+        case "licence":
+            icons.glyph(canvas, x + 11, y, "licence", AMBER)
+        case "stack":
+            for step in (8, 4, 0):
+                canvas.box(Rect(x + step, y - 13 + step, 32, 19), WHITE, STEEL, 1.5, "box")
+        case _ if kind in _STATUSES:
+            marks.status_mark(canvas, x + 12, y, kind)
         case "takeover":
             canvas.line([(x - 4, y), (x + 44, y)], INK, 6, 1.3)
         case _:
@@ -167,7 +239,7 @@ def _symbol(canvas: Canvas, kind: str, x: float, y: float) -> None:
 def _fade(canvas: Canvas) -> None:
     """Pale the cables and equipment; no text loses its contrast."""
     for part in canvas.parts:
-        if part.kind in ("cables", "users", "switch", "host", "storage", "witness"):
+        if part.kind in ("cables", "access", "users", "switch", "host", "storage", "witness"):
             part.elements = [
                 replace(element, fill=_paler(element.fill), stroke=_paler(element.stroke))
                 if isinstance(element, Shape)

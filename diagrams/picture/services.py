@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from math import inf
 
@@ -20,37 +19,40 @@ from knowledge.estate.blueprint.model import (
     Role,
     Workload,
 )
+from knowledge.text.estate.systems import is_named, system_names
 from knowledge.text.explanation import duration_text, option_label
 
-_NAMED_BY_IMPORT = re.compile(r"(.+) \(\+(\d+)\)")
-_QUALIFIED = re.compile(r"(.+?) \(.*\)")
 _KINDS = {"ag": "database", "dag": "mail", "fci": "guest-cluster", "cluster": "guest-cluster"}
 _BY_LAYER = {"guest-nlb": "nlb", "load-balancer": "balanced"}
 _ONE_ACTIVE = ("database", "guest-cluster")
 _PLACES = {Location.STORAGE: "storage", Location.SITE: "site", Location.HOSTS: "hosts"}
 
 
-def services(blueprint: Blueprint, language: str) -> tuple[Service, ...]:
-    """Every workload, the most critical first; the controllers of a cluster are one service."""
-    directories: dict[tuple[str, str], int] = {}
-    result: list[Service] = []
-    for workload in sorted(blueprint.workloads.values(), key=_importance):
+def services(blueprint: Blueprint, language: str, missed: Collection[str]) -> tuple[Service, ...]:
+    """Every workload, those that have ``missed`` a requirement and the most critical first.
+
+    The controllers of a cluster are one service. So are the separate machines of one system, or of
+    one kind where nobody has named them, if they are protected alike.
+    """
+    alike: dict[object, list[Service]] = {}
+    workloads = sorted(blueprint.workloads.values(), key=_importance)
+    for workload in sorted(workloads, key=lambda workload: workload.name not in missed):
         for part in blueprint.parts[workload.name]:
             service = _service(blueprint, part, language)
-            if part.product != CONTROLLER:
-                result.append(service)
-                continue
-            route = service.copy.kind + service.copy.cluster if service.copy else ""
-            key = (part.cluster, route + service.place)
-            if key in directories:
-                result[directories[key]] = _joined(result[directories[key]], service)
-            else:
-                directories[key] = len(result)
-                result.append(service)
-    for vm in blueprint.added_controllers:
-        alone = replace(blueprint.workloads[vm.workload], group=None, copy=None, offsite=None)
-        result.append(_service(blueprint, alone.with_machines((vm,)), language))
-    return tuple(_as_directory(service, blueprint, language) for service in result)
+            copies = (service.copy, service.backup, service.relay and service.relay.copy)
+            route = (part.cluster, *(copy and replace(copy, members=()) for copy in copies))
+            name = service.title[0 if is_named(blueprint, part) else -1]
+            key: object = (route, name, service.kind, workload.name in missed)
+            if part.product == CONTROLLER:
+                key = route
+            elif service.is_group:
+                key = len(alike)
+            alike.setdefault(key, []).append(service)
+    joined = (_joined(blueprint, same, language) for same in alike.values())
+    return (
+        *(_as_directory(service, blueprint, language) for service in joined),
+        *(_added_controller(vm, language) for vm in blueprint.added_controllers),
+    )
 
 
 def witness_of(witness: model.Witness | None, owner: str, *, of_hosts: bool) -> Witness | None:
@@ -74,13 +76,14 @@ def _importance(workload: Workload) -> tuple[object, ...]:
 
 
 def _service(blueprint: Blueprint, workload: Workload, language: str) -> Service:
-    kind, title = _kind(workload), _title(workload.name, language)
+    kind, title = _kind(workload), system_names(blueprint, [workload], language)
     running = workload.machines_as(Role.MEMBER, Role.STANDBY)
     here = [vm for vm in running if vm.cluster == workload.cluster]
     disks = ""
     if kind == "guest-cluster" and (way := blueprint.choice("guest_storage", workload.name).option):
         disks = option_label("guest_storage", way, language)
     copy, offsite = _copy(workload, kind, len(here), language), _offsite(workload, language)
+    relay = _relay(workload, title, copy, language)
     return Service(
         kind,
         title,
@@ -92,6 +95,8 @@ def _service(blueprint: Blueprint, workload: Workload, language: str) -> Service
         witness_of(workload.group.witness if workload.group else None, title[0], of_hosts=False),
         disks,
         offsite if copy else None,
+        relay,
+        (workload,),
     )
 
 
@@ -111,13 +116,6 @@ def _method(workload: Workload, kind: str, members: int, language: str) -> Texts
         return texts("method.ag-synchronous", language)
     key = f"method.{workload.deployment}" if kind in ("database", "servers") else ""
     return texts(key, language) or texts(f"method.{kind}", language)
-
-
-def _title(name: str, language: str) -> Texts:
-    """The workload's name, then a form without the details that an import appended."""
-    if match := _NAMED_BY_IMPORT.fullmatch(name):
-        return texts("and-more", language, name=match[1], count=int(match[2]))
-    return (name, match[1]) if (match := _QUALIFIED.fullmatch(name)) else (name,)
 
 
 def _members(
@@ -141,14 +139,43 @@ def _members(
             alone = len(workload.machines_as(Role.MEMBER, Role.STANDBY)) == 1
             name = workload.name if alone else f"{workload.name} {vm.number}"
         label = (*filter(None, [name]), *texts(f"member.{role}", language, number=number))
-        yield Member(label, state, hosts.index(vm.host) if vm.host and not vm.copied else None)
+        promoted = texts(f"member.{kind}.{RUNNING}", language) if state == STANDBY else ()
+        host = hosts.index(vm.host) if vm.host and not vm.copied else None
+        yield Member(label, state, host, promoted and (*filter(None, [name]), *promoted))
 
 
 def _offsite(workload: Workload, language: str) -> Copy | None:
     if (offsite := workload.offsite) is None:
         return None
     place = "azure" if offsite.kind == SITE_RECOVERY else "off-site"
-    return Copy(offsite.kind, texts(f"copy.{offsite.kind}", language), (), place=place)
+    label, detail = texts(f"copy.{offsite.kind}", language), every(offsite.interval_s, language)
+    count = len(workload.machines_as(Role.MEMBER))
+    members = (Member(texts("member.replica", language), OFF),) * count
+    return Copy(offsite.kind, label, detail, place=place, members=members)
+
+
+def every(interval_s: int | None, language: str) -> Texts:
+    """How often a copy is made; empty if that is not known."""
+    if not interval_s:
+        return ()
+    return texts("copy.interval", language, time=duration_text(interval_s, language))
+
+
+def _relay(workload: Workload, title: Texts, copy: Copy | None, language: str) -> Service | None:
+    machines = workload.machines_as(Role.EXTENDED)
+    if not (copy and machines and workload.extension):
+        return None
+    onward = Copy(
+        copy.kind,
+        texts("copy.extended", language),
+        every(workload.extension.interval_s, language),
+        machines[0].cluster,
+        members=tuple(_members(workload, "replica", machines, language)),
+    )
+    method, names = texts("received.off", language), (workload.name,)
+    return Service(
+        "replica", title, method, names, copy.cluster, copy.members, onward, parts=(workload,)
+    )
 
 
 def _copy(workload: Workload, kind: str, members: int, language: str) -> Copy | None:
@@ -160,8 +187,7 @@ def _copy(workload: Workload, kind: str, members: int, language: str) -> Copy | 
     own = copy.kind == "application"
     label = texts(f"copy.{workload.product}", language) if own else ()
     detail = texts("copy.synchronous" if copy.synchronous else "copy.asynchronous", language)
-    if copy.interval_s:
-        detail = texts("copy.interval", language, time=duration_text(copy.interval_s, language))
+    detail = every(copy.interval_s, language) or detail
     return Copy(
         copy.kind,
         label or texts(f"copy.{copy.kind}", language),
@@ -173,15 +199,36 @@ def _copy(workload: Workload, kind: str, members: int, language: str) -> Copy | 
     )
 
 
-def _joined(service: Service, other: Service) -> Service:
-    copy = service.copy
-    if copy and other.copy:
-        copy = replace(copy, members=copy.members + other.copy.members)
+def _joined(blueprint: Blueprint, alike: Sequence[Service], language: str) -> Service:
+    if not alike[1:]:
+        return alike[0]
+
+    def together(copies: Sequence[Copy]) -> Copy | None:
+        members = tuple(member for copy in copies for member in copy.members)
+        return replace(copies[0], members=members) if copies else None
+
+    parts = tuple(part for service in alike for part in service.parts)
+    relays = [service.relay for service in alike if service.relay]
     return replace(
-        service,
-        workloads=service.workloads + other.workloads,
-        members=service.members + other.members,
-        copy=copy,
+        alike[0],
+        title=system_names(blueprint, parts, language),
+        workloads=tuple(part.name for part in parts),
+        members=tuple(
+            replace(member, host=None) for service in alike for member in service.members
+        ),
+        copy=together([service.copy for service in alike if service.copy]),
+        backup=together([service.backup for service in alike if service.backup]),
+        relay=_joined(blueprint, relays, language) if relays else None,
+        parts=parts,
+    )
+
+
+def _added_controller(machine: Machine, language: str) -> Service:
+    """It has no requirements; its fate is told under the name of its model's workload."""
+    member = Member(texts("member.controller", language, number=machine.number), RUNNING)
+    method = texts("method.added-controller", language)
+    return Service(
+        "directory", texts("directory", language), method, (machine.workload,), machine.cluster, (member,)
     )
 
 

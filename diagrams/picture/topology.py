@@ -4,17 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from diagrams.picture.model import Cluster, Line, Service, Site, Texts, Topology
+from diagrams.picture.headline import headline
+from diagrams.picture.model import Cluster, Line, Site, Texts, Topology
 from diagrams.picture.services import services, witness_of
+from diagrams.picture.verdicts import MISSED
 from diagrams.picture.words import text, texts
 from facts.question_bank import by_id
 from knowledge.estate.assessment.evaluate import Assessment
-from knowledge.estate.assessment.model import Measure, Status, worst
+from knowledge.estate.assessment.model import Measure, worst
 from knowledge.estate.blueprint import model
 from knowledge.estate.blueprint.cable_plan import host_name
-from knowledge.estate.blueprint.model import Blueprint, Event
-from knowledge.estate.blueprint.parts import PartKind
-from knowledge.estate.capacity.failures import FATES, RESTARTS
+from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.blueprint.parts import AZURE, PartKind
 from knowledge.estate.capacity.site_capacity import Space
 from knowledge.tables.storage_space import TB
 from knowledge.text.catalogue import phrase
@@ -24,28 +25,30 @@ from knowledge.text.explanation import option_label
 
 _GIGABITS = {"below-10": 1, "from-10": 10, "rdma": 10, "rdma-25": 25}
 _RESOURCES = (Measure.MEMORY, Measure.PROCESSORS, Measure.DISK)
-_MISSED = (Status.NOT_MET, Status.AT_RISK)
 _PATHS, _GIGA = 2, 1000
 
 
 def topology(assessment: Assessment, language: str) -> Topology:
     """Everything that the picture of a design shows."""
     blueprint = assessment.blueprint
-    running = services(blueprint, language)
+    missed = {row.workload for row in assessment.rows if row.status in MISSED}
+    running = services(blueprint, language, missed)
     clusters = {
         name: _cluster(assessment, cluster, language)
         for name, cluster in blueprint.clusters.items()
     }
-    sites = {name: _site(assessment, name, clusters, running, language) for name in blueprint.sites}
+    sites = {name: _site(assessment, name, clusters, language) for name in blueprint.sites}
     return Topology(
         language,
-        _headline(assessment, sites, running, language),
+        headline(assessment, language),
         text(f"stamp.{assessment.status}", language),
-        assessment.status in _MISSED,
+        assessment.status in MISSED,
         sites,
         clusters,
         running,
         dict(_lines(assessment, language)),
+        {f"/{place}": _place(place, language) for place in ("azure", "off-site")},
+        blueprint,
     )
 
 
@@ -80,20 +83,30 @@ def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> C
         cluster.clustered,
         (tuple(names[: counts[0]]), tuple(names[counts[0] :]))[: len(counts)],
         storage.array or storage.kind,
-        texts(f"storage.{storage.array or storage.kind}", language)
+        texts(f"storage.smb3.{storage.file_server}", language)
+        or texts(f"storage.{storage.array or storage.kind}", language)
         or texts("storage.none", language),
         (text("comma", language).join(filter(None, (*capacity[:1], resiliency))), *capacity),
         witness_of(cluster.witness, title[0], of_hosts=True),
         blueprint.choice("replica_broker", cluster.site).option == "broker",
         _shortage(assessment, cluster.name, language),
+        _owned_hosts(blueprint, cluster),
+        storage.file_server,
     )
+
+
+def _owned_hosts(blueprint: Blueprint, cluster: model.Cluster) -> int:
+    terms, hosts = blueprint.terms.at(cluster.site), cluster.hosts or 0
+    if "servers" in terms.owned:
+        return hosts
+    return min(hosts, max(0, terms.reused_hosts - cluster.hosts_before))
 
 
 def _shortage(assessment: Assessment, cluster: str, language: str) -> Texts:
     rows = [
         row
         for row in assessment.rows
-        if row.cluster == cluster and row.measure in _RESOURCES and row.status in _MISSED
+        if row.cluster == cluster and row.measure in _RESOURCES and row.status in MISSED
     ]
     if not rows:
         return ()
@@ -119,12 +132,11 @@ def _site(
     assessment: Assessment,
     name: str,
     clusters: Mapping[str, Cluster],
-    running: Sequence[Service],
     language: str,
 ) -> Site:
     blueprint = assessment.blueprint
     own = blueprint.clusters_at(name)
-    first, role = own[0], blueprint.sites[name].role
+    first, role, names = own[0], blueprint.sites[name].role, {it.name for it in own}
     ports = [port for cluster in own for port in cluster.host.ports if port.switch]
     # Ports that are still open count as the pair which the failure drill assumes.
     paths = max((port.switch for port in ports), default=1 if first.hosts == 1 else _PATHS)
@@ -146,12 +158,18 @@ def _site(
         1 if "iscsi-host" in first.single_networks else _PATHS,
         (text("comma", language).join(filter(None, (switches[0], speed))), speed or switches[0]),
         _terabytes(spaces, language) if first.storage.array else (),
-        texts(f"mirror.{'asynchronous' if 'asynchronous' in mirror else mirror}", language),
+        texts(f"mirror.{mirror.removesuffix('-asynchronous')}", language),
         any(
             part.kind is PartKind.LOAD_BALANCER and part.place.site == name
             for part in blueprint.parts_of(name)
         ),
+        tuple(part for part in blueprint.infrastructure if name in (part.site, part.place.site)),
         building_names(blueprint.sites[name], language),
+        texts(f"round-trip.{first.round_trip}", language),
+        "asynchronous" not in mirror,
+        _azure_line(assessment, name, language),
+        release,
+        worst(row.status for row in assessment.rows if row.cluster in names),
     )
 
 
@@ -163,7 +181,7 @@ def _lines(assessment: Assessment, language: str) -> Iterator[tuple[frozenset[st
         key = "line.guessed" if guessed else "line.needed"
         note = texts(key, language, speed=_speed(needed)) if needed else ()
         rows = (row for row in assessment.rows if row.link == link.name)
-        short = any(row.measure is Measure.BANDWIDTH and row.status in _MISSED for row in rows)
+        short = any(row.measure is Measure.BANDWIDTH and row.status in MISSED for row in rows)
         if not link.connected:
             yield ends, Line(text("line.none", language), ())
         else:
@@ -175,57 +193,19 @@ def _speed(mbps: int) -> str:
     return f"{mbps} Mbps" if mbps < _GIGA else f"{round(mbps / _GIGA, 1):g} Gbps"
 
 
-def _headline(
-    assessment: Assessment, sites: Mapping[str, Site], running: Sequence[Service], language: str
-) -> Texts:
-    """What is built, and how it is protected as far as the assessment confirms that."""
+def _place(place: str, language: str) -> Site:
+    name, title = text(f"place.{place}.name", language), texts(f"place.{place}", language)
+    size = texts(f"place.{place}.start", language)
+    cluster = Cluster(f"/{place}", name, title, size, True, ((),), "", (), (), None, False)
+    role = texts(f"place.{place}.role", language)
+    return Site(name, role, (cluster,), 0, 0, (), (), (), False, place=place)
+
+
+def _azure_line(assessment: Assessment, site: str, language: str) -> Line | None:
     blueprint = assessment.blueprint
-    used = [
-        cluster for cluster in blueprint.clusters.values() if blueprint.workloads_on(cluster.name)
-    ]
-    if not used:
-        return texts("headline.empty", language)
-    first, homes = used[0], {cluster.site for cluster in used}
-    on_used = (vm for cluster in used for vm in blueprint.machines_on(cluster.name))
-    machines = sum(vm.certain and not vm.copied for vm in on_used)
-    figures = {
-        "count": sum(cluster.hosts or 0 for cluster in used),
-        "machines": text("machines", language, count=machines),
-        "storage": sites[first.site].clusters[0].storage_title[0],
-        "clusters": len(used),
-        "sites": len(homes),
-    }
-    kind = "stretched" if first.stretched else "cluster" if first.clustered else "standalone"
-    kind = "sites" if len(homes) > 1 else "clusters" if used[1:] else kind
-    kind = kind if all(cluster.hosts for cluster in used) else "uncounted"
-    platforms = texts(f"headline.{kind}", language, **figures)
-    protection = _protection(assessment, running, language)
-    both = (
-        text("headline", language, platform=platform, protection=protection)
-        for platform in platforms
-    )
-    return (*both, *platforms) if protection else platforms
-
-
-def _protection(assessment: Assessment, running: Sequence[Service], language: str) -> str:
-    blueprint = assessment.blueprint
-    targets = {_target(blueprint, service) for service in running} - {""}
-    if len(targets) == 1 and (target := next(iter(targets))):
-        if target in blueprint.sites:
-            return text("headline.copies", language, site=target)
-        return text(f"headline.{target.removeprefix('/')}", language)
-    hosts = [failure for failure in assessment.failures if failure.id == "host"]
-    met = all(row.status is Status.MET for row in assessment.rows if row.event is Event.HOST)
-    by_itself = all(FATES.index(failure.worst) <= FATES.index(RESTARTS) for failure in hosts)
-    if hosts and met and by_itself:
-        return text("headline.any-host", language)
-    copied = all(service.copy and service.copy.cluster == service.cluster for service in running)
-    return text("headline.in-site", language) if copied else ""
-
-
-def _target(blueprint: Blueprint, service: Service) -> str:
-    """The site or the place, marked by a slash, to which a service is copied."""
-    if service.copy is None or service.place:
-        return f"/{service.place}" if service.copy else ""
-    site = blueprint.clusters[service.copy.cluster].site
-    return "" if site == blueprint.clusters[service.cluster].site else site
+    line = next((part for part in blueprint.parts_of(site) if part.to == AZURE), None)
+    if line is None:
+        return None
+    copy = blueprint.workloads[line.workloads[0]].offsite
+    mbps = copy.mbps if copy else None
+    return Line(_speed(mbps) if mbps else text("line", language), (), bool(mbps))

@@ -9,8 +9,9 @@ from diagrams.views import VIEWS, page_name, picture_of
 from documents.writing.context import Context
 from documents.writing.markdown import escape, image
 from knowledge.advice import Advice
-from knowledge.estate.assessment.of_advice import drill
-from knowledge.estate.capacity.failures import Failure, gravest
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.required_failures import shown_failures
+from knowledge.estate.capacity.failures import Failure
 from knowledge.text.estate.failures import failure_text
 
 _MAX_FAILURES = 2
@@ -48,8 +49,8 @@ def view_figures(
 
 
 def failures_drawn(advice: Advice) -> dict[str, Failure]:
-    """The gravest failures, which a report shows in drawings of these names."""
-    failures = gravest(drill(advice), _MAX_FAILURES)
+    """The failures that a report draws, the required ones first, by the names of the drawings."""
+    failures = shown_failures(assessment_of(advice), _MAX_FAILURES)
     return {f"failure-{number}": failure for number, failure in enumerate(failures, 1)}
 
 
@@ -63,7 +64,7 @@ def failure_figures(context: Context, drawings: Mapping[str, str]) -> Iterator[s
 
 
 def drawings_of(advice: Advice, language: str) -> dict[str, str]:
-    """Every drawing of a report as DOT text by its name: the views, then the gravest failures."""
+    """Every drawing of a report as DOT text by its name: the views, then some failures."""
     drawn = {
         page_name(name, index): as_dot(page.canvas())
         for name, view in VIEWS.items()

@@ -1,21 +1,58 @@
 # The topology picture. KEY.2 and KEY.3 are shorter forms of KEY; KEY.one is its form for a count of 1.
 comma: {en: ", ", ja: "、"}
-headline: {en: "{platform}; {protection}", ja: "{platform}、{protection}"}
 headline.empty: {en: No workload yet, ja: ワークロードは未登録}
-headline.cluster: {en: "A cluster of {count} hosts with {storage} runs {machines}", ja: "{count} ノードのクラスターと{storage}で{machines}を稼働"}
-headline.cluster.2: {en: "{count} clustered hosts run {machines}", ja: "{count} ノードのクラスターで{machines}を稼働"}
-headline.stretched: {en: "One cluster of {count} hosts in two buildings runs {machines}", ja: "2 棟にまたがる {count} ノードのクラスターで{machines}を稼働"}
-headline.stretched.2: {en: "{count} hosts in two buildings run {machines}", ja: "2 棟のホスト {count} 台で{machines}を稼働"}
-headline.standalone: {en: "{count} standalone hosts run {machines}", ja: "スタンドアロン ホスト {count} 台で{machines}を稼働"}
-headline.standalone.one: {en: "One host runs {machines}", ja: "ホスト 1 台で{machines}を稼働"}
+headline.hosts: {en: "{count} hosts run {machines}", ja: "ホスト {count} 台で{machines}を稼働"}
+headline.hosts.one: {en: "One host runs {machines}", ja: "ホスト 1 台で{machines}を稼働"}
 headline.uncounted: {en: "Hosts, still to be counted, run {machines}", ja: "{machines}を稼働 (ホストの台数は未定)"}
-headline.clusters: {en: "{clusters} clusters with {count} hosts run {machines}", ja: "{clusters} クラスター、ホスト {count} 台で{machines}を稼働"}
-headline.sites: {en: "{count} hosts at {sites} sites run {machines}", ja: "{sites} サイト、ホスト {count} 台で{machines}を稼働"}
-headline.copies: {en: "{site} holds the copies", ja: "{site}に複製"}
-headline.azure: {en: Azure holds the copies, ja: Azure に複製}
-headline.off-site: {en: backups are kept off site, ja: バックアップは遠隔地に保管}
-headline.in-site: {en: another host keeps a copy, ja: 別のホストに複製を保持}
-headline.any-host: {en: any one host may fail, ja: ホスト 1 台の障害から自動復旧}
+headline.backup: {en: "{claim}; backups are kept off site", ja: "{claim}、バックアップは遠隔地に保管"}
+headline.host: {en: "Any one host may fail: every service is back within {time}{loss}", ja: "ホスト 1 台が故障しても{time}以内に全業務が復旧{loss}"}
+headline.host.some: {en: "Any one host may fail: {machines} within {time}{loss}", ja: "ホスト 1 台が故障しても{machines}は{time}以内に復旧{loss}"}
+headline.host.untimed: {en: "Any one host may fail", ja: "ホスト 1 台の障害に対応"}
+headline.building: {en: "Either building can be lost: every service is back within {time}{loss}", ja: "どちらの建物が被災しても{time}以内に全業務が復旧{loss}"}
+headline.building.some: {en: "Either building can be lost: {machines} within {time}{loss}", ja: "どちらの建物が被災しても{machines}は{time}以内に復旧{loss}"}
+headline.building.untimed: {en: "Either building can be lost", ja: "どちらの建物の被災にも対応"}
+headline.site: {en: "If {site} is lost, {machines} {target} within {time}{loss}", ja: "{site}が被災しても{machines}は{target}{time}以内に復旧{loss}"}
+headline.site.untimed: {en: "If {site} is lost, {machines} {target}", ja: "{site}が被災しても{machines}は{target}復旧"}
+headline.sites: {en: "Any one of {sites} sites can be lost: {machines} {target} within {time}{loss}", ja: "{sites} サイトのどれが被災しても{machines}は{target}{time}以内に復旧{loss}"}
+headline.sites.untimed: {en: "Any one of {sites} sites can be lost: {machines} {target}", ja: "{sites} サイトのどれが被災しても{machines}は{target}復旧"}
+headline.isolation: {en: "If its line is down, {site} keeps {count} machines running", ja: "回線が切れても{site}の仮想マシン {count} 台は稼働を継続"}
+headline.isolation.one: {en: "If its line is down, {site} keeps 1 machine running", ja: "回線が切れても{site}の仮想マシン 1 台は稼働を継続"}
+headline.isolations: {en: "{sites} sites keep their required machines running if their lines are down", ja: "{sites} サイトは回線が切れても対象の業務を継続"}
+headline.the-site: {en: "the site", ja: "サイト"}
+headline.protected: {en: "protected machines return", ja: "保護対象"}
+headline.no-loss: {en: ", no data lost", ja: "、データ損失なし"}
+headline.loss: {en: ", losing up to {time} of data", ja: "、データ損失は最大{time}"}
+headline.missed.not-met: {en: "Not met: {what}", ja: "要件未達: {what}"}
+headline.missed.at-risk: {en: "At risk: {what}", ja: "要件未達のおそれ: {what}"}
+headline.missed.rto: {en: "{event}, {name} takes up to {achieved} (required {required})", ja: "{event}、{name}の復旧は最大{achieved} (要件は{required})"}
+headline.missed.rpo: {en: "{event}, {name} loses up to {achieved} of data (allowed {required})", ja: "{event}、{name}のデータ損失は最大{achieved} (許容は{required})"}
+headline.missed.data: {en: "{event}, {name} may lose more data than allowed", ja: "{event}、{name}のデータ損失が許容を超える"}
+headline.missed.survival: {en: "{event}, {name} may stay down", ja: "{event}、{name}が停止したままになるおそれ"}
+headline.missed.support: {en: "{name} cannot run with support as planned", ja: "{name}がサポート対象外の構成"}
+headline.missed.short: {en: "{name} is short of {measure}", ja: "{name}の{measure}が不足"}
+headline.missed.other: {en: "{measure} ({name})", ja: "{measure} ({name})"}
+headline.missed.more: {en: "{claim}; {count} more findings", ja: "{claim}、ほか {count} 件"}
+headline.missed.more.one: {en: "{claim}; 1 more finding", ja: "{claim}、ほか 1 件"}
+when.host-loss: {en: "if a host fails", ja: "ホスト障害時"}
+when.site-loss: {en: "if the site is lost", ja: "サイト被災時"}
+when.building: {en: "if a building is lost", ja: "建物の被災時"}
+when.isolation: {en: "if the line is down", ja: "回線断時"}
+when.guest-failure: {en: "if a guest fails", ja: "ゲスト OS 障害時"}
+when.service-failure: {en: "if the service fails", ja: "サービス障害時"}
+when.maintenance: {en: "during maintenance", ja: "ホスト保守時"}
+when.normal-operation: {en: "in normal operation", ja: "通常運用時"}
+returning: {en: "{count} machines return", ja: "仮想マシン {count} 台"}
+returning.one: {en: "1 machine returns", ja: "仮想マシン 1 台"}
+target.site: {en: "at {site}", ja: "{site}で"}
+target.azure: {en: "in Azure", ja: "Azure で"}
+target.off-site: {en: "from backup", ja: "バックアップから"}
+target.elsewhere: {en: "elsewhere", ja: "別の場所で"}
+exception: {en: "{claim}; {count} are not protected", ja: "{claim}。{count} 台は対象外"}
+exception.one: {en: "{claim}; 1 is not protected", ja: "{claim}。1 台は対象外"}
+exception.agreed: {en: "{claim}; {count} are not protected, as agreed", ja: "{claim}。{count} 台は対象外 (合意済み)"}
+exception.agreed.one: {en: "{claim}; 1 is not protected, as agreed", ja: "{claim}。1 台は対象外 (合意済み)"}
+exception.down: {en: "{claim}; {count} stay down", ja: "{claim}。{count} 台は停止"}
+exception.down.one: {en: "{claim}; 1 stays down", ja: "{claim}。1 台は停止"}
 stamp.met: {en: Example placement, ja: 配置は例示}
 stamp.unknown: {en: Not yet assessed, ja: 評価は未確定}
 stamp.at-risk: {en: Requirements at risk, ja: 要件未達のおそれ}
@@ -27,9 +64,33 @@ page.continued: {en: "{name}, continued", ja: "{name} (続き)"}
 role.main: {en: main site, ja: メイン サイト}
 role.dr: {en: recovery site, ja: 災害対策サイト}
 building: {en: "Building {number}", ja: "建物 {number}"}
+round-trip.up-to-1: {en: "round trip ≤ 1 ms", ja: "往復 1 ms 以下"}
+round-trip.up-to-5: {en: "round trip ≤ 5 ms", ja: "往復 5 ms 以下"}
+round-trip.more: {en: "round trip > 5 ms", ja: "往復 5 ms 超"}
+link: {en: "Direct link", ja: "建物間の回線"}
+hosts.drained: {en: "maintenance", ja: "保守中"}
+hosts.drained.2: {en: "drained", ja: "保守"}
+hosts.one-drained: {en: "1 of {count} in maintenance", ja: "{count} 台中 1 台が保守中"}
+hosts.one-drained.2: {en: "{count}, 1 drained", ja: "1 台保守中"}
+tag.owned: {en: "Already owned", ja: "既存"}
+tag.owned.2: {en: "Owned", ja: "既存"}
+tag.new: {en: "New: to order", ja: "新規調達"}
+tag.new.2: {en: "New", ja: "新規"}
+tag.unknown: {en: "To confirm", ja: "要確認"}
+tag.unknown.2: {en: "?", ja: "?"}
+tag.partly: {en: "{count} owned", ja: "既存 {count} 台"}
+gpus: {en: "{count} GPUs", ja: "GPU {count} 基"}
+gpus.one: {en: "1 GPU", ja: "GPU 1 基"}
+gpus.note: {en: "in the hosts", ja: "ホストに搭載"}
+guest-array: {en: "for guests", ja: "ゲスト用"}
 users: {en: Users, ja: 利用者}
-load-balancer: {en: Load balancer, ja: ロード バランサー}
-load-balancer.2: {en: Balancer, ja: 負荷分散}
+load-balancer: {en: "Load balancer", ja: "ロード バランサー"}
+load-balancers: {en: "{count} load balancers", ja: "ロード バランサー × {count}"}
+load-balancers.one: {en: "Load balancer", ja: "ロード バランサー"}
+load-balancers.2: {en: "{count} balancers", ja: "負荷分散 × {count}"}
+load-balancers.2.one: {en: "Balancer", ja: "負荷分散"}
+fabric: {en: "{count} FC switches", ja: "FC スイッチ {count} 台"}
+fabric.2: {en: "FC × {count}", ja: "FC × {count}"}
 switches: {en: "{count} switches", ja: "スイッチ {count} 系統"}
 switches.one: {en: one switch, ja: スイッチ 1 系統}
 line: {en: Line, ja: 回線}
@@ -69,16 +130,23 @@ storage.iscsi.2: {en: iSCSI array, ja: iSCSI}
 storage.shared-sas: {en: SAS storage, ja: 共有 SAS}
 storage.smb3: {en: SMB file server, ja: SMB ファイル共有}
 storage.smb3.2: {en: SMB share, ja: SMB 共有}
+storage.smb3.sofs: {en: "Scale-Out File Server", ja: "スケールアウト ファイル サーバー"}
+storage.smb3.sofs.2: {en: "SOFS cluster", ja: "SOFS クラスター"}
+storage.smb3.general-use: {en: "File server cluster", ja: "ファイル サーバー クラスター"}
+storage.smb3.general-use.2: {en: "SMB cluster", ja: "SMB クラスター"}
+storage.smb3.nas: {en: "SMB 3 NAS", ja: "SMB 3 NAS"}
 storage.s2d: {en: Storage Spaces Direct, ja: 記憶域スペース ダイレクト}
 storage.s2d.2: {en: S2D, ja: S2D}
 storage.local: {en: Local disks, ja: 内蔵ディスク}
 storage.none: {en: No shared storage, ja: 共有ストレージなし}
-mirror.s2d: {en: mirrors the pool, ja: プールをミラー}
-mirror.storage-replica: {en: Storage Replica, ja: 記憶域レプリカ}
-mirror.array: {en: arrays mirror, ja: 筐体間ミラー}
-mirror.asynchronous: {en: asynchronous copy, ja: 非同期の複製}
-mirror.asynchronous.2: {en: async copy, ja: 非同期}
-mirror.none: {en: no copy, ja: 複製なし}
+mirror.s2d: {en: "One pool, mirrored", ja: "プールをミラー"}
+mirror.s2d.2: {en: "Mirror", ja: "ミラー"}
+mirror.storage-replica: {en: "Storage Replica", ja: "記憶域レプリカ"}
+mirror.array: {en: "Array mirror", ja: "筐体間ミラー"}
+mirror.short: {en: "Mirror", ja: "ミラー"}
+same-pool: {en: "the same pool", ja: "同一のプール"}
+storage.mixed: {en: "Various storage", ja: "ストレージは各種"}
+mirror.none: {en: "no copy", ja: "複製なし"}
 witness.disk: {en: "{count} disk witnesses", ja: "ディスク監視 × {count}"}
 witness.disk.one: {en: Disk witness, ja: ディスク監視}
 witness.site: {en: File share witness, ja: ファイル共有監視}
@@ -87,28 +155,39 @@ witness.third-place: {en: "Third place: file share witness", ja: "第 3 の拠�
 witness.third-place.2: {en: "Third place: witness", ja: "第 3 の拠点: クォーラム監視"}
 witness.azure: {en: "Azure: cloud witness", ja: "Azure: クラウド監視"}
 witness.hosts: {en: witness machine, ja: クォーラム監視用の仮想マシン}
+place.azure: {en: "Azure Site Recovery", ja: "Azure Site Recovery"}
+place.azure.name: {en: "Azure", ja: "Azure"}
+place.azure.role: {en: "recovery site", ja: "災害対策サイト"}
+place.azure.start: {en: "failed over by hand", ja: "手動でフェールオーバー"}
+place.azure.hosts: {en: "No hosts to buy", ja: "ホストの調達は不要"}
+place.azure.note: {en: "machines are created at failover", ja: "切り替え時に仮想マシンを作成"}
+place.azure.note.2: {en: "created at failover", ja: "切り替え時に作成"}
+place.off-site: {en: "Off-site backup", ja: "遠隔地バックアップ"}
+place.off-site.name: {en: "Off site", ja: "遠隔地"}
+place.off-site.role: {en: "holds the backups", ja: "バックアップの保管先"}
+place.off-site.start: {en: "restored by hand", ja: "手動で復元"}
+place.off-site.hosts: {en: "No hosts stand by", ja: "待機ホストなし"}
+place.off-site.note: {en: "they are provided after the loss", ja: "被災後に用意して復元"}
+place.off-site.note.2: {en: "provided after the loss", ja: "被災後に用意"}
+place.off-site.unrated: {en: "recovery not assessed", ja: "復旧時間は評価対象外"}
 witness.for: {en: "for {names}", ja: "{names}用"}
 witness.for-count: {en: "for {count} clusters", ja: "{count} クラスター用"}
 witness.for-count.one: {en: for 1 cluster, ja: 1 クラスター用}
-witness.the-hosts: {en: the hosts, ja: ホスト}
-place.azure: {en: Azure Site Recovery, ja: Azure Site Recovery}
-place.off-site: {en: Off-site backup, ja: 遠隔地バックアップ}
-place.for: {en: "for {machines}", ja: "{machines}分"}
+witness.the-hosts: {en: "{count} host clusters", ja: "ホストの {count} クラスター"}
+witness.the-hosts.one: {en: "the hosts", ja: "ホスト"}
 
 machines: {en: "{count} machines", ja: "仮想マシン {count} 台"}
 machines.one: {en: 1 machine, ja: 仮想マシン 1 台}
 machines.2: {en: "{count} VMs", ja: "{count} 台"}
 machines.2.one: {en: 1 VM, ja: 1 台}
 machines.3: {en: "× {count}", ja: "× {count}"}
-machines.more: {en: "+ {count} machines", ja: "ほか {count} 台"}
-machines.more.one: {en: + 1 machine, ja: ほか 1 台}
-and-more: {en: "{name} and {count} more", ja: "{name} ほか {count} 台"}
 directory: {en: Active Directory, ja: Active Directory}
 directory.2: {en: AD, ja: AD}
 method.directory: {en: "{count} domain controllers", ja: "ドメイン コントローラー {count} 台"}
 method.directory.one: {en: 1 domain controller, ja: ドメイン コントローラー 1 台}
 method.directory.2: {en: "{count} DCs", ja: "DC {count} 台"}
 method.directory.2.one: {en: 1 DC, ja: DC 1 台}
+method.added-controller: {en: "added for this site", ja: "このサイトに追加"}
 method.ag: {en: availability group, ja: 可用性グループ}
 method.ag.2: {en: AG, ja: AG}
 method.ag-synchronous: {en: "availability group, locally synchronous", ja: 可用性グループ (サイト内は同期)}
@@ -131,15 +210,10 @@ method.restart: {en: restart on another host, ja: 別のホストで再起動}
 method.restart.2: {en: restart, ja: 再起動}
 method.unprotected: {en: no restart on another host, ja: 別のホストでの再起動なし}
 method.unprotected.2: {en: no restart, ja: 再起動なし}
-rest.groups: {en: "{count} groups of servers", ja: "冗長構成 {count} 組"}
-rest.groups.one: {en: 1 group of servers, ja: 冗長構成 1 組}
+rest.groups: {en: "{count} groups of servers among them", ja: "冗長構成 {count} 組を含む"}
+rest.groups.one: {en: "1 group of servers among them", ja: "冗長構成 1 組を含む"}
 rest.groups.2: {en: "{count} groups", ja: "冗長 {count} 組"}
-rest.groups.2.one: {en: 1 group, ja: 冗長 1 組}
-rest.restart: {en: "{count} restart on another host", ja: "{count} 台は別のホストで再起動"}
-rest.restart.one: {en: 1 restarts on another host, ja: 1 台は別のホストで再起動}
-rest.restart.2: {en: "{count} restart", ja: "再起動 {count} 台"}
-rest.restart.2.one: {en: 1 restarts, ja: 再起動 1 台}
-rest.unprotected: {en: "{count} without restart", ja: "{count} 台は再起動なし"}
+rest.groups.2.one: {en: "1 group", ja: "冗長 1 組"}
 rest.copied: {en: "{count} also copied", ja: "{count} 台は複製あり"}
 rest.copied.2: {en: "{count} copied", ja: "複製 {count} 台"}
 rest.held: {en: "{count} copies kept here", ja: "複製 {count} 台を保持"}
@@ -150,9 +224,17 @@ received.replicas: {en: "{count} replicas", ja: "レプリカ {count} 台"}
 received.replicas.one: {en: 1 replica, ja: レプリカ 1 台}
 received.copies: {en: "{count} copies", ja: "複製 {count} 台"}
 received.copies.one: {en: 1 copy, ja: 複製 1 台}
+received.backups: {en: "{count} backups", ja: "{count} 台分"}
+received.backups.one: {en: "1 backup", ja: "1 台分"}
+received.of: {en: "Copies of {sites}", ja: "{sites}の複製"}
+received.of.2: {en: "Copies", ja: "複製"}
+sent-on: {en: "sent on to {site}", ja: "{site}へ拡張複製"}
+sent-on.2: {en: "sent on", ja: "拡張複製あり"}
+not-copied: {en: "not copied", ja: "複製なし"}
+controllers: {en: "{count} controllers", ja: "DC {count} 台"}
+controllers.one: {en: "1 controller", ja: "DC 1 台"}
 received.off: {en: off until started by hand, ja: 停止中、障害時に手動で起動}
 received.off.2: {en: off until needed, ja: 通常は停止}
-received.mixed: {en: "{count} of them running", ja: "うち {count} 台は稼働中"}
 method.copied: {en: all copied, ja: すべて複製}
 kept.azure: {en: copied to Azure, ja: Azure へ複製}
 kept.off-site: {en: backed up off site, ja: 遠隔地にバックアップ}
@@ -178,19 +260,36 @@ copy.dfs-replication: {en: DFS Replication, ja: DFS の複製}
 copy.storage-replica: {en: Storage Replica, ja: 記憶域レプリカ}
 copy.array-replication: {en: Array replication, ja: 筐体間の複製}
 copy.array-replication.2: {en: Arrays, ja: 筐体間}
-copy.azure-site-recovery: {en: Azure Site Recovery, ja: Azure Site Recovery}
 copy.backup-restore: {en: Backup, ja: バックアップ}
+copy.azure-site-recovery: {en: "Site Recovery", ja: "Site Recovery"}
+copy.extended: {en: "Extended replica", ja: "拡張レプリカ"}
+copy.by-hand: {en: "started by hand", ja: "手動で起動"}
+copy.takes-over: {en: "takes over", ja: "自動で切り替え"}
 copy.several: {en: Copies, ja: 複製}
 copy.ways: {en: "in {count} ways", ja: "{count} 方式"}
 copy.interval: {en: "every {time}", ja: "{time}間隔"}
 copy.synchronous: {en: synchronous, ja: 同期}
+copy.synchronous.2: {en: "sync", ja: "同期"}
+copy.asynchronous.2: {en: "async", ja: "非同期"}
+copy.mixed: {en: "various intervals", ja: "間隔は各種"}
+copy.interrupted: {en: "interrupted", ja: "中断"}
 copy.asynchronous: {en: asynchronous, ja: 非同期}
 
 legend.running: {en: running, ja: 稼働}
 legend.standby: {en: standby, ja: 待機}
 legend.off: {en: starts after a failure, ja: 障害時に起動}
 legend.paths: {en: paths A and B, ja: 冗長経路 A、B}
-legend.copy: {en: copy, ja: 複製}
+legend.copy: {en: "copy", ja: "複製"}
+legend.sync: {en: "synchronous copy", ja: "同期の複製"}
+legend.sync.2: {en: "sync", ja: "同期"}
+legend.met: {en: "requirement met", ja: "要件を満たす"}
+legend.met.2: {en: "met", ja: "達成"}
+legend.not-met: {en: "missed or at risk", ja: "未達またはそのおそれ"}
+legend.not-met.2: {en: "missed", ja: "未達"}
+legend.exempt: {en: "not required", ja: "対象外"}
+legend.licence: {en: "replication licence", ja: "複製ライセンス"}
+legend.licence.2: {en: "licence", ja: "ライセンス"}
+legend.stack: {en: "sites alike", ja: "同じ構成のサイト"}
 legend.broker: {en: Replica Broker, ja: レプリカ ブローカー}
 legend.lost: {en: lost, ja: 停止}
 legend.takeover: {en: takeover, ja: 引き継ぎ}
@@ -200,19 +299,73 @@ legend.acts: {en: "To do: {acts}", ja: "必要な対応: {acts}"}
 legend.acts.2: {en: An operator has to act, ja: 担当者の対応が必要}
 legend.nobody: {en: Nobody has to act, ja: 担当者の対応は不要}
 
+verdict.required: {en: "required {time}", ja: "要件 {time}"}
+verdict.required.2: {en: "of {time}", ja: "/ {time}"}
+verdict.allowed: {en: "allowed {time}", ja: "許容 {time}"}
+verdict.allowed.2: {en: "of {time}", ja: "/ {time}"}
+verdict.host-loss: {en: "host lost: {time}", ja: "ホスト障害 {time}"}
+verdict.site-loss: {en: "site lost: {time}", ja: "被災時 {time}"}
+verdict.building: {en: "building lost: {time}", ja: "建物被災 {time}"}
+verdict.isolation: {en: "line down: {time}", ja: "回線断 {time}"}
+verdict.guest-failure: {en: "guest fails: {time}", ja: "OS 障害 {time}"}
+verdict.service-failure: {en: "service fails: {time}", ja: "サービス障害 {time}"}
+verdict.maintenance: {en: "maintenance: {time}", ja: "保守時 {time}"}
+verdict.no-outage: {en: "keeps running", ja: "稼働を継続"}
+verdict.unbounded: {en: "no time limit known", ja: "所要時間は不明"}
+verdict.unbounded.2: {en: "time open", ja: "時間不明"}
+verdict.down: {en: "stays down", ja: "復旧しない"}
+verdict.loss: {en: "loses {time} of data", ja: "データ損失 {time}"}
+verdict.loss.2: {en: "loss {time}", ja: "損失 {time}"}
+verdict.no-loss: {en: "no data lost", ja: "データ損失なし"}
+verdict.any-loss: {en: "data may be lost", ja: "データ損失のおそれ"}
+verdict.any-loss.2: {en: "data loss", ja: "データ損失"}
+verdict.support: {en: "not supported", ja: "サポート対象外"}
+verdict.support.at-risk: {en: "support in doubt", ja: "サポート要確認"}
+verdict.configuration: {en: "check configuration", ja: "構成に問題"}
+verdict.agreed: {en: "as agreed", ja: "合意済み"}
+verdict.not-required: {en: "not required", ja: "対象外"}
+data-lost: {en: "Data lost", ja: "データ損失"}
+data-lost.none: {en: "none", ja: "なし"}
+if.named-site: {en: "If {site} is lost", ja: "{site}の被災時"}
+if.named-site.2: {en: "If lost: {site}", ja: "被災時: {site}"}
+if.one-of: {en: "If one of the {count} sites is lost", ja: "{count} サイトのうち 1 つの被災時"}
+if.named-line: {en: "If {site} is cut off", ja: "{site}の回線断時"}
+if.named-line.2: {en: "Cut off: {site}", ja: "回線断: {site}"}
+if.one-line: {en: "If one of the {count} sites is cut off", ja: "{count} サイトのうち 1 つの回線断時"}
+if.named-building: {en: "If a building of {site} is lost", ja: "{site}の建物の被災時"}
+if.named-building.2: {en: "Building lost: {site}", ja: "建物の被災時: {site}"}
+if.named-host: {en: "If a host fails at {site}", ja: "{site}のホスト障害時"}
+if.named-host.2: {en: "Host lost: {site}", ja: "ホスト障害時: {site}"}
+if.one-host: {en: "If a host fails at one of the {count}", ja: "{count} サイトでのホスト障害時"}
+sites: {en: "{count} sites", ja: "{count} サイト"}
+sites.and-others: {en: "{names} and others", ja: "{names} など"}
+each-site: {en: "figures for each", ja: "数値は各サイト"}
+lines: {en: "{count} lines", ja: "{count} 回線"}
+lines.differ: {en: "of different speeds", ja: "帯域は各種"}
+as-above: {en: "as above", ja: "同上"}
+back-at: {en: "{target} in {time}", ja: "{target}{time}"}
+each-line: {en: "for each site", ja: "サイトごと"}
+failure.cut-off: {en: "CUT OFF", ja: "回線断"}
+effect.down: {en: "{machines} down until repaired", ja: "{machines}が復旧まで停止"}
+effect.returns: {en: "{machines} {target} within {time}", ja: "{machines}は{target}{time}以内に復旧"}
+effect.some-back: {en: "{machines} within {time}", ja: "{machines}は{time}以内に復旧"}
+effect.some-run: {en: "{count} machines keep running", ja: "{count} 台は稼働を継続"}
+effect.some-run.one: {en: "1 machine keeps running", ja: "1 台は稼働を継続"}
+effect.untimed: {en: "{machines} {target}, in a time that is not known", ja: "{machines}は{target}復旧 (所要時間は不明)"}
+effect.untimed.2: {en: "{machines} {target}", ja: "{machines}は{target}復旧"}
+effect.missed: {en: "{effect}; a requirement is missed", ja: "{effect} (要件未達)"}
+effect.at-risk: {en: "{effect}; a requirement is at risk", ja: "{effect} (未達のおそれ)"}
 if.host: {en: If a host fails, ja: ホスト障害時}
 if.switch: {en: If a switch fails, ja: スイッチ障害時}
 if.storage: {en: If the storage fails, ja: ストレージ障害時}
 if.site: {en: If the site is lost, ja: サイト被災時}
 failure: {en: "{what}: {effect}", ja: "{what}: {effect}"}
 failure.at: {en: "{what} ({place})", ja: "{what} ({place})"}
-failure.line-down: {en: No WAN, ja: 回線断}
 failure.lost: {en: LOST, ja: 停止}
 effect.unaffected: {en: nothing stops, ja: 停止なし}
 effect.back: {en: "back within {time}", ja: "{time}以内に復旧"}
 effect.by-hand: {en: "back within {time}, by hand", ja: "手動で{time}以内に復旧"}
 effect.unbounded: {en: recovery is not certain, ja: 復旧は保証されない}
-effect.down: {en: "{machines} down until repaired", ja: "{machines}が復旧まで停止"}
 effect.cut-off: {en: the machines cannot be reached, ja: 仮想マシンに接続できない}
 effect.open: {en: depends on open questions, ja: 未回答の質問による}
 effect.loss: {en: "up to {time} of data lost", ja: "データ損失は最大{time}"}
@@ -223,13 +376,14 @@ fate.switches: {en: "takes over in {time}", ja: "{time}で引き継ぎ"}
 fate.restarts: {en: "restarts in {time}", ja: "{time}で再起動"}
 fate.own-copy: {en: "manual failover, {time}", ja: "手動切り替え {time}"}
 fate.by-hand: {en: "started by hand, {time}", ja: "手動起動 {time}"}
-fate.within: {en: "≤ {time}", ja: "～{time}"}
 fate.open: {en: still open, ja: 未確定}
 fate.cut-off: {en: not reachable, ja: 接続不可}
+fate.from-backup: {en: "restored in {time}", ja: "{time}で復元"}
 fate.down: {en: down until repaired, ja: 復旧まで停止}
 fate.down.2: {en: down, ja: 停止}
+fate.some-down: {en: "{count} stay down", ja: "{count} 台は停止"}
+fate.some-down.one: {en: 1 stays down, ja: 1 台は停止}
 fate.uncertain: {en: may stay down, ja: 復旧しないおそれ}
-fate.worst: {en: "at worst: {fate}", ja: "最悪で{fate}"}
 fate.not-met: {en: "NOT MET: {fate}", ja: "要件未達: {fate}"}
 fate.not-met.2: {en: NOT MET, ja: 要件未達}
 fate.at-risk: {en: "AT RISK: {fate}", ja: "未達のおそれ: {fate}"}

@@ -127,6 +127,8 @@ class Storage:
     """The stated size of the replicated volumes of the whole site."""
     attached: str = ""
     """The kind of an owned array on which standalone hosts have volumes of their own."""
+    file_server: str = ""
+    """What serves the shares of ``smb3``: a word of the question ``smb3.server``."""
 
     @property
     def array(self) -> str:
@@ -441,7 +443,7 @@ class Blueprint:
     infrastructure: tuple[Part, ...] = ()
     """Everything that it relies on besides hosts and machines."""
     entities: Mapping[str, Entity] = field(default_factory=dict, compare=False, repr=False)
-    """Each workload as the design states it, only to name its systems and its tier."""
+    """Each workload as the design states it, for its names and what it waives."""
 
     def parts_of(self, site: str) -> tuple[Part, ...]:
         """The parts that a site uses and pays for, wherever they stand."""

@@ -58,7 +58,7 @@ class Part:
 
     ``of`` is the type of an array, witness or GPU. A line leads from its place ``to`` another.
     ``clusters`` are those whose hosts use it, and ``workloads`` those whose guests or copies do.
-    A set of switches has ``ports`` in use.
+    A set of switches has ``ports`` in use, and a backup is at most ``interval_s`` old.
     """
 
     kind: PartKind
@@ -71,3 +71,4 @@ class Part:
     workloads: tuple[str, ...] = ()
     to: Place | None = None
     ports: int = 0
+    interval_s: int | None = None

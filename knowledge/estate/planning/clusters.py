@@ -181,6 +181,7 @@ def _storage(reader: Reader, clustered: bool, stretched: bool) -> Storage:
         replicated_gb=replicated and replicated * TIB // GIB,
         by_use=basis_of(reader.advice.design).used and _settled(reader, "disk_format") != "vhd",
         attached="" if clustered else owned_array(reader.answers),
+        file_server=str(reader.answers["smb3.server"].value) if kind == "smb3" else "",
     )
 
 

@@ -31,7 +31,7 @@ from knowledge.estate.blueprint.parts import (
     Place,
 )
 from knowledge.estate.blueprint.placement import working_hosts
-from knowledge.estate.planning.offsite import BANDWIDTH
+from knowledge.estate.planning.offsite import AGE, BANDWIDTH, HOUR_S
 from knowledge.estate.planning.procurement import ownership
 from knowledge.estate.planning.reader import number
 from knowledge.estate.planning.storage_parts import licences, storage_parts
@@ -100,11 +100,15 @@ def _offsite(
         [workload for workload in workloads if workload.offsite and workload.offsite.kind == kind]
         for kind in (BACKUP_RESTORE, SITE_RECOVERY)
     )
+    hours = number(answers[AGE].value)
+    backup = Part(
+        PartKind.BACKUP, site, THIRD_PLACE, Ownership.NEW, interval_s=hours and hours * HOUR_S
+    )
     if restored:
-        yield Part(PartKind.BACKUP, site, THIRD_PLACE, Ownership.NEW, workloads=_names(restored))
+        yield replace(backup, workloads=_names(restored))
     elif answers["offsite.backup"].value == "yes":
         state = Ownership.OWNED if answers["standing"].value == "yes" else Ownership.UNKNOWN
-        yield Part(PartKind.BACKUP, site, THIRD_PLACE, state)
+        yield replace(backup, state=state)
     if names := _names(replicated):
         yield Part(PartKind.AZURE, site, AZURE, Ownership.NEW, workloads=names)
         state = Ownership.OWNED if number(answers[BANDWIDTH].value) else Ownership.UNKNOWN

@@ -46,6 +46,11 @@ def system_names(
     return tuple(filter(None, (*forms, _kind(workloads, language))))
 
 
+def is_named(blueprint: Blueprint, workload: Workload) -> bool:
+    """Whether the customer or the architect has named any of its machines' systems."""
+    return any(_systems(blueprint, workload))
+
+
 def _systems(blueprint: Blueprint, workload: Workload) -> Iterator[str]:
     """The system of each member; empty where nobody has named it."""
     entity = blueprint.entities[workload.name]

@@ -1,0 +1,95 @@
+"""The arrows between two sites, and what their copies lose at worst."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from diagrams import icons
+from diagrams.canvas import INK, MUTED, Rect
+from diagrams.picture import marks
+from diagrams.picture.bands import band_key, effect_on, look
+from diagrams.picture.effects import is_elsewhere
+from diagrams.picture.model import Copy, Texts, workloads_of
+from diagrams.picture.paging import Band
+from diagrams.picture.scene import Scene
+from diagrams.picture.verdicts import Verdict
+from diagrams.picture.words import texts
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.estate.capacity.failures import SWITCHES
+
+
+def draw_copies(scene: Scene, corridor: Rect) -> None:
+    """One arrow for each row that is copied."""
+    for row in range(scene.page.rows):
+        bands = [band for band in scene.page.bands if band.row == row]
+        if senders := [band for band in bands if band.sends]:
+            _arrow(scene, corridor, senders, [band for band in bands if band.received])
+    _data_lost(scene, corridor)
+
+
+def copy_words(copies: Sequence[Copy], language: str) -> tuple[Texts, Texts]:
+    """The method and the interval of some copies."""
+    labels, details = {copy.label for copy in copies}, {copy.detail for copy in copies}
+    if len(labels) > 1:
+        return texts("copy.several", language), texts("copy.ways", language, count=len(labels))
+    return copies[0].label, copies[0].detail if len(details) == 1 else texts("copy.mixed", language)
+
+
+def _has_broker(scene: Scene, band: Band) -> bool:
+    has_replicas = any(copy.kind == HYPER_V_REPLICA for copy in band.copies)
+    return has_replicas and scene.topology.cluster(band.cluster).broker
+
+
+def _arrow(scene: Scene, corridor: Rect, senders: list[Band], receivers: list[Band]) -> None:
+    """Across the line, between the nearest bands of a row."""
+    canvas, layout, middle = scene.canvas, scene.layout, corridor.centre[0]
+
+    def edge(bands: Sequence[Band]) -> tuple[float, Band]:
+        rects = ((layout.row(band.cluster, band.row), band) for band in bands)
+        edges = ((rect.right if rect.left < middle else rect.left, band) for rect, band in rects)
+        return min(edges, key=lambda candidate: abs(candidate[0] - middle))
+
+    (start, sender), (end, receiver) = edge(senders), edge(receivers)
+    y, way = layout.row(sender.cluster, sender.row).centre[1], 1 if start < end else -1
+    copies = [copy for band in receivers for copy in band.copies]
+    label, detail = copy_words(copies, scene.topology.language)
+    effect, ink = effect_on(scene, receiver), look(receiver)[0][0]
+    solid, mutual = (all(copy.synchronous for copy in copies), all(it.mutual for it in copies))
+    meaning = "sync" if solid else "copy"
+    if effect and is_elsewhere(effect.fate):
+        ink, solid, mutual, meaning = INK, True, False, "takeover"
+        detail = scene.texts("copy.takes-over" if effect.fate.what == SWITCHES else "copy.by-hand")
+    elif scene.incident and scene.incident.id in ("isolation", "site"):
+        ink, detail = MUTED, scene.texts("copy.interrupted")
+    scene.shown.add(meaning)
+    with canvas.part("copy", sender.cluster, sum(len(copy.members) for copy in copies)):
+        brokered = [_has_broker(scene, band) and not scene.incident for band in (sender, receiver)]
+        points = (start, y), (end - way * 30 * brokered[1], y)
+        ends, words = (band_key(sender), band_key(receiver)), (label, detail)
+        marks.copy_arrow(
+            canvas, points, ends, words, ink, solid=solid, mutual=mutual, lane=corridor
+        )
+        for x, has_one in zip((start + way * 14, end - way * 14), brokered, strict=True):
+            if has_one:
+                scene.shown.add("broker")
+                icons.broker(canvas, x, y)
+
+
+def _data_lost(scene: Scene, corridor: Rect) -> None:
+    """Below the arrows: the loss of data against its limit, where one is set."""
+    if scene.incident and scene.incident.id != "site":
+        return
+    received = (it for band in scene.page.bands if band.received for it in band.services)
+    names = workloads_of(service for service in received if service.kind != "replica")
+    rows = scene.verdicts.rows(names, Event.SITE)
+    if scene.incident:
+        rows = [row for row in rows if scene.incident.failure.site in row.lost_sites]
+    if (verdict := scene.verdicts.loss(rows)) is None:
+        return
+    canvas, x, room = scene.canvas, corridor.centre[0], corridor.width - 12
+    y = (scene.layout.floor + corridor.bottom) / 2
+    scene.shown.add(verdict.mark)
+    canvas.text((x, y - 29), room, scene.texts("data-lost"), bold=True, align="centre")
+    bare = Verdict(verdict.mark, verdict.achieved[-1:])
+    marks.pill(canvas, bare, (x + marks.pill_width(bare, room) / 2, y + 1), room)
+    canvas.text((x, y + 31), room, verdict.required, MUTED, align="centre")

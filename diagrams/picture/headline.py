@@ -1,0 +1,170 @@
+"""The headline: the requirement that is missed, or the strongest one that is met."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from math import inf
+
+from diagrams.picture.model import Texts
+from diagrams.picture.verdicts import (
+    MISSED,
+    TIMED,
+    deciding,
+    event_key,
+    is_agreed,
+    longest,
+    time_text,
+)
+from diagrams.picture.words import text, texts
+from knowledge.decisions import SITE_RECOVERY
+from knowledge.estate.assessment.evaluate import Assessment
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.assessment.required_failures import STRONGEST_FIRST
+from knowledge.estate.blueprint.model import Blueprint, Event, Role, Workload
+from knowledge.estate.blueprint.parts import PartKind
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate.systems import system_names
+from knowledge.text.explanation import duration_text
+
+_RESOURCES = (Measure.MEMORY, Measure.PROCESSORS, Measure.DISK, Measure.BANDWIDTH)
+
+
+def headline(assessment: Assessment, language: str, site: str = "") -> Texts:
+    """That of the whole design, or of the workloads of one site."""
+    blueprint = assessment.blueprint
+    own = {name: it for name, it in blueprint.workloads.items() if site in ("", it.site)}
+    if not own:
+        return headline(assessment, language) if site else texts("headline.empty", language)
+    clusters = {name for name, it in blueprint.clusters.items() if site in ("", it.site)}
+    rows = [
+        row
+        for row in assessment.rows
+        if not site or (row.workload in own if row.workload else row.cluster in clusters)
+    ]
+    if missed := [row for row in rows if row.status in MISSED]:
+        return _missed(blueprint, missed, language)
+    for event in STRONGEST_FIRST:
+        about = [row for row in rows if row.event is event and row.workload]
+        settled = all(row.status is Status.MET for row in rows if row.event is event)
+        if about and settled:
+            return _met(assessment, about, list(own.values()), language)
+    return _platform(blueprint, list(own.values()), language)
+
+
+def targets(blueprint: Blueprint, workloads: Iterable[Workload], language: str) -> Texts:
+    """Where workloads return after the loss of their site, then a shorter form."""
+    places = set()
+    for workload in workloads:
+        if workload.offsite:
+            place = "azure" if workload.offsite.kind == SITE_RECOVERY else "off-site"
+            places.add(text(f"target.{place}", language))
+        elif hops := blueprint.hops(workload):
+            places.add(text("target.site", language, site=hops[0][1]))
+    return (*(places if len(places) == 1 else ()), text("target.elsewhere", language))
+
+
+def _machines(workloads: Iterable[Workload]) -> int:
+    return sum(len(workload.machines_as(Role.MEMBER)) for workload in workloads)
+
+
+def _met(
+    assessment: Assessment, rows: Sequence[Row], own: Sequence[Workload], language: str
+) -> Texts:
+    blueprint, event = assessment.blueprint, rows[0].event
+    # the loss of a whole site is the stronger promise
+    rows = [row for row in rows if not row.one_location] or rows
+    names = {row.workload for row in rows}
+    covered = [workload for workload in own if workload.name in names]
+    sites, count = sorted({workload.site for workload in covered}), _machines(covered)
+    if event is Event.ISOLATION:
+        key = "headline.isolations" if sites[1:] else "headline.isolation"
+        return texts(key, language, site=sites[0], sites=len(sites), count=count)
+    others = [it for it in own if it.name not in names and it.site in sites]
+    kind = "host" if event is Event.HOST else "building" if rows[0].one_location else "site"
+    slowest = max((longest(row) for row in rows if row.measure in TIMED), default=inf)
+    key = "sites" if kind == "site" and sites[1:] else kind
+    if not 0 < slowest < inf:
+        key += ".untimed"
+    elif kind != "site" and len(covered) < len(own):
+        key += ".some"
+    figures = {
+        "machines": text("returning", language, count=count),
+        "time": time_text(slowest, language),
+        "sites": len(sites),
+    }
+
+    def claim(site: str, target: str, loss: str = "") -> str:
+        return text(f"headline.{key}", language, site=site, target=target, loss=loss, **figures)
+
+    places, the_site = targets(blueprint, covered, language), text("headline.the-site", language)
+    plain = [claim(sites[0], places[0]), claim(the_site, places[0]), claim(the_site, places[-1])]
+    full = claim(sites[0], places[0], _loss(assessment, covered, event, language))
+    if not others:
+        return (full, *plain)
+    agreed = event is Event.SITE and is_agreed(blueprint, (it.name for it in others))
+    keys = ("exception.agreed", "exception")[not agreed :]
+    excepted = (
+        text(exception, language, claim=form, count=_machines(others))
+        for form in (full, *plain)
+        for exception in keys
+    )
+    return (*excepted, *plain)
+
+
+def _loss(assessment: Assessment, covered: Sequence[Workload], event: Event, language: str) -> str:
+    rows = [assessment.recovery(workload.name, event, Measure.RPO) for workload in covered]
+    most = max(map(longest, rows))
+    if most == inf or (not most and any(row.stateless_image for row in rows)):
+        return ""
+    key = "headline.loss" if most else "headline.no-loss"
+    return text(key, language, time=time_text(most, language))
+
+
+def _missed(blueprint: Blueprint, missed: Sequence[Row], language: str) -> Texts:
+    row = deciding([row for row in missed if row.stated] or missed)
+    figured = row.required is not None and longest(row) < inf
+    same = [
+        other
+        for other in missed
+        if (other.event, other.measure, other.status) == (row.event, row.measure, row.status)
+        and bool(other.workload) == bool(row.workload)
+    ]
+    same = [row] if figured or not row.workload else same
+    names: Texts = (row.link or (row.cluster and blueprint.clusters[row.cluster].label),)
+    if row.workload:
+        workloads = (blueprint.workloads[name] for name in dict.fromkeys(r.workload for r in same))
+        names = system_names(blueprint, workloads, language)
+    key, figures = "other", {}
+    if row.measure in (Measure.RTO, Measure.RPO) and figured:
+        key = row.measure
+        figures["achieved"] = time_text(longest(row), language)
+        figures["required"] = duration_text(row.required or 0, language)
+    elif row.measure in (*TIMED, Measure.RPO):
+        key = "data" if row.measure is Measure.RPO else "survival"
+    elif row.measure in _RESOURCES:
+        key = "short"
+    elif row.measure is Measure.SUPPORT and row.status is Status.NOT_MET:
+        key = "support"
+    figures["event"] = text(f"when.{event_key(row)}", language)
+    figures["measure"] = phrase(f"assessment.measure.{row.measure}", language)
+    whats = [text(f"headline.missed.{key}", language, name=it, **figures) for it in names if it]
+    forms = [
+        text(f"headline.missed.{row.status}", language, what=what)
+        for what in whats or [figures["measure"]]
+    ]
+    if more := len(missed) - len(same):
+        forms[:1] = text("headline.missed.more", language, claim=forms[0], count=more), forms[0]
+    return tuple(forms)
+
+
+def _platform(blueprint: Blueprint, own: Sequence[Workload], language: str) -> Texts:
+    """What is built, where no requirement is known to be met."""
+    used = [blueprint.clusters[name] for name in {workload.cluster for workload in own}]
+    key = "headline.hosts" if all(cluster.hosts for cluster in used) else "headline.uncounted"
+    machines = text("machines", language, count=_machines(own))
+    claim = text(key, language, count=sum(it.hosts or 0 for it in used), machines=machines)
+    backed_up = all(
+        any(part.kind is PartKind.BACKUP for part in blueprint.parts_of(cluster.site))
+        for cluster in used
+    )
+    return (text("headline.backup", language, claim=claim), claim)[not backed_up :]

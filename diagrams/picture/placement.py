@@ -1,0 +1,156 @@
+"""On which example hosts the machines of a band stand, and where they are after a failure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from itertools import zip_longest
+
+from diagrams.picture.effects import Incident, is_elsewhere, recovers
+from diagrams.picture.layout import Column
+from diagrams.picture.model import OFF, RUNNING, Cluster, Member, Service, state_of
+from diagrams.picture.paging import Band
+from knowledge.estate.blueprint.model import CONTROLLER
+from knowledge.estate.capacity.failures import DOWN, RESTARTS, UNAFFECTED
+
+
+@dataclass(frozen=True)
+class Chip:
+    """The machines of a band in one column; they are all ``lost``, or one of them ``took_over``."""
+
+    column: Column
+    members: tuple[Member, ...]
+    lost: bool = False
+    took_over: bool = False
+
+    @property
+    def state(self) -> str:
+        """The most active state among its machines."""
+        return state_of(self.members)
+
+
+@dataclass
+class _Placed:
+    member: Member
+    host: str
+    lost: bool = False
+    took_over: bool = False
+
+
+def chips(
+    band: Band, cluster: Cluster, columns: Sequence[Column], incident: Incident | None
+) -> list[Chip]:
+    """The own machines of a band, from left to right."""
+    drained = incident.drained_host(cluster) if incident else ""
+    in_turn = (host for pair in zip_longest(*cluster.hosts) for host in pair if host)
+    hosts = [host for host in in_turn if host != drained] or [""]
+    column_of = {host: column for column in columns for host in column.hosts or [""]}
+    first, placed = _first_host(band, cluster, len(columns)), list[_Placed]()
+    stopped = incident.stopped_hosts(cluster) if incident else set()
+    if stopped.intersection(hosts) and hosts[first % len(hosts)] not in stopped:
+        # the assessment gives each workload's worst case: its active member is hit
+        first = next(number for number, host in enumerate(hosts) if host in stopped)
+    for service in band.services:
+        own = _place(service, hosts, first, with_copies=bool(band.held))
+        if incident is None and service.kind == "database" and not cluster.hosts[1:]:
+            _centre_primary(own, len(columns))
+        if incident is None and band.named and _shows_restart(service, band, len(columns)):
+            own.append(_Placed(replace(own[0].member, state=OFF), hosts[(first + 1) % len(hosts)]))
+        if incident:
+            own += _strike(incident, service, cluster, own, hosts, column_of)
+        placed += own
+        first += 1 if service.local_copies else len(service.members)
+    by_column: dict[Column, list[_Placed]] = {}
+    for machine in placed:
+        by_column.setdefault(column_of[machine.host], []).append(machine)
+    return [_chip(column, by_column[column]) for column in columns if column in by_column]
+
+
+def _chip(column: Column, placed: Sequence[_Placed]) -> Chip:
+    left = [machine for machine in placed if not machine.lost]
+    members = tuple(machine.member for machine in left or placed)
+    return Chip(column, members, not left, any(machine.took_over for machine in left))
+
+
+def _first_host(band: Band, cluster: Cluster, columns: int) -> int:
+    """Bands begin at different hosts, so that no host carries every primary."""
+    members = [member for service in band.services for member in service.members]
+    if any(member.host is not None for member in members):
+        return 0
+    step = len(cluster.hosts)
+    choices = max(0, columns - max(len(members), 2)) // step + 1
+    return band.row % choices * step
+
+
+def _place(service: Service, hosts: list[str], first: int, *, with_copies: bool) -> list[_Placed]:
+    """Members take the hosts in turn, and a copy stands on the host after its original."""
+    copies = service.local_copies * with_copies
+    step = 0 if copies and len(hosts) <= 2 and not service.is_group else 1
+    numbers = [
+        first + number * step if member.host is None else member.host
+        for number, member in enumerate(service.members)
+    ]
+    after = (numbers[number % len(numbers)] + 1 for number in range(len(copies)))
+    pairs = zip((*service.members, *copies), (*numbers, *after), strict=True)
+    return [_Placed(member, hosts[number % len(hosts)]) for member, number in pairs]
+
+
+def _centre_primary(placed: list[_Placed], columns: int) -> None:
+    """Between two secondaries, the primary can send to both."""
+    if 3 <= len(placed) <= columns and placed[0].member.host is None:
+        placed[0].host, placed[1].host = placed[1].host, placed[0].host
+
+
+def _shows_restart(service: Service, band: Band, columns: int) -> bool:
+    is_single = len(service.members) == 1 and service.members[0].host is None
+    return service.kind == "restart" and is_single and columns > 1 and not band.held
+
+
+def _strike(
+    incident: Incident,
+    service: Service,
+    cluster: Cluster,
+    placed: list[_Placed],
+    hosts: Sequence[str],
+    column_of: dict[str, Column],
+) -> list[_Placed]:
+    """Mark what is lost and what takes over; returns the machines that restart on other hosts."""
+    fate, stopped = incident.fate(cluster.name, service.workloads), incident.stopped_hosts(cluster)
+    for machine in placed:
+        machine.lost = machine.host in stopped
+    if fate is None or fate.what == UNAFFECTED:
+        return []
+    if incident.id == "domain-controller" and all(it.product == CONTROLLER for it in service.parts):
+        placed[0].lost = True
+    lost = [machine for machine in placed if machine.lost]
+    if fate.what == DOWN or is_elsewhere(fate):
+        # machines on other standalone hosts are not touched by the loss of one
+        if cluster.clustered or service.is_group or not lost:
+            for machine in placed:
+                machine.lost = True
+        return []
+    if not recovers(fate) or not lost:
+        return []
+
+    def distance(host: str) -> float:
+        return min(abs(column_of[host].x - column_of[it.host].x) for it in (lost[0], lost[-1]))
+
+    alive = sorted((host for host in hosts if host not in stopped), key=distance)
+    left = sorted((it for it in placed if not it.lost), key=lambda it: distance(it.host))
+    waiting = [machine for machine in left if machine.member.state != RUNNING]
+    if fate.what != RESTARTS and left and (service.is_group or waiting):
+        count = 1 if service.is_group else sum(it.member.state == RUNNING for it in lost)
+        for machine in (waiting or left)[:count]:
+            label = machine.member.promoted or machine.member.label
+            machine.member = replace(machine.member, state=RUNNING, label=label)
+            machine.took_over = True
+        return []
+    if fate.what != RESTARTS or not alive:
+        return []
+    if service.is_group:
+        taken = {machine.host for machine in left}
+        alive.sort(key=taken.__contains__)
+    return [
+        _Placed(machine.member, alive[number % len(alive)], took_over=True)
+        for number, machine in enumerate(lost)
+    ]

@@ -1,0 +1,284 @@
+"""What stands below the bands: storage and its mirror, witnesses, and places outside the sites."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import pairwise
+
+from diagrams import icons
+from diagrams.canvas import (
+    AMBER,
+    EDGE,
+    GROUND,
+    MUTED,
+    NAVY,
+    PATHS,
+    PINK,
+    RAIL,
+    STEEL,
+    WHITE,
+    Key,
+    Rect,
+    fitting,
+)
+from diagrams.picture import marks
+from diagrams.picture.floor import FloorItem, floor_items, witness_item
+from diagrams.picture.infrastructure import rails
+from diagrams.picture.layout import ARRAY_WIDTH, FABRIC_WIDTH, PAD, WITNESS_WIDTH, Frame
+from diagrams.picture.model import ARRAYS, Cluster
+from diagrams.picture.paging import outside_backups, outside_witnesses
+from diagrams.picture.scene import Scene
+from diagrams.picture.services import every
+from knowledge.estate.blueprint.parts import Part, PartKind
+
+_CLUSTERED_SERVERS = ("sofs", "sofs-on-the-hosts", "general-use")
+_MAX_ITEM, _MAX_CARD, _BACKUP_ARROW = 470, 520, 200
+
+
+def draw_storage(scene: Scene) -> None:
+    """Everything below the bands."""
+    stores = {frame.key: _floor(scene, frame) for frame in scene.layout.frames}
+    for first, second in pairwise(scene.layout.frames):
+        left, right = stores[first.key], stores[second.key]
+        if first.site is second.site and left and right:
+            _mirror(scene, first, left, right)
+    if scene.layout.outside:
+        _outside(scene, scene.layout.outside)
+
+
+def _floor(scene: Scene, frame: Frame) -> tuple[Rect, Key] | None:
+    """The floor of a frame; returns the storage of its hosts, if it has any."""
+    items, floor = floor_items(scene.topology, frame.clusters, frame.location), scene.layout.floor
+    left, room = frame.rect.left + PAD, frame.rect.width - 2 * PAD
+    if frame.site.place:
+        if witnesses := scene.witnesses(frame.site.place):
+            item = witness_item(witnesses, "cloud", scene.topology.language)
+            _items(scene, frame, [item], left, room, (floor + frame.rect.bottom) / 2)
+        return None
+    if frame.clusters[0].storage not in ARRAYS:
+        _items(scene, frame, items, left, room, floor + 117)
+        return [_drives(scene, frame, cluster) for cluster in frame.clusters][-1]
+    least = ARRAY_WIDTH + FABRIC_WIDTH * (frame.clusters[0].storage == "fc-san")
+    taken = len(items) * min(1.4 * WITNESS_WIDTH, max(130, (room - least) / (len(items) or 1)))
+    taken = min(taken, room - least + 130)
+    # the arrays of two buildings face each other
+    items_first = frame.site.stretched and not frame.location
+    area = Rect(left + taken * items_first, floor + 40, room - taken, 100)
+    if not frame.site.stretched:
+        area = Rect(left, area.top, min(area.width, _MAX_CARD + least - ARRAY_WIDTH), area.height)
+        taken = room - area.width
+    _items(scene, frame, items, left if items_first else area.right + 4, taken, area.centre[1])
+    return _array(scene, frame, area)
+
+
+def _array(scene: Scene, frame: Frame, area: Rect) -> tuple[Rect, Key] | None:
+    """The storage system of a frame's hosts, with the paths to it."""
+    canvas, site, cluster = scene.canvas, frame.site, frame.clusters[0]
+    arrays = [part for part in site.parts(PartKind.ARRAY, frame.location) if part.clusters]
+    fabrics = [it for it in site.parts(PartKind.STORAGE_SWITCH, frame.location) if it.clusters]
+    way, outer = (-1, area.right) if frame.location else (1, area.left)
+    inset, y = FABRIC_WIDTH if fabrics else 44, area.centre[1]
+    card = Rect(area.left + inset * (way > 0), area.top, area.width - inset, area.height)
+    key, icon = ("array", frame.key), outer + way * (inset + 44)
+    frames = [it for it in scene.layout.frames if it.site is site]
+    is_alone = sum(part.kind is PartKind.ARRAY and bool(part.clusters) for part in site.equipment)
+    if arrays or fabrics:
+        _paths(scene, frame, frames if is_alone == 1 and arrays else [frame], area, fabrics)
+    if not arrays:
+        return None
+    with canvas.part("storage", site.name, key=key):
+        canvas.box(card, WHITE, EDGE)
+        clustered = cluster.file_server in _CLUSTERED_SERVERS
+        (icons.file_servers if clustered else icons.array)(canvas, icon, y)
+        x, room = card.left + (88 if way > 0 else 12), card.width - 98
+        disks = [] if frame.location else scene.witnesses("storage", frame)
+        licences = site.parts(PartKind.REPLICATION_LICENCE, frame.location)
+        tagged = scene.tags_equipment
+        lines = 1 + bool(site.array or (tagged and disks)) + bool(disks or tagged)
+        top = y - 15 * (lines - 1)
+        canvas.text((x, top), room - 30 * bool(licences), cluster.storage_title, bold=True)
+        sized = canvas.text((x, top + 29), room - 92 * bool(tagged and disks), site.array, MUTED)
+    bottom = top + 30 * (lines - 1)
+    at = (x + sized + 8 * bool(sized), top + 29) if disks else (x, bottom)
+    scene.tag(at, x + room - at[0], arrays[0].state)
+    if licences:
+        scene.shown.add("licence")
+        with canvas.part("replication-licence", site.name):
+            icons.glyph(canvas, x + room - 14, top, "licence", AMBER)
+    if disks:
+        with canvas.part("witness", "storage", len(disks)):
+            icons.vote(canvas, x + 14, bottom, 26)
+            words = scene.texts("witness.disk", count=len(disks))
+            canvas.text((x + 34, bottom), room - 34, (*words, f"× {len(disks)}"))
+        if scene.witness_fails(disks):
+            marks.cross(canvas, x + 14, bottom, 13)
+    if scene.is_lost(frame) or scene.fails("storage", frame):
+        marks.cross(canvas, icon, y, 26, "storage")
+    elif scene.fails("disk", frame):
+        marks.cross(canvas, icon - 13, y - 24, 10)
+    return card, key
+
+
+def _paths(
+    scene: Scene, frame: Frame, served: Sequence[Frame], area: Rect, fabrics: Sequence[Part]
+) -> None:
+    """Each path reaches both controllers, over a switch of its own where there is a fabric."""
+    canvas, y, floor = scene.canvas, area.centre[1], scene.layout.floor
+    way, outer = (-1, area.right) if frame.location else (1, area.left)
+    has_array = any(part.clusters for part in frame.site.parts(PartKind.ARRAY, frame.location))
+    x, port = (outer + way * step for step in ((54, FABRIC_WIDTH) if fabrics else (16, 44)))
+    keys = [("fabric", frame.key, path) if fabrics else RAIL for path in (0, 1)]
+    feeds = [([(x, y - 24)], keys[0]), ([(outer + way * 2, y + 24), (x, y + 24)], keys[1])]
+    feeds = feeds[: frame.site.storage_paths]
+    with canvas.part("cables"):
+        rails(canvas, floor + 12, [frame] if fabrics else served, floor, feeds)
+        for path, (feed, key) in enumerate(feeds):
+            start = (x + way * 40 * bool(fabrics), feed[-1][1])
+            for down in (-24, 24) * has_array:
+                ends = (key, ("array", frame.key))
+                canvas.line([start, (port, y + down)], PATHS[path], ends=ends)
+            if fabrics and served[1:]:  # on to the fabric of the other building
+                ends_x = served[0].all_columns[-1].x, served[1].all_columns[0].x
+                points = [(end, floor + 12 + 12 * path) for end in ends_x]
+                canvas.line(points, PATHS[path], ends=(RAIL, RAIL))
+    for path, (feed, key) in enumerate(feeds * bool(fabrics)):
+        with canvas.part("storage-switch", frame.site.name, fabrics[0].count // 2, key=key):
+            icons.switch(canvas, *feed[-1], path)
+
+
+def _drives(scene: Scene, frame: Frame, cluster: Cluster) -> tuple[Rect, Key]:
+    """The drives in the hosts: one pool across them, or each host's own."""
+    canvas, incident, columns = scene.canvas, scene.incident, frame.columns[cluster.name]
+    left = columns[0].x - columns[0].width / 2 + 2
+    rect = Rect(left, scene.layout.floor + 6, sum(column.width for column in columns) - 4, 78)
+    key = ("drives", cluster.name, frame.location)
+    with canvas.part("storage", cluster.name, key=key):
+        canvas.box(rect, WHITE, NAVY if cluster.storage == "s2d" else EDGE, 1.5)
+        for column in columns * (cluster.storage != "none"):
+            icons.drives(canvas, column.x, rect.top + 23)
+        at, note = (rect.left + 12, rect.top + 57), cluster.storage_note
+        if (
+            frame.location
+            and not scene.topology.blueprint.clusters[cluster.name].storage.replication
+        ):
+            note = scene.texts("same-pool")
+        title = cluster.storage_title
+        if note and not fitting([f"{title[0]}  {note[-1]}"], rect.width - 24, bold=True):
+            title = title[-1:]
+        canvas.text(at, rect.width - 24, title, bold=True, tail=note)
+    lost = incident.lost_hosts(cluster) if incident else set()
+    fails = incident and cluster.name in incident.failures and scene.fails("disk", frame)
+    for column in columns:
+        if not lost.isdisjoint(column.hosts) or (fails and column is columns[0]):
+            marks.cross(canvas, column.x, rect.top + 23, 13)
+    return rect, key
+
+
+def _mirror(scene: Scene, frame: Frame, left: tuple[Rect, Key], right: tuple[Rect, Key]) -> None:
+    """The arrow between the storage of two buildings."""
+    site, y = frame.site, left[0].centre[1]
+    if site.mirrored == scene.texts("mirror.none"):
+        return
+    way, ends = ((left[0].right, y), (right[0].left, y)), (left[1], right[1])
+    detail = scene.texts("copy.synchronous" if site.synchronous else "copy.asynchronous")
+    words = site.mirrored, detail
+    if right[0].left - left[0].right < 200:
+        words = scene.texts("mirror.short"), detail
+    scene.shown.add("sync" if site.synchronous else "copy")
+    with scene.canvas.part("mirror", site.name):
+        solid = site.synchronous
+        marks.copy_arrow(scene.canvas, way, ends, words, PINK[0], solid=solid, mutual=solid)
+
+
+def _items(
+    scene: Scene, frame: Frame, items: Sequence[FloorItem], left: float, room: float, y: float
+) -> None:
+    for number, item in enumerate(items):
+        width = room / len(items)
+        name = item.witnesses[0].place if item.witnesses else frame.site.name
+        with scene.canvas.part(item.kind, name, item.count):
+            _item(scene, item, left + width * number + 28, y, width - 64)
+        if scene.witness_fails(item.witnesses) or scene.is_lost(frame):
+            marks.cross(scene.canvas, left + width * number + 28, y, 17)
+
+
+def _item(scene: Scene, item: FloorItem, x: float, y: float, room: float) -> None:
+    canvas, note = scene.canvas, item.note
+    if item.witnesses:
+        icons.witness(canvas, x, y, item.icon)
+    elif item.icon == "gpu":
+        icons.gpu(canvas, x, y)
+    elif item.icon == "switch":
+        canvas.shape((x, y), (46, 24), WHITE, NAVY, 3)
+        canvas.line([(x - 14, y), (x + 16, y)], NAVY, 2, 0.7)
+    else:
+        canvas.shape((x, y), (50, 42), STEEL, form="rounded")
+        for across in (-11, 11):
+            canvas.shape((x + across, y), (17, 26), WHITE, NAVY, 1.2, "cylinder")
+    if item.state and scene.tags_equipment:
+        state = scene.texts(f"tag.{item.state}")
+        note = (scene.texts("comma")[0].join((note[0], state[-1])), *state)
+    marks.two_lines(canvas, (x + 32, y), room, item.name, note)
+
+
+def _outside(scene: Scene, strip: Rect) -> None:
+    """Witnesses and backups outside the sites, each joined to the frames that use it."""
+    topology, frames = scene.topology, scene.layout.frames
+    places = outside_witnesses(topology, scene.page.clusters)
+    backups = outside_backups(topology, scene.page.clusters)
+    count, arrows = len(places) + len(backups), _BACKUP_ARROW * len(backups)
+    width = min(_MAX_ITEM, (strip.width - arrows - 60) / count - 12)
+    total = count * (width + 12) + arrows
+    middle = (frames[0].rect.left + frames[-1].rect.right) / 2
+    if frames[0].site.stretched:
+        middle = (frames[0].rect.right + frames[1].rect.left) / 2
+    left = min(max(strip.left + 40, middle - total / 2 + 6), strip.right - total + 12)
+    users = {place: [it for it in frames if scene.witnesses(place, it)] for place in places}
+    if not frames[0].site.stretched and not backups and len(places) == 1:
+        (own,) = users.values()
+        middle = (own[0].rect.left + own[-1].rect.right) / 2
+        left = min(max(strip.left, middle - width / 2), strip.right - width)
+    for place, witnesses in places.items():
+        rect, key = Rect(left, strip.top, width, strip.height), ("outside", place)
+        with scene.canvas.part("cables"):
+            for frame in users[place]:
+                scene.canvas.line(_way_down(frame, rect), STEEL, ends=(frame.key, key))
+        with scene.canvas.part("witness", place, len(witnesses), key=key):
+            scene.canvas.box(rect, GROUND, STEEL)
+            item = witness_item(witnesses, witnesses[0].kind, topology.language)
+            _item(scene, item, rect.left + 40, rect.centre[1], width - 82)
+        if scene.witness_fails(witnesses):
+            marks.cross(scene.canvas, rect.left + 40, rect.centre[1], 17)
+        left += width + 12
+    for part in backups:
+        _backup(scene, part, Rect(left + _BACKUP_ARROW, strip.top, width, strip.height))
+        left += _BACKUP_ARROW + width + 12
+
+
+def _way_down(frame: Frame, rect: Rect) -> list[tuple[float, float]]:
+    """From the bottom of a frame to the top of a box, straight if they overlap."""
+    start = min(max(rect.centre[0], frame.rect.left + 40), frame.rect.right - 40)
+    end = min(max(start, rect.left + 20), rect.right - 20)
+    turn = [(start, rect.top - 7), (end, rect.top - 7)] * (start != end)
+    return [(start, frame.rect.bottom), *turn, (end, rect.top)]
+
+
+def _backup(scene: Scene, part: Part, rect: Rect) -> None:
+    canvas, key, y = scene.canvas, ("backup", part.site), rect.centre[1]
+    frame = next(frame for frame in scene.layout.frames if frame.site.name == part.site)
+    x = rect.left - _BACKUP_ARROW + 8
+    with canvas.part("backup", part.site, key=key):
+        canvas.box(rect, GROUND, STEEL)
+        icons.backup(canvas, rect.left + 40, y)
+        note = scene.texts("witness.for", names=part.site)
+        if not part.workloads:
+            note = scene.texts("place.off-site.unrated")
+        item_name = scene.texts("place.off-site")
+        marks.two_lines(canvas, (rect.left + 76, y), rect.width - 86, item_name, note)
+    scene.shown.add("copy")
+    with canvas.part("backup-copy", part.site):
+        down = _way_down(frame, Rect(x - 20, rect.top, 40, rect.height))
+        canvas.line([*down[:-1], (x, y)], PINK[0], 4, ends=(frame.key, RAIL))
+        words = scene.texts("copy.backup-restore"), every(part.interval_s, scene.topology.language)
+        way = (x, y), (rect.left, y)
+        marks.copy_arrow(canvas, way, (RAIL, key), words, PINK[0], solid=False)

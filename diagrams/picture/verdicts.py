@@ -1,0 +1,129 @@
+"""Achieved against required for a set of workloads, in the few words of a status pill."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from math import inf
+
+from diagrams.picture.model import Texts
+from diagrams.picture.words import text, texts
+from facts.tiers import SURVIVE_SITE
+from knowledge.estate.assessment.evaluate import Assessment
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate.assessment import span_text
+from knowledge.text.explanation import duration_text
+
+MISSED = (Status.NOT_MET, Status.AT_RISK)
+TIMED = (Measure.RTO, Measure.SURVIVAL)
+EXEMPT, LOST, PLAIN = "exempt", "lost", "plain"
+
+
+@dataclass(frozen=True)
+class Verdict:
+    """``mark`` is a ``Status``, or where nothing is required ``EXEMPT``, ``LOST`` or ``PLAIN``."""
+
+    mark: str
+    achieved: Texts
+    required: Texts = ()
+
+
+class Verdicts:
+    """The rows of an assessment by workload."""
+
+    def __init__(self, assessment: Assessment, language: str) -> None:
+        self._blueprint, self._language = assessment.blueprint, language
+        self._rows: dict[str, list[Row]] = {}
+        for row in assessment.rows:
+            self._rows.setdefault(row.workload, []).append(row)
+
+    def rows(self, workloads: Iterable[str], event: Event | None = None) -> list[Row]:
+        """The rows of some workloads, perhaps only on one event."""
+        rows = (row for name in workloads for row in self._rows.get(name, ()))
+        return [row for row in rows if event in (None, row.event)]
+
+    def of(self, rows: Sequence[Row], *, with_event: bool = False) -> Verdict | None:
+        """The row that is missed, else the slowest; None where nothing is required."""
+        telling = [row for row in rows if row.status in MISSED or row.measure in TIMED]
+        if not telling:
+            return None
+        row = deciding(telling)
+        achieved = self._achieved(row)
+        if with_event and row.measure in TIMED and row.status is not Status.UNKNOWN:
+            key = f"verdict.{event_key(row)}"
+            achieved = (*texts(key, self._language, time=achieved[0]), *achieved)
+        return Verdict(row.status, achieved, self.required(row))
+
+    def loss(self, rows: Sequence[Row]) -> Verdict | None:
+        """The greatest loss of data to which a limit is set."""
+        limited = [row for row in rows if row.measure is Measure.RPO]
+        if not limited:
+            return None
+        row = deciding(limited)
+        achieved = self._achieved(row)
+        if row.achieved and longest(row) < inf:
+            none = text("data-lost.none", self._language)
+            achieved += (time_text(longest(row), self._language) if longest(row) else none,)
+        return Verdict(row.status, achieved, self.required(row))
+
+    def exempt(self, workloads: Iterable[str], achieved: Texts) -> Verdict:
+        """For workloads that need not survive the loss of their site."""
+        key = "agreed" if is_agreed(self._blueprint, workloads) else "not-required"
+        return Verdict(EXEMPT, achieved, texts(f"verdict.{key}", self._language))
+
+    def required(self, row: Row) -> Texts:
+        """The limit of a row on time or data; empty without one."""
+        if row.required is None or row.measure not in (Measure.RTO, Measure.RPO):
+            return ()
+        key = "verdict.allowed" if row.measure is Measure.RPO else "verdict.required"
+        return texts(key, self._language, time=duration_text(row.required, self._language))
+
+    def _achieved(self, row: Row) -> Texts:
+        language, most = self._language, longest(row)
+        if row.status is Status.UNKNOWN:
+            return texts("fate.open", language)
+        if row.measure is Measure.RPO:
+            key = "no-loss" if not most else "any-loss" if most == inf else "loss"
+            return texts(f"verdict.{key}", language, time=time_text(most, language))
+        if row.measure not in TIMED:
+            key = f"verdict.{row.measure}"
+            own = texts(f"{key}.{row.status}", language) or texts(key, language)
+            return own or (phrase(f"assessment.measure.{row.measure}", language),)
+        if most == inf:
+            return texts("verdict.unbounded" if row.achieved else "verdict.down", language)
+        return (time_text(most, language),) if most else texts("verdict.no-outage", language)
+
+
+def deciding(rows: Iterable[Row]) -> Row:
+    """The row with the worst status; of several, the slowest with a limit."""
+    return min(
+        rows,
+        key=lambda row: (
+            row.status.rank,
+            row.measure not in TIMED,
+            -longest(row),
+            inf if row.required is None else row.required,
+        ),
+    )
+
+
+def longest(row: Row) -> float:
+    """What a row achieves at worst."""
+    return row.achieved[1] if row.achieved else inf
+
+
+def time_text(seconds: float, language: str) -> str:
+    """A duration, rounded as in the report."""
+    return span_text((seconds, seconds), language)
+
+
+def event_key(row: Row) -> str:
+    """The event of a row, as the wording names it."""
+    return "building" if row.one_location else row.event
+
+
+def is_agreed(blueprint: Blueprint, workloads: Iterable[str]) -> bool:
+    """Whether the design says of each workload that it need not survive the loss of its site."""
+    return all(blueprint.entities[name].answers.get(SURVIVE_SITE) == "no" for name in workloads)
