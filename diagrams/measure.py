@@ -22,7 +22,7 @@ _WIDTHS = {
 }
 """In hundredths of the font size."""
 _KNOWN = {character: width for width, characters in _WIDTHS.items() for character in characters}
-_BREAK = re.compile(r"(?<!\d) |[、。]")
+_BREAK = re.compile(r"(?<!\d) |[、。]|(?=（)")
 """A figure stays with its unit."""
 _ORDINARY, _FULL, _BOLD = 58, 100, 1.07
 

@@ -117,6 +117,8 @@ def _own(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip], effect: Effe
 def _note(scene: Scene, band: Band) -> Texts:
     """How the machines are protected, and where they are copied unless an arrow shows it."""
     services, first = band.services, band.services[0]
+    if _is_lost(scene, band):
+        return ()
     parts: list[Texts] = []
     if len({service.method for service in services}) == 1:
         parts += [first.method] * (not (first.local_copies and first.kind == "unprotected"))
@@ -171,7 +173,7 @@ def _labels(scene: Scene, band: Band, own: Sequence[Chip], width: float) -> list
         labels = [_counted(scene, chip.members) for chip in own]
     else:
         labels = [(*chip.members[0].label, "VM") for chip in own]
-    room = width - (32 if any(chip.lost for chip in own) else 12)
+    room = width - 12
     fit = all(fitting(label[:1], room) for label in labels)
     return [label if fit else label[1:] for label in labels]
 

@@ -219,7 +219,7 @@ class Incident:
                 agreed = is_agreed(self._assessment.blueprint, names)
                 keys = ["exception.agreed", "exception"][not agreed :]
             effects = tuple(
-                text(key, language, claim=effect, count=count) for effect in effects for key in keys
+                text(key, language, claim=effect, count=count) for key in keys for effect in effects
             )
         if any(failure.goes_on == "depends" for failure in self.failures.values()):
             return tuple(text("effect.depends", language, effect=effect) for effect in effects)

@@ -13,6 +13,7 @@ from diagrams.picture.verdicts import (
     event_key,
     is_agreed,
     longest,
+    machines_of,
     time_text,
 )
 from diagrams.picture.words import text, texts
@@ -103,12 +104,9 @@ def _met(
         return (full, *plain)
     agreed = event is Event.SITE and is_agreed(blueprint, (it.name for it in others))
     keys = ("exception.agreed", "exception")[not agreed :]
-    excepted = (
-        text(exception, language, claim=form, count=_machines(others))
-        for form in (full, *plain)
-        for exception in keys
-    )
-    return (*excepted, *plain)
+    forms = [(keys[0], full), *((key, form) for form in plain for key in keys)]
+    count = _machines(others)
+    return (*(text(key, language, claim=form, count=count) for key, form in forms), *plain)
 
 
 def _loss(assessment: Assessment, covered: Sequence[Workload], event: Event, language: str) -> str:
@@ -134,7 +132,7 @@ def _missed(blueprint: Blueprint, missed: Sequence[Row], language: str) -> Texts
     if row.workload:
         workloads = (blueprint.workloads[name] for name in dict.fromkeys(r.workload for r in same))
         names = system_names(blueprint, workloads, language)
-    key, figures = "other", {}
+    key, figures = "other", dict[str, object]()
     if row.measure in (Measure.RTO, Measure.RPO) and figured:
         key = row.measure
         figures["achieved"] = time_text(longest(row), language)
@@ -143,8 +141,11 @@ def _missed(blueprint: Blueprint, missed: Sequence[Row], language: str) -> Texts
         key = "data" if row.measure is Measure.RPO else "survival"
     elif row.measure in _RESOURCES:
         key = "short"
-    elif row.measure is Measure.SUPPORT and row.status is Status.NOT_MET:
-        key = "support"
+    elif row.measure is Measure.SUPPORT and row.status is Status.AT_RISK:
+        key = "doubt"
+    elif row.measure is Measure.SUPPORT:
+        key = "support" if row.workload else "platform"
+        figures["count"] = machines_of(blueprint, same if row.workload else ())
     figures["event"] = text(f"when.{event_key(row)}", language)
     figures["measure"] = phrase(f"assessment.measure.{row.measure}", language)
     whats = [text(f"headline.missed.{key}", language, name=it, **figures) for it in names if it]

@@ -132,7 +132,7 @@ def chip(
     """Machines that run, stand by, are off or are lost."""
     ink, filled = RED if lost else ink, state == RUNNING and not lost
     key = canvas.box(rect, ink if filled else WHITE, ink, dashed=state == OFF or lost)
-    crossed = lost and bool(fitting(label, rect.width - 32))
+    crossed = lost and fitting(label, rect.width - 32) == fitting(label, rect.width - 10)
     at = (rect.centre[0] + 10 * crossed, rect.centre[1])
     room = rect.width - (32 if crossed else 10)
     canvas.text(at, room, label, WHITE if filled else ink, align="centre", on=key)

@@ -40,7 +40,8 @@ from knowledge.estate.blueprint.parts import PartKind
 
 _GAP, _HEAD, _FOOT, _BOTTOM = 204, 156, 66, 850
 _CARD = (WIDTH - 2 * MARGIN - 2 * _GAP) / 3
-_PITCH, _MAX_PITCH, _ROOM_FOR_ROWS = 80, 100, 400
+_PITCH, _MAX_PITCH, _ROOM_FOR_ROWS = 80, 112, 336
+_FEW_ROWS, _SIZE_LINE = 4, 36
 _MAX_HOSTS, _NOTE_LINE = 4, 34
 
 
@@ -74,14 +75,16 @@ class _Drawing:
         self.language, self.shown = topology.language, set[str]()
         starts = {page.hub: (0, 0), **{card: (side, row) for card, side, row in page.sides}}
         ends = {card: max(page.rows(card), default=row) + 1 for card, (_, row) in starts.items()}
-        self.pitch = min(_MAX_PITCH, max(_PITCH, _ROOM_FOR_ROWS / max(ends.values())))
+        rows, self.head = max(ends.values()), _HEAD
+        if rows <= _FEW_ROWS:  # the cards are equally high and tell more, above the outcomes
+            ends, self.head = dict.fromkeys(ends, rows), _HEAD + _SIZE_LINE
+        self.pitch = min(_MAX_PITCH, max(_PITCH, _ROOM_FOR_ROWS / rows))
         shift = any(side == LEFT for side, _ in starts.values())
         self.rects = {}
         for card, (side, row) in starts.items():
             left, top = MARGIN + (side + shift) * (_CARD + _GAP), TOP + row * self.pitch
-            self.rects[card] = Rect(
-                left, top, _CARD, _HEAD + (ends[card] - row) * self.pitch + _FOOT
-            )
+            height = self.head + (ends[card] - row) * self.pitch + _FOOT
+            self.rects[card] = Rect(left, top, _CARD, height)
 
     def texts(self, key: str, /, **values: object) -> Texts:
         return texts(key, self.language, **values)
@@ -90,7 +93,7 @@ class _Drawing:
         return "card", self.page.cards.index(card), row
 
     def row(self, card: Card, row: int) -> Rect:
-        top = TOP + _HEAD + row * self.pitch
+        top = TOP + self.head + row * self.pitch
         return Rect(self.rects[card].left + 12, top, _CARD - 24, self.pitch - 8)
 
     def gap(self, card: Card) -> Rect:
@@ -136,7 +139,7 @@ class _Drawing:
         with canvas.part(kind, self.name(card), sum(hosts), key=self.key(card)):
             canvas.box(rect, GROUND, STEEL)
             self._heading(card, left, rect.top + 24, room)
-            self._hosts(card, Rect(left, rect.top + 70, room, 78), hosts)
+            self._hosts(card, Rect(left, rect.top + 72, room, self.head - 80), hosts)
             if not site.place:
                 self._foot(card, left, rect.bottom - _FOOT + 13, room)
             elif site.place == "azure":
@@ -157,7 +160,7 @@ class _Drawing:
             )
         size = 26 if fitting([name], room, 26, bold=True) else SIZE
         if not fitting([name], room, size, bold=True):
-            name, *rest = wrapped(name, room / 1.08, SIZE)
+            name, *rest = wrapped(name, room * 0.9, SIZE)
             canvas.text((x, y + 27), room, " ".join(rest), bold=True)
         else:
             if tail and not fitting([f"{name}  {tail[-1]}"], room, size, bold=True):
@@ -192,9 +195,15 @@ class _Drawing:
         shortage = next((cluster.shortage for cluster in clusters if cluster.shortage), ())
         fill, ink = (NAVY, WHITE) if any(it.clustered for it in clusters) else (WHITE, INK)
         fill, ink = (RED, WHITE) if shortage else (fill, ink)
-        bar = Rect(rect.left - 2, rect.top + 42, rect.width + 4, 36)
+        tall = rect.height > _HEAD - 80
+        bar = Rect(
+            rect.left - 2, rect.top + 42 + 4 * tall, rect.width + 4, rect.height - 42 - 4 * tall
+        )
+        sizes = {cluster.size for cluster in clusters}
+        size = sizes.pop() if tall and len(sizes) == 1 else ()
         key = canvas.box(bar, fill, RED if shortage else NAVY)
-        at, room = (bar.left + 12, bar.centre[1]), bar.width - 24
+        at, room = (bar.left + 12, bar.centre[1] - 14 * any(size)), bar.width - 24
+        canvas.text((at[0], at[1] + 28), room, size, ink, on=key)
         canvas.text(at, room, shortage or title, ink, bold=True, on=key)
 
     def _foot(self, card: Card, x: float, y: float, room: float) -> None:
@@ -247,7 +256,7 @@ class _Drawing:
             canvas.box(rect, colours[1], colours[0], 1.5)
             icons.glyph(canvas, rect.left + 24, top, glyph, colours)
             canvas.text((rect.left + 44, top), rect.width - 54, title, bold=True, tail=note)
-            width = max(130, width_of(fitting(label, 180), SIZE) + 24)
+            width = max(110, width_of(fitting(label, 180), SIZE) + 24)
             marks.chip(canvas, Rect(rect.left + 12, y - 14, width, 28), label, colours[0], state)
         self.shown.add(state)
         if verdict := self._verdict(cell):
@@ -320,7 +329,9 @@ class _Drawing:
             for left in lefts
         }
         for card, heading, lines in self._outcomes():
-            height = _NOTE_LINE * (1 + len(lines))
+            words = wrapped(heading[0], (_CARD - 16) / 1.08, SIZE)
+            words[1:] = filter(None, [" ".join(words[1:])])
+            height = 28 * len(words) + _NOTE_LINE * len(lines) + 4
             fits = [left for left in lefts if tops[left] + height <= _BOTTOM + 4]
             if not fits:
                 continue
@@ -328,7 +339,10 @@ class _Drawing:
             top, tops[left] = tops[left], tops[left] + height + 16
             with self.canvas.part("note", self.name(card)):
                 self.canvas.line([(left + 2, top), (left + 2, top + height)], EDGE, 4)
-                self.canvas.text((left + 16, top + 14), _CARD - 16, heading, bold=True)
+                for number, line in enumerate(words):
+                    at = (left + 16, top + 14 + 28 * number)
+                    self.canvas.text(at, _CARD - 16, line, bold=True)
+            top += 28 * len(words) - 30
             for number, verdict in enumerate(lines, 1):
                 self.shown.add(verdict.mark)
                 right = left + 14 + marks.pill_width(verdict, _CARD - 14)

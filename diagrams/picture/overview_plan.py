@@ -23,7 +23,7 @@ class Card:
 
     sites: tuple[Site, ...]
     services: tuple[Service, ...]
-    """Its own, without the controllers that replicate by themselves."""
+    """Its own, without the domain controllers."""
     controllers: tuple[int, ...]
 
     @property
@@ -52,6 +52,11 @@ class Flow:
     target: Card
     services: tuple[Service, ...] = ()
     row: int = 0
+
+    @property
+    def starts_at_directory(self) -> bool:
+        """Whether it carries nothing but domain controllers or their data."""
+        return all(service.kind == "directory" for service in self.services)
 
 
 @dataclass
@@ -110,7 +115,7 @@ def _sides(sends: bool) -> tuple[int, int]:
     return (LEFT, RIGHT) if sends else (RIGHT, LEFT)
 
 
-def _is_directory(service: Service) -> bool:
+def _replicates_itself(service: Service) -> bool:
     copy = service.outward
     return service.kind == "directory" and (copy is None or copy.kind == "application")
 
@@ -121,13 +126,12 @@ def _cards(topology: Topology) -> list[Card]:
     controllers, targets = Counter[str](), dict[int, Site]()
     for service in (*topology.services, *topology.relays):
         home, copy = topology.clusters[service.cluster].site, service.outward
-        if _is_directory(service):
-            controllers[home] += len(service.members)
-            if copy:
-                controllers[topology.site_of(copy.target).name] += len(copy.members)
-            continue
+        controllers[home] += len(service.members) * (service.kind == "directory")
         own[home] += [service] * (service.kind != "replica")
-        if copy and (target := topology.site_of(copy.target)).name != home or (copy and copy.place):
+        target = topology.site_of(copy.target if copy else service.cluster)
+        if copy and _replicates_itself(service):
+            controllers[target.name] += len(copy.members)
+        elif target is not topology.sites[home]:
             targets[id(target)] = target
     stacks: dict[object, list[Site]] = {}
     for exact in (True, False):
@@ -140,7 +144,7 @@ def _cards(topology: Topology) -> list[Card]:
     cards = [
         Card(
             tuple(sites),
-            tuple(service for site in sites for service in own[site.name]),
+            tuple(it for site in sites for it in own[site.name] if it.kind != "directory"),
             tuple(controllers[site.name] for site in sites),
         )
         for sites in stacks.values()
@@ -172,11 +176,12 @@ def _flows(topology: Topology, cards: Sequence[Card]) -> dict[tuple[Card, Card],
     card_of = {id(site): card for card in cards for site in card.sites}
     routes: dict[tuple[Card, Card], dict[object, list[Service]]] = {}
     for service in (*topology.services, *topology.relays):
-        if (copy := service.outward) and not _is_directory(service):
+        if (copy := service.outward) and not _replicates_itself(service):
             ends = (card_of[id(topology.site_of(name))] for name in (service.cluster, copy.target))
             source, target = ends
             if source is not target:
-                routes.setdefault((source, target), {}).setdefault(copy.label, []).append(service)
+                method = (copy.label, service.kind == "directory")
+                routes.setdefault((source, target), {}).setdefault(method, []).append(service)
     flows = {}
     for ends_of_route, methods in routes.items():
         groups = list(methods.values())
@@ -220,7 +225,7 @@ def _add(page: Overview, card: Card, side: int, links: Sequence[Flow]) -> bool:
 
 
 def _cell(link: Flow, card: Card, row: int) -> Cell:
-    if not link.services:
+    if link.starts_at_directory and (card is link.source or not link.services):
         return Cell(card, row, DIRECTORY)
     if card is link.source:
         return Cell(card, row, OWN, link.services, sends=True)
@@ -229,13 +234,14 @@ def _cell(link: Flow, card: Card, row: int) -> Cell:
 
 def _shared_row(page: Overview, link: Flow, first: int) -> int | None:
     """The row of the hub's directory, or of the replicas that a flow sends on."""
+    of_directory = _cell(link, page.hub, 0).kind == DIRECTORY
     for cell in page.cells:
-        if cell.card is page.hub and cell.row >= first:
-            relays = {id(service.relay) for service in cell.services}
-            if cell.kind == (RECEIVED if link.services else DIRECTORY) and all(
-                id(service) in relays for service in link.services
-            ):
-                return cell.row
+        if cell.card is not page.hub or cell.row < first:
+            continue
+        relays = {id(service.relay) for service in cell.services if cell.kind == RECEIVED}
+        sends_on = bool(link.services) and relays.issuperset(map(id, link.services))
+        if sends_on or (of_directory and cell.kind == DIRECTORY):
+            return cell.row
     return None
 
 

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import inf
 
 from diagrams.picture.model import OFF, RUNNING, STANDBY, Copy, Member, Service, Texts, Witness
 from diagrams.picture.words import texts
 from knowledge.decisions import RESTARTING, SITE_RECOVERY
+from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint import model
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
@@ -28,7 +29,9 @@ _ONE_ACTIVE = ("database", "guest-cluster")
 _PLACES = {Location.STORAGE: "storage", Location.SITE: "site", Location.HOSTS: "hosts"}
 
 
-def services(blueprint: Blueprint, language: str, missed: Collection[str]) -> tuple[Service, ...]:
+def services(
+    blueprint: Blueprint, language: str, missed: Mapping[str, Status]
+) -> tuple[Service, ...]:
     """Every workload, those that have ``missed`` a requirement and the most critical first.
 
     The controllers of a cluster are one service. So are the separate machines of one system, or of
@@ -36,13 +39,15 @@ def services(blueprint: Blueprint, language: str, missed: Collection[str]) -> tu
     """
     alike: dict[object, list[Service]] = {}
     workloads = sorted(blueprint.workloads.values(), key=_importance)
-    for workload in sorted(workloads, key=lambda workload: workload.name not in missed):
+    for workload in sorted(
+        workloads, key=lambda workload: missed.get(workload.name, Status.MET).rank
+    ):
         for part in blueprint.parts[workload.name]:
             service = _service(blueprint, part, language)
             copies = (service.copy, service.backup, service.relay and service.relay.copy)
             route = (part.cluster, *(copy and replace(copy, members=()) for copy in copies))
             name = service.title[0 if is_named(blueprint, part) else -1]
-            key: object = (route, name, service.kind, workload.name in missed)
+            key: object = (route, name, service.kind, missed.get(workload.name))
             if part.product == CONTROLLER:
                 key = route
             elif service.is_group:
@@ -228,7 +233,12 @@ def _added_controller(machine: Machine, language: str) -> Service:
     member = Member(texts("member.controller", language, number=machine.number), RUNNING)
     method = texts("method.added-controller", language)
     return Service(
-        "directory", texts("directory", language), method, (machine.workload,), machine.cluster, (member,)
+        "directory",
+        texts("directory", language),
+        method,
+        (machine.workload,),
+        machine.cluster,
+        (member,),
     )
 
 

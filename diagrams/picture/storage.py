@@ -181,13 +181,14 @@ def _mirror(scene: Scene, frame: Frame, left: tuple[Rect, Key], right: tuple[Rec
         return
     way, ends = ((left[0].right, y), (right[0].left, y)), (left[1], right[1])
     detail = scene.texts("copy.synchronous" if site.synchronous else "copy.asynchronous")
-    words = site.mirrored, detail
-    if right[0].left - left[0].right < 200:
-        words = scene.texts("mirror.short"), detail
-    scene.shown.add("sync" if site.synchronous else "copy")
+    name = site.mirrored if right[0].left - left[0].right > 200 else scene.texts("mirror.short")
+    ink, solid, incident = PINK[0], site.synchronous, scene.incident
+    is_broken = scene.fails("line", frame) or scene.fails("storage", frame)
+    if is_broken or (incident and any(incident.takes_frame(site.name, it) for it in (0, 1))):
+        ink, detail = MUTED, scene.texts("copy.interrupted")
+    scene.shown.add("sync" if solid else "copy")
     with scene.canvas.part("mirror", site.name):
-        solid = site.synchronous
-        marks.copy_arrow(scene.canvas, way, ends, words, PINK[0], solid=solid, mutual=solid)
+        marks.copy_arrow(scene.canvas, way, ends, (name, detail), ink, solid=solid, mutual=solid)
 
 
 def _items(

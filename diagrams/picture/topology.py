@@ -31,7 +31,8 @@ _PATHS, _GIGA = 2, 1000
 def topology(assessment: Assessment, language: str) -> Topology:
     """Everything that the picture of a design shows."""
     blueprint = assessment.blueprint
-    missed = {row.workload for row in assessment.rows if row.status in MISSED}
+    rows = sorted(assessment.rows, key=lambda row: -row.status.rank)
+    missed = {row.workload: row.status for row in rows if row.status in MISSED}
     running = services(blueprint, language, missed)
     clusters = {
         name: _cluster(assessment, cluster, language)

@@ -11,7 +11,7 @@ from diagrams.picture.words import text, texts
 from facts.tiers import SURVIVE_SITE
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row, Status
-from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.estate.blueprint.model import Blueprint, Event, Role
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import span_text
 from knowledge.text.explanation import duration_text
@@ -51,6 +51,11 @@ class Verdicts:
             return None
         row = deciding(telling)
         achieved = self._achieved(row)
+        if row.measure is Measure.SUPPORT and row.machines:
+            key = "verdict.some" + ".at-risk" * (row.status is Status.AT_RISK)
+            same = [it for it in telling if (it.measure, it.status) == (row.measure, row.status)]
+            count = machines_of(self._blueprint, same)
+            achieved = (*texts(key, self._language, count=count, what=achieved[0]), *achieved)
         if with_event and row.measure in TIMED and row.status is not Status.UNKNOWN:
             key = f"verdict.{event_key(row)}"
             achieved = (*texts(key, self._language, time=achieved[0]), *achieved)
@@ -107,6 +112,16 @@ def deciding(rows: Iterable[Row]) -> Row:
             inf if row.required is None else row.required,
         ),
     )
+
+
+def machines_of(blueprint: Blueprint, rows: Iterable[Row]) -> int:
+    """How many machines some rows object to: those that they name, else all of a workload."""
+    named: dict[str, set[str]] = {}
+    for row in rows:
+        members = blueprint.workloads[row.workload].machines_as(Role.MEMBER)
+        names = row.machines or (vm.name or str(vm.number) for vm in members)
+        named.setdefault(row.workload, set()).update(names)
+    return sum(map(len, named.values()))
 
 
 def longest(row: Row) -> float:

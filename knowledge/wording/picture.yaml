@@ -11,9 +11,9 @@ headline.host.untimed: {en: "Any one host may fail", ja: "ホスト 1 台の障�
 headline.building: {en: "Either building can be lost: every service is back within {time}{loss}", ja: "どちらの建物が被災しても{time}以内に全業務が復旧{loss}"}
 headline.building.some: {en: "Either building can be lost: {machines} within {time}{loss}", ja: "どちらの建物が被災しても{machines}は{time}以内に復旧{loss}"}
 headline.building.untimed: {en: "Either building can be lost", ja: "どちらの建物の被災にも対応"}
-headline.site: {en: "If {site} is lost, {machines} {target} within {time}{loss}", ja: "{site}が被災しても{machines}は{target}{time}以内に復旧{loss}"}
+headline.site: {en: "If {site} is lost, {machines} {target} within {time}{loss}", ja: "{site}が被災しても{machines}は{target} {time}以内に復旧{loss}"}
 headline.site.untimed: {en: "If {site} is lost, {machines} {target}", ja: "{site}が被災しても{machines}は{target}復旧"}
-headline.sites: {en: "Any one of {sites} sites can be lost: {machines} {target} within {time}{loss}", ja: "{sites} サイトのどれが被災しても{machines}は{target}{time}以内に復旧{loss}"}
+headline.sites: {en: "Any one of {sites} sites can be lost: {machines} {target} within {time}{loss}", ja: "{sites} サイトのどれが被災しても{machines}は{target} {time}以内に復旧{loss}"}
 headline.sites.untimed: {en: "Any one of {sites} sites can be lost: {machines} {target}", ja: "{sites} サイトのどれが被災しても{machines}は{target}復旧"}
 headline.isolation: {en: "If its line is down, {site} keeps {count} machines running", ja: "回線が切れても{site}の仮想マシン {count} 台は稼働を継続"}
 headline.isolation.one: {en: "If its line is down, {site} keeps 1 machine running", ja: "回線が切れても{site}の仮想マシン 1 台は稼働を継続"}
@@ -28,7 +28,10 @@ headline.missed.rto: {en: "{event}, {name} takes up to {achieved} (required {req
 headline.missed.rpo: {en: "{event}, {name} loses up to {achieved} of data (allowed {required})", ja: "{event}、{name}のデータ損失は最大{achieved} (許容は{required})"}
 headline.missed.data: {en: "{event}, {name} may lose more data than allowed", ja: "{event}、{name}のデータ損失が許容を超える"}
 headline.missed.survival: {en: "{event}, {name} may stay down", ja: "{event}、{name}が停止したままになるおそれ"}
-headline.missed.support: {en: "{name} cannot run with support as planned", ja: "{name}がサポート対象外の構成"}
+headline.missed.support: {en: "{count} machines are not supported as planned ({name})", ja: "仮想マシン {count} 台がサポート対象外の構成 ({name})"}
+headline.missed.support.one: {en: "1 machine is not supported as planned ({name})", ja: "仮想マシン 1 台がサポート対象外の構成 ({name})"}
+headline.missed.platform: {en: "{name} is not supported as planned", ja: "{name}がサポート対象外の構成"}
+headline.missed.doubt: {en: "support is in doubt for {name}", ja: "{name}のサポートは要確認"}
 headline.missed.short: {en: "{name} is short of {measure}", ja: "{name}の{measure}が不足"}
 headline.missed.other: {en: "{measure} ({name})", ja: "{measure} ({name})"}
 headline.missed.more: {en: "{claim}; {count} more findings", ja: "{claim}、ほか {count} 件"}
@@ -67,7 +70,7 @@ building: {en: "Building {number}", ja: "建物 {number}"}
 round-trip.up-to-1: {en: "round trip ≤ 1 ms", ja: "往復 1 ms 以下"}
 round-trip.up-to-5: {en: "round trip ≤ 5 ms", ja: "往復 5 ms 以下"}
 round-trip.more: {en: "round trip > 5 ms", ja: "往復 5 ms 超"}
-link: {en: "Direct link", ja: "建物間の回線"}
+link: {en: "Building link", ja: "建物間の回線"}
 hosts.drained: {en: "maintenance", ja: "保守中"}
 hosts.drained.2: {en: "drained", ja: "保守"}
 hosts.one-drained: {en: "1 of {count} in maintenance", ja: "{count} 台中 1 台が保守中"}
@@ -300,9 +303,9 @@ legend.acts.2: {en: An operator has to act, ja: 担当者の対応が必要}
 legend.nobody: {en: Nobody has to act, ja: 担当者の対応は不要}
 
 verdict.required: {en: "required {time}", ja: "要件 {time}"}
-verdict.required.2: {en: "of {time}", ja: "/ {time}"}
+verdict.required.2: {en: "max {time}", ja: "/ {time}"}
 verdict.allowed: {en: "allowed {time}", ja: "許容 {time}"}
-verdict.allowed.2: {en: "of {time}", ja: "/ {time}"}
+verdict.allowed.2: {en: "max {time}", ja: "/ {time}"}
 verdict.host-loss: {en: "host lost: {time}", ja: "ホスト障害 {time}"}
 verdict.site-loss: {en: "site lost: {time}", ja: "被災時 {time}"}
 verdict.building: {en: "building lost: {time}", ja: "建物被災 {time}"}
@@ -320,6 +323,8 @@ verdict.no-loss: {en: "no data lost", ja: "データ損失なし"}
 verdict.any-loss: {en: "data may be lost", ja: "データ損失のおそれ"}
 verdict.any-loss.2: {en: "data loss", ja: "データ損失"}
 verdict.support: {en: "not supported", ja: "サポート対象外"}
+verdict.some: {en: "{count} {what}", ja: "{count} 台が{what}"}
+verdict.some.at-risk: {en: "{what} for {count}", ja: "{count} 台が{what}"}
 verdict.support.at-risk: {en: "support in doubt", ja: "サポート要確認"}
 verdict.configuration: {en: "check configuration", ja: "構成に問題"}
 verdict.agreed: {en: "as agreed", ja: "合意済み"}
@@ -327,15 +332,11 @@ verdict.not-required: {en: "not required", ja: "対象外"}
 data-lost: {en: "Data lost", ja: "データ損失"}
 data-lost.none: {en: "none", ja: "なし"}
 if.named-site: {en: "If {site} is lost", ja: "{site}の被災時"}
-if.named-site.2: {en: "If lost: {site}", ja: "被災時: {site}"}
 if.one-of: {en: "If one of the {count} sites is lost", ja: "{count} サイトのうち 1 つの被災時"}
 if.named-line: {en: "If {site} is cut off", ja: "{site}の回線断時"}
-if.named-line.2: {en: "Cut off: {site}", ja: "回線断: {site}"}
 if.one-line: {en: "If one of the {count} sites is cut off", ja: "{count} サイトのうち 1 つの回線断時"}
 if.named-building: {en: "If a building of {site} is lost", ja: "{site}の建物の被災時"}
-if.named-building.2: {en: "Building lost: {site}", ja: "建物の被災時: {site}"}
 if.named-host: {en: "If a host fails at {site}", ja: "{site}のホスト障害時"}
-if.named-host.2: {en: "Host lost: {site}", ja: "ホスト障害時: {site}"}
 if.one-host: {en: "If a host fails at one of the {count}", ja: "{count} サイトでのホスト障害時"}
 sites: {en: "{count} sites", ja: "{count} サイト"}
 sites.and-others: {en: "{names} and others", ja: "{names} など"}
@@ -343,11 +344,11 @@ each-site: {en: "figures for each", ja: "数値は各サイト"}
 lines: {en: "{count} lines", ja: "{count} 回線"}
 lines.differ: {en: "of different speeds", ja: "帯域は各種"}
 as-above: {en: "as above", ja: "同上"}
-back-at: {en: "{target} in {time}", ja: "{target}{time}"}
+back-at: {en: "{target} in {time}", ja: "{target} {time}"}
 each-line: {en: "for each site", ja: "サイトごと"}
 failure.cut-off: {en: "CUT OFF", ja: "回線断"}
 effect.down: {en: "{machines} down until repaired", ja: "{machines}が復旧まで停止"}
-effect.returns: {en: "{machines} {target} within {time}", ja: "{machines}は{target}{time}以内に復旧"}
+effect.returns: {en: "{machines} {target} within {time}", ja: "{machines}は{target} {time}以内に復旧"}
 effect.some-back: {en: "{machines} within {time}", ja: "{machines}は{time}以内に復旧"}
 effect.some-run: {en: "{count} machines keep running", ja: "{count} 台は稼働を継続"}
 effect.some-run.one: {en: "1 machine keeps running", ja: "1 台は稼働を継続"}

@@ -9,3 +9,5 @@ product.file-server: {en: File servers, ja: ファイル サーバー}
 product.print-server: {en: Print servers, ja: プリント サーバー}
 product.web-server: {en: Web servers, ja: Web サーバー}
 product.remote-desktop-session-host: {en: Remote Desktop, ja: リモート デスクトップ}
+etc: {en: "{name} etc.", ja: "{name} 他"}
+count: {en: "{count} systems", ja: "{count} システム"}

@@ -42,8 +42,10 @@ def system_names(
         phrase("systems.and-others", language, names=comma_list(names[:count], language))
         for count in range(min(len(names) - complete, _MAX_LISTED - 1), 0, -1)
     ]
+    forms += [phrase("systems.etc", language, name=name) for name in names[:1]]
     forms += tiers if len(tiers) == 1 else ()
-    return tuple(filter(None, (*forms, _kind(workloads, language))))
+    counted = complete and names and phrase("systems.count", language, count=len(names))
+    return tuple(filter(None, (*forms, counted or _kind(workloads, language))))
 
 
 def is_named(blueprint: Blueprint, workload: Workload) -> bool:
