@@ -5,6 +5,7 @@ from __future__ import annotations
 from math import cos, sin
 
 from diagrams.canvas import (
+    AMBER,
     CLEAR,
     GREEN,
     GROUND,
@@ -119,6 +120,13 @@ def file_servers(canvas: Canvas, x: float, y: float) -> None:
     canvas.line([(x, y - 8), (x, y + 8)], NAVY, 4)
 
 
+def licence(canvas: Canvas, x: float, y: float) -> None:
+    """A key."""
+    canvas.disc((x - 7, y), 12, WHITE, AMBER[0], 3)
+    canvas.line([(x - 1, y), (x + 12, y), (x + 12, y + 7)], AMBER[0], 3)
+    canvas.line([(x + 6, y), (x + 6, y + 6)], AMBER[0], 3)
+
+
 def gpu(canvas: Canvas, x: float, y: float) -> None:
     """A graphics card."""
     canvas.shape((x, y), (46, 28), STEEL)
@@ -162,10 +170,6 @@ def glyph(canvas: Canvas, x: float, y: float, name: str, colours: Colours) -> No
             turn = [(x + 10 * sin(step / 4), y - 10 * cos(step / 4)) for step in range(5, 26, 2)]
             canvas.line(turn, ink, 3)
             canvas.line([(x - 3, y - 10), (x + 10, y - 9)], ink, 1, 1)
-        case "licence":
-            canvas.line([(x - 3, y), (x + 12, y), (x + 12, y + 7)], ink, 3)
-            canvas.line([(x + 6, y), (x + 6, y + 6)], ink, 3)
-            canvas.disc((x - 7, y), 12, paper, ink, 3)
         case _:
             canvas.shape((x, y - 3), (24, 17), ink)
             canvas.line([(x, y + 5), (x, y + 10)], ink, 3)

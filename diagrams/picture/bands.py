@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import pairwise
 
 from diagrams import icons
 from diagrams.canvas import INK, MUTED, SIZE, STEEL, WHITE, Key, Rect, fitting
 from diagrams.measure import width_of
 from diagrams.picture import marks
-from diagrams.picture.effects import Effect, is_elsewhere
+from diagrams.picture.effects import Effect, is_elsewhere, recovers
 from diagrams.picture.model import OFF, RUNNING, Member, Service, Texts, state_of, workloads_of
 from diagrams.picture.paging import Band
 from diagrams.picture.placement import Chip, chips
@@ -45,7 +46,9 @@ def band_key(band: Band) -> Key:
 
 def look(band: Band) -> tuple[tuple[str, str], str]:
     """The colours and the glyph of a band."""
-    return marks.look(band.services, copied=bool(band.sends or band.received or band.held))
+    return marks.look(
+        band.services, copied=band.sends or band.received or bool(band.held or not band.services)
+    )
 
 
 def effect_on(scene: Scene, band: Band) -> Effect | None:
@@ -102,11 +105,15 @@ def _own(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip], effect: Effe
     title, note = scene.topology.names(band.services), _note(scene, band)
     room = rect.width - 56
     if verdict := _own_verdict(scene, band, effect):
+        if effect and recovers(effect.fate) and all(chip.lost for chip in own):
+            time = verdict.achieved[-1]
+            verdict = replace(verdict, achieved=(*scene.texts("fate.elsewhere", time=time), time))
         name = width_of(title[0], SIZE, bold=True) + 12
         method = width_of(fitting(note, room * 0.4), SIZE) + 12
         wanted = max(room - name - method, min(room - name, 270), min(room * 0.4, 270))
         if effect:
-            wanted = max(room - name, min(room * 0.5, 330))
+            least = width_of(verdict.achieved[-1], SIZE, bold=True) + 46
+            wanted = max(room - name, min(room * 0.5, 330), min(least, room))
         scene.shown.add(verdict.mark)
         what = effect.fate.what if effect else ""
         room -= marks.pill(canvas, verdict, (rect.right - 8, y), wanted, what) + 6
@@ -135,8 +142,8 @@ def _note(scene: Scene, band: Band) -> Texts:
         parts.append(_kept(scene, copied))
     elif not copied and scene.page.right and first.parts and not local:
         parts.insert(0, scene.texts("not-copied"))
-    if held := band.held - sum(len(service.local_copies) for service in services):
-        parts.insert(0, scene.texts("rest.held", count=held))
+    if band.kept:
+        parts.insert(0, scene.texts("rest.also-held", count=len(band.kept_copies)))
     comma = scene.texts("comma")[0]
     return tuple(
         comma.join(part[min(form, len(part) - 1)] for part in parts[:count])
@@ -169,6 +176,10 @@ def _counted(scene: Scene, members: Sequence[Member]) -> Texts:
 
 def _labels(scene: Scene, band: Band, own: Sequence[Chip], width: float) -> list[Texts]:
     """Names only if all of them fit, so that no band mixes names, roles and counts."""
+    names = [scene.texts("comma")[0].join(it.label[0] for it in chip.members[:3]) for chip in own]
+    is_few = not band.services[1:] and all(len(chip.members) < 3 for chip in own)
+    if is_few and all(fitting([name], width - 12) for name in names):
+        return [(name,) for name in names]
     if band.services[1:] or any(chip.members[1:] for chip in own):
         labels = [_counted(scene, chip.members) for chip in own]
     else:
@@ -243,14 +254,14 @@ def _link(
 def _received(scene: Scene, band: Band, rect: Rect, effect: Effect | None) -> None:
     """Copies: their name, and below it their count and what they achieve if their site is lost."""
     canvas, topology, (top, y) = scene.canvas, scene.topology, _lines(rect)
-    members = [member for copy in band.copies for member in copy.members]
+    members = [member for copy in band.copies for member in copy.members] or band.kept_copies
     started = bool(effect and is_elsewhere(effect.fate))
     if band.received:
         title, verdict = topology.names(band.services), _received_verdict(scene, band, effect)
         label = _received_label(scene, band, members, started=started)
     else:
         title, verdict = _sources(scene, band), None
-        label = scene.texts("received.copies", count=band.held)
+        label = scene.texts("received.copies", count=len(members))
     onward = {it.relay.copy.cluster for it in band.services if it.relay and it.relay.copy}
     note = scene.texts("sent-on", site=topology.site_of(min(onward)).name) if onward else ()
     canvas.text((rect.left + 44, top), rect.width - 56, title, bold=True, tail=note)
@@ -277,9 +288,8 @@ def _received(scene: Scene, band: Band, rect: Rect, effect: Effect | None) -> No
 def _received_verdict(scene: Scene, band: Band, effect: Effect | None) -> Verdict | None:
     if scene.incident:
         return effect.verdict if effect and is_elsewhere(effect.fate) else None
-    if band.services[0].kind == "replica":
-        return None  # the loss of two sites is not assessed
-    rows = scene.verdicts.rows(workloads_of(band.services), Event.SITE)
+    names = workloads_of(filter(scene.topology.recovers_by_copy, band.services))
+    rows = scene.verdicts.rows(names, Event.SITE)
     return scene.verdicts.of(rows, with_event=True)
 
 
@@ -296,15 +306,7 @@ def _received_label(scene: Scene, band: Band, members: Sequence[Member], *, star
 
 def _sources(scene: Scene, band: Band) -> Texts:
     """For copies whose originals are on no band of this page."""
-    topology = scene.topology
-    homes = dict.fromkeys(
-        topology.clusters[service.cluster].site
-        for service in topology.services
-        for sender in (service, service.relay)
-        if sender and sender.copy and sender.copy.cluster == band.cluster
-    )
-    shown = {cluster.site for cluster in scene.page.clusters}
-    names = [name for name in homes if name not in shown] or [*homes]
+    names = dict.fromkeys(scene.topology.site_of(it.cluster).name for it in band.kept)
     listed = scene.texts("received.of", sites=scene.texts("comma")[0].join(names))
     counted = scene.texts("received.of", sites=scene.texts("sites", count=len(names))[0])
-    return (listed[0], *counted[not names[1:] :])
+    return (listed[0], *counted[len(names) == 1 :])

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import pairwise
 
 from diagrams import icons
-from diagrams.canvas import INK, MUTED, Rect
+from diagrams.canvas import BLUE, INK, MUTED, Rect
 from diagrams.picture import marks
 from diagrams.picture.bands import band_key, effect_on, look
 from diagrams.picture.effects import is_elsewhere
@@ -24,6 +25,8 @@ def draw_copies(scene: Scene, corridor: Rect) -> None:
         bands = [band for band in scene.page.bands if band.row == row]
         if senders := [band for band in bands if band.sends]:
             _arrow(scene, corridor, senders, [band for band in bands if band.received])
+        elif len(peers := [band for band in bands if _is_directory(band)]) > 1:
+            _between_controllers(scene, corridor, peers)
     _data_lost(scene, corridor)
 
 
@@ -33,6 +36,35 @@ def copy_words(copies: Sequence[Copy], language: str) -> tuple[Texts, Texts]:
     if len(labels) > 1:
         return texts("copy.several", language), texts("copy.ways", language, count=len(labels))
     return copies[0].label, copies[0].detail if len(details) == 1 else texts("copy.mixed", language)
+
+
+def _is_directory(band: Band) -> bool:
+    return band.named and band.services[0].kind == "directory"
+
+
+def _between_controllers(scene: Scene, corridor: Rect, peers: Sequence[Band]) -> None:
+    """Controllers of one domain replicate, although neither is the copy of the other."""
+    rects = sorted(
+        ((scene.layout.row(band.cluster, band.row), band) for band in peers),
+        key=lambda pair: pair[0].left,
+    )
+    for (left, first), (right, second) in pairwise(rects):
+        sites = [scene.topology.site_of(band.cluster).name for band in (first, second)]
+        if sites[0] != sites[1] and scene.topology.share_directory(*sites):
+            broken = _is_interrupted(scene)
+            detail = scene.texts("copy.interrupted" if broken else "copy.asynchronous")
+            way = (left.right, left.centre[1]), (right.left, left.centre[1])
+            ends, ink = (band_key(first), band_key(second)), MUTED if broken else BLUE[0]
+            words = scene.texts("copy.ad-domain-controller"), detail
+            scene.shown.add("copy")
+            with scene.canvas.part("copy", first.cluster):
+                marks.copy_arrow(
+                    scene.canvas, way, ends, words, ink, solid=False, mutual=True, lane=corridor
+                )
+
+
+def _is_interrupted(scene: Scene) -> bool:
+    return scene.incident is not None and scene.incident.id in ("isolation", "site")
 
 
 def _has_broker(scene: Scene, band: Band) -> bool:
@@ -59,7 +91,7 @@ def _arrow(scene: Scene, corridor: Rect, senders: list[Band], receivers: list[Ba
     if effect and is_elsewhere(effect.fate):
         ink, solid, mutual, meaning = INK, True, False, "takeover"
         detail = scene.texts("copy.takes-over" if effect.fate.what == SWITCHES else "copy.by-hand")
-    elif scene.incident and scene.incident.id in ("isolation", "site"):
+    elif _is_interrupted(scene):
         ink, detail = MUTED, scene.texts("copy.interrupted")
     scene.shown.add(meaning)
     with canvas.part("copy", sender.cluster, sum(len(copy.members) for copy in copies)):

@@ -218,8 +218,8 @@ def _band(words: Describer, band: Band, incident: Incident | None) -> Iterator[s
         yield words.line(
             words.names([service.title[0] for service in services]), [machines, *details]
         )
-    if band.held and not band.named:
-        yield text("rest.held", words.language, count=band.held)
+    if band.kept:
+        yield text("rest.held", words.language, count=len(band.kept_copies))
 
 
 def _effect(words: Describer, effect: Effect) -> str:

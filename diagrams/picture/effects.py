@@ -157,7 +157,9 @@ class Incident:
                 count = sum(self._machines[cluster, name] for name in down)
                 words = texts("fate.some-down", self._language, count=count)
             return Effect(fate, verdicts.exempt(down, words))
-        return Effect(fate, Verdict(LOST if fate.what in (DOWN, CUT_OFF) else PLAIN, words))
+        is_unbounded = recovers(fate) and not is_elsewhere(fate) and inf in (fate.outage or ())
+        is_bad = fate.what in (DOWN, CUT_OFF) or is_unbounded
+        return Effect(fate, Verdict(LOST if is_bad else PLAIN, words))
 
     def _rows(self, workloads: Iterable[str]) -> list[Row]:
         return [row for row in self._verdicts.rows(workloads) if is_about(row, self.failure)]

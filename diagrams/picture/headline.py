@@ -98,6 +98,8 @@ def _met(
         return text(f"headline.{key}", language, site=site, target=target, loss=loss, **figures)
 
     places, the_site = targets(blueprint, covered, language), text("headline.the-site", language)
+    if [it.name for it in blueprint.sites.values() if it.role == "main"] == sites:
+        the_site = text("headline.main-site", language)
     plain = [claim(sites[0], places[0]), claim(the_site, places[0]), claim(the_site, places[-1])]
     full = claim(sites[0], places[0], _loss(assessment, covered, event, language))
     if not others:
@@ -146,7 +148,8 @@ def _missed(blueprint: Blueprint, missed: Sequence[Row], language: str) -> Texts
     elif row.measure is Measure.SUPPORT:
         key = "support" if row.workload else "platform"
         figures["count"] = machines_of(blueprint, same if row.workload else ())
-    figures["event"] = text(f"when.{event_key(row)}", language)
+    site = row.lost_sites[0] if row.lost_sites else text("headline.the-site", language)
+    figures["event"] = text(f"when.{event_key(row)}", language, site=site)
     figures["measure"] = phrase(f"assessment.measure.{row.measure}", language)
     whats = [text(f"headline.missed.{key}", language, name=it, **figures) for it in names if it]
     forms = [

@@ -63,6 +63,7 @@ def host_key(column: Column, cluster: str) -> Key:
 def _frame(scene: Scene, frame: Frame) -> None:
     canvas, rect, site, lost = scene.canvas, frame.rect, frame.site, scene.is_lost(frame)
     stamp = "lost" if lost else "cut-off" if scene.fails("isolation", frame) else ""
+    stamp = stamp or "gives-way" * (not _is_served(scene, frame))
     words = scene.texts(f"failure.{stamp}")
     taken = width_of(words[0], SIZE, bold=True) + 28 if stamp else 0
     with canvas.part("place" if site.place else "site", site.name, key=frame.key):
@@ -162,9 +163,9 @@ def _users(scene: Scene) -> None:
     if inside is None and len({_is_served(scene, frame) for frame in frames[:2]}) > 1:
         for frame, edge in zip(frames, (frames[0].rect.right, frames[1].rect.left), strict=False):
             way = 1 if edge > x else -1
-            if not _is_served(scene, frame):
+            if scene.is_lost(frame):
                 marks.cross(canvas, edge - way * min(30, abs(edge - x) - 48), UPLINK, 11, "access")
-            elif frame in reached and abs(edge - x) > 70:
+            elif _is_served(scene, frame) and frame in reached and abs(edge - x) > 70:
                 with canvas.part("takeover", "users"):
                     points = [(x + 42 * way, UPLINK), (edge, UPLINK)]
                     canvas.line(points, INK, 6, 1.4, ends=(_USERS, frame.key))
@@ -307,7 +308,7 @@ def _hosts(scene: Scene, cluster: Cluster) -> None:
 def _bar(scene: Scene, cluster: Cluster) -> None:
     """Name and size of a cluster; its votes after a failure, or what it is short of."""
     canvas, layout, incident = scene.canvas, scene.layout, scene.incident
-    bar = layout.span(cluster.name, BAR - 2, 60)
+    bar = layout.span(cluster.name, BAR, 58)
     if wide := bar.width > _WIDE_BAR:
         bar = layout.span(cluster.name, BAR + 7, 44)
     votes = (incident.votes(cluster.name) if incident else ()) or cluster.shortage
@@ -328,7 +329,7 @@ def _bar(scene: Scene, cluster: Cluster) -> None:
             at = (left + room - 8 * bool(tagged), y)
             room -= 16 + canvas.text(at, room / 2, votes, ink, bold=True, align="right")
         else:
-            canvas.text((left, bar.top + 43), bar.width - 24, votes or cluster.size, plain)
+            canvas.text((left, bar.top + 42), bar.width - 24, votes or cluster.size, plain)
         size = cluster.size * wide
         canvas.text((left, y), room, cluster.title, ink, bold=True, tail=size, tail_colour=plain)
     marks.tag(canvas, (bar.right - 8 - tagged, y), tagged + 1, owned, state)

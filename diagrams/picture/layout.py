@@ -19,9 +19,18 @@ ARRAY_WIDTH, FABRIC_WIDTH, WITNESS_WIDTH = 330, 116, 200
 _PITCH, _STORAGE, _DRIVES, _OUTSIDE = 72, 150, 96, 68
 _CORRIDOR, _ASIDE, _BETWEEN_CLUSTERS = 216, 440, 14
 _BETWEEN_BUILDINGS, _WIDE_GAP, _RECEIVER_WIDTH = 92, 260, 470
-_COLUMN, _MIN_SITE_WIDTH, _MAX_BAND_HEIGHT = 112, 250, 108
-_COLUMN_LIMITS = ((4, 3), (3, 3), (3, 2), (2, 2), (2, 1))
-"""Columns of a cluster on the left and on the right, as far as they fit."""
+_MIN_SITE_WIDTH, _MAX_BAND_HEIGHT = 250, 108
+_COLUMN_LIMITS = (
+    (8, 4, 170),
+    (6, 4, 170),
+    (5, 3, 170),
+    (4, 3, 130),
+    (3, 3, 130),
+    (3, 2, 112),
+    (2, 2, 112),
+    (2, 1, 112),
+)
+"""Columns of a cluster on the left and on the right, and the width that each needs."""
 
 
 @dataclass(frozen=True)
@@ -98,38 +107,41 @@ def layout(topology: Topology, page: Page) -> Layout:
     runs = any(service.workloads for band in page.bands for service in band.services)
     aside = _ASIDE if runs and len(places) == len(page.left) == 1 else 0
     room = WIDTH - 2 * MARGIN - sum(gaps) - aside
-    for limits in _COLUMN_LIMITS[len(places) > 2 or len(page.clusters) > 2 :]:
+    floors = [
+        max(
+            _floor_width(topology, clusters, location),
+            _RECEIVER_WIDTH * (side and not site.stretched),
+        )
+        for site, location, clusters, side in places
+    ]
+    for *limits, width in _COLUMN_LIMITS:
         stacks = [
             {cluster.name: _stacked(cluster.hosts[location], limits[side]) for cluster in clusters}
             for _, location, clusters, side in places
         ]
         counts = [sum(map(len, stack.values())) for stack in stacks]
         needs = [
-            max(
-                count * _COLUMN + _margins(len(clusters)),
-                _floor_width(topology, clusters, location),
-                _RECEIVER_WIDTH * (side and not site.stretched),
-            )
-            for count, (site, location, clusters, side) in zip(counts, places, strict=True)
+            max(count * width + _margins(len(stack)), floor)
+            for count, stack, floor in zip(counts, stacks, floors, strict=True)
         ]
-        if sum(needs) <= room:
+        if sum(needs) <= max(room, sum(floors)):
             break
     widths = _shared(room, needs, counts)
     floor = ROWS + page.rows * _PITCH + 1
     bottom, left, frames = floor + _STORAGE, float(MARGIN), []
     if all(_has_drives_only(topology, place[2], place[1]) for place in places):
         floor = bottom - _DRIVES
-    for (site, location, clusters, _), stack, width, gap in zip(
+    for (site, location, clusters, _), stack, wide, gap in zip(
         places, stacks, widths, [*gaps, 0], strict=True
     ):
-        rect = Rect(left, TOP, width, bottom - TOP)
+        rect = Rect(left, TOP, wide, bottom - TOP)
         frames.append(Frame(site, location, rect, _columns(rect, stack, location), clusters))
-        left += width + gap
+        left += wide + gap
     used = max((band.row + 1 for band in page.bands), default=1)
     return Layout(
         tuple(frames),
         floor,
-        min(2 * _PITCH, (floor - ROWS - 1) / used),
+        (floor - ROWS - 1) / used,
         Rect(frames[sides[0][0].stretched].rect.right, TOP, _CORRIDOR, bottom - TOP)
         if page.right
         else None,
@@ -144,7 +156,7 @@ def _stacked(hosts: tuple[str, ...], limit: int) -> list[tuple[str, ...]]:
     """The hosts of each column; an unknown number of hosts is one column without any."""
     if len(hosts) <= limit:
         return [(host,) for host in hosts] or [()]
-    return [*((host,) for host in hosts[: min(limit, 3) - 1]), hosts[min(limit, 3) - 1 :]]
+    return [*((host,) for host in hosts[: limit - 1]), hosts[limit - 1 :]]
 
 
 def _has_drives_only(topology: Topology, clusters: Sequence[Cluster], location: int) -> bool:

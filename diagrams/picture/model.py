@@ -236,6 +236,19 @@ class Topology:
             return site.azure_line if place.place == "azure" else None
         return self.lines.get(frozenset((first.name, second.name)))
 
+    def recovers_by_copy(self, service: Service) -> bool:
+        """Not so the replica of a controller: one that runs at another site takes over first."""
+        copy, site = service.outward, self.site_of(service.cluster).name
+        if service.kind != "directory" or (copy and copy.kind == "application"):
+            return service.kind != "replica"
+        peers = self.blueprint.controllers_of(site)
+        return all(self.clusters[vm.cluster].site == site for vm in peers)
+
+    def share_directory(self, first: str, second: str) -> bool:
+        """Whether the controllers at two sites replicate with each other."""
+        same = self.blueprint.directories[first] == self.blueprint.directories[second]
+        return same and frozenset((first, second)) not in self.blueprint.unconnected
+
     def names(self, services: Collection[Service]) -> Texts:
         """What the customer calls the machines of some services."""
         if len(services) == 1:

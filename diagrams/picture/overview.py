@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from math import inf
 
 from diagrams import icons
 from diagrams.canvas import (
@@ -33,8 +34,9 @@ from diagrams.picture.infrastructure import CORRIDOR_FILL, draw_line
 from diagrams.picture.layout import MARGIN, TOP
 from diagrams.picture.model import OFF, RUNNING, Line, Texts, Topology, state_of, workloads_of
 from diagrams.picture.overview_plan import DIRECTORY, LEFT, OWN, RECEIVED, Card, Cell, Overview
-from diagrams.picture.verdicts import EXEMPT, MISSED, Verdict, Verdicts
-from diagrams.picture.words import text, texts
+from diagrams.picture.verdicts import EXEMPT, MISSED, TIMED, Verdict, Verdicts, longest
+from diagrams.picture.words import texts
+from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.blueprint.parts import PartKind
 
@@ -286,7 +288,8 @@ class _Drawing:
             return None
         names = workloads_of(cell.services)
         if cell.kind == RECEIVED:
-            return self.verdicts.of(self.verdicts.rows(names, Event.SITE))
+            own = workloads_of(filter(self.topology.recovers_by_copy, cell.services))
+            return self.verdicts.of(self.verdicts.rows(own, Event.SITE))
         rows = [row for row in self.verdicts.rows(names) if row.status in MISSED]
         rows = [row for row in rows if not (cell.sends and row.event is Event.SITE)]
         if rows or cell.sends or any(service.outward for service in cell.services):
@@ -328,7 +331,8 @@ class _Drawing:
             + 20
             for left in lefts
         }
-        for card, heading, lines in self._outcomes():
+        outcomes = sorted(self._outcomes(), key=lambda it: it[2][0].mark not in MISSED)
+        for card, heading, lines in outcomes:
             words = wrapped(heading[0], (_CARD - 16) / 1.08, SIZE)
             words[1:] = filter(None, [" ".join(words[1:])])
             height = 28 * len(words) + _NOTE_LINE * len(lines) + 4
@@ -367,12 +371,17 @@ class _Drawing:
                 heading = self.texts(
                     stacked if card.sites[1:] else single, site=self.name(card), count=len(names)
                 )
+                backs: Texts = ()
+                if all(0 < longest(row) < inf for row in rows if row.measure in TIMED):
+                    backs = self.texts("back-in", time=verdict.achieved[0])
                 if event is Event.SITE and all(row.one_location for row in rows):
                     heading = self.texts("if.named-building", site=self.name(card))
-                elif event is Event.SITE and verdict.mark not in MISSED:
+                elif event is Event.SITE and backs:
                     required = {row.workload for row in rows}
                     covered = (workload for workload in own if workload.name in required)
-                    where = targets(self.topology.blueprint, covered, self.language)[0]
-                    back = text("back-at", self.language, target=where, time=verdict.achieved[0])
-                    verdict = replace(verdict, achieved=(back, *verdict.achieved))
+                    places = targets(self.topology.blueprint, covered, self.language)
+                    time = verdict.achieved[0]
+                    backs = (*self.texts("back-at", target=places[0], time=time), *backs)
+                if verdict.mark == Status.MET:
+                    verdict = replace(verdict, achieved=(*backs, *verdict.achieved))
                 yield card, heading, [verdict, *filter(None, [self.verdicts.loss(rows)])]

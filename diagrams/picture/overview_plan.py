@@ -34,7 +34,7 @@ class Card:
 
 @dataclass(frozen=True)
 class Cell:
-    """A band of a card: its ``OWN`` services, those ``RECEIVED`` from a source, or its DIRECTORY."""
+    """A band: a card's ``OWN`` services, those ``RECEIVED`` from a source, or its DIRECTORY."""
 
     card: Card
     row: int
@@ -143,7 +143,7 @@ def _cards(topology: Topology) -> list[Card]:
             break
     cards = [
         Card(
-            tuple(sites),
+            tuple(sorted(sites, key=lambda site: (len(site.name), site.name))),
             tuple(it for site in sites for it in own[site.name] if it.kind != "directory"),
             tuple(controllers[site.name] for site in sites),
         )
@@ -192,11 +192,8 @@ def _flows(topology: Topology, cards: Sequence[Card]) -> dict[tuple[Card, Card],
 
 
 def _share_directory(topology: Topology, first: Card, second: Card) -> bool:
-    if not (any(first.controllers) and any(second.controllers)):
-        return False
-    blueprint, ends = topology.blueprint, (first.sites[0].name, second.sites[0].name)
-    same = blueprint.directories[ends[0]] == blueprint.directories[ends[1]]
-    return same and frozenset(ends) not in blueprint.unconnected
+    ends = first.sites[0].name, second.sites[0].name
+    return any(first.controllers) and any(second.controllers) and topology.share_directory(*ends)
 
 
 def _add(page: Overview, card: Card, side: int, links: Sequence[Flow]) -> bool:

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import islice, product
 
-from diagrams.picture.model import PLACES, Cluster, Copy, Service, Topology, Witness
+from diagrams.picture.model import PLACES, Cluster, Copy, Member, Service, Topology, Witness
 from diagrams.picture.overview_plan import Overview as Overview
 from diagrams.picture.overview_plan import overviews
 from knowledge.estate.blueprint.parts import Part, PartKind
@@ -25,7 +25,8 @@ class Band:
     """A row of a cluster: one service by name, or several counted.
 
     A ``received`` band holds the copies of services of the other site. One that ``sends`` has
-    its copies in the same row there. ``held`` counts copies from anywhere else.
+    its copies in the same row there.
+    ``kept`` are the services whose copies have no arrow on this page.
     """
 
     cluster: str
@@ -34,7 +35,7 @@ class Band:
     named: bool = False
     received: bool = False
     sends: bool = False
-    held: int = 0
+    kept: tuple[Service, ...] = ()
 
     @property
     def copies(self) -> list[Copy]:
@@ -42,11 +43,23 @@ class Band:
         return [service.outward for service in self.services if service.outward]
 
     @property
+    def held(self) -> int:
+        """The copies of its own services on other hosts of its cluster."""
+        return 0 if self.received else sum(len(it.local_copies) for it in self.services)
+
+    @property
+    def kept_copies(self) -> list[Member]:
+        """The copies that it keeps for the services in ``kept``."""
+        return [member for it in self.kept if it.outward for member in it.outward.members]
+
+    @property
     def machines(self) -> int:
         """The machines that it stands for."""
         if self.received:
             return sum(len(copy.members) for copy in self.copies)
-        return self.held + sum(service.machines for service in self.services)
+        return (
+            self.held + len(self.kept_copies) + sum(service.machines for service in self.services)
+        )
 
 
 @dataclass(frozen=True)
@@ -170,7 +183,7 @@ def _continued(
             return
         yield page
         named_before |= named
-        if all(id(service) in named_before for service in planner.services if service.is_group):
+        if all(id(service) in named_before for service in planner.nameable if service.is_group):
             return
 
 
@@ -186,20 +199,32 @@ class _Planner:
         )
         self.rows = MAX_ROWS - bool(outside)
         self.services = topology.services_on(self.order)
-        self.held = dict.fromkeys(self.order, 0)
+        self.kept = {name: list[Service]() for name in self.order}
         for service in topology.services:
-            relay = service.relay
-            if relay and self._sends(relay):
-                self.services.append(relay)
+            if service.relay and self._sends(service.relay):
+                self.services.append(service.relay)
                 continue
-            for sender in filter(None, (service, relay)):
-                copy = sender.copy
-                is_sent = copy is sender.outward and self._sends(sender)
-                if copy and copy.cluster in self.held and not is_sent:
-                    self.held[copy.cluster] += len(copy.members)
+            for sender in filter(None, (service, service.relay)):
+                if (
+                    sender.outward
+                    and sender.outward.cluster in self.kept
+                    and not self._sends(sender)
+                ):
+                    self.kept[sender.outward.cluster].append(sender)
+        # of three sites, the right one has a page of its own
+        elsewhere = _names(right) if len(topology.sites) > 2 else []
+        self.nameable = [
+            service
+            for service in self.services
+            if service.cluster not in elsewhere
+            or self._sends(service)
+            or service.kind == "directory"
+        ]
+        # controllers come first on both sides, so that an arrow can join them
+        self.nameable.sort(key=lambda it: not (right and it.kind == "directory" and not it.outward))
 
     def page(self, named_before: set[int], *, continued: bool) -> Page:
-        candidates = [service for service in self.services if id(service) not in named_before]
+        candidates = [service for service in self.nameable if id(service) not in named_before]
         named: list[Service] = []
         bands = self._bands(named, divided=False) or []
         for service in islice((other for other in candidates if other.is_group), _MAX_TRIED):
@@ -226,40 +251,48 @@ class _Planner:
     def _bands(self, named: Sequence[Service], *, divided: bool) -> list[Band] | None:
         """The bands in their rows; None if there are too few rows.
 
-        ``divided`` gives the rest that is copied a band apart from the rest that is not.
+        ``divided`` gives the rest that is copied, the rest that is not and kept copies a band each.
         """
         taken: set[tuple[str, int]] = set()
         bands: list[Band] = []
-        held, ids = dict(self.held), set(map(id, named))
+        ids = set(map(id, named))
         for service in named:
-            copy, sends, own = service.outward, self._sends(service), len(service.local_copies)
-            held[service.cluster] -= own
+            copy, sends = service.outward, self._sends(service)
             ends = [service.cluster, *[copy.target] * sends] if copy else [service.cluster]
             if (row := self._take(ends, taken)) is None:
                 return None
-            bands.append(Band(service.cluster, row, (service,), True, sends=sends, held=own))
+            bands.append(Band(service.cluster, row, (service,), True, sends=sends))
             bands += [Band(end, row, (service,), True, received=True) for end in ends[1:]]
         rest = {name: list[Service]() for name in self.order}
         for service in self.services:
             if id(service) not in ids:
                 rest[service.cluster].append(service)
         for side in (self.left, self.right):
-            copied = self._copied_rest(_names(side), rest, held, taken, divided=divided)
+            copied = self._copied_rest(_names(side), rest, taken, divided=divided)
             if copied is None:
                 return None
             bands += copied
+        others = self._other_rest(rest, taken, divided=divided)
+        return None if others is None else bands + others
+
+    def _other_rest(
+        self, rest: dict[str, list[Service]], taken: set[tuple[str, int]], *, divided: bool
+    ) -> list[Band] | None:
+        bands = []
         for name in self.order:
-            if rest[name] or held[name]:
+            own, kept = tuple(rest[name]), tuple(self.kept[name])
+            for services, copies in ((own, ()), ((), kept)) if divided else ((own, kept),):
+                if not services and not copies:
+                    continue
                 if (row := self._take([name], taken)) is None:
                     return None
-                bands.append(Band(name, row, tuple(rest[name]), held=held[name]))
+                bands.append(Band(name, row, services, kept=copies))
         return bands
 
     def _copied_rest(
         self,
         side: Sequence[str],
         rest: dict[str, list[Service]],
-        held: dict[str, int],
         taken: set[tuple[str, int]],
         *,
         divided: bool,
@@ -268,9 +301,8 @@ class _Planner:
         senders = [name for name in side if any(map(self._sends, rest[name]))]
         received: dict[str, list[Service]] = {}
         for service in (other for name in senders for other in rest[name] if self._sends(other)):
-            received.setdefault(service.outward.target if service.outward else "", []).append(
-                service
-            )
+            target = service.outward.target if service.outward else ""
+            received.setdefault(target, []).append(service)
         if not senders:
             return []
         if (row := self._take([*senders, *received], taken)) is None:
@@ -278,9 +310,8 @@ class _Planner:
         bands = [Band(name, row, tuple(sent), received=True) for name, sent in received.items()]
         for name in senders:
             sent = tuple(service for service in rest[name] if self._sends(service) or not divided)
-            bands.append(Band(name, row, sent, sends=True, held=0 if divided else held[name]))
+            bands.append(Band(name, row, sent, sends=True))
             rest[name] = [service for service in rest[name] if divided and not self._sends(service)]
-            held[name] *= divided
         return bands
 
     def _take(self, ends: Sequence[str], taken: set[tuple[str, int]]) -> int | None:

@@ -2,53 +2,43 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
 from dataclasses import replace
 
-from diagrams import icons
 from diagrams.canvas import (
-    AMBER,
     EDGE,
-    INK,
     MUTED,
-    PATHS,
     RED,
-    SIZE,
-    STEEL,
-    WHITE,
     WIDTH,
     Canvas,
     Rect,
     Shape,
     fitting,
 )
-from diagrams.measure import width_of, wrapped
+from diagrams.measure import wrapped
 from diagrams.picture import marks
 from diagrams.picture.bands import draw_bands
 from diagrams.picture.copies import draw_copies
 from diagrams.picture.effects import Incident
 from diagrams.picture.headline import headline
 from diagrams.picture.infrastructure import draw_infrastructure
-from diagrams.picture.layout import LEGEND, MARGIN, layout
-from diagrams.picture.model import OFF, RUNNING, STANDBY, Texts
+from diagrams.picture.layout import MARGIN, layout
+from diagrams.picture.legend import draw_legend
+from diagrams.picture.model import Texts
 from diagrams.picture.overview import draw_overview
 from diagrams.picture.paging import Overview, Page, pages
 from diagrams.picture.scene import Scene
 from diagrams.picture.storage import draw_storage
 from diagrams.picture.topology import topology
-from diagrams.picture.verdicts import EXEMPT, LOST, MISSED, Verdicts
+from diagrams.picture.verdicts import LOST, MISSED, Verdict, Verdicts
 from diagrams.picture.words import text, texts
 from knowledge.estate.assessment.evaluate import Assessment
-from knowledge.estate.assessment.model import Measure, Status
+from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.required_failures import is_about
 from knowledge.estate.capacity.failures import Failure
 from knowledge.text.sentences import capitalised
 
 _SIDE_NOTE_FAILURES = ("host", "switch", "storage", "site")
 _PLACES = {"start-in-azure": "/azure", "restore-backup": "/off-site"}
-_STATUSES = (Status.MET, Status.NOT_MET, EXEMPT)
-_LEGEND: tuple[str, ...] = (RUNNING, STANDBY, OFF, LOST, "takeover", "copy", "sync", *_STATUSES)
-_LEGEND += ("stack", "broker", "licence", "paths")
 
 
 class Picture:
@@ -75,6 +65,10 @@ class Picture:
         """Of three or more sites, a page with clusters speaks of the site on its left."""
         page = self.pages[index] if self.pages else None
         if isinstance(page, Page) and len(self.topology.sites) > 2:
+            own = [it for band in page.bands if band.sends for it in band.services]
+            if own and all(service.kind == "replica" for service in own):
+                ends = {"source": page.left[0].site, "target": page.right[0].site}
+                return texts("headline.relay", self.language, **ends)
             return headline(self.assessment, self.language, page.left[0].site)
         return self.topology.headline
 
@@ -110,7 +104,9 @@ class Picture:
         self._heading(canvas, index, incident)
         page = self.pages[index] if self.pages else None
         if isinstance(page, Overview):
-            self._legend(canvas, draw_overview(canvas, self.topology, self._verdicts, page), ())
+            draw_legend(
+                canvas, self.language, draw_overview(canvas, self.topology, self._verdicts, page)
+            )
         elif page:
             places = layout(self.topology, page)
             scene = Scene(canvas, self.topology, self._verdicts, page, places, incident)
@@ -125,7 +121,7 @@ class Picture:
             note = texts("legend.apart", self.language) if "apart" in shown else ()
             if incident:
                 shown, note = shown - {"paths"} | {LOST}, incident.acts()
-            self._legend(canvas, shown, note, note_first=bool(incident))
+            draw_legend(canvas, self.language, shown, note, note_first=bool(incident))
         return canvas
 
     def _heading(self, canvas: Canvas, index: int, incident: Incident | None) -> None:
@@ -154,14 +150,7 @@ class Picture:
             forms = Incident(self.assessment, failure, self.language).summary()
             texts_in_lines = [wrapped(capitalised(form), rect.width - 20, 24) for form in forms]
             lines = next((it for it in texts_in_lines if len(it) <= 3), texts_in_lines[-1][:3])
-            names = (name for fate in failure.fates for name in fate.workloads)
-            rows = [row for row in self._verdicts.rows(names) if is_about(row, failure)]
-            limited = [row for row in rows if row.required is not None or row.status in MISSED]
-            timed = [row for row in limited if row.measure is not Measure.RPO]
-            pills = [*filter(None, (self._verdicts.of(timed), self._verdicts.loss(rows)))]
-            if not rows and failure.id == "site":
-                own = (name for fate in failure.fates for name in fate.workloads)
-                pills = [self._verdicts.exempt(own, texts("legend.exempt", self.language))]
+            pills = self._note_verdicts(failure)
             height = 34 + 31 * len(lines) + 36 * len(pills)
             with canvas.part("note", failure.id):
                 shown = scene.incident and scene.incident.id == failure.id
@@ -180,60 +169,19 @@ class Picture:
                 marks.pill(canvas, verdict, (right, top + height - 15 - 36 * number), room)
             top += max(height + 22, min(150, rect.height / len(failures)))
 
-    def _legend(
-        self, canvas: Canvas, shown: Collection[str], note: Texts, *, note_first: bool = False
-    ) -> None:
-        """Shorter words where the line is full; what somebody has to do is always said."""
-        meanings = {*shown, *[Status.NOT_MET] * (Status.AT_RISK in shown)}
-        entries = {it: texts(f"legend.{it}", self.language) for it in _LEGEND if it in meanings}
-        x, end = MARGIN + 4.0, WIDTH - MARGIN
-        widths = [
-            sum(
-                _symbol_width(it) + 20 + width_of(words[form], SIZE)
-                for it, words in entries.items()
-            )
-            for form in (0, -1)
-        ]
-        kept = fitting(note, end - x - widths[1]) or note[-1] if note_first else ""
-        end -= width_of(kept, SIZE)
-        with canvas.part("legend"):
-            for kind, words in entries.items():
-                word = words[0 if MARGIN + widths[0] < end else -1]
-                if x + _symbol_width(kind) + width_of(word, SIZE) + 12 < end:
-                    _symbol(canvas, kind, x, LEGEND)
-                    x += _symbol_width(kind)
-                    x += canvas.text((x, LEGEND), 300, word, MUTED) + 20
-            words_of_note = kept or fitting(note, end - x)
-            canvas.text((WIDTH - MARGIN, LEGEND), WIDTH, words_of_note, MUTED, align="right")
-
-
-def _symbol_width(kind: str) -> float:
-    return 30 if kind in (*_STATUSES, LOST, "licence") else 50
-
-
-def _symbol(canvas: Canvas, kind: str, x: float, y: float) -> None:
-    match kind:
-        case "paths":
-            for colour, down in zip(PATHS, (-5, 5), strict=True):
-                canvas.line([(x, y + down), (x + 40, y + down)], colour)
-        case "broker":
-            icons.broker(canvas, x + 22, y)
-        case "lost":
-            icons.cross(canvas, x + 12, y, 9)
-        case "copy" | "sync":
-            canvas.line([(x - 4, y), (x + 44, y)], MUTED, 4, 1.1, 9 * (kind == "copy"))
-        case "licence":
-            icons.glyph(canvas, x + 11, y, "licence", AMBER)
-        case "stack":
-            for step in (8, 4, 0):
-                canvas.box(Rect(x + step, y - 13 + step, 32, 19), WHITE, STEEL, 1.5, "box")
-        case _ if kind in _STATUSES:
-            marks.status_mark(canvas, x + 12, y, kind)
-        case "takeover":
-            canvas.line([(x - 4, y), (x + 44, y)], INK, 6, 1.3)
-        case _:
-            fill = MUTED if kind == RUNNING else WHITE
-            canvas.box(Rect(x, y - 11, 40, 22), fill, MUTED, dashed=kind == OFF)
+    def _note_verdicts(self, failure: Failure) -> list[Verdict]:
+        """What is missed, and the limit on lost data if all have one; the bands tell the rest."""
+        names = [name for fate in failure.fates for name in fate.workloads]
+        rows = [row for row in self._verdicts.rows(names) if is_about(row, failure)]
+        if not rows and failure.id == "site":
+            verdict = self._verdicts.exempt(names, texts("verdict.not-required", self.language))
+            return [
+                replace(verdict, required=verdict.required * (verdict.required != verdict.achieved))
+            ]
+        if missed := [row for row in rows if row.status in MISSED]:
+            return [*filter(None, [self._verdicts.of(missed)])]
+        limited = {row.workload for row in rows if row.measure is Measure.RPO}
+        return [*filter(None, [self._verdicts.loss(rows)])] * limited.issuperset(names)
 
 
 def _fade(canvas: Canvas) -> None:

@@ -51,7 +51,7 @@ def chips(
         # the assessment gives each workload's worst case: its active member is hit
         first = next(number for number, host in enumerate(hosts) if host in stopped)
     for service in band.services:
-        own = _place(service, hosts, first, with_copies=bool(band.held))
+        own = _place(service, hosts, first)
         if incident is None and service.kind == "database" and not cluster.hosts[1:]:
             _centre_primary(own, len(columns))
         if incident is None and band.named and _shows_restart(service, band, len(columns)):
@@ -82,9 +82,9 @@ def _first_host(band: Band, cluster: Cluster, columns: int) -> int:
     return band.row % choices * step
 
 
-def _place(service: Service, hosts: list[str], first: int, *, with_copies: bool) -> list[_Placed]:
+def _place(service: Service, hosts: list[str], first: int) -> list[_Placed]:
     """Members take the hosts in turn, and a copy stands on the host after its original."""
-    copies = service.local_copies * with_copies
+    copies = service.local_copies
     step = 0 if copies and len(hosts) <= 2 and not service.is_group else 1
     numbers = [
         first + number * step if member.host is None else member.host
@@ -122,30 +122,42 @@ def _strike(
         return []
     if incident.id == "domain-controller" and all(it.product == CONTROLLER for it in service.parts):
         placed[0].lost = True
-    lost = [machine for machine in placed if machine.lost]
+    is_hit = any(machine.lost for machine in placed)
     if fate.what == DOWN or is_elsewhere(fate):
         # machines on other standalone hosts are not touched by the loss of one
-        if cluster.clustered or service.is_group or not lost:
-            for machine in placed:
-                machine.lost = True
-        return []
-    if not recovers(fate) or not lost:
-        return []
+        for machine in placed:
+            machine.lost |= cluster.clustered or service.is_group or not is_hit
+    elif recovers(fate) and is_hit:
+        alive = [host for host in hosts if host not in stopped]
+        return _recover(service, placed, alive, column_of, restarts=fate.what == RESTARTS)
+    return []
+
+
+def _recover(
+    service: Service,
+    placed: list[_Placed],
+    alive: list[str],
+    column_of: dict[str, Column],
+    *,
+    restarts: bool,
+) -> list[_Placed]:
+    """The nearest partner takes over, or the lost machines restart on the nearest hosts."""
+    lost = [machine for machine in placed if machine.lost]
 
     def distance(host: str) -> float:
         return min(abs(column_of[host].x - column_of[it.host].x) for it in (lost[0], lost[-1]))
 
-    alive = sorted((host for host in hosts if host not in stopped), key=distance)
+    alive.sort(key=distance)
     left = sorted((it for it in placed if not it.lost), key=lambda it: distance(it.host))
     waiting = [machine for machine in left if machine.member.state != RUNNING]
-    if fate.what != RESTARTS and left and (service.is_group or waiting):
+    if not restarts and left and (service.is_group or waiting):
         count = 1 if service.is_group else sum(it.member.state == RUNNING for it in lost)
         for machine in (waiting or left)[:count]:
             label = machine.member.promoted or machine.member.label
             machine.member = replace(machine.member, state=RUNNING, label=label)
             machine.took_over = True
         return []
-    if fate.what != RESTARTS or not alive:
+    if not restarts or not alive:
         return []
     if service.is_group:
         taken = {machine.host for machine in left}

@@ -20,6 +20,7 @@ from knowledge.estate.blueprint.model import (
     Role,
     Workload,
 )
+from knowledge.estate.planning.offsite import HOUR_S
 from knowledge.text.estate.systems import is_named, system_names
 from knowledge.text.explanation import duration_text, option_label
 
@@ -163,6 +164,8 @@ def every(interval_s: int | None, language: str) -> Texts:
     """How often a copy is made; empty if that is not known."""
     if not interval_s:
         return ()
+    if not interval_s % HOUR_S:
+        return texts("copy.hours", language, count=interval_s // HOUR_S)
     return texts("copy.interval", language, time=duration_text(interval_s, language))
 
 

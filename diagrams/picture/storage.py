@@ -7,7 +7,6 @@ from itertools import pairwise
 
 from diagrams import icons
 from diagrams.canvas import (
-    AMBER,
     EDGE,
     GROUND,
     MUTED,
@@ -59,8 +58,9 @@ def _floor(scene: Scene, frame: Frame) -> tuple[Rect, Key] | None:
         _items(scene, frame, items, left, room, floor + 117)
         return [_drives(scene, frame, cluster) for cluster in frame.clusters][-1]
     least = ARRAY_WIDTH + FABRIC_WIDTH * (frame.clusters[0].storage == "fc-san")
-    taken = len(items) * min(1.4 * WITNESS_WIDTH, max(130, (room - least) / (len(items) or 1)))
-    taken = min(taken, room - least + 130)
+    spare = room - least - WITNESS_WIDTH * len(items)
+    taken = WITNESS_WIDTH * len(items) + (spare / 2 if spare < 0 else max(0, spare - 110))
+    taken = max(0, min(taken, 1.4 * WITNESS_WIDTH * len(items)))
     # the arrays of two buildings face each other
     items_first = frame.site.stretched and not frame.location
     area = Rect(left + taken * items_first, floor + 40, room - taken, 100)
@@ -77,7 +77,7 @@ def _array(scene: Scene, frame: Frame, area: Rect) -> tuple[Rect, Key] | None:
     arrays = [part for part in site.parts(PartKind.ARRAY, frame.location) if part.clusters]
     fabrics = [it for it in site.parts(PartKind.STORAGE_SWITCH, frame.location) if it.clusters]
     way, outer = (-1, area.right) if frame.location else (1, area.left)
-    inset, y = FABRIC_WIDTH if fabrics else 44, area.centre[1]
+    inset, y = FABRIC_WIDTH if fabrics else 64, area.centre[1]
     card = Rect(area.left + inset * (way > 0), area.top, area.width - inset, area.height)
     key, icon = ("array", frame.key), outer + way * (inset + 44)
     frames = [it for it in scene.layout.frames if it.site is site]
@@ -104,7 +104,7 @@ def _array(scene: Scene, frame: Frame, area: Rect) -> tuple[Rect, Key] | None:
     if licences:
         scene.shown.add("licence")
         with canvas.part("replication-licence", site.name):
-            icons.glyph(canvas, x + room - 14, top, "licence", AMBER)
+            icons.licence(canvas, x + room - 14, top)
     if disks:
         with canvas.part("witness", "storage", len(disks)):
             icons.vote(canvas, x + 14, bottom, 26)
@@ -126,7 +126,7 @@ def _paths(
     canvas, y, floor = scene.canvas, area.centre[1], scene.layout.floor
     way, outer = (-1, area.right) if frame.location else (1, area.left)
     has_array = any(part.clusters for part in frame.site.parts(PartKind.ARRAY, frame.location))
-    x, port = (outer + way * step for step in ((54, FABRIC_WIDTH) if fabrics else (16, 44)))
+    x, port = (outer + way * step for step in ((54, FABRIC_WIDTH) if fabrics else (24, 64)))
     keys = [("fabric", frame.key, path) if fabrics else RAIL for path in (0, 1)]
     feeds = [([(x, y - 24)], keys[0]), ([(outer + way * 2, y + 24), (x, y + 24)], keys[1])]
     feeds = feeds[: frame.site.storage_paths]

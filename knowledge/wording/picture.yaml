@@ -19,7 +19,9 @@ headline.isolation: {en: "If its line is down, {site} keeps {count} machines run
 headline.isolation.one: {en: "If its line is down, {site} keeps 1 machine running", ja: "回線が切れても{site}の仮想マシン 1 台は稼働を継続"}
 headline.isolations: {en: "{sites} sites keep their required machines running if their lines are down", ja: "{sites} サイトは回線が切れても対象の業務を継続"}
 headline.the-site: {en: "the site", ja: "サイト"}
-headline.protected: {en: "protected machines return", ja: "保護対象"}
+headline.main-site: {en: "the main site", ja: "メイン サイト"}
+headline.relay: {en: "{source} sends its replicas on to {target}, for a third copy", ja: "{source}のレプリカを{target}へ拡張複製"}
+headline.relay.2: {en: "The replicas are sent on to a third site", ja: "レプリカを第 3 のサイトへ拡張複製"}
 headline.no-loss: {en: ", no data lost", ja: "、データ損失なし"}
 headline.loss: {en: ", losing up to {time} of data", ja: "、データ損失は最大{time}"}
 headline.missed.not-met: {en: "Not met: {what}", ja: "要件未達: {what}"}
@@ -37,7 +39,7 @@ headline.missed.other: {en: "{measure} ({name})", ja: "{measure} ({name})"}
 headline.missed.more: {en: "{claim}; {count} more findings", ja: "{claim}、ほか {count} 件"}
 headline.missed.more.one: {en: "{claim}; 1 more finding", ja: "{claim}、ほか 1 件"}
 when.host-loss: {en: "if a host fails", ja: "ホスト障害時"}
-when.site-loss: {en: "if the site is lost", ja: "サイト被災時"}
+when.site-loss: {en: "if {site} is lost", ja: "{site}の被災時"}
 when.building: {en: "if a building is lost", ja: "建物の被災時"}
 when.isolation: {en: "if the line is down", ja: "回線断時"}
 when.guest-failure: {en: "if a guest fails", ja: "ゲスト OS 障害時"}
@@ -221,6 +223,10 @@ rest.copied: {en: "{count} also copied", ja: "{count} 台は複製あり"}
 rest.copied.2: {en: "{count} copied", ja: "複製 {count} 台"}
 rest.held: {en: "{count} copies kept here", ja: "複製 {count} 台を保持"}
 rest.held.one: {en: 1 copy kept here, ja: 複製 1 台を保持}
+rest.also-held: {en: "also holds {count} copies", ja: "ほかに複製 {count} 台を保持"}
+rest.also-held.one: {en: "also holds 1 copy", ja: "ほかに複製 1 台を保持"}
+rest.also-held.2: {en: "+ {count} copies", ja: "+ 複製 {count} 台"}
+rest.also-held.2.one: {en: "+ 1 copy", ja: "+ 複製 1 台"}
 rest.held.2: {en: "{count} copies", ja: "複製 {count} 台"}
 rest.held.2.one: {en: 1 copy, ja: 複製 1 台}
 received.replicas: {en: "{count} replicas", ja: "レプリカ {count} 台"}
@@ -271,6 +277,7 @@ copy.takes-over: {en: "takes over", ja: "自動で切り替え"}
 copy.several: {en: Copies, ja: 複製}
 copy.ways: {en: "in {count} ways", ja: "{count} 方式"}
 copy.interval: {en: "every {time}", ja: "{time}間隔"}
+copy.hours: {en: "every {count} h", ja: "{count} 時間ごと"}
 copy.synchronous: {en: synchronous, ja: 同期}
 copy.synchronous.2: {en: "sync", ja: "同期"}
 copy.asynchronous.2: {en: "async", ja: "非同期"}
@@ -337,7 +344,7 @@ if.named-line: {en: "If {site} is cut off", ja: "{site}の回線断時"}
 if.one-line: {en: "If one of the {count} sites is cut off", ja: "{count} サイトのうち 1 つの回線断時"}
 if.named-building: {en: "If a building of {site} is lost", ja: "{site}の建物の被災時"}
 if.named-host: {en: "If a host fails at {site}", ja: "{site}のホスト障害時"}
-if.one-host: {en: "If a host fails at one of the {count}", ja: "{count} サイトでのホスト障害時"}
+if.one-host: {en: "If a host fails at one of {count} sites", ja: "{count} サイトでのホスト障害時"}
 sites: {en: "{count} sites", ja: "{count} サイト"}
 sites.and-others: {en: "{names} and others", ja: "{names} など"}
 each-site: {en: "figures for each", ja: "数値は各サイト"}
@@ -345,8 +352,10 @@ lines: {en: "{count} lines", ja: "{count} 回線"}
 lines.differ: {en: "of different speeds", ja: "帯域は各種"}
 as-above: {en: "as above", ja: "同上"}
 back-at: {en: "{target} in {time}", ja: "{target} {time}"}
+back-in: {en: "back in {time}", ja: "{time}で復旧"}
 each-line: {en: "for each site", ja: "サイトごと"}
 failure.cut-off: {en: "CUT OFF", ja: "回線断"}
+failure.gives-way: {en: "STOPS", ja: "稼働停止"}
 effect.down: {en: "{machines} down until repaired", ja: "{machines}が復旧まで停止"}
 effect.returns: {en: "{machines} {target} within {time}", ja: "{machines}は{target} {time}以内に復旧"}
 effect.some-back: {en: "{machines} within {time}", ja: "{machines}は{time}以内に復旧"}
@@ -384,7 +393,9 @@ fate.down: {en: down until repaired, ja: 復旧まで停止}
 fate.down.2: {en: down, ja: 停止}
 fate.some-down: {en: "{count} stay down", ja: "{count} 台は停止"}
 fate.some-down.one: {en: 1 stays down, ja: 1 台は停止}
-fate.uncertain: {en: may stay down, ja: 復旧しないおそれ}
+fate.uncertain: {en: "may stay down", ja: "復旧しないおそれ"}
+fate.elsewhere: {en: "served from elsewhere in {time}", ja: "他の場所で引き継ぎ {time}"}
+fate.elsewhere.2: {en: "elsewhere, {time}", ja: "他所で {time}"}
 fate.not-met: {en: "NOT MET: {fate}", ja: "要件未達: {fate}"}
 fate.not-met.2: {en: NOT MET, ja: 要件未達}
 fate.at-risk: {en: "AT RISK: {fate}", ja: "未達のおそれ: {fate}"}

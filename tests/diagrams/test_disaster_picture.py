@@ -1,0 +1,204 @@
+"""The picture shows how a design survives a disaster: places, arrows, headlines and marks."""
+
+from functools import cache
+
+import pytest
+
+from diagrams.canvas import Line
+from diagrams.picture.paging import Overview
+from diagrams.picture.picture import Picture
+from knowledge.estate.assessment.required_failures import shown_failures
+from tests.support.picture_checks import (
+    assessed,
+    check,
+    check_geometry,
+    outline,
+    parts,
+    words,
+    words_of,
+)
+
+SIZE = "memory: 8, processors: 2, disk_gb: 100"
+REPLICA = "survive: {site: yes}, wishes: {second_copy: hyper-v-replica}"
+DESIGNS = {
+    "azure": f"""
+sites:
+- {{name: Chicago, host_release: 2025, host_count: 2, shared_storage: {{s2d: yes}},
+   witness: {{azure: yes}}, offsite: {{azure: yes, azure_mbps: 200}}}}
+workloads:
+- {{name: Documents, site: Chicago, product: other, instances: 4, {SIZE}, survive: {{site: yes}},
+   disaster: {{loss: 1 h, outage: 8 h}}, wishes: {{second_copy: azure-site-recovery}}}}
+- {{name: Desk UK (+44), site: Chicago, product: other, instances: 6, {SIZE},
+   survive: {{site: no}}}}
+""",
+    "buildings": f"""
+sites:
+- {{name: Harbour, host_release: 2022, host_count: 4, shared_storage: {{fc-san: yes}},
+   existing: {{storage: yes}}, witness: {{two_places: yes, azure: yes}},
+   places: {{replication: storage-replica, round_trip: up-to-5}}}}
+workloads:
+- {{name: Portal, site: Harbour, product: web-server, stateful: no, deployment: farm, instances: 4,
+   {SIZE}, survive: {{site: yes}}, wishes: {{guest_layer: load-balancer}}}}
+- {{name: Gates, site: Harbour, product: other, instances: 8, {SIZE}, survive: {{site: yes}}}}
+""",
+    "chain": f"""
+sites:
+- {{name: Tokyo, host_release: 2025, host_count: 3, shared_storage: {{fc-san: yes}}}}
+- {{name: Osaka, role: dr, host_release: 2025, host_count: 1}}
+- {{name: Fukuoka, role: dr, host_release: 2025, host_count: 1}}
+links:
+- {{between: [Tokyo, Osaka], replica_mbps: 500}}
+- {{between: [Osaka, Fukuoka], replica_mbps: 100}}
+workloads:
+- {{name: WMS, site: Tokyo, product: other, instances: 4, {SIZE}, {REPLICA},
+   second_copy: {{site: Osaka, third_place: yes}}}}
+""",
+    "one site": f"""
+sites:
+- {{name: Leeds, host_release: 2022, host_count: 3, shared_storage: {{smb3: yes}},
+   wishes: {{host_storage: smb3}}, guests_use_iscsi: yes,
+   offsite: {{backup: yes, backup_hours: 24}}}}
+workloads:
+- {{name: Billing, site: Leeds, product: sql-server, deployment: fci, {SIZE},
+   guest_storage: {{iscsi: yes}}}}
+- {{name: CAD, site: Leeds, product: other, gpu: shared, instances: 3, {SIZE}}}
+""",
+    "buildings and a far site": f"""
+sites:
+- {{name: 東都医科大学附属病院, host_release: 2022, host_count: 4, shared_storage: {{fc-san: yes}},
+   standing: yes, witness: {{two_places: yes, share: outside}}, places: {{replication: array}},
+   offsite: {{backup: yes}}}}
+- {{name: 札幌バックアップセンター（北区）, role: dr, host_release: 2025, host_count: 2,
+   shared_storage: {{s2d: yes}}}}
+workloads:
+- {{name: 医事会計・物品管理システム, site: 東都医科大学附属病院, product: other,
+   {SIZE}, {REPLICA}}}
+""",
+    "restore": f"""
+sites:
+- {{name: Works, host_release: 2025, host_count: 2, shared_storage: {{s2d: yes}},
+   offsite: {{backup: yes, backup_hours: 12, restore_mb_s: 200, lead_hours: 48}}}}
+workloads:
+- {{name: ERP, site: Works, product: other, {SIZE}, survive: {{site: yes}},
+   wishes: {{second_copy: backup-restore}}}}
+""",
+}
+
+
+@cache
+def picture(name):
+    return Picture(assessed(DESIGNS[name]), "en")
+
+
+def after(drawn, kind, site=""):
+    failures = drawn.assessment.failures
+    return drawn.after(next(it for it in failures if it.id == kind and site in ("", it.site)))
+
+
+def branches(count, strict=0):
+    sites = "".join(
+        f"- {{name: S{number}, host_release: 2025, host_count: {1 + number % 2}}}\n"
+        for number in range(1, count)
+    )
+    workloads = "".join(
+        f"- {{name: W{number}, site: S{number}, product: other, {SIZE},"
+        " survive: {site: yes, host: no}, wishes: {second_copy: hyper-v-replica},"
+        " second_copy: {site: Hub},"
+        f" disaster: {{outage: {5 if number == strict else 480} min}}}}\n"
+        for number in range(1, count)
+    )
+    hub = "- {name: Hub, host_release: 2025, host_count: 4, shared_storage: {iscsi: yes}}\n"
+    return Picture(assessed(f"sites:\n{hub}{sites}workloads:\n{workloads}"), "en")
+
+
+@pytest.mark.parametrize("name", DESIGNS)
+def test_the_pictures_are_sound(name):
+    check(picture(name).assessment)
+
+
+def test_azure_is_a_place_with_an_arrow_and_the_headline_tells_the_recovery():
+    canvas = picture("azure").canvas()
+    assert [part.name for part in parts(canvas, "place") if part.elements] == ["Azure"]
+    assert words(canvas, "copy") == ["Site Recovery", "every 5 min"]
+    assert "200 Mbps" in words(canvas, "line")
+    assert any(text.endswith("required 8 h") for text in words(canvas, "status"))
+    assert any(text.startswith("Desk UK (+44)") for text in words(canvas, "band"))
+    for drawn in (canvas, after(picture("azure"), "site")):
+        assert "4 machines return in Azure within 2 h" in words(drawn, "title")[-1]
+        assert words(drawn, "title")[-1].endswith("6 are not protected, as agreed")
+
+
+def test_two_buildings_mirror_their_arrays_and_have_a_balancer_each():
+    canvas = picture("buildings").canvas()
+    assert words(canvas, "title")[-1].startswith("Either building can be lost")
+    assert words(canvas, "mirror") == ["Storage Replica", "synchronous"]
+    arrow = next(it for it in parts(canvas, "mirror")[0].elements if isinstance(it, Line))
+    assert list(arrow.ends) == [part.elements[0].key for part in parts(canvas, "storage")]
+    assert not arrow.dash
+    assert [tag.name for tag in parts(canvas, "tag")][-2:] == ["owned", "new"]
+    first, second = map(outline, parts(canvas, "site"))
+    left, right = map(outline, parts(canvas, "load-balancer"))
+    users = outline(parts(canvas, "users")[0])
+    assert left.right < first.right < users.left < users.right < second.left < right.left
+
+
+def test_a_lost_building_leaves_the_users_a_way_to_the_other():
+    canvas = after(picture("buildings"), "place")
+    assert [access.count for access in parts(canvas, "access")] == [0, 1]
+    assert [cross.name for cross in parts(canvas, "cross")].count("load-balancer") == 1
+    # two of four web servers are left, and all eight other machines restart
+    assert sum(chip.count for chip in parts(canvas, "chip") if chip.name != "lost") == 2 + 8
+
+
+def test_documents_show_the_required_failures_first():
+    assert [it.id for it in shown_failures(picture("buildings").assessment, 2)] == ["place", "host"]
+
+
+def test_a_host_in_maintenance_is_drained_and_not_lost():
+    canvas = after(picture("one site"), "host-in-maintenance")
+    assert [cross.name for cross in parts(canvas, "cross")] == ["host"]
+    (lane,) = (it for it in parts(canvas, "host") if "maintenance" in words_of(it)[0])
+    assert all(outline(chip).right < outline(lane).left for chip in parts(canvas, "chip"))
+    lost, partner = parts(canvas, "chip")[:2]
+    assert (lost.name, partner.name, words_of(partner)) == ("lost", "took-over", ["active"])
+
+
+def test_a_stated_backup_a_file_server_cluster_and_the_storage_of_guests_are_drawn():
+    canvas = picture("one site").canvas()
+    assert words(canvas, "backup-copy") == ["Backup", "every 24 h"]
+    assert words(canvas, "storage")[0] == "Scale-Out File Server"
+    assert words(canvas, "array") == ["iSCSI storage", "for guests"]
+
+
+def test_the_overview_follows_the_copies_to_a_third_site():
+    canvas = picture("chain").canvas(0)
+    cards = sorted(parts(canvas, "site"), key=lambda card: outline(card).left)
+    assert [card.name for card in cards] == ["Tokyo", "Osaka", "Fukuoka"]
+    arrows = [(part.name, part.count, words_of(part)[0]) for part in parts(canvas, "copy")]
+    assert arrows == [("Tokyo", 4, "Hyper-V Replica"), ("Osaka", 4, "Extended replica")]
+    assert {"500 Mbps", "100 Mbps"} <= {*words(canvas, "line")}
+
+
+def test_sites_that_are_alike_are_stacked_unless_one_misses_a_requirement():
+    drawn = branches(6, strict=5)
+    canvas = drawn.canvas(0)
+    check_geometry(canvas)
+    assert sorted(card.name for card in parts(canvas, "site")) == [
+        "2 sites",
+        "2 sites",
+        "Hub",
+        "S5",
+    ]
+    assert sum(arrow.count for arrow in parts(canvas, "copy")) == 5
+    assert words(canvas, "title")[-1].startswith("Not met: if S5 is lost, W5 takes up to 1 h")
+    cut_off = after(drawn, "isolation", "S1")
+    assert "CUT OFF" in words(cut_off, "site")
+    assert "interrupted" in words(cut_off, "copy")
+
+
+@pytest.mark.slow
+def test_fifty_sites_fit_on_one_overview():
+    drawn = branches(50)
+    assert [isinstance(page, Overview) for page in drawn.pages[:2]] == [True, False]
+    check_geometry(drawn.canvas(0))
+    assert sum(arrow.count for arrow in parts(drawn.canvas(0), "copy")) == 49
