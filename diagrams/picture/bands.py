@@ -178,13 +178,13 @@ def _labels(scene: Scene, band: Band, own: Sequence[Chip], width: float) -> list
     """Names only if all of them fit, so that no band mixes names, roles and counts."""
     names = [scene.texts("comma")[0].join(it.label[0] for it in chip.members[:3]) for chip in own]
     is_few = not band.services[1:] and all(len(chip.members) < 3 for chip in own)
-    if is_few and all(fitting([name], width - 12) for name in names):
+    if is_few and all(fitting([name], width - 18) for name in names):
         return [(name,) for name in names]
     if band.services[1:] or any(chip.members[1:] for chip in own):
         labels = [_counted(scene, chip.members) for chip in own]
     else:
         labels = [(*chip.members[0].label, "VM") for chip in own]
-    room = width - 12
+    room = width - 18
     fit = all(fitting(label[:1], room) for label in labels)
     return [label if fit else label[1:] for label in labels]
 

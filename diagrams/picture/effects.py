@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from math import inf
 
 from diagrams.picture.headline import targets
@@ -18,6 +18,7 @@ from diagrams.picture.verdicts import (
     Verdicts,
     deciding,
     is_agreed,
+    is_in_doubt,
     time_text,
 )
 from diagrams.picture.words import text, texts
@@ -146,8 +147,11 @@ class Incident:
         words, verdicts = self._fate_words(fate), self._verdicts
         # the requirement shown is that of the workloads whose time is shown
         own = [it for it in rows if it.workload in fate.workloads and it.measure in TIMED]
-        if row and row.measure not in TIMED and (verdict := verdicts.of([row])):
-            return Effect(fate, verdict)
+        has_cause = row and (row.measure not in TIMED or is_in_doubt(row))
+        if row and has_cause and (verdict := verdicts.of([row])):
+            comma = text("comma", self._language)
+            both = (*(form + comma + verdict.achieved[0] for form in words), *verdict.achieved)
+            return Effect(fate, replace(verdict, achieved=both))
         if own:
             row = row or deciding(own)
             return Effect(fate, Verdict(row.status, words, verdicts.required(row)))

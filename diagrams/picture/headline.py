@@ -12,6 +12,7 @@ from diagrams.picture.verdicts import (
     deciding,
     event_key,
     is_agreed,
+    is_in_doubt,
     longest,
     machines_of,
     time_text,
@@ -135,7 +136,9 @@ def _missed(blueprint: Blueprint, missed: Sequence[Row], language: str) -> Texts
         workloads = (blueprint.workloads[name] for name in dict.fromkeys(r.workload for r in same))
         names = system_names(blueprint, workloads, language)
     key, figures = "other", dict[str, object]()
-    if row.measure in (Measure.RTO, Measure.RPO) and figured:
+    if is_in_doubt(row):
+        key = "uncertain"
+    elif row.measure in (Measure.RTO, Measure.RPO) and figured:
         key = row.measure
         figures["achieved"] = time_text(longest(row), language)
         figures["required"] = duration_text(row.required or 0, language)

@@ -164,7 +164,7 @@ def _partners(
     targets.sort(key=lambda cluster: cluster.name in topology.places)
     if not targets and len(topology.sites) == 2:
         others = (cluster for cluster in topology.clusters.values() if cluster.site != home.name)
-        targets = [cluster for cluster in others if cluster.name not in shown]
+        targets = [it for it in others if it.name not in shown and not it.hosts[1:]]
     if not targets:
         return ()
     site = topology.site_of(targets[0].name)

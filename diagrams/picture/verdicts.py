@@ -89,6 +89,8 @@ class Verdicts:
         language, most = self._language, longest(row)
         if row.status is Status.UNKNOWN:
             return texts("fate.open", language)
+        if is_in_doubt(row):
+            return texts("verdict.uncertain", language)
         if row.measure is Measure.RPO:
             key = "no-loss" if not most else "any-loss" if most == inf else "loss"
             return texts(f"verdict.{key}", language, time=time_text(most, language))
@@ -122,6 +124,12 @@ def machines_of(blueprint: Blueprint, rows: Iterable[Row]) -> int:
         names = row.machines or (vm.name or str(vm.number) for vm in members)
         named.setdefault(row.workload, set()).update(names)
     return sum(map(len, named.values()))
+
+
+def is_in_doubt(row: Row) -> bool:
+    """Whether a row on time or data is missed although its figure is within the limit."""
+    is_within = longest(row) < inf and (row.required is None or longest(row) <= row.required)
+    return row.status in MISSED and row.measure in (*TIMED, Measure.RPO) and is_within
 
 
 def longest(row: Row) -> float:

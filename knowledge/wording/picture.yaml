@@ -28,6 +28,7 @@ headline.missed.not-met: {en: "Not met: {what}", ja: "要件未達: {what}"}
 headline.missed.at-risk: {en: "At risk: {what}", ja: "要件未達のおそれ: {what}"}
 headline.missed.rto: {en: "{event}, {name} takes up to {achieved} (required {required})", ja: "{event}、{name}の復旧は最大{achieved} (要件は{required})"}
 headline.missed.rpo: {en: "{event}, {name} loses up to {achieved} of data (allowed {required})", ja: "{event}、{name}のデータ損失は最大{achieved} (許容は{required})"}
+headline.missed.uncertain: {en: "{event}, the recovery of {name} is not certain", ja: "{event}、{name}の復旧が確実でない"}
 headline.missed.data: {en: "{event}, {name} may lose more data than allowed", ja: "{event}、{name}のデータ損失が許容を超える"}
 headline.missed.survival: {en: "{event}, {name} may stay down", ja: "{event}、{name}が停止したままになるおそれ"}
 headline.missed.support: {en: "{count} machines are not supported as planned ({name})", ja: "仮想マシン {count} 台がサポート対象外の構成 ({name})"}
@@ -82,7 +83,7 @@ tag.owned.2: {en: "Owned", ja: "既存"}
 tag.new: {en: "New: to order", ja: "新規調達"}
 tag.new.2: {en: "New", ja: "新規"}
 tag.unknown: {en: "To confirm", ja: "要確認"}
-tag.unknown.2: {en: "?", ja: "?"}
+tag.unknown.2: {en: Check, ja: 確認}
 tag.partly: {en: "{count} owned", ja: "既存 {count} 台"}
 gpus: {en: "{count} GPUs", ja: "GPU {count} 基"}
 gpus.one: {en: "1 GPU", ja: "GPU 1 基"}
@@ -323,6 +324,7 @@ verdict.maintenance: {en: "maintenance: {time}", ja: "保守時 {time}"}
 verdict.no-outage: {en: "keeps running", ja: "稼働を継続"}
 verdict.unbounded: {en: "no time limit known", ja: "所要時間は不明"}
 verdict.unbounded.2: {en: "time open", ja: "時間不明"}
+verdict.uncertain: {en: not certain, ja: 不確実}
 verdict.down: {en: "stays down", ja: "復旧しない"}
 verdict.loss: {en: "loses {time} of data", ja: "データ損失 {time}"}
 verdict.loss.2: {en: "loss {time}", ja: "損失 {time}"}
@@ -382,6 +384,7 @@ effect.loss: {en: "up to {time} of data lost", ja: "データ損失は最大{tim
 effect.no-loss: {en: no data lost, ja: データ損失なし}
 effect.depends: {en: "at worst, {effect}", ja: "最悪の場合は{effect}"}
 fate.unaffected: {en: keeps running, ja: 影響なし}
+fate.unaffected.2: {en: runs on, ja: 継続}
 fate.switches: {en: "takes over in {time}", ja: "{time}で引き継ぎ"}
 fate.restarts: {en: "restarts in {time}", ja: "{time}で再起動"}
 fate.own-copy: {en: "manual failover, {time}", ja: "手動切り替え {time}"}

@@ -105,7 +105,7 @@ def test_storage_replica_is_named_counted_and_has_a_step():
     advice = advise(parse(text).design, DATE)
     drawing = VIEWS["replication"].dot(advice, "en")
     assert "Storage Replica" in drawing
-    assert "10 machines" in drawing
+    assert "10 replicas" in drawing
     assert "to Annex by Storage Replica" in VIEWS["physical"].alternative_text(advice, "en")
     assert "Set up Storage Replica" in str(manual_steps(site_values(advice)))
 
