@@ -24,7 +24,7 @@ from knowledge.text.grounds import (
     with_proposals,
 )
 from knowledge.text.search.costs import cost_text
-from knowledge.text.search.methods import COMBINING, combining_text
+from knowledge.text.search.method_reasons import COMBINING, combining_text
 from knowledge.text.search.proposals import cards, cost_basis_text
 from knowledge.text.search.refusals import gravest
 from knowledge.verdicts import FIRM, VERDICTS

@@ -12,7 +12,7 @@ from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
 from knowledge.terms import Verdict
-from knowledge.text.catalogue import catalogue, phrase
+from knowledge.text.catalogue import catalogue, first_phrase, phrase
 from knowledge.text.reasons import fact_words, facts_together
 from knowledge.text.sentences import deciding_sentence
 from knowledge.verdicts import FIRM
@@ -36,14 +36,17 @@ def facts_sentence(reason: Reason, language: str) -> str:
 
 def has_own_sentence(reason: Reason) -> bool:
     """Whether an objection has words of its own, because its record only describes the option."""
-    return f"objections.{reason.rule}" in catalogue()
+    return any(key in catalogue() for key in _own_keys(reason))
 
 
 def objection_sentence(reason: Reason, language: str) -> str:
     """The sentence that says why an option is refused."""
-    if has_own_sentence(reason):
-        return phrase(f"objections.{reason.rule}", language)
-    return deciding_sentence(decisive(reason), reason, language)
+    own = first_phrase(_own_keys(reason), language)
+    return own or deciding_sentence(decisive(reason), reason, language)
+
+
+def _own_keys(reason: Reason) -> tuple[str, str]:
+    return f"objections.{reason.rule}", f"objections.{decisive(reason).id}"
 
 
 def is_proposed(advice: Advice, entity: str, name: str, question: str) -> bool:

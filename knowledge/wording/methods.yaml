@@ -107,9 +107,9 @@ remedy.guest_storage.virtual-fibre-channel: {en: give the guests virtual Fibre C
 remedy.guest_storage.smb3: {en: provide an SMB 3 share for the databases, ja: データベースを置く SMB 3 共有を用意する}
 remedy.later-disks: {en: "From Windows Server 2012 R2 on, a host cluster can also give the guests a shared VHDX.", ja: "Windows Server 2012 R2 以降では、ホスト クラスター上の共有 VHDX も使用できる。"}
 remedy.instead: {en: "{method} instead.", ja: "代わりに{method}を使用する。"}
-remedy.or-limit: {en: "Or a limit of {time}.", ja: "または、上限を{time}に緩和する。"}
+remedy.or-limit: {en: "Or an {measure} of {time}.", ja: "または、{measure}を{time}に緩和する。"}
 as-above: {en: "**{verdict}**, as above.", ja: "**{verdict}** (理由は上記と同じ)。"}
-remedy.limit: {en: "A limit of {time}.", ja: "上限を{time}に緩和すれば採用できる。"}
+remedy.limit: {en: "An {measure} of {time}.", ja: "{measure}を{time}に緩和すれば採用できる。"}
 remedy.without: {en: "It is possible once that method is given up, with this in its place: {method}.", ja: "その方式をやめて{method}にすれば採用できる。"}
 need.already-met: {en: "Not needed: the chosen method suffices.", ja: 採用した方式で足りるため不要である。}
 need.not-asked: {en: No requirement calls for it., ja: 要件上は不要である。}

@@ -1,5 +1,5 @@
-# Why an option is refused, by the name of the rule, where its record only describes the option.
-product_says_not_applicable_of_guest_cluster:
+# Why an option is refused, by rule or by record, where the record only describes the option.
+product-has-no-clustered-role:
   en: We know of no published way to run this product in a guest cluster.
   ja: この製品をゲスト クラスターで稼働させる方法は、公開情報で確認できていない。
 stateless_servers_need_no_guest_cluster:

@@ -157,7 +157,7 @@ def _ways(table: MethodTable, row: Method) -> Iterator[Way]:
     if row.conflict:
         return
     if row.miss:
-        yield from islice(filter(None, (tried(*cure) for cure in _cures(table, row))), 1)
+        yield from islice(filter(None, (tried(*cure) for cure in _cures(table, row) if cure)), 1)
         return
     points = _points_behind(table, row)
     means = (
@@ -218,7 +218,11 @@ def _cures(table: MethodTable, row: Method) -> Iterator[tuple[Change, ...]]:
         own = [point.question for point in changes if point.names == (row.name,)]
         another_method = any(key == "deployment" or key.startswith("wishes.") for key in own)
         if not another_method and all(names.issuperset(point.names) for point in changes):
-            yield tuple(changes.items())
+            yield tuple(
+                (point, value)
+                for point, value in changes.items()
+                if answer_at(table.advice, point).value != value
+            )
 
 
 def _values(advice: Advice, point: Point) -> list[Value]:

@@ -250,7 +250,9 @@ def assessed(
     limit = miss is not None and miss.event is event and miss.required is not None
     ties = limit and verdict in (Verdict.INSUFFICIENT, Verdict.DISCOURAGED)
     if miss and rank(lowered := _verdict_of(miss)) < rank(verdict) + ties:
-        row = replace(row, verdict=lowered, miss=miss)
+        # a doubt that an answer would settle is not held against an option
+        asks = miss.missing and miss.status is Status.AT_RISK and not row.chosen
+        row = replace(row, verdict=Verdict.UNDETERMINED if asks else lowered, miss=miss)
     elif rank(verdict) > rank(Verdict.UNDETERMINED) and any(
         figure.status is Status.UNKNOWN
         and (figure.required is not None or figure.reason == "answer-missing")
@@ -259,11 +261,18 @@ def assessed(
         row = replace(row, verdict=Verdict.UNDETERMINED)
     elif _is_only_outdone(row, outage, miss):
         row = replace(row, verdict=Verdict.DISCOURAGED)
-    elif not miss and row.misses_only_the_host:
-        # the present design misses that too, or the assessment would have found it worse
+    elif row.misses_only_the_host and _only_the_host_is_missed_anyway(before, name, miss):
         verdict = Verdict.DISCOURAGED if row.is_barred else Verdict.SUITABLE
         row = replace(row, verdict=verdict, objection=row.objection if row.is_barred else None)
     return replace(row, outage=outage, loss=loss)
+
+
+def _only_the_host_is_missed_anyway(before: Assessment, name: str, miss: Row | None) -> bool:
+    if miss is None:
+        return True
+    rows = (row for row in before.rows if (row.workload, row.event) == (name, Event.HOST))
+    of_the_host = miss.event is Event.HOST or miss.reason == "refused"
+    return of_the_host and any(row.status is Status.NOT_MET for row in rows)
 
 
 def behind_a_remote_partner(row: Method) -> Method:

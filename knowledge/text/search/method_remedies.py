@@ -12,7 +12,8 @@ from knowledge.text.estate.cures import change_actions
 from knowledge.text.estate.one_cluster import joining_action, joining_conditions
 from knowledge.text.explanation import answer_text, duration_text, option_label
 from knowledge.text.remedies import joined_actions, remedy_words
-from knowledge.text.search.methods import drawback_text, method_label
+from knowledge.text.search.method_names import method_label
+from knowledge.text.search.method_reasons import drawback_text
 from knowledge.text.sentences import capitalised, comma_list, sentences
 
 
@@ -39,10 +40,15 @@ def remedy_text(table: MethodTable, row: Method, language: str, *, brief: bool =
     if remedy.instead and not (brief and remedy.instead.chosen and row.workload):
         label = capitalised(method_label(remedy.instead, language))
         texts.append(phrase("methods.remedy.instead", language, method=label))
-    if remedy.limit:
+    if remedy.limit and row.miss:
         time = duration_text(remedy.limit, language)
         texts.append(
-            phrase(f"methods.remedy.{'or-limit' if texts else 'limit'}", language, time=time)
+            phrase(
+                f"methods.remedy.{'or-limit' if texts else 'limit'}",
+                language,
+                time=time,
+                measure=row.miss.measure.upper(),
+            )
         )
     if row.conflict and row.conflict.instead and row.workload is None:
         label = method_label(row.conflict.instead, language)

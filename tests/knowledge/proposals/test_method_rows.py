@@ -386,3 +386,17 @@ def test_a_farm_in_two_buildings_gets_the_cluster_that_spans_them():
         f"{site}, {places}", "product: web-server, deployment: farm, survive: {site: yes}"
     )
     assert table(advice).method(SITE, "stretched-cluster").chosen
+
+
+def test_no_loss_on_a_host_failure_does_not_make_a_replica_insufficient_for_the_site():
+    site = (
+        f"host_release: 2019, host_count: 2, standing: yes, {NO_STORAGE}, offsite: {{backup: yes}}"
+    )
+    needs = "tolerated: {outage: 5 min, loss: 0}, survive: {site: yes}, disaster: {loss: 2 d}"
+    row = table(alone(site, f"product: other, {needs}")).method(SITE, "hyper-v-replica")
+    assert method_text(row, "en").reason.startswith("Meets RPO 2 d.")
+
+
+def test_oracle_is_told_of_its_own_cluster():
+    row = table(on_a_san("product: oracle-database")).method(HOST, "guest-cluster")
+    assert (row.cannot_apply, "RAC" in method_text(row, "en").reason) == (False, True)

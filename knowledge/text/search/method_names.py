@@ -1,0 +1,72 @@
+"""What a method is called for a product, and what it adds."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.proposals.method_changes import (
+    HOST_CLUSTER,
+    STRETCHED,
+)
+from knowledge.search.proposals.methods import (
+    Method,
+)
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate import order
+from knowledge.text.estate.protection import (
+    copy_label,
+    copy_option_label,
+    guest_label,
+    own_copy_words,
+)
+from knowledge.text.explanation import option_label
+
+
+def method_label(method: Method, language: str) -> str:
+    """The name of a method in the product's own terms, as it stands within a sentence."""
+    workload = method.workload
+    if workload is None and method.id in ("application", "guest-cluster"):
+        tried = blueprint_of(method.advice).workloads[method.name]
+        # a refused deployment still names the method
+        overridden = method.advice.design.workload(method.name).overrides
+        workload = tried if overridden and tried.deployment != "standalone" else None
+    if method.id == HOST_CLUSTER:
+        return phrase("methods.host-cluster", language)
+    if workload and method.id == HYPER_V_REPLICA:
+        return copy_label(blueprint_of(method.advice), workload, language)
+    if workload and method.id == STRETCHED:
+        return copy_option_label(blueprint_of(method.advice), workload, method.id, language)
+    if workload and method.id == "application":
+        if method.event is Event.HOST or workload.deployment in ("ag", "dag", "multi-master"):
+            return guest_label(replace(workload, guest_layer=method.id), language)
+        return own_copy_words(workload, language)
+    if workload and (method.id, workload.deployment) == ("guest-cluster", "fci"):
+        return phrase("methods.fci", language)
+    return option_label(method.choices[0][0], method.id, language)
+
+
+def additions_words(method: Method, language: str) -> Iterator[str]:
+    """Each thing that a method takes, as a noun phrase."""
+    adds = method.adds
+    counts = {"machines": adds.machines, "local": adds.local_machines, "replicas": adds.replicas}
+    for key, count in counts.items():
+        if count:
+            yield phrase(f"methods.adds.{key}{'.one' if count == 1 else ''}", language, count=count)
+    if adds.site:
+        yield phrase("methods.adds.site", language)
+    if adds.host_storage:
+        kind = option_label("host_storage", adds.host_storage, language)
+        yield phrase("methods.adds.storage", language, kind=kind)
+    if adds.shared_storage:
+        kind = option_label("guest_storage", adds.shared_storage, language)
+        yield phrase("methods.adds.disks", language, kind=kind)
+    if adds.witness:
+        yield phrase("methods.adds.witness", language)
+    # a new site is named with its line
+    parts = (part for part in adds.parts if not (adds.site and part.to))
+    yield from dict.fromkeys(order.part_text(part, language) for part in parts)
+    if adds.licences:
+        yield order.summary(adds.licences, language)

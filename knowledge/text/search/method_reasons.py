@@ -1,0 +1,266 @@
+"""Why a method has its verdict in this design."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from itertools import islice
+
+from facts.answers import ASSUMED
+from knowledge.advice import Advice, Reason
+from knowledge.decisions import SITE_RECOVERY
+from knowledge.estate.assessment.denials import is_denied
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.guidance import Guidance, guidance
+from knowledge.reasoning.advisor import facts_of
+from knowledge.reasoning.decisive import decisive
+from knowledge.reasoning.explain.causes import ONLY_ISCSI, cause_of
+from knowledge.reasoning.rule_base import is_tagged
+from knowledge.rules import Tag
+from knowledge.search.changes import answer_at
+from knowledge.search.proposals.deployments import BALANCERS
+from knowledge.search.proposals.method_changes import (
+    HOST_CLUSTER,
+)
+from knowledge.search.proposals.method_remedies import HOUSE_RULE
+from knowledge.search.proposals.method_rows import Need, level_of
+from knowledge.search.proposals.methods import (
+    Method,
+)
+from knowledge.search.remedies import is_shortage
+from knowledge.search.trials import MISSED
+from knowledge.tables.method_support import BY_EDITION
+from knowledge.terms import BARRING, Verdict
+from knowledge.text.catalogue import first_phrase, phrase
+from knowledge.text.estate.assessment import (
+    published,
+    reason_text,
+    required_text,
+    requirement_text,
+    span_text,
+)
+from knowledge.text.grounds import (
+    facts_sentence,
+    has_own_sentence,
+    no_guest_storage_named,
+    objection_sentence,
+    with_proposals,
+)
+from knowledge.text.search.method_names import additions_words, method_label
+from knowledge.text.sentences import (
+    capitalised,
+    comma_list,
+    sentences,
+    series,
+)
+
+COMBINING = ("combined-clustering-recommended", "combined-clustering-discouraged")
+"""The two views on a guest cluster on top of a host cluster."""
+_RANGES = {"product": "product_release", "guest": "guest_system"}
+_LIMITS = (Measure.RTO, Measure.RPO)
+_BY_HAND = "replica-is-started-by-hand"
+_CONTROLLERS = "dc-several-controllers"
+_Cited = tuple[str, tuple[Guidance, ...]]
+
+
+def row_reason(method: Method, language: str, *, views: bool) -> _Cited:
+    """The one thing that decides the verdict, and what else a choice between rows has to know."""
+    conflict = _conflict(method, language)
+    # what a method does to the other event is of no interest once it fails its own
+    too_weak = method.miss and method.miss.event is method.event and method.verdict in BARRING
+    parts = [_deciding(method, language), *[conflict] * (not too_weak)]
+    if _conflict_decides(method):
+        rows = (row for row in (method.outage, method.loss) if row and row.status in MISSED)
+        parts = [(_missed(method, row, language), ()) for row in islice(rows, 1)] + [conflict]
+    if method.ends_host_cluster:
+        parts.append((phrase("methods.ends-host-cluster", language), ()))
+    if method.remote_first and not too_weak:
+        parts.append((phrase("methods.remote-first", language), ()))
+    if BY_EDITION in method.support.conditions:
+        parts = parts[:1]
+    elif method.combines_clusters or (method.ends_host_cluster and method.id == "guest-cluster"):
+        above = (phrase("methods.combining.above", language), ())
+        parts.append(combining_text(method.advice, language) if views else above)
+    if method.preferred_to and method.preferred_to.need is not Need.SECOND_CONTROLLER:
+        parts.append((_price(method, method.preferred_to, language), ()))
+    records = dict.fromkeys(record.id for _, cited in parts for record in cited)
+    return sentences((text for text, _ in parts), language), tuple(
+        map(guidance().__getitem__, records)
+    )
+
+
+def _conflict_decides(method: Method) -> bool:
+    if not (conflict := method.conflict):
+        return False
+    if method.miss:
+        return method.miss.event not in (method.event, Event.NORMAL)
+    if method.workload is None:
+        return conflict.refused is not None
+    return method.verdict in BARRING and not (
+        method.objection and level_of(method.objection) in BARRING
+    )
+
+
+def drawback_text(method: Method, language: str) -> str:
+    """Why a method that can be built is discouraged."""
+    return _deciding(method, language)[0] or combining_text(method.advice, language)[0]
+
+
+def _deciding(method: Method, language: str) -> _Cited:
+    support = method.support
+    if BY_EDITION in support.conditions and support.record:
+        return phrase(f"support.{BY_EDITION}", language), (guidance()[support.record],)
+    if miss := method.miss:
+        return _missed(method, miss, language), tuple(guidance()[key] for key in published(miss))
+    if method.remote_first:
+        return _merit(method, language), ()
+    if method.misses_only_the_host and method.verdict is Verdict.DISCOURAGED:
+        return sentences(
+            [_merit(method, language), phrase("methods.not-for-the-host", language)], language
+        ), ()
+    if method.verdict is Verdict.UNDETERMINED:
+        row = next((row for row in (method.outage, method.loss) if row and row.missing), None)
+        return reason_text(row, language) if row else phrase("methods.undetermined", language), ()
+    if method.verdict in BARRING and not (
+        method.objection and level_of(method.objection) in BARRING
+    ):
+        return phrase("methods.not-built", language), ()
+    if objection := method.objection:
+        merit = _merit(method, language) if method.chosen and method.holds else ""
+        against, records = _against(method, objection, language)
+        return sentences([merit, against], language), records
+    if method.need is Need.SECOND_CONTROLLER:
+        return _merit(method, language), (guidance()[_CONTROLLERS],)
+    return _merit(method, language), ()
+
+
+def _missed(method: Method, miss: Row, language: str) -> str:
+    if is_denied(miss):
+        return reason_text(miss, language, named=False)  # no limit is at fault
+    own = miss.event is method.event and miss.measure in _LIMITS
+    what = required_text(miss, language) if own else requirement_text(miss, language)
+    special = f"methods.miss.{miss.status}.{miss.measure}"
+    when = (
+        phrase(f"assessment.event.{miss.event}", language) if miss.event is not Event.NORMAL else ""
+    )
+    lead = first_phrase((special, f"methods.miss.{miss.status}"), language, what=what, when=when)
+    if miss.wait and miss.required is not None and miss.wait.own[1] <= miss.required:
+        cause = phrase("methods.only-waits", language, provider=miss.wait.provider)
+    elif own and miss.achieved and not (miss.wait or is_shortage(miss) or _has_partners(method)):
+        span = span_text(miss.achieved, language)
+        cause = phrase(f"methods.takes.{miss.measure}", language, span=span)
+    else:
+        cause = reason_text(miss, language, named=False)
+    return sentences([lead, cause], language)
+
+
+def _has_partners(method: Method) -> bool:
+    """Whether a group runs here, which may be slow for a cause of its own such as its quorum."""
+    group = method.workload.group if method.workload else None
+    return group is not None and group.members > 1
+
+
+def _conflict(method: Method, language: str) -> _Cited:
+    """Why a method does not go with the one for the other event, and what would take its place."""
+    if not (conflict := method.conflict):
+        return "", ()
+    event, refused = conflict.chosen.event, conflict.refused
+    chained = {method.id, conflict.chosen.id} == {HYPER_V_REPLICA, SITE_RECOVERY}
+    kind = "conflict" if refused or chained else "replaces"
+    other = method_label(conflict.chosen, language)
+    texts = [phrase(f"methods.{kind}.{event}", language, other=other)]
+    records: tuple[Guidance, ...] = ()
+    if chained:
+        records = (guidance()["site-recovery-is-not-chained"],)
+        texts.append(phrase("methods.not-chained", language))
+    elif refused and refused.objection:
+        against, records = _against(refused, refused.objection, language)
+        texts.append(against)
+    if conflict.instead and method.verdict not in BARRING:
+        instead = capitalised(method_label(conflict.instead, language))
+        texts.append(phrase("methods.in-its-place", language, method=instead))
+    elif not conflict.instead and method.verdict in BARRING:
+        texts.append(phrase(f"methods.nothing-in-its-place.{event}", language))
+    elif not conflict.instead and method.miss and method.miss.event is event:
+        texts.append(_missed(method, method.miss, language))
+    return sentences(texts, language), records
+
+
+def combining_text(advice: Advice, language: str) -> _Cited:
+    """Both views on a guest cluster on top of a host cluster, and the one that is followed."""
+    rule = answer_at(advice, HOUSE_RULE).value
+    texts = (phrase(f"methods.combining.{key}", language) for key in ("views", rule))
+    records = COMBINING if rule == "allow" else COMBINING[::-1]
+    return sentences(texts, language), tuple(guidance()[key] for key in records)
+
+
+def _price(method: Method, advised: Method, language: str) -> str:
+    """What a preference costs against the recommended method."""
+    costs = []
+    for what, own, other in zip(("outage", "loss"), method.figures, advised.figures, strict=True):
+        if own and other and own[1] > other[1]:
+            spans = {"own": span_text(own, language), "other": span_text(other, language)}
+            costs.append(phrase(f"methods.price.{what}", language, **spans))
+    spared = set(additions_words(advised, language))
+    if extra := [text for text in additions_words(method, language) if text not in spared]:
+        costs.append(phrase("methods.price.adds", language, what=comma_list(extra, language)))
+    label = method_label(advised, language)
+    if not costs:
+        return phrase("methods.price.none", language, method=label)
+    return phrase("methods.price", language, method=label, costs=series(costs, language))
+
+
+def _merit(method: Method, language: str) -> str:
+    """Whether a method that holds is needed, and for which limits."""
+    if method.need is Need.SECOND_CONTROLLER:
+        return phrase(f"methods.need.{method.need}", language)
+    # the host cluster is the least that there is, so it is never the superfluous one
+    if method.need in (Need.NOT_ASKED, Need.ALREADY_MET) and method.id != HOST_CLUSTER:
+        return phrase(f"methods.need.{method.need}", language)
+    rows = (row for row in (method.outage, method.loss) if row and row.required is not None)
+    limits = [required_text(row, language) for row in rows if row.status is Status.MET]
+    what = "".join(limits)
+    if limits[1:]:
+        what = phrase("methods.both", language, first=limits[0], second=limits[1])
+    if method.need in (Need.CURES, Need.ONLY):
+        return phrase(
+            f"methods.need.{method.need}",
+            language,
+            what=what or phrase("methods.requirement", language),
+        )
+    return (
+        phrase("methods.meets", language, what=what) if limits else _without_limit(method, language)
+    )
+
+
+def _without_limit(method: Method, language: str) -> str:
+    workload = method.workload
+    required = workload and any(need.event is method.event for need in workload.requirements)
+    return phrase(
+        f"methods.no-limit.{method.event}" if required else "methods.need.not-asked", language
+    )
+
+
+def _against(method: Method, reason: Reason, language: str) -> _Cited:
+    """An objection, followed by the assumptions that it rests on."""
+    if method.id == HYPER_V_REPLICA and reason.slots["decision"] == "pair":
+        return phrase("methods.by-hand", language), (guidance()[_BY_HAND],)
+    cause = cause_of(method.advice, reason)
+    # an objection to a storage that was only proposed would answer what nobody asked
+    if is_tagged(reason, Tag.NO_SHARED_STORAGE) and (
+        cause is reason
+        or (no_guest_storage_named(method.advice, reason) and ONLY_ISCSI not in cause.guidance)
+    ):
+        return phrase(f"methods.no-storage.{reason.subject}", language), (decisive(reason),)
+    record = decisive(cause)
+    if record.id in COMBINING:
+        return "", ()  # both views follow
+    facts = with_proposals(method.advice, cause).facts
+    if is_tagged(cause, Tag.PRODUCT):
+        known = facts_of(method.advice, cause.subject, cause.name)
+        facts = tuple(known[field] for key, field in _RANGES.items() if key in record.applies)
+    elif has_own_sentence(cause) and method.id not in BALANCERS:
+        facts = ()  # our own sentences name the fact
+    assumed = tuple(fact for fact in facts if fact.origin == ASSUMED and fact.question)
+    assumptions = facts_sentence(replace(cause, facts=assumed), language)
+    return sentences([objection_sentence(cause, language), assumptions], language), (record,)
