@@ -108,7 +108,7 @@ def _is_unchecked(
 ) -> bool:
     sized = [getattr(vm.size, measure) is not None for vm in machines]
     if not any(sized):
-        if any(vm.name for vm in machines):
+        if measure is not Measure.DISK and any(vm.name for vm in machines):
             return False  # a list is imported to size hosts by it
         return not offered or measure is Measure.PROCESSORS  # cores are also given for licences
     # storage that is still to be bought is ordered by the sum

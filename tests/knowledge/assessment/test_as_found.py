@@ -111,10 +111,11 @@ def test_no_hosts_are_ordered_from_a_list_without_memory():
     assert assess(unsized, AS_OF).status == "met"
 
 
-def test_a_list_without_processors_or_disks_is_unknown():
+def test_a_list_without_processors_is_unknown():
     result = judged("VM,OS,RAM (GB),Disk (GB)\nA,Win2022,16,100\nB,Win2022,16,100")
     assert (result.status, result.assessment.order) == ("unknown", ())
-    assert judged("VM,OS,vCPU,RAM (GB)\nA,Win2022,2,16\nB,Win2022,2,16").status == "unknown"
+    without_disks = judged("VM,OS,vCPU,RAM (GB)\nA,Win2022,2,16\nB,Win2022,2,16").assessment
+    assert "disk" in [skipped.check for skipped in without_disks.unchecked]
     assert judged("VM,OS,vCPU,RAM,Disk\nA,Win2022,2,16,100\nB,Win2022,2,16,100").status == "met"
 
 
