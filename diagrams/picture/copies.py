@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from diagrams import icons
-from diagrams.canvas import BLUE, INK, MUTED, Rect
+from diagrams.canvas import BLUE, CLEAR, INK, MUTED, Rect
 from diagrams.picture import marks
 from diagrams.picture.bands import band_key, effect_on, look
 from diagrams.picture.effects import is_elsewhere
@@ -121,7 +121,8 @@ def _data_lost(scene: Scene, corridor: Rect) -> None:
     canvas, x, room = scene.canvas, corridor.centre[0], corridor.width - 12
     y = (scene.layout.floor + corridor.bottom) / 2
     scene.shown.add(verdict.mark)
-    canvas.text((x, y - 29), room, scene.texts("data-lost"), bold=True, align="centre")
+    note = canvas.shape((x, y + 1), (room, 84), CLEAR)
+    canvas.text((x, y - 29), room, scene.texts("data-lost"), bold=True, align="centre", on=note)
     bare = Verdict(verdict.mark, verdict.achieved[-1:])
     marks.pill(canvas, bare, (x + marks.pill_width(bare, room) / 2, y + 1), room)
-    canvas.text((x, y + 31), room, verdict.required, MUTED, align="centre")
+    canvas.text((x, y + 31), room, verdict.required, MUTED, align="centre", on=note)

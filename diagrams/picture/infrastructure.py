@@ -7,6 +7,7 @@ from itertools import pairwise
 
 from diagrams import icons
 from diagrams.canvas import (
+    CLEAR,
     GROUND,
     INK,
     LANE,
@@ -203,7 +204,7 @@ def _network(scene: Scene, frame: Frame) -> None:
             marks.cross(canvas, x + 14, SWITCHES, 13)
     left = xs[-1] + icons.SWITCH_WIDTH / 2 + 12
     room = rect.right - left - 10
-    canvas.text((left, SWITCHES - 1), room, fitting(frame.site.switches, room), MUTED)
+    canvas.text((left, SWITCHES - 1), room, fitting(frame.site.switches, room), MUTED, on=key)
     scene.shown.update(["paths"] * (len(xs) > 1))
 
 
@@ -267,7 +268,8 @@ def draw_line(canvas: Canvas, line: Line, gap: Rect, y: float, ends: tuple[Key, 
     key = canvas.line([(gap.left, y), (gap.right, y)], STEEL, ends=ends)
     icons.cloud(canvas, x, y - 8, 1.5)
     size = 26 if fitting([line.speed], 136, 26, bold=True) else SIZE
-    canvas.text((x, y + 2), 144, line.speed, size=size, bold=True, align="centre", on=key)
+    cloud = canvas.shape((x, y + 2), (144, 30), CLEAR)
+    canvas.text((x, y + 2), 144, line.speed, size=size, bold=True, align="centre", on=cloud)
     lines = wrapped(line.note[0], gap.width - 20, SIZE) if line.note else []
     for number, words in enumerate(lines if len(lines) <= 2 else line.note[-1:]):
         at, colour = (x, y + 52 + 26 * number), RED if line.short else MUTED

@@ -15,6 +15,7 @@ from diagrams.canvas import (
     LANE,
     MUTED,
     PINK,
+    RAIL,
     RED,
     SIZE,
     STEEL,
@@ -165,7 +166,13 @@ def copy_arrow(
         middle, room = lane.centre[0], lane.width - 14
     key = canvas.line(way, ink, 6 if ink == INK else 4, 1.4, 0 if solid else 13, ends=ends)
     if mutual:
-        canvas.line([(start + (24 if start < end else -24), y), (start, y)], ink, 4, 1.4)
+        canvas.line(
+            [(start + (24 if start < end else -24), y), (start, y)],
+            ink,
+            4,
+            1.4,
+            ends=(RAIL, ends[0]),
+        )
     canvas.text((middle, y - 19), room, words[0], ink, bold=True, align="centre", on=key)
     canvas.text((middle, y + 19), room, words[1], ink, align="centre", on=key)
 

@@ -167,14 +167,15 @@ def lines_and_cells(advice, views):
 
 @pytest.mark.parametrize("example", [REFERENCE, PLANNED, "two-workgroup-hosts-2022"])
 def test_lines_are_attached_and_labels_belong_to_their_shapes(example):
-    for canvas, cells in lines_and_cells(advised(example), ["network"]):
+    for canvas, cells in lines_and_cells(advised(example), ["physical", "network"]):
         elements = [(part, element) for part in canvas.parts for element in part.elements]
         keys = [element.key for _, element in elements if not isinstance(element, Text)]
         assert len(keys) == len(set(keys))
         lines = [(part, element) for part, element in elements if isinstance(element, Line)]
         edges = [cell for cell in cells if cell.get("edge")]
         for (part, line), edge in zip(lines, edges, strict=True):
-            assert line.ends or part.kind not in ("cables", "copy", "line")
+            is_on_icon = line.colour == WHITE  # the arrows on the Replica Broker
+            assert line.ends or is_on_icon or part.kind not in ("cables", "copy", "line")
             attached = [end != RAIL for end in line.ends or (RAIL, RAIL)]
             assert [bool(edge.get(end)) for end in ("source", "target")] == attached, line
         owners = {cell.get("id") for cell in cells if cell.get("value")}
