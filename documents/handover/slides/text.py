@@ -27,7 +27,7 @@ _BEFORE_CODE = re.compile(r"(?<=_)(?=x[0-9A-Fa-f]{4}_)")
 
 def colour(code: str) -> RGBColor:
     """A colour of the canvas."""
-    return RGBColor(*bytes.fromhex(code.removeprefix("#")))
+    return RGBColor(*bytes.fromhex(code.removeprefix("#")))  # type: ignore[no-untyped-call]
 
 
 def write(
