@@ -43,6 +43,7 @@ def doubts(machines: Sequence[ListedMachine], hosts: Sequence[ListedHost]) -> It
         "same-name": [name for (*_, name), count in names.items() if count > 1],
         "site-assumed": [f"{vm.name} → {vm.site}" for vm in machines if vm.site_assumed],
         "perhaps-out-of-scope": [vm.name for vm in machines if vm.perhaps_out == "scope"],
+        "perhaps-cloud": [vm.name for vm in machines if vm.perhaps_out == "cloud"],
         "perhaps-copy": [vm.name for vm in machines if vm.perhaps_out == "copy" and not vm.on],
         "perhaps-platform": [vm.name for vm in machines if vm.perhaps_out == "platform"],
         "guest-sees-more": [vm.name for vm in machines if vm.guest_sees_more],

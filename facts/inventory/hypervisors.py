@@ -12,6 +12,11 @@ _OTHER = re.compile(
     "hyper-? ?v|ahv|kvm|xen|xcp|citrix|proxmox|qemu|lxc|ovirt|rhe?v|openstack|virtualbox|oracle vm"
     "|nutanix|acropolis|openshift|azure|aws|amazon|ec2|gcp|google|microsoft corp"
 )
+_CLOUD = re.compile(
+    r"(?<![a-z])(aws|amazon|ec2|gcp|gce|google|oci|azure(?! ?(stack|local))|iaas"
+    r"|(?<!private )cloud)(?![a-z])"
+    r"|(?<!プライベート)クラウド"
+)
 _PHYSICAL = re.compile("physical|bare ?metal|物理")
 _MAKER = re.compile(
     r"(dell|hpe?|hewlett|lenovo|ibm|fujitsu|nec|hitachi|cisco|supermicro)\b|富士通|日立"
@@ -27,6 +32,12 @@ def is_other_hypervisor(cell: str) -> bool:
     """Whether a cell names a platform that is not vSphere."""
     text = folded(cell)
     return bool(_OTHER.search(text) or _PHYSICAL.search(text)) and not _VSPHERE.search(text)
+
+
+@lru_cache(256)
+def is_public_cloud(cell: str) -> bool:
+    """Whether a cell names a public cloud."""
+    return bool(_CLOUD.search(folded(cell)))
 
 
 def is_hardware_maker(cell: str) -> bool:

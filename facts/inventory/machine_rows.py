@@ -11,6 +11,7 @@ from functools import lru_cache
 
 from facts.inventory import products
 from facts.inventory.columns.meanings import meaning, named
+from facts.inventory.disk_rows import capacity, guest_sees_more, sum_of, used_space
 from facts.inventory.figures import GIB, NOTHING, UNITS
 from facts.inventory.guest_systems import best_description, guest_system, is_unsupported
 from facts.inventory.hypervisors import is_other_hypervisor
@@ -40,7 +41,6 @@ _POSSIBLE_TOTAL = re.compile(r"全? ?\d+ ?(台|件|vms?|servers?|machines?)|.*[^
 """Labels that mark a total if the figures add up; 会計 (accounting) and its like are machines."""
 _VSPHERE_HEADING = re.compile(r"vmware|vcenter|esx|^guestid$|provisioned ?space|srm placeholder")
 _VSPHERE_VALUE = re.compile(r"vmware|vsphere|\besx|\.vmx\b|(or later|以降) \(")
-_PROVISIONED = re.compile("provisioned|プロビジョニング")
 _APPLICATION = re.compile("application|service|アプリケーション")
 _ROLES = ("role", "role_else", "software")
 _NOTES = ("description", "notes")
@@ -52,8 +52,6 @@ _MAX_TOTALS = 1000
 """Allowance for rows that look like machines until their figures show them to be totals."""
 _MIN_SUMMED = 3
 """With this many rows, their sum is unlikely to equal the next machine's size by chance."""
-_NO_DISK = NOTHING - {"?", "tbd", "未定", "unknown", "不明"}
-_GUEST_TOLERANCE = 1.02
 _SECONDS_A_DAY = 86_400
 
 
@@ -196,8 +194,8 @@ class MachineRows:
         self.rows.doubts[owner.line] |= self.rows.doubts.get(row.line, set())
         self.machines[index] = replace(
             owner,
-            disk_gb=_total(owner.disk_gb, row.disk_gb),
-            used_gb=_total(owner.used_gb, row.used_gb),
+            disk_gb=sum_of(owner.disk_gb, row.disk_gb),
+            used_gb=sum_of(owner.used_gb, row.used_gb),
             datastores=(*owner.datastores, *row.datastores),
         )
 
@@ -262,7 +260,7 @@ class MachineRows:
         product, because = self._stated_product(row, name, guest_system(system))
         startup = rows.gigabytes(line, row, "memory")
         assigned = rows.gigabytes(line, row, "assigned_memory") or 0
-        disk_gb, with_overhead = self._disk(line, row)
+        disk_gb, with_overhead = capacity(rows, line, row)
         elsewhere = is_other_hypervisor(rows.text(row, "hypervisor"))
         other_hypervisor = self._hyper_v or elsewhere or self._kinds.is_physical(row)
         obstacles = {
@@ -277,7 +275,7 @@ class MachineRows:
             processors=self._processors(line, row) or None,
             memory_gb=max(startup or 0, assigned) or None,
             disk_gb=disk_gb,
-            used_gb=self._used(line, row, disk_gb),
+            used_gb=used_space(rows, line, row, disk_gb),
             guest_system=guest_system(system),
             system=system[:MAX_NAME_LENGTH].strip(),
             host=rows.text(row, "host"),
@@ -293,7 +291,7 @@ class MachineRows:
             other_hypervisor=other_hypervisor,
             load=self.measured.load(line, row),
             iops=self.measured.iops(line, row),
-            guest_sees_more=self._guest_sees_more(line, row, disk_gb),
+            guest_sees_more=guest_sees_more(rows, line, row, disk_gb),
             datastores=(
                 *datastore_of(rows.text(row, "path")),
                 *_split_list(rows.text(row, "datastore")),
@@ -346,43 +344,6 @@ class MachineRows:
             sockets = sockets or 1
         cores = sockets * (rows.count(line, row, "cores_per_socket") or 0)
         return min(MAX_COUNT, cores * (rows.count(line, row, "threads") or 1))
-
-    def _disk(self, line: int, row: Row) -> tuple[float | None, bool]:
-        """The size of all disks, and whether it includes swap files and snapshots."""
-        rows = self.rows
-        if rows.yes(row, "unread_disks"):
-            rows.report("inventory-unread-disks", line, "unread_disks", rows.text(row, "name"))
-            rows.doubt(line, "disk")
-        sizes = [rows.amount(line, row, disk, rows.unit(disk)) for disk in rows.layout.disks]
-        single, total = _total(*sizes), rows.gigabytes(line, row, "disk")
-        if single:
-            cells = (folded(str(row[disk.place])) for disk in rows.layout.disks)
-            unread = (
-                size is None and cell not in _NO_DISK
-                for size, cell in zip(sizes, cells, strict=True)
-            )
-            if not total and any(unread):
-                rows.doubt(line, "disk")
-            return max(single, total or 0), False
-        if total:
-            return total, bool(_PROVISIONED.search(self.columns["disk"].heading.lower()))
-        if "provisioned" not in self.columns:
-            return total, False
-        return rows.gigabytes(line, row, "provisioned"), True
-
-    def _used(self, line: int, row: Row, disk_gb: float | None) -> float | None:
-        rows = self.rows
-        if "used" in self.columns or not disk_gb or "%" in rows.text(row, "free"):
-            return rows.gigabytes(line, row, "used")
-        free = rows.gigabytes(line, row, "free")
-        return None if free is None or free > disk_gb else round(disk_gb - free, 3)
-
-    def _guest_sees_more(self, line: int, row: Row, disk_gb: float | None) -> bool:
-        """Whether the guest has space beyond its virtual disks, which puts their size in doubt."""
-        seen = self.rows.gigabytes(line, row, "guest_disk") or 0
-        if more := seen > (disk_gb or 0) * _GUEST_TOLERANCE:
-            self.rows.doubt(line, "disk")
-        return more
 
     def _stated_product(self, row: Row, name: str, system: str) -> tuple[str, str]:
         """The product and its evidence. Columns take precedence over the name, notes come last."""
@@ -466,11 +427,6 @@ def is_collected(rows: Rows, row: Row) -> bool:
 def datastore_of(path: str) -> tuple[str, ...]:
     """The datastore in a path such as ``[store1] APP01/APP01.vmx``, if there is one."""
     return (path[1:].partition("]")[0],) if path.startswith("[") else ()
-
-
-def _total(*sizes: float | None) -> float | None:
-    stated = [size for size in sizes if size is not None]
-    return round(sum(stated), 3) if stated else None
 
 
 @lru_cache(1024)

@@ -13,6 +13,7 @@ from facts.inventory.columns.measurement_columns import (
     IOPS,
     LOAD,
     LOAD_ELSE,
+    is_idle_share,
     is_proxmox_load,
     measurement_kind,
 )
@@ -55,7 +56,9 @@ class MeasuredRows:
         """The percentage of the processors that is busy."""
         for field in filter(self._kinds.__contains__, (LOAD, LOAD_ELSE)):
             if percent := round(self._number(line, row, field, 100) * self._scale, 3):
-                return Measured(min(100, percent), self._kinds[field])
+                idle = is_idle_share(self.rows.layout.columns[field].heading)
+                busy = round(100 - percent, 3) if idle else min(100, percent)
+                return Measured(busy, self._kinds[field]) if busy else None
         if self._in_megahertz:
             used, most = (self._number(line, row, name) for name in ("mhz_used", "mhz_most"))
             if most and (percent := round(100 * used / most, 3)):

@@ -7,7 +7,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from math import isclose
 
-from facts.inventory.records import ListedMachine, Origin, best_measured
+from facts.inventory.columns.headings import Layout
+from facts.inventory.records import Column, ListedMachine, Origin, best_measured
+from facts.inventory.tables import Table
 
 _IDENTITY = ("site", "cluster", "center", "environment")
 _SIZES = {"processors": "processors", "memory": "memory_gb", "disk": "disk_gb"}
@@ -31,6 +33,19 @@ def _split(name: str) -> tuple[str, str]:
     if suffix[:1].isalpha() and " " not in own and ("." in suffix or suffix in ("local", "lan")):
         return host, suffix.partition(".")[0]
     return own, domain
+
+
+def column_of_names(
+    table: Table, layout: Layout, machines: Sequence[ListedMachine]
+) -> Column | None:
+    """The column of a table that mostly holds names of these machines, if there is one."""
+    known = {short_name(vm.name) for vm in machines if vm.left_out != "host"}
+    rows = table.rows[layout.row + 1 :]
+    for place, heading in enumerate(layout.headings):
+        names = {short_name(str(row[place]).strip()) for row in rows if place < len(row)} - {""}
+        if 2 * len(names & known) >= len(names) > 0:
+            return Column(place, heading)
+    return None
 
 
 def earlier_listings(

@@ -50,6 +50,17 @@ _USE_OF_PRODUCT = re.compile(
     r"|接続先[^;,、()]*"
 )
 """A product that the machine only uses."""
+_OTHER_MACHINE = r"(?<![a-z0-9])(?!win|ws|w2k|rhel|esx|port)[a-z][a-z_-]*[0-9]{1,3}(?![0-9a-z])"
+_ELSEWHERE = re.compile(
+    rf"{_OTHER_MACHINE} ?(?:上の|側の|の|を|に)|\b(?:on|at) (?:{_OTHER_MACHINE}|another|the db)"
+    r"|(?:別|他|外部|db)の?サーバー?(?:上|側)?[のをに]"
+    r"|\b(?:external|separate|remote) (?:sql|db|data|oracle)"
+)
+_APPLICATION = re.compile(
+    r"(?<![a-z])(?:ap|app|application|web|front ?end)(?![a-z])|アプリ|フロント"
+)
+_USES = re.compile(r"\b(?:uses?|using|back ?end|db is|data (?:is )?in)\b|利用|使用|参照|dbは")
+_LOCAL = re.compile("express|local|同居|内蔵|同梱|iis")
 _OTHER_MEANINGS = re.compile(
     r"(azure|entra) ?ad|\bad[ -]?(fs|cs|connect|hoc)|ad ?(連携|同期)"
     r"|(data|file|stock|foreign|currency|document|key|edi|information|partner) exchange"
@@ -127,7 +138,7 @@ def _is_role(parts: _Parts, index: int) -> bool:
 @lru_cache(4096)
 def by_role(role: str, guest_system: str = "") -> tuple[str, str]:
     """The product that a description names, and the words that do; empty texts where none does."""
-    text = _OTHER_ORACLE.sub("", _OTHER_SQL.sub("", _USE_OF_PRODUCT.sub("", folded(role))))
+    text = _OTHER_ORACLE.sub("", _OTHER_SQL.sub("", _own_clauses(folded(role))))
     text = _OTHER_MEANINGS.sub("", text)
     for pattern, word, product in _role_patterns():
         if word[:2] in text and pattern.search(text) and runs_on(product, guest_system):
@@ -138,6 +149,21 @@ def by_role(role: str, guest_system: str = "") -> tuple[str, str]:
         if word in _words("alone") and runs_on(_by_word("name_parts")[word], guest_system):
             return _by_word("name_parts")[word], word
     return "", ""
+
+
+def _own_clauses(text: str) -> str:
+    """A description without the products that the machine uses but that run elsewhere."""
+    text = _USE_OF_PRODUCT.sub("", text)
+    head, *clauses = re.split(r"(?=[;,、。(])", text)
+    of_application = _APPLICATION.search(head)
+    own = (
+        clause
+        for clause in clauses
+        if _LOCAL.search(clause)
+        or not (_ELSEWHERE.search(clause) or (of_application and _USES.search(clause)))
+    )
+    elsewhere = _ELSEWHERE.search(head) and (of_application or _USES.search(head))
+    return ("" if elsewhere else head) + "".join(own)
 
 
 def by_note(note: str, guest_system: str) -> tuple[str, str]:
@@ -193,7 +219,8 @@ def mentions_platform(text: str, system: str) -> bool:
 def _own_purposes() -> re.Pattern[str]:
     words: Mapping[str, Sequence[str]] = _tables()["own_purposes"]
     groups = "|".join(f"(?P<{reason}>{'|'.join(own)})" for reason, own in words.items())
-    return re.compile(f"(?<![a-z])(?:{groups})(?![a-z])")
+    joined = re.sub(r" \??", "[ _-]?", groups)
+    return re.compile(f"(?<![a-z])(?:nutanix|vmware)?(?:{joined})(?:server|vm)?(?![a-z])")
 
 
 @cache

@@ -25,7 +25,13 @@ from facts.inventory.doubts import with_doubts
 from facts.inventory.hosts import collected_hosts, hosts_of, with_loads
 from facts.inventory.machine_rows import MAX_ROWS, ROW_NUMBER, MachineRows
 from facts.inventory.measurements import with_host_load
-from facts.inventory.namesakes import completed, differing_sizes, earlier_listings, short_name
+from facts.inventory.namesakes import (
+    column_of_names,
+    completed,
+    differing_sizes,
+    earlier_listings,
+    short_name,
+)
 from facts.inventory.records import LOSING_ROWS, Inventory, ListedHost, ListedMachine, TablePreview
 from facts.inventory.rows import Row, Rows
 from facts.inventory.running_estate import as_running
@@ -87,6 +93,8 @@ class _InventoryBuilder:
         self.other_tabs: list[Problem] = []
         self.host_tables: list[Table] = []
         self.incomplete: list[Rows] = []
+        self.unkeyed: list[tuple[Table, Layout]] = []
+        """Tables of measurements without a recognised column of names."""
         self.nameless: dict[str, tuple[Table, Layout]] = {}
         """For each file, the longest table that lacks only a column of names."""
         self.seen: dict[object, dict[object, set[object]]] = {}
@@ -119,8 +127,7 @@ class _InventoryBuilder:
             layout = mapped(table, chosen)
         if layout is None or chosen == {}:
             if not other_tab and any(map(any, table.rows)):
-                self.unread.append(_preview(table, partial_layout(table)))
-                self._note_nameless(table, skipped=chosen == {})
+                self._note_unread(table, skipped=chosen == {})
             return
         if layout.kind == MACHINES and self._exceeds_limit(table, layout):
             return
@@ -151,7 +158,11 @@ class _InventoryBuilder:
             self.too_many = table.place
         return self.too_many is not None
 
-    def _note_nameless(self, table: Table, *, skipped: bool) -> None:
+    def _note_unread(self, table: Table, *, skipped: bool) -> None:
+        partial = partial_layout(table)
+        self.unread.append(_preview(table, partial))
+        if _only_measures(partial) and not (skipped or table.hidden):
+            self.unkeyed.append((table, partial))
         longest = self.nameless.get(table.file)
         if skipped or table.hidden or (longest and len(longest[0].rows) >= len(table.rows)):
             return
@@ -213,9 +224,7 @@ class _InventoryBuilder:
                     else Problem("inventory-names-guessed", found=name, path=table.place)
                 )
                 self._add_machines(Rows(table, nameless))
-        for rows in self.incomplete:
-            if _only_measures(rows.layout):
-                self._add_incomplete(rows)
+        self._add_measurements()
         host_files = {table.file for table in self.host_tables}
         other_files = any(table.file not in host_files for table in self.unread)
         if self.lists or other_files or any(host.vsphere for host in self.hosts):
@@ -225,6 +234,18 @@ class _InventoryBuilder:
                 self.hosts = []
                 self.problems.append(Problem("inventory-perhaps-hosts", path=table.place))
                 self._add_machines(Rows(table, layout))
+
+    def _add_measurements(self) -> None:
+        for rows in self.incomplete:
+            if _only_measures(rows.layout):
+                self._add_incomplete(rows)
+        for table, layout in self.unkeyed:
+            if name := column_of_names(table, layout, self.machines):
+                self.unread = [other for other in self.unread if other.key != table.place]
+                others = {
+                    key: own for key, own in layout.columns.items() if own.place != name.place
+                }
+                self._add_incomplete(Rows(table, replace(layout, columns={**others, "name": name})))
 
     def _add_incomplete(self, rows: Rows) -> None:
         """A table without all sizes adds to the known machines, or lists others."""

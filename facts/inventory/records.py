@@ -157,7 +157,7 @@ class ListedMachine:
     left_out: str = ""
     taken_back: bool = False
     perhaps_out: str = ""
-    """``scope``, ``copy`` or ``platform`` if the list hints that it need not be sized."""
+    """``scope``, ``cloud``, ``copy`` or ``platform`` if it may not have to be sized."""
     group: str = ""
     """The customer's name for the system or application that it is part of."""
     group_derived: bool = False

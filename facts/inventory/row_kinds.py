@@ -7,10 +7,10 @@ from collections.abc import Iterator
 
 from facts.inventory import products
 from facts.inventory.columns.meanings import named
-from facts.inventory.columns.value_columns import may_hold_remarks
+from facts.inventory.columns.value_columns import distinct_cells, may_hold_remarks
 from facts.inventory.figures import NOTHING
 from facts.inventory.guest_systems import guest_system
-from facts.inventory.hypervisors import is_hardware_maker
+from facts.inventory.hypervisors import is_hardware_maker, is_public_cloud
 from facts.inventory.rows import Row, Rows
 from facts.inventory.scope_words import (
     IN_SCOPE,
@@ -117,7 +117,7 @@ class RowKinds:
         return self._kind(row) == "physical"
 
     def perhaps_out(self, row: Row, name: str, system: str) -> str:
-        """``scope``, ``copy`` or ``platform`` where a row only hints that it is not moved."""
+        """Why a row may not have to be moved, as in ``ListedMachine.perhaps_out``."""
         rows, scope = self.rows, self._scope(row)
         fields = (*self._purposes, "power", "lifecycle")
         text = "; ".join(rows.text(row, field) for field in fields)[:MAX_TEXT_LENGTH]
@@ -125,6 +125,9 @@ class RowKinds:
         ends = ends or any(at < len(row) and row[at] in own for at, own in self._hinting.items())
         if scope not in (None, IN_SCOPE) or (ends and not self._is_to_move(row)):
             return "scope"
+        places = (rows.text(row, field) for field in ("hypervisor", "site", "environment"))
+        if any(map(is_public_cloud, places)) and not self._is_to_move(row):
+            return "cloud"
         if _COPY.search(name.lower()):
             return "copy"
         return "platform" if products.mentions_platform(f"{name}; {text}", system) else ""
@@ -132,12 +135,12 @@ class RowKinds:
     def _hinting_columns(self) -> Iterator[tuple[int, set[str]]]:
         """The unread columns that speak of retiring a machine, each with the cells that do."""
         read = {column.place for column in self.rows.layout.columns.values()}
-        for place, heading in enumerate(self.rows.layout.headings):
-            if place not in read and may_hold_remarks(heading):
-                cells = {row[place] for _, row in self.rows if place < len(row)}
-                texts = (cell for cell in cells if isinstance(cell, str))
-                if hints := {text for text in texts if mentions_retirement(text[:MAX_TEXT_LENGTH])}:
-                    yield place, hints
+        headings = enumerate(self.rows.layout.headings)
+        places = (place for place, text in headings if place not in read and may_hold_remarks(text))
+        for place, cells in distinct_cells([row for _, row in self.rows], places).items():
+            texts = (cell for cell in cells if isinstance(cell, str))
+            if hints := {text for text in texts if mentions_retirement(text[:MAX_TEXT_LENGTH])}:
+                yield place, hints
 
     def _scope(self, row: Row) -> str | None:
         """What the column on the scope says; None without one."""

@@ -287,3 +287,58 @@ def test_headings_of_aria_and_the_load_of_proxmox():
 def test_a_controller_behind_a_site_code():
     names = ("FKAD01", "lonad02", "upload01", "TKCAD01")
     assert [bool(by_name(name, "2019")[0]) for name in names] == [True, True, False, False]
+
+
+@pytest.mark.parametrize(
+    ("heading", "load"),
+    [
+        ("CPUアイドル率 平均(%)", (5, "average")),
+        ("CPU idle min %", (5, "peak")),
+        ("CPU idle max %", None),
+        ("CPU使用率 最小(%)", None),
+        ("CPU headroom %", None),
+    ],
+)
+def test_an_idle_share_is_no_load(heading, load):
+    assert settled(with_column(heading, "95")).machines[0].load == load
+
+
+@pytest.mark.parametrize(
+    ("purpose", "product"),
+    [
+        ("会計AP(DBはacdb01のSQL Serverを利用)", ""),
+        ("勤怠(別サーバのOracleを参照)", ""),
+        ("Payroll app (uses SQL Server)", ""),
+        ("Reports; SQL Server on acdb01", ""),
+        ("会計DB(SQL Serverを利用)", "sql-server"),
+        ("会計AP(SQL Server同居)", "sql-server"),
+        ("SQL Server on Win2019", "sql-server"),
+    ],
+)
+def test_the_database_of_another_machine_is_not_the_product(purpose, product):
+    assert settled(with_column("用途", purpose)).machines[0].product == product
+
+
+def test_an_appliance_in_joined_words_and_a_machine_in_a_cloud():
+    cells = ("ERP,AHV", "NutanixPrismCentral,AHV", "Shop,AWS EC2", "HR,Azure Local")
+    inventory = settled(with_column("Description,基盤", *cells))
+    assert inventory.left_out == {"platform": ("SV2",)}
+    assert notices(inventory) == {"perhaps-cloud": ("SV3",)}
+
+
+def test_measurements_find_their_machines_under_any_heading():
+    sizes, loads = with_column("Op. system", "Windows Server 2019"), "Node,Peak CPU %\nSV1,60"
+    (machine,) = read([("b.csv", loads.encode()), ("a.csv", sizes.encode())]).machines
+    assert (machine.guest_system, machine.load) == ("2019", (60, "peak"))
+
+
+@pytest.mark.parametrize(
+    ("heading", "cell"),
+    [
+        ("Free (GB)", "40"),
+        ("Guest File System|Utilization (GB)", "60"),
+        ("ディスク使用率(%)", "60"),
+    ],
+)
+def test_used_space_in_other_forms(heading, cell):
+    assert settled(with_column(heading, cell)).machines[0].used_gb == 60

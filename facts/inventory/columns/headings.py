@@ -88,7 +88,7 @@ _AS_IS = re.compile(
     r"^(current|existing|source|as ?-?is|現行|現状|現在の?|既存|移行[前元]|更[改新]前)"
 )
 _FIGURE = re.compile(r"\d[\d.,\s]*([kmgt]i?b?|v?cpus?|cores?|コア)?")
-_WITH_UNIT = ("free", "shared_sizes", "shared_files", "host_memory", "replicated")
+_WITH_UNIT = ("guest_used", "free", "shared_sizes", "shared_files", "host_memory", "replicated")
 """Fields of ``columns.yaml`` whose heading may have a unit: "OS (GB)" names no system."""
 _SUPPLEMENTS = {
     "processors": ("cores",),
@@ -327,6 +327,7 @@ def _layout(
         del free[place]
     sizes = SizeColumns(free, below)
     columns, questions = with_processors_settled(sizes.columns | columns, below)
+    _settle_used_space(columns, sizes.disks)
     if "quantity" in columns:
         questions += quantity_questions(columns, below, sure=sure_quantity)
     if "memory" in columns or "processors" in columns:
@@ -338,6 +339,17 @@ def _layout(
     if "group" in columns and _holds_systems(columns["group"], below):
         columns.setdefault("system", columns.pop("group"))
     return Layout(kind, row, columns, sizes.disks, headings, [*sizes.questions, *questions])
+
+
+def _settle_used_space(columns: dict[str, Column], disks: Sequence[Column]) -> None:
+    """What the guest uses comes first; a bare "Free" is disk space only next to the disks."""
+    if (guest := columns.pop("guest_used", None)) and guest.unit:
+        columns["used"] = guest
+    free = columns.get("free")
+    if free and named(free.heading)[0] in ("free", "available", "空", "空き"):
+        before = (*disks, *(columns[field] for field in ("disk", "used") if field in columns))
+        if all(column.place != free.place - 1 for column in before):
+            del columns["free"]
 
 
 def _holds_systems(column: Column, rows: Sequence[Sequence[Cell]]) -> bool:

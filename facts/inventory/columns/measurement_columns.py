@@ -22,9 +22,13 @@ _USE = re.compile("usage|(?<![a-z])load|cpuload|busy|負荷|使用状況")
 _NO_LOAD = re.compile(
     r"% of|read(y|iness)|wait|co-?stop|steal|idle|free|hz|contention|latency|limit|reserv|weight"
     r"|share|overcommit|ratio(?!n)|alloc|growth|target|recommended (v?cpu|core)|threshold"
+    r"|unused|avail|headroom|nice|irq|interrupt|privileged|throttl|entitle|(?<![a-z])min(imum)?\b(?!\))"
+    r"|アイドル|遊休|未使用|余[裕力]|最[小低]|レディ|スティール|競合"
     r"|data ?points|mem|ram\b|disk|空き|待|制限|上限|予約|割"
     r"|増加|目標|閾値|しきい値|集約|メモリ|ディスク"
 )
+_IDLE = re.compile("idle|アイドル|遊休|未使用|空き")
+_LOWEST = re.compile(r"(?<![a-z])min(imum)?\b|lowest|最[小低]")
 _OF_HOST = re.compile("host|cluster|ホスト|クラスタ")
 _IOPS = re.compile(
     r"iops|(?<![a-z])ops(?![a-z]).*sec|operations ?(per|/) ?sec|(?<![a-z])i/?o ?/ ?s"
@@ -61,6 +65,7 @@ def measurement_columns(
     ]
     if is_proxmox_load("cpu", [*texts.values()]):
         loads += [place for place, text in texts.items() if text == "cpu"]
+    loads = loads or [place for place, text in texts.items() if is_idle_share(text)]
     loads.sort(key=lambda place: _ORDER.index(_stated_kind(texts[place])))
     chosen = dict(zip((LOAD, LOAD_ELSE), loads, strict=False))
     operations = _of_best_kind([place for place, text in texts.items() if _is_iops(text)], texts)
@@ -77,9 +82,19 @@ def is_proxmox_load(heading: str, headings: Sequence[str]) -> bool:
     return heading == "cpu" and ("maxcpu" in headings or {"cpus", "maxmem"} <= {*headings})
 
 
+@lru_cache(4096)
+def is_idle_share(heading: str) -> bool:
+    """Whether it is the idle percentage; the highest idle share says nothing about the load."""
+    text = _plain(heading)
+    if not _IDLE.search(text) or _load_form(_LOWEST.sub("", _IDLE.sub("", text)), "") != "percent":
+        return False
+    return not (_KINDS["peak"].search(text) or _KINDS["percentile"].search(text))
+
+
 def is_measurement(heading: str) -> bool:
     """Whether a heading names a processor load or IOPS."""
-    return _load_form(_plain(heading), "") == "percent" or _is_iops(_plain(heading))
+    text = _plain(heading)
+    return _load_form(text, "") == "percent" or is_idle_share(text) or _is_iops(text)
 
 
 def measurement_kind(heading: str, headings: Sequence[str] = ()) -> str:
@@ -119,6 +134,8 @@ def _is_iops(text: str) -> bool:
 
 
 def _stated_kind(text: str) -> str:
+    if _IDLE.search(text) and _LOWEST.search(text):
+        return "peak"
     return next((kind for kind, words in _KINDS.items() if words.search(text)), "")
 
 

@@ -6,7 +6,6 @@ import re
 from collections.abc import Mapping, Sequence
 
 from facts.inventory.columns.meanings import named
-from facts.inventory.columns.measurement_columns import IOPS, LOAD
 from facts.inventory.records import Column
 from facts.inventory.tables import Cell
 
@@ -26,9 +25,7 @@ def with_own_names(found: Mapping[str, Column], rows: _Rows) -> dict[str, Column
     if host is None:
         return columns
     if label is None:
-        virtual = "processors" in columns and "vcpu" in columns["processors"].heading.lower()
-        measures = "memory" not in columns and (LOAD in columns or IOPS in columns)
-        if virtual or (measures and names_guests(host, rows)):
+        if "processors" in columns and "vcpu" in columns["processors"].heading.lower():
             columns["name"] = columns.pop("host")
     elif names_guests(host, rows) and not _VIRTUAL.search(named(label.heading)[0]):
         names, labels = _cells(host, rows), _cells(label, rows)

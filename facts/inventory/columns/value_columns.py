@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from itertools import zip_longest
 
 from facts.inventory import products
 from facts.inventory.columns.meanings import meaning, named
+from facts.inventory.guest_systems import guest_system
 from facts.inventory.hypervisors import is_hardware_maker, is_platform_name
 from facts.inventory.records import Column, ColumnQuestion
 from facts.inventory.scope_words import is_refusal, is_yes_or_no, names_a_move, stated_reason
@@ -16,6 +18,7 @@ from facts.scalars import MAX_NAME_LENGTH
 _MAX_VALUES = 20
 """A column of categories has no more distinct values."""
 _MAX_TEXTS = 200
+_ROWS_AT_A_TIME = 64
 _OF_THE_FUTURE = re.compile("target|destination|new|tobe|future|planned|移行[先後]|新|次期|更改後")
 _OF_SOMETHING_ELSE = re.compile(
     "backup|monitor|licen|warranty|support|contract|agent|tools|snapshot|patch|virus|^os|^dr|replica"
@@ -24,13 +27,18 @@ _OF_SOMETHING_ELSE = re.compile(
 )
 _OF_SCOPE = re.compile("migrat|scope|move|keep|移行|更改|移設|継続|リプレ")
 _OF_KIND = re.compile("(server|vm)(type|category)|サーバー?(種別|区分|分類)")
+_SYSTEM = re.compile(
+    "(microsoft )?(win|ws ?20|w2k)|red ?hat|rhel|cent ?os|ubuntu|debian"
+    "|suse|sles|rocky|alma|(oracle )?linux",
+    re.IGNORECASE,
+)
 _Rows = Sequence[Sequence[Cell]]
 
 
 def columns_by_values(
     free: Mapping[int, str], rows: _Rows, known: Mapping[str, Column]
 ) -> dict[str, Column]:
-    """The columns of the platform, scope, life cycle and description that no heading names."""
+    """The columns whose values show what they hold, although their headings do not."""
     tests: dict[str, Callable[[str, set[str]], bool]] = {
         "hypervisor": _names_platforms,
         "scope": _names_moves,
@@ -39,6 +47,11 @@ def columns_by_values(
     if known.keys().isdisjoint(("role", "description")):
         tests["description"] = _names_products
     columns: dict[str, Column] = {}
+    if known.keys().isdisjoint(("system", "system_else")):
+        places = (place for place, text in free.items() if _names_systems(text, place, rows))
+        if (found := next(places, None)) is not None:
+            columns["system"] = Column(found, free[found])
+            free = {place: text for place, text in free.items() if place != found}
     for place, name, values in _filled(free, rows):
         for field, test in tests.items():
             if field not in known and field not in columns and test(name, values):
@@ -64,11 +77,22 @@ def may_hold_remarks(heading: str) -> bool:
 
 
 def _filled(free: Mapping[int, str], rows: _Rows) -> Iterator[tuple[int, str, set[str]]]:
-    for place, heading in free.items():
-        if heading and may_hold_remarks(heading):
-            cells = {row[place] for row in rows if place < len(row)} - {""}
-            if cells and len(cells) <= _MAX_TEXTS:
-                yield place, named(heading)[0], {*map(str, cells)}
+    places = [place for place, heading in free.items() if heading and may_hold_remarks(heading)]
+    for place, cells in distinct_cells(rows, places).items():
+        if 0 < len(cells) <= _MAX_TEXTS:
+            yield place, named(free[place])[0], {*map(str, cells)}
+
+
+def distinct_cells(rows: _Rows, places: Iterable[int]) -> dict[int, set[Cell]]:
+    """The different filled cells of some columns."""
+    found: dict[int, set[Cell]] = {place: set() for place in places}
+    # a few rows at a time stay in the processor's cache, which whole columns do not
+    for start in range(0, len(rows) if found else 0, _ROWS_AT_A_TIME):
+        columns = zip_longest(*rows[start : start + _ROWS_AT_A_TIME], fillvalue="")
+        for place, cells in enumerate(columns):
+            if place in found:
+                found[place].update(cells)
+    return {place: cells - {""} for place, cells in found.items()}
 
 
 def _names_platforms(name: str, values: set[str]) -> bool:
@@ -76,6 +100,15 @@ def _names_platforms(name: str, values: set[str]) -> bool:
         return False
     others = [cell[:MAX_NAME_LENGTH] for cell in values if not is_hardware_maker(cell)]
     return 0 < len(others) <= 2 * sum(map(is_platform_name, others))
+
+
+def _names_systems(heading: str, place: int, rows: _Rows) -> bool:
+    cells = [str(row[place]) for row in rows[:_MAX_VALUES] if place < len(row) and row[place] != ""]
+    texts = (cell[:MAX_NAME_LENGTH] for cell in cells)
+    systems = sum(
+        bool(_SYSTEM.match(text)) and guest_system(text) not in ("", "other") for text in texts
+    )
+    return 2 * systems > len(cells) and not _OF_THE_FUTURE.search(named(heading)[0])
 
 
 def _names_moves(_: str, values: set[str]) -> bool:
