@@ -16,6 +16,7 @@ from knowledge.estate.assessment.failures.isolation import GUEST_VOTES_AWAY, HOS
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.assessment.offsite import throughput_needed
 from knowledge.estate.assessment.support import CANNOT_START
+from knowledge.estate.blueprint.alternate_witness import NO_ALTERNATE
 from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,
     Blueprint,
@@ -75,29 +76,49 @@ def _remedies(assessment: Assessment, row: Row) -> Iterator[Changes]:
         yield from _support(blueprint, row)
     elif row.event is Event.ISOLATION:
         yield from _isolation(blueprint, row)
+    elif row.reason == NO_ALTERNATE:
+        yield _site(blueprint.clusters[row.cluster], "witness.share", "outside")
     elif row.measure is not Measure.CONFIGURATION:
-        # the cause lies with the provider at the far end of the chain
-        name = next(
-            (
-                step.provider
-                for step in reversed(row.chain)
-                if step.provider and not has_tag(step, Tag.PROVIDER)
-            ),
-            row.workload,
-        )
-        workload = blueprint.workloads[name]
-        if is_shortage(row) or row.measure is Measure.RPO:
-            yield from _room(assessment, workload, line=row.measure is Measure.RPO)
-        elif row.event is Event.SITE and row.achieved is None:
-            yield from _room(assessment, workload, line=False)  # a standby that cannot start
-        cluster = blueprint.clusters[workload.cluster]
-        if cluster.existing and workload.host_layer == "nothing" and row.event is not Event.SITE:
-            if cluster.clustered:
-                yield _workload(name, ROLE_WISH, RESTARTING[0])
-            yield _workload(name, "wishes.second_copy", HYPER_V_REPLICA)
-        if not is_shortage(row):
-            yield from _platform(cluster, row)
-            yield from _protection(blueprint, workload, row)
+        yield from _recovery(assessment, row)
+
+
+def _recovery(assessment: Assessment, row: Row) -> Iterator[Changes]:
+    blueprint = assessment.blueprint
+    # the cause lies with the provider at the far end of the chain
+    name = next(
+        (
+            step.provider
+            for step in reversed(row.chain)
+            if step.provider and not has_tag(step, Tag.PROVIDER)
+        ),
+        row.workload,
+    )
+    workload = blueprint.workloads[name]
+    # it loses what its databases lose, and one without a copy loses everything
+    databases = _databases(blueprint, workload) if row.measure is Measure.RPO else []
+    uncopied = [db for db in databases if not (row.achieved or db.copy or db.offsite)]
+    for database in uncopied:
+        yield from _protection(blueprint, database, row)
+    if is_shortage(row) or row.measure is Measure.RPO:
+        yield from _room(assessment, workload, line=row.measure is Measure.RPO)
+    elif row.event is Event.SITE and row.achieved is None:
+        yield from _room(assessment, workload, line=False)  # a standby that cannot start
+    cluster = blueprint.clusters[workload.cluster]
+    if cluster.existing and workload.host_layer == "nothing" and row.event is not Event.SITE:
+        if cluster.clustered:
+            yield _workload(name, ROLE_WISH, RESTARTING[0])
+        yield _workload(name, "wishes.second_copy", HYPER_V_REPLICA)
+    if not is_shortage(row):
+        yield from _platform(cluster, row)
+        yield from _protection(blueprint, workload, row)
+        for database in databases:
+            if database not in uncopied:
+                yield from _protection(blueprint, database, row)
+
+
+def _databases(blueprint: Blueprint, workload: Workload) -> list[Workload]:
+    needed = (need for need in blueprint.dependencies[workload.name] if need.kind == "database")
+    return [blueprint.workloads[name] for need in needed for name in need.providers]
 
 
 def _site(cluster: Cluster, question: str, value: Value) -> Changes:

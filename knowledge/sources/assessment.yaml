@@ -32,6 +32,13 @@
   edition: "2025-04-30"
   read_on: 2026-12-25
 
+- id: exchange-restore-dag
+  title: Restore-DatabaseAvailabilityGroup
+  url: https://learn.microsoft.com/powershell/module/exchange/restore-databaseavailabilitygroup
+  edition: "2020"
+  read_on: 2026-12-25
+  note: Read in an undated version on Exchange 2010 to 2019; the year is an estimate.
+
 - id: processor-topology-error
   title: Hyper-V's message on the processor topology, quoted in Multipass issue 3352
   publisher: Canonical

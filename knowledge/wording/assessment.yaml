@@ -144,6 +144,7 @@ reason.copy-takeover: {en: The standby server takes over automatically., ja: 待
 reason.restart: {en: The host cluster restarts the machines., ja: ホスト クラスターが仮想マシンを再起動する。}
 reason.switch-volumes: {en: "The volumes are replicated asynchronously, so an operator has to bring them online at the other location.", ja: ボリュームの複製が非同期のため、担当者がもう一方の拠点でオンラインにする。}
 reason.quorum-at-second-site: {en: "If the second site is lost, the members at the first lose quorum too (votes left: {left} of {before}).", ja: "複製先のサイトが停止すると、複製元のメンバーもクォーラムを失う ({before} 票中、残り {left} 票)。"}
+reason.no-alternate-witness: {en: "After a switchover the DAG needs an alternate witness, and {name} has no Windows server outside its hosts for the share.", ja: "切り替え後の DAG には代替ミラーリング監視サーバーが必要だが、{name}には、その共有を置ける Windows サーバーがホストの外にない。"}
 reason.forced-quorum: {en: An operator has to force quorum on a remaining member., ja: 残ったメンバーで、担当者がクォーラムを強制する。}
 reason.forced-copy: {en: An operator has to force quorum and fail over to the standby server., ja: 担当者がクォーラムを強制し、待機サーバーへ切り替える。}
 reason.manual-switch: {en: An operator fails over to the standby server., ja: 担当者が待機サーバーへ切り替える。}
@@ -329,6 +330,7 @@ hint.partners-on-one-host: {en: "Move them to different hosts and keep them apar
 hint.figure-in-doubt: {en: "Check this against the list, then correct or confirm it.", ja: 元の一覧と照合し、修正するか現在の内容で確定する。}
 hint.goes-unnoticed: {en: "Have the guest OS restart the service, or run it on several machines behind a load balancer.", ja: ゲスト OS 側でサービスを再起動するように設定するか、複数の仮想マシンとロード バランサーで冗長化する。}
 hint.replica-joins-unlike: {en: "Build a cluster at both sites, or use another kind of copy.", ja: 両方のサイトをクラスターにするか、別の複製方式を使用する。}
+hint.no-alternate-witness: {en: "Provide a Windows server for the alternate witness at the second site, or put the witness at a third location.", ja: "複製先のサイトに代替ミラーリング監視用の Windows サーバーを用意するか、ミラーリング監視サーバーを第 3 の拠点に置く。"}
 hint.quorum: {en: "Give each member a host of its own, and the group a witness outside them.", ja: メンバーを別々のホストに配置し、それ以外の場所にクォーラム監視を置く。}
 hint.directory-is-cut-off: {en: Add a domain controller at the site., ja: サイト内にドメイン コントローラーを追加する。}
 hint.directory-unplaced: {en: "Add the domain controllers to the design, or answer that one runs at the site outside it.", ja: ドメイン コントローラーを設計に加えるか、設計の対象外のものがサイト内で稼働していると回答する。}

@@ -70,6 +70,7 @@ type.cloud: {en: "Azure storage account", ja: "Azure ストレージ アカウ�
 type.file-share: {en: "file share outside these hosts", ja: "ホスト以外の機器上のファイル共有"}
 type.usb-share: {en: "USB drive on a network device", ja: "ネットワーク機器に接続した USB ドライブ"}
 type.third-place: {en: "file share at a third location", ja: "第 3 の拠点のファイル共有"}
+type.alternate-share: {en: "alternate share for the switchover of a DAG", ja: "DAG の切り替えに使用する代替のファイル共有"}
 type.witness: {en: "witness server", ja: "ファイル共有監視のサーバー"}
 type.azure: {en: "in Azure", ja: "Azure 上"}
 type.whole: {en: "one for each machine", ja: "仮想マシンごとに専有"}
@@ -87,6 +88,7 @@ detail.to: {en: "to {value}", ja: "{value}向け"}
 detail.for-hosts: {en: "for the hosts", ja: "ホスト用"}
 detail.for-guests: {en: "for guests", ja: "ゲスト用"}
 detail.for-storage: {en: "for the storage system", ja: "ストレージ装置への接続用"}
+detail.azure-needs: {en: "needs a Recovery Services vault, a target network and access for users (VPN or ExpressRoute)", ja: "Recovery Services コンテナー、復旧先の仮想ネットワーク、利用者の接続経路 (VPN または ExpressRoute) が別途必要"}
 detail.building: {en: "building {value}", ja: "建物 {value}"}
 detail.workload: {en: "for {value}", ja: "{value}用"}
 detail.vcpus: {en: "{value} vCPU", ja: "{value} vCPU"}
@@ -120,6 +122,7 @@ part.gpu: {en: "GPUs", ja: "GPU"}
 part.witness: {en: "witness", ja: "クォーラム監視"}
 part.line.site: {en: "line to {site}", ja: "{site}への回線"}
 part.line.azure: {en: "line to Azure", ja: "Azure への回線"}
+part.line.third-place: {en: "line to the witness at the third location", ja: "第 3 の拠点のクォーラム監視への回線"}
 part.line.buildings: {en: "link between the buildings", ja: "建物間の回線"}
 part.backup: {en: "off-site backup", ja: "遠隔地バックアップ"}
 part.azure: {en: "Azure subscription", ja: "Azure のサブスクリプション"}

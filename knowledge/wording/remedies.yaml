@@ -21,6 +21,7 @@ s2d.attachment.pass-through: {en: "attach the drives at {who} through a host bus
 s2d.alike.yes: {en: "give all hosts of {who} the same drives", ja: "{who}の全ホストでドライブの構成をそろえる"}
 witness.azure.yes: {en: "let the hosts of {who} reach Azure Storage over HTTPS", ja: "{who}のホストから Azure Storage に HTTPS で接続できるようにする"}
 witness.share.outside: {en: "provide a witness share for {who} on a server outside the cluster", ja: "{who}のクラスターの外部にあるサーバーに、ファイル共有監視用の共有を用意する"}
+witness.share.third-place: {en: "provide a witness share for {who} at a third location", ja: "{who}のファイル共有監視用の共有を、第 3 の拠点に用意する"}
 local_controller.add: {en: "add a domain controller at {who}", ja: "{who}にドメイン コントローラーを 1 台追加する"}
 witness.two_places.yes: {en: "spread the hosts of {who} over two locations", ja: "{who}のホストを 2 か所に分けて設置する"}
 vmm.yes: {en: "manage {who} with Virtual Machine Manager", ja: "{who}を Virtual Machine Manager で管理する"}

@@ -79,8 +79,8 @@ def hardware_notes(assessment: Assessment, site: str) -> Iterator[Note]:
 
 
 def _is_named(part: Part) -> bool:
-    """A stated line between sites has a note of its own, with its load."""
-    return not (part.to and part.to.site not in ("", part.site))
+    """A stated line for copies between sites has a note of its own, with its load."""
+    return bool(part.of) or not (part.to and part.to.site not in ("", part.site))
 
 
 def _part_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:

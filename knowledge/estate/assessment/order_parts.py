@@ -103,4 +103,4 @@ def _offsite(blueprint: Blueprint, part: Part) -> Iterator[Item]:
     kind = Kind.AZURE_CAPACITY if part.kind is PartKind.AZURE else Kind.BACKUP_CAPACITY
     yield Item(part.site, kind, max(1, ceil(sum(disks) / TB)), at_least=not all(disks))
     if part.kind is PartKind.AZURE:
-        yield Item(part.site, Kind.AZURE_INSTANCE, len(disks))
+        yield Item(part.site, Kind.AZURE_INSTANCE, len(disks), details=(("azure-needs", ""),))

@@ -56,7 +56,8 @@ THIRD_PLACE, AZURE = Place(Area.THIRD), Place(Area.AZURE)
 class Part:
     """``count`` equal things in one place, which ``site`` uses and has on its order list.
 
-    ``of`` is the type of an array, witness or GPU. A line leads from its place ``to`` another.
+    ``of`` is the type of an array, witness or GPU. A line leads from its place ``to`` another;
+    if it carries no copy, it is ``of`` the ``directory``, a ``dependency`` or a ``witness``.
     ``clusters`` are those whose hosts use it, and ``workloads`` those whose guests or copies do.
     A set of switches has ``ports`` in use, and a backup is at most ``interval_s`` old.
     """

@@ -7,8 +7,11 @@ from dataclasses import replace
 from math import ceil
 
 from facts.answers import Answer
+from facts.design import Design
+from facts.question_bank import UNKNOWN
 from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE, RESTARTING, SITE_RECOVERY
+from knowledge.estate.blueprint.alternate_witness import ALTERNATE, alternate_site
 from knowledge.estate.blueprint.client_access import needs_balancer
 from knowledge.estate.blueprint.model import (
     AnswerKey,
@@ -31,6 +34,7 @@ from knowledge.estate.blueprint.parts import (
     Place,
 )
 from knowledge.estate.blueprint.placement import working_hosts
+from knowledge.estate.planning.needed_lines import needed_lines
 from knowledge.estate.planning.offsite import AGE, BANDWIDTH, HOUR_S
 from knowledge.estate.planning.procurement import ownership
 from knowledge.estate.planning.reader import number
@@ -56,7 +60,9 @@ def with_parts(blueprint: Blueprint, advice: Advice) -> Blueprint:
         parts += _witnesses(blueprint, site, workloads)
         for cluster in blueprint.clusters_at(site):
             parts += _gpus(blueprint, cluster)
+    parts += _alternate_witnesses(blueprint, advice.design)
     parts += _lines(blueprint)
+    parts += list(needed_lines(blueprint, advice.design, parts))
     parts += _licences_between_sites(blueprint, parts)
     return replace(blueprint, infrastructure=tuple(parts))
 
@@ -141,6 +147,17 @@ def _witnesses(blueprint: Blueprint, site: str, workloads: Sequence[Workload]) -
         witness = workload.group.witness if workload.group else None
         if witness and witness.location is not Location.HOSTS:
             yield replace(part(witness, Ownership.NEW), workloads=(workload.name,))
+
+
+def _alternate_witnesses(blueprint: Blueprint, design: Design) -> Iterator[Part]:
+    """A share at the second site of a DAG, if a Windows server there can hold it."""
+    states = {"outside": Ownership.NEW, UNKNOWN: Ownership.UNKNOWN}
+    for name, workload in sorted(blueprint.workloads.items()):
+        if site := alternate_site(blueprint, workload):
+            share = str(design.site(site).answers.get("witness.share", "outside"))
+            if state := states.get(share):
+                place = Place(Area.SITE, site)
+                yield Part(PartKind.WITNESS, site, place, state, ALTERNATE, workloads=(name,))
 
 
 def _gpus(blueprint: Blueprint, cluster: Cluster) -> Iterator[Part]:

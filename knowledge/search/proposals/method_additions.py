@@ -97,11 +97,14 @@ def _parts(built: Blueprint, workload: Workload, event: Event, method: str) -> t
     """The parts that the owner lacks, and that the workload would not use without the method."""
     stretched = workload.copy is not None and workload.copy.kind == "stretched-cluster"
     in_guests = event is Event.HOST and method not in (HOST_CLUSTER, HYPER_V_REPLICA)
+    copy = workload.copy
+    volumes_to = copy.target if copy and copy.kind == "array-replication" else ""
 
     def is_added(part: Part) -> bool:
         if part.kind in (PartKind.WITNESS, PartKind.GPU):
             return False
-        serves = workload.name in part.workloads
+        receives = part.kind is PartKind.ARRAY and volumes_to in part.clusters
+        serves = workload.name in part.workloads or receives
         mirrors = part.kind is PartKind.REPLICATION_LICENCE or part.to is not None
         if mirrors or part.place.site != workload.site or part.place.building == BUILDINGS[1]:
             in_both = stretched and workload.cluster in part.clusters

@@ -114,9 +114,12 @@ def _joined_answers(main: Entity, annex: Entity) -> dict[str, Value | None]:
         answers["host_release"] = annex.answers["host_release"]
     if main.answers.get("wishes.witness") == "disk":  # it would stand in one of the locations
         answers["wishes.witness"] = None
-    if _has_storage(main) or _has_storage(annex):
-        shared = (annex.answers.get(kind) == "yes" == main.answers.get(kind) for kind in _ARRAYS)
-        answers[SECOND_STORAGE] = "yes" if _has_storage(annex) and any(shared) else "no"
+    owned = [kind for kind in _ARRAYS if _has_storage(annex) and annex.answers.get(kind) == "yes"]
+    if owned and storage_is_open(main):
+        answers |= {owned[0]: "yes", SECOND_STORAGE: "yes"}
+    elif _has_storage(main) or _has_storage(annex):
+        shared = any(main.answers.get(kind) == "yes" for kind in owned)
+        answers[SECOND_STORAGE] = "yes" if shared else "no"
     return answers
 
 

@@ -11,7 +11,7 @@ from facts.design import Design, Entity
 from facts.question_bank import UNKNOWN
 from knowledge.decisions import OFFSITE
 from knowledge.estate.blueprint.model import CONTROLLER, NOT_WINDOWS_SERVER
-from knowledge.estate.planning.dependencies import needed_products
+from knowledge.estate.planning.dependencies import needed_products, share_a_domain
 from knowledge.estate.planning.reader import number
 from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
 from knowledge.search.proposals.open_points import (
@@ -34,6 +34,7 @@ def copies_proposed(design: Design) -> Proposed:
     """Copies at the only recovery site; in an open design also at any other site.
 
     A workload must survive its site if it has a limit for a disaster, or if a dependant must.
+    A provider whose site is left open goes where its first dependant recovers.
     """
     is_open, planner = leaves_architecture_open(design), _CopyPlanner(design)
     targets: dict[str, str] = {}
@@ -42,12 +43,18 @@ def copies_proposed(design: Design) -> Proposed:
         if _must_survive(workload) or (default and planner.follows_by_default(workload, default)):
             targets[workload.name] = default or (planner.other_site(workload) if is_open else "")
     pending = [name for name in targets if is_open or planner.is_planned(design.workload(name))]
+    pending.sort(key=lambda name: TARGET in design.workload(name).answers)  # these are taken first
+    movable = {name for name in pending if _may_be_copied(design.workload(name))}
     while pending:
         dependant = design.workload(pending.pop())
         target = str(dependant.answers.get(TARGET, targets[dependant.name]))
         for provider in planner.providers(dependant, target):
             if provider.name not in targets and SURVIVE not in provider.answers:
                 targets[provider.name] = target if _may_be_copied(provider) else ""
+                pending.append(provider.name)
+            elif provider.name in movable and planner.may_follow(provider, dependant, target):
+                movable.remove(provider.name)
+                targets[provider.name] = target
                 pending.append(provider.name)
     proposed: Proposed = {}
     for name, target in targets.items():
@@ -120,6 +127,15 @@ class _CopyPlanner:
             return False
         return not self.has_peer(workload, target)
 
+    def may_follow(self, provider: Entity, dependant: Entity, target: str) -> bool:
+        """Whether the copy of a provider belongs at the site where a dependant recovers."""
+        if all(site.name != target for site in self._others(provider)):
+            return False
+        return provider.answers.get("product") != CONTROLLER or (
+            dependant.answers.get("product") != CONTROLLER
+            and share_a_domain(self._design, _home(provider), target)
+        )
+
     def has_peer(self, workload: Entity, target: str) -> bool:
         """Whether it is a controller whose domain already has one running at the target."""
         is_controller = workload.answers.get("product") == CONTROLLER
@@ -163,9 +179,9 @@ class _CopyPlanner:
                 yield from self._by_product.get((needed, home), ())
         in_domain = answers.get("guest_system") not in NOT_WINDOWS_SERVER or CONTROLLER in products
         controllers = self._by_product.get((CONTROLLER, home), [])
-        served = any(map(_must_survive, controllers)) or self._has_controller(home, target)
-        if in_domain and not served:
-            yield from controllers[:1]
+        surviving = [controller for controller in controllers if _must_survive(controller)]
+        if in_domain and (surviving or not self._has_controller(home, target)):
+            yield from (surviving or controllers)[:1]
 
     def _others(self, workload: Entity) -> list[Entity]:
         return [site for site in self._design.sites if site.name != _home(workload)]

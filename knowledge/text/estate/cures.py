@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from facts.question_bank import Value
 from knowledge.advice import Advice
 from knowledge.estate.assessment.as_found import IN_DOUBT
 from knowledge.estate.assessment.model import Measure, Row
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.search.changes import Change, Point
 from knowledge.search.cures import Cure, cure_of, waits_for_refusal
@@ -43,7 +44,9 @@ def _remedy_text(advice: Advice, row: Row, language: str) -> str:
     if cure.concedes and not cure.reaches:
         return phrase("assessment.cure.concede", language, changes=limit)
     texts = [phrase("assessment.cure.nearest", language)] if cure.concedes else []
-    texts.append(_instruction(cure, row.workload, language))
+    clusters = blueprint_of(advice).clusters.values()
+    stretched = {cluster.site for cluster in clusters if cluster.stretched}
+    texts.append(_instruction(cure, row.workload, language, stretched))
     if cure.one_cluster:
         texts.append(joining_conditions(cure.one_cluster, language))
     if cure.reaches and cure.reaches[1] and row.measure in TIMES:
@@ -57,27 +60,34 @@ def _remedy_text(advice: Advice, row: Row, language: str) -> str:
     return sentences(texts, language)
 
 
-def _instruction(cure: Cure, workload: str, language: str) -> str:
+def _instruction(cure: Cure, workload: str, language: str, stretched: Collection[str]) -> str:
     changes = cure.changes[:-1] if cure.concedes else cure.changes
     actions = [joining_action(cure.one_cluster, language)] if cure.one_cluster else []
-    text = joined_actions([*actions, *change_actions(changes, workload, language)], "and", language)
+    actions += change_actions(changes, workload, language, stretched)
+    text = joined_actions(actions, "and", language)
     if any(answer.question == ROLE_WISH and value != "none" for answer, value in changes):
         return phrase("assessment.cure.clustered-role", language, actions=text)
     text = capitalised(text) if language == "en" else text
     return phrase("assessment.cure", language, actions=text)
 
 
-def change_actions(changes: Iterable[Change], workload: str, language: str) -> list[str]:
-    """Changed answers as instructions; mere settings come last, and do not name ``workload``."""
-    alike: dict[tuple[str, Value], list[Point]] = {}
+def change_actions(
+    changes: Iterable[Change], workload: str, language: str, stretched: Collection[str] = ()
+) -> list[str]:
+    """Changed answers as instructions; mere settings come last, and do not name ``workload``.
+
+    The witness share of a ``stretched`` site belongs in neither of its buildings.
+    """
+    alike: dict[tuple[str, Value, bool], list[Point]] = {}
     for point, value in changes:
-        alike.setdefault((point.question, value), []).append(point)
+        away = (point.question, value) == ("witness.share", "outside") and point.label in stretched
+        alike.setdefault((point.question, value, away), []).append(point)
     actions: list[str] = []
     settings: list[Change] = []
-    for (question, value), points in alike.items():
+    for (question, value, away), points in alike.items():
         who = listed([point.label for point in points], language, "rule_words.list.and")
         text = answer_text(points[0].asks, value, language)
-        if action := remedy_words(question, value, who, text, language):
+        if action := remedy_words(question, "third-place" if away else value, who, text, language):
             actions.append(action)
         else:
             settings += ((point, value) for point in points)

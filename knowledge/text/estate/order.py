@@ -11,6 +11,7 @@ from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.order_item import Item, summed
 from knowledge.estate.assessment.order_notes import Note, hardware_notes, sql_notes, windows_notes
 from knowledge.estate.assessment.prices import amount, subtotal, unpriced
+from knowledge.estate.blueprint.alternate_witness import ALTERNATE
 from knowledge.estate.blueprint.parts import Part, PartKind
 from knowledge.estate.licensing.sql import instances_by_cluster
 from knowledge.guidance import guidance
@@ -72,7 +73,7 @@ def part_text(part: Part, language: str) -> str:
     key, details = str(part.kind), []
     if part.to:
         key = "line.buildings" if part.to.building else f"line.{part.to.area}"
-    if part.kind is PartKind.ARRAY or part.of == "azure":
+    if part.kind is PartKind.ARRAY or part.of in ("azure", ALTERNATE):
         details.append(phrase(f"order.type.{part.of}", language))
     if part.kind in (PartKind.ARRAY, PartKind.WITNESS) and part.workloads and not part.clusters:
         details.append(phrase("order.detail.for-guests", language))

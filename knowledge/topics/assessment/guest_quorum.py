@@ -21,6 +21,7 @@ RULES = in_stage(
         cites=(
             "dag-has-a-witness-server",
             "dag-coordinates-activation",
+            "dag-switchover-needs-a-witness",
             "witness-fails-apart-from-the-members",
         ),
     ),

@@ -85,6 +85,17 @@
   strength: recommended
   certainty: stated
   checked: 2026-12-25
+- id: dag-switchover-needs-a-witness
+  en: >-
+    A datacenter switchover with Restore-DatabaseAvailabilityGroup needs DAC mode. If one member or an even number
+    is left, the DAG then uses its alternate witness server.
+  ja: Restore-DatabaseAvailabilityGroup によるデータセンターの切り替えには、DAC モードが必要である。残るメンバーが 1 台または偶数台の場合、切り替え後の DAG は代替ミラーリング監視サーバーを使用する。
+  sources:
+    - {id: exchange-restore-dag, section: Description}
+  applies: {product: {exchange: ">=2010"}, deployment: [dag]}
+  strength: required
+  certainty: stated
+  checked: 2026-12-25
 - id: exchange-needs-a-controller-at-its-site
   en: >-
     Each Active Directory site with an Exchange server needs a writable domain controller that is a global catalog.

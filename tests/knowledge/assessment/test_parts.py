@@ -313,12 +313,12 @@ def test_every_part_is_accounted_for_and_missed_when_removed(seed):
         if part.state is Ownership.NEW:
             fewer = {item.kind for item in set(result.order) - set(after.order)}
             assert fewer & ITEMS.get(part.kind, {part.kind}), part
-        elif part.to and part.to.site not in ("", part.site):
+        elif part.to and part.to.site not in ("", part.site) and not part.of:
             assert part.to.site in notes(result, "line-suffices", part.site)
         else:
             key = "owned" if part.state is Ownership.OWNED else "not-known"
             for language in ("en", "ja"):
                 assert part_text(part, language) in notes(result, key, part.site, language)
         # votes are counted by the cluster that has the witness
-        if part.kind is not PartKind.WITNESS:
+        if "witness" not in (part.kind, part.of):
             assert after.status == "not-met", part

@@ -400,3 +400,9 @@ def test_no_loss_on_a_host_failure_does_not_make_a_replica_insufficient_for_the_
 def test_oracle_is_told_of_its_own_cluster():
     row = table(on_a_san("product: oracle-database")).method(HOST, "guest-cluster")
     assert (row.cannot_apply, "RAC" in method_text(row, "en").reason) == (False, True)
+
+
+def test_replication_by_the_arrays_adds_the_array_of_a_new_recovery_site():
+    advice = with_a_second_site("name: W, product: other, disaster: {outage: 4 h}")
+    parts = table(advice).method(SITE, "array-replication").adds.parts
+    assert [part.site for part in parts if part.kind == "array"] == ["DR"]

@@ -12,6 +12,7 @@ from knowledge.estate.assessment.failures.isolation import quorum_rows_alone
 from knowledge.estate.assessment.failures.outcomes import Outcome
 from knowledge.estate.assessment.model import Measure, Row, Status, Step, Wait
 from knowledge.estate.assessment.offsite import FROM_IMAGE
+from knowledge.estate.blueprint.alternate_witness import ALTERNATE, NO_ALTERNATE, alternate_site
 from knowledge.estate.blueprint.model import (
     AnswerKey,
     Blueprint,
@@ -50,6 +51,7 @@ class Recoveries:
                     yield from _quorum_rows(workload, self._trials(workload, need)[0])
                 if need.event is Event.SITE:
                     yield from _second_site_rows(self._blueprint, workload)
+                    yield from _alternate_witness_rows(self._blueprint, workload)
                 if need.event is Event.ISOLATION:
                     yield from quorum_rows_alone(self._blueprint, workload)
 
@@ -229,6 +231,21 @@ def _second_site_rows(blueprint: Blueprint, workload: Workload) -> Iterator[Row]
                 records=("guest-quorum-needs-a-majority",),
                 lost_sites=(blueprint.clusters[workload.copy.target].site,),
             )
+
+
+def _alternate_witness_rows(blueprint: Blueprint, workload: Workload) -> Iterator[Row]:
+    """The switchover of a DAG is at risk if its second site lacks the witness that it then uses."""
+    site = alternate_site(blueprint, workload)
+    parts = blueprint.parts_of(site)
+    provided = any(part.of == ALTERNATE and workload.name in part.workloads for part in parts)
+    if site and workload.copy and not provided:
+        yield Row(
+            *(workload.name, workload.copy.target, Event.SITE, Measure.QUORUM, Status.AT_RISK),
+            reason=NO_ALTERNATE,
+            values=(("name", site),),
+            records=("dag-switchover-needs-a-witness",),
+            lost_sites=(workload.site,),
+        )
 
 
 def _quorum_rows(workload: Workload, trials: Sequence[Trial]) -> Iterator[Row]:

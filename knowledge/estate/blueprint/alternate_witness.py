@@ -1,0 +1,24 @@
+"""The witness that a DAG uses after a switchover to its second site."""
+
+from __future__ import annotations
+
+from knowledge.estate.blueprint.model import Blueprint, Location, Workload
+
+ALTERNATE = "alternate-share"
+"""The type of the part."""
+NO_ALTERNATE = "no-alternate-witness"
+"""The reason of the row where the part is lacking."""
+
+
+def alternate_site(blueprint: Blueprint, workload: Workload) -> str:
+    """The site that needs one, because one member or an even number is left there; else empty.
+
+    A witness at a third place is not lost with the first site, and serves on.
+    """
+    group, copy = workload.group, workload.copy
+    if not (group and copy and group.kind == "dag" and group.remote_votes):
+        return ""
+    site = blueprint.clusters[copy.target].site
+    survives = group.witness is not None and group.witness.location is Location.THIRD
+    needed = group.remote_votes == 1 or group.remote_votes % 2 == 0
+    return site if needed and not survives and site != workload.site else ""

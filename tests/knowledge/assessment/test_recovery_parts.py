@@ -1,0 +1,132 @@
+"""What a recovery at another site relies on: witnesses, lines, controllers, and their cures."""
+
+import json
+
+import pytest
+
+from facts.design_file import parse
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.search.proposals.regrouping import joined
+from knowledge.search.proposals.variants import recommended
+from knowledge.text.estate.cures import cure_text
+from knowledge.text.estate.order import description, site_orders
+from tests.support.sized_designs import AS_OF, sized_design
+
+SIZE = {"site": "A", "product": "other", "memory": 8, "processors": 4, "disk_gb": 100}
+CONTROLLER = {"product": "ad-domain-controller"}
+SURVIVES = {"survive": {"site": "yes"}}
+LIMITS = {"disaster": {"loss": "1 h", "outage": "8 h"}}
+RECOVERY = {"role": "dr"}
+DAG = {"product": "exchange", "product_release": 2025, "deployment": "dag", "instances": 2}
+
+
+def advised(sites, workloads, links=()):
+    content = {
+        "schema": 1,
+        "sites": [{"name": name, "host_release": 2025, **site} for name, site in sites.items()],
+        "links": list(links),
+        "workloads": [{"name": name, **SIZE, **answers} for name, answers in workloads.items()],
+    }
+    return recommended(parse(json.dumps(content)).design, AS_OF)
+
+
+def copied(site, **more):
+    return {"second_copy": {"site": site, **more}, **LIMITS}
+
+
+def lines(advice):
+    parts = assessment_of(advice).blueprint.infrastructure
+    return {
+        "-".join(sorted((part.site, part.to.site or part.to.area))): part.state
+        for part in parts
+        if part.to and not part.to.building
+    }
+
+
+def dag(standbys, share="outside", witness="file-share"):
+    mail = {**DAG, **copied("B", instances=standbys), "guest_witness": witness}
+    sites = {"A": {}, "B": {**RECOVERY, "witness": {"share": share}}}
+    return advised(sites, {"AD": CONTROLLER | SURVIVES, "Mail": mail})
+
+
+@pytest.mark.parametrize(
+    ("standbys", "witness", "expected"),
+    [(1, "file-share", 1), (2, "file-share", 1), (3, "file-share", 0), (2, "third-place", 0)],
+)
+def test_a_dag_has_an_alternate_witness_for_one_or_an_even_number(standbys, witness, expected):
+    advice = dag(standbys, witness=witness)
+    result = assessment_of(advice)
+    assert [item.site for item in result.order if item.of == "alternate-share"] == ["B"] * expected
+    assert "no-alternate-witness" not in {row.reason for row in result.rows}
+    assert ("B-third-place" in lines(advice)) == (witness == "third-place")
+
+
+def test_a_dag_is_at_risk_where_the_second_site_can_hold_no_share():
+    advice = dag(1, share="none")
+    (row,) = (row for row in assessment_of(advice).rows if row.status != "met")
+    assert (row.workload, row.reason, row.status) == ("Mail", "no-alternate-witness", "at-risk")
+    assert "witness share for B" in cure_text(advice, row, "en")
+
+
+@pytest.mark.parametrize(("link", "state"), [({}, "unknown"), ({"connected": "yes"}, "owned")])
+def test_the_line_to_an_added_controller_is_a_part(link, state):
+    sites = {"A": {}, "B": {"local_controller": "add"}}
+    workloads = {"AD": CONTROLLER, "WMS": {"site": "B"}}
+    advice = advised(sites, workloads, [{"between": ["A", "B"], **link}])
+    assert lines(advice) == {"A-B": state}
+    _, order = site_orders(assessment_of(advice), "en")
+    assert any("line to A" in step.text for _, steps in order.explanations for step in steps)
+
+
+def test_a_recovered_workload_has_a_line_to_its_controller():
+    workloads = {"AD": CONTROLLER | copied("B"), "App": copied("C")}
+    advice = advised({"A": {}, "B": RECOVERY, "C": RECOVERY}, workloads)
+    assert lines(advice) == {"A-B": "new", "A-C": "new", "B-C": "unknown"}
+
+
+@pytest.mark.parametrize("provider", [CONTROLLER, {"product": "sql-server"}])
+def test_a_provider_that_must_survive_follows_its_dependant(provider):
+    workloads = {"Base": provider | SURVIVES, "App": {**copied("C"), "depends_on": ["Base"]}}
+    apart = {"between": ["B", "C"], "connected": "no"}
+    advice = advised({"A": {}, "B": RECOVERY, "C": RECOVERY}, workloads, [apart])
+    assert set(lines(advice)) == {"A-C"}
+    assert assessment_of(advice).status == "met"
+
+
+def test_site_recovery_names_its_prerequisites():
+    sites = {"A": {"offsite": {"azure": "yes", "azure_mbps": 300}}}
+    advice = advised(sites, {"App": {**LIMITS, "second_copy": {"azure_disks": "within"}}})
+    (item,) = (item for item in assessment_of(advice).order if item.kind == "azure-instance")
+    assert all(word in description(item, "en") for word in ("vault", "network", "ExpressRoute"))
+
+
+def test_the_data_of_an_uncopied_database_is_cured_by_copying_it():
+    database = {"product": "sql-server", "survive": {"site": "no"}}
+    workloads = {"DB": database, "ERP": {**copied("B"), "depends_on": ["DB"]}}
+    advice = advised({"A": {}, "B": RECOVERY}, workloads)
+    rows = [row for row in assessment_of(advice).rows if row.status != "met"]
+    assert {row.measure for row in rows} == {"rto", "rpo"}
+    (cure,) = {cure_text(advice, row, "en") for row in rows}
+    assert "for DB to B" in cure
+
+
+def test_the_share_for_two_buildings_goes_to_a_third_location():
+    site = {
+        "host_count": 4,
+        "witness": {"two_places": "yes", "azure": "no", "share": "none"},
+        "places": {"replication": "array"},
+        "shared_storage": {"iscsi": "yes"},
+    }
+    advice = advised({"A": site}, {"App": {"disaster": {"outage": "10 min"}}})
+    row = next(row for row in assessment_of(advice).rows if row.status == "not-met")
+    assert cure_text(advice, row, "en") == "Provide a witness share for A at a third location."
+
+
+def test_joined_sites_keep_the_array_of_the_second_and_their_names():
+    parts = {"A": {"shared_storage": None}, "B": {"existing": {"storage": True}}, "APP": {}}
+    design = sized_design(parts, {"link": {"round_trip": "up-to-5"}})
+    _, one_site = next(joined(design, ("A", "B"), recommended(design, AS_OF)))
+    blueprint = assessment_of(recommended(one_site, AS_OF)).blueprint
+    arrays = [part for part in blueprint.infrastructure if part.kind == "array"]
+    assert [(part.place.building, part.state) for part in arrays] == [(1, "new"), (2, "owned")]
+    assert blueprint.sites["A"].buildings == ("A", "B")
