@@ -13,11 +13,14 @@ from benchmarks.figures import Figure
 from diagrams.dot import as_dot
 from diagrams.picture.picture import Picture
 from diagrams.rendering import render
+from facts.design_file import parse
 from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals.variants import recommended
+from tests.support.branch_design import branches
 from tests.support.random_estates import random_estate
 
-_MACHINES, _TARGET_S = 1000, 0.3
+_MACHINES, _SITES, _TARGET_S = 1000, 50, 0.3
 
 
 def figures() -> Iterator[Figure]:
@@ -27,6 +30,9 @@ def figures() -> Iterator[Figure]:
     dot = as_dot(picture.canvas(0))
     first = _seconds(lambda: render(dot, "svg"))
     failures = {failure.id: failure for failure in picture.assessment.failures}
+    design = parse(f"schema: 1\n{branches(_SITES)}").design
+    assert design is not None
+    of_branches = assessment_of(advise(design, "2026-12-26"))
     times = {
         "first rendering of a process, which loads the fonts": first,
         f"picture of {_MACHINES:,} machines": _seconds(
@@ -37,6 +43,9 @@ def figures() -> Iterator[Figure]:
             for it in failures.values()
         ),
         "rendering it as PNG": _seconds(lambda: render(dot, "png")),
+        f"overview of {_SITES} sites": _seconds(
+            lambda: render(as_dot(Picture(of_branches, "ja").canvas(0)), "svg")
+        ),
     }
     return (Figure(name, seconds, " s", _TARGET_S) for name, seconds in times.items())
 

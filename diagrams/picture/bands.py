@@ -89,14 +89,14 @@ def _own_verdict(scene: Scene, band: Band, effect: Effect | None) -> Verdict | N
         return None if not effect or (band.sends and is_elsewhere(effect.fate)) else effect.verdict
     if band.services[0].kind == "replica":
         return None
-    rows = scene.verdicts.rows(workloads_of(band.services))
-    rows = [row for row in rows if not (band.sends and row.event is Event.SITE)]
-    choices = (
-        [row for row in rows if row.status in MISSED],
-        *([row for row in rows if row.event is event] for event in (Event.SITE, Event.HOST)),
-    )
-    verdicts = (scene.verdicts.of(choice, with_event=True) for choice in choices)
-    return next(filter(None, verdicts), None)
+    names = workloads_of(band.services)
+    missed = [
+        row
+        for row in scene.verdicts.rows(names)
+        if row.status in MISSED and not (band.sends and row.event is Event.SITE)
+    ]
+    verdicts = (scene.verdicts.of_all(names, it) for it in (Event.SITE, Event.HOST)[band.sends :])
+    return scene.verdicts.of(missed, with_event=True) or next(filter(None, verdicts), None)
 
 
 def _own(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip], effect: Effect | None) -> None:

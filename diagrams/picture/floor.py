@@ -25,7 +25,8 @@ class FloorItem:
 
 def floor_items(topology: Topology, clusters: Sequence[Cluster], location: int) -> list[FloorItem]:
     """Witnesses that have no array to be drawn in, the storage of guests, and GPUs."""
-    site, language, items = topology.site_of(clusters[0].name), topology.language, []
+    site, language = topology.site_of(clusters[0].name), topology.language
+    items: list[FloorItem] = []
     if site.place:
         return items
     own = [witness for cluster in clusters for witness in topology.witnesses(cluster.name)]

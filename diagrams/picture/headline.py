@@ -153,11 +153,10 @@ def _missed(blueprint: Blueprint, missed: Sequence[Row], language: str) -> Texts
         figures["count"] = machines_of(blueprint, same if row.workload else ())
     site = row.lost_sites[0] if row.lost_sites else text("headline.the-site", language)
     figures["event"] = text(f"when.{event_key(row)}", language, site=site)
-    figures["measure"] = phrase(f"assessment.measure.{row.measure}", language)
+    figures["measure"] = measure = phrase(f"assessment.measure.{row.measure}", language)
     whats = [text(f"headline.missed.{key}", language, name=it, **figures) for it in names if it]
     forms = [
-        text(f"headline.missed.{row.status}", language, what=what)
-        for what in whats or [figures["measure"]]
+        text(f"headline.missed.{row.status}", language, what=what) for what in whats or [measure]
     ]
     if more := len(missed) - len(same):
         forms[:1] = text("headline.missed.more", language, claim=forms[0], count=more), forms[0]

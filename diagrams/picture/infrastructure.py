@@ -174,14 +174,16 @@ def _users(scene: Scene) -> None:
 
 def _network(scene: Scene, frame: Frame) -> None:
     canvas, rect, xs = scene.canvas, frame.rect, _switch_places(scene, frame)
-    keys = [("switch", frame.key, path) for path in range(len(xs))]
+    keys: list[Key] = [("switch", frame.key, path) for path in range(len(xs))]
     with canvas.part("cables"):
         if xs[1:]:
             canvas.line([(xs[0], UPLINK), (xs[-1], UPLINK)], STEEL, ends=(RAIL, RAIL))
         for x, key in zip(xs, keys, strict=True):
             canvas.line([(x, UPLINK), (x, SWITCHES)], STEEL, ends=(RAIL, key))
             canvas.disc((x, UPLINK), 9, STEEL)
-        feeds = [([(x, SWITCHES)], key) for x, key in zip(xs, keys, strict=True)]
+        feeds: list[tuple[list[Point], Key]] = [
+            ([(x, SWITCHES)], key) for x, key in zip(xs, keys, strict=True)
+        ]
         rails(canvas, RAILS, [frame], HOSTS, feeds)
     users, room = _lead(scene, frame)
     for part in frame.site.parts(PartKind.LOAD_BALANCER, frame.location):
@@ -220,8 +222,8 @@ def _place(scene: Scene, frame: Frame) -> None:
             icons.cloud(canvas, x, y - 2, 0.8, NAVY)
         else:
             icons.backup(canvas, x, y + 2)
-        words = (scene.texts(f"place.{site.place}.{key}") for key in ("hosts", "note"))
-        marks.two_lines(canvas, (x + 56, y), lane.right - x - 64, *words)
+        hosts, note = (scene.texts(f"place.{site.place}.{key}") for key in ("hosts", "note"))
+        marks.two_lines(canvas, (x + 56, y), lane.right - x - 64, hosts, note)
     for part in home.outside(PartKind.LOAD_BALANCER) * (site.place == "azure"):
         with canvas.part("load-balancer", home.name, part.count):
             icons.balancer(canvas, x, SWITCHES + 8, 38)

@@ -294,8 +294,9 @@ class _Drawing:
         rows = [row for row in rows if not (cell.sends and row.event is Event.SITE)]
         if rows or cell.sends or any(service.outward for service in cell.services):
             return self.verdicts.of(rows, with_event=True)
-        own = self.verdicts.of(self.verdicts.rows(names, Event.SITE), with_event=True)
-        return own or Verdict(EXEMPT, self.texts("not-copied"))
+        if self.verdicts.rows(names, Event.SITE):
+            return self.verdicts.of_all(names, Event.SITE)
+        return Verdict(EXEMPT, self.texts("not-copied"))
 
     def arrows(self) -> None:
         for flow in self.page.flows:

@@ -143,13 +143,18 @@ def _cards(topology: Topology) -> list[Card]:
             break
     cards = [
         Card(
-            tuple(sorted(sites, key=lambda site: (len(site.name), site.name))),
+            tuple(sorted(sites, key=_by_name)),
             tuple(it for site in sites for it in own[site.name] if it.kind != "directory"),
             tuple(controllers[site.name] for site in sites),
         )
         for sites in stacks.values()
     ]
     return cards + [Card((site,), (), (0,)) for site in targets.values() if site.place]
+
+
+def _by_name(site: Site) -> tuple[str, int, str]:
+    """Store 2 comes before Store 10."""
+    return site.name.rstrip("0123456789"), len(site.name), site.name
 
 
 def _likeness(
@@ -214,8 +219,8 @@ def _add(page: Overview, card: Card, side: int, links: Sequence[Flow]) -> bool:
         trial.cells += [cells[card], *[cells[page.hub]] * is_new]
         trial.flows.append(replace(link, row=row))
     trial.cells += _own_cells(trial, card, first)
-    cells = (*trial.cells, *_own_cells(trial, page.hub, 0))
-    if first >= ROWS or any(cell.row >= ROWS for cell in cells):
+    needed = (*trial.cells, *_own_cells(trial, page.hub, 0))
+    if first >= ROWS or any(cell.row >= ROWS for cell in needed):
         return False
     page.sides, page.cells, page.flows = trial.sides, trial.cells, trial.flows
     return True

@@ -61,6 +61,12 @@ class Verdicts:
             achieved = (*texts(key, self._language, time=achieved[0]), *achieved)
         return Verdict(row.status, achieved, self.required(row))
 
+    def of_all(self, workloads: Sequence[str], event: Event) -> Verdict | None:
+        """The verdict on an event, unless it would speak for workloads that do not require it."""
+        rows = self.rows(workloads, event)
+        covers = {row.workload for row in rows}.issuperset(workloads)
+        return self.of(rows, with_event=True) if covers else None
+
     def loss(self, rows: Sequence[Row]) -> Verdict | None:
         """The greatest loss of data to which a limit is set."""
         limited = [row for row in rows if row.measure is Measure.RPO]

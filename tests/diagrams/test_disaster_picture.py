@@ -7,7 +7,10 @@ import pytest
 from diagrams.canvas import Line
 from diagrams.picture.paging import Overview
 from diagrams.picture.picture import Picture
+from diagrams.picture.verdicts import Verdicts
 from knowledge.estate.assessment.required_failures import shown_failures
+from knowledge.estate.blueprint.model import Event
+from tests.support.branch_design import branches
 from tests.support.picture_checks import (
     assessed,
     check,
@@ -95,22 +98,6 @@ def after(drawn, kind, site=""):
     return drawn.after(next(it for it in failures if it.id == kind and site in ("", it.site)))
 
 
-def branches(count, strict=0):
-    sites = "".join(
-        f"- {{name: S{number}, host_release: 2025, host_count: {1 + number % 2}}}\n"
-        for number in range(1, count)
-    )
-    workloads = "".join(
-        f"- {{name: W{number}, site: S{number}, product: other, {SIZE},"
-        " survive: {site: yes, host: no}, wishes: {second_copy: hyper-v-replica},"
-        " second_copy: {site: Hub},"
-        f" disaster: {{outage: {5 if number == strict else 480} min}}}}\n"
-        for number in range(1, count)
-    )
-    hub = "- {name: Hub, host_release: 2025, host_count: 4, shared_storage: {iscsi: yes}}\n"
-    return Picture(assessed(f"sites:\n{hub}{sites}workloads:\n{workloads}"), "en")
-
-
 @pytest.mark.parametrize("name", DESIGNS)
 def test_the_pictures_are_sound(name):
     check(picture(name).assessment)
@@ -150,6 +137,12 @@ def test_a_lost_building_leaves_the_users_a_way_to_the_other():
     assert sum(chip.count for chip in parts(canvas, "chip") if chip.name != "lost") == 2 + 8
 
 
+def test_a_band_promises_no_recovery_that_only_some_of_its_machines_have():
+    verdicts = Verdicts(picture("azure").assessment, "en")
+    assert verdicts.of_all(["Documents"], Event.SITE).mark == "met"
+    assert verdicts.of_all(["Documents", "Desk UK (+44)"], Event.SITE) is None
+
+
 def test_documents_show_the_required_failures_first():
     assert [it.id for it in shown_failures(picture("buildings").assessment, 2)] == ["place", "host"]
 
@@ -180,7 +173,7 @@ def test_the_overview_follows_the_copies_to_a_third_site():
 
 
 def test_sites_that_are_alike_are_stacked_unless_one_misses_a_requirement():
-    drawn = branches(6, strict=5)
+    drawn = Picture(assessed(branches(6, strict=5)), "en")
     canvas = drawn.canvas(0)
     check_geometry(canvas)
     assert sorted(card.name for card in parts(canvas, "site")) == [
@@ -198,7 +191,7 @@ def test_sites_that_are_alike_are_stacked_unless_one_misses_a_requirement():
 
 @pytest.mark.slow
 def test_fifty_sites_fit_on_one_overview():
-    drawn = branches(50)
+    drawn = Picture(assessed(branches(50)), "en")
     assert [isinstance(page, Overview) for page in drawn.pages[:2]] == [True, False]
     check_geometry(drawn.canvas(0))
     assert sum(arrow.count for arrow in parts(drawn.canvas(0), "copy")) == 49
