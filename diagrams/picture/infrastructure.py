@@ -304,7 +304,7 @@ def _hosts(scene: Scene, cluster: Cluster) -> None:
                 icons.server(canvas, x + step * 0.6, HOSTS + 26 - step, width - 8, 28, fill)
             if count <= 1:
                 icons.server(canvas, x, HOSTS + 27, width, 38, fill)
-            canvas.text((x, HOSTS + 60), column.width - 14, name, bold=True, align="centre")
+            canvas.text((x, HOSTS + 60), column.width - 20, name, bold=True, align="centre")
         if not lost.isdisjoint(column.hosts):
             marks.cross(canvas, x, HOSTS + 27, 19, "host")
 

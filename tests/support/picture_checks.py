@@ -8,6 +8,7 @@ from diagrams.picture.paging import Page
 from diagrams.picture.picture import Picture
 from facts.design_file import parse
 from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.blueprint.model import CONTROLLER
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES
@@ -166,7 +167,9 @@ def check_failure(picture, failure):
         said = {it.name.split()[-1] for it in in_row if it.kind == "status"}
         assert own <= said, (failure.id, own, said)
         chips = {it.name for it in in_row if it.kind == "chip"}
-        if own == {"restarts"} or (own == {"switches"} and band.services[0].kind != "directory"):
+        # a controller's partner may run at another site, or outside the design
+        is_controller = all(it.product == CONTROLLER for it in band.services[0].parts)
+        if own == {"restarts"} or (own == {"switches"} and not is_controller):
             assert chips - {"lost"}, (failure.id, "nothing is left to take over")
             assert any(access.count for access in parts(canvas, "access")), failure.id
     if failure.id not in ("domain-controller", "isolation"):
