@@ -193,7 +193,7 @@ def _machines(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip]) -> None
     canvas, service, ink = scene.canvas, band.services[0], look(band)[0][0]
     pitch = min(chip.column.width for chip in own)
     linked = band.named and bool(own[1:]) and (service.is_group or own[-1].state == OFF)
-    gap = 56 if pitch > 220 else 44 if pitch > 150 and (linked or scene.incident) else 24
+    gap = 56 if pitch > 220 else 44 if pitch > 150 and (linked or scene.incident) else 30
     width, height, y = min(pitch - gap, _MAX_CHIP_WIDTH), _chip_height(rect), _lines(rect)[1]
     boxes = []
     for chip, label in zip(own, _labels(scene, band, own, width), strict=True):

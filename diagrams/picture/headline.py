@@ -89,10 +89,11 @@ def _met(
         key += ".untimed"
     elif kind != "site" and len(covered) < len(own):
         key += ".some"
+    counted = "sites" if len(sites) == len({it.site for it in own}) else "headline.protected-sites"
     figures = {
         "machines": text("returning", language, count=count),
         "time": time_text(slowest, language),
-        "sites": len(sites),
+        "sites": text(counted, language, count=len(sites)),
     }
 
     def claim(site: str, target: str, loss: str = "") -> str:
@@ -101,7 +102,7 @@ def _met(
     places, the_site = targets(blueprint, covered, language), text("headline.the-site", language)
     if [it.name for it in blueprint.sites.values() if it.role == "main"] == sites:
         the_site = text("headline.main-site", language)
-    plain = [claim(sites[0], places[0]), claim(the_site, places[0]), claim(the_site, places[-1])]
+    plain = [claim(site, target) for target in places for site in (sites[0], the_site)]
     full = claim(sites[0], places[0], _loss(assessment, covered, event, language))
     if not others:
         return (full, *plain)

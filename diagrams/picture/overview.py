@@ -323,7 +323,7 @@ class _Drawing:
                 )
 
     def notes(self) -> None:
-        """The outcomes stand in the room below the cards, the nearest column first."""
+        """The outcomes stand in the room below the cards, the missed ones first."""
         lefts = [MARGIN + column * (_CARD + _GAP) for column in range(3)]
         tops = {
             left: max(
@@ -340,7 +340,9 @@ class _Drawing:
             fits = [left for left in lefts if tops[left] + height <= _BOTTOM + 4]
             if not fits:
                 continue
-            left = min(fits, key=lambda left: (tops[left], abs(left - self.rects[card].left)))
+            # below its own card, unless the cards end level and the notes make a row
+            own = None if self.head > _HEAD else self.rects[card].left
+            left = min(fits, key=lambda left: (left != own, tops[left]))
             top, tops[left] = tops[left], tops[left] + height + 16
             with self.canvas.part("note", self.name(card)):
                 self.canvas.line([(left + 2, top), (left + 2, top + height)], EDGE, 4)

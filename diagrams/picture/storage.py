@@ -266,8 +266,9 @@ def _way_down(frame: Frame, rect: Rect) -> list[tuple[float, float]]:
 
 def _backup(scene: Scene, part: Part, rect: Rect) -> None:
     canvas, key, y = scene.canvas, ("backup", part.site), rect.centre[1]
-    frame = next(frame for frame in scene.layout.frames if frame.site.name == part.site)
     x = rect.left - _BACKUP_ARROW + 8
+    own = (frame for frame in scene.layout.frames if frame.site.name == part.site)
+    frame = min(own, key=lambda frame: abs(frame.rect.centre[0] - x))
     with canvas.part("backup", part.site, key=key):
         canvas.box(rect, GROUND, STEEL)
         icons.backup(canvas, rect.left + 40, y)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from math import ceil
 
 from diagrams.picture.headline import headline
 from diagrams.picture.model import Cluster, Line, Site, Texts, Topology
@@ -126,6 +127,8 @@ def _terabytes(spaces: Sequence[Space], language: str) -> Texts:
 
 
 def _as_tb(size: int) -> str:
+    if size < TB / 10:
+        return f"{ceil(size / _GIGA**3)} GB"
     return f"{size / TB:,.{1 if size < 10 * TB else 0}f} TB"
 
 

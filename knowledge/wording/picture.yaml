@@ -13,11 +13,12 @@ headline.building.some: {en: "Either building can be lost: {machines} within {ti
 headline.building.untimed: {en: "Either building can be lost", ja: "どちらの建物の被災にも対応"}
 headline.site: {en: "If {site} is lost, {machines} {target} within {time}{loss}", ja: "{site}が被災しても{machines}は{target} {time}以内に復旧{loss}"}
 headline.site.untimed: {en: "If {site} is lost, {machines} {target}", ja: "{site}が被災しても{machines}は{target}復旧"}
-headline.sites: {en: "Any one of {sites} sites can be lost: {machines} {target} within {time}{loss}", ja: "{sites} サイトのどれが被災しても{machines}は{target} {time}以内に復旧{loss}"}
-headline.sites.untimed: {en: "Any one of {sites} sites can be lost: {machines} {target}", ja: "{sites} サイトのどれが被災しても{machines}は{target}復旧"}
+headline.sites: {en: "Any one of {sites} can be lost: {machines} {target} within {time}{loss}", ja: "{sites}のどれが被災しても{machines}は{target} {time}以内に復旧{loss}"}
+headline.sites.untimed: {en: "Any one of {sites} can be lost: {machines} {target}", ja: "{sites}のどれが被災しても{machines}は{target}復旧"}
 headline.isolation: {en: "If its line is down, {site} keeps {count} machines running", ja: "回線が切れても{site}の仮想マシン {count} 台は稼働を継続"}
 headline.isolation.one: {en: "If its line is down, {site} keeps 1 machine running", ja: "回線が切れても{site}の仮想マシン 1 台は稼働を継続"}
 headline.isolations: {en: "{sites} sites keep their required machines running if their lines are down", ja: "{sites} サイトは回線が切れても対象の業務を継続"}
+headline.protected-sites: {en: "{count} protected sites", ja: "対象の {count} サイト"}
 headline.the-site: {en: "the site", ja: "サイト"}
 headline.main-site: {en: "the main site", ja: "メイン サイト"}
 headline.relay: {en: "{source} sends its replicas on to {target}, for a third copy", ja: "{source}のレプリカを{target}へ拡張複製"}
@@ -126,6 +127,7 @@ cluster.uncounted: {en: Failover cluster, ja: フェールオーバー クラス
 cluster.uncounted.2: {en: Cluster, ja: クラスター}
 cluster.uncounted-standalone: {en: Standalone hosts, ja: スタンドアロン}
 cores: {en: "{count} cores", ja: "{count} コア"}
+cores.one: {en: 1 core, ja: 1 コア}
 each: {en: "each {size}", ja: "各 {size}"}
 needs: {en: "needs {size}", ja: "必要容量 {size}"}
 needs.2: {en: "≥ {size}", ja: "{size} 以上"}
