@@ -298,7 +298,7 @@ def _received_label(scene: Scene, band: Band, members: Sequence[Member], *, star
     if all(member.state == OFF for member in members):
         key = "backups" if band.copies[0].place == "off-site" else "replicas"
         key = "machines" if started else f"received.{key}"
-        return (*scene.texts(key, count=count), f"× {count}")
+        return (*scene.texts(key, count=count), *scene.texts("machines", count=count)[1:])
     if count == 1:
         return (members[0].promoted if started else ()) or members[0].label
     return _counted(scene, members)

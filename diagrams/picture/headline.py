@@ -109,6 +109,7 @@ def _met(
     agreed = event is Event.SITE and is_agreed(blueprint, (it.name for it in others))
     keys = ("exception.agreed", "exception")[not agreed :]
     forms = [(keys[0], full), *((key, form) for form in plain for key in keys)]
+    forms.append(("exception.short", plain[-1]))
     count = _machines(others)
     return (*(text(key, language, claim=form, count=count) for key, form in forms), *plain)
 

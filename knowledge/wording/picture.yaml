@@ -56,6 +56,8 @@ target.off-site: {en: "from backup", ja: "バックアップから"}
 target.elsewhere: {en: "elsewhere", ja: "別の場所で"}
 exception: {en: "{claim}; {count} are not protected", ja: "{claim}。{count} 台は対象外"}
 exception.one: {en: "{claim}; 1 is not protected", ja: "{claim}。1 台は対象外"}
+exception.short: {en: "{claim}; {count} do not", ja: "{claim} (対象外 {count} 台)"}
+exception.short.one: {en: "{claim}; 1 does not", ja: "{claim} (対象外 1 台)"}
 exception.agreed: {en: "{claim}; {count} are not protected, as agreed", ja: "{claim}。{count} 台は対象外 (合意済み)"}
 exception.agreed.one: {en: "{claim}; 1 is not protected, as agreed", ja: "{claim}。1 台は対象外 (合意済み)"}
 exception.down: {en: "{claim}; {count} stay down", ja: "{claim}。{count} 台は停止"}
@@ -78,7 +80,7 @@ link: {en: "Building link", ja: "建物間の回線"}
 hosts.drained: {en: "maintenance", ja: "保守中"}
 hosts.drained.2: {en: "drained", ja: "保守"}
 hosts.one-drained: {en: "1 of {count} in maintenance", ja: "{count} 台中 1 台が保守中"}
-hosts.one-drained.2: {en: "{count}, 1 drained", ja: "1 台保守中"}
+hosts.one-drained.2: {en: "1 drained", ja: "1 台保守中"}
 tag.owned: {en: "Already owned", ja: "既存"}
 tag.owned.2: {en: "Owned", ja: "既存"}
 tag.new: {en: "New: to order", ja: "新規調達"}
