@@ -24,6 +24,8 @@ _EVEN_WITHIN = 1.02
 """How far the fullest cluster may lie above the average."""
 Layout = tuple[int, ...]
 """The hosts of each cluster."""
+_Shape = tuple[tuple[tuple[int, int], ...], int]
+"""How many clusters have each size, and the hosts that are left in the worst case."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +47,7 @@ class GroupSearch:
         self._loads: dict[Batch, Load] = {}
         self._pieces: dict[int, list[Batch]] = {}
         self._demands: dict[Layout, list[Demand]] = {}
+        self._shapes: dict[int, _Shape] = {}
         self.total = self._demand(batches)
         largest = max((vm.size for vm in self.total.machines), default=0)
         roomy = [host for host in hosts if host.memory_gb * MB >= largest]
@@ -129,8 +132,7 @@ class GroupSearch:
         pool = total.with_reserve(total.pool_bytes)
 
         def may_do(count: int) -> bool:
-            sizes = Counter(self.layout(count)).items()
-            left = sum(total.left(hosts) * n for hosts, n in sizes)
+            sizes, left = self._shape(count)
             return (
                 running <= left
                 and max(total.memory_mb / memory, total.processors / processors) <= count
@@ -139,6 +141,12 @@ class GroupSearch:
 
         index = bisect_left(counts, True, key=may_do)
         return counts[index] if index < len(counts) else None
+
+    def _shape(self, count: int) -> _Shape:
+        if count not in self._shapes:
+            sizes = tuple(Counter(self.layout(count)).items())
+            self._shapes[count] = sizes, sum(self.total.left(hosts) * n for hosts, n in sizes)
+        return self._shapes[count]
 
     def _demand(self, batches: Sequence[Batch]) -> Demand:
         for batch in batches:
