@@ -22,7 +22,7 @@ from knowledge.search.proposals.completion import completed
 from knowledge.search.proposals.hosts_to_buy import MEDIA
 from knowledge.search.proposals.taking import adopted
 
-_STEPS = (-1, 1, 2)
+_ROWS = 3
 _OF_THE_SIZE = (*FIGURES.values(), QUESTION, MEDIA, "s2d.network", "witness.share")
 """Proposals that follow from the number of hosts."""
 
@@ -70,10 +70,11 @@ def _host_counts(advice: Advice) -> Iterator[HostCount]:
     assessment = assessment_of(advice)
     hosts, step = cluster.hosts or 0, 1 + cluster.stretched
     fewest = figure(CLUSTER, "hosts") if cluster.clustered or hosts > 1 else 1
-    for count in sorted([hosts, *(hosts + step * more for more in _STEPS)]):
+    first = hosts - step if hosts - step >= fewest else hosts
+    for count in range(first, first + _ROWS * step, step):
         if count == hosts:
             yield _row(advice, cluster, None, {})
-        elif fewest <= count <= by_id("site")["host_count"].most:
+        elif count <= by_id("site")["host_count"].most:
             answers = _answers(advice.design, cluster, count)
             trial = _tried(advice, cluster.site, answers)
             after = assessment_of(trial)
