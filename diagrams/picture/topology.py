@@ -207,7 +207,8 @@ def _place(place: str, language: str) -> Site:
 
 def _azure_line(assessment: Assessment, site: str, language: str) -> Line | None:
     blueprint = assessment.blueprint
-    line = next((part for part in blueprint.parts_of(site) if part.to == AZURE), None)
+    lines = (part for part in blueprint.parts_of(site) if part.to == AZURE and part.workloads)
+    line = next(lines, None)
     if line is None:
         return None
     copy = blueprint.workloads[line.workloads[0]].offsite

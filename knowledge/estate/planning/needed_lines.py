@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 
 from facts.design import Design
+from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
     Blueprint,
@@ -14,7 +15,7 @@ from knowledge.estate.blueprint.model import (
     Role,
     Workload,
 )
-from knowledge.estate.blueprint.parts import THIRD_PLACE, Area, Ownership, Part, PartKind, Place
+from knowledge.estate.blueprint.parts import AZURE, Area, Ownership, Part, PartKind, Place
 from knowledge.estate.planning.reader import number
 
 _Need = tuple[Place, frozenset[Place], str]
@@ -46,10 +47,14 @@ def _at(site: str) -> Place:
 
 
 def _line(design: Design, here: Place, there: Place, purpose: str) -> Part:
-    stated = False
+    if not here.site:
+        here, there = there, here
     if there.site:
         link = design.link(here.site, there.site).answers
         stated = link.get("connected") == "yes" or bool(number(link.get("replica_mbps", "")))
+    else:
+        azure = design.site(here.site).answers.get("witness.azure")
+        stated = there == AZURE and purpose == "witness" and azure in ("yes", "keyless")
     state = Ownership.OWNED if stated else Ownership.UNKNOWN
     return Part(PartKind.LINE, here.site, here, state, purpose, to=there)
 
@@ -57,7 +62,7 @@ def _line(design: Design, here: Place, there: Place, purpose: str) -> Part:
 def _votes(blueprint: Blueprint, parts: Sequence[Part]) -> Iterator[_Need]:
     """Every site with a vote has to reach a witness that stands at none of them."""
     for part in parts:
-        if part.kind is PartKind.WITNESS and part.place == THIRD_PLACE:
+        if part.kind is PartKind.WITNESS and not part.place.site:
             sites = [part.site] + [
                 blueprint.clusters[workload.copy.target].site
                 for workload in (blueprint.workloads[name] for name in part.workloads)
@@ -116,6 +121,8 @@ class _Providers:
     def _after(self, workload: Workload, lost: str) -> Place | None:
         if workload.site != lost:
             return _at(workload.site)
+        if workload.offsite and workload.offsite.kind == SITE_RECOVERY:
+            return AZURE
         return next((_at(target) for _, target in self._blueprint.hops(workload)), None)
 
     def _directory(self, providers: tuple[str, ...], lost: str) -> frozenset[Place]:

@@ -130,3 +130,9 @@ def test_joined_sites_keep_the_array_of_the_second_and_their_names():
     arrays = [part for part in blueprint.infrastructure if part.kind == "array"]
     assert [(part.place.building, part.state) for part in arrays] == [(1, "new"), (2, "owned")]
     assert blueprint.sites["A"].buildings == ("A", "B")
+
+
+def test_a_cloud_witness_has_its_line():
+    site = {"host_count": 2, "witness": {"azure": "yes"}, "wishes": {"witness": "cloud"}}
+    advice = advised({"A": site}, {"App": {"survive": {"host": "yes"}}})
+    assert lines(advice) == {"A-azure": "owned"}
