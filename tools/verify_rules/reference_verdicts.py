@@ -133,7 +133,8 @@ def _expected(
 ) -> tuple[str, dict[str, str]]:
     """The choice and the verdict of each option.
 
-    Order: the wish, the verdict, the number of merits, the topic's own order.
+    Order: the wish, the verdict, the number of merits, the topic's own order. What is
+    recommended follows the same order without the wish.
     """
     acceptable = [one for one in said if _RANK[said[one].worst] >= _RANK["discouraged"]]
 
@@ -147,8 +148,9 @@ def _expected(
 
     chosen = max(acceptable, key=place) if acceptable else ""
     verdicts = {option: one.worst for option, one in said.items()}
-    if chosen and verdicts[chosen] == "suitable" and said[chosen].merits:
-        verdicts[chosen] = "recommended"
+    advised = max(acceptable, key=lambda option: place(option)[1:], default="")
+    if advised and verdicts[advised] == "suitable" and said[advised].merits:
+        verdicts[advised] = "recommended"
     return chosen, verdicts
 
 
