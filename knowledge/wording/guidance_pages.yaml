@@ -160,3 +160,4 @@ topic.common_domain: {en: Domains across sites, ja: サイト間のドメイン}
 topic.equipment: {en: Equipment to order, ja: 調達する機器}
 topic.host_sizing: {en: Size and number of hosts, ja: ホストの構成と台数}
 topic.licences: {en: Licences, ja: ライセンス}
+topic.cost: {en: Relative cost, ja: 相対コスト}
