@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise
+from math import inf
 
 from diagrams import icons
 from diagrams.canvas import INK, MUTED, SIZE, STEEL, WHITE, Key, Rect, fitting
 from diagrams.measure import width_of
 from diagrams.picture import marks
-from diagrams.picture.effects import Effect, is_elsewhere, recovers
+from diagrams.picture.effects import Effect, is_elsewhere
 from diagrams.picture.model import OFF, RUNNING, Member, Service, Texts, state_of, workloads_of
 from diagrams.picture.paging import Band
 from diagrams.picture.placement import Chip, chips
@@ -19,6 +20,7 @@ from diagrams.picture.verdicts import MISSED, Verdict
 from knowledge.estate.blueprint.model import Event
 
 _MAX_CHIP_WIDTH, _MAX_CHIP_HEIGHT = 210, 36
+_SHARING_LOAD = ("farm", "pool")
 _SENDS_TO_PEERS = ("database", "mail", "directory", "servers")
 
 
@@ -105,7 +107,8 @@ def _own(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip], effect: Effe
     title, note = scene.topology.names(band.services), _note(scene, band)
     room = rect.width - 56
     if verdict := _own_verdict(scene, band, effect):
-        if effect and recovers(effect.fate) and all(chip.lost for chip in own):
+        is_timed = effect and not effect.besides and inf not in (effect.fate.outage or (inf,))
+        if effect and is_timed and all(chip.lost for chip in own):
             time = verdict.achieved[-1]
             verdict = replace(verdict, achieved=(*scene.texts("fate.elsewhere", time=time), time))
         name = width_of(title[0], SIZE, bold=True) + 12
@@ -239,16 +242,30 @@ def _link(
     if is_group and service.shared_disks:
         canvas.line(way, ink, 3, ends=ends)
         canvas.shape(middle, (22, 26), WHITE, ink, 2, "cylinder")
-    elif RUNNING not in states or not (
-        OFF in states or (is_group and service.kind in _SENDS_TO_PEERS)
-    ):
-        return
-    elif states[0] == RUNNING:
-        canvas.line(way, ink, 3, 1, ends=ends)
-        if states[1] == RUNNING:
-            canvas.line([middle, way[0]], ink, 3, 1)
-    else:
-        canvas.line(way[::-1], ink, 3, 1, ends=(ends[1], ends[0]))
+    elif RUNNING in states and OFF in states and not band.held:
+        canvas.line(way, ink, 1.5, ends=ends)  # a restart copies nothing
+        canvas.disc(middle, 26, look(band)[0][1])
+        icons.glyph(canvas, *middle, "restart", look(band)[0])
+    elif RUNNING in states and (OFF in states or (is_group and _replicates(service))):
+        solid = _is_synchronous(service)
+        scene.shown.add("sync" if solid else "copy")
+        if states[0] != RUNNING:
+            way, ends = way[::-1], (ends[1], ends[0])
+        canvas.line(way, ink, 3, 1, 0 if solid else 7, ends=ends)
+        if states[0] == states[1]:
+            canvas.line([(way[0][0] + 15, way[0][1]), way[0]], ink, 3, 1)
+
+
+def _replicates(service: Service) -> bool:
+    """Members of a farm or pool only share the load."""
+    shares_load = any(part.deployment in _SHARING_LOAD for part in service.parts)
+    return service.kind in _SENDS_TO_PEERS and not shares_load
+
+
+def _is_synchronous(service: Service) -> bool:
+    if service.copy and service.local_copies:
+        return service.copy.synchronous
+    return service.kind == "database" and service.parts[0].deployment in ("ag", "mirroring")
 
 
 def _received(scene: Scene, band: Band, rect: Rect, effect: Effect | None) -> None:

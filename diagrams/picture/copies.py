@@ -15,8 +15,10 @@ from diagrams.picture.paging import Band
 from diagrams.picture.scene import Scene
 from diagrams.picture.verdicts import Verdict
 from diagrams.picture.words import texts
+from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
 from knowledge.estate.capacity.failures import SWITCHES
+from knowledge.text.estate.systems import system_names
 
 
 def draw_copies(scene: Scene, corridor: Rect) -> None:
@@ -91,6 +93,8 @@ def _arrow(scene: Scene, corridor: Rect, senders: list[Band], receivers: list[Ba
     if effect and is_elsewhere(effect.fate):
         ink, solid, mutual, meaning = INK, True, False, "takeover"
         detail = scene.texts("copy.takes-over" if effect.fate.what == SWITCHES else "copy.by-hand")
+        if effect.fate.what != SWITCHES and (step := _step(scene, receiver)):
+            detail = scene.texts("copy.step", number=step)
     elif _is_interrupted(scene):
         ink, detail = MUTED, scene.texts("copy.interrupted")
     scene.shown.add(meaning)
@@ -107,6 +111,24 @@ def _arrow(scene: Scene, corridor: Rect, senders: list[Band], receivers: list[Ba
                 icons.broker(canvas, x, y)
 
 
+def _step(scene: Scene, band: Band) -> int:
+    """When a band is started among those that are started by hand; 0 if no order is needed."""
+    blueprint, depths = scene.topology.blueprint, dict[str, int]()
+    for name in blueprint.workloads:  # providers come first
+        providers = (it for need in blueprint.dependencies[name] for it in need.providers)
+        depths[name] = 1 + max((depths.get(it, 0) for it in providers), default=0)
+    steps = {
+        other.row: max(depths[name] for name in workloads_of(other.services))
+        for other in scene.page.bands
+        if other.received
+        and (effect := effect_on(scene, other))
+        and is_elsewhere(effect.fate)
+        and effect.fate.what != SWITCHES
+    }
+    order = sorted({*steps.values()})
+    return order.index(steps[band.row]) + 1 if order[1:] else 0
+
+
 def _data_lost(scene: Scene, corridor: Rect) -> None:
     """Below the arrows: the loss of data against its limit, where one is set."""
     if scene.incident and scene.incident.id != "site":
@@ -114,15 +136,27 @@ def _data_lost(scene: Scene, corridor: Rect) -> None:
     received = (it for band in scene.page.bands if band.received for it in band.services)
     names = workloads_of(service for service in received if service.kind != "replica")
     rows = scene.verdicts.rows(names, Event.SITE)
+    on_page = workloads_of(service for band in scene.page.bands for service in band.services)
+    required = {row.workload for row in scene.verdicts.rows(on_page, Event.SITE)}
     if scene.incident:
         rows = [row for row in rows if scene.incident.failure.site in row.lost_sites]
-    if (verdict := scene.verdicts.loss(rows)) is None:
+    heading, limits = scene.texts("data-lost"), [it for it in rows if it.measure is Measure.RPO]
+    is_common = {it.workload for it in limits} >= required and len(
+        {it.required for it in limits}
+    ) == 1
+    if limits and not is_common:  # the missed or strictest limit, under the name of its system
+        first = min(limits, key=lambda row: (row.status.rank, row.required or 0))
+        limits = [it for it in limits if (it.status, it.required) == (first.status, first.required)]
+        blueprint = scene.topology.blueprint
+        workloads = (blueprint.workloads[row.workload] for row in limits)
+        heading = system_names(blueprint, workloads, scene.topology.language)
+    if (verdict := scene.verdicts.loss(limits)) is None:
         return
     canvas, x, room = scene.canvas, corridor.centre[0], corridor.width - 12
     y = (scene.layout.floor + corridor.bottom) / 2
     scene.shown.add(verdict.mark)
     note = canvas.shape((x, y + 1), (room, 84), CLEAR)
-    canvas.text((x, y - 29), room, scene.texts("data-lost"), bold=True, align="centre", on=note)
-    bare = Verdict(verdict.mark, verdict.achieved[-1:])
+    canvas.text((x, y - 29), room, heading, bold=True, align="centre", on=note)
+    bare = Verdict(verdict.mark, verdict.achieved[-1:] if is_common else verdict.achieved)
     marks.pill(canvas, bare, (x + marks.pill_width(bare, room) / 2, y + 1), room)
     canvas.text((x, y + 31), room, verdict.required, MUTED, align="centre", on=note)

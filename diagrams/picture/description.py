@@ -225,7 +225,8 @@ def _band(words: Describer, band: Band, incident: Incident | None) -> Iterator[s
 def _effect(words: Describer, effect: Effect) -> str:
     verdict = effect.verdict
     what = words.aside(verdict.achieved[0], verdict.required[:1])
-    return (*texts(f"fate.{verdict.mark}", words.language, fate=what), what)[0]
+    marked = (*texts(f"fate.{verdict.mark}", words.language, fate=what), what)[0]
+    return words.series((effect.besides, marked))
 
 
 def _line(words: Describer, first: str, second: str) -> Iterator[str]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from math import inf
 
 from diagrams.picture.headline import targets
@@ -64,6 +64,8 @@ class Effect:
 
     fate: Fate
     verdict: Verdict
+    besides: str = ""
+    """The fate in words, where the verdict is about something else."""
 
 
 class Incident:
@@ -90,6 +92,11 @@ class Incident:
             for vm in assessment.blueprint.machines_on(cluster)
             if vm.certain and not vm.copied
         )
+
+    @property
+    def moves_machines(self) -> bool:
+        """Whether active members are drawn on the failed host, away from their example hosts."""
+        return self.id in _HOST_LOSSES
 
     def takes_frame(self, site: str, location: int) -> bool:
         """Whether a whole site or location is lost."""
@@ -149,9 +156,7 @@ class Incident:
         own = [it for it in rows if it.workload in fate.workloads and it.measure in TIMED]
         has_cause = row and (row.measure not in TIMED or is_in_doubt(row))
         if row and has_cause and (verdict := verdicts.of([row])):
-            comma = text("comma", self._language)
-            both = (*(form + comma + verdict.achieved[0] for form in words), *verdict.achieved)
-            return Effect(fate, replace(verdict, achieved=both))
+            return Effect(fate, verdict, words[0])
         if own:
             row = row or deciding(own)
             return Effect(fate, Verdict(row.status, words, verdicts.required(row)))
@@ -173,6 +178,8 @@ class Incident:
         if not recovers(fate):
             return texts(f"fate.{fate.what}", language)
         if fate.outage is None or fate.outage[1] == inf:
+            if fate.from_image == "restore-backup":
+                return texts("fate.from-backup.untimed", language)
             return texts("verdict.unbounded" if is_elsewhere(fate) else "fate.uncertain", language)
         key = "from-backup" if fate.from_image == "restore-backup" else fate.what
         times = span_text(fate.outage, language), time_text(fate.outage[1], language)

@@ -22,11 +22,13 @@ from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.assessment.required_failures import STRONGEST_FIRST
-from knowledge.estate.blueprint.model import Blueprint, Event, Role, Workload
+from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event, Role, Workload
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.text.catalogue import phrase
+from knowledge.text.estate.assessment import reason_text
 from knowledge.text.estate.systems import system_names
 from knowledge.text.explanation import duration_text
+from knowledge.text.sentences import first_sentence
 
 _RESOURCES = (Measure.MEMORY, Measure.PROCESSORS, Measure.DISK, Measure.BANDWIDTH)
 
@@ -81,7 +83,7 @@ def _met(
     if event is Event.ISOLATION:
         key = "headline.isolations" if sites[1:] else "headline.isolation"
         return texts(key, language, site=sites[0], sites=len(sites), count=count)
-    others = [it for it in own if it.name not in names and it.site in sites]
+    others = [it for it in own if it.name not in names and (it.site in sites or sites[1:])]
     kind = "host" if event is Event.HOST else "building" if rows[0].one_location else "site"
     slowest = max((longest(row) for row in rows if row.measure in TIMED), default=inf)
     key = "sites" if kind == "site" and sites[1:] else kind
@@ -91,7 +93,11 @@ def _met(
         key += ".some"
     counted = "sites" if len(sites) == len({it.site for it in own}) else "headline.protected-sites"
     figures = {
-        "machines": text("returning", language, count=count),
+        "machines": text(
+            "headline.its-machines" if key.startswith("sites") else "returning",
+            language,
+            count=count,
+        ),
         "time": time_text(slowest, language),
         "sites": text(counted, language, count=len(sites)),
     }
@@ -109,7 +115,7 @@ def _met(
     agreed = event is Event.SITE and is_agreed(blueprint, (it.name for it in others))
     keys = ("exception.agreed", "exception")[not agreed :]
     forms = [(keys[0], full), *((key, form) for form in plain for key in keys)]
-    forms.append(("exception.short", plain[-1]))
+    forms += [("exception.short", form) for form in plain]
     count = _machines(others)
     return (*(text(key, language, claim=form, count=count) for key, form in forms), *plain)
 
@@ -123,6 +129,17 @@ def _loss(assessment: Assessment, covered: Sequence[Workload], event: Event, lan
     return text(key, language, time=time_text(most, language))
 
 
+def _subject(blueprint: Blueprint, rows: Sequence[Row], language: str) -> Texts:
+    """What some rows are about, as the picture names it."""
+    first = rows[0]
+    if not first.workload:
+        return (first.link or (first.cluster and blueprint.clusters[first.cluster].label),)
+    workloads = [blueprint.workloads[name] for name in dict.fromkeys(it.workload for it in rows)]
+    if all(workload.product == CONTROLLER for workload in workloads):
+        return texts("directory", language)[:1]
+    return system_names(blueprint, workloads, language)
+
+
 def _missed(blueprint: Blueprint, missed: Sequence[Row], language: str) -> Texts:
     row = deciding([row for row in missed if row.stated] or missed)
     figured = row.required is not None and longest(row) < inf
@@ -133,10 +150,7 @@ def _missed(blueprint: Blueprint, missed: Sequence[Row], language: str) -> Texts
         and bool(other.workload) == bool(row.workload)
     ]
     same = [row] if figured or not row.workload else same
-    names: Texts = (row.link or (row.cluster and blueprint.clusters[row.cluster].label),)
-    if row.workload:
-        workloads = (blueprint.workloads[name] for name in dict.fromkeys(r.workload for r in same))
-        names = system_names(blueprint, workloads, language)
+    names = _subject(blueprint, same, language)
     key, figures = "other", dict[str, object]()
     if is_in_doubt(row):
         key = "uncertain"
@@ -157,6 +171,9 @@ def _missed(blueprint: Blueprint, missed: Sequence[Row], language: str) -> Texts
     figures["event"] = text(f"when.{event_key(row)}", language, site=site)
     figures["measure"] = measure = phrase(f"assessment.measure.{row.measure}", language)
     whats = [text(f"headline.missed.{key}", language, name=it, **figures) for it in names if it]
+    if key in ("doubt", "other") and names[0]:
+        reason = first_sentence(reason_text(row, language, named=False), language).rstrip(".。")
+        whats.insert(0, text("headline.missed.reason", language, name=names[0], reason=reason))
     forms = [
         text(f"headline.missed.{row.status}", language, what=what) for what in whats or [measure]
     ]

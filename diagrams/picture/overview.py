@@ -36,13 +36,14 @@ from diagrams.picture.model import OFF, RUNNING, Line, Texts, Topology, state_of
 from diagrams.picture.overview_plan import DIRECTORY, LEFT, OWN, RECEIVED, Card, Cell, Overview
 from diagrams.picture.verdicts import EXEMPT, MISSED, TIMED, Verdict, Verdicts, longest
 from diagrams.picture.words import texts
-from knowledge.estate.assessment.model import Status
+from knowledge.estate.assessment.model import Measure, Status
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.blueprint.parts import PartKind
 
 _GAP, _HEAD, _FOOT, _BOTTOM = 204, 156, 66, 850
 _CARD = (WIDTH - 2 * MARGIN - 2 * _GAP) / 3
-_PITCH, _MAX_PITCH, _ROOM_FOR_ROWS = 80, 112, 336
+_PITCH, _MAX_PITCH, _ROOM_FOR_ROWS = 80, 132, 336
+_WIDE_CARD = 476
 _FEW_ROWS, _SIZE_LINE = 4, 36
 _MAX_HOSTS, _NOTE_LINE = 4, 34
 
@@ -80,13 +81,17 @@ class _Drawing:
         rows, self.head = max(ends.values()), _HEAD
         if rows <= _FEW_ROWS:  # the cards are equally high and tell more, above the outcomes
             ends, self.head = dict.fromkeys(ends, rows), _HEAD + _SIZE_LINE
-        self.pitch = min(_MAX_PITCH, max(_PITCH, _ROOM_FOR_ROWS / rows))
+        # two columns are wider and may take the whole height, as the outcomes stand beside them
+        is_full = len({side for side, _ in starts.values()}) == 3
+        self.width = _CARD if is_full else _WIDE_CARD
+        room = _ROOM_FOR_ROWS if is_full else _BOTTOM - TOP - self.head - _FOOT
+        self.pitch = min(_MAX_PITCH, max(_PITCH, room / rows))
         shift = any(side == LEFT for side, _ in starts.values())
         self.rects = {}
         for card, (side, row) in starts.items():
-            left, top = MARGIN + (side + shift) * (_CARD + _GAP), TOP + row * self.pitch
+            left, top = MARGIN + (side + shift) * (self.width + _GAP), TOP + row * self.pitch
             height = self.head + (ends[card] - row) * self.pitch + _FOOT
-            self.rects[card] = Rect(left, top, _CARD, height)
+            self.rects[card] = Rect(left, top, self.width, height)
 
     def texts(self, key: str, /, **values: object) -> Texts:
         return texts(key, self.language, **values)
@@ -96,7 +101,7 @@ class _Drawing:
 
     def row(self, card: Card, row: int) -> Rect:
         top = TOP + self.head + row * self.pitch
-        return Rect(self.rects[card].left + 12, top, _CARD - 24, self.pitch - 8)
+        return Rect(self.rects[card].left + 12, top, self.width - 24, self.pitch - 8)
 
     def gap(self, card: Card) -> Rect:
         """Between a card and the hub."""
@@ -111,10 +116,12 @@ class _Drawing:
         hub, gap = self.page.hub, self.gap(card)
         rows = [flow.row for flow in self.page.flows if card in (flow.source, flow.target)]
         lines = [self.topology.line(site, other) for site in card.sites for other in hub.sites]
-        if not rows:
+        if not rows and not any(lines):
             return
         top = gap.top + 56
-        lane = Rect(gap.left + 6, top, _GAP - 12, self.row(card, max(rows)).bottom + 4 - top)
+        lane = Rect(
+            gap.left + 6, top, _GAP - 12, self.row(card, max(rows)).bottom + 4 - top if rows else 1
+        )
         with self.canvas.part("line", self.name(card)):
             self.canvas.box(lane, CORRIDOR_FILL)
             if known := [line for line in lines if line]:
@@ -324,10 +331,11 @@ class _Drawing:
 
     def notes(self) -> None:
         """The outcomes stand in the room below the cards, the missed ones first."""
-        lefts = [MARGIN + column * (_CARD + _GAP) for column in range(3)]
+        lefts = [MARGIN, MARGIN + self.width + _GAP, WIDTH - MARGIN - _CARD]
         tops = {
             left: max(
-                (it.bottom for it in self.rects.values() if it.left == left), default=TOP - 20
+                (it.bottom for it in self.rects.values() if abs(it.left - left) < 1),
+                default=TOP - 20,
             )
             + 20
             for left in lefts
@@ -340,9 +348,8 @@ class _Drawing:
             fits = [left for left in lefts if tops[left] + height <= _BOTTOM + 4]
             if not fits:
                 continue
-            # below its own card, unless the cards end level and the notes make a row
-            own = None if self.head > _HEAD else self.rects[card].left
-            left = min(fits, key=lambda left: (left != own, tops[left]))
+            own = self.rects[card].left if self.width == _CARD else lefts[-1]
+            left = min(fits, key=lambda left: (abs(left - own) > 1, tops[left]))
             top, tops[left] = tops[left], tops[left] + height + 16
             with self.canvas.part("note", self.name(card)):
                 self.canvas.line([(left + 2, top), (left + 2, top + height)], EDGE, 4)
@@ -387,4 +394,8 @@ class _Drawing:
                     backs = (*self.texts("back-at", target=places[0], time=time), *backs)
                 if verdict.mark == Status.MET:
                     verdict = replace(verdict, achieved=(*backs, *verdict.achieved))
-                yield card, heading, [verdict, *filter(None, [self.verdicts.loss(rows)])]
+                loss = self.verdicts.loss(rows)
+                limited = {row.workload for row in rows if row.measure is Measure.RPO}
+                is_common = limited.issuperset(row.workload for row in rows)
+                told = [loss] if loss and (is_common or loss.mark in MISSED) else []
+                yield card, heading, [verdict, *told]

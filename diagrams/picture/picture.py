@@ -126,12 +126,16 @@ class Picture:
 
     def _heading(self, canvas: Canvas, index: int, incident: Incident | None) -> None:
         stamp = self.topology.stamp
+        if incident and incident.moves_machines:
+            worst = text("stamp.worst-case", self.language)
+            is_plain = stamp == text("stamp.met", self.language)
+            stamp = worst if is_plain else stamp + text("comma", self.language) + worst
         if self.pages[1:]:
             stamp += text("comma", self.language)
             stamp += text("page", self.language, number=index + 1, count=len(self.pages))
         with canvas.part("title"):
             colour = RED if self.topology.missed else MUTED
-            taken = canvas.text((WIDTH - MARGIN, 36), 400, stamp, colour, align="right")
+            taken = canvas.text((WIDTH - MARGIN, 36), 560, stamp, colour, align="right")
             title = incident.title() if incident else self.headline(index)
             room = WIDTH - 2 * MARGIN - taken - 24
             size = 30 if fitting(title[:1], room, 30, bold=True) else 26

@@ -120,6 +120,8 @@ def _method(workload: Workload, kind: str, members: int, language: str) -> Texts
     """How it is protected on its own cluster; the mode of a remote replica belongs to its copy."""
     if workload.deployment == "ag" and workload.guest_layer == "application" and members > 1:
         return texts("method.ag-synchronous", language)
+    if members == 1 and workload.copy and workload.copy.kind == "log-shipping":
+        return texts("method.log-shipping", language)
     key = f"method.{workload.deployment}" if kind in ("database", "servers") else ""
     return texts(key, language) or texts(f"method.{kind}", language)
 
@@ -193,7 +195,8 @@ def _copy(workload: Workload, kind: str, members: int, language: str) -> Copy | 
     if copy is None or not machines:
         return None
     own = copy.kind == "application"
-    label = texts(f"copy.{workload.product}", language) if own else ()
+    names = (workload.deployment, workload.product) * own
+    label = next(filter(None, (texts(f"copy.{name}", language) for name in names)), ())
     detail = texts("copy.synchronous" if copy.synchronous else "copy.asynchronous", language)
     detail = every(copy.interval_s, language) or detail
     return Copy(

@@ -110,7 +110,7 @@ def _array(scene: Scene, frame: Frame, area: Rect) -> tuple[Rect, Key] | None:
             icons.vote(canvas, x + 14, bottom, 26)
             words = scene.texts("witness.disk", count=len(disks))
             canvas.text((x + 34, bottom), room - 34, (*words, f"× {len(disks)}"))
-        if scene.witness_fails(disks):
+        if scene.witness_fails(disks) or scene.is_lost(frame) or scene.fails("storage", frame):
             marks.cross(canvas, x + 14, bottom, 13)
     if scene.is_lost(frame) or scene.fails("storage", frame):
         marks.cross(canvas, icon, y, 26, "storage")
@@ -144,6 +144,8 @@ def _paths(
     for path, (feed, key) in enumerate(feeds * bool(fabrics)):
         with canvas.part("storage-switch", frame.site.name, fabrics[0].count // 2, key=key):
             icons.switch(canvas, *feed[-1], path)
+        if scene.is_lost(frame):
+            marks.cross(canvas, feed[-1][0] + 14, feed[-1][1], 13)
 
 
 def _drives(scene: Scene, frame: Frame, cluster: Cluster) -> tuple[Rect, Key]:
@@ -241,7 +243,7 @@ def _outside(scene: Scene, strip: Rect) -> None:
         left = min(max(strip.left, middle - width / 2), strip.right - width)
     for place, witnesses in places.items():
         rect, key = Rect(left, strip.top, width, strip.height), ("outside", place)
-        with scene.canvas.part("cables"):
+        with scene.canvas.part("line", place):
             for frame in users[place]:
                 scene.canvas.line(_way_down(frame, rect), STEEL, ends=(frame.key, key))
         with scene.canvas.part("witness", place, len(witnesses), key=key):

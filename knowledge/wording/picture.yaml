@@ -38,6 +38,7 @@ headline.missed.platform: {en: "{name} is not supported as planned", ja: "{name}
 headline.missed.doubt: {en: "support is in doubt for {name}", ja: "{name}のサポートは要確認"}
 headline.missed.short: {en: "{name} is short of {measure}", ja: "{name}の{measure}が不足"}
 headline.missed.other: {en: "{measure} ({name})", ja: "{measure} ({name})"}
+headline.missed.reason: {en: "{name}: {reason}", ja: "{name}: {reason}"}
 headline.missed.more: {en: "{claim}; {count} more findings", ja: "{claim}、ほか {count} 件"}
 headline.missed.more.one: {en: "{claim}; 1 more finding", ja: "{claim}、ほか 1 件"}
 when.host-loss: {en: "if a host fails", ja: "ホスト障害時"}
@@ -48,6 +49,7 @@ when.guest-failure: {en: "if a guest fails", ja: "ゲスト OS 障害時"}
 when.service-failure: {en: "if the service fails", ja: "サービス障害時"}
 when.maintenance: {en: "during maintenance", ja: "ホスト保守時"}
 when.normal-operation: {en: "in normal operation", ja: "通常運用時"}
+headline.its-machines: {en: protected machines return, ja: 保護対象}
 returning: {en: "{count} machines return", ja: "仮想マシン {count} 台"}
 returning.one: {en: "1 machine returns", ja: "仮想マシン 1 台"}
 target.site: {en: "at {site}", ja: "{site}で"}
@@ -63,6 +65,7 @@ exception.agreed.one: {en: "{claim}; 1 is not protected, as agreed", ja: "{claim
 exception.down: {en: "{claim}; {count} stay down", ja: "{claim}。{count} 台は停止"}
 exception.down.one: {en: "{claim}; 1 stays down", ja: "{claim}。1 台は停止"}
 stamp.met: {en: Example placement, ja: 配置は例示}
+stamp.worst-case: {en: Worst-case placement, ja: 配置は最悪の場合}
 stamp.unknown: {en: Not yet assessed, ja: 評価は未確定}
 stamp.at-risk: {en: Requirements at risk, ja: 要件未達のおそれ}
 stamp.not-met: {en: Requirements not met, ja: 要件未達}
@@ -205,6 +208,7 @@ method.ag-synchronous.2: {en: "AG, local sync", ja: AG (サイト内同期)}
 method.ag-synchronous.3: {en: AG, ja: AG}
 method.ag-asynchronous: {en: asynchronous availability group, ja: 非同期の可用性グループ}
 method.ag-asynchronous.2: {en: AG, ja: AG}
+method.log-shipping: {en: log shipping, ja: ログ配布}
 method.dhcp-failover: {en: DHCP failover, ja: DHCP フェールオーバー}
 method.database: {en: standby server, ja: 待機サーバー}
 method.servers: {en: several servers, ja: 複数台構成}
@@ -236,6 +240,8 @@ rest.held.2: {en: "{count} copies", ja: "複製 {count} 台"}
 rest.held.2.one: {en: 1 copy, ja: 複製 1 台}
 received.replicas: {en: "{count} replicas", ja: "レプリカ {count} 台"}
 received.replicas.one: {en: 1 replica, ja: レプリカ 1 台}
+received.replicas.2: {en: "{count} copies", ja: "複製 {count} 台"}
+received.replicas.2.one: {en: 1 copy, ja: 複製 1 台}
 received.copies: {en: "{count} copies", ja: "複製 {count} 台"}
 received.copies.one: {en: 1 copy, ja: 複製 1 台}
 received.backups: {en: "{count} backups", ja: "{count} 台分"}
@@ -260,7 +266,7 @@ member.database.running: {en: primary, ja: プライマリ}
 member.database.running.2: {en: active, ja: 稼働}
 member.database.standby: {en: secondary, ja: セカンダリ}
 member.database.standby.2: {en: standby, ja: 待機}
-member.guest-cluster.running: {en: active, ja: 稼働}
+member.guest-cluster.running: {en: active, ja: 現用}
 member.guest-cluster.standby: {en: passive, ja: 待機}
 copy.hyper-v-replica: {en: Hyper-V Replica, ja: Hyper-V レプリカ}
 copy.hyper-v-replica.2: {en: Replica, ja: レプリカ}
@@ -278,6 +284,7 @@ copy.backup-restore: {en: Backup, ja: バックアップ}
 copy.azure-site-recovery: {en: "Site Recovery", ja: "Site Recovery"}
 copy.extended: {en: "Extended replica", ja: "拡張レプリカ"}
 copy.by-hand: {en: "started by hand", ja: "手動で起動"}
+copy.step: {en: "step {number}, by hand", ja: "手順 {number}: 手動起動"}
 copy.takes-over: {en: "takes over", ja: "自動で切り替え"}
 copy.several: {en: Copies, ja: 複製}
 copy.ways: {en: "in {count} ways", ja: "{count} 方式"}
@@ -395,6 +402,8 @@ fate.own-copy: {en: "manual failover, {time}", ja: "手動切り替え {time}"}
 fate.by-hand: {en: "started by hand, {time}", ja: "手動起動 {time}"}
 fate.open: {en: still open, ja: 未確定}
 fate.cut-off: {en: not reachable, ja: 接続不可}
+fate.from-backup.untimed: {en: "from backup, time unknown", ja: バックアップから復元 (時間不明)}
+fate.from-backup.untimed.2: {en: from backup, ja: バックアップから}
 fate.from-backup: {en: "restored in {time}", ja: "{time}で復元"}
 fate.down: {en: down until repaired, ja: 復旧まで停止}
 fate.down.2: {en: down, ja: 停止}

@@ -143,6 +143,22 @@ def test_a_band_promises_no_recovery_that_only_some_of_its_machines_have():
     assert verdicts.of_all(["Documents", "Desk UK (+44)"], Event.SITE) is None
 
 
+def test_machines_that_depend_on_each_other_start_in_steps_and_a_lone_limit_is_named():
+    design = DESIGNS["azure"] + (
+        f"- {{name: Portal, site: Chicago, product: other, {SIZE}, survive: {{site: yes}},"
+        " depends_on: Documents, wishes: {second_copy: azure-site-recovery}}"
+    )
+    canvas = after(Picture(assessed(design), "en"), "site")
+    assert words(canvas, "copy")[1::2] == ["step 1, by hand", "step 2, by hand"]
+    assert "Documents" in words(canvas, "")
+    assert "Data lost" not in words(canvas)
+
+
+def test_the_headline_of_branches_does_not_add_up_their_machines():
+    headline = Picture(assessed(branches(3)), "en").headline(0)[0]
+    assert headline.startswith("Any one of 2 sites can be lost: protected machines return at Hub")
+
+
 def test_documents_show_the_required_failures_first():
     assert [it.id for it in shown_failures(picture("buildings").assessment, 2)] == ["place", "host"]
 

@@ -132,6 +132,7 @@ def check_parts(picture, canvases):
     for part in blueprint.infrastructure:
         site = part.place.site or part.site
         shown = [it for page, it in pages if site in {cluster.site for cluster in page.clusters}]
+        shown += canvases * (part.kind is PartKind.LINE and part.of == "directory")  # an overview
         kind = "storage" if part.kind is PartKind.ARRAY and part.clusters else part.kind
         assert any(parts(canvas, kind) for canvas in shown), part
     arrows = set()
