@@ -113,17 +113,19 @@ class TableWriter:
                 parts.append(self._titled("support", self._support(methods, method, words)))
             text = context.sentences(parts)
         else:
-            text = context.text("methods.as-above", verdict=words.verdict)
+            text = context.text("methods.as-for-the-host", verdict=words.verdict)
         return context.text("methods.cell", title=prose(words.label), text=text)
 
     def _support(self, methods: MethodTable, method: Method, words: MethodText) -> str:
         support = method.support
-        # "as above" has to mean the same method, or a condition that all methods share
-        subject = "" if support.conditions == (VENDOR_CONFIRMS,) else method.id
-        repeated = not self._is_new((methods.name, subject, support.conditions))
+        shared = support.conditions == (VENDOR_CONFIRMS,)
+        repeated = not self._is_new((methods.name, shared or method.id, support.conditions))
         if self.for_print and repeated and support.level is SupportLevel.CONDITIONAL:
-            level = self.context.text(f"support.level.{support.level}")
-            return self.context.sentences([level, self.context.text("methods.support-as-above")])
+            keys = (
+                f"support.level.{support.level}",
+                "methods.support.vendor" if shared else "methods.support.as-for-the-host",
+            )
+            return self.context.sentences(map(self.context.text, keys))
         return self.context.cite(escape(words.support), *filter(None, [words.support_record]))
 
     def _fitness(self, methods: MethodTable, method: Method, words: MethodText) -> str:

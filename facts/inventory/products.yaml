@@ -70,4 +70,4 @@ own_names:
 own_purposes:
   controller: ['cvm', 'controller ?vm', 'コントローラー? ?vm', 'omnistack', 'simplivity ovc', 'storage controller vm']
   platform: ['vcenter', 'vcsa', 'vcls', 'vsphere (replication|data protection|update manager|cluster services?)', 'platform services controller', 'site recovery manager', 'nsx(-?[tv])?', 'hcx', 'vrops', 'vrealize( operations| log insight| automation)?', 'aria operations( for logs)?', 'sddc manager', 'vxrail manager', 'vsan (witness|監視)', 'prism( central)?', 'nutanix move']
-purpose_filler: [vmware, vsphere, nutanix, hpe, dell, server, appliance, manager, management, mgmt, edge, controller, node, virtual, primary, secondary, infrastructure, vm, 'v(?=[0-9])', 仮想化?, 基盤, 環境, 統合, 管理, 運用, 'サーバー?', アプライアンス, ストレージ, 制御, マシン, 号機, 用]
+purpose_filler: [vmware, vsphere, nutanix, hpe, dell, server, appliance, manager, management, mgmt, edge, controller, node, virtual, primary, secondary, infrastructure, vm, 'v(?=[0-9])', '仮想化?', 基盤, 環境, 統合, 管理, 運用, 'サーバー?', アプライアンス, ストレージ, 制御, マシン, 号機, 用]

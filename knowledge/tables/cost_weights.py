@@ -29,7 +29,7 @@ _GB_PER_TB = 1000
 def weight_range(name: str) -> tuple[float, float]:
     """The lowest and the highest weight of one unit."""
     ranges = {key: value for own in WEIGHTS for key, value in guidance()[own].values.items()}
-    low, high = str(ranges[name]).split("-")
+    low, high = str(ranges[name.replace("-", "_")]).split("-")
     return float(low), float(high)
 
 

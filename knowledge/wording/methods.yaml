@@ -89,7 +89,8 @@ combining.views:
   en: Microsoft recommends running a guest cluster on a host cluster, to protect at both levels; a community guide of 2012 advises against it for its complexity.
   ja: ホスト クラスターとの併用について、Microsoft は両方のレベルで保護できるとして推奨しているが、2012 年のコミュニティの設計ガイドは複雑になるとして推奨していない。
 combining.above: {en: "On combining both clusters, see above.", ja: ホスト クラスターとの併用については、上記を参照。}
-support-as-above: {en: As above., ja: 条件は上記と同じ。}
+support.vendor: {en: Its vendor has to confirm it., ja: ベンダーへの確認が必要である。}
+support.as-for-the-host: {en: They are the same as for a host failure., ja: 条件はホスト障害時と同じである。}
 combining.discourage: {en: The house rule of this design follows the guide., ja: この設計の社内基準は、併用を推奨しない立場をとる。}
 combining.allow: {en: The house rule of this design follows Microsoft., ja: この設計の社内基準は、併用を認める立場をとる。}
 price: {en: "Against the recommended method ({method}), this preference costs: {costs}.", ja: "推奨方式 ({method}) ではなく希望の方式を採用したため、次の点で不利になる: {costs}。"}
@@ -108,7 +109,7 @@ remedy.guest_storage.smb3: {en: provide an SMB 3 share for the databases, ja: �
 remedy.later-disks: {en: "From Windows Server 2012 R2 on, a host cluster can also give the guests a shared VHDX.", ja: "Windows Server 2012 R2 以降では、ホスト クラスター上の共有 VHDX も使用できる。"}
 remedy.instead: {en: "{method} instead.", ja: "代わりに{method}を使用する。"}
 remedy.or-limit: {en: "Or an {measure} of {time}.", ja: "または、{measure}を{time}に緩和する。"}
-as-above: {en: "**{verdict}**, as above.", ja: "**{verdict}** (理由は上記と同じ)。"}
+as-for-the-host: {en: "**{verdict}**, for the same reason as when a host fails.", ja: "**{verdict}**。理由はホスト障害時と同じである。"}
 remedy.limit: {en: "An {measure} of {time}.", ja: "{measure}を{time}に緩和すれば採用できる。"}
 remedy.without: {en: "It is possible once that method is given up, with this in its place: {method}.", ja: "その方式をやめて{method}にすれば採用できる。"}
 need.already-met: {en: "Not needed: the chosen method suffices.", ja: 採用した方式で足りるため不要である。}

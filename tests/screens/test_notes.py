@@ -8,6 +8,7 @@ import pytest
 from streamlit.testing.v1 import AppTest
 
 from facts.question_bank import Value, by_id
+from knowledge.search.changes import edited
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.session.design_edits import Place
 from tests.knowledge.test_compare import one_site
@@ -57,7 +58,9 @@ def test_grave_findings_are_counted(language: str, counted: str, none: str) -> N
         workload for workload in estate.workloads if workload.answers.get("deployment") != "ag"
     )
     assert len(rest) < len(estate.workloads)
-    calm = opened(language, replace(estate, workloads=rest), "notes")
+    # without that group no guest has iSCSI disks
+    sites = tuple(edited(site, {"guests_use_iscsi": None}) for site in estate.sites)
+    calm = opened(language, replace(estate, sites=sites, workloads=rest), "notes")
     assert section(calm, title).splitlines()[-1] == none
 
 

@@ -10,16 +10,20 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import ClassVar
 
-from facts.cluster_plan import GENERAL, Plan
 from facts.design import Entity
 from knowledge.estate.blueprint.answer_key import AnswerKey as AnswerKey
-from knowledge.estate.blueprint.cable_plan import Cable, Port
 from knowledge.estate.blueprint.choices import Choice
 from knowledge.estate.blueprint.kinds import Event as Event
 from knowledge.estate.blueprint.kinds import Location as Location
 from knowledge.estate.blueprint.kinds import Origin as Origin
 from knowledge.estate.blueprint.kinds import Role as Role
-from knowledge.estate.blueprint.parts import ARRAYS, Part
+from knowledge.estate.blueprint.parts import Part
+from knowledge.estate.blueprint.platform import Cluster as Cluster
+from knowledge.estate.blueprint.platform import Host as Host
+from knowledge.estate.blueprint.platform import Link as Link
+from knowledge.estate.blueprint.platform import Site as Site
+from knowledge.estate.blueprint.platform import Storage as Storage
+from knowledge.estate.blueprint.platform import Witness as Witness
 from knowledge.estate.blueprint.purchase_terms import PurchaseTerms
 from knowledge.estate.blueprint.size import Size as Size
 from knowledge.reasoning.explain.obstacles import Obstacle
@@ -35,176 +39,6 @@ HYPER_V_REPLICA = "hyper-v-replica"
 UNLISTED = "unlisted"
 """The guest system of a machine that the import found on no list of supported guests."""
 NOT_WINDOWS_SERVER = ("linux", "other", UNLISTED)
-
-
-@dataclass(frozen=True, slots=True)
-class Site:
-    """A site, with the networks of its hosts.
-
-    ``adapters`` are the network adapters that each host needs, at least and at most;
-    ``stated_adapters`` those that it has. ``shared_networks`` are the networks that the pattern
-    puts on shared ports, as (kind, whether it is surely needed, its cluster role unless open).
-    """
-
-    name: str
-    role: str
-    adapters: tuple[int, int] = (0, 0)
-    stated_adapters: int | None = None
-    shared_networks: tuple[tuple[str, bool, str], ...] = ()
-    outside_controller: bool = False
-    """Whether a domain controller that is no part of the design runs here."""
-    workgroup_hosts: bool = False
-    buildings: tuple[str, ...] = ("", "")
-    """The names of its two locations, each empty unless it is stated."""
-
-
-@dataclass(frozen=True, slots=True)
-class Link:
-    """The line between two sites; with ``low_latency`` it allows synchronous copies.
-
-    ``trust`` is how the domains of the sites relate; ``workgroup_hosts`` stand at one end or both.
-    """
-
-    name: str
-    between: tuple[str, str]
-    connected: bool
-    mbps: int | None
-    low_latency: bool
-    unknown: tuple[AnswerKey, ...]
-    trust: str = "same-domain"
-    workgroup_hosts: bool = False
-
-
-@dataclass(frozen=True, slots=True)
-class Witness:
-    """The extra vote of a host cluster or guest group.
-
-    It is not ``available`` where other answers say that the site has no such thing.
-    """
-
-    kind: str
-    location: Location
-    origin: Origin
-    available: bool = True
-
-
-@dataclass(frozen=True, slots=True)
-class Host:
-    """The specification of a cluster's hosts. ``memory_gb`` is what is left for virtual machines.
-
-    ``model`` and ``installed_memory_gb`` come from the catalogue, for hosts that are to be bought;
-    ``model`` is empty if none has the stated size. ``drives`` are the capacity drives of S2D.
-    """
-
-    release: str
-    edition: str
-    cores: int | None
-    memory_gb: int | None
-    drives: int | None
-    drive_gb: int | None
-    ports: tuple[Port, ...]
-    ports_settled: bool
-    sockets: int | None = None
-    installed_memory_gb: int | None = None
-    model: str = ""
-
-
-@dataclass(frozen=True, slots=True)
-class Storage:
-    """Where the machines of a cluster are kept; ``kind`` is ``local`` on standalone hosts.
-
-    ``replication`` is how it is copied between two locations, empty where it is not.
-    """
-
-    kind: str
-    resiliency: str
-    replication: str
-    usable_bytes: int | None
-    saves_memory: bool
-    free_percent: int | None = None
-    """The stated share of the volumes that stays free, which replaces every other reserve."""
-    replicated_gb: int | None = None
-    """The stated size of the replicated volumes of the whole site."""
-    attached: str = ""
-    """The kind of an owned array on which standalone hosts have volumes of their own."""
-    file_server: str = ""
-    """What serves the shares of ``smb3``: a word of the question ``smb3.server``."""
-
-    @property
-    def array(self) -> str:
-        """The kind of array that holds the machines; empty if the hosts do."""
-        return self.kind if self.kind in ARRAYS else self.attached
-
-    by_use: bool = False
-    """Whether the volumes are sized by the space in use, for dynamically expanding disks."""
-
-
-@dataclass(frozen=True, slots=True)
-class Cluster:
-    """Identical hosts of a site: a failover cluster, or standalone hosts.
-
-    ``single_networks`` have one adapter only. ``undecided`` are the decisions whose leading option
-    stands here while answers are ``unknown``. ``origins`` is keyed by question.
-
-    ``purpose`` is ``general``, or the name of the group of machines that it keeps apart (``DMZ``,
-    ``SQL``). ``vcpu_per_core`` is the planning ratio, which Exchange may lower. At a divided
-    site it stands at ``position`` of the ``plan``; ``site_hosts`` is the total, if that is stated.
-    ``round_trip`` between its two locations is empty unless the design states it.
-    """
-
-    name: str
-    site: str
-    clustered: bool
-    existing: bool
-    hosts: int | None
-    host: Host
-    storage: Storage
-    witness: Witness | None
-    stretched: bool
-    single_networks: tuple[str, ...]
-    growth_percent: int
-    origins: Mapping[str, Origin]
-    undecided: tuple[str, ...]
-    unknown: tuple[AnswerKey, ...]
-    spare_hosts: int
-    vcpu_per_core: int
-    spare_is_stated: bool = False
-    growth_is_stated: bool = False
-    most_per_core: int | None = None
-    """The ratio that a low measured load may reach; None unless the architect sizes by it."""
-    changed_percent: int | None = None
-    purpose: str = GENERAL
-    plan: Plan = ()
-    position: int = 0
-    site_hosts: int | None = None
-    round_trip: str = ""
-    unobserved: tuple[str, ...] = ()
-    """Of a cluster in operation, whether its ``witness`` and ``networks`` are only recommended."""
-    runs_alone: bool = False
-    """Whether a workload at its site has to keep running while the site is cut off."""
-
-    @property
-    def campus(self) -> bool:
-        """Whether one pool of Storage Spaces Direct spans two locations."""
-        return self.stretched and self.storage.kind == "s2d" and not self.storage.replication
-
-    @property
-    def label(self) -> str:
-        """Its name for readers: that of its site, unless the site has several clusters."""
-        return self.name if len(self.plan) > 1 else self.site
-
-    @property
-    def hosts_before(self) -> int:
-        """The hosts of earlier clusters of the site, since hosts are numbered through it."""
-        return sum(cluster.hosts for cluster in self.plan[: self.position])
-
-    @property
-    def cables(self) -> list[Cable]:
-        """Every port of every host; none while the number of hosts is unknown."""
-        before, ports = self.hosts_before, self.host.ports
-        return [
-            Cable(before + n + 1, port, before) for n in range(self.hosts or 0) for port in ports
-        ]
 
 
 @dataclass(frozen=True, slots=True)

@@ -53,7 +53,9 @@ def controllers_around(product: Value, site: str, design: Answers) -> tuple[Valu
     there += ["yes" for name in further if name != site]
     here = [_machines(answers) for answers in every if answers["site"].value == site]
     several = sum(count for count in here if isinstance(count, int)) >= _SEVERAL
-    return number, any_of(there), "yes" if several else UNKNOWN if UNKNOWN in here else "no"
+    found = any_of(there), "yes" if several else UNKNOWN if UNKNOWN in here else "no"
+    # none of it holds for a workload that may turn out to be no controller
+    return number, *(UNKNOWN if (product, fact) == (UNKNOWN, "yes") else fact for fact in found)
 
 
 def _machines(workload: Mapping[str, Answer]) -> Value:

@@ -30,7 +30,7 @@
   values:
     server: 1700-2700
     core: 20-40
-    memory-gb: 2-4
+    memory_gb: 2-4
     gpu: 1000-4000
     licence: 85-110
   checked: 2026-12-26
@@ -52,13 +52,13 @@
     ja: 単位はホストの重みと同じである。ストレージ装置の容量は、同じドライブをサーバーに内蔵する場合よりも割高であり、その差はメーカーによって大きく異なる。
   values:
     drive: 50-95
-    flash-tb: 50-95
-    hdd-tb: 7-13
+    flash_tb: 50-95
+    hdd_tb: 7-13
     array: 4300-7500
-    sas-array: 2800-4700
-    array-flash-tb: 20-80
-    array-hdd-tb: 5-20
-    replication-licence: 1000-3000
+    sas_array: 2800-4700
+    array_flash_tb: 20-80
+    array_hdd_tb: 5-20
+    replication_licence: 1000-3000
   checked: 2026-12-26
 
 - id: relative-weights-of-networks
@@ -78,15 +78,15 @@
   values:
     switch: 900-2200
     port: 25-60
-    fc-switch: 1500-3000
-    fc-port: 120-240
-    load-balancer: 1000-3500
+    fc_switch: 1500-3000
+    fc_port: 120-240
+    load_balancer: 1000-3500
     witness: 30-250
-    line-mbps: 10-50
-    campus-link: 1500-6000
-    backup-tb: 25-70
-    azure-instance: 300-420
-    azure-tb: 400-900
+    line_mbps: 10-50
+    campus_link: 1500-6000
+    backup_tb: 25-70
+    azure_instance: 300-420
+    azure_tb: 400-900
   checked: 2026-12-26
 
 - id: storage-is-bought-with-its-overhead

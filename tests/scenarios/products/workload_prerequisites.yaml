@@ -50,6 +50,7 @@
 - name: Products that replicate their own data have prerequisites by deployment.
   covers:
     - dag-coordinates-activation
+    - dag-switchover-needs-a-witness
     - availability-group-needs-matching-instances
     - sql-copies-omit-logins-and-jobs
     - log-shipping-needs-a-logged-database
