@@ -18,7 +18,7 @@ def figures() -> Iterator[Figure]:
     for machines in (1500, 15_000):
         advice = recommended(random_estate(1, machines, "one-room"), "2026-12-25")
         start = process_time()
-        fitted(advice, advice.design, advice.design.sites[0], 3)
+        fitted(advice, advice.design, advice.design.sites[0], 3, {})
         sized = process_time()
         evaluate(blueprint_of(advice))
         baseline = process_time() - sized

@@ -87,7 +87,7 @@ def _network(advice: Advice, language: str) -> list[ViewPage]:
 
 
 def _replication(advice: Advice, language: str) -> list[ViewPage]:
-    """The first page that shows copies, with everything else paler."""
+    """The overview, or else the first page that shows copies, with everything else paler."""
     picture = picture_of(advice, language)
     model = picture.topology
     between_sites = any(map(model.target_site, model.services))
@@ -100,7 +100,9 @@ def _replication(advice: Advice, language: str) -> list[ViewPage]:
             else any(service.copy for band in page.bands for service in band.services)
         )
     )
-    return [_page(picture, next(copying, 0), stress_copies=True)]
+    first = next(copying, 0)
+    further = (index for index in copying if isinstance(picture.pages[index], Overview))
+    return [_page(picture, index, stress_copies=True) for index in (first, *further)]
 
 
 VIEWS: Mapping[str, View] = {

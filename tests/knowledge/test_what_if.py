@@ -43,7 +43,7 @@ MAX_SINGLE = 6
 
 def designs_of(group: int) -> Iterator[tuple[int, Design, random.Random]]:
     """The designs of one test, each with its seed."""
-    for seed in range(group, DESIGNS, GROUPS):
+    for seed in range(group + 1, DESIGNS + 1, GROUPS):
         yield seed, random_design(seed), random.Random(seed)
 
 
