@@ -128,11 +128,12 @@ part.backup: {en: "off-site backup", ja: "遠隔地バックアップ"}
 part.azure: {en: "Azure subscription", ja: "Azure のサブスクリプション"}
 note.owned: {en: "Existing, so not ordered: {parts}.", ja: "既存のため調達しないもの: {parts}。"}
 note.not-known: {en: "Confirm that these exist, and order them if not: {parts}.", ja: "次のものは有無が不明である。確認し、なければ調達すること: {parts}。"}
+note.file-server: {en: "The SMB 3 storage is a Scale-Out File Server, a cluster of its own. Have its nodes (two at least), their Windows Server licences and its witness quoted with it; they are not counted here.", ja: "SMB 3 のストレージはスケールアウト ファイル サーバーであり、独立したクラスターになる。ノード (2 台以上)、その Windows Server ライセンス、クォーラム監視はここに計上していないため、あわせて見積もりを取る。"}
 note.attached: {en: "The hosts keep their machines on the existing storage system, each on volumes of its own.", ja: "仮想マシンは、既存のストレージ装置上にホストごとのボリュームを作成して格納する。"}
 note.balancer: {en: "{names}: a load balancer leads clients to a server that is running.", ja: "{names}: 稼働中のサーバーへの振り分けにロード バランサーを使用する。"}
 note.gpu.whole: {en: "{names}: each machine needs a GPU, also after a restart on another host. The model and memory of the GPUs are not sized; check that the servers can hold them.", ja: "{names}: 仮想マシンごとに GPU が必要であり、別のホストで再起動する場合は、そのホストにも空きが必要である。GPU の機種とメモリは算定していない。サーバーに搭載できることを確認する。"}
 note.gpu.shared: {en: "{names}: every host needs the same GPU. Its model, memory and partitions are not sized, so one for each host is the minimum.", ja: "{names}: 全ホストに同じ GPU が必要である。機種、メモリ、パーティション数は算定していないため、ホストあたり 1 枚は最小値である。"}
-note.extended: {en: "{names}: this site keeps the third copy (extended replication), and its hosts have to be able to run it.", ja: "{names}: このサイトに拡張レプリケーションの複製を置く。ホストには、その複製を起動できる容量が必要である。"}
+note.extended: {en: "{names}: this site keeps the third copy (extended replication), and its hosts have to be able to run it. Windows guests need a domain controller to start there: provide one, or extend its replica too.", ja: "{names}: このサイトに拡張レプリケーションの複製を置く。ホストには、その複製を起動できる容量が必要である。Windows のゲストを稼働させるには、ドメイン コントローラーも配置するか、その複製も拡張する。"}
 note.extended-not-exempt: {en: "These hosts keep the copy of a replica. They are licensed in full; ask the reseller whether Software Assurance exempts them.", ja: "拡張レプリケーションの複製先であるため、ライセンスを通常どおり計上する。ソフトウェア アシュアランスで不要になるかは、販売店に確認する。"}
 note.reused: {en: "Reused vSphere hosts ({hosts}) are not ordered; check that they match the host size.", ja: "再利用する vSphere ホスト{hosts}台は調達しない。ホストの仕様を満たすことを確認する。"}
 note.typical: {en: "{names}: the sizes equal the typical starting values. Confirm them before ordering.", ja: "{names}: サイズは目安の初期値と同じである。発注前に確認すること。"}

@@ -83,7 +83,8 @@ def test_eight_machines_and_a_branch_take_at_most_30_clicks(open_page):
     branch_job(user)
     assert "基本設計書" in user.rationale()
     assert user.clicks <= 30
-    expect(widget(user.page, "answer-cluster")).to_contain_text("ホスト 2 台のクラスター")
+    # a manual start meets the four hours of this small site, and costs clearly less
+    expect(widget(user.page, "answer-cluster")).to_contain_text("スタンドアロン ホスト 2 台")
     expect(widget(user.page, "answer-site")).to_contain_text("許容 4 時間")
     for step in ("machines", "locations", "needs", "fixed", "follow-up"):
         tab(user.page, step, "ja")

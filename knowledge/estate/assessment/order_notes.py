@@ -69,6 +69,8 @@ def hardware_notes(assessment: Assessment, site: str) -> Iterator[Note]:
         raw = (cluster.hosts or 0) * (cluster.host.drives or 0) * (cluster.host.drive_gb or 0) * GB
         if Kind.DRIVE in kinds and raw and (usable := cluster.storage.usable_bytes):
             yield _note("pool", cluster=cluster.label, raw=_tb(raw), usable=_tb(usable))
+    if Kind.STORAGE_SYSTEM in kinds and clusters[0].storage.file_server == "sofs":
+        yield _note("file-server")
     yield from _media_notes(assessment, site)
     yield from _measured_notes(assessment.blueprint, site)
     if Kind.SWITCH in kinds:

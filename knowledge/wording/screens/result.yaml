@@ -32,6 +32,6 @@ row.allowed: {en: "{achieved} ({limit} allowed)", ja: "{achieved} (許容{limit}
 load.memory: {en: Memory, ja: メモリ}
 load.processors: {en: Processors, ja: プロセッサ}
 load.disk: {en: Disk, ja: ディスク}
-load.planned-free: {en: "+ {n} % planned free", ja: "+ 計画上の空き {n} %"}
+load.planned-free: {en: "+ {n} % planned free", ja: "+ 予備 {n} %"}
 load.unknown: {en: No figures to compare, ja: 比較する数値なし}
 download.rationale: {en: Download the rationale (Markdown), ja: 設計根拠をダウンロード (Markdown)}
