@@ -69,8 +69,6 @@ def hardware_notes(assessment: Assessment, site: str) -> Iterator[Note]:
         raw = (cluster.hosts or 0) * (cluster.host.drives or 0) * (cluster.host.drive_gb or 0) * GB
         if Kind.DRIVE in kinds and raw and (usable := cluster.storage.usable_bytes):
             yield _note("pool", cluster=cluster.label, raw=_tb(raw), usable=_tb(usable))
-    if Kind.STORAGE_SYSTEM in kinds and clusters[0].storage.file_server == "sofs":
-        yield _note("file-server")
     yield from _media_notes(assessment, site)
     yield from _measured_notes(assessment.blueprint, site)
     if Kind.SWITCH in kinds:
@@ -90,6 +88,9 @@ def _part_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
         names = "\n".join(part.workloads)
         if part.kind is PartKind.GPU:
             yield _note(f"gpu.{part.of}", names=names)
+        elif part.kind is PartKind.ARRAY and part.state is Ownership.NEW and part.of == "smb3":
+            if blueprint.clusters_at(site)[0].storage.file_server == "sofs":
+                yield _note("file-server")
         elif (
             part.kind is PartKind.LOAD_BALANCER
             and part.place.site
