@@ -10,6 +10,7 @@ from facts.releases import is_release, order
 from knowledge.advice import Advice
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import facts_of
+from knowledge.rules import FromRecord, ReleaseBefore
 from knowledge.search.proposals.open_points import is_open
 
 _OF_GUESTS = "guest_storage."
@@ -57,6 +58,8 @@ def _kinds(facts: Mapping[str, Value]) -> Iterator[str]:
         first = since.get(kind.replace("-", "_"))
         return first is None or (is_release(release) and order(release) >= order(str(first)))
 
-    if facts["host_cluster_workable"] == "yes":
+    first = FromRecord("shared-disk-guests-from-2012", "from_release")
+    old_guests = ReleaseBefore(first).resolved(records).holds(facts["guest_system"])
+    if facts["host_cluster_workable"] == "yes" and not old_guests:
         yield from islice(filter(is_offered, _KINDS), 1)
     yield from filter(is_offered, at_site)

@@ -406,3 +406,8 @@ def test_replication_by_the_arrays_adds_the_array_of_a_new_recovery_site():
     advice = with_a_second_site("name: W, product: other, disaster: {outage: 4 h}")
     parts = table(advice).method(SITE, "array-replication").adds.parts
     assert [part.site for part in parts if part.kind == "array"] == ["DR"]
+
+
+def test_guests_too_old_for_a_vhd_set_share_the_iscsi_of_the_site():
+    row = table(on_a_san("product: sql-server, guest_system: 2008R2")).method(HOST, "guest-cluster")
+    assert row.adds.shared_storage == "iscsi"
