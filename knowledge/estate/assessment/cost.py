@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 from facts.prices import Kind, Prices, price_key
-from knowledge.estate.assessment.order_item import HARD_DISKS, Item
+from knowledge.estate.assessment.order_item import Item
 from knowledge.estate.assessment.prices import amount, total
 from knowledge.guidance import figure
 from knowledge.tables import cost_weights
@@ -94,7 +94,7 @@ def relative_cost(order: Sequence[Item], other: Sequence[Item], prices: Prices) 
 
 def amounts_of(item: Item) -> Amounts:
     """What one unit of an item consists of."""
-    hard_disks = item.of == "hdd" or HARD_DISKS in item.details
+    hard_disks = item.on_hard_disks
     match item.kind:
         case Kind.SERVER:
             return cost_weights.of_server(item.cores, item.size_gb)

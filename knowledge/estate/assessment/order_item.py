@@ -35,6 +35,11 @@ class Item:
     size_gb: int = 0
 
     @property
+    def on_hard_disks(self) -> bool:
+        """Whether it is a hard disk, or space on hard disks."""
+        return self.of == "hdd" or HARD_DISKS in self.details
+
+    @property
     def code(self) -> str:
         """The key of its unit price, the same in every language, site and variant."""
         return "/".join(filter(None, (self.kind, self.of, self.model)))

@@ -38,7 +38,7 @@ MAX_NAMES = 3
 
 
 def architecture(variant: Variant, language: str) -> Iterator[str]:
-    """A line for each cluster, and for each kind of deployment that is proposed."""
+    """A line for each cluster, site with hard disks, and kind of proposed deployment."""
     blueprint = blueprint_of(variant.advice)
     for cluster in blueprint.clusters.values():
         kind = "single" if cluster.hosts == 1 else "standalone"
@@ -46,6 +46,9 @@ def architecture(variant: Variant, language: str) -> Iterator[str]:
             kind = "stretched" if cluster.stretched else "cluster"
         name = cluster.name if blueprint.clusters_at(cluster.site)[1:] else cluster.site
         yield phrase(f"proposals.builds.{kind}", language, site=name, hosts=cluster.hosts or "?")
+    order = assessment_of(variant.advice).order
+    for site in dict.fromkeys(item.site for item in order if item.on_hard_disks):
+        yield phrase("proposals.builds.hard-disks", language, site=site)
     alike: dict[tuple[str, str], list[str]] = {}
     for workload in _redeployed(variant):
         counts = Counter(vm.role for vm in workload.group_machines)
@@ -65,10 +68,22 @@ def outages(variant: Variant, language: str) -> Iterator[str]:
     """The longest outage when a host fails and when a site is lost, of what has to survive it."""
     assessment = assessment_of(variant.advice)
     for event in (Event.HOST, Event.SITE):
-        rows = [row for row in assessment.rows if (row.event, row.measure) == (event, Measure.RTO)]
-        if not rows and event is Event.HOST:  # no limit is stated
-            names = assessment.blueprint.workloads
-            rows = [assessment.recovery(name, event, Measure.RTO) for name in names]
+        limited = {
+            row.workload: row
+            for row in assessment.rows
+            if (row.event, row.measure) == (event, Measure.RTO)
+        }
+        workloads = assessment.blueprint.workloads
+        names = [
+            name
+            for name, workload in workloads.items()
+            if name in limited or any(need.event is event for need in workload.requirements)
+        ]
+        if not names and event is Event.HOST:
+            names = list(workloads)
+        rows = [
+            limited.get(name) or assessment.recovery(name, event, Measure.RTO) for name in names
+        ]
         known = [row for row in rows if row.achieved or row.status in MISSED]
         if row := max(known, key=lambda row: (row.achieved or (inf, inf))[::-1], default=None):
             key = f"proposals.outage.{event_key(event, assessment.blueprint)}"
