@@ -24,7 +24,7 @@ from knowledge.text.estate.outline import hosts_by_location
 from knowledge.text.estate.places import building_names
 from knowledge.text.explanation import option_label
 
-_GIGABITS = {"below-10": 1, "from-10": 10, "rdma": 10, "rdma-25": 25}
+_GIGABITS = {"below-10": 1, "from-10": 10, "from-25": 25, "rdma": 10, "rdma-25": 25}
 _RESOURCES = (Measure.MEMORY, Measure.PROCESSORS, Measure.DISK)
 _PATHS, _GIGA = 2, 1000
 

@@ -18,6 +18,7 @@
     not-stated: {en: Not stated, ja: 記入なし}
     below-10: {en: Less than 10 Gbps, ja: 10 Gbps 未満}
     from-10: {en: 10 Gbps or more, ja: 10 Gbps 以上}
+    from-25: {en: 25 Gbps or more, ja: 25 Gbps 以上}
     rdma: {en: 10 Gbps or more with RDMA, ja: 10 Gbps 以上で RDMA 対応}
   default: not-stated
   default_for:

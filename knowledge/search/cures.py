@@ -159,7 +159,8 @@ def _search(advice: Advice, target: Row, trials: int) -> list[Cure]:
     return nearer
 
 
-def _warnings(advice: Advice) -> Iterator[Noted]:
+def firm_warnings(advice: Advice) -> Iterator[Noted]:
+    """The findings above a note that no unknown answer puts in doubt."""
     for noted in advice.findings:
         if noted.severity != Severity.INFO and noted.status == ReasonStatus.FIRM:
             yield noted
@@ -171,11 +172,11 @@ class _Goal:
     def __init__(self, advice: Advice, target: Row, key: Callable[[Row], Hashable]) -> None:
         self._target, self._key = target, key
         self._is_worse = worse_than(assessment_of(advice).rows, key)
-        self._known = {noted.id for noted in _warnings(advice)}
+        self._known = {noted.id for noted in firm_warnings(advice)}
 
     def drawbacks(self, trial: Advice) -> tuple[Noted, ...]:
         """The warnings that the design did not have before, one of each kind."""
-        new = {noted.id: noted for noted in _warnings(trial) if noted.id not in self._known}
+        new = {noted.id: noted for noted in firm_warnings(trial) if noted.id not in self._known}
         return tuple(new.values())
 
     def rows_in(self, trial: Advice) -> list[Row]:

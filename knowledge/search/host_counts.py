@@ -8,22 +8,33 @@ from dataclasses import dataclass, replace
 
 from facts.cluster_plan import FIGURES, QUESTION, PlannedCluster, read_plan, write_plan
 from facts.design import Design
+from facts.host_catalogue import catalogue_of
 from facts.prices import Kind
 from facts.question_bank import Value, by_id
-from knowledge.advice import Advice
+from knowledge.advice import Advice, Noted
 from knowledge.estate.assessment.cost import RelativeCost, relative_cost
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import Cluster
+from knowledge.estate.capacity.failures import FATES, Failure
 from knowledge.estate.capacity.limits import CLUSTER
 from knowledge.guidance import figure
 from knowledge.search.changes import at_site, changed
+from knowledge.search.cures import firm_warnings
 from knowledge.search.proposals.completion import completed
 from knowledge.search.proposals.hosts_to_buy import MEDIA
 from knowledge.search.proposals.taking import adopted
+from knowledge.search.sizing.local_disks import hosts_for_disks
 
 _ROWS = 3
-_OF_THE_SIZE = (*FIGURES.values(), QUESTION, MEDIA, "s2d.network", "witness.share")
+_OF_THE_SIZE = (
+    *FIGURES.values(),
+    QUESTION,
+    MEDIA,
+    "s2d.network",
+    "adapters_speed",
+    "witness.share",
+)
 """Proposals that follow from the number of hosts."""
 
 
@@ -32,7 +43,8 @@ class HostCount:
     """A cluster with some number of hosts; ``answers`` about its site give it that number.
 
     ``licences`` are the Windows Server cores that the site orders, by edition. ``cost`` compares
-    the whole order list with the present one, for which it is None.
+    the whole order list with the present one, for which it is None. A cheaper count gives up
+    something in the ``worse`` failures, and brings the ``risks``.
     """
 
     cluster: Cluster
@@ -40,6 +52,13 @@ class HostCount:
     licences: Mapping[str, int]
     cost: RelativeCost | None
     answers: Mapping[str, Value]
+    worse: tuple[Failure, ...] = ()
+    risks: tuple[Noted, ...] = ()
+
+    @property
+    def is_cheaper(self) -> bool:
+        """Whether it costs less than the present one in the middle of the ranges."""
+        return self.cost is not None and (self.cost.sign < 0 or (self.cost.ratio or 1) < 1)
 
 
 def host_counts(advice: Advice) -> tuple[HostCount, ...]:
@@ -70,6 +89,8 @@ def _host_counts(advice: Advice) -> Iterator[HostCount]:
     assessment = assessment_of(advice)
     hosts, step = cluster.hosts or 0, 1 + cluster.stretched
     fewest = figure(CLUSTER, "hosts") if cluster.clustered or hosts > 1 else 1
+    catalogue = catalogue_of(advice.design)
+    fewest = max(fewest, hosts_for_disks(assessment.blueprint, cluster, catalogue))
     first = hosts - step if hosts - step >= fewest else hosts
     for count in range(first, first + _ROWS * step, step):
         if count == hosts:
@@ -82,7 +103,21 @@ def _host_counts(advice: Advice) -> Iterator[HostCount]:
             # such as a 17th host of a pool
             if (built.hosts, built.storage.kind) == (count, cluster.storage.kind):
                 cost = relative_cost(after.order, assessment.order, advice.design.prices)
-                yield _row(trial, built, cost, answers)
+                row = _row(trial, built, cost, answers)
+                yield _with_drawbacks(row, trial, advice) if row.is_cheaper else row
+
+
+def _with_drawbacks(row: HostCount, trial: Advice, present: Advice) -> HostCount:
+    before = {(own.id, own.cluster): own for own in assessment_of(present).failures}
+    worse = {
+        failure.id: failure
+        for failure in assessment_of(trial).failures
+        if (own := before.get((failure.id, failure.cluster)))
+        and FATES.index(failure.worst) > FATES.index(own.worst)
+    }
+    known = {noted.id for noted in firm_warnings(present)}
+    risks = {noted.id: noted for noted in firm_warnings(trial) if noted.id not in known}
+    return replace(row, worse=tuple(worse.values()), risks=tuple(risks.values()))
 
 
 def _size_is_open(design: Design, cluster: Cluster) -> bool:

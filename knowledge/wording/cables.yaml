@@ -19,5 +19,6 @@ speed.not-stated: {en: not stated, ja: 未記入}
 speed.unknown: {en: not known yet, ja: 未確認}
 speed.below-10: {en: below 10 Gbps, ja: 10 Gbps 未満}
 speed.from-10: {en: 10 Gbps, ja: 10 Gbps}
+speed.from-25: {en: 25 Gbps, ja: 25 Gbps}
 speed.rdma: {en: 10 Gbps with RDMA, ja: 10 Gbps (RDMA)}
 speed.rdma-25: {en: 25 Gbps with RDMA, ja: 25 Gbps (RDMA)}

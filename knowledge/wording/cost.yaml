@@ -44,4 +44,7 @@ counts.cost: {en: Cost of the whole order, ja: 調達品全体の費用}
 counts.status: {en: Assessment, ja: 判定}
 counts.present: {en: the present one, ja: 現在の構成}
 counts.chosen: {en: present design, ja: 現在の構成}
+counts.drawbacks: {en: "{status}; drawbacks: {what}", ja: "{status}。不利になる点: {what}"}
+counts.no-drawback: {en: "{status}; no worse in the failure drill, and no new warning", ja: "{status}。障害時の挙動は悪化せず、警告も増えない"}
+counts.worse: {en: "{failure} ({fate})", ja: "{failure} ({fate})"}
 counts.how: {en: "To take another number, state `{key}` for the site, or adopt it on the screen Alternatives.", ja: "別の台数にするには、サイトの `{key}` を指定するか、画面の「構成案の比較」で選択する。"}

@@ -46,6 +46,7 @@ no-ports.none: {en: No possible way to connect it, ja: 採用できる接続方�
 port: {en: "Port {number}", ja: "ポート {number}"}
 speed.below-10: {en: "< 10 Gbps", ja: 10 Gbps 未満}
 speed.from-10: {en: 10 Gbps, ja: 10 Gbps}
+speed.from-25: {en: 25 Gbps, ja: 25 Gbps}
 speed.rdma: {en: 10 Gbps RDMA, ja: 10 Gbps RDMA}
 speed.rdma-25: {en: 25 Gbps RDMA, ja: 25 Gbps RDMA}
 speed.unknown: {en: speed unknown, ja: 速度は未確認}

@@ -18,7 +18,13 @@ from knowledge.estate.planning.storage_parts import PATHS
 from knowledge.guidance import figure
 from knowledge.tables.storage_space import TB
 
-_SWITCH_SPEEDS = {"below-10": "1g", "from-10": "10g", "rdma": "10g", "rdma-25": "25g"}
+_SWITCH_SPEEDS = {
+    "below-10": "1g",
+    "from-10": "10g",
+    "rdma": "10g",
+    "from-25": "25g",
+    "rdma-25": "25g",
+}
 _ADAPTER_SPEEDS = {**_SWITCH_SPEEDS, "rdma": "10g-rdma", "rdma-25": "25g-rdma"}
 _ON_ETHERNET = ("iscsi", "smb3")
 _ISCSI_NETWORKS = {"iscsi-host", "iscsi-guest"}

@@ -20,8 +20,8 @@ _TOPICS = (
 _APART = tuple(kind for kind in NETWORKS if kind not in CONVERGING)
 """Kinds that have ports of their own whatever the pattern."""
 _PLANNED = ("plan", "redundancy")
-_RDMA = {"rdma-25": "rdma"}
-"""Speeds of the network of S2D by what they are called elsewhere."""
+_FOR_RULES = {"rdma-25": "rdma", "from-25": "from-10"}
+"""Speeds that the rules do not tell apart from another one."""
 
 
 def adapters_needed(judgements: dict[str, Judgement]) -> tuple[int, int]:
@@ -83,7 +83,7 @@ def put_patterns(site: Findings) -> None:
     fact, values = site.fact, site.fact.values
     storage = values["s2d_network"]
     speed = values["adapters_speed"] if storage == NOT_APPLICABLE else storage
-    fact.derive("network_speed", _RDMA.get(str(speed), speed), "adapters_speed", "s2d_network")
+    fact.derive("network_speed", _FOR_RULES.get(str(speed), speed), "adapters_speed", "s2d_network")
     needed = {kind: str(values[field]) for kind, field in NEEDED_WHERE.items()}
     shared = {option: len(groups) * _redundant() for option, groups in PORT_GROUPS.items()}
     plans = [f"networks_{field_of(kind)}_{part}" for kind in NETWORKS for part in _PLANNED]

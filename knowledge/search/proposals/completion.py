@@ -10,6 +10,7 @@ from facts.cluster_plan import (
     QUESTION,
     RDMA_ANSWERS,
     Plan,
+    PlannedCluster,
     inherited,
     read_plan,
     write_plan,
@@ -31,6 +32,7 @@ from knowledge.search.proposals.open_points import (
     Proposed,
     answers_with_proposals,
     are_to_be_bought,
+    is_blank,
     is_open,
     runs_alone,
     workloads_at,
@@ -89,6 +91,8 @@ def _proposed(advice: Advice | None, design: Design, *, sized: bool) -> Proposed
             answers.update(_networks_of_clusters(site, known, plan))
         elif _needs_rdma(site, known):
             answers["s2d.network"] = RDMA_ANSWERS["s2d.network"]
+        if _needs_fast_iscsi(site, known, plan):
+            answers["adapters_speed"] = "from-25"
         answers.update(_place_of_share(design, site, known))
         if answers:
             proposed[name] = answers
@@ -143,7 +147,7 @@ def _networks_of_clusters(
     """The plan with RDMA for the clusters that need it."""
     completed = []
     for cluster, sized in zip(plan, inherited(plan), strict=True):
-        own = {**answers, **{FIGURES[key]: value for key, value in sized.figures.items()}}
+        own = _with_sizes(answers, sized)
         completed.append(replace(cluster, rdma=cluster.rdma or _needs_rdma(site, own)))
     return {} if tuple(completed) == plan else {QUESTION: write_plan(completed)}
 
@@ -151,9 +155,25 @@ def _networks_of_clusters(
 def _needs_rdma(site: Entity, answers: Mapping[str, Value]) -> bool:
     """Whether hosts are bought for Storage Spaces Direct and are many or large."""
     count, from_count = answers.get("host_count"), int(guidance()[_RDMA].values["hosts"])
-    memory = number(answers.get("host_memory", "")) or 0
-    many = isinstance(count, int) and count >= from_count
-    many |= memory > figure(SMALL_ESTATE, "memory_gb")
+    many = (isinstance(count, int) and count >= from_count) or _is_large(answers)
     wanted = many and are_to_be_bought(site) and answers.get(f"{STORAGE}s2d") == "yes"
     slow = site.answers.get("adapters_speed") == "below-10"
     return wanted and is_open(site.answers, "s2d.network") and not slow
+
+
+def _needs_fast_iscsi(site: Entity, answers: Mapping[str, Value], plan: Plan) -> bool:
+    """Whether large hosts are bought for a proposed iSCSI array, which a site's clusters share."""
+    iscsi = f"{STORAGE}iscsi"
+    proposed = answers.get(iscsi) == "yes" and is_open(site.answers, iscsi)
+    hosts = [_with_sizes(answers, cluster) for cluster in inherited(plan)] or [answers]
+    wanted = proposed and are_to_be_bought(site) and any(map(_is_large, hosts))
+    return wanted and is_blank(site.answers, "adapters_speed")
+
+
+def _with_sizes(answers: Mapping[str, Value], cluster: PlannedCluster) -> Mapping[str, Value]:
+    return {**answers, **{FIGURES[key]: value for key, value in cluster.figures.items()}}
+
+
+def _is_large(answers: Mapping[str, Value]) -> bool:
+    """Whether each host carries too much for a storage network of 10 Gbps."""
+    return (number(answers.get("host_memory", "")) or 0) > figure(SMALL_ESTATE, "memory_gb")

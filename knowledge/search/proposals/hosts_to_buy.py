@@ -39,6 +39,7 @@ from knowledge.search.proposals.open_points import (
     proposed_for,
 )
 from knowledge.search.sizing.demand import Terms
+from knowledge.search.sizing.local_disks import hosts_for_disks
 from knowledge.search.sizing.same_models import in_models_of
 from knowledge.search.sizing.site_plan import (
     DIVISION,
@@ -146,6 +147,9 @@ def _terms(advice: Advice, site: Entity, answers: Mapping[str, Value], fewest: i
     elif not cluster.clustered:
         # the minimum of a pool does not hold for hosts that the rules leave standalone
         fewest = min(fewest, figure(limits.CLUSTER, "hosts"))
+    catalogue = catalogue_of(advice.design)
+    if are_to_be_bought(site) and is_open(site.answers, "host_count"):
+        fewest = max(fewest, hosts_for_disks(blueprint, cluster, catalogue))
     if cluster.spare_is_stated:
         fewest = max(fewest, limits.hosts_for_spares(cluster.spare_hosts, pooled=pooled))
     wishes = [
@@ -159,7 +163,7 @@ def _terms(advice: Advice, site: Entity, answers: Mapping[str, Value], fewest: i
     return Terms(
         blueprint=blueprint,
         cluster=cluster,
-        catalogue=catalogue_of(advice.design),
+        catalogue=catalogue,
         wanted=Wanted(*(number(site.answers.get(question, UNKNOWN)) for question in sizes)),
         pooled=pooled,
         resiliency=cluster.storage.resiliency if cluster.storage.resiliency in wishes else "",

@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from knowledge.estate.assessment.cost import Basis, RelativeCost
+from knowledge.estate.assessment.model import Status
 from knowledge.guidance import guidance
 from knowledge.search.host_counts import HostCount
 from knowledge.tables.cost_weights import WEIGHTS
 from knowledge.text.catalogue import phrase
+from knowledge.text.explanation import noted_name
 from knowledge.text.releases import date_words
 from knowledge.text.sentences import comma_list, series
 
@@ -86,5 +88,26 @@ def _cells(count: HostCount, language: str) -> list[str]:
         ratio_text(count.cost, present, language)
         if count.cost
         else phrase("cost.counts.chosen", language),
-        phrase(f"proposals.status.{count.status}", language),
+        _verdict(count, language),
     ]
+
+
+def _verdict(count: HostCount, language: str) -> str:
+    """The status, and what a cheaper count gives up."""
+    status = phrase(f"proposals.status.{count.status}", language)
+    if not count.is_cheaper:
+        return status
+    drawbacks = [
+        phrase(
+            "cost.counts.worse",
+            language,
+            failure=phrase(f"drill.failure.{failure.id}", language),
+            fate=phrase(f"proposals.fate.{failure.worst}", language),
+        )
+        for failure in count.worse
+    ]
+    drawbacks += (noted_name(noted, language) for noted in count.risks)
+    if not drawbacks and count.status is not Status.MET:
+        return status
+    key = "cost.counts.drawbacks" if drawbacks else "cost.counts.no-drawback"
+    return phrase(key, language, status=status, what=series(drawbacks, language))

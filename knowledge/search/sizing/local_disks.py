@@ -1,0 +1,30 @@
+"""The standalone hosts that it takes to hold the disks of their machines."""
+
+from __future__ import annotations
+
+from math import ceil
+
+from facts.host_catalogue import Catalogue, with_hard_disks
+from knowledge.estate.blueprint.model import Blueprint, Cluster
+from knowledge.estate.capacity.bulk_data import keeps_bulk_data
+from knowledge.estate.capacity.site_capacity import reserve_of, space_needed
+from knowledge.guidance import figure
+from knowledge.tables.cost_weights import OVERHEAD
+from knowledge.tables.storage_space import TB
+
+_GB_PER_TB = 1000
+
+
+def hosts_for_disks(blueprint: Blueprint, cluster: Cluster, catalogue: Catalogue) -> int:
+    """With the most drives of any model, behind RAID; 0 for other storage or without drives."""
+    if cluster.clustered or cluster.storage.kind != "local" or cluster.storage.attached:
+        return 0
+    if keeps_bulk_data(blueprint, cluster.site):
+        catalogue = with_hard_disks(catalogue) or catalogue
+    sizes = [max(model.drives) * max(model.drive_gb) for model in catalogue if model.drives]
+    if not sizes:
+        return 0
+    machines = blueprint.machines_on(cluster.name)
+    needed = space_needed(blueprint, cluster, machines).most
+    raw = needed * figure(OVERHEAD, "raid") / (100 - reserve_of(blueprint, cluster, machines))
+    return ceil(raw / TB * _GB_PER_TB / max(sizes))
