@@ -17,7 +17,7 @@ from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
-from knowledge.search.changes import Change, changed
+from knowledge.search.changes import Change, at_site, changed
 from knowledge.search.proposals.deployments import (
     BALANCERS,
     deployments_for,
@@ -178,9 +178,11 @@ class MethodTable:
     def _base(self) -> Advice:
         if not self.on_excerpt:
             return self.advice
-        return advice_keeping_proposals(
-            replace(excerpt(self.advice, self.name), proposed={}), self.advice, ()
-        )
+        design = replace(excerpt(self.advice, self.name), proposed={})
+        if blueprint_of(self.advice).clusters[self.workload.cluster].clustered:
+            # the workloads that are left out keep needing their cluster
+            design = changed(design, at_site(self.workload.site, {"wishes.platform": HOST_CLUSTER}))
+        return advice_keeping_proposals(design, self.advice, ())
 
     def _advised_method(self, event: Event) -> str:
         """The method that would be chosen if nobody preferred one; empty for none."""
@@ -385,7 +387,6 @@ class MethodTable:
             sampled=bool(change.left_out),
             ends_host_cluster=is_in_guests(method)
             and event is Event.HOST
-            and not self.on_excerpt
             and present.clusters[self.workload.cluster].clustered
             and not after.blueprint.clusters[workload.cluster].clustered,
         )

@@ -411,3 +411,10 @@ def test_replication_by_the_arrays_adds_the_array_of_a_new_recovery_site():
 def test_guests_too_old_for_a_vhd_set_share_the_iscsi_of_the_site():
     row = table(on_a_san("product: sql-server, guest_system: 2008R2")).method(HOST, "guest-cluster")
     assert row.adds.shared_storage == "iscsi"
+
+
+def test_an_excerpt_keeps_the_host_cluster_that_the_others_need(monkeypatch):
+    monkeypatch.setattr("knowledge.search.trials.MAX_WHOLE_WORKLOADS", 1)
+    methods = table(on_a_san("product: sql-server, guest_system: 2008R2"))
+    row = methods.method(HOST, "guest-cluster")
+    assert (methods.on_excerpt, row.combines_clusters, row.verdict) == (True, True, "discouraged")
