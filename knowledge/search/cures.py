@@ -84,9 +84,18 @@ def _cure(advice: Advice, row: Row) -> Cure | None:
         cures = _search(advice, row, MAX_LARGE_TRIALS)
     if all(cure.concedes for cure in cures):
         cures += _joining(advice, row)
-    if limit := achievable_limit(row):
-        cures.append(Cure((_relaxed(row, limit),), concedes=True))
+    if not cures and (limit := achievable_limit(row)):
+        return _concession(advice, row, limit)
     return min(cures, key=_distance, default=None)
+
+
+def _concession(advice: Advice, row: Row, limit: int) -> Cure:
+    """A looser limit, for which the rules may choose another method with risks of its own."""
+    cure = Cure((_relaxed(row, limit),), concedes=True)
+    if not is_small(advice):
+        return cure
+    goal = _Goal(advice, row, lambda own: own.key)
+    return replace(cure, drawbacks=goal.drawbacks(advice_after(advice, cure.changes)))
 
 
 def _distance(cure: Cure) -> tuple[bool, float]:

@@ -42,7 +42,8 @@ def _remedy_text(advice: Advice, row: Row, language: str) -> str:
         return first_phrase(keys, language)
     limit = _settings(cure.changes[-1:], row.workload, language) if cure.concedes else ""
     if cure.concedes and not cure.reaches:
-        return phrase("assessment.cure.concede", language, changes=limit)
+        concede = phrase("assessment.cure.concede", language, changes=limit)
+        return sentences([concede, *_drawbacks(cure, language)], language)
     texts = [phrase("assessment.cure.nearest", language)] if cure.concedes else []
     clusters = blueprint_of(advice).clusters.values()
     stretched = {cluster.site for cluster in clusters if cluster.stretched}
@@ -55,9 +56,12 @@ def _remedy_text(advice: Advice, row: Row, language: str) -> str:
         texts.append(phrase(f"assessment.cure.reaches.{key}", language, time=time))
     if cure.concedes:
         texts.append(phrase("assessment.cure.relax", language, changes=limit))
-    if drawbacks := series((noted_name(noted, language) for noted in cure.drawbacks), language):
-        texts.append(phrase("assessment.cure.drawbacks", language, what=drawbacks))
-    return sentences(texts, language)
+    return sentences([*texts, *_drawbacks(cure, language)], language)
+
+
+def _drawbacks(cure: Cure, language: str) -> list[str]:
+    names = series((noted_name(noted, language) for noted in cure.drawbacks), language)
+    return [phrase("assessment.cure.drawbacks", language, what=names)] if names else []
 
 
 def _instruction(cure: Cure, workload: str, language: str, stretched: Collection[str]) -> str:
