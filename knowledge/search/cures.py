@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import partial
 from heapq import heappop, heappush
@@ -17,8 +17,9 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.estate.capacity.failures import Span
 from knowledge.estate.planning.workloads import limit_question
 from knowledge.reasoning.advisor import advise
-from knowledge.search.changes import Change, Point, answer_at
+from knowledge.search.changes import Change, Point, answer_at, changed
 from knowledge.search.proposals.variant_search import OneCluster, one_cluster_for
+from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.remedies import Changes, achievable_limit, is_shortage, remedies
 from knowledge.search.trials import MISSED, advice_after, excerpt, is_small, worse_than
 from knowledge.tables.worthwhile_answers import is_ruled_out
@@ -76,7 +77,7 @@ def _cure(advice: Advice, row: Row) -> Cure | None:
     changes = next(_untried(advice, row), None)
     cures = []
     if changes and is_small(advice):
-        cures = _search(advice, row, MAX_TRIALS)
+        cures = _search(advice, row, MAX_TRIALS, confirm=True)
     elif changes and _concerns_one_workload(row, changes):
         part = advise(excerpt(advice, row.workload), advice.as_of, advice)
         cures = _search(part, row, MAX_TRIALS)
@@ -95,7 +96,12 @@ def _concession(advice: Advice, row: Row, limit: int) -> Cure:
     if not is_small(advice):
         return cure
     goal = _Goal(advice, row, lambda own: own.key)
-    return replace(cure, drawbacks=goal.drawbacks(advice_after(advice, cure.changes)))
+    return replace(cure, drawbacks=goal.drawbacks(_once_taken(advice, cure.changes, advice)))
+
+
+def _once_taken(advice: Advice, changes: Iterable[Change], before: Advice) -> Advice:
+    """The advice after a cure is applied: a partner may be proposed that now has room."""
+    return recommended(changed(adopted(advice.design), changes), advice.as_of, before)
 
 
 def _distance(cure: Cure) -> tuple[bool, float]:
@@ -139,8 +145,11 @@ def _untried(advice: Advice, row: Row) -> Iterator[Changes]:
             yield new
 
 
-def _search(advice: Advice, target: Row, trials: int) -> list[Cure]:
-    """The cheapest remedies after which the row is met; else those that come nearer to it."""
+def _search(advice: Advice, target: Row, trials: int, *, confirm: bool = False) -> list[Cure]:
+    """The cheapest remedies after which the row is met; else those that come nearer to it.
+
+    With ``confirm``, one that passes is tried again with all that is proposed after it.
+    """
     goal, nearer = _Goal(advice, target, lambda row: row.key), []
     queue: list[tuple[int, int, Changes]] = []
     serial, seen = count(), {target}
@@ -158,6 +167,9 @@ def _search(advice: Advice, target: Row, trials: int) -> list[Cure]:
         changes = heappop(queue)[2]
         trial = advice_after(advice, changes.items())
         left = goal.still_missed(trial)
+        if left is None and confirm:
+            trial = _once_taken(advice, changes.items(), trial)
+            left = goal.still_missed(trial)
         if left is None:
             return [Cure(tuple(changes.items()), drawbacks=goal.drawbacks(trial))]
         if cure := goal.nearer(trial, tuple(changes.items())):

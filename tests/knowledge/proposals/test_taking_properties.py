@@ -23,13 +23,8 @@ from tests.support.sized_designs import AS_OF
 MAX_ROWS = 4
 
 
-def seeds(quick, total, failing=()):
-    reason = "a cure is tried on the variant as it stands, not on what is proposed after it"
-    gap = pytest.mark.xfail(reason=reason, raises=AssertionError, strict=True)
-    return [
-        pytest.param(seed, marks=[pytest.mark.slow] * (seed >= quick) + [gap] * (seed in failing))
-        for seed in range(total)
-    ]
+def seeds(quick, total):
+    return [pytest.param(seed, marks=[pytest.mark.slow] * (seed >= quick)) for seed in range(total)]
 
 
 def estate(seed):
@@ -86,7 +81,7 @@ def cures_taken(design, seed):
     return results
 
 
-@pytest.mark.parametrize("seed", seeds(3, 24, failing=(1, 12, 21)))
+@pytest.mark.parametrize("seed", seeds(3, 24))
 def test_a_cure_of_a_stated_design_meets_its_row_and_raises_no_unnamed_warning(seed):
     design = taken(recommended(falling_short(seed), AS_OF).design)
     for text, still_missed, new in cures_taken(design, seed):
@@ -94,7 +89,7 @@ def test_a_cure_of_a_stated_design_meets_its_row_and_raises_no_unnamed_warning(s
         assert not [name for name in new if name not in text], text
 
 
-@pytest.mark.parametrize("seed", seeds(2, 12, failing=(7,)))
+@pytest.mark.parametrize("seed", seeds(2, 12))
 def test_a_cure_of_a_proposed_design_meets_its_row(seed):
     for text, still_missed, _ in cures_taken(falling_short(seed), seed):
         assert not still_missed, text
