@@ -102,7 +102,9 @@ def test_the_words_name_what_a_page_draws(seed: int, language: str) -> None:
             assert all(it.services[0].title[0] in words for it in page.bands if it.named)
             assert all(hosts[0] in words for it in page.clusters for hosts in it.hosts if hosts)
             witnessed = any(part.kind == "witness" for part in drawn)
-            assert witnessed == bool(re.search("witness|監視", words))
+            # the headline may name a witness that is refused
+            below = words.removeprefix(picture.topology.headline[0])
+            assert witnessed == bool(re.search("witness|監視", below))
 
 
 def test_a_design_without_sites_has_one_page_of_each_view() -> None:
