@@ -108,7 +108,7 @@ def faults_of(
 
 @pytest.mark.parametrize("group", groups(GROUPS))
 def test_firm_verdicts_hold_for_every_value_of_what_is_unknown(group: int, full: bool) -> None:
-    designs = 100 if full else 10
+    designs = 100 if full else 12
     seen: Counter[str] = Counter()
     faults: list[str] = []
     for seed in range(group * 1000, group * 1000 + designs):
