@@ -22,9 +22,13 @@ from knowledge.terms import NOT_SUPPORTED, WARNING
 
 _OF_VOLUMES = ("storage-replica", "array-replication")
 _FROM_THE_HOSTS = one_of("from-host", "server-backup")
-_REPLICATED = one_of(
-    "array", "array-asynchronous", "storage-replica", "storage-replica-asynchronous"
-)
+_ON_REPLICATED_VOLUMES = {
+    "host_cluster_chosen": YES,
+    "witness_two_places": YES,
+    "places_replication": one_of(
+        "array", "array-asynchronous", "storage-replica", "storage-replica-asynchronous"
+    ),
+}
 
 
 def _excluded(option: str, *then: Conclusion, **given: Predicate) -> Draft:
@@ -76,30 +80,20 @@ COPIES = in_stage(
     ),
     rule(
         "stretched_cluster_replicates_the_disks_of_sharepoint",
-        when(host_cluster_chosen=YES, witness_two_places=YES, places_replication=_REPLICATED),
+        when(**_ON_REPLICATED_VOLUMES),
         then=Finding(id="sharepoint-on-replicated-volumes", severity=WARNING),
         cites="sharepoint-volumes-are-not-replicated",
     ),
     rule(
         "stretched_cluster_replicates_the_disks_of_exchange",
         # a DAG keeps its own copies, and does not rely on those of the volumes
-        when(
-            host_cluster_chosen=YES,
-            witness_two_places=YES,
-            places_replication=_REPLICATED,
-            deployment=one_of("standalone"),
-        ),
+        when(**_ON_REPLICATED_VOLUMES, deployment=one_of("standalone")),
         then=Finding(id="exchange-on-replicated-volumes", severity=WARNING),
         cites="exchange-is-not-copied-by-volume",
     ),
     rule(
         "dag_is_kept_off_the_replicated_volumes",
-        when(
-            host_cluster_chosen=YES,
-            witness_two_places=YES,
-            places_replication=_REPLICATED,
-            deployment=one_of("dag"),
-        ),
+        when(**_ON_REPLICATED_VOLUMES, deployment=one_of("dag")),
         then=Finding(id="dag-on-replicated-volumes", severity=WARNING),
         cites="exchange-is-not-copied-by-volume",
     ),
