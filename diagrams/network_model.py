@@ -10,7 +10,7 @@ from operator import attrgetter
 from facts.question_bank import by_id
 from facts.releases import is_release
 from knowledge.decisions import CONVERGING, NETWORKS
-from knowledge.estate.blueprint.cable_plan import Port, host_name, paths
+from knowledge.estate.blueprint.cable_plan import Port, paths
 from knowledge.estate.blueprint.choices import Choice, Firmness
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.storage_traffic import (
@@ -71,7 +71,7 @@ class HostNetworks:
         self.cluster, counts = clusters[0], [cluster.hosts or 0 for cluster in clusters]
         self.host_count = sum(counts) if all(counts) else 0
         self.title = self.joined(names) or site
-        self.name = host_name(blueprint.sites[site].role, self.cluster.hosts_before + 1)
+        self.name = blueprint.sites[site].host_name(self.cluster.hosts_before + 1)
         self.ports = self.cluster.host.ports
         release = self.cluster.host.release
         words = by_id("site")["host_release"].words
@@ -120,7 +120,7 @@ class HostNetworks:
         """A physical switch, or for 0 the host that a direct cable leads to."""
         if switch:
             return phrase("cables.switch", self.language, letter="AB"[switch - 1])
-        partner = host_name(self.blueprint.sites[self.site].role, self.cluster.hosts_before + 2)
+        partner = self.blueprint.sites[self.site].host_name(self.cluster.hosts_before + 2)
         return self.text("direct", host=partner)
 
     @property

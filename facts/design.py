@@ -7,7 +7,7 @@ ones.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from facts.left_out import LeftOut
@@ -27,6 +27,7 @@ class Entity:
 
     ``machines`` are a workload's machines from an inventory. ``overrides`` are options chosen
     regardless of their verdict. ``adopted`` are proposals that the user took (``facts.adoption``).
+    ``generated_name`` is the name that the advisor made up; any other is the user's.
     """
 
     name: str
@@ -34,6 +35,16 @@ class Entity:
     machines: tuple[Machine, ...] = ()
     overrides: tuple[Override, ...] = ()
     adopted: Mapping[str, Value] = field(default_factory=dict)
+    generated_name: str = field(default="", compare=False)
+
+    @property
+    def has_generated_name(self) -> bool:
+        """Whether its name only describes its machines, and means nothing to the customer."""
+        return bool(self.name) and self.name == self.generated_name
+
+    def named_by_advisor(self, name: str) -> Entity:
+        """A copy under a name that the advisor made up."""
+        return replace(self, name=name, generated_name=name)
 
 
 @dataclass(frozen=True)

@@ -9,7 +9,7 @@ from typing import TypeVar
 
 import yaml
 
-from facts import adoption, dependencies, host_catalogue, tiers
+from facts import adoption, dependencies, generated_names, host_catalogue, tiers
 from facts.answer_text import read_scalar
 from facts.design import SCHEMA, Design, Entity, Link, same_name
 from facts.files.strict_yaml import Node, StrictReader, written_as
@@ -36,7 +36,7 @@ OTHER_KEYS = {
     "design": ("schema", "prices", "left_out", *LISTS),
     "link": ("between",),
     "site": ("name", "overrides", adoption.KEY),
-    "workload": ("name", "overrides", "machines", adoption.KEY),
+    "workload": ("name", "overrides", "machines", adoption.KEY, generated_names.KEY),
 }
 """The keys of each entity that are not question ids; the default is ``name`` alone."""
 _Row = TypeVar("_Row")
@@ -146,10 +146,14 @@ class Builder:
                 self.dependency_nodes[name] = fields.get(dependencies.QUESTION, node)
                 copy = fields.get("second_copy", node)
                 adopted = self._adopted("workload", fields)
+                stored = fields.pop(generated_names.KEY, None)
                 answers = self._answers("workload", fields, node)
                 if "site" in answers and answers["site"] == answers.get("second_copy.site"):
                     self.reader.problem("copy-at-own-site", copy, found=str(answers["site"]))
-                yield Entity(name, answers, machines, overrides, adopted)
+                yield generated_names.with_stored(
+                    Entity(name, answers, machines, overrides, adopted),
+                    None if stored is None else self.reader.text(stored),
+                )
 
     def _table(
         self, key: str, fields: dict[str, Node], read: Callable[[str], tuple[_Row, ...]]

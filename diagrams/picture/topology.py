@@ -14,7 +14,6 @@ from facts.question_bank import by_id
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, worst
 from knowledge.estate.blueprint import model
-from knowledge.estate.blueprint.cable_plan import host_name
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.parts import AZURE, PartKind
 from knowledge.estate.capacity.site_capacity import Space
@@ -57,8 +56,8 @@ def topology(assessment: Assessment, language: str) -> Topology:
 def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> Cluster:
     blueprint, host, storage = assessment.blueprint, cluster.host, cluster.storage
     counts = hosts_by_location(cluster)
-    role, first = blueprint.sites[cluster.site].role, cluster.hosts_before + 1
-    names = [host_name(role, number) for number in range(first, first + sum(counts))]
+    site, first = blueprint.sites[cluster.site], cluster.hosts_before + 1
+    names = [site.host_name(number) for number in range(first, first + sum(counts))]
     count = " + ".join(map(str, counts))
     kind = "stretched" if cluster.stretched else "failover" if cluster.clustered else "standalone"
     kind = "named" if len(cluster.plan) > 1 else kind

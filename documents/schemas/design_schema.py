@@ -6,7 +6,7 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from facts import adoption
+from facts import adoption, generated_names
 from facts.design import SCHEMA
 from facts.design_builder import LISTS
 from facts.left_out import OWN_COLUMNS, REASONS
@@ -61,6 +61,10 @@ _MACHINES = {
     "type": "string",
     "pattern": f"^{HEADING}(,({'|'.join(DETAIL_COLUMNS)}))*(\\n|$)",
 }
+_GENERATED_NAME = {
+    "description": "The name that an import made up. Pictures show any other name as it is typed.",
+    "type": ["string", "number"],
+}
 _LEFT_OUT = {
     "title": "Machines that are left out",
     "description": (
@@ -109,7 +113,14 @@ def design_schema() -> dict[str, Any]:
             "tier": _object({"name": _NAME_REFERENCE}, "workload", ["name"], OBJECTIVES),
             "link": _object({"between": between}, "link", ["between"]),
             "workload": _object(
-                {**own, **_adopted("workload"), "machines": _MACHINES}, "workload", ["name"]
+                {
+                    **own,
+                    **_adopted("workload"),
+                    "machines": _MACHINES,
+                    generated_names.KEY: _GENERATED_NAME,
+                },
+                "workload",
+                ["name"],
             ),
         },
     }

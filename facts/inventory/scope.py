@@ -9,6 +9,7 @@ from facts import tiers
 from facts.dependencies import QUESTION, join_names, resolve_dependencies
 from facts.design import Design, Entity, same_name
 from facts.design_builder import MAX_SITES
+from facts.generated_names import migrated
 from facts.inventory.records import ListedMachine
 from facts.inventory.to_design import machine_answers
 from facts.inventory.updating import entry_of, with_machines
@@ -126,6 +127,7 @@ def _workload(name: str, site: str, entries: Sequence[LeftOut], design: Design) 
     answers = machine_answers(product, machines) | {"site": site, "product": product}
     if tier := design.tier(entries[0].tier) or tiers.largest(design):
         answers[tiers.QUESTION] = tier.name
-    return Entity(
-        name, {key: answers[key] for key in by_id("workload") if key in answers}, machines
-    )
+    answers = {key: answers[key] for key in by_id("workload") if key in answers}
+    workload = Entity(name, answers, machines)
+    # the table of the machines that are left out keeps only the name of their workload
+    return migrated(workload) if entries[0].workload else workload.named_by_advisor(name)

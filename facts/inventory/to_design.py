@@ -247,7 +247,8 @@ def _workload(proposal: ProposedWorkload, name: str, known: Mapping[str, Value])
     changes = [machine.changed_gb or 0 for machine in proposal.machines]
     if all(changes):
         answers |= _in_range("workload", {"second_copy.changed_gb": math.ceil(fmean(changes))})
-    return Entity(name, {key: answers[key] for key in bank if answers.get(key)}, machines)
+    workload = Entity(name, {key: answers[key] for key in bank if answers.get(key)}, machines)
+    return workload if proposal.common("group") else workload.named_by_advisor(name)
 
 
 def machine_answers(product: str, machines: Sequence[Machine]) -> dict[str, Value]:

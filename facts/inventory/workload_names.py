@@ -5,13 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 
-from facts.design import Entity, same_name
+from facts.design import same_name
+from facts.generated_names import UNNAMED
 from facts.inventory.workloads import OTHER, ProposedWorkload, series_of
 from facts.question_bank import by_id
 from facts.scalars import MAX_NAME_LENGTH
 
 _MAX_NAMED, _MAX_JOINED_NAMES = 2, 40
-_UNNAMED = {"en": "Machines", "ja": "仮想マシン"}
 _OFF = {"en": "switched off", "ja": "停止中"}
 
 
@@ -37,18 +37,6 @@ def workload_names(
         details = (*map(proposal.common, varying), sites[proposal.site] * several_sites)
         names.append(_free_name(own.get(index) or _name(proposal, details, language), taken))
     return names
-
-
-def is_generated(workload: Entity) -> bool:
-    """Whether a workload still has a name like those made of its machines' names or product."""
-    if not workload.machines:
-        return False
-    product = by_id("workload")["product"].words.get(str(workload.answers.get("product")), {})
-    names = {machine.name for machine in workload.machines}
-    titles = (*product.values(), *_UNNAMED.values())
-    beginnings = (*(f"{name} {sign} " for name in names for sign in "+…"), *product.values())
-    beginnings += tuple(f"{title} (" for title in titles)
-    return workload.name in (*names, *titles) or workload.name.startswith(beginnings)
 
 
 def _by_group(
@@ -99,7 +87,7 @@ def _name(proposal: ProposedWorkload, places: Sequence[str], language: str) -> s
     if len(joined := " + ".join(names)) <= _MAX_JOINED_NAMES:
         return joined
     bank = by_id("workload")
-    product = bank["product"].words.get(proposal.product, _UNNAMED)[language]
+    product = bank["product"].words.get(proposal.product, UNNAMED)[language]
     title = (
         product,
         proposal.common("product_release"),

@@ -84,6 +84,8 @@ def _twin_workloads(design: Design, model: Entity, site: str) -> list[Entity]:
         twin = replace(
             edited(workload, {"site": site}), name=names[workload.name], machines=machines
         )
+        if workload.has_generated_name:
+            twin = twin.named_by_advisor(twin.name)
         needed = [names.get(name, name) for name in providers.get(workload.name, ())]
         twins.append(with_dependencies(twin, dependency_text(needed, taken)))
     return twins

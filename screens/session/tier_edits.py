@@ -118,12 +118,15 @@ def _split(design: Design, old: Entity, chosen: Collection[int | None]) -> tuple
     leaving = tuple(vm for position, vm in enumerate(old.machines) if position in chosen)
     staying = tuple(vm for position, vm in enumerate(old.machines) if position not in chosen)
     taken = {same_name(workload.name) for workload in design.workloads}
-    new = replace(old, name=_name_after(leaving, taken), machines=leaving)
+    new = replace(old, machines=leaving).named_by_advisor(_name_after(leaving, taken))
+    rest = replace(old, machines=staying)
+    if old.has_generated_name and any(vm.name in old.name for vm in old.machines):
+        rest = replace(rest, generated_name=_name_after(staying, taken))
     providers = resolve_dependencies(design.workloads)[0]
     workloads = []
     for workload in design.workloads:
         if workload.name == old.name:
-            workloads += [new, replace(old, machines=staying)]
+            workloads += [new, rest]
         elif old.name in (needed := providers.get(workload.name, [])):
             workloads.append(
                 with_dependencies(workload, dependency_text([*needed, new.name], taken))
@@ -131,8 +134,8 @@ def _split(design: Design, old: Entity, chosen: Collection[int | None]) -> tuple
         else:
             workloads.append(workload)
     design = replace(design, workloads=tuple(workloads))
-    if any(vm.name in old.name for vm in old.machines):  # named after its machines by the import
-        design = rename_workloads(design, {old.name: _name_after(staying, taken)})
+    if rest.generated_name != old.generated_name:
+        design = rename_workloads(design, {old.name: rest.generated_name})
     return design, new.name
 
 

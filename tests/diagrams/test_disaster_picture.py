@@ -211,3 +211,9 @@ def test_fifty_sites_fit_on_one_overview():
     assert [isinstance(page, Overview) for page in drawn.pages[:2]] == [True, False]
     check_geometry(drawn.canvas(0))
     assert sum(arrow.count for arrow in parts(drawn.canvas(0), "copy")) == 49
+
+
+def test_no_two_hosts_share_a_name():
+    clusters = picture("chain").topology.clusters.values()
+    names = [host for cluster in clusters for hosts in cluster.hosts for host in hosts]
+    assert names == ["HV-01", "HV-02", "HV-03", "DR1-01", "DR2-01"]

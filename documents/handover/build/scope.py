@@ -8,7 +8,7 @@ from typing import Any
 from documents.handover.build.parameters import FILL_IN, NOTHING, Parameters
 from documents.writing.context import Context
 from documents.writing.markdown import visible
-from knowledge.estate.blueprint.cable_plan import Port, host_name
+from knowledge.estate.blueprint.cable_plan import Port
 from knowledge.estate.blueprint.model import Machine, Role, Workload
 
 Values = dict[str, Any]
@@ -47,7 +47,7 @@ class ClusterScope:
 
     def drawn_name(self, number: int) -> str:
         """What the drawings call a host."""
-        return host_name(self.blueprint.sites[self.site].role, self.cluster.hosts_before + number)
+        return self.blueprint.sites[self.site].host_name(self.cluster.hosts_before + number)
 
     def machine_name(self, vm: Machine) -> str:
         """The name from the inventory or the sheet."""

@@ -242,9 +242,9 @@ class _Parameters:
     def _ports(self) -> Iterator[list[Cell]]:
         """A row for each cable, as the appendix of the report has it."""
         for values in self.clusters:
-            role, hosts = self.blueprint.sites[values.site].role, self._hosts_of(values)
+            site, hosts = self.blueprint.sites[values.site], self._hosts_of(values)
             for cable in starmap(Cable, product(values.host_numbers, values.cluster.host.ports)):
-                row = cable_row(cable, role, self.language, on_s2d=values.storage == "s2d")
+                row = cable_row(cable, site, self.language, on_s2d=values.storage == "s2d")
                 other_end = (
                     values.drawn_name(cable.other_host) if cable.other_host else row.other_end
                 )

@@ -24,7 +24,7 @@ from documents.handover.workbooks.filled_workbook import (
     contains_text,
     read_sheets,
 )
-from facts import dependencies, tiers
+from facts import dependencies, generated_names, tiers
 from facts.answer_text import read_scalar
 from facts.design import Design, Entity, Link
 from facts.design_builder import MAX_SITES, MAX_WORKLOADS
@@ -120,7 +120,7 @@ class _Reader:
             self.answer_count -= 1
             entries = (column.entry(_COPY_SITE) for column in subject.columns)
             self.messages.add(filter(None, entries), "copy-at-own-site")
-        return Entity(subject.name.text, answers, tuple(machines))
+        return generated_names.migrated(Entity(subject.name.text, answers, tuple(machines)))
 
     def _with_valid_dependencies(self, workloads: tuple[Entity, ...]) -> Iterator[Entity]:
         """Leave out unknown names and cycles, for which the design file would be refused."""

@@ -58,11 +58,6 @@ class Cable:
         return 0 if self.port.switch else self.host + (1 if first else -1)
 
 
-def host_name(role: str, number: int) -> str:
-    """What a host is called in drawings and tables; ``role`` is that of its site."""
-    return f"{'DR' if role == 'dr' else 'HV'}-{number:02}"
-
-
 def ports_for(redundancy: str) -> int:
     """The ports that a network takes on each host with this kind of redundancy."""
     record = guidance()["redundant-network-takes-two-adapters"]

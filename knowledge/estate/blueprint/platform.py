@@ -31,6 +31,11 @@ class Site:
     workgroup_hosts: bool = False
     buildings: tuple[str, ...] = ("", "")
     """The names of its two locations, each empty unless it is stated."""
+    host_prefix: str = "HV"
+
+    def host_name(self, number: int) -> str:
+        """What one of its hosts is called in drawings and tables."""
+        return f"{self.host_prefix}-{number:02}"
 
 
 @dataclass(frozen=True, slots=True)

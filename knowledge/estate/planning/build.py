@@ -115,7 +115,7 @@ def _build(advice: Advice) -> Blueprint:
     unknown = {*_deciding_answers(advice), *_unknown_figures(advice)}
     unknown.update(_unknown_needs(advice, workloads.values(), clusters))
     return Blueprint(
-        sites={name: _site(advice, name, roles[name]) for name in order},
+        sites={name: _site(advice, name, roles) for name in order},
         choices=_choices(advice, workloads.values()),
         links=links,
         clusters={cluster.name: cluster for cluster in clusters.values()},
@@ -144,11 +144,18 @@ def _build(advice: Advice) -> Blueprint:
     )
 
 
-def _site(advice: Advice, name: str, role: str) -> Site:
+def _host_prefix(name: str, roles: Mapping[str, str]) -> str:
+    """Sites of one role are numbered, so that no two hosts of a design share a name."""
+    alike = sorted(site for site, role in roles.items() if (role == "dr") == (roles[name] == "dr"))
+    number = str(alike.index(name) + 1) if alike[1:] else ""
+    return ("DR" if roles[name] == "dr" else "HV") + number
+
+
+def _site(advice: Advice, name: str, roles: Mapping[str, str]) -> Site:
     answers = answers_of(advice).sites[name]
     return Site(
         name,
-        role,
+        roles[name],
         adapters_of(advice, name),
         number(answers["adapters"].value),
         tuple(
@@ -161,6 +168,7 @@ def _site(advice: Advice, name: str, role: str) -> Site:
             str(answers[key].value) if answers[key].status == GIVEN else ""
             for key in BUILDING_NAMES
         ),
+        host_prefix=_host_prefix(name, roles),
     )
 
 

@@ -363,7 +363,7 @@ def _single_servers(design: Design, workload: Entity) -> Iterator[Entity]:
     taken = {same_name(other.name) for other in design.workloads if other.name != workload.name}
     for machine in workload.machines:
         name = next(_free_names(machine.name or workload.name, taken))
-        yield replace(workload, name=name, answers=answers, machines=(machine,))
+        yield replace(workload, answers=answers, machines=(machine,)).named_by_advisor(name)
     if not workload.machines:
         names = _free_names(workload.name, taken)
         for _ in range(int(workload.answers["instances"])):

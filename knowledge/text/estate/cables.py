@@ -5,7 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from knowledge.advice import Advice
-from knowledge.estate.blueprint.cable_plan import Cable, host_name
+from knowledge.estate.blueprint.cable_plan import Cable
+from knowledge.estate.blueprint.model import Site
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.text.catalogue import phrase
 from knowledge.text.sentences import comma_list
@@ -29,28 +30,27 @@ class CableRow:
 def cable_rows(advice: Advice, site: str, language: str) -> tuple[CableRow, ...]:
     """The cables of a site, host by host; none while the number of hosts is unknown."""
     blueprint = blueprint_of(advice)
-    role = blueprint.sites[site].role
     return tuple(
-        cable_row(cable, role, language, on_s2d=cluster.storage.kind == "s2d")
+        cable_row(cable, blueprint.sites[site], language, on_s2d=cluster.storage.kind == "s2d")
         for cluster in blueprint.clusters_at(site)
         for cable in cluster.cables
     )
 
 
-def cable_row(cable: Cable, role: str, language: str, *, on_s2d: bool) -> CableRow:
-    """One cable in words; ``role`` is that of its site."""
+def cable_row(cable: Cable, site: Site, language: str, *, on_s2d: bool) -> CableRow:
+    """One cable in words."""
     port = cable.port
     used = [phrase(f"network.short.{kind}", language) for kind in port.networks]
     if on_s2d and "csv" in port.networks:
         used.insert(0, phrase("cables.s2d", language))
     if cable.other_host:
-        other_end, switch_port = host_name(role, cable.other_host), str(port.number)
+        other_end, switch_port = site.host_name(cable.other_host), str(port.number)
     else:
         letter = chr(ord("A") + port.switch - 1)
         other_end, switch_port = phrase("cables.switch", language, letter=letter), ""
     vlan = str(port.vlan) if port.vlan else ""
     return CableRow(
-        host=host_name(role, cable.host),
+        host=site.host_name(cable.host),
         port=str(port.number),
         speed=phrase(f"cables.speed.{port.speed}", language),
         use=comma_list(used, language),

@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
-from facts.inventory.workload_names import is_generated
 from facts.question_bank import by_id
 from facts.tiers import QUESTION as TIER
 from knowledge.estate.blueprint.model import Blueprint, Role, Workload
@@ -56,7 +55,7 @@ def is_named(blueprint: Blueprint, workload: Workload) -> bool:
 def _systems(blueprint: Blueprint, workload: Workload) -> Iterator[str]:
     """The system of each member; empty where nobody has named it."""
     entity = blueprint.entities[workload.name]
-    typed = "" if is_generated(entity) else workload.name
+    typed = "" if entity.has_generated_name else workload.name
     for vm in workload.machines_as(Role.MEMBER):
         if vm.number <= len(entity.machines):
             listed = entity.machines[vm.number - 1]

@@ -1,0 +1,44 @@
+"""Keeps in files whether the advisor made up the name of a workload.
+
+Workbooks and the design files of release 1.3 do not say so; for them the name is recognised once,
+when they are read.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from facts.design import Entity
+from facts.question_bank import by_id
+
+KEY = "generated_name"
+UNNAMED = {"en": "Machines", "ja": "仮想マシン"}
+_NONE = "none"
+
+
+def migrated(workload: Entity) -> Entity:
+    """A workload from a file that does not say who named it."""
+    return workload.named_by_advisor(workload.name) if _looks_generated(workload) else workload
+
+
+def with_stored(workload: Entity, stored: str | None) -> Entity:
+    """A workload with what its design file has under ``KEY``."""
+    return migrated(workload) if stored is None else replace(workload, generated_name=stored)
+
+
+def to_store(workload: Entity) -> str:
+    """What a design file gets under ``KEY``; empty where it needs nothing."""
+    if workload.has_generated_name:
+        return workload.name
+    return _NONE if _looks_generated(workload) else ""
+
+
+def _looks_generated(workload: Entity) -> bool:
+    if not workload.machines:
+        return False
+    product = by_id("workload")["product"].words.get(str(workload.answers.get("product")), {})
+    names = {machine.name for machine in workload.machines}
+    titles = (*product.values(), *UNNAMED.values())
+    beginnings = [f"{name} {sign}" for name in names for sign in ("+ ", "… ", "(+")]
+    beginnings += [*product.values(), *(f"{title} (" for title in titles)]
+    return workload.name in (*names, *titles) or workload.name.startswith(tuple(beginnings))
