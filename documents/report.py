@@ -3,48 +3,82 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from itertools import chain
 from string import ascii_uppercase
 
 from documents.chapters import (
     assumptions,
     capacity,
-    methods,
-    platform,
-    protection,
+    changes,
     purchase,
     requirements,
     risks,
-    settings,
-    stated,
     summary,
-    upgrade,
     vsphere,
+    why,
 )
 from documents.chapters.appendices import inputs, notes
 from documents.chapters.appendices.cables import cables
-from documents.chapters.appendices.machines import full_lists, machines
+from documents.chapters.appendices.machines import machines
 from documents.chapters.appendices.sources import source_list
 from documents.chapters.figures import failure_figures, figure, view_figures
-from documents.chapters.networks import networks
-from documents.chapters.options import MAIN, alternatives, variants
-from documents.chapters.topology import mermaid
+from documents.chapters.options import MAIN, alternatives
 from documents.writing.context import Context
-from documents.writing.markdown import document, escape, heading, table
+from documents.writing.markdown import document, heading
+from documents.writing.outline import Section, chapters
 from knowledge.advice import Advice
 from knowledge.decisions import DECISIONS
-from knowledge.estate.assessment.of_advice import leaving
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA
-from knowledge.search.comparison.signing import Since, since_signed
-from knowledge.text.search.since_signed import draft_name, heading_words, in_brief
 
 _NO_DRAWINGS: Mapping[str, str] = {}
-MAX_DECISIONS = 9
-_ROLES = ("author", "reviewer", "approver")
+_OUTLINE = {
+    "summary": (Section("summary", summary.summary),),
+    "scope": (changes.SECTION, Section("failures", requirements.effects)),
+    "why": why.SECTIONS,
+    "settings": why.SETTINGS,
+    "load": (Section("capacity", capacity.hosts), Section("order", purchase.chapter)),
+    "vsphere": vsphere.SECTIONS,
+    "risks": (Section("risks", risks.section), Section("assumptions", assumptions.in_brief)),
+}
 APPENDICES = ("machines", "answers", "details", "options", "cables", "sources")
 """Names of the appendices in their order."""
 DRAWINGS = "drawings"
 """The last appendix, where there are pictures."""
+
+
+@dataclass(frozen=True, slots=True)
+class Rationale:
+    """The parts of the document as Markdown blocks, which each format puts in its own order.
+
+    ``title``, ``byline``, ``revisions`` and ``approval`` have no heading. ``chapters`` and
+    ``sources`` have headings from level 2 on, and each appendix has one of level 1.
+    """
+
+    title: str
+    byline: str
+    revisions: list[str]
+    chapters: list[str]
+    approval: list[str]
+    sources: list[str]
+    appendices: dict[str, list[str]]
+
+
+def rationale_parts(
+    advice: Advice, language: str, *, drawings: Mapping[str, str] = _NO_DRAWINGS
+) -> Rationale:
+    """The document with its appendices, whose sources continue the numbering of the chapters."""
+    context = Context(advice, language, drawings=drawings)
+    body = list(chapters(context, _OUTLINE))
+    return Rationale(
+        summary.title(context),
+        changes.byline(context),
+        list(changes.revisions(context)),
+        body,
+        list(changes.approval(context)),
+        _sources(context),
+        _appendices(context),
+    )
 
 
 def report(
@@ -60,7 +94,7 @@ def report(
     ``physical``, or a Mermaid block without it; the appendices show the others.
     The report is self-contained; with ``enclosures`` it names the ``appendices`` that go with it.
     """
-    return _report(Context(advice, language), drawings, enclosures=enclosures)
+    return _report(Context(advice, language, drawings=drawings), enclosures=enclosures)
 
 
 def appendices(
@@ -71,9 +105,8 @@ def appendices(
     Their sources continue the numbering of the report.
     ``drawings`` are as for ``report``, with addresses relative to the appendices.
     """
-    context = Context(advice, language)
-    _report(context, drawings)
-    return _appendices(context, drawings)
+    parts = rationale_parts(advice, language, drawings=drawings).appendices
+    return {name: document(blocks) for name, blocks in parts.items()}
 
 
 def engineer_notes(advice: Advice, language: str) -> str:
@@ -84,138 +117,49 @@ def engineer_notes(advice: Advice, language: str) -> str:
 def in_one(advice: Advice, language: str) -> str:
     """The report, its appendices and the notes for the engineer, with one numbering of sources."""
     context = Context(advice, language)
-    parts = [_report(context, _NO_DRAWINGS, enclosures=True)]
-    parts += _appendices(context, _NO_DRAWINGS).values()
+    parts = [_report(context, enclosures=True), *map(document, _appendices(context).values())]
     return "\n".join([*parts, _engineer_notes(context)])
 
 
-def _report(context: Context, drawings: Mapping[str, str], *, enclosures: bool = False) -> str:
-    # A date pinned in the design may lie before its signatures.
-    date = max([context.advice.as_of, *(version.date for version in context.advice.design.signed)])
-    since = since_signed(context.advice, date)
-    draft = draft_name(since, context.language) if since else ""
-    # Chapters are generators, so that sources and figures are numbered in reading order.
-    chapters: dict[str, Iterable[str]] = {
-        "summary": summary.summary(context),
-        "requirements": chain(requirements.section(context), requirements.effects(context)),
-        "design": _design(context, drawings),
-        "load": _load(context),
-        "risks": _risks(context),
-        **({"vsphere": vsphere.chapter(context, 6)} if leaving(context.advice) else {}),
-        "continued": _continued(context),
-        "revisions": chain(
-            _revisions(context, since, date), [_enclosures(context, drawings)] if enclosures else ()
-        ),
-        "sources": source_list(context),
-    }
-    blocks = [heading(1, summary.title(context)), summary.title_block(context, draft)]
-    if draft:
-        blocks.append(escape(context.text("since_signed.unsigned", draft=draft)))
-    filled = ((key, parts) for key, content in chapters.items() if (parts := list(content)))
-    for number, (key, content) in enumerate(filled, 1):
-        blocks += [heading(2, f"{number}. {context.text(f'report.chapter.{key}')}"), *content]
-    return document(blocks)
+def _report(context: Context, *, enclosures: bool) -> str:
+    body = list(chapters(context, _OUTLINE))
+    return document(
+        [
+            heading(1, summary.title(context)),
+            changes.byline(context),
+            *_titled(context, "report.chapter.revisions", changes.revisions(context)),
+            *body,
+            *_titled(context, "report.chapter.approval", changes.approval(context)),
+            _enclosures(context) if enclosures else "",
+            *_sources(context),
+        ]
+    )
 
 
-def _sections(
-    context: Context, sections: Mapping[str, Iterable[str]], chapter: int = 0
-) -> Iterator[str]:
-    """The sections that have content, by the keys of their titles; numbered within a chapter."""
-    number = 0
+def _titled(context: Context, key: str, content: Iterable[str]) -> list[str]:
+    """Blocks under a heading without a number; nothing without blocks."""
+    blocks = list(filter(None, content))
+    return [heading(2, context.text(key)), *blocks] if blocks else []
+
+
+def _sections(context: Context, sections: Mapping[str, Iterable[str]]) -> Iterator[str]:
     for key, content in sections.items():
-        if blocks := list(filter(None, content)):
-            number, title = number + 1, context.text(key)
-            yield heading(3, f"{chapter}.{number} {title}") if chapter else heading(2, title)
-            yield from blocks
+        yield from _titled(context, key, content)
 
 
-def _design(context: Context, drawings: Mapping[str, str]) -> Iterator[str]:
-    def limited(key: str, paragraphs: Iterable[str]) -> Iterator[str]:
-        title = context.text(f"rationale.section.{key}")
-        yield from context.shortened(title, list(paragraphs), MAX_DECISIONS, "\n\n".join)
-
-    sections: dict[str, Iterable[str]] = {
-        "topology": _topology(context, drawings),
-        "platform": limited("platform", platform.decisions(context, platform.MAIN)),
-        "networks": networks(context),
-        "volumes": limited("volumes", settings.volumes(context)),
-        "methods": methods.section(context),
-        "local": limited("local", protection.within_site(context)),
-        "guests": limited("guests", settings.guests(context)),
-        "remote": limited("remote", protection.copies(context)),
-        "replica": limited("replica", settings.replica(context)),
-        "upgrade": upgrade.section(context),
-        "variants": variants(context),
-    }
-    titled = {f"rationale.section.{key}": part for key, part in sections.items()}
-    return _sections(context, titled, 3)
+def _sources(context: Context) -> list[str]:
+    return _titled(context, "report.chapter.sources", source_list(context))
 
 
-def _topology(context: Context, drawings: Mapping[str, str]) -> Iterator[str]:
-    if "physical" in drawings:
-        yield from figure(context, drawings, "physical")
-    elif context.sites:
-        yield mermaid(context.assessment, context.language)
-
-
-def _load(context: Context) -> Iterator[str]:
-    sections = {
-        "report.load.hosts": capacity.hosts(context),
-        "report.load.volumes": capacity.volumes(context),
-        "report.load.copies": capacity.copies(context),
-        "rationale.section.order": purchase.chapter(context),
-    }
-    return _sections(context, sections, 4)
-
-
-def _risks(context: Context) -> Iterator[str]:
-    sections = {
-        "report.summary.risks": risks.section(context),
-        "report.summary.assumptions": assumptions.in_brief(context),
-        "rationale.section.stated": stated.section(context),
-    }
-    yield from _sections(context, sections, 5)
-    yield context.text("report.summary.limits")
-    yield from inputs.set_aside(context)
-
-
-def _continued(context: Context) -> Iterator[str]:
-    """What the chapters before had no room for, and the names that they leave out."""
-    yield from context.overflow
-    if context.lists:
-        yield heading(3, context.text("rationale.lists"))
-        yield from full_lists(context)
-
-
-def _revisions(context: Context, since: Since | None, date: str) -> Iterator[str]:
-    """What changed from one version to the next, and who approves it."""
-    version = context.answers.design["version"].value
-    columns = context.columns("version", "date", "name", "change")
-    rows = [
-        [escape(signature.name), signature.date, escape(signature.signer) or " ", " "]
-        for signature in context.advice.design.signed
-    ]
-    if since and (draft := draft_name(since, context.language)):
-        rows.append([escape(draft), date, " ", " "])
-    elif since is None or not since.signature.assessed:
-        rows.append([escape(str(version)) or " ", date, " ", " "])
-    yield table(columns, [*rows, [" "] * len(columns)])
-    if since is not None and (since or not since.signature.assessed):
-        title, text = (words(since, context.language) for words in (heading_words, in_brief))
-        yield context.sentences([f"**{escape(title)}**", escape(text)])
-    columns = context.columns("role", "name", "date", "signature")
-    yield table(columns, [[context.text(f"report.role.{role}"), " ", " ", " "] for role in _ROLES])
-
-
-def _enclosures(context: Context, drawings: Mapping[str, str]) -> str:
-    titles = (_appendix_title(context, name) for name in _appendix_names(drawings))
+def _enclosures(context: Context) -> str:
+    titles = (_appendix_title(context, name) for name in _appendix_names(context))
     return context.text("rationale.appendices", titles=context.series(titles))
 
 
-def _appendices(context: Context, drawings: Mapping[str, str]) -> dict[str, str]:
+def _appendices(context: Context) -> dict[str, list[str]]:
     details = {
         "rationale.section.proposed": summary.proposed(context),
-        "rationale.section.capacity": capacity.arithmetic(context),
+        "rationale.section.arithmetic": capacity.arithmetic(context),
         "rationale.section.counting": purchase.arithmetic(context),
         "report.load.failures": capacity.failures(context),
     }
@@ -223,7 +167,7 @@ def _appendices(context: Context, drawings: Mapping[str, str]) -> dict[str, str]
         "rationale.section.ways": summary.other_solutions(context),
         "rationale.section.alternatives": alternatives(context, MAIN),
     }
-    advice = context.advice
+    advice, drawings = context.advice, context.drawings
     knowledge = context.text(
         "report.knowledge", version=advice.knowledge_version, hash=advice.knowledge_hash
     )
@@ -241,15 +185,17 @@ def _appendices(context: Context, drawings: Mapping[str, str]) -> dict[str, str]
             failure_figures(context, drawings),
         ),
     }
-    texts = {
-        name: document([heading(1, _appendix_title(context, name)), *blocks])
-        for name, blocks in contents.items()
-    }
-    return {name: texts[name] for name in _appendix_names(drawings)}
+    written = {}
+    # The sources come last, since they list what the other appendices cite.
+    for name in sorted(_appendix_names(context), key=lambda name: name == "sources"):
+        context.numbering.begin(_letter(name))
+        written[name] = [heading(1, _appendix_title(context, name)), *filter(None, contents[name])]
+    context.numbering.begin("")
+    return {name: written[name] for name in _appendix_names(context)}
 
 
-def _appendix_names(drawings: Mapping[str, str]) -> tuple[str, ...]:
-    return (*APPENDICES, DRAWINGS) if "network" in drawings else APPENDICES
+def _appendix_names(context: Context) -> tuple[str, ...]:
+    return (*APPENDICES, DRAWINGS) if "network" in context.drawings else APPENDICES
 
 
 def _sends_copies(context: Context) -> bool:
@@ -258,11 +204,13 @@ def _sends_copies(context: Context) -> bool:
     return any(copy and (copy.remote or copy.kind == HYPER_V_REPLICA) for copy in copies)
 
 
+def _letter(appendix: str) -> str:
+    return ascii_uppercase[(*APPENDICES, DRAWINGS).index(appendix)]
+
+
 def _appendix_title(context: Context, name: str) -> str:
-    letter = ascii_uppercase[(*APPENDICES, DRAWINGS).index(name)]
-    return context.text(
-        "report.appendix", letter=letter, name=context.text(f"report.appendix.{name}")
-    )
+    title = context.text(f"report.appendix.{name}")
+    return context.text("report.appendix", letter=_letter(name), name=title)
 
 
 def _engineer_notes(context: Context) -> str:
@@ -272,7 +220,6 @@ def _engineer_notes(context: Context) -> str:
         "report.appendix.findings": chain(notes.findings(context), capacity.disputes(context)),
         "report.answers.assumed": assumptions.in_full(context),
         "rationale.section.alternatives": alternatives(context, others),
-        "rationale.lists": full_lists(context),
         "report.chapter.sources": source_list(context),
     }
     title = heading(1, context.text("rationale.engineer"))

@@ -59,6 +59,7 @@ def summary(context: Context) -> Iterator[str]:
     yield escape(verdict_text(context.assessment, context.language))
     yield from scope.paragraph(context)
     yield from _refused(context)
+    yield from requirements.section(context)
     built = context.text("report.summary.built")
     yield heading(3, built)
     yield bullets(_sites(context))

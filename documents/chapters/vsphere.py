@@ -6,7 +6,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from documents.writing.context import Context
-from documents.writing.markdown import bullets, escape, heading, prose, table
+from documents.writing.markdown import bullets, escape, prose, table
+from documents.writing.outline import Section
 from facts.machines import OBSTACLES
 from knowledge.estate.assessment.of_advice import leaving
 from knowledge.estate.capacity.migration_waves import Plan
@@ -18,19 +19,16 @@ MAX_WAVES = 10
 _NO_KIT = "vm-conversion-lacks-its-kit"
 
 
-def chapter(context: Context, number: int) -> Iterator[str]:
+def chapter(context: Context) -> Iterator[str]:
     """The chapter, for a design in which machines leave vSphere."""
     sites = leaving(context.advice)
-    yield heading(3, f"{number}.1 {context.text('leaving.waves')}")
     for site in sites:
         yield from _waves(context, site)
         yield from _source(context, site)
-    yield heading(3, f"{number}.2 {context.text('leaving.ways')}")
     yield _ways(context, sites)
     if rows := [*_obstacles(context, sites)]:
         yield table(context.columns("obstacle", "machines", "remedy", area="leaving"), rows)
     yield context.text("leaving.obstacles-known")
-    yield heading(3, f"{number}.3 {context.text('leaving.rest')}")
     differences = context.quoted(guidance()["converted-machines-differ"])
     yield bullets(
         [prose(context.text("leaving.networks")), context.text("leaving.rollback"), differences]
@@ -101,3 +99,6 @@ def _ways(context: Context, sites: Sequence[Leaving]) -> str:
             texts = [context.text(f"leaving.{what}.{way}") for what in ("way", "down")]
             rows.append([texts[0], context.whom(names, "entry"), texts[1], context.sentences(why)])
     return table(context.columns("way", "whom", "down", "why", area="leaving"), rows)
+
+
+SECTIONS = (Section("move", chapter, lambda context: leaving(context.advice)),)

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import groupby
 from typing import TypeVar
 
 from documents.writing.grouping import grouped
-from documents.writing.markdown import escape, heading, prose, table
+from documents.writing.markdown import Caption, escape, heading, prose, table
 from facts.answers import Answer, resolve
 from facts.question_bank import Question, Value, by_id
 from knowledge.advice import Advice, DecisionTaken, Option, Reason
@@ -24,6 +24,7 @@ from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.dependents import DecisionDependencies
 from knowledge.reasoning.resolved_answers import Answers, answers_of
 from knowledge.text.catalogue import phrase
+from knowledge.text.estate.machine_sets import machines_name, own_machines, vm_count
 from knowledge.text.estate.protection import copy_option_label
 from knowledge.text.explanation import (
     answer_text,
@@ -47,14 +48,12 @@ from knowledge.verdicts import FIRM
 _T = TypeVar("_T")
 _H = TypeVar("_H", bound=Hashable)
 _LAYERS = ("pair", "guest_layer", "host_layer")
+_CAPTIONED = ("ja",)
 _BOTH_LAYERS = "documents.decision.both-layers"
 _MAX_EXCEPTIONS = 2
 _MAX_NAMES = 4
-"""Longer lists of names are shortened to the first and a count."""
 _SLACK = 1.5
 """By how much a limit may be passed before shortening is worth the reader's detour."""
-_MAX_TEXT = 70
-"""Characters of three or four names that still read well in a sentence or a cell."""
 
 
 @dataclass
@@ -82,12 +81,29 @@ class Citations:
 
 
 @dataclass
+class Numbering:
+    """The numbers of sections by their keys, and the count of tables and figures in a chapter."""
+
+    sections: dict[str, str] = field(default_factory=dict)
+    chapter: str = ""
+    tables: int = 0
+    figures: int = 0
+
+    def begin(self, chapter: str) -> None:
+        """Count anew, in the chapter or appendix of this number or letter."""
+        self.chapter, self.tables, self.figures = chapter, 0, 0
+
+
+@dataclass
 class Context:
     """An advice being written in one language. Its methods return Markdown."""
 
     advice: Advice
     language: str
     citations: Citations = field(default_factory=Citations)
+    numbering: Numbering = field(default_factory=Numbering)
+    drawings: Mapping[str, str] = field(default_factory=dict)
+    """The addresses of the pictures, by the names of their views."""
     figures: int = 0
     labels: dict[tuple[str, ...], str] = field(default_factory=dict)
     """The short label of each long list of names."""
@@ -109,6 +125,35 @@ class Context:
     def columns(self, *keys: str, area: str = "report") -> list[str]:
         """The head of a table, from an area of the wording."""
         return [self.text(f"{area}.column.{key}") for key in keys]
+
+    def section(self, key: str) -> str:
+        """The number of a section; empty if the document does not have it."""
+        return self.numbering.sections.get(key, "")
+
+    def see(self, text: str, key: str) -> str:
+        """A sentence that ends with a reference to a section, if the document has it."""
+        number = self.section(key)
+        kind = "section" if "." in number else "chapter"
+        return before_stop(text, number and self.text(f"report.see.{kind}", number=number))
+
+    def table(
+        self,
+        title: str,
+        head: Sequence[str],
+        rows: Iterable[Sequence[str]],
+        numeric: Collection[int] = (),
+    ) -> Iterator[str]:
+        """A table; Japanese documents number it and give it its title. See ``markdown.table``."""
+        numbering = self.numbering
+        if numbering.chapter and self.language in _CAPTIONED:
+            numbering.tables += 1
+            number = f"{numbering.chapter}-{numbering.tables}"
+            yield Caption(self.text("report.table", number=number, title=title))
+        yield table(head, rows, numeric)
+
+    def vms(self, count: int) -> str:
+        """A number of virtual machines."""
+        return vm_count(count, self.language)
 
     def shortened(
         self, title: str, entries: Sequence[_T], limit: int, render: Callable[[Sequence[_T]], str]
@@ -167,71 +212,42 @@ class Context:
         return grouped(((row.workload, row.event), row) for row in self.assessment.rows)
 
     def whom(self, names: Iterable[str], kind: str = "workload") -> str:
-        """A few names in full; many by what they share, or the first and how many more."""
+        """Workloads as the customer knows their machines; sites or machines by name or number."""
         unique = tuple(dict.fromkeys(filter(None, names)))
-        everybody = self.blueprint.workloads.keys()
-        long = unique[2:] and (len("".join(unique)) > _MAX_TEXT or len(unique) == len(everybody))
-        if long and kind == "workload" and (label := self._named_sets.get(frozenset(unique))):
-            return label
-        if len(unique) <= _MAX_NAMES or kind not in ("workload", "machine", "entry"):
-            return self.names(unique) or self.label("entity.design")
-        if kind == "workload":
-            members = frozenset(unique)
-            if not members <= everybody:
-                return self.whom(unique, "entry")
-            if members in self._named_sets:
-                return self._named_sets[members]
-            if len(everybody) - len(members) <= _MAX_EXCEPTIONS:
-                return self.text(
-                    "rationale.whom.except", names=self.names(sorted(everybody - members))
-                )
-        if self.full_names:
-            return self.names(unique)
-        ordered = tuple(sorted(unique))
-        if ordered not in self.labels:
-            self.labels[ordered] = self._unused_label(ordered, kind)
-        if label := self.labels[ordered]:
-            self.lists[label] = ordered
-        return label or self.names(ordered)
-
-    def _unused_label(self, names: Sequence[str], kind: str) -> str:
-        """One or two names and a count that stand for no other list; empty if there are none."""
-        first = names[:1] if len("".join(names[:2])) <= _MAX_TEXT // 2 else ()
-        count, used = len(names) - len(first) - 1, set(self.labels.values())
-        labels = (
-            self.text(f"rationale.whom.{kind}", names=self.names([*first, name]), count=count)
-            for name in names[len(first) :]
-        )
-        return next((label for label in labels if label not in used), "")
+        known = self.blueprint.workloads
+        if not unique:
+            return self.label("entity.design")
+        if kind == "workload" and all(name in known for name in unique):
+            workloads = [known[name] for name in unique]
+            return escape(machines_name(self.blueprint, workloads, self.language))
+        if kind == "machine" and len(unique) > _MAX_NAMES:
+            return self.vms(len(unique))
+        if len(unique) > _MAX_NAMES and self.blueprint.sites.keys() >= set(unique):
+            others = [site for site in self.sites if site not in unique]
+            if len(others) <= _MAX_EXCEPTIONS:
+                key = "sites-except" if others else "sites"
+                return self.text(f"rationale.whom.{key}", names=self.names(others), n=len(unique))
+        return self.names(unique)
 
     def for_each(self, alike: Mapping[str, Sequence[str]]) -> list[str]:
         """Each text after its workloads; the largest of several groups comes last, as the rest."""
-        rest = max(alike, key=lambda text: len(alike[text]), default="")
-        if len(alike) < 2 or len(alike[rest]) <= _MAX_NAMES:
+        sizes = {text: self.count(names) for text, names in alike.items()}
+        rest = max(sizes, key=sizes.__getitem__, default="")
+        if len(alike) < 2 or sizes[rest] <= _MAX_NAMES:
             rest = ""
         named = {text: self.whom(sorted(names)) for text, names in alike.items() if text != rest}
         if rest:
-            named[rest] = self.text("rationale.whom.rest", count=len(alike[rest]))
+            named[rest] = self.text("rationale.whom.rest", count=f"{sizes[rest]:,}")
         return [self.text("rationale.each", whom=whom, what=text) for text, whom in named.items()]
+
+    def count(self, names: Iterable[str]) -> int:
+        """How many machines the customer has in some workloads."""
+        known = self.blueprint.workloads
+        return sum(len(own_machines(known[name])) for name in set(names) if name in known)
 
     def cite(self, text: str, *records: Guidance) -> str:
         """A sentence of ours with the sources of the records that it rests on."""
         return before_stop(text, self.citations.marks(records))
-
-    @cached_property
-    def _named_sets(self) -> Mapping[frozenset[str], str]:
-        members: dict[tuple[str, str], set[str]] = {}
-        for member in self.workloads:
-            members.setdefault(("cluster", member.cluster), set()).add(member.name)
-        for kind in ("tier", "site"):
-            for workload in self.advice.design.workloads:
-                if name := workload.answers.get(kind):
-                    members.setdefault((kind, str(name)), set()).add(workload.name)
-        labels = {
-            frozenset(names): self.text(f"rationale.whom.{kind}", name=escape(label))
-            for (kind, label), names in members.items()
-        }
-        return labels | {frozenset(self.blueprint.workloads): self.text("rationale.whom.all")}
 
     def label(self, key: str) -> str:
         """A label such as ``severity.warning``."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import html
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from urllib.parse import quote
 
 from facts import visible_text
@@ -69,9 +69,18 @@ def bullets(lines: Iterable[str], mark: str = "-") -> str:
     return "\n".join(f"{mark} {line}" for line in lines)
 
 
-def table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
-    """A table; the cells are Markdown already. Only here does code need its bars escaped."""
-    lines = [head, ["---"] * len(head), *rows]
+class Caption(str):
+    """The line that names the table below it or the figure above it."""
+
+    __slots__ = ()
+
+
+def table(head: Sequence[str], rows: Iterable[Sequence[str]], numeric: Collection[int] = ()) -> str:
+    """A table; the cells are Markdown already. Only here does code need its bars escaped.
+
+    The columns at the positions ``numeric`` are aligned right.
+    """
+    lines = [head, ["---:" if index in numeric else "---" for index in range(len(head))], *rows]
     cells = ((_BARE_BAR.sub(_ESCAPED, cell) for cell in line) for line in lines)
     return "\n".join("| " + " | ".join(line) + " |" for line in cells)
 

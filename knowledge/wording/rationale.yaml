@@ -14,18 +14,17 @@ section.alternatives: {en: Options not taken, ja: 採用しなかった選択肢
 section.ways: {en: Other solutions for what cannot be built, ja: 構成できない項目に対するその他の対応案}
 section.proposed: {en: "Proposed because not specified", ja: "指定がないため提案した項目"}
 section.counting: {en: "How the order list is counted", ja: "調達数量の算定根拠"}
-section.capacity: {en: "How the capacity is calculated", ja: "容量の算定根拠"}
+section.changes: {en: What changed since the signed version, ja: 承認済みの版からの変更点}
+section.failures: {en: What each failure does, ja: 障害時の動作}
+section.capacity: {en: Capacity, ja: サイジング}
+section.risks: {en: Risks that remain, ja: 残存リスク}
+section.assumptions: {en: Assumptions to confirm, ja: 前提条件}
+section.arithmetic: {en: "How the capacity is calculated", ja: "容量の算定根拠"}
 engineer: {en: Notes for the engineer, ja: 構築担当者向けの補足資料}
 
-whom.all: {en: all workloads, ja: 全ワークロード}
-whom.site: {en: "all workloads at {name}", ja: "{name}の全ワークロード"}
-whom.tier: {en: "tier “{name}”", ja: "区分「{name}」"}
-whom.except: {en: "all workloads except {names}", ja: "{names}を除く全ワークロード"}
-whom.workload: {en: "{names} and {count} other workloads", ja: "{names}ほか {count} 件"}
-whom.machine: {en: "{names} and {count} other machines", ja: "{names}ほか {count} 台"}
-whom.entry: {en: "{names} and {count} others", ja: "{names}ほか {count} 件"}
-whom.cluster: {en: "all workloads on {name}", ja: "{name}上の全ワークロード"}
-whom.rest: {en: "the other {count} workloads", ja: "その他の {count} 件"}
+whom.sites: {en: "all {n} sites", ja: "全 {n} サイト"}
+whom.sites-except: {en: "the {n} sites other than {names}", ja: "{names}を除く {n} サイト"}
+whom.rest: {en: "the other {count} VMs", ja: "その他の {count} 台"}
 lists: {en: Names in full, ja: 省略した名前の一覧}
 lists.where: {en: "Shortened lists of names stand in full under “Lists and continued tables”.", ja: "省略した名前は、「一覧と表の続き」の章にすべて示す。"}
 list: {en: "**{label}**: {names}", ja: "**{label}**: {names}"}

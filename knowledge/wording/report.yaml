@@ -2,6 +2,9 @@
 title: {en: High-availability design for Hyper-V, ja: Hyper-V 高可用性 基本設計書}
 title.project: {en: "{project}: {name}", ja: "{project} {name}"}
 knowledge: {en: "The design was assessed with the knowledge base of {version} (checksum {hash}).", ja: "本書の判定には、{version} 版の知識ベース (チェックサム {hash}) を使用した。"}
+see.section: {en: "(section {number})", ja: "({number} 節)"}
+see.chapter: {en: "(chapter {number})", ja: "({number} 章)"}
+table: {en: "Table {number}: {title}", ja: "表 {number}　{title}"}
 column.item: {en: Item, ja: 項目}
 column.site: {en: Site, ja: サイト}
 column.why: {en: Reason, ja: 理由}
@@ -56,14 +59,15 @@ role.reviewer: {en: Reviewer, ja: 審査}
 role.approver: {en: Approver, ja: 承認}
 
 chapter.summary: {en: Summary, ja: 概要}
+chapter.scope: {en: Scope and effect of failures, ja: 対象と障害時の動作}
+chapter.why: {en: Why this design, ja: 方式の選定}
+chapter.settings: {en: Settings, ja: 基盤設計}
 chapter.load: {en: "Sizing and order list", ja: "サイジングと調達品"}
 chapter.vsphere: {en: The move from vSphere, ja: vSphere からの移行}
-chapter.continued: {en: Lists and continued tables, ja: 一覧と表の続き}
+chapter.risks: {en: "Risks, assumptions and limits", ja: "リスクと前提条件"}
 chapter.sources: {en: Sources, ja: 出典}
-chapter.revisions: {en: Revision history and approval, ja: 改訂履歴と承認}
-chapter.requirements: {en: "Required and achieved", ja: "要件の充足状況"}
-chapter.design: {en: "Design and main decisions", ja: "構成と主要な決定事項"}
-chapter.risks: {en: "Risks and assumptions", ja: "リスクと仮定"}
+chapter.revisions: {en: Revision history, ja: 改訂履歴}
+chapter.approval: {en: Approval, ja: 承認}
 appendix: {en: "Appendix {letter}: {name}", ja: "付録 {letter}: {name}"}
 appendix.answers: {en: Requirements and constraints, ja: 要件と前提条件 (回答の一覧)}
 appendix.options: {en: "Alternatives considered", ja: "比較検討した代替案"}

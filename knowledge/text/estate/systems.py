@@ -8,9 +8,10 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
+from facts.machines import Machine as Listed
 from facts.question_bank import by_id
 from facts.tiers import QUESTION as TIER
-from knowledge.estate.blueprint.model import Blueprint, Role, Workload
+from knowledge.estate.blueprint.model import Blueprint, Machine, Role, Workload
 from knowledge.text.catalogue import catalogue, phrase
 from knowledge.text.sentences import comma_list
 
@@ -44,7 +45,7 @@ def system_names(
     forms += [phrase("systems.etc", language, name=name) for name in names[:1]]
     forms += tiers if len(tiers) == 1 else ()
     counted = complete and names and phrase("systems.count", language, count=len(names))
-    return tuple(filter(None, (*forms, counted or _kind(workloads, language))))
+    return tuple(filter(None, (*forms, counted or kind_name(workloads, language))))
 
 
 def is_named(blueprint: Blueprint, workload: Workload) -> bool:
@@ -52,19 +53,28 @@ def is_named(blueprint: Blueprint, workload: Workload) -> bool:
     return any(_systems(blueprint, workload))
 
 
+def listed_machine(blueprint: Blueprint, workload: Workload, vm: Machine) -> Listed | None:
+    """A member as the customer's list has it."""
+    machines = blueprint.entities[workload.name].machines
+    return machines[vm.number - 1] if vm.number <= len(machines) else None
+
+
+def system_of(blueprint: Blueprint, workload: Workload, vm: Machine) -> str:
+    """The system of a member; empty where nobody has named it."""
+    listed = listed_machine(blueprint, workload, vm)
+    typed = "" if blueprint.entities[workload.name].has_generated_name else workload.name
+    return (listed and (listed.group or listed.purpose)) or typed
+
+
 def _systems(blueprint: Blueprint, workload: Workload) -> Iterator[str]:
-    """The system of each member; empty where nobody has named it."""
-    entity = blueprint.entities[workload.name]
-    typed = "" if entity.has_generated_name else workload.name
+    listed = len(blueprint.entities[workload.name].machines)
     for vm in workload.machines_as(Role.MEMBER):
-        if vm.number <= len(entity.machines):
-            listed = entity.machines[vm.number - 1]
-            yield listed.group or listed.purpose or typed
-        elif not entity.machines:
-            yield typed
+        if not listed or vm.number <= listed:
+            yield system_of(blueprint, workload, vm)
 
 
-def _kind(workloads: Sequence[Workload], language: str) -> str:
+def kind_name(workloads: Sequence[Workload], language: str) -> str:
+    """The product of some workloads, or else the kind of their servers."""
     products = {workload.product for workload in workloads}
     if len(products) == 1 and (product := products.pop()) != "other":
         if f"systems.product.{product}" in catalogue():

@@ -1,0 +1,49 @@
+"""The numbered chapters and sections of a document, known before any of them is written."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from documents.writing.context import Context
+from documents.writing.markdown import heading
+
+
+@dataclass(frozen=True, slots=True)
+class Section:
+    """``key`` names its title, ``rationale.section.KEY``. It has content if it ``applies``.
+
+    ``write`` is a generator, so that sources and tables are numbered in reading order.
+    ``title`` gives one that depends on the design.
+    """
+
+    key: str
+    write: Callable[[Context], Iterable[str]]
+    applies: Callable[[Context], object] = lambda _: True
+    title: Callable[[Context], str] | None = None
+
+
+def chapters(context: Context, outline: Mapping[str, Sequence[Section]]) -> Iterator[str]:
+    """The chapters that apply. A chapter with one section has no second heading."""
+    present = {
+        key: own
+        for key, sections in outline.items()
+        if (own := [section for section in sections if section.applies(context)])
+    }
+    numbers = context.numbering.sections
+    for chapter, sections in enumerate(present.values(), 1):
+        for place, section in enumerate(sections, 1):
+            numbers[section.key] = f"{chapter}.{place}" if sections[1:] else str(chapter)
+    for chapter, (key, sections) in enumerate(present.items(), 1):
+        context.numbering.begin(str(chapter))
+        yield heading(2, f"{chapter}. {context.text(f'report.chapter.{key}')}")
+        for section in sections:
+            if sections[1:]:
+                yield heading(3, f"{numbers[section.key]} {_title(context, section)}")
+            yield from filter(None, section.write(context))
+
+
+def _title(context: Context, section: Section) -> str:
+    if section.title:
+        return section.title(context)
+    return context.text(f"rationale.section.{section.key}")
