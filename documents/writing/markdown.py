@@ -5,6 +5,7 @@ from __future__ import annotations
 import html
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from typing import Literal
 from urllib.parse import quote
 
 from facts import visible_text
@@ -75,14 +76,43 @@ class Caption(str):
     __slots__ = ()
 
 
-def table(head: Sequence[str], rows: Iterable[Sequence[str]], numeric: Collection[int] = ()) -> str:
+Tone = Literal["good", "recovers", "caution", "bad", "neutral"]
+"""What a status means; formats with colour show it green, blue, amber, red or grey."""
+
+
+class Status(str):
+    """A cell that begins with a status. Text joined to it is a plain cell again."""
+
+    tone: Tone
+
+
+def status(tone: Tone, word: str, rest: str = "") -> Status:
+    """A cell with a bold ``word``; ``rest`` follows it directly, so it brings its own separator."""
+    cell = Status(f"**{word}**{rest}")
+    cell.tone = tone
+    return cell
+
+
+class Table(str):
+    """A table as Markdown, which keeps its cells for other formats. The first row is the head."""
+
+    rows: Sequence[Sequence[str]]
+    numeric: Collection[int]
+
+
+def table(
+    head: Sequence[str], rows: Iterable[Sequence[str]], numeric: Collection[int] = ()
+) -> Table:
     """A table; the cells are Markdown already. Only here does code need its bars escaped.
 
     The columns at the positions ``numeric`` are aligned right.
     """
-    lines = [head, ["---:" if index in numeric else "---" for index in range(len(head))], *rows]
+    body = list(rows)
+    lines = [head, ["---:" if index in numeric else "---" for index in range(len(head))], *body]
     cells = ((_BARE_BAR.sub(_ESCAPED, cell) for cell in line) for line in lines)
-    return "\n".join("| " + " | ".join(line) + " |" for line in cells)
+    block = Table("\n".join("| " + " | ".join(line) + " |" for line in cells))
+    block.rows, block.numeric = [head, *body], numeric
+    return block
 
 
 def sparse_table(head: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
