@@ -18,6 +18,7 @@ from typing import Any, TypeVar
 from facts.design import Design
 from facts.overrides import Override
 from facts.question_bank import Value
+from facts.value_class import value_class
 from knowledge.incremental_cache import IncrementalCache
 from knowledge.terms import ReasonStatus, Severity, Verdict
 from knowledge.verdicts import UNDETERMINED
@@ -28,7 +29,7 @@ _NOT_IN_DATA = ("in_force", "fallback", "gap", "assumed", "override", "figures",
 _T = TypeVar("_T")
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Fact:
     """One field a rule read: its value and where that came from.
 
@@ -44,7 +45,7 @@ class Fact:
     reference: tuple[str, ...] = ()
 
 
-@dataclass(slots=True)  # never changed, but not frozen: that would cost a tenth of every search
+@value_class
 class Reason:
     """One conclusion of one rule for one subject, with everything it rests on.
 
@@ -67,7 +68,7 @@ class Reason:
     absent: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Option:
     """One option of a decision: its verdict, both ends of it, and the reasons that count."""
 
@@ -86,7 +87,7 @@ def decision_id(topic: str, subject: str, name: str) -> str:
     return f"{topic}/{subject}:{name}"
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class DecisionTaken:
     """A decision for one subject. ``shown`` is false for dependents of an option not taken.
 
@@ -147,7 +148,7 @@ class DecisionTaken:
         )
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Noted:
     """A finding or a task: its id, whom it concerns, and the reasons for it.
 
@@ -198,7 +199,7 @@ class OpenPoint:
     decisions: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Assumption:
     """The default taken for an unanswered question, and the decisions that it affects.
 

@@ -10,9 +10,10 @@ as such and misses requirements, each of which can be named.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import lru_cache
 
+from facts.value_class import value_class
 from knowledge.rules import LEVELS
 from knowledge.terms import ReasonStatus, Verdict
 
@@ -33,7 +34,7 @@ NO_REQUIREMENT = ""
 """Marks an objection that bars an option whatever the requirements are."""
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Weights:
     """What counts for one option: levels of its objections, and how many merits it has.
 
@@ -50,6 +51,8 @@ class Weights:
 
     def plus(self, other: Weights) -> Weights:
         """The weights of two options taken together."""
+        if other is NO_WEIGHTS:
+            return self
         return Weights(
             self.firm_levels + other.firm_levels,
             self.open_levels + other.open_levels,
@@ -74,7 +77,7 @@ NO_WEIGHTS = Weights()
 """The weights of an option without objections or merits."""
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Judged:
     """One option with its verdict and both ends of it."""
 
@@ -84,7 +87,7 @@ class Judged:
     high: Verdict
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Judgement:
     """Options of one decision judged.
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Mapping
+from collections.abc import Callable, Hashable, Iterable, Mapping
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -28,18 +28,18 @@ from knowledge.rules import Stage
 _T = TypeVar("_T")
 
 
-def advise(design: Design, as_of: str, before: Advice | None = None) -> Advice:
+def advise(design: Design, as_of: str, before: Advice | None = None, *others: Advice) -> Advice:
     """Everything the knowledge says about a design on a date (``YYYY-MM-DD``).
 
     Same design, same date, same bytes, whatever the order of its sites, workloads and answers.
-    With the advice on the design ``before`` this one, only what has changed is worked out.
-    Raises ValueError for anything but such a date.
+    With the advice on the design ``before`` this one, only what has changed is worked out;
+    what it lacks may be taken from ``others``. Raises ValueError for anything but such a date.
     """
     if not _is_date(as_of):
         raise ValueError(f"as_of must be a date in the form YYYY-MM-DD, not {as_of!r}")
     if not design.proposed and (fixed := adopted_answers(design)):
         design = replace(design, proposed=fixed)
-    return infer(design, as_of, runners(), before)
+    return infer(design, as_of, runners(), before, *others)
 
 
 def _is_date(text: str) -> bool:
@@ -53,10 +53,12 @@ def infer(
     design: Design,
     as_of: str,
     by: Mapping[Stage, StageRunner],
-    before: Advice | None = None,
+    *earlier: Advice | None,
 ) -> Advice:
     """``advise`` with other stage runners, as benchmarks need."""
-    advice = _inferred(design, as_of, by, before)
+    known = [advice for advice in earlier if advice is not None]
+    advice = _inferred(design, as_of, by, known)
+    of_clusters = [*{id(own): own for old in known[:1] for own in old.clusters.values()}.values()]
     sites = {}
     for site, names in cluster_names(design).items():
         if plan := plan_of(design, site):
@@ -66,7 +68,8 @@ def infer(
             judged = {(leading.hosts, leading.rdma): advice}
             for shape, cluster in zip(shapes, plan, strict=True):
                 if shape not in judged:
-                    judged[shape] = _inferred(design, as_of, by, advice, {site: cluster})
+                    starts = [advice, *of_clusters]
+                    judged[shape] = _inferred(design, as_of, by, starts, {site: cluster})
             if len(judged) > 1:
                 sites[site] = {name: judged[key] for name, key in zip(names, shapes, strict=True)}
     if not sites:
@@ -80,10 +83,10 @@ def _inferred(
     design: Design,
     as_of: str,
     by: Mapping[Stage, StageRunner],
-    before: Advice | None,
+    earlier: Iterable[Advice],
     focus: Focus | None = None,
 ) -> Advice:
-    cache = IncrementalCache(before.cache if before is not None else None)
+    cache = IncrementalCache(*(advice.cache for advice in earlier))
     answers, subjects = concluded(design, as_of, by, cache, focus=focus)
     advice = assemble(design, answers, subjects, as_of, cache)
     cache.end()

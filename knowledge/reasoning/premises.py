@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from functools import cache
 
 from facts.question_bank import field_of
 from knowledge.decisions import DECISIONS, FAILURES, GUEST_LAYERS, RESTARTING
@@ -31,6 +32,7 @@ PREMISE_KINDS = ("Need", "Covers", "Chosen")
 _NEEDS, _OF_WORKLOADS = "needs_", "workload_"
 
 
+@cache
 def field_for(pattern: Conclusion) -> str:
     """The name under which a premise stands among the facts of a reason."""
     match pattern.kind:

@@ -21,6 +21,7 @@ from knowledge.estate.capacity.limits import CLUSTER
 from knowledge.guidance import figure
 from knowledge.search.changes import at_site, changed
 from knowledge.search.cures import firm_warnings
+from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.completion import completed
 from knowledge.search.proposals.hosts_to_buy import MEDIA
 from knowledge.search.proposals.taking import adopted
@@ -146,7 +147,7 @@ def _tried(advice: Advice, site: str, answers: Mapping[str, Value]) -> Advice:
     own = proposed.get(key := f"site:{site}", {})
     proposed[key] = {question: own[question] for question in own if question not in _OF_THE_SIZE}
     design = replace(design, proposed=proposed)
-    return completed(design, advice.as_of, advice, sized=True, like=advice)
+    return completed(design, AdvicePool(advice.as_of, [advice]), sized=True, like=advice)
 
 
 def _row(

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from enum import StrEnum
 
+from facts.value_class import value_class
 from knowledge.estate.blueprint.model import AnswerKey, Event
 from knowledge.estate.capacity.failures import Span
 
@@ -50,7 +51,7 @@ class Measure(StrEnum):
     CONFIGURATION = "configuration"
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Step:
     """A rule that fired; ``provider`` names the workload it fired for, if that is another one."""
 
@@ -68,7 +69,7 @@ class Wait:
     own: Span
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Row:
     """One requirement, of a workload or (with ``workload`` empty) of a cluster, line or design.
 

@@ -114,12 +114,13 @@ def _row(workload: str, cluster: str, fault: _Fault) -> Row:
 
 
 def _machine_rows(blueprint: Blueprint, workload: Workload) -> Iterator[Row]:
-    alike: dict[tuple[str, str, Size], list[Machine]] = {}
+    alike: dict[tuple[str, str, float | None, int | None], list[Machine]] = {}
     for vm in workload.machines_as(*Role):
-        alike.setdefault((vm.cluster, vm.guest_system, vm.size), []).append(vm)
+        kind = (vm.cluster, vm.guest_system, vm.size.memory, vm.size.processors)
+        alike.setdefault(kind, []).append(vm)
     faults: dict[tuple[str, str], list[_Fault]] = {}
     names: dict[tuple[str, str], list[str]] = {}
-    for (name, system, size), machines in alike.items():
+    for (name, system, *_), machines in alike.items():
         cluster = blueprint.clusters[name]
         # a release that nobody stated is only assumed to be that of the workload's own hosts
         assumed = (
@@ -128,7 +129,7 @@ def _machine_rows(blueprint: Blueprint, workload: Workload) -> Iterator[Row]:
         )
         for fault in (
             *_release_faults(system, cluster.host.release, assumed=assumed),
-            *_size_faults(size, system, cluster),
+            *_size_faults(machines[0].size, system, cluster),
             *_gpu_faults(workload, cluster),
         ):
             faults.setdefault((name, fault.reason), []).append(fault)

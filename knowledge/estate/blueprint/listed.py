@@ -17,5 +17,5 @@ def lacks_sizes(blueprint: Blueprint, site: str) -> bool:
 
 def sure_product(workload: Workload) -> str:
     """Its product; empty where nothing but the names of its machines suggests it."""
-    listed = [vm for vm in workload.machines if vm.name]
-    return "" if listed and all("product" in vm.doubts for vm in listed) else workload.product
+    doubted = ("product" in vm.doubts for vm in workload.machines if vm.name)
+    return "" if next(doubted, False) and all(doubted) else workload.product

@@ -11,6 +11,7 @@ from functools import cached_property
 from typing import ClassVar
 
 from facts.design import Entity
+from facts.value_class import value_class
 from knowledge.estate.blueprint.answer_key import AnswerKey as AnswerKey
 from knowledge.estate.blueprint.choices import Choice
 from knowledge.estate.blueprint.kinds import Event as Event
@@ -41,7 +42,7 @@ UNLISTED = "unlisted"
 NOT_WINDOWS_SERVER = ("linux", "other", UNLISTED)
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Machine:
     """One virtual machine; ``number`` counts within its workload, and a replica shares it.
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from facts.value_class import value_class
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Size:
     """A figure is None where nobody has stated or measured it.
 

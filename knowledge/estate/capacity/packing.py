@@ -8,8 +8,10 @@ from __future__ import annotations
 
 from bisect import bisect_left, insort
 from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
+
+from facts.value_class import value_class
 
 ANY_ORDER, PACKED, NOT_FOUND, NO = "any-order", "packed", "not-found", "no"
 FITS = (ANY_ORDER, PACKED, NOT_FOUND, NO)
@@ -20,7 +22,7 @@ _MAX_SEARCHED = 150
 _MAX_STEPS = 10_000
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Machine:
     """A machine: its size, and the group whose members belong on different hosts."""
 
@@ -45,9 +47,8 @@ class Fit:
 def fit(machines: Sequence[Machine], hosts: int, room: int) -> Fit:
     """How machines fit on some hosts of equal room."""
     packing = _Packing(machines, hosts, room)
-    at_risk = tuple(
-        machine for machine in packing.machines if not packing.always_takes(machine.size)
-    )
+    unsure = {size for size in packing.different if not packing.always_takes(size)}
+    at_risk = tuple(_in_order(machine for machine in machines if machine.size in unsure))
     verdict = packing.packed() if at_risk else ANY_ORDER
     return Fit(verdict, at_risk, tuple(packing.sharing()))
 
@@ -70,18 +71,19 @@ def packed_hosts(machines: Sequence[Machine], room: int, least: int) -> int | No
     """The fewest hosts, from ``least`` on, for which a distribution was found; None for none."""
     if any(machine.size > room for machine in machines):
         return None
-    return least + _smallest(len(machines), lambda more: packs(machines, least + more, room))
+    packing = _Packing(machines, least, room)
+    return least + _smallest(len(machines), lambda more: packing.packs(least + more, room))
 
 
 def packed_room(machines: Sequence[Machine], hosts: int) -> int:
     """Room of each host with which a distribution was found; a little less may do."""
-    total = sum(machine.size for machine in machines)
-    return _smallest(total, lambda room: packs(machines, hosts, room))
+    packing = _Packing(machines, hosts, 0)
+    return _smallest(packing.total, lambda room: packing.packs(hosts, room))
 
 
 def packs(machines: Sequence[Machine], hosts: int, room: int) -> bool:
     """Whether a distribution is found quickly; where none is, there may still be one."""
-    return not machines or (hosts > 0 and _Packing(machines, hosts, room).largest_first())
+    return _Packing(machines, hosts, room).packs(hosts, room)
 
 
 def packs_apart(machines: Sequence[Machine], hosts: int, room: int) -> bool:
@@ -113,6 +115,10 @@ def packs_apart(machines: Sequence[Machine], hosts: int, room: int) -> bool:
     )
 
 
+def _in_order(machines: Iterable[Machine]) -> list[Machine]:
+    return sorted(machines, key=lambda machine: (-machine.size, machine.group, machine.name))
+
+
 def _smallest(most: int, holds: Callable[[int], bool]) -> int:
     """The smallest number up to ``most`` for which a monotonic condition holds."""
     return bisect_left(range(most), True, key=holds)
@@ -123,10 +129,8 @@ class _Packing:
 
     def __init__(self, machines: Sequence[Machine], hosts: int, room: int) -> None:
         self.hosts, self.room = hosts, room
-        self.machines = sorted(
-            machines, key=lambda machine: (-machine.size, machine.group, machine.name)
-        )
-        self.sizes = [machine.size for machine in self.machines]
+        self.machines = machines
+        self.sizes = sorted([machine.size for machine in machines], reverse=True)
         self.different = {*self.sizes}
         self.total = sum(self.sizes)
 
@@ -134,6 +138,12 @@ class _Packing:
         """Take so many hosts of this room, and tell whether every machine surely finds some."""
         self.hosts, self.room = hosts, room
         return all(map(self.always_takes, self.different))
+
+    def packs(self, hosts: int, room: int) -> bool:
+        """Take so many hosts of this room, and tell whether a distribution is found quickly."""
+        if self.always_fits(hosts, room):
+            return True
+        return hosts > 0 and self.total <= hosts * room and self.largest_first()
 
     def always_takes(self, size: int, partners: Sequence[int] = ()) -> bool:
         """Whether some host has room for a machine wherever the others run.
@@ -153,9 +163,8 @@ class _Packing:
     def sharing(self) -> list[str]:
         """Groups whose members do not surely find hosts of their own."""
         groups: dict[str, list[int]] = {}
-        for machine in self.machines:
-            if machine.group:
-                groups.setdefault(machine.group, []).append(machine.size)
+        for machine in _in_order(machine for machine in self.machines if machine.group):
+            groups.setdefault(machine.group, []).append(machine.size)
         return sorted(
             name
             for name, (largest, *partners) in groups.items()

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
+from facts.value_class import value_class
 from knowledge.estate.blueprint.model import Cluster, Copy, Machine, OffsiteCopy
 from knowledge.guidance import figure
 from knowledge.tables.storage_space import GB, GIB
@@ -16,7 +15,7 @@ _POINTS_OF_2012 = "recovery-points-are-snapshots-on-2012"
 _DAY_HOURS, _PERCENT = 24, 100
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Sent:
     """What the copy of one machine receives: disks in bytes, changes in GB a day, busy hours.
 

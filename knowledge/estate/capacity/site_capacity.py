@@ -6,8 +6,10 @@ certain and "fits" holds for what is stated.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
+from itertools import groupby
+from operator import attrgetter
 
 from facts.question_bank import UNKNOWN
 from knowledge.estate.blueprint.listed import sure_product
@@ -234,6 +236,15 @@ class _Hosting:
     def __init__(self, blueprint: Blueprint, cluster: Cluster) -> None:
         self.cluster, self.hosts, self.memory = cluster, cluster.hosts or 0, cluster.host.memory_gb
         self.growth = _growth(blueprint, cluster, blueprint.machines_on(cluster.name))
+        self._packed = {
+            id(vm): packing.Machine(
+                _ceil_percent(round(vm.size.memory * _MB) * self.growth[vm.workload]),
+                vm.apart,
+                vm.name or vm.workload,
+            )
+            for vm in blueprint.machines_on(cluster.name)
+            if vm.size.memory is not None
+        }
         self.exchange = runs_exchange(blueprint, cluster)
         self.guest_clusters = {
             workload.name
@@ -263,14 +274,15 @@ class _Hosting:
         for members in groups.values():
             if self.memory and left < len(members) <= self.hosts:
                 members.sort(key=lambda vm: vm.size.memory or 0)
-                smallest_pair = self._machines(members[:2], most=True)
+                smallest_pair = self._machines(members[:2])
                 if sum(vm.size for vm in smallest_pair) > self.memory * _MB:
                     off.update(members[: len(members) - left])
         return off
 
     def _memory(self, loads: Sequence[Machine], left: int) -> Memory:
-        fewest = [*self._machines(loads, most=False)]
-        machines = [*self._machines(loads, most=True)]
+        machines = fewest = self._machines(loads)
+        if not all(vm.certain for vm in loads):
+            fewest = self._machines(vm for vm in loads if vm.certain)
         needed = (_gigabytes(fewest), _gigabytes(machines))
         sure = -(-packing.room_needed(machines, left) // _MB)
         if self.memory is None or not machines:
@@ -304,12 +316,8 @@ class _Hosting:
             return packing.room_needed(machines, fewer) > room
         return not packing.packs(machines, fewer, room)
 
-    def _machines(self, loads: Iterable[Machine], *, most: bool) -> Iterator[packing.Machine]:
-        for vm in loads:
-            memory = vm.size.memory
-            if memory is not None and (most or vm.certain):
-                size = _ceil_percent(round(memory * _MB) * self.growth[vm.workload])
-                yield packing.Machine(size, vm.apart, vm.name or vm.workload)
+    def _machines(self, loads: Iterable[Machine]) -> list[packing.Machine]:
+        return list(filter(None, map(self._packed.get, map(id, loads))))
 
     def _processors(self, loads: Sequence[Machine], left: int) -> Processors:
         limit, cores = ratio_for(self.cluster, exchange=self.exchange), self.cluster.host.cores
@@ -367,20 +375,24 @@ def space_needed(
 ) -> VolumeSpace:
     """What fills the volumes: the parts that the record on their size counts."""
     growth = _growth(blueprint, cluster, machines)
-    disks = [round(vm.size.on_volume * GIB) * growth[vm.workload] for vm in machines]
-    merging = logs = points = 0
-    for vm, disk in zip(machines, disks, strict=True):
-        changes = _daily_changes(blueprint, vm) * growth[vm.workload] * figure(_FREE_SPACE, "days")
-        merging = max(merging, min(disk, changes))
-        copy = blueprint.workloads[vm.workload].copy
-        if copy and copy.kind == HYPER_V_REPLICA:
-            if vm.role is Role.MEMBER:
-                logs += min(changes, disk * figure(_LOGS, "percent") // _PERCENT)
-            points += sent_of(vm, copy, cluster).points[1] if vm.copied else 0
+    days, log_percent = figure(_FREE_SPACE, "days"), figure(_LOGS, "percent")
+    disks = merging = logs = points = 0
+    for name, own in groupby(machines, attrgetter("workload")):
+        copy, daily = blueprint.workloads[name].copy, _daily_changes(blueprint, name)
+        replica = copy if copy and copy.kind == HYPER_V_REPLICA else None
+        for vm in own:
+            disk = round(vm.size.on_volume * GIB) * growth[name]
+            changes = daily(vm) * growth[name] * days
+            disks += disk
+            merging = max(merging, min(disk, changes))
+            if replica and vm.role is Role.MEMBER:
+                logs += min(changes, disk * log_percent // _PERCENT)
+            elif replica and replica.history_hours and vm.copied:
+                points += sent_of(vm, replica, cluster).points[1]
     memory = sum(vm.size.memory or 0 for vm in machines)
     stated = cluster.storage.free_percent
     return VolumeSpace(
-        disks=_ceil_percent(sum(disks)),
+        disks=_ceil_percent(disks),
         images=round(memory * GIB) if cluster.storage.saves_memory else 0,
         merging=_ceil_percent(merging) if stated is None else 0,
         logs=_ceil_percent(logs) if stated is None else 0,
@@ -389,11 +401,11 @@ def space_needed(
     )
 
 
-def _daily_changes(blueprint: Blueprint, vm: Machine) -> int:
-    """Bytes of a machine that change in a day; the upper end of the range if unstated."""
-    workload = blueprint.workloads[vm.workload]
+def _daily_changes(blueprint: Blueprint, name: str) -> Callable[[Machine], int]:
+    """The bytes that change in a day, by machine; the upper end of the range if unstated."""
+    workload = blueprint.workloads[name]
     copy = workload.copy or workload.offsite
-    if copy and copy.changed_gb is not None:
-        return copy.changed_gb * GIB
+    if copy and (stated := copy.changed_gb) is not None:
+        return lambda _: stated * GIB
     percent = blueprint.clusters[workload.cluster].changed_percent or figure(RANGE, "most_percent")
-    return round((vm.size.disk or 0) * GIB) * percent // _PERCENT
+    return lambda vm: round((vm.size.disk or 0) * GIB) * percent // _PERCENT

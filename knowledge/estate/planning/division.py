@@ -138,7 +138,8 @@ def _placed(workload: Workload, places: _Places) -> Workload:
 
 
 def _moved(machines: Sequence[Machine], places: _Places) -> tuple[Machine, ...]:
-    return tuple(replace(vm, cluster=places[vm.workload, vm.number, vm.role]) for vm in machines)
+    placed = ((vm, places[vm.workload, vm.number, vm.role]) for vm in machines)
+    return tuple(vm if vm.cluster == name else replace(vm, cluster=name) for vm, name in placed)
 
 
 def _with_shared_volumes(blueprint: Blueprint) -> Blueprint:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
+from typing import Any
 
 from facts.machines import Machine as ListedMachine
 from facts.question_bank import UNKNOWN, by_id
@@ -144,12 +145,13 @@ def _copies(reader: Reader, members: Sequence[Machine], copy: Copy) -> list[Mach
     """The machines that hold a second copy."""
     if copy.kind == "stretched-cluster":
         return []
+    role = Role.REPLICA if copy.kind in _WHOLE_MACHINES else Role.STANDBY
     copies = [
-        replace(_added(vm), cluster=copy.target, certain=vm.certain & copy.certain)
+        _added(vm, role=role, cluster=copy.target, certain=vm.certain & copy.certain)
         for vm in members
     ]
-    if copy.kind in _WHOLE_MACHINES:
-        return [replace(vm, role=Role.REPLICA) for vm in copies]
+    if role is Role.REPLICA:
+        return copies
     if not copy.remote and copy.kind == "application" and reader.option("guest_layer") != "nothing":
         return []  # the members hold each other's copies
     if members[0].apart and reader.value("deployment") not in _SHARING_LOAD:
@@ -158,8 +160,7 @@ def _copies(reader: Reader, members: Sequence[Machine], copy: Copy) -> list[Mach
         count = reader.number("second_copy.instances") or 1
         copies = [replace(copies[0], size=_largest(members))] * count
     return [
-        replace(vm, role=Role.STANDBY, name="", number=number)
-        for number, vm in enumerate(copies, len(members) + 1)
+        replace(vm, name="", number=number) for number, vm in enumerate(copies, len(members) + 1)
     ]
 
 
@@ -170,12 +171,12 @@ def build_witness(member: Machine, number: int) -> Machine:
         member.size.processors and figure(WITNESS_SIZE, "processors"),
         member.size.disk and figure(WITNESS_SIZE, "disk_gb"),
     )
-    return replace(_added(member), number=number, name="", role=Role.WITNESS, size=size, doubts=())
+    return _added(member, number=number, name="", role=Role.WITNESS, size=size, doubts=())
 
 
-def _added(model: Machine) -> Machine:
+def _added(model: Machine, **changes: Any) -> Machine:
     """A machine that the design adds, modelled on another."""
-    return replace(model, origin=Origin.PROPOSED, host="", unclustered=False)
+    return replace(model, origin=Origin.PROPOSED, host="", unclustered=False, **changes)
 
 
 def _count(reader: Reader, layers: Sequence[str], listed: int) -> tuple[int, int]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Hashable, Iterable, Mapping
+from collections.abc import Hashable, Iterable, Mapping
 from dataclasses import dataclass, field
 from itertools import islice
 from typing import Any
@@ -30,6 +30,9 @@ from knowledge.verdicts import (
     is_taken,
 )
 
+_VERDICTS = {verdict.value: verdict for verdict in Verdict}
+_NOTHING_MISSED: frozenset[str] = frozenset()
+
 
 @dataclass(frozen=True, slots=True)
 class Step:
@@ -50,7 +53,7 @@ def name_of_findings(kind: str, name: str) -> tuple[str, str, str]:
 def missed_by(objection: Reason) -> frozenset[str]:
     """The requirement that an objection makes an option miss; none where it only discourages."""
     if objection.slots["level"] == Verdict.DISCOURAGED:
-        return frozenset()
+        return _NOTHING_MISSED
     return frozenset({objection.slots.get("misses", NO_REQUIREMENT)})
 
 
@@ -99,8 +102,8 @@ class Findings:
         """A copy as it was before the step at that place."""
         step = self.steps[place]
         findings = Findings(WideFact(self.fact.kind, self.fact.name), self.members, self.given)
-        for fact in islice(self.fact.origins.values(), step.fields):
-            findings.fact.take(fact)
+        findings.fact.origins.update(islice(self.fact.origins.items(), step.fields))
+        findings.fact.values.update(islice(self.fact.values.items(), step.fields))
         for reason in islice(self.reasons.values(), step.reasons):
             findings.add(reason)
         findings.met += self.met[: step.met]
@@ -127,24 +130,20 @@ class Findings:
         """What speaks for and against one option."""
         if (topic, option) not in self._places:
             return NO_WEIGHTS
-        levels: dict[str, list[Verdict]] = {FIRM: [], OPEN: [], OVERRULED: []}
-        missed: dict[str, set[str]] = {FIRM: set(), OPEN: set(), OVERRULED: set()}
-        merits: dict[str, set[tuple[str, ...]]] = {FIRM: set(), OPEN: set(), OVERRULED: set()}
+        levels: tuple[list[Verdict], list[Verdict]] = ([], [])
+        missed = [_NOTHING_MISSED] * 2
+        merits: tuple[set[tuple[str, ...]], set[tuple[str, ...]]] = (set(), set())
         for place in self._places[topic, option]:
             reason = self._opinions[place]
+            if reason.status == OVERRULED:
+                continue
+            is_open = reason.status == OPEN
             if reason.kind == "Objection":
-                levels[reason.status].append(Verdict(reason.slots["level"]))
-                missed[reason.status] |= missed_by(reason)
+                levels[is_open].append(_VERDICTS[reason.slots["level"]])
+                missed[is_open] |= missed_by(reason)
             else:
-                merits[reason.status].add(reason.guidance)
-        return Weights(
-            firm_levels=tuple(levels[FIRM]),
-            open_levels=tuple(levels[OPEN]),
-            firm_merits=len(merits[FIRM]),
-            open_merits=len(merits[OPEN]),
-            firm_misses=frozenset(missed[FIRM]),
-            open_misses=frozenset(missed[OPEN]),
-        )
+                merits[is_open].add(reason.guidance)
+        return Weights(tuple(levels[0]), tuple(levels[1]), len(merits[0]), len(merits[1]), *missed)
 
     def all_weights(self, topic: str) -> dict[str, Weights]:
         """Weights of every option of a decision, in its order."""
@@ -193,7 +192,7 @@ class _PreparedRule:
             _label(absent.pattern) for absent in rule.when if isinstance(absent, Absent)
         )
         self.conclusions = {
-            conclusion: (
+            (conclusion.kind, conclusion.slots): (
                 f"/{rule.name}" + (f"/{number}" if len(rule.then) > 1 else ""),
                 dict(conclusion.slots),
             )
@@ -201,6 +200,10 @@ class _PreparedRule:
         }
         """The end of the reason's id, and its slots."""
         self.citations = Citations(rule, guidance)
+
+
+_Concluded = tuple[Derivation, Mapping[str, str]]
+"""A derivation with the slots of its conclusion."""
 
 
 class StageRunner:
@@ -226,9 +229,9 @@ class StageRunner:
         """Add to each subject what the rules of this stage conclude about it."""
         for findings in subjects:
             prefix = f"{self._stage_id}/{findings.fact.kind}:{findings.fact.name}"
-            firmest = _firmest(self.reasoner.run(findings.fact.values))
-            for derivation in firmest:
-                self._add_reason(findings, derivation, firmest, prefix)
+            firmest = self._firmest(self.reasoner.run(findings.fact.values))
+            for suffix in firmest:
+                self._add_reason(findings, prefix, suffix, firmest)
 
     def forget(self) -> None:
         """Forget all earlier runs, as when code was replaced or time is measured."""
@@ -236,41 +239,42 @@ class StageRunner:
         for rule in self._rules.values():
             rule.citations.forget()
 
-    def _premise(self, pattern: Conclusion, run: Iterable[Derivation], prefix: str) -> Fact:
-        """A premise concluded in this run, as a fact like those of earlier stages."""
-        sources = [derivation for derivation in run if derivation.conclusion.matches(pattern)]
-        value = any_of(["yes" if source.held == SURE else UNKNOWN for source in sources])
-        ids = tuple(
-            prefix + self._rules[source.rule].conclusions[source.conclusion][0]
-            for source in sources
-        )
-        return Fact(field_for(pattern), value, "reasons", reference=ids)
+    def _firmest(self, derivations: Iterable[Derivation]) -> dict[str, _Concluded]:
+        """One derivation for each end of a reason's id: the sure one, if there is one."""
+        result: dict[str, _Concluded] = {}
+        for derivation in derivations:
+            conclusion = derivation.conclusion
+            key = (conclusion.kind, conclusion.slots)
+            suffix, slots = self._rules[derivation.rule].conclusions[key]
+            if suffix not in result or derivation.held == SURE:
+                result[suffix] = (derivation, slots)
+        return result
 
     def _add_reason(
-        self, findings: Findings, derivation: Derivation, run: Iterable[Derivation], prefix: str
+        self, findings: Findings, prefix: str, suffix: str, run: Mapping[str, _Concluded]
     ) -> None:
+        derivation, slots = run[suffix]
         fact, rule = findings.fact, self._rules[derivation.rule]
-        suffix, slots = rule.conclusions[derivation.conclusion]
         weighed = rule.citations.weigh(fact.values)
         facts = tuple(map(fact.origins.__getitem__, rule.fields))
         premise_ids: tuple[str, ...] = ()
         if rule.patterns:
-            premises = [self._premise(pattern, run, prefix) for pattern in rule.patterns]
+            premises = [_premise(pattern, run, prefix) for pattern in rule.patterns]
             facts = (*premises, *facts)
             premise_ids = tuple(key for premise in premises for key in premise.reference)
         reason = Reason(
-            id=prefix + suffix,
-            subject=fact.kind,
-            name=fact.name,
-            stage=self._stage_id,
-            rule=derivation.rule,
-            status=combined(derivation.held == SURE, weighed.status),
-            kind=derivation.conclusion.kind,
-            slots=slots,
-            guidance=weighed.records,
-            facts=facts,
-            premises=premise_ids,
-            absent=rule.absent,
+            prefix + suffix,
+            fact.kind,
+            fact.name,
+            self._stage_id,
+            derivation.rule,
+            combined(derivation.held == SURE, weighed.status),
+            derivation.conclusion.kind,
+            slots,
+            weighed.records,
+            facts,
+            premise_ids,
+            rule.absent,
         )
         findings.add(reason)
         for disagreement in weighed.disagreements:
@@ -279,14 +283,15 @@ class StageRunner:
             findings.weighed[reason.id] = weighed.unknown_fields
 
 
-def _firmest(derivations: Iterable[Derivation]) -> Collection[Derivation]:
-    """One derivation for each conclusion of each rule: the sure one, if there is one."""
-    result: dict[tuple[str, Conclusion], Derivation] = {}
-    for derivation in derivations:
-        key = (derivation.rule, derivation.conclusion)
-        if result.setdefault(key, derivation).held != SURE and derivation.held == SURE:
-            result[key] = derivation
-    return result.values()
+def _premise(pattern: Conclusion, run: Mapping[str, _Concluded], prefix: str) -> Fact:
+    """A premise concluded in this run, as a fact like those of earlier stages."""
+    held = {
+        prefix + suffix: derivation.held
+        for suffix, (derivation, _) in run.items()
+        if derivation.conclusion.matches(pattern)
+    }
+    value = any_of(["yes" if how == SURE else UNKNOWN for how in held.values()])
+    return Fact(field_for(pattern), value, "reasons", reference=tuple(held))
 
 
 def _label(conclusion: Conclusion) -> str:

@@ -9,11 +9,11 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from functools import cache, cached_property
 from typing import NamedTuple
 
 from facts.question_bank import UNKNOWN, by_id
+from facts.value_class import value_class
 from knowledge.advice import DecisionTaken, Fact, Option, Reason, decision_id
 from knowledge.decisions import DECISIONS
 from knowledge.reasoning.engine.stage_runner import Findings
@@ -33,7 +33,7 @@ class Dependent(NamedTuple):
 ByQuestion = Mapping[str, Sequence[Dependent]]
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Ground:
     """What something rests on: questions asked, and ids of decisions about sites.
 

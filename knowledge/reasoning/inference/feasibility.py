@@ -11,6 +11,11 @@ from knowledge.verdicts import Weights, all_of, any_of, best_verdict, equals, wo
 
 FREE_STORAGE = [kind for kind in DECISIONS["guest_storage"].options if kind not in ON_HOST_CLUSTER]
 """Storage of a guest cluster that does not live on storage of the host cluster."""
+_COVERS = {
+    (failure, layer): Covers(failure=failure, by=layer)
+    for failure in FAILURES
+    for layer in GUEST_LAYERS
+}
 
 
 def judge_ground_of_site(site: Findings) -> None:
@@ -58,7 +63,7 @@ def judge_ground_of_workload(workload: Findings) -> None:
         suffix = failure.replace("-", "_")
         meets: dict[str, str] = {}
         for option in alone:
-            covers = workload.settle(Covers(failure=failure, by=option))
+            covers = workload.settle(_COVERS[failure, option])
             if option == "load-balancer":
                 against_or_for += covers.reference
             meets[option] = all_of([str(covers.value), alone[option]])

@@ -23,8 +23,8 @@ from knowledge.estate.capacity.limits import CLUSTER
 from knowledge.estate.planning.guest_groups import supports
 from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure, guidance
-from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals import hosts_to_buy
+from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.candidates import SMALL_ESTATE, main_sites
 from knowledge.search.proposals.open_points import (
     STORAGE,
@@ -42,34 +42,21 @@ from knowledge.search.proposals.shared_disks import shared_disks
 _ALONE = "two-hosts-alone-have-no-other-server"
 _RDMA = "s2d-rdma-from-4-servers"
 _LOCAL_ACCOUNT = "share-with-a-local-account-from-2019"
-_STEPS = "advices before sizing"
 
 
 def completed(
-    design: Design, as_of: str, before: Advice | None, *, sized: bool, like: Advice | None = None
+    design: Design, pool: AdvicePool, *, sized: bool, like: Advice | None = None
 ) -> Advice:
     """The advice on a design with these proposals added; without host sizes unless ``sized``.
 
-    ``before`` only saves work. So does ``like``, an advice with the same machines on other hosts.
+    ``like``, an advice with the same machines on other hosts, only saves work.
     """
-    # Proposed answers change every workload of a site, so a step starts from the earlier
-    # advice that had the same ones, if there is one.
-    earlier = [*(before.worked_out(_STEPS) or ()), before] if before else []
-    steps: list[Advice] = []
 
     def step(basis: Advice | None, *, sized: bool = False) -> Advice:
-        proposed = _proposed(basis, design, sized=sized)
-        if not steps or steps[-1].design.proposed != proposed:
-            alike = (advice for advice in earlier if advice.design.proposed == proposed)
-            start = next(alike, steps[-1] if steps else before)
-            steps.append(advise(replace(design, proposed=proposed), as_of, start))
-        return steps[-1]
+        return pool.advise(replace(design, proposed=_proposed(basis, design, sized=sized)))
 
     advice = step(like, sized=sized) if like else step(step(None))
-    if sized:
-        advice = step(advice, sized=True)
-        advice.once(_STEPS, lambda: steps[:-1])
-    return advice
+    return step(advice, sized=True) if sized else advice
 
 
 def _proposed(advice: Advice | None, design: Design, *, sized: bool) -> Proposed:

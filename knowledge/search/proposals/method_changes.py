@@ -24,6 +24,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.workloads import MEASURED
 from knowledge.guidance import figure
 from knowledge.search.changes import Change, Point, at_site, changed, edited
+from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.candidates import STANDALONE, prepared, with_pattern_at
 from knowledge.search.proposals.completion import completed
 from knowledge.search.proposals.deployments import (
@@ -402,9 +403,10 @@ def advice_keeping_proposals(design: Design, before: Advice, names: Collection[s
     anew, so they have room for whatever is added.
     """
     design = _with_present_proposals(prepared(design, before.as_of), before, names)
+    pool = AdvicePool(before.as_of, [before])
 
     def judge(protection: Proposed) -> Advice:
-        return completed(with_proposed(design, protection), before.as_of, before, sized=False)
+        return completed(with_proposed(design, protection), pool, sized=False)
 
     advice = judge({})
     missing = {row.workload for row in assessment_of(advice).rows if row.status is not Status.MET}

@@ -8,6 +8,7 @@ from dataclasses import replace
 from facts.design import Design
 from knowledge.advice import Advice
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.azure_instead import with_azure
 from knowledge.search.proposals.candidates import (
     STANDALONE,
@@ -38,16 +39,14 @@ MAX_WHOLE_MACHINES, MAX_GROUP = 500, 17
 class Completer:
     """Completes the candidates of one design; what one of them needs is tried first on the next."""
 
-    def __init__(self, as_of: str, before: Advice | None) -> None:
-        self._as_of = as_of
-        self._latest = before
+    def __init__(self, pool: AdvicePool) -> None:
+        self._pool = pool
         self._sized: Advice | None = None
         self._clustered: frozenset[str] = frozenset()
         self._protection: dict[tuple[bool, bool], Proposed] = {}
 
-    def complete(self, candidate: Candidate, before: Advice | None = None) -> Advice:
-        """The advice on the complete design; ``before`` only saves work."""
-        self._latest = before or self._latest
+    def complete(self, candidate: Candidate) -> Advice:
+        """The advice on the complete design."""
         lean = candidate.lean - self._clustered
         advice = self._protected(candidate, lean)
         if refused := frozenset(site for site in candidate.branches if _lacks_pool(advice, site)):
@@ -103,9 +102,7 @@ class Completer:
 
     def _size(self, design: Design) -> Advice:
         like = self._sized if self._sized and _same_machines(self._sized.design, design) else None
-        self._sized = self._latest = completed(
-            design, self._as_of, self._latest, sized=True, like=like
-        )
+        self._sized = completed(design, self._pool, sized=True, like=like)
         return self._sized
 
 

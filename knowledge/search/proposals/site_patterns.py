@@ -11,6 +11,7 @@ from operator import itemgetter
 from facts.design import Design
 from knowledge.advice import Advice
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.candidates import (
     OwnPatterns,
     holds_copies_only,
@@ -25,13 +26,13 @@ from knowledge.search.proposals.search import VOLUME_COPIES, Completer, can_be_b
 from knowledge.tables.design_patterns import DesignPattern
 
 
-def own_patterns(design: Design, as_of: str, before: Advice | None) -> OwnPatterns:
+def own_patterns(design: Design, pool: AdvicePool) -> OwnPatterns:
     """The best pattern of each site that need not have the same storage as the first."""
-    design = prepared(design, as_of)
+    design = prepared(design, pool.as_of)
     sites = independent_sites(design)
     if not sites[1:]:
         return {}
-    search, tried = Completer(as_of, before), []
+    search, tried = Completer(pool), []
     for candidate in surveys(design, sites[1:]):
         if pattern := candidate.pattern:
             tried.append((pattern, advice := search.complete(candidate)))

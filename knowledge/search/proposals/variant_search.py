@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
 from itertools import chain, islice
@@ -16,6 +16,7 @@ from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles
+from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.candidates import Candidate, OwnPatterns, candidates, takes
 from knowledge.search.proposals.offers import offers
 from knowledge.search.proposals.open_points import (
@@ -87,21 +88,16 @@ class OneCluster:
         return adopted(self.variant.design)
 
 
-def searched(
-    design: Design, as_of: str, before: Advice | None, earlier: Mapping[str, Advice]
-) -> tuple[Variant, ...]:
-    """The variants of a design, the recommended one first; a single one if nothing is open.
-
-    ``before`` and ``earlier``, the advices on an earlier state by ``Variant.key``, only save work.
-    """
-    own = own_patterns(design, as_of, before)
-    possible = _search(candidates(design, as_of, own), Completer(as_of, before), earlier, own)
+def searched(design: Design, pool: AdvicePool) -> tuple[Variant, ...]:
+    """The variants of a design, the recommended one first; a single one if nothing is open."""
+    own = own_patterns(design, pool)
+    possible = _search(candidates(design, pool.as_of, own), Completer(pool), own)
     best = possible[0]
     offered = sorted(
-        islice(chain(_joined(design, best), _offered(design, best, own)), MAX_SHOWN - 1),
+        islice(chain(_joined(design, best), _offered(design, best, own, pool)), MAX_SHOWN - 1),
         key=lambda offer: shortfall(offer.advice),
     )
-    last = [*_with_replica_building(design, best)]
+    last = [*_with_replica_building(design, best, pool)]
     shown = (*(best, *offered, *possible[1:])[: MAX_SHOWN - len(last)], *last)
     return _failing_ones_last(shown)
 
@@ -123,12 +119,7 @@ def _failing_ones_last(shown: Sequence[Variant]) -> tuple[Variant, ...]:
     return tuple(ordered)
 
 
-def _search(
-    platforms: Iterable[Candidate],
-    search: Completer,
-    earlier: Mapping[str, Advice],
-    own: OwnPatterns,
-) -> list[Variant]:
+def _search(platforms: Iterable[Candidate], search: Completer, own: OwnPatterns) -> list[Variant]:
     """The best variant of each family, ranked; the first that was tried if none can be built."""
     families: dict[str, list[Variant]] = {}
     refused: list[Variant] = []
@@ -137,7 +128,7 @@ def _search(
         family = pattern.family if pattern else ""
         if pattern and _is_beaten(pattern, families.get(family, ())):
             continue
-        variant = Variant(name, search.complete(candidate, earlier.get(name)))
+        variant = Variant(name, search.complete(candidate))
         if can_be_built(variant.advice, pattern, _following(variant.design, own)):
             families.setdefault(family, []).append(variant)
         else:
@@ -148,28 +139,31 @@ def _search(
     return ranked(best, measures) or refused[:1]
 
 
-def _offered(design: Design, best: Variant, own: OwnPatterns) -> Iterator[Variant]:
+def _offered(
+    design: Design, best: Variant, own: OwnPatterns, pool: AdvicePool
+) -> Iterator[Variant]:
     """Offers that meet more than the best variant."""
     if not any(map(storage_is_open, design.sites)):
         return
     for condition, offered in offers(design, best.advice):
-        built = _built(offered, condition, best, own)
+        built = _built(offered, condition, best.pattern, own, pool)
         yield from islice((v for v in built if shortfall(v.advice) < shortfall(best.advice)), 1)
 
 
-def _built(offered: Design, condition: str, best: Variant, own: OwnPatterns) -> Iterator[Variant]:
-    """An offer on the platform of the best variant, else on the first two that can be built."""
-    as_of = best.advice.as_of
+def _built(
+    offered: Design, condition: str, pattern: str, own: OwnPatterns, pool: AdvicePool
+) -> Iterator[Variant]:
+    """An offer on the platform of a pattern, else on the first two that can be built."""
     # a site that is offered a second building is searched anew
     kept = {
         site.name: own[site.name]
         for site in offered.sites
         if site.name in own and takes(site, own[site.name])
     }
-    platforms = list(candidates(offered, as_of, kept))
-    same = [platform for platform in platforms if platform.name == best.pattern]
+    platforms = list(candidates(offered, pool.as_of, kept))
+    same = [platform for platform in platforms if platform.name == pattern]
     for platform in same or platforms[:2]:
-        advice = Completer(as_of, best.advice).complete(platform)
+        advice = Completer(pool).complete(platform)
         if can_be_built(advice, platform.pattern, _following(offered, kept)):
             yield Variant(platform.name, advice, condition)
 
@@ -205,9 +199,9 @@ def _as_one_cluster(advice: Advice, pair: Pair) -> Variant | None:
     """The best design with one cluster over two near sites; None if none can be built."""
 
     def search() -> Variant | None:
-        found = []
+        found, pool = [], AdvicePool(advice.as_of, [advice])
         for condition, design in joined(reopened(advice.design), pair, advice):
-            for variant in _built(design, condition, Variant("", advice), {}):
+            for variant in _built(design, condition, "", {}, pool):
                 clusters = blueprint_of(variant.advice).clusters_at(pair[0])
                 if all(c.stretched and c.campus == (condition == ONE_CAMPUS) for c in clusters):
                     if not any(shortfall(variant.advice)):
@@ -218,11 +212,11 @@ def _as_one_cluster(advice: Advice, pair: Pair) -> Variant | None:
     return advice.once(f"one cluster over {pair}", search)
 
 
-def _with_replica_building(design: Design, best: Variant) -> Iterator[Variant]:
+def _with_replica_building(design: Design, best: Variant, pool: AdvicePool) -> Iterator[Variant]:
     """Hyper-V Replica to the second of two buildings, where that misses nothing more."""
     if not (offered := divided(design, best.advice)):
         return
-    for variant in islice(_built(offered, TWO_SITES, best, {}), 1):
+    for variant in islice(_built(offered, TWO_SITES, best.pattern, {}, pool), 1):
         copies = (workload.copy for workload in blueprint_of(variant.advice).workloads.values())
         replicates = any(copy and copy.kind == HYPER_V_REPLICA for copy in copies)
         # what is only at risk is the price that the comparison shows

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from facts.adoption import adopted_answers, reopened
 from facts.design import Design
 from knowledge.advice import Advice
-from knowledge.reasoning.advisor import advise
+from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.open_points import Proposed, with_proposed
 from knowledge.search.proposals.taking import adopted, architecture_of, taken
 from knowledge.search.proposals.variant_search import MAX_SHOWN, Variant, searched
@@ -27,7 +27,7 @@ __all__ = [
     "variants_of",
     "with_variant",
 ]
-_PROPOSAL = "proposal"
+_PROPOSAL, _TRIED = "proposal", "advices of the search"
 
 
 @dataclass(frozen=True)
@@ -69,24 +69,23 @@ class Proposal:
 
 def propose(design: Design, as_of: str, before: Advice | None = None) -> Proposal:
     """The variants of a design; ``before``, an advice on an earlier state, only saves work."""
-    design, earlier = replace(design, proposed={}), _by_key(before)
-    found = list(searched(reopened(design), as_of, before, earlier))
+    design, pool = replace(design, proposed={}), AdvicePool(as_of, _tried_for(before))
+    found = list(searched(reopened(design), pool))
     fixed = adopted_answers(design)
     chosen = default_number(found)
     if fixed:
         chosen = _agreeing(found, fixed)
         if not chosen:
-            found.append(_around(design, fixed, found[default_number(found) - 1].advice))
+            found.append(_around(design, fixed, pool))
             chosen = len(found)
     variant = found[chosen - 1]
     if (complete := replace(design, proposed=variant.design.proposed)) != variant.design:
-        variant = found[chosen - 1] = replace(
-            variant, advice=advise(complete, as_of, variant.advice)
-        )
+        variant = found[chosen - 1] = replace(variant, advice=pool.advise(complete))
     # without the advice itself: a reference cycle would keep it alive
     others = [other for other in found if other is not variant]
     pattern = variant.pattern
     variant.advice.once(_PROPOSAL, lambda: (chosen, pattern, others))
+    variant.advice.once(_TRIED, lambda: [old for old in pool.used if old is not variant.advice])
     return Proposal(design, tuple(found), chosen)
 
 
@@ -107,19 +106,17 @@ def _agreeing(found: Sequence[Variant], fixed: Proposed) -> int:
     return min(agreeing, default=(True, 0))[1]
 
 
-def _around(design: Design, fixed: Proposed, before: Advice) -> Variant:
+def _around(design: Design, fixed: Proposed, pool: AdvicePool) -> Variant:
     """The best design around adopted answers that none of the variants has."""
-    found = searched(taken(design), before.as_of, before, {})
+    found = searched(taken(design), pool)
     best = found[default_number(found) - 1]
     complete = with_proposed(replace(design, proposed=best.design.proposed), fixed)
-    return Variant(best.pattern, advise(complete, before.as_of, best.advice))
+    return Variant(best.pattern, pool.advise(complete))
 
 
-def _by_key(advice: Advice | None) -> Mapping[str, Advice]:
-    """The earlier advice of each variant, which is the best start for its next one."""
-    if advice is None or advice.worked_out(_PROPOSAL) is None:
-        return {}
-    return {variant.key: variant.advice for variant in proposal_of(advice).variants}
+def _tried_for(advice: Advice | None) -> list[Advice]:
+    """An advice, and those that were tried in the search that led to it."""
+    return [advice, *(advice.worked_out(_TRIED) or ())] if advice else []
 
 
 def proposal_of(advice: Advice) -> Proposal:

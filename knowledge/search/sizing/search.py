@@ -48,6 +48,7 @@ class GroupSearch:
         self._pieces: dict[int, list[Batch]] = {}
         self._demands: dict[Layout, list[Demand]] = {}
         self._shapes: dict[int, _Shape] = {}
+        self._pools: dict[tuple[int, Drives], int] = {}
         self.total = self._demand(batches)
         largest = max((vm.size for vm in self.total.machines), default=0)
         roomy = [host for host in hosts if host.memory_gb * MB >= largest]
@@ -121,7 +122,7 @@ class GroupSearch:
         return max([1, *pins])
 
     def _lower_bound(self, counts: range, host: Configuration) -> int | None:
-        total, terms = self.total, self.terms
+        total = self.total
         memory = host.memory_gb * MB
         for_running, processors = (host.cores * ratio for ratio in total.best_ratios)
         # both limits on the drives are left to the verification: they would not grow with the count
@@ -130,17 +131,23 @@ class GroupSearch:
         running = total.with_reserve(total.running_mb) / memory
         running = max(running, total.with_reserve(total.running_processors) / for_running)
         pool = total.with_reserve(total.pool_bytes)
+        least = max(total.memory_mb / memory, total.processors / processors)
 
         def may_do(count: int) -> bool:
-            sizes, left = self._shape(count)
             return (
-                running <= left
-                and max(total.memory_mb / memory, total.processors / processors) <= count
-                and (not pool or pool <= sum(terms.usable(h, drives) * n for h, n in sizes))
+                least <= count
+                and running <= self._shape(count)[1]
+                and (not pool or pool <= self._usable(count, drives))
             )
 
         index = bisect_left(counts, True, key=may_do)
         return counts[index] if index < len(counts) else None
+
+    def _usable(self, count: int, drives: Drives) -> int:
+        if (count, drives) not in self._pools:
+            sizes, _ = self._shape(count)
+            self._pools[count, drives] = sum(self.terms.usable(h, drives) * n for h, n in sizes)
+        return self._pools[count, drives]
 
     def _shape(self, count: int) -> _Shape:
         if count not in self._shapes:

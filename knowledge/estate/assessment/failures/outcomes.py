@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from math import inf
 
+from facts.value_class import value_class
 from knowledge.estate.assessment.failures import timing
 from knowledge.estate.assessment.failures.consequences import REQUIREMENTS, WAYS, derive, is_down
 from knowledge.estate.assessment.failures.isolation import is_served_at
@@ -26,7 +27,7 @@ _KEEP_DISKS = (*IN_GUEST, Event.ISOLATION)
 Lines = Mapping[tuple[str, str], Replication]
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Outcome:
     """A workload after a failure, in the best or in the worst case.
 

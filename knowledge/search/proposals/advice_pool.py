@@ -1,0 +1,50 @@
+"""The advices of one search, each made from the nearest of those that are there already."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from facts.design import Design
+from knowledge.advice import Advice
+from knowledge.reasoning.advisor import advise
+
+_MAX_STARTS = 4
+"""Advices that a new one takes results from; each costs a look-up for every workload."""
+
+
+class AdvicePool:
+    """Gives what ``advise`` gives, with less work.
+
+    Proposed answers change every workload of a site, so a trial design has less in common with
+    the trial before it than with the same trial of the search before the user's change.
+    """
+
+    def __init__(self, as_of: str, earlier: Iterable[Advice] = ()) -> None:
+        self.as_of = as_of
+        self.used: list[Advice] = []
+        """The advices that were asked for, the latest one last."""
+        self._earlier = list(earlier)
+
+    def advise(self, design: Design) -> Advice:
+        """The advice on a design."""
+        known = [*reversed(self.used), *self._earlier]
+        advice = next((old for old in known if self._is_about(old, design)), None)
+        if advice is None:
+            known.sort(key=lambda old: _distance(old.design, design))
+            advice = advise(design, self.as_of, *known[:_MAX_STARTS])
+        if not any(advice is used for used in self.used):
+            self.used.append(advice)
+        return advice
+
+    def _is_about(self, advice: Advice, design: Design) -> bool:
+        old = advice.design
+        return old.proposed == design.proposed and (advice.as_of, old) == (self.as_of, design)
+
+
+def _distance(first: Design, second: Design) -> tuple[int, int]:
+    """How many proposed answers differ: about sites, then about workloads."""
+    differing = {"site": 0, "workload": 0}
+    for name in first.proposed.keys() | second.proposed.keys():
+        answers = first.proposed.get(name, {}).items() ^ second.proposed.get(name, {}).items()
+        differing["site" if name.startswith("site:") else "workload"] += len(answers)
+    return differing["site"], differing["workload"]
