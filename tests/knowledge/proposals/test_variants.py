@@ -106,11 +106,11 @@ def test_few_designs_are_judged_for_three_answers(monkeypatch: pytest.MonkeyPatc
     """What takes time is an advice: one for each variant, and one more to size the hosts."""
     judged: list[Design] = []
 
-    def counted(design: Design, as_of: str, before: Advice | None = None) -> Advice:
+    def counted(design: Design, as_of: str, *earlier: Advice) -> Advice:
         judged.append(design)
-        return advise(design, as_of, before)
+        return advise(design, as_of, *earlier)
 
-    monkeypatch.setattr("knowledge.search.proposals.completion.advise", counted)
+    monkeypatch.setattr("knowledge.search.proposals.advice_pool.advise", counted)
     _, found = _first("three answers")
     assert len(judged) <= len(found) + 2
 

@@ -1,0 +1,105 @@
+"""A proposal that starts from the one before a change equals one from a fresh start."""
+
+import gc
+import random
+import weakref
+from dataclasses import replace
+
+import pytest
+
+from facts.adoption import reopened
+from knowledge.advice import as_data
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.blueprint.model import Event
+from knowledge.reasoning.advisor import advise
+from knowledge.search.changes import Point, at_site, changed
+from knowledge.search.proposals.methods import method_table
+from knowledge.search.proposals.variants import propose
+from tests.support.long_proofs import groups
+from tests.support.random_estates import TOPOLOGIES, random_estate
+
+AS_OF = "2026-12-25"
+
+
+def another_size(proposal, source):
+    first, *others = proposal.given.workloads
+    machines = (replace(first.machines[0], memory_gb=source.choice((48, 200, 700))),)
+    first = replace(first, machines=machines + first.machines[1:])
+    return replace(proposal.given, workloads=(*others, first))
+
+
+def other_limits(proposal, source):
+    name = source.choice(proposal.given.workloads).name
+    point = Point("workload", (name,), "tolerated.outage")
+    return changed(proposal.given, [(point, source.choice((30, 600, 86_400)))])
+
+
+def another_site_answer(proposal, source):
+    answers = source.choice(
+        ({"growth_percent": 80}, {"host_release": "2022"}, {"clusters.databases": "separate"})
+    )
+    return changed(proposal.given, at_site(proposal.given.sites[0].name, answers))
+
+
+def a_variant(proposal, source):
+    return proposal.choose(source.randint(1, len(proposal.variants))).given
+
+
+def no_variant(proposal, _source):
+    return reopened(proposal.given)
+
+
+def a_method(proposal, source):
+    table = method_table(proposal.advice, source.choice(proposal.given.workloads).name, "New")
+    usable = [row for row in table.methods(Event.HOST) if row.usable and not row.chosen]
+    return table.design_with(source.choice(usable)) if usable else proposal.given
+
+
+CHANGES = (another_size, other_limits, another_site_answer, a_variant, no_variant, a_method)
+
+
+def result(proposal):
+    variants = []
+    for variant in proposal.variants:
+        assessment = assessment_of(variant.advice)
+        variants.append((variant.key, variant.design, assessment.rows, assessment.order))
+    return proposal.chosen, variants, as_data(proposal.advice), assessment_of(proposal.advice)
+
+
+@pytest.mark.parametrize("seed", groups(8))
+def test_a_proposal_after_each_change_equals_a_fresh_one(seed):
+    source = random.Random(seed)
+    proposal = propose(random_estate(seed, 3 + 9 * seed, TOPOLOGIES[(seed + 3) % 4]), AS_OF)
+    for change in source.sample(CHANGES, len(CHANGES)):
+        design = change(proposal, source)
+        proposal = propose(design, AS_OF, proposal.advice)
+        assert result(proposal) == result(propose(design, AS_OF)), change.__name__
+
+
+def test_another_date_takes_over_no_advice():
+    design = random_estate(0, 2, "one-room")
+    later = propose(design, "2036-01-01", propose(design, AS_OF).advice)
+    assert result(later) == result(propose(design, "2036-01-01"))
+
+
+def test_choosing_a_variant_advises_only_the_adopted_design(monkeypatch):
+    proposal, advised = propose(random_estate(0, 2, "one-room"), AS_OF), []
+
+    def counted(design, *rest):
+        advised.append(design)
+        return advise(design, *rest)
+
+    monkeypatch.setattr("knowledge.search.proposals.advice_pool.advise", counted)
+    chosen = proposal.choose(2)
+    assert advised == [chosen.advice.design]
+
+
+def test_a_proposal_does_not_keep_the_one_before_alive():
+    design = random_estate(0, 2, "one-room")
+    first = propose(design, AS_OF).advice
+    second = propose(changed(design, at_site("Main", {"growth_percent": 80})), AS_OF, first)
+    gone = weakref.ref(first)
+    del first
+    gc.collect()
+    assert second.variants
+    assert gone() is None
