@@ -41,10 +41,15 @@ def server(
 def switch(canvas: Canvas, x: float, y: float, path: int) -> None:
     """The switch of path A (0) or B (1)."""
     canvas.shape((x, y), (SWITCH_WIDTH, 28), WHITE, PATHS[path], 3)
-    badge, ink = canvas.shape((x - 26, y), (28, 28), PATHS[path]), (WHITE, "#000000")[path]
-    canvas.text((x - 26, y), 26, "AB"[path], ink, bold=True, align="centre", on=badge)
+    switch_letter(canvas, x - 26, y, path)
     canvas.line([(x - 5, y - 5), (x + 34, y - 5)], NAVY, 2, 0.7)
     canvas.line([(x + 32, y + 5), (x - 7, y + 5)], NAVY, 2, 0.7)
+
+
+def switch_letter(canvas: Canvas, x: float, y: float, path: int) -> None:
+    """The letter of a switch; alone, it stands for the switch that is drawn elsewhere."""
+    badge, ink = canvas.shape((x, y), (28, 28), PATHS[path]), (WHITE, "#000000")[path]
+    canvas.text((x, y), 26, "AB"[path], ink, bold=True, align="centre", on=badge)
 
 
 def array(canvas: Canvas, x: float, y: float) -> None:

@@ -100,9 +100,7 @@ def _replication(advice: Advice, language: str) -> list[ViewPage]:
             else any(service.copy for band in page.bands for service in band.services)
         )
     )
-    first = next(copying, 0)
-    further = (index for index in copying if isinstance(picture.pages[index], Overview))
-    return [_page(picture, index, stress_copies=True) for index in (first, *further)]
+    return [_page(picture, next(copying, 0), stress_copies=True)]
 
 
 VIEWS: Mapping[str, View] = {

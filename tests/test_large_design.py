@@ -16,7 +16,6 @@ import pygraphviz
 import pytest
 from jsonschema import Draft202012Validator
 
-from diagrams.dot import as_dot
 from diagrams.views import VIEWS
 from documents.hearing_sheet import hearing_sheet
 from documents.json_text import json_text
@@ -227,8 +226,6 @@ def test_every_view_draws(advice: Advice, texts: dict[str, str], view: str, lang
         titles = [page.title for page in VIEWS[view].pages(advice, language)]
         assert sorted(titles) == sorted(sites)
         sites = {titles[0]}
-    else:  # each pair of these sites fills a page of the overview
-        dot += "".join(as_dot(page.canvas()) for page in VIEWS[view].pages(advice, language)[1:2])
     assert all(site in dot for site in sites)
 
 

@@ -12,6 +12,7 @@ from diagrams.canvas import INK, MUTED, SIZE, STEEL, WHITE, Key, Rect, fitting
 from diagrams.measure import width_of
 from diagrams.picture import marks
 from diagrams.picture.effects import Effect, is_elsewhere
+from diagrams.picture.headline import targets
 from diagrams.picture.model import OFF, RUNNING, Member, Service, Texts, state_of, workloads_of
 from diagrams.picture.paging import Band
 from diagrams.picture.placement import Chip, chips
@@ -104,13 +105,16 @@ def _own_verdict(scene: Scene, band: Band, effect: Effect | None) -> Verdict | N
 def _own(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip], effect: Effect | None) -> None:
     """The name and the status above the machines on their hosts."""
     canvas, y = scene.canvas, _lines(rect)[0]
-    title, note = scene.topology.names(band.services), _note(scene, band)
+    title, note = _title(scene, band), _note(scene, band)
     room = rect.width - 56
     if verdict := _own_verdict(scene, band, effect):
         is_timed = effect and not effect.besides and inf not in (effect.fate.outage or (inf,))
         if effect and is_timed and all(chip.lost for chip in own):
             time = verdict.achieved[-1]
-            verdict = replace(verdict, achieved=(*scene.texts("fate.elsewhere", time=time), time))
+            parts = (part for service in band.services for part in service.parts)
+            places = targets(scene.topology.blueprint, parts, scene.topology.language)
+            backs = (scene.texts("back-at", target=place, time=time)[0] for place in places)
+            verdict = replace(verdict, achieved=(*backs, time))
         name = width_of(title[0], SIZE, bold=True) + 12
         method = width_of(fitting(note, room * 0.4), SIZE) + 12
         wanted = max(room - name - method, min(room - name, 270), min(room * 0.4, 270))
@@ -122,6 +126,16 @@ def _own(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip], effect: Effe
         room -= marks.pill(canvas, verdict, (rect.right - 8, y), wanted, what) + 6
     canvas.text((rect.left + 44, y), room, title, bold=True, tail=note, on=band_key(band))
     _machines(scene, band, rect, own)
+
+
+def _title(scene: Scene, band: Band) -> Texts:
+    """The rest of a cluster is not named like one of its other bands."""
+    title = scene.topology.names(band.services)
+    others = (it for it in scene.page.bands if it.cluster == band.cluster and it is not band)
+    taken = {it.services[0].title[-1] for it in others if it.named and not it.received}
+    if band.named or title[-1] not in taken:
+        return title
+    return (*title[:-1], *scene.texts("rest.others"))
 
 
 def _note(scene: Scene, band: Band) -> Texts:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import product
 
 from diagrams.picture.effects import Effect, Incident
 from diagrams.picture.model import ARRAYS, Cluster, Member, Service, Site, Topology, Witness
@@ -144,15 +145,16 @@ def _overview(words: Describer, page: Overview) -> Iterator[str]:
             for target, count in topology.copies_from(site.name).items()
         ]
         yield words.line(words.aside(site.name, site.role[:1]), details)
-    for flow in page.flows:
+    for flow in (flow for block in page.blocks for flow in block.flows):
         for service in flow.services:
             if service.kind == "replica" or service.place:
                 yield words.line(
                     service.title[0], [words.copy(replace(service, copy=service.outward))]
                 )
-    for card, _, _ in page.sides:
-        for site in card.sites:
-            yield from _line(words, page.hub.sites[0].name, site.name)
+    for block in page.blocks:
+        beside = (site for card, _, _ in block.sides for site in card.sites)
+        for hub, site in product(block.hub.sites, beside):
+            yield from _line(words, hub.name, site.name)
 
 
 def _page(words: Describer, page: Page, incident: Incident | None) -> Iterator[str]:

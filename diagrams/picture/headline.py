@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from math import inf
 
 from diagrams.picture.model import Texts
@@ -49,9 +49,13 @@ def headline(assessment: Assessment, language: str, site: str = "") -> Texts:
         return _missed(blueprint, missed, language)
     for event in STRONGEST_FIRST:
         about = [row for row in rows if row.event is event and row.workload]
-        settled = all(row.status is Status.MET for row in rows if row.event is event)
-        if about and settled:
-            return _met(assessment, about, list(own.values()), language)
+        unsettled = {
+            it.workload for it in rows if it.event is event and it.status is not Status.MET
+        }
+        met = [row for row in about if row.workload not in unsettled]
+        # what is open for a whole cluster or line, which has no workload, is open for all
+        if met and "" not in unsettled:
+            return _met(assessment, met, list(own.values()), unsettled, language)
     return _platform(blueprint, list(own.values()), language)
 
 
@@ -72,7 +76,11 @@ def _machines(workloads: Iterable[Workload]) -> int:
 
 
 def _met(
-    assessment: Assessment, rows: Sequence[Row], own: Sequence[Workload], language: str
+    assessment: Assessment,
+    rows: Sequence[Row],
+    own: Sequence[Workload],
+    unsettled: Collection[str],
+    language: str,
 ) -> Texts:
     blueprint, event = assessment.blueprint, rows[0].event
     # the loss of a whole site is the stronger promise
@@ -92,12 +100,10 @@ def _met(
     elif kind != "site" and len(covered) < len(own):
         key += ".some"
     counted = "sites" if len(sites) == len({it.site for it in own}) else "headline.protected-sites"
+    its = "protected" if any(it.site in sites for it in others) else "machines"
+    machines = f"headline.its-{its}" if key.startswith("sites") else "returning"
     figures = {
-        "machines": text(
-            "headline.its-machines" if key.startswith("sites") else "returning",
-            language,
-            count=count,
-        ),
+        "machines": text(machines, language, count=count),
         "time": time_text(slowest, language),
         "sites": text(counted, language, count=len(sites)),
     }
@@ -112,12 +118,17 @@ def _met(
     full = claim(sites[0], places[0], _loss(assessment, covered, event, language))
     if not others:
         return (full, *plain)
-    agreed = event is Event.SITE and is_agreed(blueprint, (it.name for it in others))
-    keys = ("exception.agreed", "exception")[not agreed :]
+    if waiting := [workload for workload in others if workload.name in unsettled]:
+        others, keys = waiting, ["exception.open"]
+    elif its == "machines" and len({workload.site for workload in others}) == 1:
+        keys = ["exception.site"]
+    else:
+        agreed = event is Event.SITE and is_agreed(blueprint, (it.name for it in others))
+        keys = ["exception.agreed", "exception"][not agreed :]
     forms = [(keys[0], full), *((key, form) for form in plain for key in keys)]
-    forms += [("exception.short", form) for form in plain]
-    count = _machines(others)
-    return (*(text(key, language, claim=form, count=count) for key, form in forms), *plain)
+    forms += [("exception.short", form) for form in plain if not waiting]
+    rest = {"count": _machines(others), "site": others[0].site}
+    return (*(text(key, language, claim=form, **rest) for key, form in forms), *plain)
 
 
 def _loss(assessment: Assessment, covered: Sequence[Workload], event: Event, language: str) -> str:
@@ -126,7 +137,12 @@ def _loss(assessment: Assessment, covered: Sequence[Workload], event: Event, lan
     if most == inf or (not most and any(row.stateless_image for row in rows)):
         return ""
     key = "headline.loss" if most else "headline.no-loss"
-    return text(key, language, time=time_text(most, language))
+    loss = text(key, language, time=time_text(most, language))
+    losing = [it for it, row in zip(covered, rows, strict=True) if longest(row)]
+    if event is Event.HOST and 0 < len(losing) < len(covered):
+        name = system_names(assessment.blueprint, losing, language)[0]
+        return text("failure.at", language, what=loss, place=name)
+    return loss
 
 
 def _subject(blueprint: Blueprint, rows: Sequence[Row], language: str) -> Texts:

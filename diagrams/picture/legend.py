@@ -17,7 +17,7 @@ from knowledge.estate.assessment.model import Status
 _STATUSES = (Status.MET, Status.NOT_MET, EXEMPT)
 _LEGEND = (
     *(RUNNING, STANDBY, OFF, LOST, "takeover", "copy", "sync", *_STATUSES),
-    *("stack", "broker", "licence", "paths"),
+    *("stack", "broker", "licence", "via", "paths"),
 )
 
 
@@ -51,14 +51,16 @@ def draw_legend(
 
 
 def _symbol_width(kind: str) -> float:
-    return 30 if kind in (*_STATUSES, LOST, "licence") else 50
+    return 30 if kind in (*_STATUSES, LOST, "licence") else 36 if kind == "via" else 50
 
 
 def _symbol(canvas: Canvas, kind: str, x: float, y: float) -> None:
     match kind:
         case "paths":
-            for colour, down in zip(PATHS, (-5, 5), strict=True):
-                canvas.line([(x, y + down), (x + 40, y + down)], colour)
+            canvas.line([(x, y - 5), (x + 40, y - 5)], PATHS[0])
+            canvas.line([(x, y + 5), (x + 40, y + 5)], PATHS[1])
+        case "via":
+            icons.switch_letter(canvas, x + 14, y, 0)
         case "broker":
             icons.broker(canvas, x + 22, y)
         case "lost":

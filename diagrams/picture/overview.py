@@ -1,11 +1,10 @@
-"""A page of the overview: sites as cards, ordered along their copies."""
+"""The overview: sites as cards, ordered along their copies."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from math import inf
 
 from diagrams import icons
 from diagrams.canvas import (
@@ -21,47 +20,74 @@ from diagrams.canvas import (
     SIZE,
     STEEL,
     WHITE,
-    WIDTH,
     Canvas,
+    Key,
     Rect,
     fitting,
 )
 from diagrams.measure import width_of, wrapped
 from diagrams.picture import marks
 from diagrams.picture.copies import copy_words
-from diagrams.picture.headline import targets
 from diagrams.picture.infrastructure import CORRIDOR_FILL, draw_line
-from diagrams.picture.layout import MARGIN, TOP
-from diagrams.picture.model import OFF, RUNNING, Line, Texts, Topology, state_of, workloads_of
-from diagrams.picture.overview_plan import DIRECTORY, LEFT, OWN, RECEIVED, Card, Cell, Overview
-from diagrams.picture.verdicts import EXEMPT, MISSED, TIMED, Verdict, Verdicts, longest
+from diagrams.picture.model import (
+    OFF,
+    RUNNING,
+    Line,
+    Member,
+    Texts,
+    Topology,
+    state_of,
+    workloads_of,
+)
+from diagrams.picture.overview_cards import Card
+from diagrams.picture.overview_layout import (
+    GAP,
+    NOTE_INDENT,
+    TALL_HEAD,
+    OverviewLayout,
+    overview_layout,
+)
+from diagrams.picture.overview_notes import HEADING_LINE, PILL_LINE, Note, notes_of
+from diagrams.picture.overview_plan import AMONG, DIRECTORY, OWN, RECEIVED, Cell, Overview
+from diagrams.picture.verdicts import EXEMPT, MISSED, Verdict, Verdicts
 from diagrams.picture.words import texts
-from knowledge.estate.assessment.model import Measure, Status
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.blueprint.parts import PartKind
 
-_GAP, _HEAD, _FOOT, _BOTTOM = 204, 156, 66, 850
-_CARD = (WIDTH - 2 * MARGIN - 2 * _GAP) / 3
-_PITCH, _MAX_PITCH, _ROOM_FOR_ROWS = 80, 132, 336
-_WIDE_CARD = 476
-_FEW_ROWS, _SIZE_LINE = 4, 36
-_MAX_HOSTS, _NOTE_LINE = 4, 34
+_MAX_HOSTS, _TWO_LINES = 4, 104
 
 
 def draw_overview(
     canvas: Canvas, topology: Topology, verdicts: Verdicts, page: Overview
 ) -> set[str]:
     """Draw it; returns what the legend has to explain."""
-    drawing = _Drawing(canvas, topology, verdicts, page)
-    for card, _, _ in page.sides:
-        drawing.lane(card)
-    for card in page.cards:
-        drawing.card(card)
-    for cell in page.cells:
-        drawing.band(cell)
-    drawing.arrows()
-    drawing.notes()
-    return drawing.shown
+    layout, shown = overview_layout(page, notes_of(topology, verdicts, page)), set[str]()
+    for number, block in enumerate(page.blocks):
+        drawing = _Drawing(canvas, topology, verdicts, page, layout, number)
+        for card, _, _ in block.sides:
+            drawing.lane(card)
+        for card, _, first in block.places:
+            drawing.card(card, first)
+        for cell in block.cells:
+            drawing.band(cell)
+        drawing.arrows()
+        shown |= drawing.shown
+    for note, rect in layout.notes:
+        _note(canvas, note, rect)
+        shown.update(verdict.mark for verdict in note.verdicts)
+    return shown
+
+
+def _note(canvas: Canvas, note: Note, rect: Rect) -> None:
+    left, room = rect.left + NOTE_INDENT, rect.width - NOTE_INDENT
+    lines = note.lines(room)
+    with canvas.part("note", note.card.sites[0].name):
+        canvas.line([(rect.left + 2, rect.top), (rect.left + 2, rect.bottom)], EDGE, 4)
+        for number, line in enumerate(lines):
+            canvas.text((left, rect.top + 14 + HEADING_LINE * number), room, line, bold=True)
+    for number, verdict in enumerate(note.verdicts):
+        y = rect.top + HEADING_LINE * len(lines) + PILL_LINE * (number + 0.5)
+        marks.pill(canvas, verdict, (left + marks.pill_width(verdict, room), y), room)
 
 
 def _span(numbers: Iterable[int]) -> int | str:
@@ -71,62 +97,62 @@ def _span(numbers: Iterable[int]) -> int | str:
 
 
 class _Drawing:
+    """One block."""
+
     def __init__(
-        self, canvas: Canvas, topology: Topology, verdicts: Verdicts, page: Overview
+        self,
+        canvas: Canvas,
+        topology: Topology,
+        verdicts: Verdicts,
+        page: Overview,
+        layout: OverviewLayout,
+        number: int,
     ) -> None:
-        self.canvas, self.topology, self.verdicts, self.page = canvas, topology, verdicts, page
-        self.language, self.shown = topology.language, set[str]()
-        starts = {page.hub: (0, 0), **{card: (side, row) for card, side, row in page.sides}}
-        ends = {card: max(page.rows(card), default=row) + 1 for card, (_, row) in starts.items()}
-        rows, self.head = max(ends.values()), _HEAD
-        if rows <= _FEW_ROWS:  # the cards are equally high and tell more, above the outcomes
-            ends, self.head = dict.fromkeys(ends, rows), _HEAD + _SIZE_LINE
-        # two columns are wider and may take the whole height, as the outcomes stand beside them
-        is_full = len({side for side, _ in starts.values()}) == 3
-        self.width = _CARD if is_full else _WIDE_CARD
-        room = _ROOM_FOR_ROWS if is_full else _BOTTOM - TOP - self.head - _FOOT
-        self.pitch = min(_MAX_PITCH, max(_PITCH, room / rows))
-        shift = any(side == LEFT for side, _ in starts.values())
-        self.rects = {}
-        for card, (side, row) in starts.items():
-            left, top = MARGIN + (side + shift) * (self.width + _GAP), TOP + row * self.pitch
-            height = self.head + (ends[card] - row) * self.pitch + _FOOT
-            self.rects[card] = Rect(left, top, self.width, height)
+        self.canvas, self.topology, self.verdicts = canvas, topology, verdicts
+        self.layout, self.number, self.block = layout, number, page.blocks[number]
+        self.language, self.shown, self.compact = topology.language, set[str](), page.grid.compact
+        self.rects = {card: layout.rects[number, card] for card, _, _ in self.block.places}
+        self.earlier = {card for block in page.blocks[:number] for card, _, _ in block.places}
+        self.cells = [cell for block in page.blocks for cell in block.cells]
 
     def texts(self, key: str, /, **values: object) -> Texts:
         return texts(key, self.language, **values)
 
-    def key(self, card: Card, row: int | None = None) -> object:
-        return "card", self.page.cards.index(card), row
+    def key(self, card: Card, row: int | None = None) -> Key:
+        return "card", self.number, [*self.rects].index(card), row
 
     def row(self, card: Card, row: int) -> Rect:
-        top = TOP + self.head + row * self.pitch
-        return Rect(self.rects[card].left + 12, top, self.width - 24, self.pitch - 8)
+        return self.layout.row(self.rects[card], row)
 
     def gap(self, card: Card) -> Rect:
         """Between a card and the hub."""
-        own, hub = self.rects[card], self.rects[self.page.hub]
-        return Rect(min(own.right, hub.right), own.top, _GAP, own.height)
+        own, hub = self.rects[card], self.rects[self.block.hub]
+        return Rect(min(own.right, hub.right), own.top, GAP, own.height)
 
     def name(self, card: Card) -> str:
         count = len(card.sites)
         return self.texts("sites", count=count)[0] if count > 1 else card.sites[0].name
 
     def lane(self, card: Card) -> None:
-        hub, gap = self.page.hub, self.gap(card)
-        rows = [flow.row for flow in self.page.flows if card in (flow.source, flow.target)]
+        hub, gap = self.block.hub, self.gap(card)
+        rows = [flow.row for flow in self.block.flows if card in (flow.source, flow.target)]
         lines = [self.topology.line(site, other) for site in card.sites for other in hub.sites]
         if not rows and not any(lines):
             return
-        top = gap.top + 56
-        lane = Rect(
-            gap.left + 6, top, _GAP - 12, self.row(card, max(rows)).bottom + 4 - top if rows else 1
-        )
+        top = gap.top + (44 if self.compact else 56)
+        height = self.row(card, max(rows)).bottom + 4 - top if rows else 1
         with self.canvas.part("line", self.name(card)):
-            self.canvas.box(lane, CORRIDOR_FILL)
-            if known := [line for line in lines if line]:
-                line = self._common_line(known) if known[1:] else known[0]
-                draw_line(self.canvas, line, gap, top, (self.key(card), self.key(hub)))
+            self.canvas.box(Rect(gap.left + 6, top, GAP - 12, height), CORRIDOR_FILL)
+            if not (known := [line for line in lines if line]):
+                return
+            line = self._common_line(known) if known[1:] else known[0]
+            ends = self.key(card), self.key(hub)
+            if not self.compact:
+                draw_line(self.canvas, line, gap, top, ends)
+                return
+            key = self.canvas.line([(gap.left, top), (gap.right, top)], STEEL, ends=ends)
+            at, ink = (gap.centre[0], top - 18), RED if line.short else INK
+            self.canvas.text(at, GAP - 24, line.speed, ink, bold=True, align="centre", on=key)
 
     def _common_line(self, lines: Sequence[Line]) -> Line:
         short = any(line.short for line in lines)
@@ -135,38 +161,67 @@ class _Drawing:
         name = self.texts("lines", count=len(lines))[0]
         return Line(name, self.texts("lines.differ"), short=short)
 
-    def card(self, card: Card) -> None:
+    def card(self, card: Card, first: int) -> None:
         canvas, rect, site = self.canvas, self.rects[card], card.sites[0]
-        left, room = rect.left + 14, rect.width - 28
+        left, room, foot = rect.left + 14, rect.width - 28, self.layout.foot
         hosts = [sum(len(it) for c in own.clusters for it in c.hosts) for own in card.sites]
-        for step in (10, 5) * bool(card.sites[1:]):
+        for step in ((6, 3) if self.compact else (10, 5)) * bool(card.sites[1:]):
             self.shown.add("stack")
-            canvas.box(
-                replace(rect, left=rect.left + step, top=rect.top + step), GROUND, STEEL, 1.5
-            )
-        kind = "place" if site.place else "site"
-        with canvas.part(kind, self.name(card), sum(hosts), key=self.key(card)):
+            shifted = replace(rect, left=rect.left + step, top=rect.top + step)
+            canvas.box(shifted, GROUND, STEEL, 1.5)
+        kind, count = "place" if site.place else "site", sum(hosts) * (card not in self.earlier)
+        with canvas.part(kind, self.name(card), count, key=self.key(card)):
             canvas.box(rect, GROUND, STEEL)
+            self._no_others(card, first)
+            if self.compact:
+                tail = self._site_names(card) or site.role
+                tail = self.texts("as-above") if card in self.earlier else tail
+                canvas.text((left, rect.top + 18), room, self.name(card), bold=True, tail=tail)
+                self._bar(card, Rect(left - 2, rect.top + 35, room + 4, 28), hosts)
+                return
             self._heading(card, left, rect.top + 24, room)
-            self._hosts(card, Rect(left, rect.top + 72, room, self.head - 80), hosts)
-            if not site.place:
-                self._foot(card, left, rect.bottom - _FOOT + 13, room)
-            elif site.place == "azure":
-                note = self.texts("place.azure.note")
-                canvas.text((left, rect.bottom - _FOOT / 2), room, note, MUTED)
+            self._hosts(card, Rect(left, rect.top + 72, room, 56), hosts)
+            top = 118 if self.layout.head == TALL_HEAD else 114
+            bar = Rect(left - 2, rect.top + top, room + 4, self.layout.head - 8 - top)
+            self._bar(card, bar, hosts)
+            if site.place:
+                note = self.texts(f"place.{site.place}.note")
+                canvas.text((left, rect.bottom - foot / 2), room, note, MUTED)
+            else:
+                self._foot(card, left, rect.bottom - foot + 13, room)
+
+    def _no_others(self, card: Card, first: int) -> None:
+        """Empty rows above or below the bands say so, if the card has nothing but copies."""
+        own, layout, rect = (
+            [it for it in self.cells if it.card is card],
+            self.layout,
+            self.rects[card],
+        )
+        taken = self.block.rows(card)
+        if len(own) > len(taken) or any(cell.kind == OWN and not cell.sends for cell in own):
+            return
+        end = first + round((rect.height - layout.head - layout.foot) / layout.pitch)
+        if free := range(max(taken, default=first - 1) + 1, end) or range(first, min(taken)):
+            box = self.row(card, free[0])
+            box = replace(box, height=self.row(card, free[-1]).bottom - box.top)
+            key = self.canvas.box(box, GROUND, EDGE, 1.5)
+            words = self.texts("no-other-machines" if own else "no-machines")
+            self.canvas.text(box.centre, box.width - 16, words, MUTED, align="centre", on=key)
+
+    def _site_names(self, card: Card) -> Texts:
+        """The sites of a stack."""
+        names, comma = [site.name for site in card.sites], self.texts("comma")[0]
+        fewer = range(min(len(names) - 1, 6), 0, -1)
+        others = (self.texts("sites.and-others", names=comma.join(names[:n]))[0] for n in fewer)
+        return (comma.join(names), *others) if names[1:] else ()
 
     def _heading(self, card: Card, x: float, y: float, room: float) -> None:
         canvas, site, name = self.canvas, card.sites[0], self.name(card)
         below: Texts = (site.release,)
         tail = site.role[1:] or site.role * bool(site.place)
         if card.sites[1:]:
-            names, comma = [it.name for it in card.sites], self.texts("comma")[0]
-            fewer = range(min(len(names) - 1, 6), 0, -1)
-            others = (self.texts("sites.and-others", names=comma.join(names[:n])) for n in fewer)
-            below, tail = (
-                (comma.join(names), *(form[0] for form in others)),
-                self.texts("each-site"),
-            )
+            below, tail = self._site_names(card), self.texts("each-site")
+        tail = self.texts("as-above") if card in self.earlier else tail
         size = 26 if fitting([name], room, 26, bold=True) else SIZE
         if not fitting([name], room, size, bold=True):
             name, *rest = wrapped(name, room * 0.9, SIZE)
@@ -179,11 +234,10 @@ class _Drawing:
 
     def _hosts(self, card: Card, rect: Rect, hosts: Sequence[int]) -> None:
         canvas, site = self.canvas, card.sites[0]
-        clusters = [cluster for own in card.sites for cluster in own.clusters]
         count = max(1, min(*hosts, _MAX_HOSTS))
         for number in range(count):
             width = rect.width / count
-            lane = Rect(rect.left + number * width + 2, rect.top, width - 4, 56)
+            lane = Rect(rect.left + number * width + 2, rect.top, width - 4, rect.height)
             canvas.box(lane, LANE)
             x, y = lane.centre[0], rect.top + 21
             if site.place:
@@ -196,6 +250,10 @@ class _Drawing:
                     icons.server(canvas, x + step, y - step, min(width - 22, 100), 22)
             else:
                 icons.server(canvas, x, y, min(width - 14, 110), 28)
+
+    def _bar(self, card: Card, bar: Rect, hosts: Sequence[int]) -> None:
+        canvas, site = self.canvas, card.sites[0]
+        clusters = [cluster for own in card.sites for cluster in own.clusters]
         title = clusters[0].title
         if len({cluster.title for cluster in clusters}) > 1 or site.clusters[1:]:
             title = self.texts("hosts", count=_span(hosts))
@@ -204,16 +262,14 @@ class _Drawing:
         shortage = next((cluster.shortage for cluster in clusters if cluster.shortage), ())
         fill, ink = (NAVY, WHITE) if any(it.clustered for it in clusters) else (WHITE, INK)
         fill, ink = (RED, WHITE) if shortage else (fill, ink)
-        tall = rect.height > _HEAD - 80
-        bar = Rect(
-            rect.left - 2, rect.top + 42 + 4 * tall, rect.width + 4, rect.height - 42 - 4 * tall
-        )
         sizes = {cluster.size for cluster in clusters}
-        size = sizes.pop() if tall and len(sizes) == 1 else ()
+        size = sizes.pop() if len(sizes) == 1 else ()
+        below = size * (self.layout.head == TALL_HEAD)
         key = canvas.box(bar, fill, RED if shortage else NAVY)
-        at, room = (bar.left + 12, bar.centre[1] - 14 * any(size)), bar.width - 24
-        canvas.text((at[0], at[1] + 28), room, size, ink, on=key)
-        canvas.text(at, room, shortage or title, ink, bold=True, on=key)
+        at, room = (bar.left + 12, bar.centre[1] - 14 * any(below)), bar.width - 24
+        canvas.text((at[0], at[1] + 28), room, below, ink, on=key)
+        tail = () if any(below) else size
+        canvas.text(at, room, shortage or title, ink, bold=True, tail=tail, tail_colour=ink, on=key)
 
     def _foot(self, card: Card, x: float, y: float, room: float) -> None:
         """The storage, and below it the witness and the backup."""
@@ -245,26 +301,39 @@ class _Drawing:
 
     def band(self, cell: Cell) -> None:
         canvas, rect = self.canvas, self.row(cell.card, cell.row)
-        top, y = rect.top + rect.height * 0.28, rect.top + rect.height * 0.72
+        note: Texts = ()
         if cell.kind == DIRECTORY:
             (colours, glyph), title = marks.LOOKS["directory"], self.texts("directory")
             label, state = self.texts("controllers", count=_span(cell.card.controllers)), RUNNING
-            # the hub repeats its band for the cards further down
-            same = (
-                it.row for it in self.page.cells if (it.card, it.kind) == (cell.card, DIRECTORY)
-            )
-            count = sum(cell.card.controllers) * (cell.row == min(same))
+            # a card repeats this band for the cards further down
+            first = next(it for it in self.cells if (it.card, it.kind) == (cell.card, DIRECTORY))
+            count = sum(cell.card.controllers) * (cell is first)
             note = () if count else self.texts("as-above")
         else:
-            colours, glyph = marks.look(cell.services, copied=cell.sends or cell.kind == RECEIVED)
-            title, note = self.topology.names(cell.services), ()
+            colours, glyph = marks.look(cell.services, copied=cell.sends or cell.kind != OWN)
+            title = self.topology.names(cell.services)
             label, state, count = self._machines(cell)
-            if cell.source and cell.source.sites[1:]:
-                title = self.texts("received.of", sites=self.name(cell.source))
+            homes = {self.topology.clusters[service.cluster].site for service in cell.services}
+            if cell.kind == RECEIVED and len(homes) > 1:
+                title = self.texts("received.of", sites=self.texts("sites", count=len(homes))[0])
+            elif cell.kind == AMONG:
+                title = self.texts("copied-among")
+            elif cell.kind == OWN and len({service.method for service in cell.services}) == 1:
+                note = cell.services[0].method * (cell.services[0].kind != "unprotected")
+        room = rect.width - 54
+        lines = wrapped(title[0], room / 1.08, SIZE)
+        if len(lines) != 2 or rect.height < _TWO_LINES:
+            lines = []
+        step = min(40, rect.height * 0.46 if not lines else rect.height * 0.3)
+        top = rect.centre[1] - step * (1 if lines else 0.5)
+        y = 2 * rect.centre[1] - top
         with canvas.part("band", self.name(cell.card), count, key=self.key(cell.card, cell.row)):
             canvas.box(rect, colours[1], colours[0], 1.5)
             icons.glyph(canvas, rect.left + 24, top, glyph, colours)
-            canvas.text((rect.left + 44, top), rect.width - 54, title, bold=True, tail=note)
+            for number, line in enumerate(lines):
+                canvas.text((rect.left + 44, top + 28 * number), room, line, bold=True)
+            if not lines:
+                canvas.text((rect.left + 44, top), room, title, bold=True, tail=note)
             width = max(110, width_of(fitting(label, 180), SIZE) + 24)
             marks.chip(canvas, Rect(rect.left + 12, y - 14, width, 28), label, colours[0], state)
         self.shown.add(state)
@@ -274,20 +343,17 @@ class _Drawing:
 
     def _machines(self, cell: Cell) -> tuple[Texts, str, int]:
         """The label, state and count of a band's chip; a stack shows the figure of one site."""
-        if cell.kind == OWN and cell.services[0].kind != "replica":
-            counts = Counter(dict.fromkeys((site.name for site in cell.card.sites), 0))
-            for service in cell.services:
-                counts[self.topology.clusters[service.cluster].site] += service.machines
-            return self.texts("machines", count=_span(counts.values())), RUNNING, counts.total()
-        copies = [service.outward for service in cell.services if service.outward]
-        members = [member for copy in copies for member in copy.members]
-        key = "received.backups" if copies[0].place == "off-site" else "received.replicas"
-        state = state_of(members)
-        return (
-            self.texts(key if state == OFF else "machines", count=len(members)),
-            state,
-            len(members),
-        )
+        counts = Counter(dict.fromkeys((site.name for site in cell.card.sites), 0))
+        members, key = list[Member](), "machines"
+        for service in cell.services:
+            copy = service.outward if cell.kind == RECEIVED else None
+            site = self.topology.site_of(copy.target if copy else service.cluster)
+            counts[site.name] += len(copy.members) if copy else service.machines
+            members += copy.members if copy else service.members
+        if (state := state_of(members)) == OFF:
+            key = "received." + ("backups" if site.place == "off-site" else "replicas")
+        label = self.texts(key, count=_span(counts.values()))
+        return label, state, counts.total()
 
     def _verdict(self, cell: Cell) -> Verdict | None:
         """What is missed; what is not copied; and on copies, what they achieve."""
@@ -299,6 +365,8 @@ class _Drawing:
             return self.verdicts.of(self.verdicts.rows(own, Event.SITE))
         rows = [row for row in self.verdicts.rows(names) if row.status in MISSED]
         rows = [row for row in rows if not (cell.sends and row.event is Event.SITE)]
+        if cell.kind == AMONG and not rows:
+            rows = self.verdicts.rows(names, Event.SITE)
         if rows or cell.sends or any(service.outward for service in cell.services):
             return self.verdicts.of(rows, with_event=True)
         if self.verdicts.rows(names, Event.SITE):
@@ -306,7 +374,7 @@ class _Drawing:
         return Verdict(EXEMPT, self.texts("not-copied"))
 
     def arrows(self) -> None:
-        for flow in self.page.flows:
+        for flow in self.block.flows:
             source, target = self.row(flow.source, flow.row), self.row(flow.target, flow.row)
             xs = (
                 (source.right, target.left)
@@ -322,80 +390,9 @@ class _Drawing:
                 ink = marks.look(flow.services, copied=True)[0][0]
             self.shown.add("sync" if solid else "copy")
             ends = self.key(flow.source, flow.row), self.key(flow.target, flow.row)
-            lane = self.gap(flow.target if flow.source is self.page.hub else flow.source)
+            lane = self.gap(flow.target if flow.source is self.block.hub else flow.source)
             count, mutual = sum(len(it.members) for it in copies), all(it.mutual for it in copies)
             with self.canvas.part("copy", self.name(flow.source), count):
                 marks.copy_arrow(
                     self.canvas, way, ends, words, ink, solid=solid, mutual=mutual, lane=lane
                 )
-
-    def notes(self) -> None:
-        """The outcomes stand in the room below the cards, the missed ones first."""
-        lefts = [MARGIN, MARGIN + self.width + _GAP, WIDTH - MARGIN - _CARD]
-        tops = {
-            left: max(
-                (it.bottom for it in self.rects.values() if abs(it.left - left) < 1),
-                default=TOP - 20,
-            )
-            + 20
-            for left in lefts
-        }
-        outcomes = sorted(self._outcomes(), key=lambda it: it[2][0].mark not in MISSED)
-        for card, heading, lines in outcomes:
-            words = wrapped(heading[0], (_CARD - 16) / 1.08, SIZE)
-            words[1:] = filter(None, [" ".join(words[1:])])
-            height = 28 * len(words) + _NOTE_LINE * len(lines) + 4
-            fits = [left for left in lefts if tops[left] + height <= _BOTTOM + 4]
-            if not fits:
-                continue
-            own = self.rects[card].left if self.width == _CARD else lefts[-1]
-            left = min(fits, key=lambda left: (abs(left - own) > 1, tops[left]))
-            top, tops[left] = tops[left], tops[left] + height + 16
-            with self.canvas.part("note", self.name(card)):
-                self.canvas.line([(left + 2, top), (left + 2, top + height)], EDGE, 4)
-                for number, line in enumerate(words):
-                    at = (left + 16, top + 14 + 28 * number)
-                    self.canvas.text(at, _CARD - 16, line, bold=True)
-            top += 28 * len(words) - 30
-            for number, verdict in enumerate(lines, 1):
-                self.shown.add(verdict.mark)
-                right = left + 14 + marks.pill_width(verdict, _CARD - 14)
-                marks.pill(
-                    self.canvas, verdict, (right, top + 15 + _NOTE_LINE * number), _CARD - 14
-                )
-
-    def _outcomes(self) -> Iterator[tuple[Card, Texts, list[Verdict]]]:
-        """For each card the loss of a site, then of its line, then of a host."""
-        kinds = (
-            (Event.SITE, "if.named-site", "if.one-of"),
-            (Event.ISOLATION, "if.named-line", "if.one-line"),
-            (Event.HOST, "if.named-host", "if.one-host"),
-        )
-        for event, single, stacked in kinds:
-            for card in self.page.cards:
-                names = {site.name for site in card.sites}
-                own = [it for it in self.topology.blueprint.workloads.values() if it.site in names]
-                rows = self.verdicts.rows((workload.name for workload in own), event)
-                if (verdict := self.verdicts.of(rows)) is None:
-                    continue
-                heading = self.texts(
-                    stacked if card.sites[1:] else single, site=self.name(card), count=len(names)
-                )
-                backs: Texts = ()
-                if all(0 < longest(row) < inf for row in rows if row.measure in TIMED):
-                    backs = self.texts("back-in", time=verdict.achieved[0])
-                if event is Event.SITE and all(row.one_location for row in rows):
-                    heading = self.texts("if.named-building", site=self.name(card))
-                elif event is Event.SITE and backs:
-                    required = {row.workload for row in rows}
-                    covered = (workload for workload in own if workload.name in required)
-                    places = targets(self.topology.blueprint, covered, self.language)
-                    time = verdict.achieved[0]
-                    backs = (*self.texts("back-at", target=places[0], time=time), *backs)
-                if verdict.mark == Status.MET:
-                    verdict = replace(verdict, achieved=(*backs, *verdict.achieved))
-                loss = self.verdicts.loss(rows)
-                limited = {row.workload for row in rows if row.measure is Measure.RPO}
-                is_common = limited.issuperset(row.workload for row in rows)
-                told = [loss] if loss and (is_common or loss.mark in MISSED) else []
-                yield card, heading, [verdict, *told]

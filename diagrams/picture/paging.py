@@ -7,9 +7,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import islice, product
 
-from diagrams.picture.model import PLACES, Cluster, Copy, Member, Service, Topology, Witness
+from diagrams.picture.model import PLACES, Cluster, Copy, Member, Service, Site, Topology, Witness
 from diagrams.picture.overview_plan import Overview as Overview
-from diagrams.picture.overview_plan import overviews
+from diagrams.picture.overview_plan import overview
+from knowledge.estate.blueprint.model import CONTROLLER
 from knowledge.estate.blueprint.parts import Part, PartKind
 
 MAX_ROWS = 5
@@ -79,9 +80,9 @@ class Page:
 
 
 def pages(topology: Topology) -> tuple[Overview | Page, ...]:
-    """Every page; from three sites on, overviews come first."""
+    """Every page; from three sites on, an overview comes first."""
     details = [page for sides in _sides(topology) for page in _continued(topology, *sides)]
-    return (*overviews(topology), *details)
+    return (overview(topology), *details) if len(topology.sites) > 2 else tuple(details)
 
 
 def outside_witnesses(topology: Topology, clusters: Sequence[Cluster]) -> dict[str, list[Witness]]:
@@ -118,9 +119,14 @@ def _sides(topology: Topology) -> Iterator[tuple[tuple[Cluster, ...], tuple[Clus
     running = Counter[str]()
     for service in topology.services:
         running[topology.clusters[service.cluster].site] += service.machines
-    # of two sites the main one stands on the left, unless it is empty; of more, the largest leads
-    weight = running.get if len(topology.sites) > 2 else lambda site: bool(running[site])
-    for site in sorted(topology.sites.values(), key=lambda site: -(weight(site.name) or 0)):
+
+    def weight(site: Site) -> tuple[object, ...]:
+        """On the left stands the main site unless it is empty; then the sender, the larger."""
+        sends = any(routes[cluster.name] for cluster in site.clusters)
+        is_main = topology.blueprint.sites[site.name].role == "main"
+        return bool(running[site.name]), is_main, sends, running[site.name]
+
+    for site in sorted(topology.sites.values(), key=weight, reverse=True):
         waiting = [
             cluster
             for cluster in site.clusters
@@ -187,6 +193,12 @@ def _continued(
             return
 
 
+def _precedence(service: Service) -> int:
+    if service.kind == "directory" and not service.outward:
+        return 0
+    return 1 if service.parts and service.parts[0].product == CONTROLLER else 2
+
+
 class _Planner:
     """Names as many services as find a row, the most important first, and counts the rest."""
 
@@ -220,8 +232,8 @@ class _Planner:
             or self._sends(service)
             or service.kind == "directory"
         ]
-        # controllers come first on both sides, so that an arrow can join them
-        self.nameable.sort(key=lambda it: not (right and it.kind == "directory" and not it.outward))
+        # controllers come first on both sides, so that an arrow can join them; they start first
+        self.nameable.sort(key=lambda it: _precedence(it) if right else 0)
 
     def page(self, named_before: set[int], *, continued: bool) -> Page:
         candidates = [service for service in self.nameable if id(service) not in named_before]

@@ -120,7 +120,7 @@ class Picture:
             shown = scene.shown
             note = texts("legend.apart", self.language) if "apart" in shown else ()
             if incident:
-                shown, note = shown - {"paths"} | {LOST}, incident.acts()
+                shown, note = shown - {"paths", "via"} | {LOST}, incident.acts()
             draw_legend(canvas, self.language, shown, note, note_first=bool(incident))
         return canvas
 
@@ -139,7 +139,17 @@ class Picture:
             title = incident.title() if incident else self.headline(index)
             room = WIDTH - 2 * MARGIN - taken - 24
             size = 30 if fitting(title[:1], room, 30, bold=True) else 26
-            canvas.text((MARGIN, 32), room, title, size=size, bold=True)
+            lines = wrapped(title[0], room / 1.08, 24)
+            if (
+                len(lines) == 2
+                and not fitting(title[:1], room, size, bold=True)
+                and self.topology.missed
+            ):
+                # what is missed matters more than a large headline
+                for y, line in zip((18, 47), lines, strict=True):
+                    canvas.text((MARGIN, y), room, line, size=24, bold=True)
+            else:
+                canvas.text((MARGIN, 32), room, title, size=size, bold=True)
 
     def _aside(self, scene: Scene, rect: Rect) -> None:
         """Notes on the main failures with their requirements; the one shown is highlighted."""

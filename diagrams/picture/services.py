@@ -47,8 +47,9 @@ def services(
             service = _service(blueprint, part, language)
             copies = (service.copy, service.backup, service.relay and service.relay.copy)
             route = (part.cluster, *(copy and replace(copy, members=()) for copy in copies))
-            name = service.title[0 if is_named(blueprint, part) else -1]
-            key: object = (route, name, service.kind, missed.get(workload.name))
+            key: object = (route, service.title[-1], service.kind)
+            if is_named(blueprint, part):
+                key = (route, service.title[0], service.kind, missed.get(workload.name))
             if part.product == CONTROLLER:
                 key = route
             elif service.is_group:

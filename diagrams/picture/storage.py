@@ -31,7 +31,8 @@ from diagrams.picture.services import every
 from knowledge.estate.blueprint.parts import Part, PartKind
 
 _CLUSTERED_SERVERS = ("sofs", "sofs-on-the-hosts", "general-use")
-_MAX_ITEM, _MAX_CARD, _BACKUP_ARROW = 470, 520, 200
+_MAX_ITEM, _MAX_CARD, _BACKUP_ARROW, _PATHS_WIDTH = 470, 520, 200, 76
+_OVER_ETHERNET = ("iscsi", "smb3")
 
 
 def draw_storage(scene: Scene) -> None:
@@ -77,7 +78,7 @@ def _array(scene: Scene, frame: Frame, area: Rect) -> tuple[Rect, Key] | None:
     arrays = [part for part in site.parts(PartKind.ARRAY, frame.location) if part.clusters]
     fabrics = [it for it in site.parts(PartKind.STORAGE_SWITCH, frame.location) if it.clusters]
     way, outer = (-1, area.right) if frame.location else (1, area.left)
-    inset, y = FABRIC_WIDTH if fabrics else 64, area.centre[1]
+    inset, y = FABRIC_WIDTH if fabrics else _PATHS_WIDTH, area.centre[1]
     card = Rect(area.left + inset * (way > 0), area.top, area.width - inset, area.height)
     key, icon = ("array", frame.key), outer + way * (inset + 44)
     frames = [it for it in scene.layout.frames if it.site is site]
@@ -122,18 +123,21 @@ def _array(scene: Scene, frame: Frame, area: Rect) -> tuple[Rect, Key] | None:
 def _paths(
     scene: Scene, frame: Frame, served: Sequence[Frame], area: Rect, fabrics: Sequence[Part]
 ) -> None:
-    """Each path reaches both controllers, over a switch of its own where there is a fabric."""
+    """Each path reaches both controllers, over a fabric or the Ethernet switch of its letter."""
     canvas, y, floor = scene.canvas, area.centre[1], scene.layout.floor
     way, outer = (-1, area.right) if frame.location else (1, area.left)
     has_array = any(part.clusters for part in frame.site.parts(PartKind.ARRAY, frame.location))
-    x, port = (outer + way * step for step in ((54, FABRIC_WIDTH) if fabrics else (24, 64)))
-    keys = [("fabric", frame.key, path) if fabrics else RAIL for path in (0, 1)]
+    x, port = (
+        outer + way * step for step in ((54, FABRIC_WIDTH) if fabrics else (24, _PATHS_WIDTH))
+    )
+    switched = not fabrics and frame.clusters[0].storage in _OVER_ETHERNET
+    keys = [("fabric", frame.key, path) if fabrics or switched else RAIL for path in (0, 1)]
     feeds = [([(x, y - 24)], keys[0]), ([(outer + way * 2, y + 24), (x, y + 24)], keys[1])]
     feeds = feeds[: frame.site.storage_paths]
     with canvas.part("cables"):
         rails(canvas, floor + 12, [frame] if fabrics else served, floor, feeds)
         for path, (feed, key) in enumerate(feeds):
-            start = (x + way * 40 * bool(fabrics), feed[-1][1])
+            start = (x + way * (40 if fabrics else 14 * switched), feed[-1][1])
             for down in (-24, 24) * has_array:
                 ends = (key, ("array", frame.key))
                 canvas.line([start, (port, y + down)], PATHS[path], ends=ends)
@@ -146,6 +150,12 @@ def _paths(
             icons.switch(canvas, *feed[-1], path)
         if scene.is_lost(frame):
             marks.cross(canvas, feed[-1][0] + 14, feed[-1][1], 13)
+    for path, (feed, key) in enumerate(feeds * switched):
+        scene.shown.add("via")
+        with canvas.part("storage-path", frame.site.name, key=key):
+            icons.switch_letter(canvas, *feed[-1], path)
+        if scene.fails("switch", frame) and not path:
+            marks.cross(canvas, *feed[-1], 13)
 
 
 def _drives(scene: Scene, frame: Frame, cluster: Cluster) -> tuple[Rect, Key]:
@@ -245,7 +255,9 @@ def _outside(scene: Scene, strip: Rect) -> None:
         rect, key = Rect(left, strip.top, width, strip.height), ("outside", place)
         with scene.canvas.part("line", place):
             for frame in users[place]:
-                scene.canvas.line(_way_down(frame, rect), STEEL, ends=(frame.key, key))
+                scene.canvas.line(
+                    _way_down(frame, rect, beside=count == 1), STEEL, ends=(frame.key, key)
+                )
         with scene.canvas.part("witness", place, len(witnesses), key=key):
             scene.canvas.box(rect, GROUND, STEEL)
             item = witness_item(witnesses, witnesses[0].kind, topology.language)
@@ -258,8 +270,12 @@ def _outside(scene: Scene, strip: Rect) -> None:
         left += _BACKUP_ARROW + width + 12
 
 
-def _way_down(frame: Frame, rect: Rect) -> list[tuple[float, float]]:
-    """From the bottom of a frame to the top of a box, straight if they overlap."""
+def _way_down(frame: Frame, rect: Rect, *, beside: bool = False) -> list[tuple[float, float]]:
+    """From the bottom of a frame to the top of a box, straight if they overlap; or to its side."""
+    if beside and frame.site.stretched:
+        edge, way = (rect.right, 1) if frame.location else (rect.left, -1)
+        if frame.rect.left + 40 < (x := edge + way * 60) < frame.rect.right - 40:
+            return [(x, frame.rect.bottom), (x, rect.centre[1]), (edge, rect.centre[1])]
     start = min(max(rect.centre[0], frame.rect.left + 40), frame.rect.right - 40)
     end = min(max(start, rect.left + 20), rect.right - 20)
     turn = [(start, rect.top - 7), (end, rect.top - 7)] * (start != end)

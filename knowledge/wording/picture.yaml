@@ -49,7 +49,8 @@ when.guest-failure: {en: "if a guest fails", ja: "ゲスト OS 障害時"}
 when.service-failure: {en: "if the service fails", ja: "サービス障害時"}
 when.maintenance: {en: "during maintenance", ja: "ホスト保守時"}
 when.normal-operation: {en: "in normal operation", ja: "通常運用時"}
-headline.its-machines: {en: protected machines return, ja: 保護対象}
+headline.its-machines: {en: its machines return, ja: 業務}
+headline.its-protected: {en: its protected machines return, ja: 保護対象}
 returning: {en: "{count} machines return", ja: "仮想マシン {count} 台"}
 returning.one: {en: "1 machine returns", ja: "仮想マシン 1 台"}
 target.site: {en: "at {site}", ja: "{site}で"}
@@ -58,6 +59,9 @@ target.off-site: {en: "from backup", ja: "バックアップから"}
 target.elsewhere: {en: "elsewhere", ja: "別の場所で"}
 exception: {en: "{claim}; {count} are not protected", ja: "{claim}。{count} 台は対象外"}
 exception.one: {en: "{claim}; 1 is not protected", ja: "{claim}。1 台は対象外"}
+exception.site: {en: "{claim}; {site} is not protected", ja: "{claim}。{site}は対象外"}
+exception.open: {en: "{claim}; {count} are still open", ja: "{claim}。{count} 台は未確定"}
+exception.open.one: {en: "{claim}; 1 is still open", ja: "{claim}。1 台は未確定"}
 exception.short: {en: "{claim}; {count} do not", ja: "{claim} (対象外 {count} 台)"}
 exception.short.one: {en: "{claim}; 1 does not", ja: "{claim} (対象外 1 台)"}
 exception.agreed: {en: "{claim}; {count} are not protected, as agreed", ja: "{claim}。{count} 台は対象外 (合意済み)"}
@@ -66,7 +70,7 @@ exception.down: {en: "{claim}; {count} stay down", ja: "{claim}。{count} 台は
 exception.down.one: {en: "{claim}; 1 stays down", ja: "{claim}。1 台は停止"}
 stamp.met: {en: Example placement, ja: 配置は例示}
 stamp.worst-case: {en: Worst-case placement, ja: 配置は最悪の場合}
-stamp.unknown: {en: Not yet assessed, ja: 評価は未確定}
+stamp.unknown: {en: Some points still open, ja: 一部は未確定}
 stamp.at-risk: {en: Requirements at risk, ja: 要件未達のおそれ}
 stamp.not-met: {en: Requirements not met, ja: 要件未達}
 page: {en: "{number} of {count}", ja: "{number} / {count}"}
@@ -108,7 +112,7 @@ switches.one: {en: one switch, ja: スイッチ 1 系統}
 line: {en: Line, ja: 回線}
 line.none: {en: No line, ja: 回線なし}
 line.needed: {en: "needs {speed}", ja: "{speed} が必要"}
-line.guessed: {en: "assumed: up to {speed}", ja: "仮定値で最大 {speed}"}
+line.guessed: {en: "needs {speed} (assumed load)", ja: "{speed} が必要 (仮定値)"}
 line.guessed.2: {en: "≤ {speed}?", ja: "仮定 ～{speed}"}
 hosts: {en: "{count} hosts", ja: "ホスト {count} 台"}
 hosts.one: {en: 1 host, ja: ホスト 1 台}
@@ -180,7 +184,7 @@ place.off-site.name: {en: "Off site", ja: "遠隔地"}
 place.off-site.role: {en: "holds the backups", ja: "バックアップの保管先"}
 place.off-site.start: {en: "restored by hand", ja: "手動で復元"}
 place.off-site.hosts: {en: "No hosts stand by", ja: "待機ホストなし"}
-place.off-site.note: {en: "they are provided after the loss", ja: "被災後に用意して復元"}
+place.off-site.note: {en: "hosts are provided after the loss", ja: "被災後に用意して復元"}
 place.off-site.note.2: {en: "provided after the loss", ja: "被災後に用意"}
 place.off-site.unrated: {en: "recovery not assessed", ja: "復旧時間は評価対象外"}
 witness.for: {en: "for {names}", ja: "{names}用"}
@@ -228,6 +232,7 @@ rest.groups: {en: "{count} groups of servers among them", ja: "冗長構成 {cou
 rest.groups.one: {en: "1 group of servers among them", ja: "冗長構成 1 組を含む"}
 rest.groups.2: {en: "{count} groups", ja: "冗長 {count} 組"}
 rest.groups.2.one: {en: "1 group", ja: "冗長 1 組"}
+rest.others: {en: Other servers, ja: その他のサーバー}
 rest.copied: {en: "{count} also copied", ja: "{count} 台は複製あり"}
 rest.copied.2: {en: "{count} copied", ja: "複製 {count} 台"}
 rest.held: {en: "{count} copies kept here", ja: "複製 {count} 台を保持"}
@@ -301,6 +306,7 @@ legend.running: {en: running, ja: 稼働}
 legend.standby: {en: standby, ja: 待機}
 legend.off: {en: starts after a failure, ja: 障害時に起動}
 legend.paths: {en: paths A and B, ja: 冗長経路 A、B}
+legend.via: {en: via switch A, ja: スイッチ A 経由}
 legend.copy: {en: "copy", ja: "複製"}
 legend.sync: {en: "synchronous copy", ja: "同期の複製"}
 legend.sync.2: {en: "sync", ja: "同期"}
@@ -347,19 +353,28 @@ verdict.some: {en: "{count} {what}", ja: "{count} 台が{what}"}
 verdict.some.at-risk: {en: "{what} for {count}", ja: "{count} 台が{what}"}
 verdict.support.at-risk: {en: "support in doubt", ja: "サポート要確認"}
 verdict.configuration: {en: "check configuration", ja: "構成に問題"}
+verdict.unprotected: {en: "not protected", ja: "復旧先なし"}
 verdict.agreed: {en: "as agreed", ja: "合意済み"}
 verdict.not-required: {en: "not required", ja: "対象外"}
 data-lost: {en: "Data lost", ja: "データ損失"}
 data-lost.none: {en: "none", ja: "なし"}
 if.named-site: {en: "If {site} is lost", ja: "{site}の被災時"}
-if.one-of: {en: "If one of the {count} sites is lost", ja: "{count} サイトのうち 1 つの被災時"}
+if.both: {en: "If {site} is lost as well", ja: "{site}も被災した場合"}
+if.both.2: {en: If both sites are lost, ja: 両サイトの被災時}
+third-copy: {en: "{count} copies left", ja: "複製 {count} 台が残る"}
+third-copy.one: {en: 1 copy left, ja: 複製 1 台が残る}
+third-copy.note: {en: time not assessed, ja: 時間は未評価}
 if.named-line: {en: "If {site} is cut off", ja: "{site}の回線断時"}
-if.one-line: {en: "If one of the {count} sites is cut off", ja: "{count} サイトのうち 1 つの回線断時"}
 if.named-building: {en: "If a building of {site} is lost", ja: "{site}の建物の被災時"}
 if.named-host: {en: "If a host fails at {site}", ja: "{site}のホスト障害時"}
-if.one-host: {en: "If a host fails at one of {count} sites", ja: "{count} サイトでのホスト障害時"}
 sites: {en: "{count} sites", ja: "{count} サイト"}
 sites.and-others: {en: "{names} and others", ja: "{names} など"}
+sites.or: {en: "{names} or {last}", ja: "{names}、{last}のいずれか"}
+sites.one-of: {en: "one of the {count} sites", ja: "{count} サイトのうち 1 つ"}
+sites.one-like: {en: "{name} or a site like it", ja: "{name}など {count} サイトのうち 1 つ"}
+copied-among: {en: Copied among these sites, ja: これらのサイト間で複製}
+no-machines: {en: No machines, ja: 仮想マシンなし}
+no-other-machines: {en: No other machines, ja: ほかの仮想マシンなし}
 each-site: {en: "figures for each", ja: "数値は各サイト"}
 lines: {en: "{count} lines", ja: "{count} 回線"}
 lines.differ: {en: "of different speeds", ja: "帯域は各種"}
@@ -410,8 +425,6 @@ fate.down.2: {en: down, ja: 停止}
 fate.some-down: {en: "{count} stay down", ja: "{count} 台は停止"}
 fate.some-down.one: {en: 1 stays down, ja: 1 台は停止}
 fate.uncertain: {en: "may stay down", ja: "復旧しないおそれ"}
-fate.elsewhere: {en: "served from elsewhere in {time}", ja: "他の場所で引き継ぎ {time}"}
-fate.elsewhere.2: {en: "elsewhere, {time}", ja: "他所で {time}"}
 fate.not-met: {en: "NOT MET: {fate}", ja: "要件未達: {fate}"}
 fate.not-met.2: {en: NOT MET, ja: 要件未達}
 fate.at-risk: {en: "AT RISK: {fate}", ja: "未達のおそれ: {fate}"}

@@ -102,9 +102,10 @@ def test_the_words_name_what_a_page_draws(seed: int, language: str) -> None:
             assert all(it.services[0].title[0] in words for it in page.bands if it.named)
             assert all(hosts[0] in words for it in page.clusters for hosts in it.hosts if hosts)
             witnessed = any(part.kind == "witness" for part in drawn)
-            # the headline may name a witness that is refused
-            below = words.removeprefix(picture.topology.headline[0])
+            headline, _, below = words.partition("\n")
             assert witnessed == bool(re.search("witness|監視", below))
+            if not witnessed and re.search("witness|監視", headline):  # only as what is missed
+                assert picture.topology.missed
 
 
 def test_a_design_without_sites_has_one_page_of_each_view() -> None:

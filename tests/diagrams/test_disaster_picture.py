@@ -20,6 +20,7 @@ from tests.support.picture_checks import (
     words,
     words_of,
 )
+from tests.support.site_graphs import copying, random_copying
 
 SIZE = "memory: 8, processors: 2, disk_gb: 100"
 REPLICA = "survive: {site: yes}, wishes: {second_copy: hyper-v-replica}"
@@ -156,7 +157,7 @@ def test_machines_that_depend_on_each_other_start_in_steps_and_a_lone_limit_is_n
 
 def test_the_headline_of_branches_does_not_add_up_their_machines():
     headline = Picture(assessed(branches(3)), "en").headline(0)[0]
-    assert headline.startswith("Any one of 2 sites can be lost: protected machines return at Hub")
+    assert headline.startswith("Any one of 2 sites can be lost: its machines return at Hub")
 
 
 def test_documents_show_the_required_failures_first():
@@ -205,12 +206,57 @@ def test_sites_that_are_alike_are_stacked_unless_one_misses_a_requirement():
     assert "interrupted" in words(cut_off, "copy")
 
 
-@pytest.mark.slow
-def test_fifty_sites_fit_on_one_overview():
-    drawn = Picture(assessed(branches(50)), "en")
+def check_overview(text):
+    """One page has every site, and every machine that runs or is copied, once."""
+    drawn = Picture(assessed(text), "en")
     assert [isinstance(page, Overview) for page in drawn.pages[:2]] == [True, False]
-    check_geometry(drawn.canvas(0))
-    assert sum(arrow.count for arrow in parts(drawn.canvas(0), "copy")) == 49
+    canvas, blueprint = drawn.canvas(0), drawn.assessment.blueprint
+    check_geometry(canvas)
+    cards = drawn.pages[0].cards
+    assert sorted(it.name for card in cards for it in card.sites if not it.place) == sorted(
+        blueprint.sites
+    )
+    hosts = sum(cluster.hosts for cluster in blueprint.clusters.values())
+    assert sum(card.count for card in parts(canvas, "site")) == hosts
+    among = [it for it in parts(canvas, "band") if "Copied among these sites" in words_of(it)]
+    copied = sum(part.count for part in parts(canvas, "copy") + among)
+    assert copied == sum(bool(it.copy or it.offsite) for it in blueprint.workloads.values())
+    return canvas
+
+
+@pytest.mark.parametrize(("seed", "sites"), [(3, 3), (1, 5), (4, 8)])
+def test_any_copies_fit_on_one_overview(seed, sites):
+    check_overview(random_copying(seed, sites))
+
+
+def test_the_overview_holds_every_kind_of_route_between_met_and_missed_sites():
+    targets = (*range(6), "azure", "backup")
+    routes = [(source, target) for source in range(6) for target in targets if source != target]
+    check_overview(copying(6, routes, strict=(0, 1)))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(4))
+def test_fifty_sites_fit_on_one_overview(seed):
+    check_overview(random_copying(seed, 50) if seed else branches(50))
+
+
+def test_of_sites_that_copy_to_each_other_the_main_one_stands_left():
+    design = copying(3, [(0, 1), (1, 0), (2, 0)]).replace("name: S0,", "name: S0, role: dr,")
+    drawn = Picture(assessed(design), "en")
+    lefts = {card.name: outline(card).left for card in parts(drawn.canvas(0), "site")}
+    assert lefts["S1"] < lefts["S0"]
+    assert [page.left[0].site for page in drawn.pages[1:3]] == ["S1", "S2"]
+
+
+def test_the_headline_keeps_the_recovery_that_is_met_beside_one_that_is_open():
+    design = DESIGNS["azure"].replace("azure_mbps: 200", "azure_mbps: 200, backup: yes") + (
+        f"- {{name: Archive, site: Chicago, product: other, {SIZE}, survive: {{site: yes}},"
+        " disaster: {outage: 72 h}, wishes: {second_copy: backup-restore}}"
+    )
+    headline = Picture(assessed(design), "en").headline(0)[0]
+    assert headline.startswith("If Chicago is lost, 4 machines return in Azure within 2 h")
+    assert headline.endswith("1 is still open")
 
 
 def test_no_two_hosts_share_a_name():

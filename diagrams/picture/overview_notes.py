@@ -1,0 +1,135 @@
+"""What the overview says about the loss of each site, its line and one of its hosts."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from math import inf
+
+from diagrams.canvas import SIZE
+from diagrams.measure import wrapped
+from diagrams.picture.headline import targets
+from diagrams.picture.model import Texts, Topology
+from diagrams.picture.overview_cards import Card, Flow
+from diagrams.picture.overview_plan import Overview
+from diagrams.picture.verdicts import (
+    EXEMPT,
+    MISSED,
+    PLAIN,
+    TIMED,
+    Verdict,
+    Verdicts,
+    is_agreed,
+    longest,
+)
+from diagrams.picture.words import text, texts
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.model import Event, Workload
+
+HEADING_LINE, PILL_LINE = 30, 36
+_EVENTS = {Event.SITE: "site", Event.ISOLATION: "line", Event.HOST: "host"}
+_MAX_NAMED, _BOLD = 3, 1.08
+
+
+@dataclass(frozen=True)
+class Note:
+    """An outcome for the sites of a ``card``; it is best placed under ``near``."""
+
+    card: Card
+    near: Card
+    heading: Texts
+    verdicts: tuple[Verdict, ...]
+
+    def lines(self, width: float) -> list[str]:
+        """The heading on one line if a form allows it, else on two."""
+        forms = [wrapped(form, width / _BOLD, SIZE) for form in self.heading]
+        lines = next((form for form in forms if len(form) <= 2), forms[-1])
+        return [lines[0], *filter(None, [" ".join(lines[1:])])]
+
+    def height(self, width: float) -> float:
+        """How high it is in a column."""
+        return HEADING_LINE * len(self.lines(width)) + PILL_LINE * len(self.verdicts)
+
+
+def notes_of(topology: Topology, verdicts: Verdicts, page: Overview) -> list[Note]:
+    """The missed ones first; then the loss of sites, lines and hosts."""
+    notes = _notes(topology, verdicts, page)
+    return sorted(notes, key=lambda note: all(it.mark not in MISSED for it in note.verdicts))
+
+
+def _notes(topology: Topology, verdicts: Verdicts, page: Overview) -> Iterator[Note]:
+    language, cards = topology.language, page.cards
+    flows = [flow for block in page.blocks for flow in block.flows if flow.services]
+    for event, key in _EVENTS.items():
+        for card in (card for card in cards if not card.sites[0].place):
+            names = {site.name for site in card.sites}
+            own = [it for it in topology.blueprint.workloads.values() if it.site in names]
+            rows = verdicts.rows((workload.name for workload in own), event)
+            is_building = event is Event.SITE and rows and all(row.one_location for row in rows)
+            heading = tuple(
+                text(f"if.named-{'building' if is_building else key}", language, site=name)
+                for name in _one_of(card, cards, language)
+            )
+            if told := _outcome(topology, verdicts, own, rows):
+                receivers = (flow.target for flow in flows if flow.source is card)
+                near = next(receivers, card) if event is Event.SITE else card
+                yield Note(card, near, heading, told)
+            elif event is Event.SITE and own and flows and not any(map(_is_copied, own)):
+                agreed = is_agreed(topology.blueprint, (workload.name for workload in own))
+                words = texts("verdict.unprotected", language), texts("verdict.agreed", language)
+                yield Note(card, card, heading, (Verdict(EXEMPT, words[0], words[1] * agreed),))
+    yield from _third_copies(topology, flows)
+
+
+def _third_copies(topology: Topology, flows: Sequence[Flow]) -> Iterator[Note]:
+    """The assessment loses one site at a time, so a third copy has no time and no status."""
+    language, counts = topology.language, Counter[tuple[Card, Card]]()
+    for flow in flows:
+        relays = (service for service in flow.services if service.kind == "replica")
+        counts[flow.source, flow.target] += sum(service.machines for service in relays)
+    for (source, target), count in (+counts).items():
+        heading = texts("if.both", language, site=source.sites[0].name)[len(source.sites) > 1 :]
+        words = texts("third-copy", language, count=count), texts("third-copy.note", language)
+        yield Note(target, target, heading, (Verdict(PLAIN, *words),))
+
+
+def _is_copied(workload: Workload) -> bool:
+    return bool(workload.offsite or (workload.copy and workload.copy.remote))
+
+
+def _one_of(card: Card, cards: Sequence[Card], language: str) -> Texts:
+    """Any one site of a card, in words that tell it from the other cards."""
+    *others, last = (site.name for site in card.sites)
+    if not others:
+        return (last,)
+    count = len(card.sites)
+    listed = text("sites.or", language, names=text("comma", language).join(others), last=last)
+    counted = text("sites.one-of", language, count=count)
+    if sum(len(other.sites) == count for other in cards) == 1:
+        return (counted,)
+    like = text("sites.one-like", language, count=count, name=others[0])
+    return (*[listed] * (count <= _MAX_NAMED), like, counted)
+
+
+def _outcome(
+    topology: Topology, verdicts: Verdicts, own: Sequence[Workload], rows: Sequence[Row]
+) -> tuple[Verdict, ...]:
+    """Where and when the machines return; then the loss of data, if all have a limit on it."""
+    language = topology.language
+    if (verdict := verdicts.of(rows)) is None:
+        return ()
+    required = {row.workload for row in rows}
+    is_timed = all(0 < longest(row) < inf for row in rows if row.measure in TIMED)
+    if verdict.mark == Status.MET and is_timed:
+        time = verdict.achieved[0]
+        backs = texts("back-in", language, time=time)
+        if rows[0].event is Event.SITE and not all(row.one_location for row in rows):
+            covered = (workload for workload in own if workload.name in required)
+            place = targets(topology.blueprint, covered, language)[0]
+            backs = (*texts("back-at", language, target=place, time=time), *backs)
+        verdict = replace(verdict, achieved=(*backs, *verdict.achieved))
+    loss = verdicts.loss(rows)
+    limited = {row.workload for row in rows if row.measure is Measure.RPO}
+    is_told = loss and loss != verdict and (limited >= required or loss.mark in MISSED)
+    return (verdict, loss) if loss and is_told else (verdict,)
