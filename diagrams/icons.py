@@ -139,6 +139,12 @@ def gpu(canvas: Canvas, x: float, y: float) -> None:
         canvas.disc((x + across, y), 16, WHITE, NAVY)
 
 
+def usb_server(canvas: Canvas, x: float, y: float) -> None:
+    """A box with a dongle plugged into it."""
+    canvas.shape((x, y - 11), (12, 20), AMBER[0])
+    canvas.shape((x, y + 8), (46, 22), STEEL, form="rounded")
+
+
 def cross(canvas: Canvas, x: float, y: float, radius: float = 20) -> None:
     """The mark of what has failed."""
     pen = max(4, radius / 3)

@@ -24,7 +24,7 @@ class FloorItem:
 
 
 def floor_items(topology: Topology, clusters: Sequence[Cluster], location: int) -> list[FloorItem]:
-    """Witnesses that have no array to be drawn in, the storage of guests, and GPUs."""
+    """Witnesses that have no array to be drawn in, the storage of guests, USB servers and GPUs."""
     site, language = topology.site_of(clusters[0].name), topology.language
     items: list[FloorItem] = []
     if site.place:
@@ -43,6 +43,9 @@ def floor_items(topology: Topology, clusters: Sequence[Cluster], location: int) 
             name = texts("fabric", language, count=part.count)
             note = texts("guest-array", language)
             items.append(FloorItem(part.kind, "switch", name, note, part.count, part.state))
+    for part in site.parts(PartKind.USB_SERVER, location):
+        name, note = texts("usb-server", language), texts("usb-server.note", language)
+        items.append(FloorItem(part.kind, "usb", name, note, part.count, part.state))
     names = {cluster.name for cluster in clusters}
     gpus = [part for part in site.parts(PartKind.GPU, location) if names & {*part.clusters}]
     if count := sum(part.count for part in gpus):

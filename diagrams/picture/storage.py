@@ -221,6 +221,8 @@ def _item(scene: Scene, item: FloorItem, x: float, y: float, room: float) -> Non
         icons.witness(canvas, x, y, item.icon)
     elif item.icon == "gpu":
         icons.gpu(canvas, x, y)
+    elif item.icon == "usb":
+        icons.usb_server(canvas, x, y)
     elif item.icon == "switch":
         canvas.shape((x, y), (46, 24), WHITE, NAVY, 3)
         canvas.line([(x - 14, y), (x + 16, y)], NAVY, 2, 0.7)

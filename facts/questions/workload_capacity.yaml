@@ -19,8 +19,8 @@
   label: {en: "Disks of each virtual machine (GB)", ja: "仮想マシン 1 台のディスク (GB)"}
   title: {en: "What is the total size of the virtual hard disks of each virtual machine, in GB?", ja: "仮想マシン 1 台の仮想ハード ディスクは、合計で何 GB ですか"}
   help:
-    en: "For dynamically expanding disks, enter the maximum size. It is compared with the space on the volumes, and shows how long the initial replication to another site takes."
-    ja: "容量可変のディスクも、最大サイズで入力します。ボリュームの空き容量の確認と、別のサイトへの初期レプリケーションの所要時間の計算に使用します。"
+    en: "For dynamically expanding disks, enter the maximum size. For a guest cluster, include the shared disks; they are counted once. It is compared with the space on the volumes, and shows how long the initial replication to another site takes."
+    ja: "容量可変のディスクも、最大サイズで入力します。ゲスト クラスターでは共有ディスクを含めて入力します (共有ディスクは 1 回だけ計上します)。ボリュームの空き容量の確認と、別のサイトへの初期レプリケーションの所要時間の計算に使用します。"
 - id: second_copy.changed_gb
   kind: count
   least: 1

@@ -11,6 +11,7 @@ from facts.question_bank import Value, by_id
 from facts.releases import HOST_RELEASES, is_release, order
 from knowledge.decisions import BACKUP_RESTORE, RESTARTING
 from knowledge.estate.assessment.evaluate import Assessment
+from knowledge.estate.assessment.extended_copies import NO_CONTROLLER
 from knowledge.estate.assessment.failures.consequences import has_tag
 from knowledge.estate.assessment.failures.isolation import GUEST_VOTES_AWAY, HOST_WITNESS_AWAY
 from knowledge.estate.assessment.model import Measure, Row
@@ -78,6 +79,8 @@ def _remedies(assessment: Assessment, row: Row) -> Iterator[Changes]:
         yield from _isolation(blueprint, row)
     elif row.reason == NO_ALTERNATE:
         yield _site(blueprint.clusters[row.cluster], "witness.share", "outside")
+    elif row.reason == NO_CONTROLLER:
+        yield _site(blueprint.clusters[row.cluster], "local_controller", "add")
     elif row.measure is not Measure.CONFIGURATION:
         yield from _recovery(assessment, row)
 

@@ -268,6 +268,7 @@ reason.dependency-cycle: {en: "The dependencies form a cycle: {names}.", ja: "�
 reason.provider-unreachable: {en: "It depends on {provider}, and no line joins the sites where they would run.", ja: "依存先の{provider}が稼働するサイトとの間に、回線がない。"}
 reason.no-third-site: {en: "A copy at a third site is required, and the design has no third site that the replica site can reach.", ja: 3 つ目の拠点への複製が必要であるが、レプリカ サイトから接続できる 3 つ目のサイトが設計にない。}
 reason.third-site-too-old: {en: "The hosts at {site} are too old for extended replication.", ja: "{site}のホストはバージョンが古く、拡張レプリケーションに使用できない。"}
+reason.third-site-without-controller: {en: "With the first two sites lost, its copy at {site} would start without a domain controller.", ja: "2 つのサイトを失った場合、{site}の複製を起動しても、ドメイン コントローラーがない。"}
 
 cure: {en: "{actions}.", ja: "{actions}。"}
 cure.concede: {en: "No tried change of this design reaches it. Use a product or topology that recovers better, or agree to relax {changes}.", ja: "検討した範囲の設計変更では達成できない。製品や拠点構成を見直すか、{changes}緩和することを合意する。"}
@@ -299,6 +300,7 @@ hint.guest-support-ended: {en: "Upgrade or retire these machines.", ja: 該当�
 hint.provider-unreachable: {en: "Connect the sites, or run both at the same site.", ja: サイト間を接続するか、両方を同じサイトで稼働させる。}
 hint.no-third-site: {en: "Add a recovery site with a line to the replica site, or do without the third copy.", ja: レプリカ サイトと回線で結ぶ災害対策サイトを追加するか、3 つ目の拠点への複製をやめる。}
 hint.third-site-too-old: {en: "Use the release of the other sites there.", ja: ほかのサイトと同じバージョンのホストにする。}
+hint.third-site-without-controller: {en: "Add a domain controller there.", ja: そのサイトにドメイン コントローラーを追加する。}
 hint.too-few-hosts: {en: Add hosts., ja: ホストを追加する。}
 hint.too-few-copies: {en: Use a three-way mirror., ja: 3 方向ミラーを使用する。}
 hint.too-few-drives: {en: Add drives., ja: ドライブを追加する。}

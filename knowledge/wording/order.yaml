@@ -34,6 +34,7 @@ item.drive: {en: "Capacity drive", ja: "容量ドライブ"}
 item.cache-drive: {en: "Cache drive, SSD or NVMe", ja: "キャッシュ ドライブ (SSD または NVMe)"}
 item.host-capacity: {en: "Usable capacity in the hosts together", ja: "ホスト内蔵ストレージの実効容量 (合計)"}
 item.storage-system: {en: "Storage system", ja: "ストレージ装置"}
+item.file-server: {en: "File server for the SMB 3 shares", ja: "SMB 3 共有用のファイル サーバー"}
 item.array-capacity: {en: "Usable array capacity", ja: "ストレージ装置の実効容量"}
 item.replication-licence: {en: "Replication licence for a storage system", ja: "ストレージ装置のレプリケーション ライセンス"}
 item.host-port: {en: "Network adapter port", ja: "NIC のポート"}
@@ -41,6 +42,7 @@ item.hba-port: {en: "HBA port", ja: "HBA のポート"}
 item.switch: {en: "Switch", ja: "スイッチ"}
 item.switch-port: {en: "Switch port in use", ja: "スイッチの使用ポート"}
 item.load-balancer: {en: "Load balancer, appliance or virtual", ja: "ロード バランサー (専用装置または仮想アプライアンス)"}
+item.usb-server: {en: "USB device server", ja: "USB デバイス サーバー"}
 item.witness: {en: "Witness", ja: "クォーラム監視"}
 item.line: {en: "Line bandwidth for copies", ja: "複製用の回線帯域"}
 item.campus-link: {en: "Redundant link between the two locations, as fast as the storage network", ja: "2 つの設置場所を結ぶ冗長回線 (ストレージ用ネットワークと同じ速度)"}
@@ -88,6 +90,8 @@ detail.to: {en: "to {value}", ja: "{value}向け"}
 detail.for-hosts: {en: "for the hosts", ja: "ホスト用"}
 detail.for-guests: {en: "for guests", ja: "ゲスト用"}
 detail.for-storage: {en: "for the storage system", ja: "ストレージ装置への接続用"}
+detail.for-file-server: {en: "for the file server", ja: "ファイル サーバー用"}
+detail.with-backup: {en: "kept off site with the backup", ja: "バックアップとともに遠隔地に保管"}
 detail.azure-needs: {en: "needs a Recovery Services vault, a target network and access for users (VPN or ExpressRoute)", ja: "Recovery Services コンテナー、復旧先の仮想ネットワーク、利用者の接続経路 (VPN または ExpressRoute) が別途必要"}
 detail.building: {en: "building {value}", ja: "建物 {value}"}
 detail.workload: {en: "for {value}", ja: "{value}用"}
@@ -100,9 +104,11 @@ brief.gpu: {en: "{n} × GPU", ja: "GPU × {n}"}
 brief.drive: {en: "{n} × drive", ja: "ドライブ × {n}"}
 brief.host-capacity: {en: "{n} usable in the hosts", ja: "内蔵ストレージ{n}"}
 brief.storage-system: {en: "{n} × storage system", ja: "ストレージ装置 × {n}"}
+brief.file-server: {en: "{n} × file server", ja: "ファイル サーバー × {n}"}
 brief.array-capacity: {en: "{n} usable", ja: "実効容量{n}"}
 brief.switch: {en: "{n} × switch", ja: "スイッチ × {n}"}
 brief.load-balancer: {en: "{n} × load balancer", ja: "ロード バランサー × {n}"}
+brief.usb-server: {en: "{n} × USB device server", ja: "USB デバイス サーバー × {n}"}
 brief.line: {en: "{n} of bandwidth", ja: "回線帯域{n}"}
 brief.backup-capacity: {en: "{n} of off-site backup", ja: "遠隔地バックアップ{n}"}
 brief.azure-instance: {en: "{n} × Azure Site Recovery", ja: "Azure Site Recovery × {n}"}
@@ -119,6 +125,8 @@ part.storage-switch: {en: "Fibre Channel switches", ja: "FC スイッチ"}
 part.replication-licence: {en: "replication licence", ja: "レプリケーション ライセンス"}
 part.load-balancer: {en: "load balancer", ja: "ロード バランサー"}
 part.gpu: {en: "GPUs", ja: "GPU"}
+part.file-server: {en: "file server", ja: "ファイル サーバー"}
+part.usb-server: {en: "USB device server", ja: "USB デバイス サーバー"}
 part.witness: {en: "witness", ja: "クォーラム監視"}
 part.line.site: {en: "line to {site}", ja: "{site}への回線"}
 part.line.azure: {en: "line to Azure", ja: "Azure への回線"}
@@ -128,12 +136,14 @@ part.backup: {en: "off-site backup", ja: "遠隔地バックアップ"}
 part.azure: {en: "Azure subscription", ja: "Azure のサブスクリプション"}
 note.owned: {en: "Existing, so not ordered: {parts}.", ja: "既存のため調達しないもの: {parts}。"}
 note.not-known: {en: "Confirm that these exist, and order them if not: {parts}.", ja: "次のものは有無が不明である。確認し、なければ調達すること: {parts}。"}
-note.file-server: {en: "The SMB 3 storage is a Scale-Out File Server, a cluster of its own. Have its nodes (two at least), their Windows Server licences and its witness quoted with it; they are not counted here.", ja: "SMB 3 のストレージはスケールアウト ファイル サーバーであり、独立したクラスターになる。ノード (2 台以上)、その Windows Server ライセンス、クォーラム監視はここに計上していないため、あわせて見積もりを取る。"}
+note.file-server: {en: "Windows file servers provide the SMB 3 shares, and the storage system holds their disks. Their size is a starting value, not worked out from the load.", ja: "SMB 3 共有は Windows のファイル サーバーで提供し、そのディスクをストレージ装置に置く。ファイル サーバーの仕様は目安であり、負荷から算定した値ではない。"}
+note.usb-server: {en: "{names}: each USB device server needs the USB devices plugged into it. Ask the software vendor for a dongle for each place.", ja: "{names}: USB デバイスは、USB デバイス サーバーごとに必要である。設置場所の数だけドングルを用意できるか、ソフトウェアの提供元に確認する。"}
+note.shared-disks: {en: "{names}: the shared disks count once. They are taken to be all but {system} GB of a node's disks.", ja: "{names}: 共有ディスクは 1 回だけ計上する。ノードのディスクのうち、{system} GB を除いた分を共有ディスクとみなす。"}
 note.attached: {en: "The hosts keep their machines on the existing storage system, each on volumes of its own.", ja: "仮想マシンは、既存のストレージ装置上にホストごとのボリュームを作成して格納する。"}
 note.balancer: {en: "{names}: a load balancer leads clients to a server that is running.", ja: "{names}: 稼働中のサーバーへの振り分けにロード バランサーを使用する。"}
 note.gpu.whole: {en: "{names}: each machine needs a GPU, also after a restart on another host. The model and memory of the GPUs are not sized; check that the servers can hold them.", ja: "{names}: 仮想マシンごとに GPU が必要であり、別のホストで再起動する場合は、そのホストにも空きが必要である。GPU の機種とメモリは算定していない。サーバーに搭載できることを確認する。"}
 note.gpu.shared: {en: "{names}: every host needs the same GPU. Its model, memory and partitions are not sized, so one for each host is the minimum.", ja: "{names}: 全ホストに同じ GPU が必要である。機種、メモリ、パーティション数は算定していないため、ホストあたり 1 枚は最小値である。"}
-note.extended: {en: "{names}: this site keeps the third copy (extended replication), and its hosts have to be able to run it. Windows guests need a domain controller to start there: provide one, or extend its replica too.", ja: "{names}: このサイトに拡張レプリケーションの複製を置く。ホストには、その複製を起動できる容量が必要である。Windows のゲストを稼働させるには、ドメイン コントローラーも配置するか、その複製も拡張する。"}
+note.extended: {en: "{names}: this site keeps the third copy (extended replication), and its hosts have to be able to run it.", ja: "{names}: このサイトに拡張レプリケーションの複製を置く。ホストには、その複製を起動できる容量が必要である。"}
 note.extended-not-exempt: {en: "These hosts keep the copy of a replica. They are licensed in full; ask the reseller whether Software Assurance exempts them.", ja: "拡張レプリケーションの複製先であるため、ライセンスを通常どおり計上する。ソフトウェア アシュアランスで不要になるかは、販売店に確認する。"}
 note.reused: {en: "Reused vSphere hosts ({hosts}) are not ordered; check that they match the host size.", ja: "再利用する vSphere ホスト{hosts}台は調達しない。ホストの仕様を満たすことを確認する。"}
 note.typical: {en: "{names}: the sizes equal the typical starting values. Confirm them before ordering.", ja: "{names}: サイズは目安の初期値と同じである。発注前に確認すること。"}

@@ -98,6 +98,9 @@ tag.partly: {en: "{count} owned", ja: "既存 {count} 台"}
 gpus: {en: "{count} GPUs", ja: "GPU {count} 基"}
 gpus.one: {en: "1 GPU", ja: "GPU 1 基"}
 gpus.note: {en: "in the hosts", ja: "ホストに搭載"}
+usb-server: {en: "USB device server", ja: "USB デバイス サーバー"}
+usb-server.2: {en: "USB", ja: "USB"}
+usb-server.note: {en: "on the network", ja: "ネットワーク接続"}
 guest-array: {en: "for guests", ja: "ゲスト用"}
 users: {en: Users, ja: 利用者}
 load-balancer: {en: "Load balancer", ja: "ロード バランサー"}

@@ -133,7 +133,8 @@ def check_parts(picture, canvases):
         site = part.place.site or part.site
         shown = [it for page, it in pages if site in {cluster.site for cluster in page.clusters}]
         shown += canvases * (part.kind is PartKind.LINE and part.of == "directory")  # an overview
-        kind = "storage" if part.kind is PartKind.ARRAY and part.clusters else part.kind
+        of_hosts = part.kind in (PartKind.ARRAY, PartKind.FILE_SERVER) and part.clusters
+        kind = "storage" if of_hosts else part.kind
         assert any(parts(canvas, kind) for canvas in shown), part
     arrows = set()
     for page, _ in pages:

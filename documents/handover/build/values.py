@@ -269,7 +269,7 @@ class ClusterValues(ClusterScope):
             "ShutsDown": self.has_task("shut-down-with-the-host", vm.workload),
             "Processors": vm.size.processors,
             "MemoryGB": vm.size.memory,
-            "DiskGB": vm.size.disk,
+            "DiskGB": vm.size.disk and vm.size.disk - vm.size.shared,
             "Apart": visible(vm.apart) or None,
             "Room": room if self.cluster.stretched else None,
             "Priority": _HIGH_PRIORITY

@@ -23,6 +23,7 @@ _PLAIN = {
     Kind.SWITCH_PORT: "port",
     Kind.STORAGE_SYSTEM: "array",
     Kind.LOAD_BALANCER: "load-balancer",
+    Kind.USB_SERVER: "usb-server",
     Kind.WITNESS: "witness",
     Kind.LINE: "line-mbps",
     Kind.CAMPUS_LINK: "campus-link",
@@ -39,6 +40,7 @@ _BY_TYPE = {
 _GROUPS = {
     **dict.fromkeys((Kind.DRIVE, Kind.CACHE_DRIVE, Kind.HOST_CAPACITY), "drives"),
     **dict.fromkeys((Kind.STORAGE_SYSTEM, Kind.ARRAY_CAPACITY, Kind.REPLICATION_LICENCE), "array"),
+    Kind.FILE_SERVER: "array",
     **dict.fromkeys((Kind.HOST_PORT, Kind.HBA_PORT, Kind.SWITCH, Kind.SWITCH_PORT), "network"),
     **dict.fromkeys((Kind.LINE, Kind.CAMPUS_LINK), "lines"),
     **dict.fromkeys((Kind.AZURE_INSTANCE, Kind.AZURE_CAPACITY), "azure"),
@@ -96,7 +98,7 @@ def amounts_of(item: Item) -> Amounts:
     """What one unit of an item consists of."""
     hard_disks = item.on_hard_disks
     match item.kind:
-        case Kind.SERVER:
+        case Kind.SERVER | Kind.FILE_SERVER:
             return cost_weights.of_server(item.cores, item.size_gb)
         case Kind.DRIVE:
             return cost_weights.of_drive(item.size_gb, hard_disk=hard_disks)

@@ -7,13 +7,23 @@ from collections.abc import Iterator
 from facts.releases import is_release, within
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.estate.blueprint.third_sites import without_directory
 from knowledge.guidance import guidance
 
+NO_CONTROLLER = "third-site-without-controller"
 _RELEASE = "extended-replication-from-2012r2"
 
 
 def extension_rows(blueprint: Blueprint) -> Iterator[Row]:
-    """A row for each workload whose extended replication cannot be built."""
+    """A row for each workload whose extended replication cannot be built, or not be used."""
+    for site, workload in without_directory(blueprint):
+        if not blueprint.has_controller(site, workload.site):
+            yield Row(
+                *(workload.name, blueprint.clusters_at(site)[0].name, Event.NORMAL),
+                *(Measure.CONFIGURATION, Status.AT_RISK, NO_CONTROLLER),
+                values=(("site", site),),
+                records=("isolated-site-needs-a-controller",),
+            )
     for name, workload in sorted(blueprint.workloads.items()):
         if workload.extension is None:
             continue

@@ -21,10 +21,13 @@ from knowledge.estate.capacity.measured_use import USED_SPACE, iops_at, overcomm
 from knowledge.estate.capacity.site_capacity import RESERVE, reserve_of
 from knowledge.estate.licensing import sql, windows
 from knowledge.estate.licensing.cores import edition_prices
-from knowledge.estate.planning.storage_parts import PATHS
+from knowledge.estate.planning.shared_disks import NODE_SIZE
+from knowledge.estate.planning.storage_parts import NODES, PATHS
 from knowledge.guidance import figure
 from knowledge.tables.cost_weights import LIST_PRICES, list_prices
 from knowledge.tables.storage_space import GB, GIB, TB
+
+_USB_SERVER = "usb-device-server-follows-the-machine"
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,17 +91,19 @@ def _part_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
         names = "\n".join(part.workloads)
         if part.kind is PartKind.GPU:
             yield _note(f"gpu.{part.of}", names=names)
-        elif part.kind is PartKind.ARRAY and part.state is Ownership.NEW and part.of == "smb3":
-            if blueprint.clusters_at(site)[0].storage.file_server == "sofs":
-                yield _note("file-server")
-        elif (
-            part.kind is PartKind.LOAD_BALANCER
-            and part.place.site
-            and part.place.building != BUILDINGS[1]
-        ):
+        elif not part.place.site or part.place.building == BUILDINGS[1]:
+            continue  # the note on the first building serves both
+        elif part.kind is PartKind.FILE_SERVER and part.state is Ownership.NEW:
+            yield _note("file-server", NODES)
+        elif part.kind is PartKind.LOAD_BALANCER:
             yield _note("balancer", CLIENT_ACCESS, names=names)
+        elif part.kind is PartKind.USB_SERVER:
+            yield _note("usb-server", _USB_SERVER, names=names)
     if any(cluster.storage.attached for cluster in blueprint.clusters_at(site)):
         yield _note("attached")
+    if sharing := {vm.workload for vm in blueprint.machines_at(site) if vm.size.shared}:
+        system = figure(NODE_SIZE, "disk_gb")
+        yield _note("shared-disks", NODE_SIZE, names="\n".join(sorted(sharing)), system=system)
     third = {vm.workload for vm in blueprint.machines_at(site) if vm.role is Role.EXTENDED}
     if third:
         yield _note("extended", names="\n".join(sorted(third)))

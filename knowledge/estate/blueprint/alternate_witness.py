@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from knowledge.estate.blueprint.model import Blueprint, Location, Workload
 
-ALTERNATE = "alternate-share"
-"""The type of the part."""
 NO_ALTERNATE = "no-alternate-witness"
 """The reason of the row where the part is lacking."""
 

@@ -38,7 +38,7 @@ class Role(StrEnum):
 
 
 class Location(StrEnum):
-    """What a witness fails with: a host, the shared storage, the site, or none of them."""
+    """Where a witness is planned: as a machine, on the shared storage, at the site, or away."""
 
     HOSTS = "hosts"
     STORAGE = "storage"

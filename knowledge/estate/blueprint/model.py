@@ -5,7 +5,7 @@ A figure is None where nobody has stated it. Memory and disks are in GB of 2**30
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Set
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import ClassVar
@@ -18,7 +18,7 @@ from knowledge.estate.blueprint.kinds import Event as Event
 from knowledge.estate.blueprint.kinds import Location as Location
 from knowledge.estate.blueprint.kinds import Origin as Origin
 from knowledge.estate.blueprint.kinds import Role as Role
-from knowledge.estate.blueprint.parts import Part
+from knowledge.estate.blueprint.parts import ALTERNATE, Part, PartKind, Place, at_site
 from knowledge.estate.blueprint.platform import Cluster as Cluster
 from knowledge.estate.blueprint.platform import Host as Host
 from knowledge.estate.blueprint.platform import Link as Link
@@ -197,6 +197,7 @@ class Workload:
     extension: ExtendedCopy | None = None
     direct_storage: str = ""
     """The kind of array to which its guests connect themselves."""
+    usb_device: bool = False
 
     def with_machines(self, machines: tuple[Machine, ...]) -> Workload:
         """A copy with other machines, whose first member and first copy set its clusters."""
@@ -284,6 +285,20 @@ class Blueprint:
         """The parts that a site uses and pays for, wherever they stand."""
         return self._parts_by_site.get(site, ())
 
+    def joined_to(self, place: Place) -> Set[Place]:
+        """The places to which a line leads from one."""
+        return self._lines.get(place, frozenset())
+
+    def witness_of(self, owner: Cluster | Workload, site: str = "") -> Part | None:
+        """The witness of a cluster or guest group, if a site has it or a line to it.
+
+        That is its own site unless another is given. A witness on the hosts is a machine.
+        """
+        witness = self._witnesses.get((isinstance(owner, Cluster), owner.name))
+        if witness is None or witness.place.site:
+            return witness
+        return witness if witness.place in self.joined_to(at_site(site or owner.site)) else None
+
     def hops(self, workload: Workload) -> tuple[tuple[str, str], ...]:
         """From which site to which the copies of a workload are sent, in their order."""
         second = self.clusters[workload.copy.target].site if workload.copy else workload.site
@@ -297,6 +312,24 @@ class Blueprint:
         for part in self.infrastructure:
             parts.setdefault(part.site, []).append(part)
         return {site: tuple(own) for site, own in parts.items()}
+
+    @cached_property
+    def _lines(self) -> Mapping[Place, Set[Place]]:
+        joined: dict[Place, set[Place]] = {}
+        for part in self.infrastructure:
+            if part.to:
+                joined.setdefault(part.place, set()).add(part.to)
+                joined.setdefault(part.to, set()).add(part.place)
+        return joined
+
+    @cached_property
+    def _witnesses(self) -> Mapping[tuple[bool, str], Part]:
+        return {
+            (bool(part.clusters), name): part
+            for part in self.infrastructure
+            if part.kind is PartKind.WITNESS and part.of != ALTERNATE
+            for name in (*part.clusters, *part.workloads)
+        }
 
     def choice(self, topic: str, name: str) -> Choice:
         """The option built on a topic for the site or workload of that name; raises KeyError."""

@@ -8,6 +8,8 @@ from enum import StrEnum
 ARRAYS = ("fc-san", "iscsi", "shared-sas", "smb3")
 """The kinds of storage that are a device apart from the hosts."""
 BUILDINGS = (1, 2)
+ALTERNATE = "alternate-share"
+"""The type of the witness that a DAG uses only after a switchover."""
 
 
 class PartKind(StrEnum):
@@ -15,9 +17,11 @@ class PartKind(StrEnum):
 
     ARRAY = "array"
     STORAGE_SWITCH = "storage-switch"
+    FILE_SERVER = "file-server"
     REPLICATION_LICENCE = "replication-licence"
     LOAD_BALANCER = "load-balancer"
     GPU = "gpu"
+    USB_SERVER = "usb-server"
     WITNESS = "witness"
     LINE = "line"
     BACKUP = "backup"
@@ -50,6 +54,11 @@ class Place:
 
 
 THIRD_PLACE, AZURE = Place(Area.THIRD), Place(Area.AZURE)
+
+
+def at_site(site: str) -> Place:
+    """A site as a whole, which is where the lines to other places end."""
+    return Place(Area.SITE, site)
 
 
 @dataclass(frozen=True, slots=True)

@@ -115,6 +115,11 @@ class Storage:
         """The kind of array that holds the machines; empty if the hosts do."""
         return self.kind if self.kind in ARRAYS else self.attached
 
+    @property
+    def has_nodes(self) -> bool:
+        """Whether Windows servers besides the hosts stand in front of the array."""
+        return self.file_server in ("sofs", "general-use", "single")
+
     by_use: bool = False
     """Whether the volumes are sized by the space in use, for dynamically expanding disks."""
 

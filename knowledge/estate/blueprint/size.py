@@ -11,6 +11,8 @@ class Size:
 
     ``load`` is the physical cores that it needs by measurement, with the margin. ``stored`` is the
     GB planned for its dynamically expanding disks, where that is less than ``disk``.
+    One node of a guest cluster carries the ``shared`` disks of all in its ``disk``; ``direct`` GB
+    of them lie on an array that only guests use.
     """
 
     memory: float | None = None
@@ -20,8 +22,10 @@ class Size:
     stored: float | None = None
     iops: float | None = None
     iops_kind: str = ""
+    shared: float = 0
+    direct: float = 0
 
     @property
     def on_volume(self) -> float:
-        """The GB that its disks are planned to take; 0 if unstated."""
-        return self.stored or self.disk or 0
+        """The GB that its disks are planned to take on the hosts' volumes; 0 if unstated."""
+        return (self.stored or self.disk or 0) - self.direct

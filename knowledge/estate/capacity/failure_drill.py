@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from facts.releases import HOST_RELEASES, is_release
-from knowledge.estate.blueprint.model import Cluster, Location
+from knowledge.estate.blueprint.model import Cluster
+from knowledge.estate.blueprint.parts import Part
 from knowledge.estate.capacity import pool_votes
 from knowledge.estate.capacity.failures import DISPUTED, Failure
 from knowledge.estate.capacity.site_capacity import SiteCapacity
@@ -35,10 +36,10 @@ def votes_of(cluster: Cluster) -> Votes:
 
 
 class Platform:
-    """The hosts, votes and pool of one cluster."""
+    """The hosts, votes and pool of one cluster, and the ``witness`` that it can reach."""
 
-    def __init__(self, cluster: Cluster, capacity: SiteCapacity) -> None:
-        self.cluster, self.capacity = cluster, capacity
+    def __init__(self, cluster: Cluster, capacity: SiteCapacity, witness: Part | None) -> None:
+        self.cluster, self.capacity, self.witness = cluster, capacity, witness
         self.hosts = cluster.hosts or 1
         self.pooled = cluster.storage.kind == "s2d"
         self.votes = votes_of(cluster)
@@ -48,9 +49,9 @@ class Platform:
         """Each failure that it can have, without the fates of its workloads."""
         clustered = self.cluster.clustered and self.hosts > 1
         if clustered:
-            yield self._hosts_lost("host", self.votes.lose(1), 1)
+            yield self._hosts_lost("host", self._votes_left(1), 1)
             # a host that was shut down in order costs no majority
-            yield self._hosts_lost("host-in-maintenance", self.votes.after(1).lose(1), 2)
+            yield self._hosts_lost("host-in-maintenance", self._votes_left(1, down=1), 2)
         elif self.hosts > 1:
             yield self._with_room(self._failure("host", YES, {"host-down"}, lost=1), 1)
         else:
@@ -72,6 +73,10 @@ class Platform:
             yield self._isolation()
         records = [_BOTH_LOST] if self.cluster.stretched else []
         yield self._failure("site", NO, {"site-lost"}, *records, lost=self.hosts)
+
+    def _votes_left(self, hosts: int, down: int = 0) -> Loss:
+        """The votes when hosts fail, after others were ``down`` already."""
+        return self.votes.after(down).lose(hosts, witness=self.witness is None)
 
     def _hosts_lost(self, name: str, votes: Loss, missing: int, *one_sided: str) -> Failure:
         """Hosts fail; ``missing`` counts those that were down before as well.
@@ -130,7 +135,7 @@ class Platform:
         if smaller == larger:
             yield self._place("place", smaller)
             if self.campus and self.hosts >= figure(_FOUR_COPIES, "hosts"):
-                votes = self.votes.after(smaller).lose(1)
+                votes = self._votes_left(1, down=smaller)
                 yield self._hosts_lost("place-and-host", votes, smaller + 1)
         else:
             yield self._place("larger-place", larger)
@@ -138,8 +143,8 @@ class Platform:
 
     def _place(self, name: str, hosts: int) -> Failure:
         assumed, records, one_sided = ["hosts-halved", "members-in-both-places"], [], []
-        witness, votes = self.cluster.witness, self.votes.lose(hosts)
-        if witness and witness.location is Location.THIRD:
+        votes = self._votes_left(hosts)
+        if self.witness and not self.witness.place.site:
             assumed.append("witness-in-third-place")
         elif self.votes.lose(hosts, witness=True).survived != votes.survived:
             assumed.append("disk-witness-in-one-place")
@@ -153,7 +158,7 @@ class Platform:
 
     def _line(self) -> Failure:
         """The line between two locations fails; the votes let one of them keep running."""
-        votes = self.votes.lose(self.hosts // 2)
+        votes = self._votes_left(self.hosts // 2)
         stops = votes.survived == NO
         causes = {"host-down", "hosts-in-minority"} if stops else {"host-down"}
         failure = self._failure("line", NO if stops else YES, causes, self.votes.counting)
@@ -163,10 +168,10 @@ class Platform:
     def _isolation(self) -> Failure:
         """The site loses its lines to all other sites and to the internet."""
         failure = self._failure("isolation", YES, {"line-lost"}, OWN_VOTES)
-        location = self.cluster.witness.location if self.cluster.witness else None
-        if location is Location.THIRD:
+        if self.witness and not self.witness.place.site:
             return replace(failure, votes=self.votes.lose(witness=True))
-        return _assuming(failure, "witness-at-the-site") if location is Location.SITE else failure
+        share = self.witness and self.witness.of != "disk"
+        return _assuming(failure, "witness-at-the-site") if share else failure
 
     def _switch(self) -> Failure:
         """One of the switches between hosts; networks on a single adapter are lost with it."""

@@ -20,13 +20,15 @@ def votes_after(group: GuestGroup, lost: int, *, witness: bool) -> Loss:
     return Votes(voters, has_witness, FIXED).lose(lost, witness=witness)
 
 
-def votes_without(group: GuestGroup, parts: int, together: int = 0) -> Loss:
+def votes_without(
+    group: GuestGroup, parts: int, together: int = 0, *, witness: bool = False
+) -> Loss:
     """The worst that losing one of so many hosts or locations does to the votes.
 
-    ``together`` members are known to share a host.
+    ``together`` members are known to share a host; the ``witness`` may be gone in any case.
     """
     members = max(together, most_on_one(parts, group.members))
-    cases = [votes_after(group, members, witness=False)]
+    cases = [votes_after(group, members, witness=witness)]
     if group.witness and group.witness.location is Location.HOSTS:
         # the witness machine runs where the fewest members do
         cases.append(votes_after(group, group.members // parts, witness=True))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right
+from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import accumulate
 from math import ceil
@@ -64,7 +65,7 @@ def windows_licences(blueprint: Blueprint, cluster: Cluster) -> WindowsLicences:
     more_guests = any(not vm.certain for vm in blueprint.machines_on(cluster.name))
     return WindowsLicences(
         edition=edition,
-        release=_release(host.release, guests),
+        release=release_to_buy(host.release, guests),
         hosts=cluster.hosts or 1,
         cores_per_host=licensed_cores(host.sockets or 1, host.cores or 0),
         guests=len(guests),
@@ -141,7 +142,8 @@ def _sets(blueprint: Blueprint, cluster: Cluster, peak: int) -> int:
     return max(1, ceil(systems / figure(TWO_GUESTS, "machines")))
 
 
-def _release(host: str, guests: list[Machine]) -> str:
+def release_to_buy(host: str, guests: Sequence[Machine] = ()) -> str:
+    """The release of the licence that covers a server and its guests."""
     if not sold_by_core(host):
         return WINDOWS_SERVER[-1]
     systems = {vm.guest_system for vm in guests}

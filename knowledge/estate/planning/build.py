@@ -42,6 +42,7 @@ from knowledge.estate.planning.offsite import OFFSITE_FIGURES
 from knowledge.estate.planning.parts import with_parts
 from knowledge.estate.planning.procurement import with_purchase_terms
 from knowledge.estate.planning.reader import number
+from knowledge.estate.planning.shared_disks import on_own_array
 from knowledge.estate.planning.workloads import build_workload
 from knowledge.reasoning.advisor import once_about
 from knowledge.reasoning.explain.obstacles import obstacles
@@ -95,7 +96,7 @@ def _build(advice: Advice) -> Blueprint:
         key = (platform, cluster.storage.replication, of_site, link, cluster.storage.by_use)
         build = partial(build_workload, advice, name, cluster, target, link)
         built = once_about(advice, name, ("blueprint", key), build)
-        workloads[name] = built = extended(advice, built, clusters)
+        workloads[name] = built = extended(advice, on_own_array(built, cluster), clusters)
         if built.extension and (third := built.extension.site):
             ends = frozenset((other, third))
             links[ends] = links.get(ends) or build_link(advice, other, third)

@@ -24,17 +24,16 @@ from knowledge.estate.blueprint.model import (
 )
 from knowledge.estate.capacity.measured_use import planned_load, planned_space
 from knowledge.estate.planning.reader import Reader
+from knowledge.estate.planning.shared_disks import sharing_disks
 from knowledge.guidance import figure
 
 WITNESS_SIZE = "witness-machine-is-small"
-NODE_SIZE = "added-node-needs-a-system-disk"
 DHCP_PAIR = "dhcp-failover-has-two-servers"
 ROLE_WISH = "wishes.host_layer"
 """At a site in operation, says whether the machines are clustered roles; overrides an inventory."""
 DIRECTORY = "Active Directory"
 """``apart`` of all domain controllers, whichever workloads they belong to."""
 _MANUAL_GROUPS = ("ag-asynchronous", "ag-read-scale")
-_SHARED_FILES = ("vhd-set", "shared-vhdx")
 _FULL_SIZE = frozenset(("shared-disk", "raw-disk"))
 _SHARING_LOAD = ("farm", "pool")
 _WHOLE_MACHINES = (HYPER_V_REPLICA, "storage-replica", "array-replication")
@@ -84,14 +83,12 @@ def build_members(reader: Reader, cluster: Cluster) -> list[Machine]:
         members.append(machine)
     stated = 0 if members else reader.number("instances") or 1
     size = _largest(members) if members else usual
-    added = size
-    if layers == ("guest-cluster",) and reader.option("guest_storage") in _SHARED_FILES:
-        added = replace(size, disk=size.disk and min(size.disk, figure(NODE_SIZE, "disk_gb")))
     least, most = _count(reader, layers, len(members))
     for number in range(len(members) + 1, most + 1):
         origin = Origin.GIVEN if number <= stated else Origin.PROPOSED
-        own_size = size if number <= stated else added
-        members.append(member(number, "", size=own_size, origin=origin, certain=number <= least))
+        members.append(member(number, "", size=size, origin=origin, certain=number <= least))
+    if layers == ("guest-cluster",):
+        members = sharing_disks(members, inventory, reader.option("guest_storage"))
     if cluster.existing and reader.value(ROLE_WISH) == "nothing":
         return [replace(vm, unclustered=True) for vm in members]
     return members

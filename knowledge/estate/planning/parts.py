@@ -11,7 +11,7 @@ from facts.design import Design
 from facts.question_bank import UNKNOWN
 from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE, RESTARTING, SITE_RECOVERY
-from knowledge.estate.blueprint.alternate_witness import ALTERNATE, alternate_site
+from knowledge.estate.blueprint.alternate_witness import alternate_site
 from knowledge.estate.blueprint.client_access import needs_balancer
 from knowledge.estate.blueprint.model import (
     AnswerKey,
@@ -24,6 +24,7 @@ from knowledge.estate.blueprint.model import (
     Workload,
 )
 from knowledge.estate.blueprint.parts import (
+    ALTERNATE,
     AZURE,
     BUILDINGS,
     THIRD_PLACE,
@@ -56,6 +57,7 @@ def with_parts(blueprint: Blueprint, advice: Advice) -> Blueprint:
         answers = answers_of(advice).sites[site]
         parts += storage_parts(blueprint, site, answers, workloads)
         parts += _balancers(blueprint, site, answers)
+        parts += _usb_servers(blueprint, site)
         parts += _offsite(site, answers, workloads)
         parts += _witnesses(blueprint, site, workloads)
         for cluster in blueprint.clusters_at(site):
@@ -98,6 +100,24 @@ def _balancer_state(blueprint: Blueprint, machines: Sequence[Machine]) -> Owners
     return Ownership.OWNED if balanced else Ownership.UNKNOWN
 
 
+def _usb_servers(blueprint: Blueprint, site: str) -> Iterator[Part]:
+    """One in each place where a machine that needs a USB device runs or is started."""
+    machines = [
+        vm
+        for vm in blueprint.machines_at(site)
+        if vm.certain and vm.role is not Role.WITNESS
+        if blueprint.workloads[vm.workload].usb_device
+    ]
+    if not machines:
+        return
+    cluster = blueprint.clusters_at(site)[0]
+    names = tuple(sorted({vm.workload for vm in machines}))
+    state = Ownership.UNKNOWN if cluster.existing else Ownership.NEW
+    for building in BUILDINGS if cluster.stretched else (0,):
+        place = Place(Area.SITE, site, building)
+        yield Part(PartKind.USB_SERVER, site, place, state, workloads=names)
+
+
 def _offsite(
     site: str, answers: Mapping[str, Answer], workloads: Sequence[Workload]
 ) -> Iterator[Part]:
@@ -115,6 +135,8 @@ def _offsite(
     elif answers["offsite.backup"].value == "yes":
         state = Ownership.OWNED if answers["standing"].value == "yes" else Ownership.UNKNOWN
         yield replace(backup, state=state)
+    if names := _names([workload for workload in restored if workload.usb_device]):
+        yield Part(PartKind.USB_SERVER, site, THIRD_PLACE, Ownership.NEW, workloads=names)
     if names := _names(replicated):
         yield Part(PartKind.AZURE, site, AZURE, Ownership.NEW, workloads=names)
         state = Ownership.OWNED if number(answers[BANDWIDTH].value) else Ownership.UNKNOWN

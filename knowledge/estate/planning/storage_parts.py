@@ -1,12 +1,13 @@
-"""Arrays, their Fibre Channel switches, and the licences that mirror them."""
+"""Arrays, their Fibre Channel switches and file servers, and the licences that mirror them."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from math import ceil
 
 from facts.answers import Answer
-from knowledge.estate.blueprint.model import Blueprint, Cluster, Workload
+from knowledge.estate.blueprint.model import Blueprint, Cluster, Storage, Workload
 from knowledge.estate.blueprint.parts import ARRAYS, Area, Ownership, Part, PartKind, Place
 from knowledge.estate.planning.clusters import owned_array
 from knowledge.estate.planning.guest_groups import GUESTS_USE_ISCSI
@@ -14,6 +15,7 @@ from knowledge.estate.planning.procurement import ownership
 from knowledge.guidance import figure
 
 PATHS = "two-paths-and-two-switches"
+NODES = "file-server-nodes-are-ordered"
 SECOND_STORAGE, GUEST_STORAGE = "existing.second_storage", "existing.guest_storage"
 
 
@@ -59,8 +61,16 @@ def storage_parts(
         yield from arrays
         if kind == "fc-san" and (hosts or guests):
             yield from _fabric(hosts or clusters, arrays, second)
+        if hosts and hosts[0].storage.has_nodes:
+            yield from _file_servers(hosts[0].storage, arrays)
         if mirror.startswith("array"):
             yield from licences(arrays, running=hosts[0].existing)
+
+
+def _file_servers(storage: Storage, arrays: Sequence[Part]) -> Iterator[Part]:
+    nodes = 1 if storage.file_server == "single" else figure(NODES, "nodes")
+    for array in arrays:
+        yield replace(array, kind=PartKind.FILE_SERVER, count=nodes, workloads=())
 
 
 def _guest_storage(kind: str, *, owned: bool) -> Ownership:

@@ -108,6 +108,7 @@ def build_workload(
         undecided=tuple(reader.undecided),
         unknown=tuple(reader.unknown),
         direct_storage=_direct_storage(reader),
+        usb_device=reader.answers["usb_device"].value == "yes",
     )
 
 

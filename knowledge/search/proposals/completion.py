@@ -23,9 +23,11 @@ from knowledge.estate.capacity.limits import CLUSTER
 from knowledge.estate.planning.guest_groups import supports
 from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure, guidance
+from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
 from knowledge.search.proposals import hosts_to_buy
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.candidates import SMALL_ESTATE, main_sites
+from knowledge.search.proposals.controllers import third_sites_to_serve
 from knowledge.search.proposals.open_points import (
     STORAGE,
     TWO_PLACES,
@@ -63,6 +65,8 @@ def _proposed(advice: Advice | None, design: Design, *, sized: bool) -> Proposed
     """All that is proposed for a design; sizes and shared disks follow from an advice."""
     proposed: Proposed = {name: dict(answers) for name, answers in design.proposed.items()}
     mains = main_sites(design) if advice and sized else {}
+    for third in sorted(third_sites_to_serve(advice)) if advice else ():
+        proposed.setdefault(f"site:{third}", {})[LOCAL_CONTROLLER] = "add"
     for site in sorted(design.sites, key=lambda site: site.name in mains):
         name = f"site:{site.name}"
         answers = proposed.get(name, {})

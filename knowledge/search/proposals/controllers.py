@@ -7,8 +7,12 @@ from collections.abc import Mapping
 from facts.design import Design, Entity
 from facts.question_bank import PROPOSE, Value
 from facts.tiers import SURVIVE_ISOLATION
+from knowledge.advice import Advice
 from knowledge.estate.blueprint.model import CONTROLLER, NOT_WINDOWS_SERVER
+from knowledge.estate.blueprint.third_sites import without_directory
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.dependencies import share_a_domain
+from knowledge.estate.planning.extended_copies import THIRD_COPY
 from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
 from knowledge.search.proposals.open_points import (
     Proposed,
@@ -44,6 +48,19 @@ def with_running_controllers(design: Design) -> Design:
         elif countable and _is_alone(design, workload) and _wants_partner(design, workload):
             proposed[f"workload:{workload.name}"] = partners
     return with_proposed(design, proposed)
+
+
+def third_sites_to_serve(advice: Advice) -> set[str]:
+    """The planned sites that get a controller so that their extended replicas can be used."""
+    design = advice.design
+    if all(workload.answers.get(THIRD_COPY) != "yes" for workload in design.workloads):
+        return set()
+    sites = (design.site(name) for name, _ in without_directory(blueprint_of(advice)))
+    return {
+        site.name
+        for site in sites
+        if are_to_be_bought(site) and is_blank(site.answers, LOCAL_CONTROLLER)
+    }
 
 
 def _with_local_controllers(design: Design) -> Design:

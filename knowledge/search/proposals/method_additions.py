@@ -103,13 +103,15 @@ def _parts(built: Blueprint, workload: Workload, event: Event, method: str) -> t
     def is_added(part: Part) -> bool:
         if part.kind in (PartKind.WITNESS, PartKind.GPU):
             return False
-        receives = part.kind is PartKind.ARRAY and volumes_to in part.clusters
+        receives = (
+            part.kind in (PartKind.ARRAY, PartKind.FILE_SERVER) and volumes_to in part.clusters
+        )
         serves = workload.name in part.workloads or receives
         mirrors = part.kind is PartKind.REPLICATION_LICENCE or part.to is not None
         if mirrors or part.place.site != workload.site or part.place.building == BUILDINGS[1]:
             in_both = stretched and workload.cluster in part.clusters
             return event is Event.SITE and (serves or in_both)
-        return in_guests and serves and not part.clusters
+        return in_guests and serves and not part.clusters and part.kind is not PartKind.USB_SERVER
 
     lacking = (part for part in built.infrastructure if part.state is not Ownership.OWNED)
     return tuple(filter(is_added, lacking))

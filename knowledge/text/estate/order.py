@@ -11,8 +11,7 @@ from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.order_item import Item, summed
 from knowledge.estate.assessment.order_notes import Note, hardware_notes, sql_notes, windows_notes
 from knowledge.estate.assessment.prices import amount, subtotal, unpriced
-from knowledge.estate.blueprint.alternate_witness import ALTERNATE
-from knowledge.estate.blueprint.parts import Part, PartKind
+from knowledge.estate.blueprint.parts import ALTERNATE, Part, PartKind
 from knowledge.estate.licensing.sql import instances_by_cluster
 from knowledge.guidance import guidance
 from knowledge.text.catalogue import catalogue, phrase

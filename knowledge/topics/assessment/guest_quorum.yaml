@@ -51,8 +51,8 @@
   checked: 2026-12-25
 - id: added-node-needs-a-system-disk
   en: >-
-    A node that is added to make a server a guest cluster shares the data disks. Plan a system disk of 128 GB for it.
-  ja: 既存のサーバーをゲスト クラスターにするために追加するノードは、データ用のディスクを共有する。このノードには、128 GB のシステム ディスクを見込む。
+    The nodes of a guest cluster share the data disks, which count once. Plan a system disk of 128 GB for each node.
+  ja: ゲスト クラスターのノードはデータ用のディスクを共有するため、その容量は 1 回だけ計上する。各ノードには、128 GB のシステム ディスクを見込む。
   sources:
     - {id: vhd-sharing-overview, section: Key benefits}
   strength: recommended

@@ -12,6 +12,20 @@
     ja: 単一障害点をなくすため、ストレージ装置の両コントローラーを両方のスイッチに接続する。スイッチのポート数は一般的な値である。
   values: {paths: 2, array_ports: 4, switch_ports: 48, cache_drives: 2}
   checked: 2026-12-25
+- id: file-server-nodes-are-ordered
+  en: >-
+    The order list counts 2 nodes for a file server cluster that holds virtual machines, each with 16 cores, 64 GB of
+    memory and Windows Server Standard, in front of shared disks.
+  ja: 調達品一覧では、仮想マシンを格納するファイル サーバー クラスターを、共有ディスクに接続した 2 ノード (各 16 コア、メモリ 64 GB、Windows Server Standard) として数える。
+  sources:
+    - {id: scale-out-file-server, section: Introduction}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Two nodes survive the loss of one. The cores are those that the smallest licence covers; most of the memory serves as a cache.
+    ja: 2 ノードあれば、1 ノードの障害に耐えられる。コア数は最小のライセンスで使用できる数とし、メモリの大半はキャッシュに充てる。
+  values: {nodes: 2, cores: 16, memory_gb: 64}
+  checked: 2026-12-26
 
 - id: load-balancers-come-in-pairs
   en: >-

@@ -64,9 +64,10 @@
 - id: relative-weights-of-networks
   en: >-
     A switch weighs 900-2200 and a port 25-60; a Fibre Channel switch 1500-3000 and an HBA port 120-240. A load balancer
-    weighs 1000-3500, a witness 30-250, a Mbps of line 10-50, a link between buildings 1500-6000, a TB of backup 25-70,
+    weighs 1000-3500, a witness 30-250, a USB device server 50-300,
+    a Mbps of line 10-50, a link between buildings 1500-6000, a TB of backup 25-70,
     a machine in Azure 300-420, and a TB there 400-900.
-  ja: 重みは、スイッチ 900-2200、ポート 25-60、FC スイッチ 1500-3000、HBA ポート 120-240、ロード バランサー 1000-3500、クォーラム監視 30-250、回線 1 Mbps 10-50、建物間の回線 1500-6000、バックアップ 1 TB 25-70、Azure の仮想マシン 300-420、Azure の 1 TB 400-900 とする。
+  ja: スイッチ 900-2200、ポート 25-60、FC スイッチ 1500-3000、HBA ポート 120-240、ロード バランサー 1000-3500、クォーラム監視 30-250、USB サーバー 50-300、回線 1 Mbps 10-50、建物間の回線 1500-6000、バックアップ 1 TB 25-70、Azure は 1 台 300-420、1 TB 400-900 とする。
   sources:
     - {id: failover-cluster-topologies, section: Introduction}
   strength: recommended
@@ -82,6 +83,7 @@
     fc_port: 120-240
     load_balancer: 1000-3500
     witness: 30-250
+    usb_server: 50-300
     line_mbps: 10-50
     campus_link: 1500-6000
     backup_tb: 25-70

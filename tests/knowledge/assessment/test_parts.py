@@ -12,6 +12,7 @@ from knowledge.estate.assessment.evaluate import assessment_of, evaluate
 from knowledge.estate.blueprint.parts import Ownership, PartKind
 from knowledge.search.proposals.regrouping import joined
 from knowledge.search.proposals.variants import recommended
+from knowledge.text.estate.cures import cure_text
 from knowledge.text.estate.order import part_text, site_orders
 from tests.support.sized_designs import AS_OF, sized_design
 
@@ -268,6 +269,86 @@ def test_a_single_host_is_not_said_to_restart_its_machines(hosts, restarts):
     assert "1 hosts" not in text
 
 
+@pytest.mark.parametrize(
+    ("server", "nodes", "witnesses"), [("sofs", 2, 1), ("general-use", 2, 1), ("nas", 0, 0)]
+)
+def test_the_nodes_of_a_file_server_are_sized_licensed_and_ordered(server, nodes, witnesses):
+    site = {"shared_storage": {"fc-san": None, "smb3": True}, "smb3": {"server": server}}
+    result = assessed({"A": site, "APP": {}})
+    own = {
+        item.kind: item.count for item in result.order if ("for-file-server", "") in item.details
+    }
+    assert ordered(result, "file-server") == nodes
+    assert (own.get("windows-licence", 0), own.get("witness", 0)) == (nodes * 16, witnesses)
+    assert (without(result, PartKind.FILE_SERVER).status == "not-met") == bool(nodes)
+    assert not ordered(assessed({"A": site, "APP": {}}, {"A": OWNED}), "file-server")
+
+
+@pytest.mark.parametrize(
+    ("sites", "needs", "places"),
+    [
+        ({}, {}, [("A", 0)]),
+        ({"A": CAMPUS}, SITE_LOSS, [("A", 1), ("A", 2)]),
+        ({"B": {}}, REPLICA, [("A", 0), ("B", 0)]),
+    ],
+)
+def test_a_usb_device_server_stands_wherever_its_machine_may_run(sites, needs, places):
+    result = assessed({**sites, "APP": {**needs, "usb_device": True}})
+    assert placed(result, "usb-server") == [(*place, "new") for place in places]
+    assert sum(item.count for item in result.order if item.kind == "usb-server") == len(places)
+    assert "dongle" in notes(result, "usb-server")
+
+
+CONTROLLER = {"product": "ad-domain-controller", "processors": 2}
+
+
+@pytest.mark.parametrize(
+    ("third", "controller", "added", "reasons"),
+    [
+        ({}, {}, 1, set()),
+        ({"local_controller": "outside"}, {}, 0, set()),
+        ({}, {**REPLICA, "second_copy": {"site": "B", "third_place": True}}, 0, set()),
+        ({"local_controller": "listed"}, {}, 0, {"third-site-without-controller"}),
+    ],
+)
+def test_a_third_copy_has_a_domain_controller(third, controller, added, reasons):
+    sites = {"B": TO_BE_SIZED, "C": TO_BE_SIZED | third}
+    advice = advised({**sites, "AD": CONTROLLER | controller, "APP": EXTENDED})
+    result = assessment_of(advice)
+    assert ordered(result, "new-machine", site="C") == added
+    assert result.blueprint.clusters_at("C")[0].host.memory_gb >= (4 + added) * 16
+    assert {reason for _, reason in missed(result)} == reasons
+    for row in (row for row in result.rows if row.status != "met"):
+        assert "domain controller at C" in cure_text(advice, row, "en")
+
+
+GROUP = {"product": "sql-server", "deployment": "ag", "instances": 2}
+FAST = {"tolerated": {"outage": "2 min"}}
+
+
+@pytest.mark.parametrize(
+    ("parts", "gone"),
+    [
+        ({"A": {"host_count": 2}, "APP": {}}, "witness"),
+        (
+            {
+                "A": {"host_count": 2, "witness": {"azure": True}, "wishes": {"witness": "cloud"}},
+                "APP": {},
+            },
+            "line",
+        ),
+        ({"DB": {**GROUP, **FAST, "guest_witness": "file-share"}}, "witness"),
+        ({"DB": {**GROUP, **FAST, "guest_witness": "third-place"}}, "line"),
+        ({"C": {}, "AD": CONTROLLER, "APP": {"site": "C"}}, "line"),
+        ({"C": {}, "DB": {}, "APP": {"site": "C", "depends_on": ["DB"]}}, "line"),
+    ],
+)
+def test_a_witness_and_a_line_without_copies_are_missed_when_removed(parts, gone):
+    result = assessed(parts)
+    assert result.status == "met"
+    assert without(result, PartKind(gone)).status in ("at-risk", "not-met")
+
+
 ITEMS = {
     "array": {"storage-system"},
     "storage-switch": {"switch"},
@@ -293,7 +374,9 @@ def random_assessment(seed):
     answers = (None, True, False)
     existing = {key: source.choice(answers) for key in ("storage", "load_balancers", "switches")}
     farm = {**WEB, "instances": source.randint(2, 4), "wishes": {"guest_layer": "load-balancer"}}
-    workloads = {"APP": {"instances": source.randint(1, 5)}, "WEB": farm}
+    in_azure = "azure" in sites.get("A", {}).get("offsite", {})
+    app = {"instances": source.randint(1, 5), "usb_device": seed % 2 == 0 and not in_azure}
+    workloads = {"APP": app, "WEB": farm}
     needs = {**protection, "tolerated": {"outage": "10 min"}}
     changes = {"A": {"existing": existing}, **dict.fromkeys(workloads, needs)}
     return assessed({**sites, **workloads}, changes)
@@ -319,6 +402,6 @@ def test_every_part_is_accounted_for_and_missed_when_removed(seed):
             key = "owned" if part.state is Ownership.OWNED else "not-known"
             for language in ("en", "ja"):
                 assert part_text(part, language) in notes(result, key, part.site, language)
-        # votes are counted by the cluster that has the witness
-        if "witness" not in (part.kind, part.of):
+        # an odd number of hosts outlasts the loss of one without a witness
+        if "witness" not in (part.kind, part.of) or result.blueprint.clusters["A-1"].hosts % 2 == 0:
             assert after.status == "not-met", part

@@ -5,9 +5,7 @@ import json
 import pytest
 
 from facts.design_file import parse
-from hyperv_ha_advisor import assess
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.order_notes import hardware_notes
 from knowledge.search.proposals.regrouping import joined
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.estate.cures import cure_text
@@ -138,15 +136,3 @@ def test_a_cloud_witness_has_its_line():
     site = {"host_count": 2, "witness": {"azure": "yes"}, "wishes": {"witness": "cloud"}}
     advice = advised({"A": site}, {"App": {"survive": {"host": "yes"}}})
     assert lines(advice) == {"A-azure": "owned"}
-
-
-def test_a_file_server_that_is_to_be_bought_names_what_it_consists_of():
-    def notes(server):
-        site = f"host_count: 2, shared_storage: {{smb3: yes}}, smb3: {{server: {server}}}"
-        text = f"schema: 1\nsites: [{{name: S, host_release: 2025, {site}}}]\n"
-        text += "workloads: [{name: W, site: S, product: other, memory: 8, disk_gb: 100}]"
-        result = assess(parse(text).design, "2026-12-26")
-        return [note.key for note in hardware_notes(result.assessment, "S")]
-
-    assert "file-server" in notes("sofs")
-    assert "file-server" not in notes("nas")

@@ -86,7 +86,8 @@ def _failures(estate: Estate, cluster: Cluster) -> Iterator[Failure]:
     running = {vm.workload for vm in blueprint.machines_on(cluster.name) if not vm.copied}
     controller = any(blueprint.workloads[name].product == CONTROLLER for name in running)
     has_lines = _has_lines(blueprint, cluster.site)
-    yield from Platform(cluster, capacity).failures(runs_controller=controller, has_lines=has_lines)
+    platform = Platform(cluster, capacity, blueprint.witness_of(cluster))
+    yield from platform.failures(runs_controller=controller, has_lines=has_lines)
     asked = {
         need.event for workload in blueprint.workloads.values() for need in workload.requirements
     }

@@ -8,14 +8,12 @@ from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
     Blueprint,
-    Cluster,
     Dependency,
     Event,
-    GuestGroup,
-    Location,
     Role,
     Workload,
 )
+from knowledge.estate.blueprint.parts import Part
 from knowledge.estate.capacity.failure_drill import OWN_VOTES, votes_of
 from knowledge.estate.capacity.guest_votes import most_on_one, votes_after, votes_without
 from knowledge.estate.capacity.votes import YES, Loss
@@ -29,7 +27,7 @@ def situation_alone(
 ) -> tuple[frozenset[str], Loss | None]:
     """The facts about a workload whose site is cut off, and the votes that its group has left."""
     facts, group, site = {"line-lost"}, workload.group, blueprint.sites[workload.site]
-    votes = _votes_alone(group) if group and group.votes else None
+    votes = _votes_alone(blueprint, workload) if group and group.votes else None
     if votes and votes.survived != YES:
         facts.add("votes-in-minority")
     placed = blueprint.directories[site.name] or site.outside_controller or site.workgroup_hosts
@@ -57,7 +55,7 @@ def quorum_rows_alone(blueprint: Blueprint, workload: Workload) -> Iterator[Row]
         return
     for needed in _with_local_providers(blueprint, workload):
         for part in blueprint.parts[needed.name]:
-            if reason := _short_of_votes(blueprint.clusters[part.cluster], part.group):
+            if reason := _short_of_votes(blueprint, part):
                 about = (workload.name, workload.cluster, Event.ISOLATION, Measure.QUORUM)
                 values = (("name", needed.name),) if reason == GUEST_VOTES_AWAY else ()
                 yield Row(*about, Status.AT_RISK, reason, values=values, records=(OWN_VOTES,))
@@ -75,19 +73,25 @@ def _with_local_providers(blueprint: Blueprint, workload: Workload) -> list[Work
     return list(found.values())
 
 
-def _short_of_votes(cluster: Cluster, group: GuestGroup | None) -> str:
-    if cluster.witness and cluster.witness.location is Location.THIRD:
+def _short_of_votes(blueprint: Blueprint, workload: Workload) -> str:
+    cluster, group = blueprint.clusters[workload.cluster], workload.group
+    if _is_away(blueprint.witness_of(cluster)):
         votes = votes_of(cluster)
         if votes.lose(1).survived == YES != votes.lose(1, witness=True).survived:
             return HOST_WITNESS_AWAY
-    if group and group.votes > 1 and _votes_alone(group).survived == YES:
+    if group and group.votes > 1 and _votes_alone(blueprint, workload).survived == YES:
         hosts = cluster.hosts or 1
-        alone = _votes_alone(group, most_on_one(hosts, group.members))
+        alone = _votes_alone(blueprint, workload, most_on_one(hosts, group.members))
         if votes_without(group, hosts).survived == YES != alone.survived:
             return GUEST_VOTES_AWAY
     return ""
 
 
-def _votes_alone(group: GuestGroup, lost_here: int = 0) -> Loss:
-    away = group.witness is not None and group.witness.location is Location.THIRD
-    return votes_after(group, group.remote_votes + lost_here, witness=away)
+def _votes_alone(blueprint: Blueprint, workload: Workload, lost_here: int = 0) -> Loss:
+    assert workload.group is not None
+    away = _is_away(blueprint.witness_of(workload)) and not workload.machines_as(Role.WITNESS)
+    return votes_after(workload.group, workload.group.remote_votes + lost_here, witness=away)
+
+
+def _is_away(witness: Part | None) -> bool:
+    return witness is None or not witness.place.site

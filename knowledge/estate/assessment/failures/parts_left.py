@@ -4,8 +4,16 @@ from __future__ import annotations
 
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.blueprint.client_access import needs_balancer
-from knowledge.estate.blueprint.model import Blueprint, Copy, Workload
-from knowledge.estate.blueprint.parts import AZURE, BUILDINGS, THIRD_PLACE, PartKind, Place
+from knowledge.estate.blueprint.model import Blueprint, Copy, Role, Workload
+from knowledge.estate.blueprint.parts import (
+    AZURE,
+    BUILDINGS,
+    THIRD_PLACE,
+    Area,
+    PartKind,
+    Place,
+    at_site,
+)
 from knowledge.estate.capacity.failures import Failure
 
 PLACES = ("place", "larger-place", "smaller-place", "place-and-host", "line")
@@ -23,16 +31,13 @@ class PartsLeft:
         self._blueprint = blueprint
         self._of_hosts: dict[_Use, set[Place]] = {}
         self._of_guests: dict[_Use, set[Place]] = {}
-        self._lines: set[frozenset[str]] = set()
         self._licensed = {
             part.site
             for part in blueprint.infrastructure
             if part.kind is PartKind.REPLICATION_LICENCE
         }
         for part in blueprint.infrastructure:
-            if part.to:
-                self._lines.add(frozenset((part.site, part.to.site)))
-            elif part.clusters:
+            if part.clusters and not part.to:
                 self._of_hosts.setdefault((part.kind, part.site, part.of), set()).add(part.place)
             for name in part.workloads:
                 places = self._of_guests.setdefault((part.kind, part.site, name), set())
@@ -50,36 +55,56 @@ class PartsLeft:
         """The facts about its recovery that do not hold, because a part is gone."""
         site, name, copy = workload.site, workload.name, workload.copy
         denied: set[str] = set()
-        balanced = needs_balancer(workload)
+        balancers = [PartKind.LOAD_BALANCER] * needs_balancer(workload)
+        devices = [PartKind.USB_SERVER] * workload.usb_device
+        joined_to = self._blueprint.joined_to
 
         def places(kind: PartKind, at: str = site) -> set[Place]:
             return self._of_guests.get((kind, at, name), set())
 
-        def is_reached(at: str) -> bool:
-            here = {place for place in places(PartKind.LOAD_BALANCER, at) if place.site}
-            return not balanced or _remains(here, at, failure)
+        def is_equipped(at: str) -> bool:
+            return all(
+                _remains({place for place in places(kind, at) if place.site}, at, failure)
+                for kind in (*balancers, *devices)
+            )
 
         spans = self._blueprint.clusters[workload.cluster].stretched and failure.id in PLACES
-        if not is_reached(site) or (spans and frozenset((site,)) not in self._lines):
+        if not is_equipped(site) or (spans and not joined_to(Place(Area.SITE, site, 1))):
             denied.update(_AT_HOME)
         if copy:
             target = self._blueprint.clusters[copy.target].site
-            connected = target == site or frozenset((site, target)) in self._lines
+            connected = target == site or at_site(target) in joined_to(at_site(site))
             stored = self._has_storage(copy.target, failure) and self._is_licensed(copy)
-            if not (connected and stored and is_reached(target)):
+            if not (connected and stored and is_equipped(target)):
                 denied.update(_BY_COPY)
         if workload.offsite:
-            in_azure = (PartKind.AZURE, PartKind.LINE, *[PartKind.LOAD_BALANCER] * balanced)
+            in_azure = (PartKind.AZURE, PartKind.LINE, *balancers, *devices)
             if not all(AZURE in places(kind) for kind in in_azure):
                 denied.add(SITE_RECOVERY)
-            if THIRD_PLACE not in places(PartKind.BACKUP):
+            if not all(THIRD_PLACE in places(kind) for kind in (PartKind.BACKUP, *devices)):
                 denied.add(BACKUP_RESTORE)
         return denied
+
+    def loses_witness(self, workload: Workload, failure: Failure, *, hosts_stop: bool) -> bool:
+        """Whether the members of its group that are left have to do without the witness."""
+        with_place = failure.id in ("site", *PLACES)
+        if workload.machines_as(Role.WITNESS):
+            return with_place or hosts_stop
+        left_at = workload.site
+        if hosts_stop and workload.copy:
+            left_at = self._blueprint.clusters[workload.copy.target].site
+        witness = self._blueprint.witness_of(workload, left_at)
+        if witness is None:
+            return True
+        # a disk is reached through the hosts
+        return witness.place.site == failure.site and (
+            with_place or (hosts_stop and witness.of == "disk")
+        )
 
     def _has_storage(self, name: str, failure: Failure) -> bool:
         cluster = self._blueprint.clusters[name]
         site, array = cluster.site, cluster.storage.array
-        kinds = _storage_kinds(array)
+        kinds = _storage_kinds(array) + (PartKind.FILE_SERVER,) * cluster.storage.has_nodes
         if array and cluster.storage.replication.startswith("array") and failure.id in PLACES:
             kinds += (PartKind.REPLICATION_LICENCE,)
         return all(

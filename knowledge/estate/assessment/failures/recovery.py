@@ -12,15 +12,17 @@ from knowledge.estate.assessment.failures.isolation import quorum_rows_alone
 from knowledge.estate.assessment.failures.outcomes import Outcome
 from knowledge.estate.assessment.model import Measure, Row, Status, Step, Wait
 from knowledge.estate.assessment.offsite import FROM_IMAGE
-from knowledge.estate.blueprint.alternate_witness import ALTERNATE, NO_ALTERNATE, alternate_site
+from knowledge.estate.blueprint.alternate_witness import NO_ALTERNATE, alternate_site
 from knowledge.estate.blueprint.model import (
     AnswerKey,
     Blueprint,
     Event,
     Origin,
     Requirement,
+    Role,
     Workload,
 )
+from knowledge.estate.blueprint.parts import ALTERNATE
 from knowledge.estate.capacity.failures import SITE_LOSSES, Failure
 from knowledge.estate.capacity.guest_votes import votes_after
 from knowledge.estate.capacity.votes import YES
@@ -220,7 +222,8 @@ def _second_site_rows(blueprint: Blueprint, workload: Workload) -> Iterator[Row]
     """A group is at risk if losing its second site stops the members at the first."""
     group = workload.group
     if group and group.remote_votes and workload.copy:
-        votes = votes_after(group, group.remote_votes, witness=False)
+        gone = not (blueprint.witness_of(workload) or workload.machines_as(Role.WITNESS))
+        votes = votes_after(group, group.remote_votes, witness=gone)
         if votes.survived != YES:
             about = (workload.name, workload.cluster, Event.SITE, Measure.QUORUM, Status.AT_RISK)
             values = (("left", votes.fewest), ("before", votes.before))

@@ -20,7 +20,6 @@ from knowledge.estate.blueprint.model import (
     NOT_WINDOWS_SERVER,
     Blueprint,
     Event,
-    Location,
     Machine,
     Role,
     Workload,
@@ -175,14 +174,12 @@ class Estate:
         group = workload.group
         if not group or not group.votes or failure.id in (Event.SERVICE, Event.MAINTENANCE):
             return None
-        location = group.witness.location if group.witness else None
-        whole_place = failure.id in ("site", *PLACES)
-        if total or whole_place or "host-down" not in failure.causes:
-            with_hosts = total and location is not Location.SITE
-            witness = location is not Location.THIRD and (whole_place or with_hosts)
+        witness = self._parts_left.loses_witness(workload, failure, hosts_stop=total)
+        if total or failure.id in ("site", *PLACES) or "host-down" not in failure.causes:
             lost = self._lost(group.members, failure, total, workload.machines)
             return votes_after(group, lost, witness=witness)
-        return votes_without(group, self._parts(failure), len(on_one_host(workload.machines)))
+        together = len(on_one_host(workload.machines))
+        return votes_without(group, self._parts(failure), together, witness=witness)
 
     def _controller_left(
         self, workload: Workload, failure: Failure, total: bool, worst: bool

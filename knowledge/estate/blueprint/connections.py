@@ -1,0 +1,114 @@
+"""What has to reach what over a line that carries no copy: providers and controllers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from knowledge.decisions import SITE_RECOVERY
+from knowledge.estate.blueprint.model import (
+    CONTROLLER,
+    Blueprint,
+    Dependency,
+    Event,
+    Origin,
+    Role,
+    Workload,
+)
+from knowledge.estate.blueprint.parts import AZURE, Place, at_site
+
+
+class Connection(NamedTuple):
+    """From ``here``, one of ``places`` has to be reached once the site ``lost`` is gone, if any.
+
+    It serves a ``workload``, whose ``dependency`` runs there.
+    """
+
+    here: Place
+    places: frozenset[Place]
+    workload: str
+    dependency: Dependency
+    lost: str = ""
+
+
+def connections(blueprint: Blueprint) -> Iterator[Connection]:
+    """Those that leave their place, and whose other end still runs."""
+    providers = _Providers(blueprint)
+    for needed in (*providers.of_controllers(), *providers.of_dependants()):
+        if needed.places and needed.here not in needed.places:
+            yield needed
+
+
+class _Providers:
+    """Where workloads and their providers run, normally and after the loss of a site."""
+
+    def __init__(self, blueprint: Blueprint) -> None:
+        self._blueprint = blueprint
+        self._directories: dict[tuple[tuple[str, ...], str], frozenset[Place]] = {}
+        self._running: dict[str, set[str]] = {}
+        for name, workload in blueprint.workloads.items():
+            if workload.product == CONTROLLER:
+                machines = workload.machines_as(Role.MEMBER, Role.STANDBY)
+                self._running[name] = {blueprint.clusters[vm.cluster].site for vm in machines}
+        for vm in blueprint.added_controllers:
+            self._running[vm.workload].add(blueprint.clusters[vm.cluster].site)
+
+    def of_controllers(self) -> Iterator[Connection]:
+        """Each site with a controller replicates with an earlier one, which joins them all."""
+        blueprint = self._blueprint
+        earlier: set[Place] = set()
+        hosting = {site: name for name, sites in self._running.items() for site in sites}
+        for site in filter(hosting.__contains__, blueprint.sites):
+            domain = Dependency("directory", blueprint.directories[site], Origin.ASSUMED)
+            peers = self._directory(domain.providers, "") & earlier
+            if blueprint.unconnected:
+                peers -= {peer for peer in peers if {site, peer.site} in blueprint.unconnected}
+            yield Connection(at_site(site), peers, hosting[site], domain)
+            earlier.add(at_site(site))
+
+    def of_dependants(self) -> Iterator[Connection]:
+        """What each workload has to reach from wherever it runs."""
+        workloads = self._blueprint.workloads
+        for name, workload in sorted(workloads.items()):
+            for dependency in self._blueprint.dependencies[name]:
+                for lost in self._losses(workload, dependency):
+                    if here := self._after(workload, lost):
+                        places = self._places(dependency, here, lost)
+                        yield Connection(here, places, name, dependency, lost)
+
+    def _places(self, dependency: Dependency, here: Place, lost: str) -> frozenset[Place]:
+        if dependency.kind != "directory":
+            providers = (self._blueprint.workloads[name] for name in dependency.providers)
+            return frozenset(filter(None, (self._after(provider, lost) for provider in providers)))
+        if here.site and self._blueprint.sites[here.site].outside_controller:
+            return frozenset((here,))
+        return self._directory(dependency.providers, lost)
+
+    def _losses(self, workload: Workload, dependency: Dependency) -> list[str]:
+        """No site, then those whose loss it has to survive."""
+        if not any(need.event is Event.SITE for need in workload.requirements):
+            return [""]
+        homes = (self._blueprint.workloads[name].site for name in dependency.providers)
+        if dependency.kind != "directory":
+            return [*dict.fromkeys(("", workload.site, *homes))]
+        # a directory with homes at several sites outlasts the loss of any one
+        first = next(homes)
+        alone = all(home == first for home in homes)
+        return [*dict.fromkeys(("", workload.site, *[first] * alone))]
+
+    def _after(self, workload: Workload, lost: str) -> Place | None:
+        if workload.site != lost:
+            return at_site(workload.site)
+        if workload.offsite and workload.offsite.kind == SITE_RECOVERY:
+            return AZURE
+        return next((at_site(target) for _, target in self._blueprint.hops(workload)), None)
+
+    def _directory(self, providers: tuple[str, ...], lost: str) -> frozenset[Place]:
+        if (providers, lost) not in self._directories:
+            workloads = self._blueprint.workloads
+            running = {site for name in providers for site in self._running[name]}
+            recovered = filter(None, (self._after(workloads[name], lost) for name in providers))
+            self._directories[providers, lost] = frozenset(
+                (*map(at_site, running - {lost}), *recovered)
+            )
+        return self._directories[providers, lost]

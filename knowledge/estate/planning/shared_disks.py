@@ -1,0 +1,49 @@
+"""The shared disks of a guest cluster, which exist once however many nodes see them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from facts.machines import Machine as ListedMachine
+from knowledge.estate.blueprint.model import Cluster, Machine, Role, Workload
+from knowledge.guidance import figure
+
+NODE_SIZE = "added-node-needs-a-system-disk"
+_FILES = ("vhd-set", "shared-vhdx")
+
+
+def sharing_disks(
+    nodes: Sequence[Machine], inventory: Sequence[ListedMachine], storage: str
+) -> list[Machine]:
+    """The nodes, of which only the largest keeps the shared disks in its size.
+
+    What the size of a node has beyond a system disk is taken to be shared. A listed size stays
+    where it holds no shared disk: the import has counted that once, or cannot have seen it.
+    """
+    if storage == "s2d":  # every node has drives of its own
+        return list(nodes)
+    system = figure(NODE_SIZE, "disk_gb")
+    own = storage not in _FILES or any("shared-disk" in vm.obstacles for vm in inventory)
+    measured = {number for number, vm in enumerate(inventory, 1) if own and vm.disk_gb is not None}
+    holder = max(nodes, key=lambda vm: vm.size.disk or 0)
+    repeating = [vm for vm in nodes if vm is not holder and vm.number not in measured]
+    seen = [vm.size.disk for vm in repeating if vm.size.disk]
+    shared = min(seen, default=0) - system
+    if shared <= 0:
+        return list(nodes)
+    sizes = {holder.number: replace(holder.size, shared=shared)}
+    for vm in repeating:
+        sizes[vm.number] = replace(vm.size, disk=vm.size.disk and vm.size.disk - shared)
+    return [replace(vm, size=sizes.get(vm.number, vm.size)) for vm in nodes]
+
+
+def on_own_array(workload: Workload, cluster: Cluster) -> Workload:
+    """The workload with its shared disks off the hosts' volumes, if they have another array."""
+    if workload.direct_storage in ("", cluster.storage.array):
+        return workload
+    machines = (
+        replace(vm, size=replace(vm.size, direct=vm.size.shared)) if vm.role is Role.MEMBER else vm
+        for vm in workload.machines
+    )
+    return replace(workload, machines=tuple(machines))
