@@ -22,7 +22,7 @@ def extension_rows(blueprint: Blueprint) -> Iterator[Row]:
                 *(workload.name, blueprint.clusters_at(site)[0].name, Event.NORMAL),
                 *(Measure.CONFIGURATION, Status.AT_RISK, NO_CONTROLLER),
                 values=(("site", site),),
-                records=("isolated-site-needs-a-controller",),
+                records=("workload-waits-for-its-providers",),
             )
     for name, workload in sorted(blueprint.workloads.items()):
         if workload.extension is None:
