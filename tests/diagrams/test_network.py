@@ -175,7 +175,8 @@ def test_smb_storage_has_two_more_ports_which_are_ordered():
     assert len(names(canvas, "further-port")) == 2
     order = assessment_of(advice_of("share")).order
     # four hosts, each with two ports for the switch, two for guests' iSCSI and two for SMB
-    assert sum(item.count for item in order if item.kind is Kind.HOST_PORT) == 4 * 6
+    of_hosts = (item for item in order if ("for-file-server", "") not in item.details)
+    assert sum(item.count for item in of_hosts if item.kind is Kind.HOST_PORT) == 4 * 6
 
 
 def test_storage_replica_runs_on_the_same_network_in_drawing_and_plan():
