@@ -63,8 +63,8 @@ class _Drawing:
                         made.append(self._shape(shapes, element))
                     case Line():
                         made.append(self._line(shapes, element))
-                    case Text() if part.kind == "title" and element.bold and not title.text:
-                        title.left, title.top, title.width, title.height = _frame(_room(element))
+                    case Text() if part.kind == "title" and element.bold:
+                        self._widen_title(element)
                         write(title.text_frame, element, self.language)
                     case Text() if element not in self.inside:
                         made.append(shapes.add_textbox(*_frame(_room(element))))
@@ -80,6 +80,14 @@ class _Drawing:
             group.element.extend(shape.element for shape in made)
             group.element.recalculate_extents()
             group.name = excerpt(f"{part.kind} {part.name}".strip())
+
+    def _widen_title(self, line: Text) -> None:
+        """Make room in the title for its first or second line."""
+        title: Any = self.slide.shapes.title
+        left, top, width, height = _frame(_room(line))
+        if title.text:
+            top, width, height = title.top, max(width, title.width), Emu(top + height - title.top)
+        title.left, title.top, title.width, title.height = left, top, width, height
 
     def _shape(self, shapes: Any, shape: Shape) -> Any:
         rect = shape.rect

@@ -10,7 +10,7 @@ from pptx.enum.text import MSO_ANCHOR, MSO_AUTO_SIZE, PP_ALIGN
 from pptx.oxml.xmlchemy import OxmlElement
 from pptx.slide import Slide
 from pptx.text.text import TextFrame
-from pptx.util import Centipoints, Emu
+from pptx.util import Emu, Pt
 
 from diagrams.canvas import Text
 
@@ -18,7 +18,8 @@ FONT, JAPANESE_FONT = "Arial", "Yu Gothic"
 """Office has both on Windows and macOS, and their widths are those that the canvas measures."""
 EMU_PER_PIXEL = 7620
 """A canvas fills a slide of 13 1/3 by 7 1/2 inches."""
-_CENTIPOINTS_PER_PIXEL = 60
+_POINTS_PER_PIXEL = 0.54
+"""A tenth less than on the canvas, so that text stays in its shape where a wider font stands in."""
 _ALIGN = {"left": PP_ALIGN.LEFT, "centre": PP_ALIGN.CENTER, "right": PP_ALIGN.RIGHT}
 _LANGUAGES = {"en": "en-US", "ja": "ja-JP"}
 _BEFORE_CODE = re.compile(r"(?<=_)(?=x[0-9A-Fa-f]{4}_)")
@@ -33,7 +34,7 @@ def colour(code: str) -> RGBColor:
 def write(
     frame: TextFrame, text: Text, language: str, margins: tuple[float, ...] = (0, 0, 0, 0)
 ) -> None:
-    """One line in a frame, with margins in pixels at the left, top, right and bottom.
+    """Add a line to a frame, with margins in pixels at the left, top, right and bottom.
 
     LibreOffice centres a line that may not wrap, so only centred ones are set that way.
     """
@@ -42,14 +43,14 @@ def write(
     frame.margin_left, frame.margin_top, frame.margin_right, frame.margin_bottom = (
         Emu(round(margin * EMU_PER_PIXEL)) for margin in margins
     )
-    paragraph = frame.paragraphs[0]
+    paragraph = frame.add_paragraph() if frame.text else frame.paragraphs[0]
     paragraph.alignment = _ALIGN[text.align]
     for words, ink, bold in (
         (text.text, text.colour, text.bold),
         (text.tail, text.tail_colour, False),
     ):
         for font in _add_runs(paragraph, words, language):
-            font.size, font.bold = Centipoints(text.size * _CENTIPOINTS_PER_PIXEL), bold
+            font.size, font.bold = Pt(round(text.size * _POINTS_PER_PIXEL)), bold
             font.color.rgb = colour(ink)
 
 
