@@ -3,7 +3,7 @@
 import gc
 import os
 import sys
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from pathlib import Path
 from types import ModuleType
 
@@ -11,53 +11,68 @@ import pytest
 from hypothesis import settings
 
 from knowledge.reasoning.advisor import forget
+from tests.ci_parts import BROWSER_PARTS, PARTS, part_of
 from tests.support import each
 
 FULL = os.environ.get("ADVISOR_FULL") == "1"
-"""The long form of the property tests (`.ci/full`)."""
+"""Whether the property tests look for new faults, with many more examples; it takes hours."""
 
 # one commit is judged alike each time; the long form goes looking for new examples
 settings.register_profile("same-every-time", derandomize=True, deadline=None)
 settings.register_profile("looking", deadline=None)
 settings.load_profile("looking" if FULL else "same-every-time")
 
-_IN_BROWSER = os.environ.get("ADVISOR_BROWSER") == "1"
 _BROWSER = Path(__file__).parent / "browser"
 
 _WHOLE_OUTPUTS = ("tests/test_examples.py", "tests/test_command_line.py", "tests/browser/")
-_IN_ONE_LANGUAGE = ("tests/screens/", "tests/documents/", "tests/test_")
-"""What shows whole pages and reports; the words themselves are tested in both languages."""
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    """Let a single record, rule or scenario be checked without all others."""
     parser.addoption("--only", default="", help="check only subjects with this in their name")
+    parser.addoption("--part", choices=PARTS, help="run one part of CI (tests/ci_parts.py)")
 
 
 def pytest_configure(config: pytest.Config) -> None:
     each.only = config.getoption("--only")
+    if config.getoption("--part"):
+        config.option.markexpr = ""
+
+
+def _has_browser(config: pytest.Config) -> bool:
+    return os.environ.get("ADVISOR_BROWSER") == "1" or config.getoption("--part") in BROWSER_PARTS
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Read the tests of the browser only where they can run, or where somebody names them."""
-    unread = not _IN_BROWSER and collection_path == _BROWSER
-    return True if unread and not any("browser" in one for one in config.args) else None
+    """Read the browser's tests only where they can run, are named, or may belong to a part."""
+    wanted = _has_browser(config) or config.getoption("--part")
+    if collection_path != _BROWSER or wanted or any("browser" in path for path in config.args):
+        return None
+    return True
 
 
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Leave out what drives a browser unless the environment has ADVISOR_BROWSER=1.
-
-    With ``--only`` also what does not check subjects one by one. Pages and reports are tried in
-    one language each time, the tests in turn, and in the other one by ``--slow``.
-    """
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Select by ``--part`` and ``--only``, and skip what drives a browser unless asked for."""
+    if part := config.getoption("--part"):
+        items[:] = [item for item in items if part_of(item) == part]
     if each.only:
-        items[:] = [one for one in items if hasattr(getattr(one, "function", None), "about")]
-    skip = pytest.mark.skip(reason="drives a browser; set ADVISOR_BROWSER=1")
-    for item in items:
-        if item.nodeid.startswith(_IN_ONE_LANGUAGE) and _in_the_other_language(item):
-            item.add_marker(pytest.mark.slow)
-        if not _IN_BROWSER and item.get_closest_marker("browser"):
-            item.add_marker(skip)
+        items[:] = [item for item in items if hasattr(getattr(item, "function", None), "about")]
+    if not _has_browser(config):
+        for item in items:
+            if item.get_closest_marker("browser"):
+                item.add_marker(pytest.mark.skip(reason="drives a browser; set ADVISOR_BROWSER=1"))
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(
+    item: pytest.Item,
+) -> Generator[None, pytest.TestReport, pytest.TestReport]:
+    """A test that CI skips is run by nothing, so there a skip is a failure."""
+    report = yield
+    excused = hasattr(report, "wasxfail") or item.get_closest_marker("needs_outside_files")
+    if report.skipped and item.config.getoption("--part") and not excused:
+        report.outcome = "failed"
+        report.longrepr = f"skipped, but CI has to run it: {report.longrepr}"
+    return report
 
 
 def pytest_collection_finish() -> None:
@@ -70,13 +85,6 @@ def pytest_collection_finish() -> None:
 def pytest_sessionfinish() -> None:
     """Spare pytest and Python their last searches for garbage in all that tests have shared."""
     gc.freeze()
-
-
-def _in_the_other_language(item: pytest.Item) -> bool:
-    called = getattr(item, "callspec", None)
-    language = called.params.get("language") if called else None
-    turn = len(item.nodeid.partition("[")[0]) % 2
-    return language == ("en", "ja")[turn]
 
 
 @pytest.fixture(autouse=True, scope="module")

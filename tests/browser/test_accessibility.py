@@ -11,7 +11,7 @@ from knowledge.text.catalogue import LANGUAGES
 from tests.browser.driver import OpenPage, screens_offered, settle, tab
 from tests.browser.tour import tour
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = [pytest.mark.browser, pytest.mark.promise]
 
 RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa"]
 SPACING = """

@@ -47,7 +47,7 @@ from tests.browser.kept_browser import (
 from tests.browser.other_version import slow_version
 from tests.support.screen_driver import example
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.promise]
 
 ROUNDS = 20
 DELAY_S = 0.5
@@ -71,7 +71,6 @@ def half_a_second_after(page: Page, count: str) -> None:
 # --- what ends: the browser, the server, the tab, the page
 
 
-@pytest.mark.slow
 def test_a_browser_killed_after_an_answer_has_it(
     browser: Browser, address: str, tmp_path: Path
 ) -> None:
@@ -89,7 +88,6 @@ def test_a_browser_killed_after_an_answer_has_it(
     assert there == counts()
 
 
-@pytest.mark.slow
 def test_a_server_killed_after_an_answer_loses_nothing(contexts: NewContext) -> None:
     with killed_server() as server:
         page = contexts(LOCALES["en"]).new_page()

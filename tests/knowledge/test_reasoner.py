@@ -39,6 +39,7 @@ from tests.support.random_rules import (
 from tools.verify_rules.rule_base_snapshot import RuleBase
 from tools.verify_rules.static_checks import unsound
 
+pytestmark = pytest.mark.promise
 ROOT = Path(__file__).parents[2]
 
 

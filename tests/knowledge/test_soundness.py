@@ -26,6 +26,7 @@ from tests.support.random_designs import (
     unknown_places,
 )
 
+pytestmark = pytest.mark.promise
 GROUPS = 6
 AS_OF = "2026-11-22"
 

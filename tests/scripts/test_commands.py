@@ -81,6 +81,7 @@ def binds(version, arguments):
     return False
 
 
+@pytest.mark.needs_outside_files
 def test_every_call_fits_the_reference(built):
     if not (REFERENCE / "cmdlets.json").exists():
         pytest.skip("cmdlets.json and observed.json are not in ../shared/review/powershell")

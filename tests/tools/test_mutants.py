@@ -1,6 +1,6 @@
 """Scenarios and verifier notice when the rule base is broken: mutants, made mechanically.
 
-With ``ADVISOR_FULL=1`` all that are drawn are judged.
+The mutants themselves are judged by ``python -m tools.mutation_testing``.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from tools.mutation_testing.judging import judged
 from tools.mutation_testing.knowledge_tests import objection_of_the_tests
 from tools.mutation_testing.mutant import Mutant
 from tools.mutation_testing.selection import drawn, every
-from tools.mutation_testing.survivors import new_survivors, survivors
+from tools.mutation_testing.survivors import new_survivors
 from tools.verify_rules.rule_base_snapshot import in_place, present, topics
 from tools.verify_rules.run import verified
 from tools.verify_rules.static_checks import structural_faults
@@ -90,19 +90,8 @@ def test_no_scenario_objects_to_a_rule_base_that_is_not_broken() -> None:
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("no_page_as_main")
-def test_mutants_are_caught(full: bool) -> None:
-    if not full:
-        pytest.skip("takes long; set ADVISOR_FULL=1")
-    alive = survivors(drawn_today(), judged(drawn_today(), 2))
-    assert [mutant.id for mutant in new_survivors(alive)] == []
-
-
-@pytest.mark.slow
-@pytest.mark.usefixtures("no_page_as_main")
-def test_the_parts_of_the_verifier_find_what_the_whole_does(full: bool) -> None:
+def test_the_parts_of_the_verifier_find_what_the_whole_does() -> None:
     """The whole verification of a few mutants, one for each way to be caught or not."""
-    if not full:
-        pytest.skip("takes long; set ADVISOR_FULL=1")
     wanted = {"gap": 1, "contradiction added": 1, "condition dropped": 1}
     some: list[Mutant] = []
     for one in drawn_today():

@@ -1,0 +1,33 @@
+"""The parts into which `.ci/run` and `.ci/full` divide the tests: ``pytest --part NAME``."""
+
+from __future__ import annotations
+
+import pytest
+
+PARTS = {
+    "quick": "whatever no other part takes",
+    "powershell": "the build scripts against a simulation",
+    "promises": "slow tests that guard a promise",
+    "browser": "browser tests that are quick or guard a promise",
+    "slow-browser": "the other browser tests",
+    "slow-pages": "slow tests of screens, documents, drawings and commands",
+    "slow-proofs": "slow tests of files, knowledge and tools",
+    "mutants": "slow tests of the mutation testing",
+}
+BROWSER_PARTS = ("browser", "slow-browser")
+
+
+def part_of(item: pytest.Item) -> str:
+    """The one part that runs a test."""
+    marks = {mark.name for mark in item.iter_markers()}
+    left_to_full = "slow" in marks and "promise" not in marks
+    if "powershell" in marks:
+        return "powershell"
+    if "browser" in marks:
+        return "slow-browser" if left_to_full else "browser"
+    if not left_to_full:
+        return "promises" if "slow" in marks else "quick"
+    if item.nodeid.startswith("tests/tools/test_mutants.py"):
+        return "mutants"
+    is_proof = item.nodeid.startswith(("tests/facts/", "tests/knowledge/", "tests/tools/"))
+    return "slow-proofs" if is_proof else "slow-pages"

@@ -1,0 +1,61 @@
+"""Every test is run by `.ci/run` or by `.ci/full`, and by one of them only."""
+
+import json
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.ci_parts import PARTS
+
+ROOT = Path(__file__).parents[1]
+LIST_PARTS = """
+import json, sys, pytest
+from pathlib import Path
+from tests.ci_parts import part_of
+
+class Recorder:
+    def pytest_collection_finish(self, session):
+        parts = {item.nodeid: part_of(item) for item in session.items}
+        Path(sys.argv[1]).write_text(json.dumps(parts), encoding="utf-8")
+
+sys.exit(pytest.main(["--collect-only", "-qq", *sys.argv[2:]], plugins=[Recorder()]))
+"""
+
+
+def parts_run_by(script):
+    text = (ROOT / ".ci" / script).read_text(encoding="utf-8")
+    return re.findall(r"^[^#\n]*start\.py test --part ([\w-]+)", text, re.MULTILINE)
+
+
+def collect(file, *arguments, browser=""):
+    """The part of each test that pytest selects with these arguments."""
+    command = [sys.executable, "-c", LIST_PARTS, str(file), *arguments]
+    environment = os.environ | {"ADVISOR_BROWSER": browser}
+    subprocess.run(command, cwd=ROOT, env=environment, check=True)
+    return json.loads(file.read_bytes())
+
+
+def test_each_part_is_run_once():
+    assert sorted(parts_run_by("run") + parts_run_by("full")) == sorted(PARTS)
+
+
+@pytest.mark.slow
+@pytest.mark.promise
+def test_the_whole_suite_is_collected_and_divided_among_the_parts(tmp_path):
+    parts = collect(tmp_path / "all.json", "-m", "", browser="1")
+    assert set(parts.values()) == set(PARTS)
+    files = {path.relative_to(ROOT).as_posix() for path in ROOT.glob("tests/**/test_*.py")}
+    assert {test.partition("::")[0] for test in parts} == files
+
+    # This part is the one that the default options and environment hide twice over.
+    selected = collect(tmp_path / "part.json", "--part", "slow-browser")
+    assert selected.keys() == {test for test, part in parts.items() if part == "slow-browser"}
+
+    promises = ("nothing_is_lost", "accessibility", "keyboard", "language", "other_version")
+    guards = tuple(f"tests/browser/test_{name}.py" for name in promises)
+    assert {part for test, part in parts.items() if test.startswith(guards)} == {"browser"}
+    assert "browser" in parts_run_by("run")
