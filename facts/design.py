@@ -6,9 +6,9 @@ ones.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from functools import cached_property
+from functools import cached_property, lru_cache
 
 from facts.left_out import LeftOut
 from facts.machines import Machine
@@ -93,10 +93,28 @@ class Design:
         """The workload of that name; raises KeyError when there is none."""
         return self._workloads.get(name) or self._look_alikes["workload", same_name(name)]
 
+    def workloads_at(self, site: str) -> Sequence[Entity]:
+        """The workloads that run at a site."""
+        return self._by_site.get(("site", site), ())
+
+    def workloads_copied_to(self, site: str) -> Sequence[Entity]:
+        """The workloads whose second copy is stated or proposed for a site."""
+        return self._by_site.get(("second_copy.site", site), ())
+
     def link(self, one: str, other: str) -> Link:
         """The link between two sites; an unanswered one when the design says nothing about it."""
         ends = (one, other) if one <= other else (other, one)
         return self._links.get(frozenset(map(same_name, ends))) or Link(ends)
+
+    @cached_property
+    def _by_site(self) -> Mapping[tuple[str, Value | None], Sequence[Entity]]:
+        found: dict[tuple[str, Value | None], list[Entity]] = {}
+        for workload in self.workloads:
+            proposed = self.proposed.get(f"workload:{workload.name}", {})
+            for question in ("site", "second_copy.site"):
+                site = proposed.get(question, workload.answers.get(question))
+                found.setdefault((question, site), []).append(workload)
+        return found
 
     @cached_property
     def _tiers(self) -> Mapping[str, Entity]:
@@ -125,6 +143,7 @@ class Design:
         return {frozenset(map(same_name, link.between)): link for link in reversed(self.links)}
 
 
+@lru_cache(maxsize=4096)
 def same_name(name: str) -> str:
     """The key by which names are compared, so that look-alikes collide."""
     return folded(name)

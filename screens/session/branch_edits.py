@@ -11,7 +11,6 @@ from facts.machines import MAX_MACHINES
 from facts.question_bank import UNKNOWN
 from facts.scalars import MAX_NAME_LENGTH
 from knowledge.search.changes import edited
-from knowledge.search.proposals.open_points import workloads_at
 from knowledge.text.catalogue import phrase
 from screens.session.dependency_edits import dependency_text, rename_workloads, with_dependencies
 from screens.session.design_edits import Place, numbered_names, unused_name, without
@@ -28,13 +27,13 @@ def with_branch(design: Design, language: str) -> Design:
 
 def without_branch(design: Design, name: str) -> Design:
     """The design without a site and the workloads that run there."""
-    own = (workload.name for workload in workloads_at(design, design.site(name)))
+    own = (workload.name for workload in design.workloads_at(design.site(name).name))
     return without(rename_workloads(design, dict.fromkeys(own)), Place("site", (name,)))
 
 
 def room_for_twins(design: Design, name: str) -> int:
     """How many more sites like this one the limits of a design allow."""
-    own = workloads_at(design, design.site(name))
+    own = design.workloads_at(design.site(name).name)
     listed = sum(len(workload.machines) for workload in design.workloads)
     needs = (
         (MAX_SITES - len(design.sites), 1),
@@ -65,7 +64,7 @@ def with_twins(design: Design, like: str, count: int) -> Design:
 
 def _twin_workloads(design: Design, model: Entity, site: str) -> list[Entity]:
     """The workloads of a site at another; they depend on each other as the originals do."""
-    own = workloads_at(design, model)
+    own = design.workloads_at(model.name)
     taken = {same_name(workload.name) for workload in design.workloads}
     names: dict[str, str] = {}
     for workload in own:

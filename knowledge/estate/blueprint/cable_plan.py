@@ -101,8 +101,8 @@ def _ports_of_group(
     """The ports of one group; a group outside the virtual switch carries the storage."""
     for_storage = group.switch == "no-switch"
     speed = _speed(advice, site, carries_pool=alone or for_storage)
-    direct = for_storage and any(
-        note.id == _DIRECT and note.name == site for note in advice.findings
+    direct = for_storage and site in advice.once(
+        _DIRECT, lambda: {note.name for note in advice.findings if note.id == _DIRECT}
     )
     vlan = _storage_vlan(advice, site) if for_storage else 0
     for n in range(ports_for(group.redundancy)):

@@ -361,7 +361,7 @@ class Blueprint:
 
     def workloads_on(self, cluster: str) -> tuple[Workload, ...]:
         """The workloads whose members run on a cluster, each with those and their copies only."""
-        shares = (_share(parts, cluster) for parts in self.parts.values())
+        shares = (_share(self.parts[name], cluster) for name in self._running_on[cluster])
         return tuple(share for share in shares if share and share.cluster == cluster)
 
     @cached_property
@@ -388,8 +388,9 @@ class Blueprint:
 
     def has_controller(self, site: str, home: str) -> bool:
         """Whether a controller of the domain at ``home`` runs at a site."""
+        here = self._controllers_at.get(site, ())
         return self.sites[site].outside_controller or any(
-            self.clusters[vm.cluster].site == site for vm in self.controllers_of(home)
+            name in self.directories[home] for name in here
         )
 
     def link_of(self, copy: Copy) -> Link | None:
@@ -407,6 +408,22 @@ class Blueprint:
         for machine in self.added_controllers:
             running[machine.workload].append(machine)
         return running
+
+    @cached_property
+    def _controllers_at(self) -> Mapping[str, set[str]]:
+        names: dict[str, set[str]] = {}
+        for name, machines in self._controllers.items():
+            for machine in machines:
+                names.setdefault(self.clusters[machine.cluster].site, set()).add(name)
+        return names
+
+    @cached_property
+    def _running_on(self) -> Mapping[str, list[str]]:
+        names: dict[str, list[str]] = {cluster: [] for cluster in self.clusters}
+        for name, parts in self.parts.items():
+            for cluster in {part.cluster for part in parts}:
+                names[cluster].append(name)
+        return names
 
     @cached_property
     def _machines(self) -> Mapping[str, tuple[Machine, ...]]:

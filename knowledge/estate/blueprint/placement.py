@@ -49,7 +49,8 @@ def batches_at(blueprint: Blueprint, design: Design, site: str) -> Iterator[Batc
     """Every machine that a site runs or stores, whichever cluster the blueprint gave it."""
     here = {cluster.name for cluster in blueprint.clusters_at(site)}
     merged = design.site(site).answers.get("clusters.by_source") == "merge"
-    for name, workload in sorted(blueprint.workloads.items()):
+    for name in sorted({vm.workload for vm in blueprint.machines_at(site)}):
+        workload = blueprint.workloads[name]
         machines = [vm for vm in workload.machines if vm.cluster in here]
         if not machines:
             continue

@@ -26,7 +26,6 @@ from knowledge.search.proposals.open_points import (
     runs_alone,
     storage_is_open,
     with_proposed,
-    workloads_at,
 )
 from knowledge.search.proposals.site_loss import TARGET, copies_proposed
 from knowledge.search.proposals.standby_farms import with_feeding_databases
@@ -141,7 +140,7 @@ def holds_copies_only(design: Design, site: Entity) -> bool:
     return is_recovery_site(design, site) and all(
         workload.answers.get("survive.host") == "no"
         or workload.answers.get("product") == CONTROLLER
-        for workload in workloads_at(design, site)
+        for workload in design.workloads_at(site.name)
     )
 
 
@@ -149,8 +148,7 @@ def is_recovery_site(design: Design, site: Entity) -> bool:
     """Whether it has that role beside a main site, or has nothing but the copies of others."""
     if site.answers.get("role") == "dr":
         return any(other.answers.get("role") != "dr" for other in design.sites)
-    receives = (copied_to(design, workload) == site.name for workload in design.workloads)
-    return not workloads_at(design, site) and any(receives)
+    return not design.workloads_at(site.name) and bool(design.workloads_copied_to(site.name))
 
 
 def main_sites(design: Design) -> dict[str, Entity]:
@@ -176,7 +174,7 @@ def _needs_no_cluster(design: Design, site: Entity) -> bool:
 
 
 def _nothing_moves(design: Design, site: Entity) -> bool:
-    own = [workload.answers for workload in workloads_at(design, site)]
+    own = [workload.answers for workload in design.workloads_at(site.name)]
     return bool(own) and all(
         answers.get("survive.host") == "no"
         and all(answers.get(question, "no") == "no" for question in _OTHER_EVENTS)
@@ -215,7 +213,7 @@ def _has_work(design: Design, site: Entity) -> bool:
 
 def _stands_alone(design: Design, site: Entity) -> bool:
     """Whether a site needs neither a search for its storage nor the same as another site."""
-    own = workloads_at(design, site)
+    own = design.workloads_at(site.name)
     asked = [
         key
         for workload in own
@@ -360,14 +358,13 @@ def _answers(design: Design, site: Entity, pattern: DesignPattern) -> dict[str, 
 def _machines_at(design: Design, site: Entity) -> list[tuple[float | None, float | None]]:
     """Memory and disk of each machine that runs at a site or may be copied to it."""
     sizes: list[tuple[float | None, float | None]] = []
-    for workload in design.workloads:
-        if site.name in (workload.answers.get("site"), copied_to(design, workload)):
-            count, memory, disk = (
-                number(workload.answers.get(key, UNKNOWN))
-                for key in ("instances", "memory", "disk_gb")
-            )
-            listed = [(vm.memory_gb or memory, vm.disk_gb or disk) for vm in workload.machines]
-            sizes += listed or [(memory, disk)] * (count or 1)
+    here = (*design.workloads_at(site.name), *design.workloads_copied_to(site.name))
+    for workload in {workload.name: workload for workload in here}.values():
+        count, memory, disk = (
+            number(workload.answers.get(key, UNKNOWN)) for key in ("instances", "memory", "disk_gb")
+        )
+        listed = [(vm.memory_gb or memory, vm.disk_gb or disk) for vm in workload.machines]
+        sizes += listed or [(memory, disk)] * (count or 1)
     return sizes
 
 

@@ -37,7 +37,6 @@ from knowledge.search.proposals.open_points import (
     is_blank,
     is_open,
     runs_alone,
-    workloads_at,
 )
 from knowledge.search.proposals.shared_disks import shared_disks
 
@@ -65,6 +64,7 @@ def _proposed(advice: Advice | None, design: Design, *, sized: bool) -> Proposed
     """All that is proposed for a design; sizes and shared disks follow from an advice."""
     proposed: Proposed = {name: dict(answers) for name, answers in design.proposed.items()}
     mains = main_sites(design) if advice and sized else {}
+    joined = _with_partners(design)
     for third in sorted(third_sites_to_serve(advice)) if advice else ():
         proposed.setdefault(f"site:{third}", {})[LOCAL_CONTROLLER] = "add"
     for site in sorted(design.sites, key=lambda site: site.name in mains):
@@ -84,7 +84,7 @@ def _proposed(advice: Advice | None, design: Design, *, sized: bool) -> Proposed
             answers["s2d.network"] = RDMA_ANSWERS["s2d.network"]
         if _needs_fast_iscsi(site, known, plan):
             answers["adapters_speed"] = "from-25"
-        answers.update(_place_of_share(design, site, known))
+        answers.update(_place_of_share(design, site, known, has_partner=site.name in joined))
         if answers:
             proposed[name] = answers
     disks = advice.once("shared disks", lambda: [*shared_disks(advice)]) if advice else []
@@ -95,26 +95,26 @@ def _proposed(advice: Advice | None, design: Design, *, sized: bool) -> Proposed
 
 
 def _place_of_share(
-    design: Design, site: Entity, answers: Mapping[str, Value]
+    design: Design, site: Entity, answers: Mapping[str, Value], *, has_partner: bool
 ) -> Mapping[str, Value]:
     """Where the share of a witness goes if there is no server besides the hosts of a branch."""
     since = str(guidance()[_LOCAL_ACCOUNT].values["from_release"])
     modern = answers.get("host_release") in HOST_RELEASES[HOST_RELEASES.index(since) :]
     few = answers.get("host_count") == int(guidance()[_ALONE].values["hosts"])
-    elsewhere = answers.get("witness.azure") in ("yes", "keyless") or _has_partner(design, site)
+    elsewhere = answers.get("witness.azure") in ("yes", "keyless") or has_partner
     elsewhere &= answers.get(TWO_PLACES) == "yes" or not runs_alone(design, site)
     wanted = [override.option for override in site.overrides if override.decision == "witness"]
     elsewhere |= "file-share" in (site.answers.get("wishes.witness"), *wanted)
     elsewhere |= any(
-        _needs_witness_server(design, workload) for workload in workloads_at(design, site)
+        _needs_witness_server(design, workload) for workload in design.workloads_at(site.name)
     )
     if "witness.share" in site.answers or elsewhere or not (modern and few):
         return {}
     return {"witness.share": "device"}
 
 
-def _has_partner(design: Design, site: Entity) -> bool:
-    """Whether a link, a copy or an unassigned recovery site connects the site to another."""
+def _with_partners(design: Design) -> set[str]:
+    """The sites that a link, a copy or an unassigned recovery site connects to another."""
     ends = [link.between for link in design.links if link.answers.get("connected") != "no"]
     for workload in design.workloads:
         answers = answers_with_proposals(design, "workload", workload)
@@ -122,7 +122,7 @@ def _has_partner(design: Design, site: Entity) -> bool:
     names = {other.name for other in design.sites}
     joined = {name for pair in ends if len(names & {*pair}) > 1 for name in pair}
     recovery = {other.name for other in design.sites if other.answers.get("role") == "dr"}
-    return site.name in joined or (len(names) > 1 and bool(recovery - joined))
+    return names if len(names) > 1 and recovery - joined else joined
 
 
 def _needs_witness_server(design: Design, workload: Entity) -> bool:

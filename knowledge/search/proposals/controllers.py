@@ -20,7 +20,6 @@ from knowledge.search.proposals.open_points import (
     are_to_be_bought,
     is_blank,
     with_proposed,
-    workloads_at,
 )
 from knowledge.search.proposals.protection import agrees, may_propose, preferred_copies
 
@@ -86,7 +85,7 @@ def _with_local_controllers(design: Design) -> Design:
 
 def _signs_in_alone(design: Design, site: Entity) -> bool:
     """Whether a workload that has to run on needs the directory, itself or through another."""
-    own = [workload.answers for workload in workloads_at(design, site)]
+    own = [workload.answers for workload in design.workloads_at(site.name)]
     return any(
         answers.get(SURVIVE_ISOLATION) == "yes"
         and (answers.get("guest_system") not in NOT_WINDOWS_SERVER or "depends_on" in answers)

@@ -53,14 +53,9 @@ def leaves_architecture_open(design: Design) -> bool:
     return bool(open_sites(design)) or any(asked)
 
 
-def workloads_at(design: Design, site: Entity) -> list[Entity]:
-    """The workloads that run at a site."""
-    return [workload for workload in design.workloads if workload.answers.get("site") == site.name]
-
-
 def runs_alone(design: Design, site: Entity) -> bool:
     """Whether a workload at a site has to keep running while the site is cut off."""
-    own = workloads_at(design, site)
+    own = design.workloads_at(site.name)
     return any(workload.answers.get(SURVIVE_ISOLATION) == "yes" for workload in own)
 
 

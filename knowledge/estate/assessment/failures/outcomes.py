@@ -170,7 +170,11 @@ class Aftermath:
     def _provider(self, dependency: Dependency) -> tuple[str, Outcome]:
         """The provider that decides, with its outcome as its dependants see it."""
         choose = max if self.worst and dependency.kind != "directory" else min
-        outcomes = ((name, self._seen(dependency, name)) for name in dependency.providers)
+        outcomes = []
+        for name in dependency.providers:
+            outcomes.append((name, seen := self._seen(dependency, name)))
+            if choose is min and not (seen.outage or seen.loss):
+                break  # none does better, and a domain may have controllers at every site
         name, outcome = choose(outcomes, key=lambda pair: (pair[1].outage, pair[1].loss))
         if outcome.way == "other-controller" and not outcome.provider:
             return name, _UNAFFECTED

@@ -200,13 +200,13 @@ class Estate:
             for site in self.blueprint.sites.values()
         ):
             return True
-        running = [
-            vm
-            for vm in self.blueprint.controllers_of(workload.site)
-            if self._can_run(self.blueprint.workloads[vm.workload], vm.cluster)
-        ]
-        hit = [vm for vm in running if self.is_hit(vm.cluster, failure)]
-        return self._lost(len(hit), failure, total, hit) < len(running)
+        hit = []
+        for vm in self.blueprint.controllers_of(workload.site):
+            if self._can_run(self.blueprint.workloads[vm.workload], vm.cluster):
+                if not self.is_hit(vm.cluster, failure):
+                    return True
+                hit.append(vm)
+        return self._lost(len(hit), failure, total, hit) < len(hit)
 
     def _hosts_full(self, workload: Workload, failure: Failure, worst: bool) -> bool:
         if (workload.name, workload.cluster) in self.unfit:
