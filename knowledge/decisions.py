@@ -24,6 +24,10 @@ from knowledge.rules import (
 )
 from knowledge.terms import Severity, Verdict
 
+BLOCK_STORAGE = ("fc-san", "iscsi", "shared-sas")
+"""Kinds of host storage whose disks every host of a cluster sees."""
+CSV_STORAGE = (*BLOCK_STORAGE, "s2d")
+"""Kinds of host storage that carry Cluster Shared Volumes."""
 GUEST_LAYERS = ("application", "nothing", "guest-nlb", "load-balancer", "guest-cluster")
 HOST_LAYERS = ("restart-and-live-migration", "restart-only", "restart-alone", "nothing")
 MOVING = HOST_LAYERS[:2]

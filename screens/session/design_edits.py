@@ -229,9 +229,7 @@ def without(design: Design, place: Place) -> Design:
 
 def workloads_at(design: Design, site: str) -> tuple[str, ...]:
     """Names of the workloads that run at a site."""
-    return tuple(
-        workload.name for workload in design.workloads if workload.answers.get("site") == site
-    )
+    return tuple(workload.name for workload in design.workloads_at(site))
 
 
 def missing(design: Design) -> tuple[tuple[Place, Question], ...]:

@@ -17,6 +17,7 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import visible
 from facts.releases import is_release
+from knowledge.decisions import BLOCK_STORAGE
 from knowledge.estate.blueprint.model import Copy, Machine, Role, Workload
 from knowledge.tables.storage_space import GIB
 
@@ -121,7 +122,7 @@ class ClusterValues(ClusterScope):
 
     def _features(self) -> list[str]:
         cluster = ["Failover-Clustering"] if self.clustered else []
-        paths = ["Multipath-IO"] if self.storage in ("iscsi", "fc-san", "shared-sas") else []
+        paths = ["Multipath-IO"] if self.storage in BLOCK_STORAGE else []
         bridging = ["Data-Center-Bridging"] if self.has_task("set-up-dcb") else []
         return ["Hyper-V", *cluster, *paths, *bridging]
 

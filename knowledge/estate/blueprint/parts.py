@@ -5,7 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from enum import StrEnum
 
-ARRAYS = ("fc-san", "iscsi", "shared-sas", "smb3")
+from knowledge.decisions import BLOCK_STORAGE
+
+ARRAYS = (*BLOCK_STORAGE, "smb3")
 """The kinds of storage that are a device apart from the hosts."""
 BUILDINGS = (1, 2)
 ALTERNATE = "alternate-share"

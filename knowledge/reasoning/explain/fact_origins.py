@@ -14,7 +14,7 @@ from functools import cached_property
 from facts.answers import NOT_ASKED, Answer, is_asked
 from facts.question_bank import UNKNOWN, by_id
 from knowledge.advice import Advice, DecisionTaken, Fact, Reason
-from knowledge.decisions import DECISIONS
+from knowledge.decisions import BLOCK_STORAGE, DECISIONS
 from knowledge.reasoning.explain.missing_conclusions import facts_about, fewest, not_concluded
 from knowledge.reasoning.explain.option_origins import OptionOrigins
 from knowledge.reasoning.explain.reason_links import Because, Decided, Link, More, Nothing
@@ -23,7 +23,6 @@ from knowledge.reasoning.premises import premise_of
 from knowledge.reasoning.resolved_answers import answers_of, other_site
 from knowledge.rules import Settled
 from knowledge.tables import product_support
-from knowledge.topics.storage.host_storage import BLOCK_STORAGE
 from knowledge.verdicts import FIRM
 
 MAX_ALIKE = 3

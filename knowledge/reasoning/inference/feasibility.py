@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from facts.question_bank import UNKNOWN
-from knowledge.decisions import DECISIONS, FAILURES, GUEST_LAYERS, ON_HOST_CLUSTER
+from knowledge.decisions import BLOCK_STORAGE, DECISIONS, FAILURES, GUEST_LAYERS, ON_HOST_CLUSTER
 from knowledge.reasoning.engine.stage_runner import Findings
 from knowledge.rules import Covers
-from knowledge.topics.storage.host_storage import BLOCK_STORAGE
 from knowledge.verdicts import Weights, all_of, any_of, best_verdict, equals, workable
 
 FREE_STORAGE = [kind for kind in DECISIONS["guest_storage"].options if kind not in ON_HOST_CLUSTER]

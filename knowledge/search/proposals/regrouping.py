@@ -11,6 +11,7 @@ from facts.design import Design, Entity, Link, same_name
 from facts.question_bank import Value, by_id
 from facts.scalars import ScalarProblem, check_name
 from knowledge.advice import Advice
+from knowledge.decisions import BLOCK_STORAGE
 from knowledge.estate.blueprint.model import BUILDING_NAMES, Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.storage_parts import SECOND_STORAGE
@@ -30,7 +31,7 @@ Pair = tuple[str, str]
 """Two near sites; the first gives its name to the joined one."""
 _TARGET, _COPY_WISH, _REPLICATION = "second_copy.site", "wishes.second_copy", "places.replication"
 _VOLUME_COPIES = {"storage-replica": "storage-replica", "array-replication": "array"}
-_ARRAYS = (f"{STORAGE}fc-san", f"{STORAGE}iscsi", f"{STORAGE}shared-sas")
+_ARRAYS = tuple(STORAGE + kind for kind in BLOCK_STORAGE)
 _HOST_SIZES = ("host_memory", "host_cores", "s2d.drives", "s2d.drive_gb")
 _OF_ANY_SITE = ("role", "host_release")
 _OF_BOTH_BUILDINGS = ("host_release", "host_edition", "host_trust", "host_memory", "host_cores")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import GUEST_CLUSTER, About, pair
+from knowledge.decisions import BLOCK_STORAGE, GUEST_CLUSTER, About, pair
 from knowledge.rules import (
     NO,
     YES,
@@ -24,7 +24,6 @@ _SHARED_VHDX: dict[str, Predicate] = {"guest_storage_shared_vhdx": YES}
 _VHD_SET: dict[str, Predicate] = {"guest_storage_vhd_set": YES}
 _S2D: dict[str, Predicate] = {"guest_storage_s2d": YES}
 _BY_ALUA: dict[str, Predicate] = {"fibre_channel_paths": one_of("alua")}
-_BLOCK_STORAGE = one_of("fc-san", "iscsi", "shared-sas")
 _THREE = FromRecord("s2d-of-three-guests-survives-one", "machines")
 _VHD_SET_FROM = FromRecord("guest-storage-kinds-by-release", "vhd_set")
 
@@ -109,7 +108,7 @@ VIRTUAL_DISKS = in_stage(
     ),
     rule(
         "shared_vhdx_loads_the_network_of_the_hosts",
-        when(host_storage_chosen=_BLOCK_STORAGE, **_SHARED_VHDX),
+        when(host_storage_chosen=one_of(*BLOCK_STORAGE), **_SHARED_VHDX),
         then=About("guest_storage", "shared-vhdx").finding("shared-vhdx-over-the-network"),
         cites="shared-vhdx-is-synchronised-over-the-network",
     ),

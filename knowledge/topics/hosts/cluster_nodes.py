@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import HOST_CLUSTER, About
+from knowledge.decisions import BLOCK_STORAGE, HOST_CLUSTER, About
 from knowledge.rules import (
     YES,
     Finding,
@@ -18,7 +18,6 @@ from knowledge.rules import (
 )
 from knowledge.terms import DISCOURAGED, INFO, NOT_SUPPORTED, WARNING
 
-_BLOCK_STORAGE = ("fc-san", "iscsi", "shared-sas")
 _SEVERAL_DOMAINS = one_of("trusted", "untrusted")
 _LIVE_FROM = FromRecord("live-migration-in-workgroups-from-2025", "from_release")
 _NOT_SUPPORTED = HOST_CLUSTER.objection(NOT_SUPPORTED)
@@ -44,7 +43,7 @@ EQUAL = in_stage(
             then=About("host_storage", kind).task("mask-luns"),
             cites="luns-belong-to-one-cluster",
         )
-        for kind in _BLOCK_STORAGE
+        for kind in BLOCK_STORAGE
     ),
 )
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import RESTARTING, About
+from knowledge.decisions import BLOCK_STORAGE, RESTARTING, About
 from knowledge.rules import (
     YES,
     Below,
@@ -18,7 +18,6 @@ from knowledge.rules import (
 )
 from knowledge.terms import INFO, WARNING
 
-_BLOCK = ("fc-san", "shared-sas", "iscsi")
 _WAITS: dict[str, Predicate] = {
     "survive_host": YES,
     "guest_layer_chosen": one_of("nothing"),
@@ -61,7 +60,7 @@ ISOLATION = in_stage(
             cites=("isolated-machines-on-block-storage-pause", "isolated-node-keeps-its-machines"),
         )
         for name, finding, storage in (
-            ("machine_on_block_storage_pauses", "isolated-machine-pauses", _BLOCK),
+            ("machine_on_block_storage_pauses", "isolated-machine-pauses", BLOCK_STORAGE),
             ("machine_on_a_file_share_runs_on", "isolated-machine-runs-on", ("smb3",)),
         )
     ),

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import HOST_CLUSTER, About
+from knowledge.decisions import BLOCK_STORAGE, HOST_CLUSTER, About
 from knowledge.rules import NO, YES, Stage, Task, in_stage, one_of, rule, unlike, when
-
-_BLOCK_STORAGE = one_of("fc-san", "iscsi", "shared-sas")
 
 HOSTS = in_stage(
     Stage.LAYOUT,
@@ -38,7 +36,7 @@ HOSTS = in_stage(
     ),
     rule(
         "array_is_compatible_with_the_release",
-        when(host_storage_chosen=_BLOCK_STORAGE),
+        when(host_storage_chosen=one_of(*BLOCK_STORAGE)),
         then=HOST_CLUSTER.task("confirm-array-compatibility"),
         cites="array-is-compatible-with-the-release",
     ),
@@ -89,7 +87,7 @@ HOSTS = in_stage(
     ),
     rule(
         "spare_lun_serves_validation",
-        when(host_storage_chosen=_BLOCK_STORAGE),
+        when(host_storage_chosen=one_of(*BLOCK_STORAGE)),
         then=HOST_CLUSTER.task("plan-lun-for-validation"),
         cites="spare-lun-serves-validation",
     ),
@@ -123,7 +121,7 @@ INSTALLATION = in_stage(
     ),
     rule(
         "luns_are_initialised_before_validation",
-        when(host_storage_chosen=_BLOCK_STORAGE),
+        when(host_storage_chosen=one_of(*BLOCK_STORAGE)),
         then=HOST_CLUSTER.task("mask-luns"),
         cites="luns-are-initialised-before-validation",
     ),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import CSV, GUEST_CLUSTER, HOST_CLUSTER, About, pair
+from knowledge.decisions import CSV, CSV_STORAGE, GUEST_CLUSTER, HOST_CLUSTER, About, pair
 from knowledge.rules import YES, AtLeast, FromRecord, Stage, in_stage, one_of, rule, when
 from knowledge.terms import WARNING
 
@@ -34,7 +34,7 @@ HOSTS = in_stage(
     ),
     rule(
         "existing_cluster_is_checked_for_interrupted_csvs",
-        when(standing=YES, host_storage_chosen=one_of("fc-san", "iscsi", "shared-sas", "s2d")),
+        when(standing=YES, host_storage_chosen=one_of(*CSV_STORAGE)),
         then=CSV.task("check-csv-interruptions"),
         cites="event-5120-reports-an-interrupted-csv",
     ),

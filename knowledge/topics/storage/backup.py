@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import CSV, About
+from knowledge.decisions import CSV, CSV_STORAGE, About
 from knowledge.rules import (
     YES,
     Conclusion,
@@ -18,7 +18,7 @@ from knowledge.rules import (
 )
 from knowledge.terms import CRITICAL, INFO, WARNING
 
-_ON_CSV = {"host_storage_chosen": one_of("fc-san", "iscsi", "shared-sas", "s2d")}
+_ON_CSV = {"host_storage_chosen": one_of(*CSV_STORAGE)}
 _BY_A_PRODUCT, _BY_WINDOWS = one_of("from-host"), one_of("server-backup")
 _FROM_HOST = one_of("from-host", "server-backup")
 _PRODUCTION = {"environment": one_of("production")}

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import CSV, About
+from knowledge.decisions import BLOCK_STORAGE, CSV, CSV_STORAGE, About
 from knowledge.rules import YES, FromRecord, ReleaseBefore, Stage, in_stage, one_of, rule, when
 from knowledge.terms import DISCOURAGED, NOT_SUPPORTED
 
-_BLOCK_STORAGE = ("fc-san", "iscsi", "shared-sas")
-_ON_SAN = {"host_storage_chosen": one_of(*_BLOCK_STORAGE)}
+_ON_SAN = {"host_storage_chosen": one_of(*BLOCK_STORAGE)}
 _ON_S2D = {"host_storage_chosen": one_of("s2d")}
-_ON_CSV = {"host_storage_chosen": one_of(*_BLOCK_STORAGE, "s2d")}
+_ON_CSV = {"host_storage_chosen": one_of(*CSV_STORAGE)}
 
 
 _NTFS, _REFS = About("csv_file_system", "ntfs"), About("csv_file_system", "refs")

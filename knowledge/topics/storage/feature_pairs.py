@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import BACKUP_RESTORE, HYPER_V_REPLICA, RESTARTING, About
+from knowledge.decisions import BACKUP_RESTORE, CSV_STORAGE, HYPER_V_REPLICA, RESTARTING, About
 from knowledge.rules import (
     NO,
     YES,
@@ -228,7 +228,7 @@ DIRECTORY = (
                 product=one_of("ad-domain-controller"),
                 controller_outside=NO,
                 host_layer_chosen=one_of(*RESTARTING),
-                host_storage_chosen=one_of("fc-san", "iscsi", "shared-sas", "s2d"),
+                host_storage_chosen=one_of(*CSV_STORAGE),
                 volumes_encryption=YES,
             ),
             then=Finding(id="controllers-on-encrypted-csv", severity=CRITICAL),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import About
+from knowledge.decisions import BLOCK_STORAGE, About
 from knowledge.rules import (
     NO,
     YES,
@@ -19,7 +19,6 @@ from knowledge.rules import (
 )
 from knowledge.terms import INAPPLICABLE, NOT_SUPPORTED
 
-BLOCK_STORAGE = ("fc-san", "iscsi", "shared-sas")
 KINDS = (*BLOCK_STORAGE, "smb3", "s2d")
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import CSV, About
+from knowledge.decisions import BLOCK_STORAGE, CSV, About
 from knowledge.rules import (
     YES,
     FromRecord,
@@ -18,7 +18,6 @@ from knowledge.rules import (
 )
 from knowledge.terms import DISCOURAGED, INAPPLICABLE
 
-_BLOCK_STORAGE = ("fc-san", "iscsi", "shared-sas")
 _ON_SMB, _NOT_ON_SMB = one_of("smb3"), unlike("smb3")
 _SPREAD_FROM = FromRecord("csv-owners-spread-from-2012r2", "from_release")
 
@@ -63,7 +62,7 @@ OPTIONS = (
 SET_UP = (
     rule(
         "luns_are_added_as_csv",
-        when(host_storage_chosen=one_of(*_BLOCK_STORAGE)),
+        when(host_storage_chosen=one_of(*BLOCK_STORAGE)),
         then=CSV.task("add-shared-volumes"),
         cites=(
             "one-csv-for-one-lun",

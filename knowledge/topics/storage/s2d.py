@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from facts.question_bank import NOT_APPLICABLE
-from knowledge.decisions import About
+from knowledge.decisions import BLOCK_STORAGE, About
 from knowledge.rules import (
     NO,
     YES,
@@ -24,7 +24,6 @@ from knowledge.rules import (
 )
 from knowledge.terms import NOT_SUPPORTED, WARNING
 
-_BLOCK_STORAGE = ("fc-san", "iscsi", "shared-sas")
 _STATED = unlike(NOT_APPLICABLE)
 _POOL = "s2d-pool-survives-two-hosts"
 _S2D = About("host_storage", "s2d")
@@ -114,7 +113,7 @@ NOTES = (
                 then=_S2D.finding("s2d-beside-a-san", WARNING),
                 cites="s2d-beside-a-san",
             )
-            for kind in _BLOCK_STORAGE
+            for kind in BLOCK_STORAGE
         ),
         rule(
             "s2d_cache_takes_memory",
