@@ -20,21 +20,22 @@ SPACING = """
 p { margin-bottom: 2em !important; }
 """
 CUT_OFF = """() => [...document.querySelectorAll(".stMain *, .stSidebar[data-collapsed=false] *")]
-  .filter((one) => one.scrollWidth > one.clientWidth + 1 && one.clientWidth > 0
-    && ["visible", "hidden"].includes(getComputedStyle(one).overflowX)
-    && !one.closest("[data-testid=stDataFrame]")  // a table scrolls in a box of its own
-    && one.getBoundingClientRect().left + one.scrollWidth > innerWidth + 1)
-  .map((one) => one.outerHTML.slice(0, 200))"""
+  .filter((element) => element.scrollWidth > element.clientWidth + 1 && element.clientWidth > 0
+    && ["visible", "hidden"].includes(getComputedStyle(element).overflowX)
+    && !element.closest("[data-testid=stDataFrame]")  // a table scrolls in a box of its own
+    && element.getBoundingClientRect().left + element.scrollWidth > innerWidth + 1)
+  .map((element) => element.outerHTML.slice(0, 200))"""
 CLIPPED = """() => [...document.querySelectorAll(".stMain *, .stSidebar *")]
-  .filter((one) => [...one.childNodes].some((node) => node.nodeType === 3 && node.nodeValue.trim())
-    && one.clientHeight > 0 && getComputedStyle(one).overflowY !== "visible"
-    && one.scrollHeight > one.clientHeight + 2)
-  .map((one) => one.outerHTML.slice(0, 200))"""
+  .filter((element) =>
+    [...element.childNodes].some((node) => node.nodeType === 3 && node.nodeValue.trim())
+    && element.clientHeight > 0 && getComputedStyle(element).overflowY !== "visible"
+    && element.scrollHeight > element.clientHeight + 2)
+  .map((element) => element.outerHTML.slice(0, 200))"""
 IN_THE_WAY = """() => [...document.querySelectorAll(".stApp *")]
-  .filter((one) => ["sticky", "fixed"].includes(getComputedStyle(one).position)
-    && getComputedStyle(one).visibility === "visible" && one.clientWidth > innerWidth / 2
-    && one.getBoundingClientRect().right > 0 && one.clientHeight > innerHeight / 2)
-  .map((one) => one.outerHTML.slice(0, 200))"""
+  .filter((element) => ["sticky", "fixed"].includes(getComputedStyle(element).position)
+    && getComputedStyle(element).visibility === "visible" && element.clientWidth > innerWidth / 2
+    && element.getBoundingClientRect().right > 0 && element.clientHeight > innerHeight / 2)
+  .map((element) => element.outerHTML.slice(0, 200))"""
 
 
 def violations(page: Page) -> list[tuple[str, list[str]]]:
@@ -42,7 +43,10 @@ def violations(page: Page) -> list[tuple[str, list[str]]]:
     from axe_playwright_python.sync_playwright import Axe
 
     found = Axe().run(page, options={"runOnly": RULES}).response["violations"]
-    return [(one["id"], [node["html"][:300] for node in one["nodes"]]) for one in found]
+    return [
+        (violation["id"], [node["html"][:300] for node in violation["nodes"]])
+        for violation in found
+    ]
 
 
 @pytest.mark.parametrize("theme", ["light", "dark"])
@@ -116,5 +120,5 @@ def sideways(page: Page) -> list[str]:
 
 def none_in(found: Mapping[str, Sequence[object]]) -> None:
     """Fail with a line for each thing found, and where."""
-    lines = [f"{where}: {one}" for where, some in found.items() for one in some]
+    lines = [f"{where}: {fault}" for where, some in found.items() for fault in some]
     assert not lines, "\n".join(lines)

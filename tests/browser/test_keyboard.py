@@ -17,29 +17,29 @@ pytestmark = [pytest.mark.browser, pytest.mark.promise]
 
 MAX_STOPS = 120
 HERE = """() => {
-  const one = document.activeElement;
+  const element = document.activeElement;
   // the ring of a list is drawn on its frame
-  const frame = one.matches(":is(.stSelectbox, .stMultiSelect) input")
-    ? one.closest("[role=group]") : one;
+  const frame = element.matches(":is(.stSelectbox, .stMultiSelect) input")
+    ? element.closest("[role=group]") : element;
   const style = getComputedStyle(frame);
   const backgrounds = [];
   for (let at = frame.parentElement; at; at = at.parentElement) {
     const colour = getComputedStyle(at).backgroundColor;
     if (!/, 0\\)$/.test(colour) && colour !== "transparent") { backgrounds.push(colour); break; }
   }
-  const labels = one.labels?.length ? one.labels[0].innerText : "";
-  const box = one.getBoundingClientRect();
+  const labels = element.labels?.length ? element.labels[0].innerText : "";
+  const box = element.getBoundingClientRect();
   return {
-    tag: one.tagName, role: one.getAttribute("role") ?? "",
-    name: one.getAttribute("aria-label") || labels || one.innerText || "",
-    part: one.closest("[data-testid=stSidebar]") ? "questions"
-      : one.closest(".st-key-header") ? "header"
-      : one.closest("[data-testid=stMain]") ? "advice" : "page",
+    tag: element.tagName, role: element.getAttribute("role") ?? "",
+    name: element.getAttribute("aria-label") || labels || element.innerText || "",
+    part: element.closest("[data-testid=stSidebar]") ? "questions"
+      : element.closest(".st-key-header") ? "header"
+      : element.closest("[data-testid=stMain]") ? "advice" : "page",
     ring: style.outlineStyle === "none" ? 0 : parseFloat(style.outlineWidth),
     colour: style.outlineColor, background: backgrounds[0] ?? "rgb(255, 255, 255)",
     seen: box.width > 0 && box.height > 0 && box.bottom > 0 && box.top < innerHeight,
-    grid: Boolean(one.closest("[data-testid=stDataFrame]")),
-    bottom: JSON.stringify([box.x, box.y, one.outerHTML.length]),
+    grid: Boolean(element.closest("[data-testid=stDataFrame]")),
+    bottom: JSON.stringify([box.x, box.y, element.outerHTML.length]),
   };
 }"""
 
@@ -101,7 +101,7 @@ def test_everything_can_be_done_with_keys(open_page: OpenPage, language: str) ->
     expect(option).to_have_attribute("open", "")
     expect(option.get_by_role("link").first).to_be_visible()
     assert keyboard.reach("", "a")["part"] == "advice", "the source of a reason"
-    assert option.evaluate("one => one.contains(document.activeElement)")
+    assert option.evaluate("element => element.contains(document.activeElement)")
 
     # back to the tabs, and on to the report by the arrows
     keyboard.reach(phrase("screens.tabs.details", language), "tab", back=True)
@@ -127,7 +127,7 @@ def test_everything_can_be_done_with_keys(open_page: OpenPage, language: str) ->
     expect(summary).not_to_contain_text(phrase("screens.lead.waiting", language))
 
     # the other language
-    other = next(one for one in LANGUAGES if one != language)
+    other = next(code for code in LANGUAGES if code != language)
     keyboard.reach("", "tab", back=True)
     here = keyboard.reach("", "radio", back=True)
     if OWN_NAMES[other] not in here["name"]:
@@ -216,9 +216,9 @@ def test_the_focus_is_always_seen(open_page: OpenPage, place: str, theme: str) -
     assert order[:3] == ["questions", "header", "advice"]
 
 
-def contrast(one: str, other: str) -> float:
+def contrast(colour: str, other: str) -> float:
     """The ratio of two colours as WCAG has it."""
-    light, dark = sorted((luminance(one), luminance(other)), reverse=True)
+    light, dark = sorted((luminance(colour), luminance(other)), reverse=True)
     return (light + 0.05) / (dark + 0.05)
 
 

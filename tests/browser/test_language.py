@@ -25,29 +25,32 @@ from tests.browser.tour import tour
 pytestmark = [pytest.mark.browser, pytest.mark.promise]
 
 SAID = """() => {
-  const said = [];
+  const texts = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
     const within = walker.currentNode.parentElement;
     if (within.closest("script, style, noscript, [translate=no], [data-testid=stCode]"))
       continue;
-    said.push(walker.currentNode.nodeValue.trim());
+    texts.push(walker.currentNode.nodeValue.trim());
   }
   const names = ["aria-label", "aria-description", "title", "placeholder", "alt"];
   for (const name of names)
-    for (const one of document.querySelectorAll(`[${name}]`)) said.push(one.getAttribute(name));
-  return [...new Set(said)].filter(Boolean);
+    for (const element of document.querySelectorAll(`[${name}]`))
+      texts.push(element.getAttribute(name));
+  return [...new Set(texts)].filter(Boolean);
 }"""
 JAPANESE = re.compile(r"[\u3040-\u30ff\u4e00-\u9fff]")
 
 
 def built_in(language: str) -> list[re.Pattern[str]]:
     """What Streamlit says by itself, in a language."""
-    texts = [one[language] for key, one in catalogue().items() if ".built-in." in key]
-    return [re.compile(r"[^\n]+".join(map(re.escape, re.split(r"\{\w+\}", one)))) for one in texts]
+    texts = [entry[language] for key, entry in catalogue().items() if ".built-in." in key]
+    return [
+        re.compile(r"[^\n]+".join(map(re.escape, re.split(r"\{\w+\}", text)))) for text in texts
+    ]
 
 
-def said(page: Page) -> list[str]:
+def page_texts(page: Page) -> list[str]:
     page.wait_for_timeout(100)  # what has just come is said in the other language first
     found: list[str] = page.evaluate(SAID)
     return found
@@ -63,20 +66,24 @@ def test_nothing_of_streamlit_is_english_on_a_japanese_page(open_page: OpenPage)
     english, japanese = built_in("en"), built_in("ja")
     left, replaced = set(), set()
     for where in tour(page, "ja"):
-        for text in said(page):
-            left |= {(where, text) for one in english if one.fullmatch(text)}
-            replaced |= {one.pattern for one in japanese if one.fullmatch(text)}
+        for text in page_texts(page):
+            left |= {(where, text) for pattern in english if pattern.fullmatch(text)}
+            replaced |= {pattern.pattern for pattern in japanese if pattern.fullmatch(text)}
     assert left == set()
     assert len(replaced) > 12
 
 
 def test_nothing_is_japanese_on_an_english_page(open_page: OpenPage) -> None:
     page = open_page("en")
-    allowed = {OWN_NAMES["ja"], "日本語 / English", *(one.title for one in sources().values())}
-    allowed |= {cited.section for one in guidance().values() for cited in one.sources}
-    found = {(where, text) for where in tour(page, "en") for text in said(page)}
-    japanese = {one for one in found if JAPANESE.search(one[1])}
-    assert {one for one in japanese if plain(one[1]) not in allowed} == set()
+    allowed = {
+        OWN_NAMES["ja"],
+        "日本語 / English",
+        *(source.title for source in sources().values()),
+    }
+    allowed |= {cited.section for record in guidance().values() for cited in record.sources}
+    found = {(where, text) for where in tour(page, "en") for text in page_texts(page)}
+    japanese = {entry for entry in found if JAPANESE.search(entry[1])}
+    assert {entry for entry in japanese if plain(entry[1]) not in allowed} == set()
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
@@ -92,7 +99,7 @@ def test_no_name_for_screen_readers_holds_markdown(open_page: OpenPage, language
 def test_the_words_of_the_page_follow_the_switch_and_back(open_page: OpenPage) -> None:
     page = open_page("ja")
     for language in ("ja", "en", "ja"):
-        page.get_by_role("radio", name=OWN_NAMES[language]).evaluate("one => one.click()")
+        page.get_by_role("radio", name=OWN_NAMES[language]).evaluate("radio => radio.click()")
         settle(page)
         expect(page.locator("html")).to_have_attribute("lang", language)
         opened = popover(page, "open", language)  # a click on the switch closes it
@@ -103,7 +110,7 @@ def test_the_words_of_the_page_follow_the_switch_and_back(open_page: OpenPage) -
 @pytest.mark.parametrize("first", LANGUAGES)
 def test_a_switch_half_way_loses_nothing(open_page: OpenPage, first: str) -> None:
     """Not what is open, not what was refused, not what is said of a file, not the tab."""
-    second = next(one for one in LANGUAGES if one != first)
+    second = next(code for code in LANGUAGES if code != first)
     page = open_page(first)
     open_example(page, first, "fci-on-vhd-set-2019")
     before = design_of(page, first)

@@ -165,20 +165,20 @@ def test_a_click_does_not_break_off_the_change_before_it(
 
 
 def test_two_tabs_never_overwrite_each_other(open_page: OpenPage, address: str) -> None:
-    one = open_page("en")
-    choose(one, HOSTS["en"], "2")
-    other = one.context.new_page()
+    first = open_page("en")
+    choose(first, HOSTS["en"], "2")
+    other = first.context.new_page()
     other.goto(address)
     settle(other)
     assert shows(other, HOSTS["en"], "2"), "a new tab takes up the newest draft"
     choose(other, HOSTS["en"], "3")
-    choose(one, HOSTS["en"], "4")
-    for page, count in ((one, "4"), (other, "3"), (one, "4")):
+    choose(first, HOSTS["en"], "4")
+    for page, count in ((first, "4"), (other, "3"), (first, "4")):
         page.reload()
         settle(page)
         assert shows(page, HOSTS["en"], count)
         assert f"host_count: {count}" in file_of(page)
-    assert len(drafts_in(one)) == 2
+    assert len(drafts_in(first)) == 2
 
 
 def test_a_tab_too_busy_to_wait_still_holds_its_draft(open_page: OpenPage, address: str) -> None:
@@ -195,17 +195,17 @@ def test_a_tab_too_busy_to_wait_still_holds_its_draft(open_page: OpenPage, addre
 
 
 def test_a_duplicated_tab_gets_a_place_of_its_own(open_page: OpenPage, address: str) -> None:
-    one = open_page("en")
-    choose(one, HOSTS["en"], "2")
-    name = one.evaluate(f"sessionStorage.getItem('{NAME}')")
-    other = one.context.new_page()  # a browser copies what belongs to the tab
+    first = open_page("en")
+    choose(first, HOSTS["en"], "2")
+    name = first.evaluate(f"sessionStorage.getItem('{NAME}')")
+    other = first.context.new_page()  # a browser copies what belongs to the tab
     other.add_init_script(f"sessionStorage['{NAME}'] ??= '{name}'")
     other.goto(address)
     settle(other)
     choose(other, HOSTS["en"], "3")
-    one.reload()
-    settle(one)
-    assert shows(one, HOSTS["en"], "2")
+    first.reload()
+    settle(first)
+    assert shows(first, HOSTS["en"], "2")
 
 
 def test_an_earlier_draft_is_listed_and_can_be_opened(open_page: OpenPage) -> None:
@@ -246,7 +246,7 @@ def test_ten_drafts_are_kept_and_the_oldest_goes(open_page: OpenPage) -> None:
     )
     open_example(page, "en", "fci-on-vhd-set-2019")
     until(page, lambda: len(drafts_in(page)) == 10, "more or fewer than ten drafts are kept")
-    slots = [one["slot"] for one in drafts_in(page)]
+    slots = [draft["slot"] for draft in drafts_in(page)]
     assert len(slots) == 10
     assert slots[2:] == [f"old-{number}" for number in range(9, 1, -1)]
 

@@ -58,11 +58,11 @@ def test_what_still_fits_is_taken_up_and_the_rest_is_told(
         before = file_of(page)
         assert f"{GONE}: " in before
         replace(server, next_version(tmp_path), page)
-        said = misfit(page)
-        assert phrase("screens.draft-misfit", language).split("**")[1] in said
+        message = misfit(page)
+        assert phrase("screens.draft-misfit", language).split("**")[1] in message
         place = {"en": "Line 4, column 1:", "ja": "4 行 1 列:"}[language]
-        assert place in said
-        assert GONE in said
+        assert place in message
+        assert GONE in message
         expect(field_of(page, HOSTS[language])).to_have_value("3")
         role = by_id("site")["role"].title[language]
         asked = sidebar(page).get_by_test_id("stButtonGroup").filter(has_text=role)
@@ -71,7 +71,7 @@ def test_what_still_fits_is_taken_up_and_the_rest_is_told(
         fitting = [line for line in before.splitlines() if not line.startswith(GONE)]
         fitting.insert(fitting.index("- name: Main") + 1, "  role: unknown")
         assert file_of(page).splitlines() == fitting
-        assert before in [str(json.loads(one["text"])["file"]) for one in drafts_in(page)], (
+        assert before in [str(json.loads(draft["text"])["file"]) for draft in drafts_in(page)], (
             "as it was"
         )
         page.get_by_role("button", name=phrase("screens.file-understood", language)).click()

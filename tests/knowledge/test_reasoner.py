@@ -107,7 +107,10 @@ def test_clips_and_direct_evaluation_conclude_the_same_from_random_rules() -> No
         values = tuple(facts[name] for name in reasoner.read)
         if differing(reasoner, ClipsRules(reasoner), [values]):
             wrong.append(seed)
-        if seed % 4 == 0 and {one.rule for one in reasoner.run(facts)} != direct(rules, facts)[0]:
+        if (
+            seed % 4 == 0
+            and {derivation.rule for derivation in reasoner.run(facts)} != direct(rules, facts)[0]
+        ):
             wrong.append(seed)
     assert wrong == []
 
@@ -121,7 +124,7 @@ def test_what_is_remembered_of_a_value_is_forgotten_with_the_runs(
     monkeypatch.setattr("knowledge.predicates.OneOf.holds", lambda _, value: value == "no")
     assert reasoner.run({"a": "no"}) == ()
     reasoner.forget()
-    assert [one.held for one in reasoner.run({"a": "no"})] == ["sure", "maybe"]
+    assert [derivation.held for derivation in reasoner.run({"a": "no"})] == ["sure", "maybe"]
 
 
 @pytest.mark.parametrize("group", groups(4))
@@ -131,9 +134,9 @@ def test_sure_is_sure_and_what_is_not_maybe_is_never(group: int, full: bool) -> 
     for seed in range(group * 10_000, group * 10_000 + bases):
         rules, facts = random_rules(seed), random_facts(seed, unknown=1 + seed % 3)
         derivations = Reasoner(rules, GUIDANCE).run(facts)
-        sure = {one.conclusion for one in derivations if one.held == SURE}
-        maybe = {one.conclusion for one in derivations}
-        outcomes = [direct(rules, one)[1] for one in completions(facts)]
+        sure = {derivation.conclusion for derivation in derivations if derivation.held == SURE}
+        maybe = {derivation.conclusion for derivation in derivations}
+        outcomes = [direct(rules, completion)[1] for completion in completions(facts)]
         assert sure <= set.intersection(*outcomes), f"seed {seed}: firm but not always true"
         assert set.union(*outcomes) <= maybe, f"seed {seed}: true somewhere but not even open"
         firm, open_ones = firm + len(sure), open_ones + len(maybe - sure)
@@ -168,7 +171,7 @@ def test_a_failing_predicate_leaves_nothing_behind(monkeypatch: pytest.MonkeyPat
         patched.setattr("knowledge.predicates.Unlike.holds", broken)
         with pytest.raises(ZeroDivisionError):
             reasoner.run({"a": "yes"})
-    assert {one.rule for one in reasoner.run({"a": "no"})} == {"second"}
+    assert {derivation.rule for derivation in reasoner.run({"a": "no"})} == {"second"}
 
 
 def test_a_missing_field_and_a_repeated_name_are_refused() -> None:

@@ -39,15 +39,15 @@ def race(decision: DecisionTaken) -> set[str]:
 
 
 def decision_faults(
-    open_one: DecisionTaken, complete: DecisionTaken, seen: Counter[str]
+    open_advice: DecisionTaken, complete: DecisionTaken, seen: Counter[str]
 ) -> list[str]:
     faults = []
-    if complete.shown and not open_one.shown:
+    if complete.shown and not open_advice.shown:
         faults.append("shown, though it was not shown while open")
     # while it is open whether a decision is in force, it says what would hold if it were
-    if open_one.in_force and not complete.in_force:
-        return [f"{open_one.id}: {fault}" for fault in faults]
-    for option in open_one.options:
+    if open_advice.in_force and not complete.in_force:
+        return [f"{open_advice.id}: {fault}" for fault in faults]
+    for option in open_advice.options:
         actual = complete.option(option.id)
         seen["verdicts"] += 1
         if option.verdict != UNDETERMINED:
@@ -60,26 +60,30 @@ def decision_faults(
                 f"{option.id}: {actual.low}..{actual.high} outside {option.low}..{option.high}"
             )
     seen["choices"] += 1
-    if open_one.outcome != "unknown":
+    if open_advice.outcome != "unknown":
         seen["firm choices"] += 1
-        if complete.outcome != open_one.outcome:
-            faults.append(f"{open_one.outcome} firmly chosen, but {complete.outcome}")
-    if not race(complete) <= race(open_one):
-        faults.append(f"{race(complete)} in the race, but only {race(open_one)} were foreseen")
-    return [f"{open_one.id}: {fault}" for fault in faults]
+        if complete.outcome != open_advice.outcome:
+            faults.append(f"{open_advice.outcome} firmly chosen, but {complete.outcome}")
+    if not race(complete) <= race(open_advice):
+        faults.append(f"{race(complete)} in the race, but only {race(open_advice)} were foreseen")
+    return [f"{open_advice.id}: {fault}" for fault in faults]
 
 
-def noted_faults(open_one: Advice, complete: Advice, seen: Counter[str]) -> list[str]:
+def noted_faults(open_advice: Advice, complete: Advice, seen: Counter[str]) -> list[str]:
     """Findings and tasks: what is firm stays, and what comes up was at least open."""
     faults = []
-    undecided = {(one.topic, one.name) for one in open_one.decisions if one.outcome == "unknown"}
+    undecided = {
+        (decision.topic, decision.name)
+        for decision in open_advice.decisions
+        if decision.outcome == "unknown"
+    }
     for kind in ("findings", "tasks"):
-        before = {(one.id, one.name): one.status for one in getattr(open_one, kind)}
+        before = {(note.id, note.name): note.status for note in getattr(open_advice, kind)}
         # what is fallen back on is told once it is certain; until then the decision is open
         after = {
-            (one.id, one.name): one.status
-            for one in getattr(complete, kind)
-            if one.id != "best-reachable" or (one.decision, one.name) not in undecided
+            (note.id, note.name): note.status
+            for note in getattr(complete, kind)
+            if note.id != "best-reachable" or (note.decision, note.name) not in undecided
         }
         for key, status in before.items():
             seen["findings and tasks"] += 1
@@ -101,7 +105,7 @@ def faults_of(
     for completion in completions(design, places) if filled_in is None else filled_in:
         seen["completions"] += 1
         complete = advise(completion, AS_OF)
-        by_id = {one.id: one for one in complete.decisions}
+        by_id = {decision.id: decision for decision in complete.decisions}
         for decision in open_advice.decisions:
             yield from decision_faults(decision, by_id[decision.id], seen)
         yield from noted_faults(open_advice, complete, seen)
@@ -115,7 +119,7 @@ def test_firm_verdicts_hold_for_every_value_of_what_is_unknown(group: int, full:
     for seed in range(group * 1000, group * 1000 + designs):
         design = random_design(seed)
         places = unknown_places(design, seed, most_completions=200 if full else 60)
-        faults += [f"seed {seed}, {places}: {one}" for one in faults_of(design, places, seen)]
+        faults += [f"seed {seed}, {places}: {fault}" for fault in faults_of(design, places, seen)]
     print(dict(seen))
     assert not faults, "\n".join(faults[:20])
     # the test would be worth nothing if everything were left open, or if nothing were unknown
@@ -136,7 +140,7 @@ def test_firm_verdicts_hold_with_many_answers_unknown(group: int, full: bool) ->
         places = source.sample(asked, min(source.choice((4, 7, 12, 25)), len(asked)))
         filled_in = [random_completion(design, places, source) for _ in range(drawn)]
         found = faults_of(design, places, seen, filled_in)
-        faults += [f"seed {seed}, {places}: {one}" for one in found]
+        faults += [f"seed {seed}, {places}: {fault}" for fault in found]
     print(dict(seen))
     assert not faults, "\n".join(faults[:20])
     assert 0.2 * seen["verdicts"] < seen["firm verdicts"] < 0.9 * seen["verdicts"]

@@ -23,43 +23,43 @@ from tools.verify_rules.static_checks import structural_faults
 
 
 @cache
-def every_one() -> list[Mutant]:
+def all_mutants() -> list[Mutant]:
     return every()
 
 
 @cache
 def drawn_today() -> list[Mutant]:
-    return drawn(every_one())
+    return drawn(all_mutants())
 
 
 def test_every_kind_and_every_topic_has_its_mutants() -> None:
     assert len(drawn_today()) >= 40
-    assert {one.topic for one in drawn_today()} == {*topics()}
-    kinds = Counter(one.kind for one in drawn_today())
-    assert {one.kind for one in every_one()} == {*kinds}
-    assert len({one.id for one in every_one()}) == len(every_one())
+    assert {mutant.topic for mutant in drawn_today()} == {*topics()}
+    kinds = Counter(mutant.kind for mutant in drawn_today())
+    assert {mutant.kind for mutant in all_mutants()} == {*kinds}
+    assert len({mutant.id for mutant in all_mutants()}) == len(all_mutants())
 
 
 def test_a_mutant_is_another_rule_base_and_the_same_each_time() -> None:
     base = present()
-    for one in drawn_today():
-        broken = one.of(base)
+    for mutant in drawn_today():
+        broken = mutant.of(base)
         assert (broken.rules, dict(broken.records), broken.rows) != (
             base.rules,
             dict(base.records),
             base.rows,
-        ), one.id
-    assert [one.id for one in drawn(every())] == [one.id for one in drawn_today()]
+        ), mutant.id
+    assert [mutant.id for mutant in drawn(every())] == [mutant.id for mutant in drawn_today()]
 
 
 def test_lots_are_drawn_without_regard_to_other_mutants() -> None:
     """Knowledge that comes later changes nothing about the mutants of other topics."""
-    one_topic = [one for one in every_one() if one.topic == "replica"]
-    assert {one.id for one in drawn(one_topic)} <= {one.id for one in drawn_today()}
+    one_topic = [mutant for mutant in all_mutants() if mutant.topic == "replica"]
+    assert {mutant.id for mutant in drawn(one_topic)} <= {mutant.id for mutant in drawn_today()}
 
 
 def test_the_baseline_excuses_findings_but_no_verdicts(monkeypatch, tmp_path) -> None:
-    by_id = {mutant.id: mutant for mutant in every_one()}
+    by_id = {mutant.id: mutant for mutant in all_mutants()}
     finding = by_id["rule lost: one_node_serves_at_a_time"]
     verdict = by_id["rule lost: guest_cluster_needs_windows_guests"]
     monkeypatch.setattr(known, "BASELINE", tmp_path / "baseline.txt")
@@ -71,7 +71,7 @@ def test_the_baseline_excuses_findings_but_no_verdicts(monkeypatch, tmp_path) ->
 
 
 def test_a_circle_of_findings_is_named_although_it_cannot_be_run() -> None:
-    circles = (mutant for mutant in every_one() if mutant.kind == "circle added")
+    circles = (mutant for mutant in all_mutants() if mutant.kind == "circle added")
     mutant = next(mutant for mutant in circles if mutant.added[0].then[0].kind == "Finding")
     with in_place(broken := mutant.of(present())):
         assert "cyclic" in {fault.kind for fault in structural_faults(broken)}
@@ -94,17 +94,17 @@ def test_the_parts_of_the_verifier_find_what_the_whole_does() -> None:
     """The whole verification of a few mutants, one for each way to be caught or not."""
     wanted = {"gap": 1, "contradiction added": 1, "condition dropped": 1}
     some: list[Mutant] = []
-    for one in drawn_today():
-        if wanted.get(one.kind, 0):
-            wanted[one.kind] -= 1
-            some.append(one)
+    for mutant in drawn_today():
+        if wanted.get(mutant.kind, 0):
+            wanted[mutant.kind] -= 1
+            some.append(mutant)
     outcomes = judged(some, thorough=True)
-    for one in some:
-        faults = verified(one.of(present()), processes=2).faults
-        found = outcomes[one.id].by
+    for mutant in some:
+        faults = verified(mutant.of(present()), processes=2).faults
+        found = outcomes[mutant.id].by
         if found in ("structure", "combinations"):
-            assert faults, one.id
+            assert faults, mutant.id
         elif found in (EQUIVALENT, SURVIVED):
-            assert not faults, one.id
+            assert not faults, mutant.id
         else:
             assert found in (*CAUGHT_BY, TESTS)

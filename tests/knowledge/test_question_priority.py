@@ -42,7 +42,7 @@ def values_at(design: Design, point: Point) -> list[Value]:
     if point.asks.kind != "site":
         return [*point.values]
     own = design.workload(*point.names).answers["site"]
-    return ["none", *(one.name for one in design.sites if one.name != own)]
+    return ["none", *(site.name for site in design.sites if site.name != own)]
 
 
 def is_requirement(question: Question) -> bool:
@@ -54,7 +54,9 @@ def is_requirement(question: Question) -> bool:
 def unanswered(design: Design) -> list[Point]:
     """Every question that has no answer, worked out without the code under test."""
     answers, found = resolve_all(design), []
-    copies = [Point("workload", (one.name,), "second_copy.site") for one in design.workloads]
+    copies = [
+        Point("workload", (workload.name,), "second_copy.site") for workload in design.workloads
+    ]
     for point in (*points_of(design), *copies):
         given: Mapping[str, Value] = design.answers
         set_aside = None
@@ -72,26 +74,32 @@ def unanswered(design: Design) -> list[Point]:
 
 
 def drawn(design: Design, points: Iterable[Point], source: random.Random) -> list[Change]:
-    return [(one, source.choice(values_at(design, one))) for one in points]
+    return [(point, source.choice(values_at(design, point))) for point in points]
 
 
-def key(one: Point) -> tuple[str, frozenset[str], str]:
-    return one.entity, frozenset(one.names), one.question
+def key(point: Point) -> tuple[str, frozenset[str], str]:
+    return point.entity, frozenset(point.names), point.question
 
 
 def named(some: Iterable[Unanswered]) -> set[tuple[str, frozenset[str], str]]:
     """Every question meant, those of workloads alike one by one."""
     return {
-        (one.point.entity, frozenset(one.point.names if len(one.alike) == 1 else [name]), question)
-        for one in some
-        for question in [one.point.question]
-        for name in one.alike
+        (
+            item.point.entity,
+            frozenset(item.point.names if len(item.alike) == 1 else [name]),
+            question,
+        )
+        for item in some
+        for question in [item.point.question]
+        for name in item.alike
     }
 
 
 def choices(advice: Advice) -> dict[str, str]:
     return {
-        one.id: one.outcome for one in advice.decisions if one.shown and not beside(advice, one)
+        decision.id: decision.outcome
+        for decision in advice.decisions
+        if decision.shown and not beside(advice, decision)
     }
 
 
@@ -105,12 +113,12 @@ def beside(advice: Advice, decision: DecisionTaken) -> bool:
     } & set(parent[1])
 
 
-def turned(one: Mapping[str, str], other: Mapping[str, str]) -> list[str]:
+def turned(first: Mapping[str, str], other: Mapping[str, str]) -> list[str]:
     """What differs between two sets of choices."""
     return [
-        f"{name}: {one.get(name)} or {other.get(name)}"
-        for name in sorted({*one, *other})
-        if one.get(name) != other.get(name)
+        f"{name}: {first.get(name)} or {other.get(name)}"
+        for name in sorted({*first, *other})
+        if first.get(name) != other.get(name)
     ]
 
 
@@ -122,8 +130,8 @@ def faults_midway(seed: int, draws: int, seen: Counter[str]) -> Iterator[str]:
     design, source = random_design(seed), random.Random(seed)
     found, everything = found_for(design), unanswered(design)
     worthy = named((*found.asked, *found.later))
-    open_ones = [one for one in everything if key(one) in worthy]
-    others = [one for one in everything if key(one) not in worthy]
+    open_ones = [point for point in everything if key(point) in worthy]
+    others = [point for point in everything if key(point) not in worthy]
     firm = {name: was for name, was in choices(found.opened).items() if was != "unknown"}
     seen["designs"] += 1
     seen["worth asking"] += len(open_ones)
@@ -134,7 +142,7 @@ def faults_midway(seed: int, draws: int, seen: Counter[str]) -> Iterator[str]:
             choices(advise(changed(answered, drawn(design, others, source)), AS_OF))
             for _ in range(2)
         )
-        yield from (f"seed {seed}, needless: {one}" for one in turned(once, again))
+        yield from (f"seed {seed}, needless: {fault}" for fault in turned(once, again))
         for name, was in firm.items():
             seen["settled"] += 1
             if once.get(name, was) != was:
@@ -158,13 +166,13 @@ def test_no_answer_to_what_is_needless_turns_a_choice(group: int, full: bool) ->
     assert seen["settled"] > 10 * designs
 
 
-def fitting(design: Design, one: Unanswered, source: random.Random) -> Change:
+def fitting(design: Design, item: Unanswered, source: random.Random) -> Change:
     """An answer that the questionnaire would offer."""
-    values = values_at(design, one.point)
-    if one.point.entity == "workload" and one.point.asks.kind == "word":
-        answers = resolve_all(design).workloads[one.point.names[0]]
-        values = [*one.point.asks.exact_choices({name: a.value for name, a in answers.items()})]
-    return one.point, source.choice(values)
+    values = values_at(design, item.point)
+    if item.point.entity == "workload" and item.point.asks.kind == "word":
+        answers = resolve_all(design).workloads[item.point.names[0]]
+        values = [*item.point.asks.exact_choices({name: a.value for name, a in answers.items()})]
+    return item.point, source.choice(values)
 
 
 def asked_to_the_end(design: Design, source: random.Random) -> tuple[Design, int]:
@@ -191,13 +199,13 @@ def test_when_the_asking_is_over_no_answer_turns_a_choice(group: int, full: bool
         seen["asked"] += asked
         seen["not asked"] += len(left)
         settled = choices(advise(design, AS_OF))
-        single = [(one, value) for one in left for value in values_at(design, one)]
+        single = [(point, value) for point in left for value in values_at(design, point)]
         source.shuffle(single)
-        trials = [[one] for one in single[: None if full else 15]]
+        trials = [[change] for change in single[: None if full else 15]]
         trials += [drawn(design, left, source) for _ in range(20 if full else 8)]
         for changes in trials:
             other = choices(advise(changed(design, changes), AS_OF))
-            faults += [f"seed {seed}, {changes}: {one}" for one in turned(settled, other)]
+            faults += [f"seed {seed}, {changes}: {fault}" for fault in turned(settled, other)]
     print(dict(seen))
     assert not faults, "\n".join(faults[:20])
     assert seen["not asked"] > 5 * designs
@@ -210,7 +218,7 @@ def test_the_comparison_would_find_defaults_that_count_as_answers(
     """The mistake that the advice on everything unknown prevents."""
 
     def only_unknown(place: worth._Place, several_sites: bool) -> Iterator[str]:
-        return (one for one, given in place.given.items() if given == UNKNOWN)
+        return (name for name, given in place.given.items() if given == UNKNOWN)
 
     monkeypatch.setattr(worth, "_without_answer", only_unknown)
     seen: Counter[str] = Counter()
@@ -228,8 +236,8 @@ def turned_by(question: str, wanted: int) -> list[Design]:
     shown = designs_shown()
     begin = BEGIN.get(question, 0)
     for design in (*shown[begin:], *shown[:begin], *map(random_design, range(400))):
-        points = [one for one in unanswered(design) if one.question == question]
-        several = [one for one in points if len(values_at(design, one)) > 1]
+        points = [point for point in unanswered(design) if point.question == question]
+        several = [point for point in points if len(values_at(design, point)) > 1]
         if not several:
             continue
         advice = advise(design, AS_OF)
@@ -246,13 +254,13 @@ def turned_by(question: str, wanted: int) -> list[Design]:
 
 
 def asks(design: Design, question: str) -> bool:
-    return question in {one.point.question for one in found_for(design).asked}
+    return question in {item.point.question for item in found_for(design).asked}
 
 
 @pytest.mark.parametrize("question", [HOUSE_RULE, "second_copy.site", "survive.site"])
 def test_what_turns_a_choice_by_itself_is_worth_asking(question: str) -> None:
     """The first two are never unknown in a file, and yet they may be unanswered."""
-    assert all(asks(one, question) for one in turned_by(question, 3))
+    assert all(asks(example, question) for example in turned_by(question, 3))
 
 
 def test_a_house_rule_that_is_simply_not_read_would_be_missed(
@@ -261,7 +269,7 @@ def test_a_house_rule_that_is_simply_not_read_would_be_missed(
     designs = turned_by(HOUSE_RULE, 3)
     monkeypatch.setattr("knowledge.reasoning.engine.conflicts._hangs_on_unknown", lambda *_: False)
     forget()
-    found = [asks(one, HOUSE_RULE) for one in designs]
+    found = [asks(example, HOUSE_RULE) for example in designs]
     forget()
     assert not all(found)
 
@@ -288,8 +296,8 @@ def described(text: str) -> Design:
 
 def by_question(some: Iterable[Unanswered]) -> dict[str, list[Unanswered]]:
     found: dict[str, list[Unanswered]] = {}
-    for one in some:
-        found.setdefault(one.point.question, []).append(one)
+    for item in some:
+        found.setdefault(item.point.question, []).append(item)
     return found
 
 
@@ -297,13 +305,13 @@ def test_every_question_is_counted_once_and_workloads_alike_are_asked_about_toge
     """Each question of the bank that the answers do not exclude is in one of four groups."""
     found = found_for(described(DESIGN))
     open_ones = [*found.asked, *found.later, *found.needless]
-    assert len(named(open_ones)) == sum(len(one.alike) for one in open_ones)
+    assert len(named(open_ones)) == sum(len(item.alike) for item in open_ones)
     # environment; two of the site; product and guests of each workload (its site is no matter of
     # choice), and what C need not survive
     assert found.given == 1 + 2 + 3 * 2 + 1
     assert found.total == found.given + len(named(open_ones))
     survive = by_question(open_ones)["survive.host"]
-    assert [one.alike for one in survive] == [("A", "B")]
+    assert [item.alike for item in survive] == [("A", "B")]
     assert not {"site", "project", "as_of", "wishes.platform"} & {*by_question(open_ones)}
     # of one site alone nobody asks at which other one a copy may be
     assert "second_copy.site" not in by_question(open_ones)
@@ -312,10 +320,10 @@ def test_every_question_is_counted_once_and_workloads_alike_are_asked_about_toge
 def test_a_question_that_only_another_answer_brings_up_comes_later() -> None:
     """How long an outage of the site may last is asked where its loss must be survived."""
     found = found_for(described(DESIGN))
-    status = {one.point.question: one.status for one in (*found.asked, *found.later)}
+    status = {item.point.question: item.status for item in (*found.asked, *found.later)}
     assert status["survive.site"] == "assumed"
     later = by_question((*found.later, *found.needless))["disaster.outage"]
-    assert {one.status for one in later} == {LATER}
+    assert {item.status for item in later} == {LATER}
     assert "disaster.outage" not in by_question(found.asked)
 
 
@@ -361,9 +369,13 @@ def test_the_order_of_sites_and_workloads_changes_nothing(full: bool) -> None:
         turned_round = replace(
             design, sites=design.sites[::-1], workloads=design.workloads[::-1], links=design.links
         )
-        one, other = found_for(design), found_for(turned_round)
-        assert (one.asked, one.later, one.needless) == (other.asked, other.later, other.needless)
-        assert ranked(one, budget=50) == ranked(other, budget=50)
+        first, other = found_for(design), found_for(turned_round)
+        assert (first.asked, first.later, first.needless) == (
+            other.asked,
+            other.later,
+            other.needless,
+        )
+        assert ranked(first, budget=50) == ranked(other, budget=50)
 
 
 def test_what_an_answer_is_worth_is_the_average_over_its_values(full: bool) -> None:
@@ -371,8 +383,8 @@ def test_what_an_answer_is_worth_is_the_average_over_its_values(full: bool) -> N
     for seed in (4, 1, 9) if full else (4,):
         found = found_for(random_design(seed))
         in_order = ranked(found)
-        for one in in_order if full else in_order[::4]:
-            values = values_in(found, one.question)
+        for item in in_order if full else in_order[::4]:
+            values = values_in(found, item.question)
             left = [
                 sum(
                     bool(then.decision(was.topic, was.name).provisional)
@@ -381,13 +393,13 @@ def test_what_an_answer_is_worth_is_the_average_over_its_values(full: bool) -> N
                 )
                 for value in values
                 for then in [
-                    advise(changed(found.opened.design, [(one.question.point, value)]), AS_OF)
+                    advise(changed(found.opened.design, [(item.question.point, value)]), AS_OF)
                 ]
             ]
             expected = len(found.undetermined) - Fraction(sum(left), len(values))
-            assert one.settled == expected
-            assert one.known
-        figures = [(one.settled, one.ruled_out) for one in in_order]
+            assert item.settled == expected
+            assert item.known
+        figures = [(item.settled, item.ruled_out) for item in in_order]
         assert figures == sorted(figures, reverse=True)
 
 
@@ -396,16 +408,16 @@ def test_beyond_the_budget_the_decisions_that_hang_on_a_question_give_its_place(
     first, *others = found.asked
     subjects = len(found.opened.design.sites) + len(found.opened.profiles)
     few = len(values_in(found, first)) * subjects
-    told = ranked(found, budget=few)
-    assert (told[0].question, told[0].known) == (first, True)
-    assert [one.question for one in told[1:]] == others
-    assert not any(one.known for one in told[1:])
-    assert [one.question for one in ranked(found, budget=0)] == list(found.asked)
+    ranking = ranked(found, budget=few)
+    assert (ranking[0].question, ranking[0].known) == (first, True)
+    assert [item.question for item in ranking[1:]] == others
+    assert not any(item.known for item in ranking[1:])
+    assert [item.question for item in ranked(found, budget=0)] == list(found.asked)
 
 
 def test_questions_keep_the_places_they_had_and_new_ones_come_last() -> None:
     found = found_for(random_design(4))
     order = ranked(found)
     without_second = [order[0], *order[2:]]
-    wanted = [order[0].question, *(one.question for one in order[2:]), order[1].question]
+    wanted = [order[0].question, *(item.question for item in order[2:]), order[1].question]
     assert as_last_ranked(found, without_second) == tuple(wanted)

@@ -18,7 +18,7 @@ FILES = {"site": "Main", "product": "print-server", "survive.host": "unknown"}
 IDLE = {
     "site": "Main",
     "product": "other",
-    **{f"survive.{one}": "no" for one in ("host", "service", "guest-system", "maintenance")},
+    **{f"survive.{event}": "no" for event in ("host", "service", "guest-system", "maintenance")},
 }
 
 
@@ -30,34 +30,38 @@ def advice(**workloads: Mapping[str, Value]) -> Advice:
 def test_one_workload_bears_on_another_through_their_site() -> None:
     """Whether there is a host cluster hangs on FILES alone, and on that what restarts IDLE."""
     found = advice(FILES=FILES, IDLE=IDLE)
-    point = next(one for one in found.open_questions if one.name == "FILES")
+    point = next(question for question in found.open_questions if question.name == "FILES")
     assert "platform/site:Main" in point.decisions
     assert not any(key.endswith(":IDLE") for key in point.decisions)
     host_layer = found.decision("host_layer", "IDLE")
     assert host_layer.rests_on == ("platform/site:Main",)
     assert host_layer.provisional
-    resting = DecisionDependencies(found)
-    assert "host_layer" in resting.topics_on(point)
-    assert resting.points_behind(host_layer) == [point]
+    dependencies = DecisionDependencies(found)
+    assert "host_layer" in dependencies.topics_on(point)
+    assert dependencies.points_behind(host_layer) == [point]
 
 
 def test_an_answer_that_settles_nothing_more_is_behind_nothing() -> None:
     """FILES needs a host cluster whatever happens, so the platform leaves nothing open."""
     found = advice(FILES={**FILES, "survive.host": "yes"}, IDLE={**IDLE, "instances": "unknown"})
     assert found.decision("platform", "Main").chosen == "host-cluster"
-    resting = DecisionDependencies(found)
-    point = next(one for one in found.open_questions if one.name == "IDLE")
-    assert not any(point in resting.points_behind(d) for d in found.decisions if d.name == "FILES")
+    dependencies = DecisionDependencies(found)
+    point = next(question for question in found.open_questions if question.name == "IDLE")
+    assert not any(
+        point in dependencies.points_behind(d) for d in found.decisions if d.name == "FILES"
+    )
 
 
 def test_defaults_bear_on_decisions_that_are_settled_too() -> None:
     found = advice(FILES={"site": "Main", "product": "print-server"})
-    resting = DecisionDependencies(found)
-    assumed = next(one for one in found.assumptions if one.question == "survive.host")
+    dependencies = DecisionDependencies(found)
+    assumed = next(
+        assumption for assumption in found.assumptions if assumption.question == "survive.host"
+    )
     settled = found.decision("pair", "FILES")
     assert settled.chosen
     assert settled.id in assumed.decisions
-    assert "pair" in resting.topics_on(assumed)
+    assert "pair" in dependencies.topics_on(assumed)
 
 
 @pytest.mark.parametrize("unknown", [False, True])
@@ -66,13 +70,13 @@ def test_what_is_listed_grows_with_the_estate_and_not_with_its_square(unknown: b
         design = estates.distinct(count)
         if unknown:
             opened = (
-                replace(one, answers={**one.answers, "survive.host": "unknown"})
-                for one in design.workloads
+                replace(workload, answers={**workload.answers, "survive.host": "unknown"})
+                for workload in design.workloads
             )
             design = replace(design, workloads=tuple(opened))
         found = advise(design, AS_OF)
-        listed = [one.decisions for one in found.open_questions]
-        listed += [one.decisions for one in found.assumptions]
+        listed = [question.decisions for question in found.open_questions]
+        listed += [assumption.decisions for assumption in found.assumptions]
         return sum(map(len, listed))
 
     assert listed(80) < 3 * listed(40), "twice the estate, four times as much by its square"
@@ -84,4 +88,4 @@ def test_an_answer_unknown_through_its_condition_is_followed_to_the_condition() 
     monitoring = found.decision("monitoring", "FILES")
     assert monitoring.provisional
     behind = DecisionDependencies(found).points_behind(monitoring)
-    assert [one.question for one in behind] == ["survive.service"]
+    assert [point.question for point in behind] == ["survive.service"]

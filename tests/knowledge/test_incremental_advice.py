@@ -20,40 +20,42 @@ from tests.support.random_designs import random_design
 AS_OF = "2026-11-22"
 
 
-def told(advice: Advice) -> str:
+def as_json(advice: Advice) -> str:
     return json.dumps(as_data(advice), ensure_ascii=False)
 
 
-def with_workload(design: Design, place: int, one: Entity) -> Design:
+def with_workload(design: Design, place: int, workload: Entity) -> Design:
     before, after = design.workloads[:place], design.workloads[place + 1 :]
-    return replace(design, workloads=(*before, one, *after))
+    return replace(design, workloads=(*before, workload, *after))
 
 
 def another_answer_about_a_workload(design: Design, source: random.Random) -> Design:
     place = source.randrange(len(design.workloads))
-    one, other = design.workloads[place], random_design(source.randrange(10**6)).workloads[0]
+    workload, other = design.workloads[place], random_design(source.randrange(10**6)).workloads[0]
     question = source.choice([key for key in other.answers if "site" not in key.split(".")])
     return with_workload(
-        design, place, Entity(one.name, {**one.answers, question: other.answers[question]})
+        design,
+        place,
+        Entity(workload.name, {**workload.answers, question: other.answers[question]}),
     )
 
 
 def an_answer_taken_back(design: Design, source: random.Random) -> Design:
     place = source.randrange(len(design.workloads))
-    one = design.workloads[place]
-    loose = [key for key in one.answers if key not in ("site", "product")]
+    workload = design.workloads[place]
+    loose = [key for key in workload.answers if key not in ("site", "product")]
     if not loose:
         return design
     gone = source.choice(loose)
-    kept = {key: value for key, value in one.answers.items() if key != gone}
-    return with_workload(design, place, Entity(one.name, kept))
+    kept = {key: value for key, value in workload.answers.items() if key != gone}
+    return with_workload(design, place, Entity(workload.name, kept))
 
 
 def another_answer_about_a_site(design: Design, source: random.Random) -> Design:
     place = source.randrange(len(design.sites))
-    one, other = design.sites[place], random_design(source.randrange(10**6)).sites[0]
+    site, other = design.sites[place], random_design(source.randrange(10**6)).sites[0]
     question = source.choice(list(other.answers))
-    changed = Entity(one.name, {**one.answers, question: other.answers[question]})
+    changed = Entity(site.name, {**site.answers, question: other.answers[question]})
     return replace(design, sites=(*design.sites[:place], changed, *design.sites[place + 1 :]))
 
 
@@ -84,13 +86,15 @@ def one_less(design: Design, source: random.Random) -> Design:
     if len(design.workloads) < 2:
         return design
     gone = source.choice(design.workloads)
-    return replace(design, workloads=tuple(one for one in design.workloads if one is not gone))
+    return replace(
+        design, workloads=tuple(workload for workload in design.workloads if workload is not gone)
+    )
 
 
 def another_name(design: Design, source: random.Random) -> Design:
     place = source.randrange(len(design.workloads))
-    one = design.workloads[place]
-    return with_workload(design, place, Entity(f"{one.name}x", one.answers))
+    workload = design.workloads[place]
+    return with_workload(design, place, Entity(f"{workload.name}x", workload.answers))
 
 
 def another_order(design: Design, source: random.Random) -> Design:
@@ -114,21 +118,21 @@ def test_advice_after_a_click_is_the_advice_on_what_is_there_now(group: int, ful
         source = random.Random(seed)
         design = random_design(seed, workloads=4)
         advice = advise(design, AS_OF)
-        said = told(advice)
+        expected = as_json(advice)
         for click in source.sample(CLICKS, len(CLICKS)):
             design = click(design, source)
             advice, before = advise(design, AS_OF, advice), advice
-            assert told(before) == said, (seed, "what was said has changed")
-            said = told(advise(design, AS_OF))
-            assert told(advice) == said, (seed, click.__name__)
+            assert as_json(before) == expected, (seed, "what was said has changed")
+            expected = as_json(advise(design, AS_OF))
+            assert as_json(advice) == expected, (seed, click.__name__)
 
 
 def test_advice_may_follow_any_other_advice() -> None:
     """An opened file follows a design that has nothing to do with it, perhaps with equal names."""
     first, second = random_design(1, workloads=3), random_design(2, workloads=3)
-    assert {one.name for one in first.sites} & {one.name for one in second.sites}
+    assert {site.name for site in first.sites} & {site.name for site in second.sites}
     after = advise(second, AS_OF, advise(first, AS_OF))
-    assert told(after) == told(advise(second, AS_OF))
+    assert as_json(after) == as_json(advise(second, AS_OF))
 
 
 def test_only_what_changed_is_judged_again(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -137,7 +141,9 @@ def test_only_what_changed_is_judged_again(monkeypatch: pytest.MonkeyPatch) -> N
     products = ("print-server", "exchange", "sql-server", "ad-domain-controller", "other")
     design = Design(
         sites=(site,),
-        workloads=tuple(Entity(one, {"site": "HQ", "product": one}) for one in products),
+        workloads=tuple(
+            Entity(product, {"site": "HQ", "product": product}) for product in products
+        ),
     )
     advice = advise(design, AS_OF)
     stages: list[Stage] = []
@@ -152,7 +158,7 @@ def test_only_what_changed_is_judged_again(monkeypatch: pytest.MonkeyPatch) -> N
     first = design.workloads[0]
     more = Entity(first.name, {**first.answers, "survive.service": "yes"})
     advise(with_workload(design, 0, more), AS_OF, advice)
-    about_workloads = [one for one in stages if one.subject == "workload"]
+    about_workloads = [stage for stage in stages if stage.subject == "workload"]
     assert sorted(about_workloads, key=list(Stage).index) == [
         *(Stage.GROUND_WORKLOAD, Stage.NEEDS, Stage.OPTIONS, Stage.COPIES)
     ]
@@ -193,5 +199,5 @@ def test_a_site_names_each_workload_that_needs_its_cluster() -> None:
     after = advise(design, AS_OF, before)
     for advice, needy in ((before, {"A"}), (after, {"A", "B"})):
         behind = facts_of(advice, "site", "HQ")["workload_needs_host_cluster"].reference
-        assert {advice.reasons[one].name for one in behind} == needy
-    assert told(after) == told(advise(design, AS_OF))
+        assert {advice.reasons[reason].name for reason in behind} == needy
+    assert as_json(after) == as_json(advise(design, AS_OF))
