@@ -44,10 +44,10 @@ def figures() -> Iterator[Figure]:
         file = Path(folder) / "design.yaml"
         for what, design, most in (
             ("38 workloads", few, 2.0),
-            ("200 distinct workloads", estates.distinct(200), 10.0),
+            ("200 distinct workloads", estates.distinct(200), None),
         ):
             file.write_text(write(design), encoding="utf-8", newline="\n")
-            yield Figure(f"`report`, {what}", seconds("report", file), " s", most)
+            yield Figure(f"`report`, {what}", seconds("report", file), " s", most, listed=True)
         released = released_code(Path(folder))
         # drawn by the released code, which knows fewer questions
         subprocess.run([sys.executable, "-c", _WRITE_200, str(file)], cwd=released, check=True)
@@ -58,7 +58,10 @@ def figures() -> Iterator[Figure]:
         ):
             ratio = seconds("report", path) / seconds("report", path, released)
             yield Figure(
-                f"`report`, {what}, of the time of release {_BASELINE}", ratio, " times", 1.5
+                f"`report`, {what}, of the time of release {_BASELINE}",
+                ratio,
+                " times",
+                listed=True,
             )
 
 

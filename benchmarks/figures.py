@@ -60,8 +60,9 @@ def page(rows: Sequence[str]) -> str:
         "",
         "`python -m benchmarks` measures everything anew (some 15 minutes); with the name of a "
         "part it measures that part. The head of each file in `benchmarks/` says how. Seconds of "
-        "commands are processor time of the whole process, start included. Searches, and clicks "
-        "that judge trial designs or many workloads, grow with the design and have no target.",
+        "commands are processor time of the whole process, start included. A row without a "
+        "target is there to tell what to expect: searches and very large designs take as long as "
+        "their size demands.",
         "",
         *(f"- {name}: {value}" for name, value in machine.described().items()),
         "",

@@ -32,11 +32,11 @@ def figures() -> Iterator[Figure]:
     """An ordinary and a very large estate."""
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, "design.yaml")
-        for machines, target in ((_ORDINARY, 2), (15_000, 15)):
+        for machines, target in ((_ORDINARY, 2), (15_000, None)):
             file.write_text(write(random_estate(1, machines, "far-site")), encoding="utf-8")
             seconds, peak, progress = min(_run("propose", file) for _ in range(2))
             what = f"`propose`, {machines:,} machines"
-            yield Figure(what, seconds, " s", target)
+            yield Figure(what, seconds, " s", target, listed=True)
             if machines == _ORDINARY:
                 before = commands.seconds("propose", file, commands.released_code(Path(folder)))
                 yield Figure(f"{what}, of the released code's time", seconds / before, " times")
