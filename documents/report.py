@@ -5,22 +5,24 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from itertools import chain
+from operator import attrgetter
 from string import ascii_uppercase
 
 from documents.chapters import (
     assumptions,
     capacity,
     changes,
+    effects,
     purchase,
-    requirements,
     risks,
+    scope,
     summary,
+    unchecked,
     vsphere,
     why,
 )
-from documents.chapters.appendices import inputs, notes
+from documents.chapters.appendices import calculations, inputs, machines, notes, proposed
 from documents.chapters.appendices.cables import cables
-from documents.chapters.appendices.machines import machines
 from documents.chapters.appendices.sources import source_list
 from documents.chapters.figures import failure_figures, figure, view_figures
 from documents.chapters.options import MAIN, alternatives
@@ -32,14 +34,25 @@ from knowledge.decisions import DECISIONS
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA
 
 _NO_DRAWINGS: Mapping[str, str] = {}
+_MAX_MACHINES = 100
+"""Rows up to which the one Markdown file lists the machines itself."""
+_has_machines = attrgetter("workloads")
 _OUTLINE = {
     "summary": (Section("summary", summary.summary),),
-    "scope": (changes.SECTION, Section("failures", requirements.effects)),
+    "scope": (
+        Section("scope", scope.section, _has_machines),
+        changes.SECTION,
+        Section("failures", effects.section, _has_machines),
+    ),
     "why": why.SECTIONS,
     "settings": why.SETTINGS,
-    "load": (Section("capacity", capacity.hosts), Section("order", purchase.chapter)),
+    "load": (Section("capacity", capacity.section), Section("order", purchase.section)),
     "vsphere": vsphere.SECTIONS,
-    "risks": (Section("risks", risks.section), Section("assumptions", assumptions.in_brief)),
+    "risks": (
+        Section("risks", risks.section),
+        Section("assumptions", assumptions.section),
+        Section("unchecked", unchecked.section),
+    ),
 }
 APPENDICES = ("machines", "answers", "details", "options", "cables", "sources")
 """Names of the appendices in their order."""
@@ -130,7 +143,7 @@ def _report(context: Context, *, enclosures: bool) -> str:
             *_titled(context, "report.chapter.revisions", changes.revisions(context)),
             *body,
             *_titled(context, "report.chapter.approval", changes.approval(context)),
-            _enclosures(context) if enclosures else "",
+            *([_enclosures(context)] if enclosures else _machines(context)),
             *_sources(context),
         ]
     )
@@ -151,6 +164,16 @@ def _sources(context: Context) -> list[str]:
     return _titled(context, "report.chapter.sources", source_list(context))
 
 
+def _machines(context: Context) -> list[str]:
+    context.numbering.begin("")
+    entries = machines.entries(context)
+    if len(entries) > _MAX_MACHINES:
+        content = [context.text("scope.listed-elsewhere", count=f"{len(entries):,}")]
+    else:
+        content = list(machines.table(context, entries))
+    return _titled(context, "scope.appendix", content)
+
+
 def _enclosures(context: Context) -> str:
     titles = (_appendix_title(context, name) for name in _appendix_names(context))
     return context.text("rationale.appendices", titles=context.series(titles))
@@ -158,13 +181,15 @@ def _enclosures(context: Context) -> str:
 
 def _appendices(context: Context) -> dict[str, list[str]]:
     details = {
-        "rationale.section.proposed": summary.proposed(context),
-        "rationale.section.arithmetic": capacity.arithmetic(context),
+        "rationale.section.proposed": proposed.proposed(context),
+        "rationale.section.arithmetic": calculations.arithmetic(context),
+        "report.load.volumes": calculations.volumes(context),
+        "report.load.copies": calculations.copies(context),
         "rationale.section.counting": purchase.arithmetic(context),
-        "report.load.failures": capacity.failures(context),
+        "report.load.failures": calculations.failures(context),
     }
     options = {
-        "rationale.section.ways": summary.other_solutions(context),
+        "rationale.section.ways": proposed.other_solutions(context),
         "rationale.section.alternatives": alternatives(context, MAIN),
     }
     advice, drawings = context.advice, context.drawings
@@ -176,7 +201,7 @@ def _appendices(context: Context) -> dict[str, list[str]]:
         "details": _sections(context, details),
         "options": _sections(context, options),
         "cables": cables(context),
-        "machines": machines(context),
+        "machines": machines.table(context, machines.entries(context)),
         "sources": chain(source_list(context), [knowledge]),
         DRAWINGS: chain(
             view_figures(context, drawings, "physical", start=1),
@@ -217,7 +242,7 @@ def _engineer_notes(context: Context) -> str:
     others = [topic for topic in DECISIONS if topic not in (*MAIN, "pair", "guest_layer")]
     sections: dict[str, Iterable[str]] = {
         "report.appendix.tasks": notes.tasks(context),
-        "report.appendix.findings": chain(notes.findings(context), capacity.disputes(context)),
+        "report.appendix.findings": chain(notes.findings(context), calculations.disputes(context)),
         "report.answers.assumed": assumptions.in_full(context),
         "rationale.section.alternatives": alternatives(context, others),
         "report.chapter.sources": source_list(context),

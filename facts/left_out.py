@@ -25,6 +25,8 @@ REASONS = (
     *("template", "placeholder", "platform", "controller", "clone"),
 )
 """Why a machine is left out: by the architect's decision, or for what it is."""
+STILL_RUNNING = (CHOSEN, UNSUPPORTED)
+"""The reasons of servers that the customer goes on using, so that they need another home."""
 OWN_COLUMNS = ("reason", "site", "workload", "product", "tier")
 
 

@@ -1,183 +1,174 @@
-"""Assumptions to check before signing: in brief for the body, by decision for the appendix."""
+"""The assumptions to check before signing: the defaults that the reasons of the design rest on."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import islice
 from typing import NamedTuple
 
-from documents.explanations.checks import sensitivities, shared_answer, too_many
+from documents.chapters import stated
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
-from documents.writing.markdown import bullets, escape, heading
+from documents.writing.markdown import table
 from facts.answers import ASSUMED
 from facts.question_bank import NO_LIMIT, Value, by_id
-from knowledge.advice import DecisionTaken
 from knowledge.decisions import DECISIONS, WISHES
 from knowledge.estate.assessment.assumed_changes import guessed_lines
-from knowledge.estate.blueprint.model import DAILY_CHANGE
 from knowledge.estate.capacity.replica_changes import RANGE
 from knowledge.guidance import guidance
-from knowledge.search.what_if.sensitivity import Flip
-from knowledge.text.catalogue import catalogue
+from knowledge.text.catalogue import first_phrase
+from knowledge.text.estate.machine_sets import own_machines
+from knowledge.text.estate.systems import kind_name, system_of
 from knowledge.text.grounds import is_proposed
-from knowledge.text.search.changes import flip_words, outcome_words
+from knowledge.text.sentences import before_stop
 
-MAX_ASSUMPTIONS = 10
-MAX_AREAS = 2
-_OBJECTIVES = {
-    "survive.host": "pair",
-    "survive.site": "second_copy",
-    "tolerated.outage": "pair",
-    "disaster.outage": "second_copy",
+_AFFECTS = {
+    "methods": (
+        *("survive.host", "tolerated", "survive", "deployment", "stateful", "guest_storage"),
+        *("product_release", "guest_system"),
+    ),
+    "copies": (
+        *("survive.site", "disaster", "offsite", "round_trip", "connected", "trust"),
+        *("replication_encryption", "second_copy.data"),
+    ),
+    "storage": ("shared_storage", "witness.two_places", "s2d", "persistent_reservation"),
+    "witness": ("witness", "host_trust"),
+    "migration": ("host_processors",),
+    "monitoring": ("monitoring",),
 }
-"""The main requirements, and the decision that each governs."""
-_TYPICAL = "typical sizes"
-_FIRST = (
-    *_OBJECTIVES,
-    _TYPICAL,
-    DAILY_CHANGE,
-    *("growth_percent", "tolerated", "disaster", "shared_storage", "witness", "round_trip"),
-    *("survive", "host_trust", "connected", "trust", "standing", "host_processors"),
-)
-"""Questions, or families of them, that a customer can answer and should see first."""
+"""Questions, or families of them, that a customer can answer, by what they affect."""
+_AREAS = {key: area for area, keys in _AFFECTS.items() for key in keys}
+_OBJECTIVES = ("survive.host", "survive.site", "tolerated.outage", "disaster.outage")
+"""A requirement that the design proposes is the customer's to confirm, unlike its equipment."""
+_ROWS = ("methods", "copies", "sizes", "licences", "storage", "witness", "migration", "monitoring")
 
 
 class _Assumed(NamedTuple):
-    """An assumed answer for some subjects, and the areas of the design that depend on it."""
+    """A statement about one site, line or workload, and the row that it belongs in."""
 
+    area: str
+    statement: str
     entity: str
-    names: tuple[str, ...]
-    question: str
-    value: Value
-    areas: Sequence[str]
+    name: str
+    rank: int = 0
 
 
-def _rank(assumed: _Assumed) -> int:
-    keys = (assumed.question, assumed.question.partition(".")[0])
-    return next((_FIRST.index(key) for key in keys if key in _FIRST), len(_FIRST))
+def section(context: Context) -> Iterator[str]:
+    """A row for each part of the design that would change; then what was stated besides."""
+    assumed = sorted((*_recorded(context), *_sizing(context)), key=lambda own: own.rank)
+    areas = grouped((own.area, own) for own in assumed)
+    rows = [
+        [context.sentences(_statements(context, areas[area])), context.text(f"limits.area.{area}")]
+        for area in _ROWS
+        if area in areas
+    ]
+    yield context.text("limits.assumed" if rows else "documents.checks.none-assumed")
+    if rows:
+        head = context.columns("assumption", "changes", area="limits")
+        yield from context.table(context.text("rationale.section.assumptions"), head, rows)
+    yield from stated.paragraph(context)
 
 
-def _statement(context: Context, assumed: _Assumed) -> str:
-    """A sentence where one is written for the answer or its family; else label and value."""
-    if assumed.question == DAILY_CHANGE:
-        return context.text("assessment.assumed-change.statement", **guidance()[RANGE].values)
-    if assumed.question == _TYPICAL:
-        return context.text("sizing.assumed-typical")
-    value = "no-limit" if assumed.value == NO_LIMIT else assumed.value
-    family = assumed.question.partition(".")[0]
-    question = by_id(assumed.entity)[assumed.question]
-    answer = context.answer(question, assumed.value)
-    for key in (f"{assumed.question}.{value}", f"{family}.{value}", family):
-        if f"rationale.assumed.{key}" in catalogue():
-            return context.text(f"rationale.assumed.{key}", value=answer)
-    return context.text("documents.checks.answer", what=context.question(question), value=answer)
+def _statements(context: Context, assumed: Sequence[_Assumed]) -> Iterator[str]:
+    """Each once, and with whom it is about unless that is everybody."""
+    everybody = {"workload": set(context.blueprint.workloads), "site": set(context.sites)}
+    for (statement, entity), names in grouped(
+        ((own.statement, own.entity), own.name) for own in assumed
+    ).items():
+        general = set(names) >= everybody.get(entity, set())
+        yield before_stop(statement, "" if general else f"({context.whom(names, entity)})")
+
+
+def _recorded(context: Context) -> Iterator[_Assumed]:
+    read = _read_by_reasons(context)
+    for entity, owners in (("workload", context.groups), ("site", [*zip(context.sites)])):
+        for names in owners:
+            for key, answer in context.answers_of(entity, names[0]).items():
+                if key == "witness.share" and not _has_share(context, names[0]):
+                    continue
+                proposed = is_proposed(context.advice, entity, names[0], key)
+                if key in _OBJECTIVES:
+                    counts = proposed or answer.status == ASSUMED
+                else:
+                    counts = not proposed and (f"{entity}:{names[0]}", key) in read
+                if counts:
+                    yield from _stated_as(context, entity, names, key, answer.value)
+    for owner, key in sorted(read):
+        entity, _, name = owner.partition(":")
+        if entity in ("link", "design"):
+            value = context.answers_of(entity, name)[key].value
+            yield from _stated_as(context, entity, (name,), key, value)
+
+
+def _has_share(context: Context, site: str) -> bool:
+    return any(part.of in ("file-share", "usb-share") for part in context.blueprint.parts_of(site))
+
+
+def _read_by_reasons(context: Context) -> set[tuple[str, str]]:
+    """The assumed answers behind a verdict on an option of a decision that the design shows."""
+    options = (option for decision, _ in context.decided for option in decision.options)
+    keys = {key for option in options for key in (*option.objections, *option.merits)}
+    facts = (fact for reason in context.reasons(keys) for fact in reason.facts)
+    return {(fact.entity, fact.question) for fact in facts if fact.origin == ASSUMED}
+
+
+def _stated_as(
+    context: Context, entity: str, names: Sequence[str], key: str, value: Value
+) -> Iterator[_Assumed]:
+    family, word = key.partition(".")[0], "no-limit" if value == NO_LIMIT else value
+    keys = (f"rationale.assumed.{own}" for own in (f"{key}.{word}", f"{family}.{word}", family))
+    answer = context.answer(by_id(entity)[key], value)
+    statement = first_phrase(keys, context.language, value=answer)
+    if statement and (listed := key if key in _AREAS else family) in _AREAS:
+        rank = list(_AREAS).index(listed)
+        yield from (_Assumed(_AREAS[listed], statement, entity, name, rank) for name in names)
 
 
 def _sizing(context: Context) -> Iterator[_Assumed]:
-    """Growth, daily change and prefilled sizes turn no decision, but size what is bought."""
-    areas = [context.text("report.chapter.load")]
-    sized = (
-        workload
-        for workload in context.workloads
-        if any(vm.size.memory for vm in workload.machines)
+    """Growth, daily change, prefilled sizes and guessed products size what is bought."""
+    blueprint = context.blueprint
+    if any(vm.size.memory for own in context.workloads for vm in own.machines):
+        statement = context.text("rationale.assumed.growth_percent.no-limit")
+        homes = {own.site for own in context.workloads}
+        unstated = {
+            site
+            for site in context.sites
+            if context.answers.sites[site]["growth_percent"].status == ASSUMED
+        }
+        if homes & unstated:
+            yield from (_Assumed("sizes", statement, "site", site) for site in sorted(unstated))
+    statement = context.text("assessment.assumed-change.statement", **guidance()[RANGE].values)
+    for line in guessed_lines(blueprint, context.assessment.lines):
+        yield _Assumed("sizes", statement, "site", line.source)
+    for name in sorted(blueprint.terms.typical):
+        yield _Assumed("sizes", context.text("sizing.assumed-typical"), "workload", name)
+    guessed = grouped(
+        (kind_name([own], context.language), vm)
+        for own in context.workloads
+        for vm in own_machines(own)
+        if "product" in vm.doubts
+        or (own.product == "sql-server" and not system_of(blueprint, own, vm))
     )
-    for site in dict.fromkeys(workload.site for workload in sized):
-        answer = context.answers.sites[site]["growth_percent"]
-        if answer.status == ASSUMED:
-            yield _Assumed("site", (site,), "growth_percent", answer.value, areas)
-    lines = guessed_lines(context.blueprint, context.assessment.lines)
-    for site in dict.fromkeys(line.source for line in lines):
-        yield _Assumed("site", (site,), DAILY_CHANGE, NO_LIMIT, areas)
-    if names := tuple(sorted(context.blueprint.terms.typical)):
-        yield _Assumed("workload", names, _TYPICAL, NO_LIMIT, areas)
-
-
-def _proposed_needs(context: Context) -> Iterator[_Assumed]:
-    """A requirement that the design proposes is the customer's to confirm, unlike its equipment."""
-    for name, answers in context.answers.workloads.items():
-        for key, topic in _OBJECTIVES.items():
-            if is_proposed(context.advice, "workload", name, key):
-                yield _Assumed("workload", (name,), key, answers[key].value, context.areas([topic]))
-
-
-def in_brief(context: Context) -> Iterator[str]:
-    """The assumed answers as statements, the weightiest first, with what they decide."""
-    untested = too_many(context.advice)
-    assumed = [*_proposed_needs(context), *_sizing(context)]
-    assumed += _far_reaching(context) if untested else _turning(context)
-    if not assumed:
-        yield context.text("documents.checks.none-assumed")
-        return
-    statements = grouped(
-        (_statement(context, answer), answer) for answer in sorted(assumed, key=_rank)
-    )
-    rows = []
-    # untested, the long tail is not worth an appendix
-    for text, group in islice(statements.items(), MAX_ASSUMPTIONS if untested else None):
-        names = sorted(name for answer in group for name in answer.names)
-        areas = dict.fromkeys(area for answer in group for area in answer.areas[:MAX_AREAS])
-        rows.append(
-            [context.whom(names, group[0].entity), text, context.join([*areas][:MAX_AREAS])]
-        )
-    yield context.text("rationale.assumed.about")
-    head = context.columns("whom", "assumption", "turns")
-    title = context.text("report.summary.assumptions")
-    yield from context.short_table(title, head, rows, MAX_ASSUMPTIONS)
-
-
-def _turning(context: Context) -> Iterator[_Assumed]:
-    """Each assumed answer that turns a decision by itself."""
-    turning = grouped(
-        (shared_answer(context.advice, flip.point), choice.decision.topic)
-        for choice in sensitivities(context, assumed_only=True)
-        for flip in choice.flips
-    )
-    for (entity, names, question), topics in turning.items():
-        subjects = (" - ".join(names),) if entity == "link" else names
-        name = "".join(subjects[:1])
-        if not is_proposed(context.advice, entity, name, question):
-            value = context.answers_of(entity, name)[question].value
-            yield _Assumed(entity, subjects, question, value, context.areas(topics))
-
-
-def _far_reaching(context: Context) -> Iterator[_Assumed]:
-    """Where trying each would take too long: the objectives, and what decisions rest on."""
-    for name, answers in context.answers.workloads.items():
-        for key, topic in _OBJECTIVES.items():
-            if answers[key].status == ASSUMED:
-                yield _Assumed("workload", (name,), key, answers[key].value, context.areas([topic]))
-    topics = {decision.id: decision.topic for decision in context.advice.decisions}
-    for answer in sorted(context.advice.assumptions, key=lambda answer: -len(answer.decisions)):
-        if answer.question in WISHES or answer.question in _OBJECTIVES or not answer.decisions:
-            continue
-        if not is_proposed(context.advice, answer.entity, answer.name, answer.question):
-            touched = {topics[key] for key in answer.decisions}
-            areas = context.areas(topic for topic in DECISIONS if topic in touched)
-            yield _Assumed(answer.entity, (answer.name,), answer.question, answer.value, areas)
+    for product, machines in guessed.items():
+        text = context.text("limits.guessed", vms=context.vms(len(machines)), product=product)
+        yield _Assumed("licences", text, "design", "")
 
 
 def in_full(context: Context) -> Iterator[str]:
-    """Each decision with the assumed answers that turn it, and what would be chosen instead."""
-    if too_many(context.advice):
-        yield context.text("documents.checks.too-many")
-        return
-    yield context.text("documents.checks.about-all")
-    subjects = grouped(
-        ((decision.subject, names), _flips(context, decision, flips))
-        for decision, names, flips in sensitivities(context, assumed_only=True)
-        if flips
+    """For the engineer: every default that a decision depends on."""
+    topics = {decision.id: decision.topic for decision in context.advice.decisions}
+    alike = grouped(
+        ((answer.entity, answer.question, answer.value), answer)
+        for answer in context.advice.assumptions
+        if answer.decisions and answer.question not in WISHES
+        if not is_proposed(context.advice, answer.entity, answer.name, answer.question)
     )
-    for (_, names), lines in subjects.items():
-        yield heading(3, context.names(names))
-        yield bullets(lines)
-
-
-def _flips(context: Context, decision: DecisionTaken, flips: Sequence[Flip]) -> str:
-    advice, language = context.advice, context.language
-    what = context.layers_or_topic(decision.topic)
-    option = escape(outcome_words(decision.topic, decision.outcome, language))
-    lines = [escape(flip_words(flip, decision, advice, language, instead=False)) for flip in flips]
-    return "\n  - ".join(
-        [context.text("documents.checks.decision", what=what, option=option), *lines]
-    )
+    rows = []
+    for (entity, key, value), answers in alike.items():
+        touched = {topics[decision] for answer in answers for decision in answer.decisions}
+        areas = context.areas(topic for topic in DECISIONS if topic in touched)
+        question, whom = by_id(entity)[key], context.whom((own.name for own in answers), entity)
+        label, answer_text = context.question(question), context.answer(question, value)
+        rows.append([whom, label, answer_text, context.join(areas)])
+    if rows:
+        yield context.text("limits.all-assumed")
+        yield table(context.columns("whom", "item", "assumption", "turns"), rows)

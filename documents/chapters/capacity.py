@@ -1,240 +1,157 @@
-"""Whether the design carries its load, with all numbers."""
+"""Whether the design carries its load: needed against available, for each cluster and line."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
-from math import ceil, floor
+from collections.abc import Iterator, Sequence
+from math import ceil
 
-from documents.chapters.sizing_table import sizing_table, sizings_side_by_side
+from documents.chapters.sizing_table import host_size, planning_basis
 from documents.writing.context import Context
-from documents.writing.markdown import bullets, escape, prose, sparse_table, table
-from facts.question_bank import UNKNOWN
+from documents.writing.grouping import grouped
+from documents.writing.markdown import bullets, escape
 from knowledge.estate.assessment.load import required_cases
-from knowledge.estate.blueprint.model import Cluster
-from knowledge.estate.capacity.measured_use import LOAD, USED_SPACE
+from knowledge.estate.assessment.model import Measure
+from knowledge.estate.assessment.utilisation import Usage, Utilisation, utilisation
+from knowledge.estate.blueprint.model import Cluster, Event
 from knowledge.estate.capacity.packing import ANY_ORDER
-from knowledge.estate.capacity.replication import Replication
-from knowledge.estate.capacity.site_capacity import NOT_STATED, Case
-from knowledge.guidance import guidance
-from knowledge.tables.storage_space import GB, GIB, TB
+from knowledge.estate.capacity.site_capacity import NOT_STATED
+from knowledge.search.sizings import sizings
+from knowledge.tables.storage_space import GIB, TB
 from knowledge.text.estate.capacity import (
-    amounts_text,
+    bandwidth_text,
     case_text,
-    changes_text,
-    first_copy_text,
     fit_text,
-    line_text,
-    pace_text,
-    processors_text,
     remedy_text,
-    replica_assumed_texts,
-    replica_space_text,
     risks_text,
 )
-from knowledge.text.estate.failures import (
-    acts_text,
-    cluster_text,
-    doubts_text,
-    failure_text,
-    room_text,
-)
-from knowledge.text.sentences import capitalised
+from knowledge.text.search.sizings import comparison, measured_texts
 
-_BLANK = "–"
-_SPACE = ("site", "disks", "reserves", "usable", "drives")
-_COPIES = ("line", "changes", "pace", "first-copy", "space")
-_FORMULAS = {
-    "memory": ("restart-needs-room-on-one-host",),
-    "processors": ("four-processors-a-core", "exchange-takes-two-processors-a-core"),
-    "space": ("csv-capacity-sum", "replication-log-grows-beside-the-disk"),
-    "line": ("line-with-thirty-percent-to-grow", "first-copy-within-a-week"),
-}
-"""What is worked out, and the records that give each formula its form and its numbers."""
+_COLUMNS = ("cluster", "resource", "needed", "available", "use")
+_ORDER = (Measure.PROCESSORS, Measure.MEMORY, Measure.DISK)
 
 
-def hosts(context: Context) -> Iterator[str]:
-    """The hosts with their use, and the required cases in which memory is in doubt."""
-    assessment, language = context.assessment, context.language
-    blueprint, notes = context.blueprint, []
-    tables = list(sizing_table(assessment, language))
-    yield from tables
-    for key, capacity in assessment.capacities.items():
-        name, texts = escape(blueprint.clusters[key].label), []
-        for _, case, _ in required_cases(blueprint, blueprint.clusters[key], capacity):
-            if case.memory.needed[1] and case.memory.worst not in (ANY_ORDER, NOT_STATED):
-                fit = _lines(context, _fit(case, language, required=True))
-                label = escape(case_text(capacity, case, language))
-                texts.append(context.text("rationale.load.case", case=label, fit=fit))
-        if capacity.left_out and any(case.memory.needed[1] for case in capacity.cases):
-            texts.append(
-                context.text("rationale.load.left-out", whom=context.whom(capacity.left_out))
-            )
-        if texts:
-            text = context.sentences(dict.fromkeys(texts))
-            notes.append(context.text("report.summary.line", name=name, said=text))
-    yield bullets(notes)
-    cases = (case for capacity in assessment.capacities.values() for case in capacity.cases)
-    if not any(map(_is_sized, cases)):
-        yield context.text("rationale.no-sizes")
+def section(context: Context) -> Iterator[str]:
+    """Clusters with the same figures are told once."""
+    blueprint, uses = context.blueprint, utilisation(context.assessment)
+    clusters = blueprint.clusters.values()
+    alike = grouped((tuple(_rows(context, own, uses[own.name])), own.label) for own in clusters)
+    rows = [
+        [" " if index else _each(context, labels), *cells]
+        for lines, labels in alike.items()
+        for index, cells in enumerate(lines)
+    ]
+    lines = list(_lines(context))
+    measured = any(use.usages for use in uses.values())
+    if measured:
+        yield context.text("load.about")
+    elif any(vm.size.memory for own in context.workloads for vm in own.machines):
+        yield context.text("rationale.load.no-hosts")
     else:
-        yield context.text("rationale.load.basis" if tables else "rationale.load.no-hosts")
-    yield from sizings_side_by_side(context.advice, language, mixed=False)
+        yield context.text("rationale.no-sizes")
+    if rows or lines:
+        skipped = 1 if len(clusters) == 1 and not lines else 0
+        head = context.columns(*_COLUMNS, area="load")[skipped:]
+        cells = (row[skipped:] for row in (*rows, *lines))
+        title = context.text("load.title")
+        yield from context.table(title, head, cells, numeric=range(2 - skipped, len(head)))
+    notes = grouped((_note(context, own, uses[own.name]), own.label) for own in clusters)
+    texts = [
+        context.text("rationale.each", whom=_each(context, labels), what=text)
+        if len(clusters) > 1
+        else text
+        for text, labels in notes.items()
+        if text
+    ]
+    yield bullets(texts) if texts[1:] else "".join(texts)
+    if compared := sizings(context.advice, mixed=False):
+        (_, *head), figures = comparison(compared, context.language)
+        head = [context.text("report.column.item"), *map(escape, head)]
+        cells = ([*map(escape, row)] for row in figures)
+        yield from context.table(context.text("sizing.title"), head, cells, range(1, len(head)))
+    yield escape(context.sentences(measured_texts(context.advice, context.language)))
 
 
-def _is_sized(case: Case) -> bool:
-    return bool(case.memory.needed[1]) or case.processors.suffice != NOT_STATED
+def _each(context: Context, labels: Sequence[str]) -> str:
+    whom = context.whom(labels, "site")
+    return context.text("load.each", whom=whom) if labels[1:] else whom
 
 
-def _fit(case: Case, language: str, *, required: bool) -> Iterator[str]:
-    yield fit_text(case.memory, language)
-    yield amounts_text(case.memory, language)
-    if required:
-        yield risks_text(case.memory, language)
-        yield remedy_text(case.memory, language)
+def _rows(context: Context, cluster: Cluster, use: Utilisation) -> Iterator[tuple[str, ...]]:
+    usages = {usage.resource: usage for usage in use.usages}
+    for resource in _ORDER:
+        name = context.text(f"sizing.resource.{resource}")
+        if usage := usages.get(resource):
+            needed = _at_least(context, _amount(usage, usage.needed), usage.complete)
+            percent = _at_least(context, f"{usage.percent} %", usage.complete)
+            available = context.of(_amount(usage, usage.offered), _case(context, cluster, usage))
+            yield name, needed, available, f"**{percent}**" if usage is use.limiting else percent
+    space = context.assessment.capacities[cluster.name].space
+    if Measure.DISK not in usages and space.needed.disks:
+        needed = _at_least(context, f"{space.needed.most / TB:,.1f} TB", not space.left_out)
+        supply = context.text("load.not-stated" if cluster.existing else "load.ordered")
+        yield context.text("sizing.resource.disk"), needed, supply, "–"
 
 
-def arithmetic(context: Context) -> Iterator[str]:
-    """For the appendix: memory and processors in every case, and the formulas."""
-    language, blueprint, rows = context.language, context.blueprint, []
-    capacities = context.assessment.capacities
-    for key, capacity in capacities.items():
-        cluster, name = blueprint.clusters[key], escape(blueprint.clusters[key].label)
-        required = [case for _, case, _ in required_cases(blueprint, cluster, capacity)]
-        for case in filter(_is_sized, capacity.cases):
-            label = escape(case_text(capacity, case, language))
-            if case not in required:
-                label = context.text("rationale.not-required", what=label)
-            fit = _lines(context, _fit(case, language, required=case in required))
-            rows.append([name, label, fit, escape(processors_text(case.processors, language))])
-    records = [record for capacity in capacities.values() for record in capacity.records]
-    formulas = []
-    if rows:
-        yield _table(context, ("site", "case", "memory", "processors"), rows)
-        formulas += [_formula(context, what, records) for what in ("memory", "processors")]
-    sizes = [vm.size for workload in context.workloads for vm in workload.machines]
-    if any(size.load for size in sizes):
-        formulas.append(context.quoted(guidance()[LOAD]))
-    if any(size.stored for size in sizes):
-        formulas.append(context.quoted(guidance()[USED_SPACE]))
-    if any(capacity.space.needed.disks for capacity in capacities.values()):
-        formulas.append(_formula(context, "space", records))
-    formulas += [_formula(context, "line", line.records) for line in _used_lines(context)[:1]]
-    yield bullets(formulas)
+def _amount(usage: Usage, amount: int) -> str:
+    if usage.resource is Measure.DISK:
+        return f"{amount * GIB / TB:,.1f} TB"
+    return f"{amount:,} {'GB' if usage.resource is Measure.MEMORY else 'vCPU'}"
 
 
-def volumes(context: Context) -> Iterator[str]:
-    """From the disks of the machines through reserves and mirroring to the drives."""
-    rows, unsized = [], set()
-    for name, capacity in context.assessment.capacities.items():
-        space, cluster = capacity.space, context.blueprint.clusters[name]
-        if not space.needed.disks:
-            continue
-        needed = [_size(context, size, ceil) for size in (space.needed.least, space.needed.most)]
-        if space.left_out:
-            unsized |= set(space.left_out)
-            needed = [context.text("rationale.space.at-least", size=size) for size in needed]
-        usable = _size(context, space.offered, floor) if space.offered else ""
-        if space.suffices in ("no", UNKNOWN):
-            verdict = context.label(f"capacity.enough.{space.suffices}")
-            usable = context.text("report.summary.line", name=verdict, said=usable)
-        rows.append([escape(cluster.label), *needed, usable, _drives(context, cluster)])
-    if not rows:
-        return
-    yield sparse_table(context.columns(*_SPACE), [[cell or _BLANK for cell in row] for row in rows])
-    texts = [context.text("rationale.space.units")]
-    if unsized:
-        whom = context.whom(sorted(unsized))
-        texts.insert(0, context.text("rationale.space.left-out", whom=whom))
-    yield context.sentences(texts)
+def _at_least(context: Context, amount: str, complete: bool) -> str:
+    return amount if complete else context.text("assessment.at-least", amount=amount)
 
 
-def _size(context: Context, size: int, rounded: Callable[[float], int]) -> str:
-    return context.text(
-        "rationale.space.size", gb=f"{rounded(size / GIB):,}", tb=f"{size / TB:,.1f}"
-    )
-
-
-def _drives(context: Context, cluster: Cluster) -> str:
-    count = (cluster.hosts or 0) * (cluster.host.drives or 0)
-    if not (count and cluster.host.drive_gb and cluster.storage.resiliency):
+def _case(context: Context, cluster: Cluster, usage: Usage) -> str:
+    """The required case in which the resource is fullest."""
+    down = (cluster.hosts or 0) - usage.hosts_left
+    if usage.event is Event.NORMAL:
         return ""
-    return context.text(
-        "rationale.space.drives",
-        count=count,
-        raw=f"{count * cluster.host.drive_gb * GB / TB:,.1f}",
-        resiliency=context.option("pool_resiliency", cluster.storage.resiliency),
-    )
+    if usage.event is Event.SITE:
+        return context.text("load.case.location" if down else "load.case.copies")
+    return context.text("load.case.host" if down == 1 else "load.case.hosts", count=down)
 
 
-def _used_lines(context: Context) -> list[Replication]:
-    return [line for line in context.assessment.lines if line.line_needed or line.line]
-
-
-def copies(context: Context) -> Iterator[str]:
-    """Each line over which copies are sent."""
-    language, rows = context.language, []
-    notes: list[str] = []
-    lines = _used_lines(context)
-    for replication in lines:
-        pace = [pace_text(replication, language), line_text(replication, language)]
-        ends = {"source": escape(replication.source), "target": escape(replication.target)}
-        changes, first_copy, space = (
-            escape(words(replication, language))
-            for words in (changes_text, first_copy_text, replica_space_text)
+def _lines(context: Context) -> Iterator[list[str]]:
+    rows = (row for row in context.assessment.rows if row.measure is Measure.BANDWIDTH)
+    alike = grouped(
+        (
+            (dict(row.values)["target"], row.least_required, row.required, row.achieved),
+            str(dict(row.values)["source"]),
         )
-        between = context.text("report.load.between", **ends)
-        rows.append([between, changes, _lines(context, dict.fromkeys(pace)), first_copy, space])
-        notes += map(escape, replica_assumed_texts(replication, language))
-    if lines:
-        yield _table(context, _COPIES, rows)
-        yield bullets(map(capitalised, dict.fromkeys(notes)))
-
-
-def failures(context: Context) -> Iterator[str]:
-    """What each failure does to votes and pool, and who has to act; what is alike once."""
-    language = context.language
-    alike: dict[tuple[str, ...], list[str]] = {}
-    for failure in context.assessment.failures:
-        state = _lines(context, (cluster_text(failure, language), room_text(failure, language)))
-        if state or failure.acts:
-            cells = (escape(failure.label), state, escape(acts_text(failure, language)))
-            alike.setdefault(cells, []).append(prose(failure_text(failure, language)))
-    rows = [[site, context.series(failures), *cells] for (site, *cells), failures in alike.items()]
-    if rows:
-        yield _table(context, ("site", "failure", "state", "acts"), rows)
-
-
-def disputes(context: Context) -> Iterator[str]:
-    """Failures on whose outcome the sources disagree."""
-    language = context.language
-    yield bullets(
-        dict.fromkeys(
-            prose(f"{failure_text(failure, language)}: {doubt}")
-            for failure in context.assessment.failures
-            if (doubt := doubts_text(failure, language))
-        )
+        for row in rows
     )
+    for (target, least, needed, offered), sources in alike.items():
+        if needed:
+            ends = {"source": _each(context, sources), "target": escape(str(target))}
+            yield [
+                context.text("assessment.line", **ends),
+                context.text("load.bandwidth"),
+                bandwidth_text(needed if least is None else least, needed, context.language),
+                f"{offered[0]:,.0f} Mbps" if offered else context.text("load.ordered"),
+                f"{ceil(100 * needed / offered[0])} %" if offered and offered[0] else "–",
+            ]
 
 
-def _formula(context: Context, what: str, used: Collection[str]) -> str:
-    """How we worked something out, then each published figure in it with its footnote."""
-    records = [guidance()[name] for name in _FORMULAS[what]]
-    numbers = {
-        f"{record.id.replace('-', '_')}_{name}": value
-        for record in records
-        for name, value in record.values.items()
-    }
-    texts = [escape(context.text(f"capacity.formula.{what}", **numbers))]
-    for record in records:
-        if record.id in used and record.primary:
-            published = context.text(f"capacity.published.{record.id}", **record.values)
-            texts.append(context.cite(escape(published), record))
-    return context.sentences(texts)
-
-
-def _lines(context: Context, texts: Iterable[str]) -> str:
-    return context.series(escape(text) for text in texts if text)
-
-
-def _table(context: Context, columns: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
-    return table(context.columns(*columns), [[cell or _BLANK for cell in row] for row in rows])
+def _note(context: Context, cluster: Cluster, use: Utilisation) -> str:
+    """The hosts and what they are planned for; the required cases in which memory is in doubt."""
+    language, blueprint, texts = context.language, context.blueprint, []
+    capacity = context.assessment.capacities[cluster.name]
+    if use.usages and (size := context.join(host_size(cluster.host, language))):
+        basis = context.join(planning_basis(blueprint, cluster, use, language))
+        key = "load.hosts" if cluster.hosts != 1 else "load.hosts.one"
+        texts.append(escape(context.text(key, count=cluster.hosts, size=size, basis=basis)))
+    if use.limited_by_packing:
+        texts.append(context.text("load.packing"))
+    for _, case, _ in required_cases(blueprint, cluster, capacity):
+        if case.memory.needed[1] and case.memory.worst not in (ANY_ORDER, NOT_STATED):
+            words = (text(case.memory, language) for text in (fit_text, risks_text, remedy_text))
+            fit = context.series(escape(text) for text in words if text)
+            label = escape(case_text(capacity, case, language))
+            texts.append(context.text("rationale.load.case", case=label, fit=fit))
+    if capacity.left_out and any(case.memory.needed[1] for case in capacity.cases):
+        texts.append(context.text("rationale.load.left-out", whom=context.whom(capacity.left_out)))
+    if capacity.space.needed.disks and capacity.space.left_out:
+        whom = context.whom(capacity.space.left_out)
+        texts.append(context.text("rationale.space.left-out", whom=whom))
+    return context.sentences(dict.fromkeys(texts))

@@ -1,58 +1,143 @@
-"""What has to be bought or made ready for a site, as far as the design says."""
+"""What has to be bought or made ready, as far as the design says."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
-from documents.writing.markdown import bullets, escape, heading, table
+from documents.writing.markdown import bullets, escape, heading
+from facts.prices import price_of
 from facts.question_bank import NO_LIMIT
-from knowledge.estate.blueprint.listed import lacks_sizes
+from knowledge.estate.assessment.order_item import Item, summed
+from knowledge.estate.assessment.prices import amount
 from knowledge.guidance import guidance
 from knowledge.text.estate.order import (
     UNCONFIRMED,
     Sentence,
+    SiteOrder,
+    money,
     published_terms,
+    quantity,
     site_orders,
     summary,
     total_text,
 )
+from knowledge.text.estate.order_lines import Line, lines_of
 from knowledge.text.sentences import taken_apart
 
-_ARITHMETIC = ("space", "pool", "switches", "line-suffices")
-"""Notes on the order list that only the appendix prints."""
+_ELSEWHERE = ("space", "pool", "switches", "line-suffices", "reserve", "typical", "balancer")
+"""Notes on the order list that other sections or the appendix tell."""
+_MAX_COLUMNS = 2
 
 
-def chapter(context: Context) -> Iterator[str]:
-    """A table for each site, with what is left out of it or still open."""
-    assessment, language = context.assessment, context.language
-    for order in site_orders(assessment, language):
-        yield f"**{escape(order.site)}**"
-        rows = [[escape(cell) for cell in row] for row in order.rows]
-        if rows or not lacks_sizes(assessment.blueprint, order.site):  # else a note says why
-            yield table(order.head, rows) if rows else context.text("order.nothing")
-        steps = dict(order.explanations).get(context.text("order.hardware"), ())
-        yield context.sentences(
-            _cited(context, step) for step in steps if step.key not in _ARITHMETIC
+def paragraph(context: Context) -> str:
+    """The main items in one sentence, and network ports that existing hosts lack."""
+    order, language = context.assessment.order, context.language
+    if not context.workloads:
+        return ""
+    what = escape(summary(order, language))
+    texts = [context.see(context.text("front_page.buy.items", what=what), "order")]
+    texts.append(escape(total_text(order, context.advice.design.prices, language)))
+    for site in context.sites:
+        answers = context.answers.sites[site]
+        there, (least, most) = answers["adapters"].value, context.blueprint.sites[site].adapters
+        stated = answers["standing"].value == "yes" and isinstance(there, int) and there != NO_LIMIT
+        if stated and int(there) < least:
+            needed = context.count_range(least, most)
+            texts.append(
+                context.text("report.buy.adapters", site=escape(site), there=there, adapters=needed)
+            )
+    return context.text("front_page.buy", text=context.sentences(texts))
+
+
+def section(context: Context) -> Iterator[str]:
+    """One table for all sites, with what is owned, open or left out."""
+    order, prices = context.assessment.order, context.advice.design.prices
+    lines = lines_of(context.blueprint, order, context.language)
+    alike = grouped(((line.name, line.specification), line) for line in lines)
+    sites = [site for site in context.sites if any(item.site == site for item in order)]
+    by_site = len(sites) == _MAX_COLUMNS and not prices
+    head = context.columns("item", "specification", area="order")
+    head += map(escape, sites) if by_site else ()
+    head += context.columns("quantity", *["price", "amount"] * bool(prices), area="order")
+    rows = [
+        [*map(escape, names), *_counts(context, own, sites if by_site else ())]
+        for names, own in alike.items()
+    ]
+    if len(sites) > 1 and not by_site:
+        for row, own in zip(rows, alike.values(), strict=True):
+            row[1] = context.series(filter(None, (row[1], _distribution(context, own))))
+    if rows:
+        cells = ([cell or "–" for cell in row] for row in rows)
+        title = context.text("order.title")
+        yield from context.table(title, head, cells, numeric=range(2, len(head)))
+    yield escape(total_text(order, prices, context.language))
+    notes = list(_notes(context))
+    yield bullets(notes) if notes[1:] else "".join(notes)
+    if not (rows or notes):
+        yield context.text("front_page.buy.items", what=context.text("order.nothing"))
+    yield escape(context.text("order.not-covered"))
+
+
+def _total(lines: Sequence[Line]) -> Item:
+    first = lines[0].item
+    return summed(replace(line.item, site="", details=first.details) for line in lines)[0]
+
+
+def _counts(context: Context, lines: Sequence[Line], sites: Sequence[str]) -> list[str]:
+    language, prices, total = context.language, context.advice.design.prices, _total(lines)
+    at = grouped((line.item.site, line) for line in lines)
+    cells = [quantity(_total(at[site]), language) if site in at else "" for site in sites]
+    cells.append(quantity(total, language))
+    if prices:
+        cells += [money(price_of(total.code, prices)), money(amount(total, prices))]
+    return [*map(escape, cells)]
+
+
+def _distribution(context: Context, lines: Sequence[Line]) -> str:
+    """How many go where; sites that get the same are named together."""
+    at = grouped((line.item.site, line) for line in lines)
+    alike = grouped((quantity(_total(own), context.language), site) for site, own in at.items())
+    return context.series(
+        context.text(
+            "order.at-each" if sites[1:] else "order.at-site",
+            quantity=escape(count),
+            site=context.whom(sites, "site"),
         )
-    yield escape(total_text(assessment.order, context.advice.design.prices, language))
-    yield context.sentences(
-        [context.text("rationale.licences"), escape(context.text("order.not-covered"))]
+        for count, sites in alike.items()
     )
+
+
+def _orders(context: Context) -> list[SiteOrder]:
+    return list(site_orders(context.assessment, context.language))
+
+
+def _notes(context: Context) -> Iterator[str]:
+    hardware = context.text("order.hardware")
+    steps = (
+        (step, order.site)
+        for order in _orders(context)
+        for step in dict(order.explanations).get(hardware, ())
+        if step.key not in _ELSEWHERE
+    )
+    for step, sites in grouped(steps).items():
+        text = _cited(context, step)
+        whom = context.whom(sites, "site")
+        yield context.text("rationale.each", whom=whom, what=text) if context.sites[1:] else text
 
 
 def arithmetic(context: Context) -> Iterator[str]:
     """How the hardware and licences of each site are counted, and the terms behind that."""
-    language = context.language
-    orders = list(site_orders(context.assessment, language))
-    for order in orders:
+    orders = _orders(context)
+    for explanations, sites in grouped((own.explanations, own.site) for own in orders).items():
         if counts := bullets(
             f"**{escape(title)}**: {context.sentences(_cited(context, step) for step in steps)}"
-            for title, steps in order.explanations
+            for title, steps in explanations
         ):
-            yield from (heading(3, escape(order.site)), counts)
-    if terms := published_terms(orders, language):
+            yield from (heading(3, context.whom(sites, "site")), counts)
+    if terms := published_terms(orders, context.language):
         yield heading(3, context.text("order.terms"))
         yield bullets(_term(context, record, text) for record, text in terms.items())
     yield escape(context.text("order.unconfirmed", mark=UNCONFIRMED))
@@ -70,18 +155,3 @@ def _cited(context: Context, sentence: Sentence) -> str:
     """A step of our arithmetic takes no footnote; a rule of thumb in it is marked as ours."""
     ours = [guidance()[name] for name in sentence.records if not guidance()[name].primary]
     return context.cite(escape(sentence.text), *ours)
-
-
-def purchases(context: Context) -> Iterator[str]:
-    """The main items of each site in one line, and network ports that existing hosts lack."""
-    for site, items in grouped((item.site, item) for item in context.assessment.order).items():
-        yield escape(f"{site}: {summary(items, context.language)}")
-    for site in context.sites:
-        answers = context.answers.sites[site]
-        there, (least, most) = answers["adapters"].value, context.blueprint.sites[site].adapters
-        if answers["standing"].value == "yes" and isinstance(there, int) and there != NO_LIMIT:
-            needed = context.count_range(least, most)
-            if there < least:
-                yield context.text(
-                    "report.buy.adapters", site=escape(site), there=there, adapters=needed
-                )

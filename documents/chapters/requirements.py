@@ -1,129 +1,263 @@
-"""Required against achieved: the table, the cures and the effects of failures."""
+"""Required against expected, by event and tier."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
+from math import inf
+from typing import NamedTuple
 
+from documents.chapters.decisions import decisions_of, numbers_text
 from documents.writing.context import Context
-from documents.writing.markdown import escape, heading, prose
-from knowledge.estate.assessment.model import Row, Status
+from documents.writing.grouping import grouped
+from documents.writing.markdown import escape, heading, status
+from knowledge.estate.assessment.model import Measure, Row, Status, worst
 from knowledge.estate.blueprint.model import Event
-from knowledge.estate.capacity.failures import Failure
+from knowledge.estate.capacity.failures import EVENTS, FATES, SITE_LOSSES, Fate, Span
 from knowledge.guidance import guidance
+from knowledge.text.catalogue import first_phrase
 from knowledge.text.estate.assessment import (
-    COLUMNS,
-    TableRow,
-    cure_groups,
-    is_self_explaining,
-    reason_text,
-    requirement_text,
-    subject_text,
-    table_rows,
-    unchecked_text,
+    TIMES,
+    achieved_text,
+    event_key,
+    published,
+    required_text,
+    reverts_without_data,
+    row_event_text,
+    span_text,
 )
-from knowledge.text.estate.cures import cure_text
-from knowledge.text.estate.failures import (
-    assumed_texts,
-    condition_words,
-    failure_text,
-    fates_alike,
-    shortage_text,
-)
+from knowledge.text.estate.machine_sets import tier_name
+from knowledge.text.explanation import duration_text
+from knowledge.text.sentences import capitalised
 
-MAX_ROWS = 20
-MAX_EFFECTS = 10
+_MAIN = (Event.HOST, Event.SITE, Event.ISOLATION)
+_EVENTS = (Event.HOST, Event.GUEST, Event.SERVICE, Event.MAINTENANCE, Event.SITE, Event.ISOLATION)
+_TONES = {Status.MET: "good", Status.NOT_MET: "bad"}
+_WORDED: Mapping[Span | None, str] = {(0, 0): "none", (0, inf): "open"}
+_COLUMNS = ("event", "whom", "required", "expected", "status")
 
 
-def section(context: Context) -> Iterator[str]:
-    """The table, and what was not checked."""
-    assessment, language = context.assessment, context.language
-    if not assessment.rows:
+class _Kind(NamedTuple):
+    """What workloads have to share for one line; the limits are in seconds."""
+
+    rto: float
+    rpo: float
+    tier: str
+    stated: bool
+    status: Status
+    reasons: tuple[str, ...]
+    manual: bool
+
+
+def table(context: Context) -> Iterator[str]:
+    """Each event, then every other requirement that is not met."""
+    rows = [line for event in _EVENTS for line in _event_lines(context, event)]
+    rows += _other_lines(context)
+    if not rows:
         yield context.text("rationale.no-rows")
         return
-    head = context.columns(*COLUMNS, area="assessment")
-    rows = [_cells(context, line) for line in table_rows(assessment, language, named=False)]
-    yield from context.short_table(context.text("assessment.title"), head, rows, MAX_ROWS)
-    unchecked = unchecked_text(assessment, language, context.whom)
-    shortened = context.text("rationale.lists.where") if context.lists else ""
-    yield context.sentences([unchecked, context.text("assessment.ranges"), shortened])
+    for above, row in reversed(list(pairwise(rows))):
+        row[0] = " " if row[0] == above[0] else row[0]
+    name = context.text("front_page.requirements")
+    yield "" if context.has_captions else heading(3, name)
+    yield from context.table(name, context.columns(*_COLUMNS, area="front_page"), rows)
 
 
-def cures(context: Context) -> Iterator[str]:
-    """What to change, for each miss."""
-    assessment, language = context.assessment, context.language
-    cured: dict[str, list[Row]] = {}
-    for group in cure_groups(assessment):
-        if group[0].reason != "refused":  # listed above with its way out
-            cured.setdefault(cure_text(context.advice, group[0], language), []).extend(group)
-    for row in assessment.rows:
-        if row.status is Status.UNKNOWN and (text := cure_text(context.advice, row, language)):
-            cured.setdefault(text, []).append(row)
-    for cure, rows in cured.items():
-        yield _cure(context, rows, escape(cure))
+def fates_after(context: Context, event: Event) -> Mapping[str, Fate]:
+    """The worst that an event at its own site does to each workload."""
+    return context.advice.once(f"fates after {event}", lambda: _worst_fates(context, event))
 
 
-def _cure(context: Context, rows: Sequence[Row], cure: str) -> str:
-    blueprint, language = context.blueprint, context.language
-    subjects = context.whom(subject_text(row, blueprint, language) for row in rows)
-    if all(map(is_self_explaining, rows)):
-        reasons = dict.fromkeys(reason_text(row, language, named=False) for row in rows)
-        return f"**{subjects}**: {context.sentences([*map(escape, reasons), cure])}"
-    # what is short in normal operation is short after a failure too
-    always = {row.measure for row in rows if row.event is Event.NORMAL}
-    shown = (row for row in rows if row.event is Event.NORMAL or row.measure not in always)
-    what = context.series(dict.fromkeys(requirement_text(row, language) for row in shown))
-    return f"**{subjects}** ({what}): {cure}"
-
-
-def _cells(context: Context, line: TableRow) -> list[str]:
-    *cells, status, reason = map(escape, line.cells)
-    cells[0] = context.whom(line.subjects)
-    if line.status is Status.MET:
-        return [*cells, status, reason]
-    # our own planning figures borrow no source
-    records = (guidance()[name] for name in line.records)
-    reason = context.cite(reason, *(cited for cited in records if cited.certainty != "judgement"))
-    if line.machines:
-        names = context.whom(line.machines, "machine")
-        reason = context.sentences([reason, context.text("rationale.concerns", whom=names)])
-    return [*cells, f"**{status}**", reason]
-
-
-def effects(context: Context) -> Iterator[str]:
-    """What each failure does to whom; failures that do the same share a row."""
-    language = context.language
-    alike: dict[tuple[str, str], list[str]] = {}
-    presumed: dict[str, None] = {}
+def _worst_fates(context: Context, event: Event) -> Mapping[str, Fate]:
+    blueprint, fates = context.blueprint, dict[str, Fate]()
     for failure in context.assessment.failures:
-        fates = context.for_each(fates_alike(failure.fates, language, context.whom))
-        shortage = escape(shortage_text(failure, language))
-        if effect := context.series([*fates, *([f"**{shortage}**"] if shortage else [])]):
-            presumed |= dict.fromkeys(assumed_texts(failure, language))
-            alike.setdefault((failure.label, effect), []).append(_failure(context, failure))
-    if not alike:
-        return
-    title = context.text("report.summary.survives")
-    yield heading(3, title)
-    yield context.text("rationale.all-failures")
-    rows = [
-        [
-            escape(site),
-            context.series([first, *(name[:1].lower() + name[1:] for name in others)]),
-            effect,
-        ]
-        for (site, effect), (first, *others) in alike.items()
-    ]
-    yield from context.short_table(
-        title, context.columns("site", "failure", "effect"), rows, MAX_EFFECTS
+        if EVENTS.get(failure.id) is not event:
+            continue
+        for fate in failure.fates:
+            for name in fate.workloads:
+                workload = blueprint.workloads[name]
+                halved = blueprint.clusters[workload.cluster].stretched and not workload.offsite
+                halved &= not blueprint.hops(workload)
+                if workload.site == failure.site and not (halved and failure.id == SITE_LOSSES[0]):
+                    earlier = fates.get(name, fate)
+                    fates[name] = max(earlier, fate, key=lambda own: FATES.index(own.what))
+    return fates
+
+
+def _event_lines(context: Context, event: Event) -> Iterator[list[str]]:
+    timed = {
+        workload.name: rows
+        for workload in context.workloads
+        if (rows := [r for r in context.rows.get((workload.name, event), ()) if r.measure in TIMES])
+    }
+    alike = grouped((_kind(context, rows), name) for name, rows in timed.items())
+    label = _event_label(context, event, [row for rows in timed.values() for row in rows])
+    for kind in sorted(alike, key=lambda kind: (kind.rto, kind.rpo, kind.tier, kind.status.rank)):
+        rows = [row for name in alike[kind] for row in timed[name]]
+        expected = capitalised(context.join(_expected(context, rows, manual=kind.manual)))
+        if kind.reasons:
+            expected = context.text(
+                "front_page.because", what=expected, why=context.sentences(kind.reasons)
+            )
+        cells = (_required(context, event, kind), expected, _status(context, rows))
+        yield [label, context.whom(alike[kind], start=True), *cells]
+    if event in (Event.HOST, Event.SITE):
+        yield from _unrequired(context, event, label, timed)
+
+
+def _kind(context: Context, rows: Sequence[Row]) -> _Kind:
+    first, verdict = rows[0], worst(row.status for row in rows)
+    reasons = tuple(
+        dict.fromkeys(context.reason(row) for row in rows if row.status is not Status.MET)
     )
-    if presumed:
-        yield context.text("rationale.presumed", what=context.series(map(prose, presumed)))
+    if first.event not in _MAIN and verdict is Status.MET:
+        return _Kind(-1, -1, "", True, verdict, (), False)  # their limits are those for a host
+    limits = {row.measure: row.required for row in rows if row.required is not None}
+    tier = tier_name(context.blueprint, context.blueprint.workloads[first.workload])
+    rto, rpo = (limits.get(measure, inf) for measure in (Measure.RTO, Measure.RPO))
+    fate = fates_after(context, first.event).get(first.workload)
+    manual = fate is not None and fate.needs_operator
+    return _Kind(rto, rpo, tier, any(row.stated for row in rows), verdict, reasons, manual)
 
 
-def _failure(context: Context, failure: Failure) -> str:
-    """What fails, with a doubt about the outcome; what is merely presumed follows the table."""
-    name = prose(failure_text(failure, context.language))
-    presumed = assumed_texts(failure, context.language)
-    conditions = condition_words(failure, context.language)
-    doubts = context.join(prose(text) for text in conditions if text not in presumed)
-    return context.text("report.summary.provided", name=name, said=doubts) if doubts else name
+def _event_label(context: Context, event: Event, rows: Sequence[Row]) -> str:
+    labels = {row_event_text(row, context.blueprint, context.language) for row in rows}
+    if len(labels) == 1 and len(context.sites) > 1 and event is Event.SITE:
+        return escape(labels.pop())
+    key = f"front_page.event.{event_key(event, context.blueprint)}"
+    return first_phrase([f"{key}.one"] * (len(context.sites) == 1) + [key], context.language)
+
+
+def _required(context: Context, event: Event, kind: _Kind) -> str:
+    if kind.rto < 0:
+        return context.text(f"front_page.required.{event}")
+    parts = [
+        context.text(
+            f"front_page.{measure}{'' if limit else '.none'}",
+            time=duration_text(int(limit), context.language),
+        )
+        for measure, limit in (("rto", kind.rto), ("rpo", kind.rpo))
+        if limit < inf
+    ]
+    if kind.rto == inf:
+        parts.insert(0, context.text(f"front_page.survive{'.isolation' * (event is _MAIN[2])}"))
+    text = capitalised(context.join(parts))
+    return text if kind.stated else context.text("documents.join.assumed", what=text)
+
+
+def _expected(context: Context, rows: Sequence[Row], *, manual: bool) -> Iterator[str]:
+    """The outage and the data lost, from the best of these rows to the worst."""
+    known = [row for row in rows if row.status is not Status.UNKNOWN]
+    outages = [row.achieved for row in known if row.measure is not Measure.RPO]
+    if not outages:
+        yield context.text("front_page.not-known")
+        return
+    outage = _range(context, "outage", outages)
+    yield context.text("front_page.by-hand", what=outage) if manual else outage
+    losses = [row.achieved for row in known if row.measure is Measure.RPO]
+    fates = fates_after(context, rows[0].event)
+    unlimited = {row.workload for row in rows} - {
+        row.workload for row in rows if row.measure is Measure.RPO
+    }
+    losses += (fates[name].loss for name in unlimited if name in fates and fates[name].loss)
+    if losses and any(outages):
+        reverts = [row for row in known if reverts_without_data(row)]
+        if reverts and len(reverts) == len(losses):
+            yield achieved_text(reverts[0], context.language)
+        else:
+            yield _range(context, "loss", losses)
+
+
+def envelope(spans: Sequence[Span | None]) -> Span | None:
+    """The range that holds them all; None if one of them never ends."""
+    bounded = [span for span in spans if span]
+    if len(bounded) < len(spans):
+        return None
+    return min(low for low, _ in bounded), max(high for _, high in bounded)
+
+
+def _range(context: Context, what: str, spans: Sequence[Span | None]) -> str:
+    span = envelope(spans)
+    if span is None or span[0] == inf or span in _WORDED:
+        return context.text(f"assessment.{what}.{_WORDED.get(span, 'unbounded')}")
+    key = f"front_page.{what}" if span[0] and span[1] < inf else f"assessment.{what}"
+    return context.text(key, span=span_text(span, context.language))
+
+
+def _unrequired(
+    context: Context, event: Event, label: str, required: Mapping[str, object]
+) -> Iterator[list[str]]:
+    fates = fates_after(context, event)
+    others = (name for name in fates if name not in required)
+    alike = grouped((_unrequired_fate(context, event, name, fates[name]), name) for name in others)
+    own_sites = {context.blueprint.workloads[name].site for name in required}
+    for expected, names in alike.items():
+        elsewhere = any(context.blueprint.workloads[name].site not in own_sites for name in names)
+        verdict = status("neutral", context.text("front_page.not-required"))
+        when = _event_label(context, event, ()) if elsewhere else label
+        yield [
+            when,
+            context.whom(names, start=True),
+            context.text("front_page.none"),
+            expected,
+            verdict,
+        ]
+
+
+def _unrequired_fate(context: Context, event: Event, name: str, fate: Fate) -> str:
+    blueprint = context.blueprint
+    workload = blueprint.workloads[name]
+    if event is Event.SITE and not (workload.copy or workload.offsite):
+        stretched = blueprint.clusters[workload.cluster].stretched
+        return context.text(f"front_page.{'may-stop' if stretched else 'rebuilt'}")
+    text = capitalised(_range(context, "outage", [fate.outage]))
+    return context.text("front_page.by-hand", what=text) if fate.needs_operator else text
+
+
+def _other_lines(context: Context) -> Iterator[list[str]]:
+    """Support, configuration, quorum and capacity, where they are not met."""
+    language, blueprint = context.language, context.blueprint
+    missed = (
+        row
+        for row in context.assessment.rows
+        if row.status is not Status.MET and (row.measure not in TIMES or not row.workload)
+    )
+    alike = grouped(
+        (
+            (
+                escape(row_event_text(row, blueprint, language)),
+                escape(capitalised(required_text(row, language))),
+                _supply(context, row),
+                row.status,
+            ),
+            row,
+        )
+        for row in sorted(missed, key=lambda row: (row.status.rank, row.event is not Event.NORMAL))
+    )
+    for (event, required, expected, _), rows in alike.items():
+        # our own planning figures borrow no source
+        records = (
+            guidance()[name] for name in dict.fromkeys(n for r in rows for n in published(r))
+        )
+        cited = context.cite(expected, *(own for own in records if own.certainty != "judgement"))
+        yield [event, context.subjects(rows, start=True), required, cited, _status(context, rows)]
+
+
+def _supply(context: Context, row: Row) -> str:
+    reason = context.reason(row)
+    if not row.achieved:
+        return reason
+    supply = context.text("front_page.available", what=achieved_text(row, context.language))
+    return context.text("front_page.because", what=supply, why=reason)
+
+
+def _status(context: Context, rows: Sequence[Row]) -> str:
+    verdict = worst(row.status for row in rows)
+    if verdict is Status.MET and rows[0].event is Event.SITE:
+        sites = {context.blueprint.workloads[row.workload].site for row in rows}
+        numbered = enumerate(decisions_of(context), 1)
+        if numbers := [number for number, decision in numbered if decision.condition_at & sites]:
+            word = context.text("front_page.met-if")
+            return status("caution", word, f" ({numbers_text(context, numbers)})")
+    word = capitalised(context.text(f"assessment.status.{verdict}"))
+    return status(_TONES.get(verdict, "caution"), word)

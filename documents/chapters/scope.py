@@ -1,48 +1,226 @@
-"""How many machines were found, how many the design plans for, and why the others stay."""
+"""Which machines the design covers, by the customer's systems, and which stay behind."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterator, Sequence
 
 from documents.writing.context import Context
-from documents.writing.markdown import bullets, heading
-from facts.left_out import CHOSEN, UNSUPPORTED
+from documents.writing.grouping import grouped
+from documents.writing.markdown import escape, status
+from facts.inventory.guest_systems import is_unsupported
+from facts.left_out import REASONS, STILL_RUNNING, LeftOut
+from facts.machines import Machine as Listed
+from facts.question_bank import UNKNOWN, by_id
+from facts.releases import WINDOWS_SERVER
+from knowledge.estate.assessment.model import Measure, Status
+from knowledge.estate.blueprint.model import UNLISTED, Role, Workload
 from knowledge.estate.planning.scope import is_desktop_estate, scope_of
+from knowledge.guidance import guidance
+from knowledge.tables.windows_releases import span_of, state_on
+from knowledge.text.estate.machine_sets import own_machines, systems_text, tier_name, urgency
+from knowledge.text.estate.systems import kind_name, listed_machine, system_of
+from knowledge.text.releases import date_words
+from knowledge.text.sentences import before_stop
 
-_DECIDED = (CHOSEN, UNSUPPORTED)
-"""The customer's own servers, whose names the report gives in full."""
+_MAX_SYSTEMS = 60
+"""Beyond so many names in a cell, the appendix serves the reader better."""
+_MAX_COLUMNS = 2
+_SUPPORTED = ("mainstream", "extended")
 
 
-def paragraph(context: Context) -> Iterator[str]:
-    """Nothing where every machine is an ordinary one of the design."""
-    scope, texts = scope_of(context.advice.design), []
-    if scope.left_out:
-        reasons = (
-            context.text(
-                "scope.reason",
-                reason=context.label(f"inventory.reason.{reason}"),
-                count=f"{len(names):,}",
-                names=context.whom(names, "machine") if reason in _DECIDED else context.few(names),
-            )
-            for reason, names in scope.left_out.items()
-        )
-        counts = {name: f"{getattr(scope, name):,}" for name in ("found", "planned", "staying")}
-        texts.append(context.text("scope.counts", **counts, reasons=context.series(reasons)))
+def paragraph(context: Context) -> str:
+    """How many machines there are, how many stay, and how many the design adds."""
+    scope = scope_of(context.advice.design)
+    covered = context.count(context.blueprint.workloads)
+    key = "partly" if scope.staying else "listed" if scope.planned == covered else "stated"
+    key += ".one" if covered == 1 and not scope.staying else ""
+    texts = [context.text(f"scope.{key}", found=f"{covered + scope.staying:,}", n=f"{covered:,}")]
+    for staying, entries in _left_out(context).items():
+        reasons, count = _reasons(context, entries), f"{len(entries):,}"
+        key = f"scope.{'stay' if staying else 'ignored'}{'' if entries[1:] else '.one'}"
+        texts.append(context.text(key, n=count, reasons=reasons))
+    if added := _added(context):
+        texts.append(context.text("scope.added", vms=context.vms(added)))
+    texts[-1] = context.see(texts[-1], "scope")
     if is_desktop_estate(scope.desktops, scope.planned):
         texts.append(context.text("scope.desktops", count=f"{scope.desktops:,}"))
-    if texts:
-        yield context.sentences(texts)
+    return context.text("scope.lead", text=context.sentences(texts)) if covered else ""
 
 
-def appendix(context: Context) -> Iterator[str]:
-    """Every machine that is left out, by reason."""
-    if left_out := scope_of(context.advice.design).left_out:
-        yield heading(2, context.text("scope.title"))
-        yield bullets(
-            context.text(
-                "rationale.list",
-                label=context.label(f"inventory.reason.{reason}"),
-                names=context.names(names),
-            )
-            for reason, names in left_out.items()
-        )
+def _added(context: Context) -> int:
+    clusters = context.blueprint.clusters
+    running = (vm for name in clusters for vm in context.blueprint.machines_on(name))
+    total = sum(vm.certain and not vm.copied for vm in running)
+    return total - context.count(context.blueprint.workloads)
+
+
+def _left_out(context: Context) -> dict[bool, list[LeftOut]]:
+    """The servers that go on running elsewhere first, then what is no server to plan for."""
+    entries = sorted(context.advice.design.left_out, key=lambda own: REASONS.index(own.reason))
+    return grouped((entry.reason in STILL_RUNNING, entry) for entry in entries)
+
+
+def _reasons(context: Context, entries: Sequence[LeftOut]) -> str:
+    counts = Counter(entry.reason for entry in entries)
+    return context.join(
+        context.of(context.label(f"inventory.reason.{reason}"), f"{count:,}" * (len(counts) > 1))
+        for reason, count in counts.items()
+    )
+
+
+def section(context: Context) -> Iterator[str]:
+    """The systems, the operating systems where they matter, and what stays."""
+    blueprint = context.blueprint
+    named = any(
+        system_of(blueprint, own, vm) for own in context.workloads for vm in own_machines(own)
+    )
+    tiered = any(tier_name(blueprint, own) for own in context.workloads)
+    yield context.text(f"scope.about.{'systems' if named else 'tiers' if tiered else 'unnamed'}")
+    if named or tiered or context.sites[1:]:
+        yield from _systems(context, tiered=tiered)
+    rows = list(_operating_systems(context))
+    if not named or any(noteworthy for noteworthy, _ in rows):
+        yield from _support_table(context, [row for _, row in rows])
+    listed = [vm for entity in context.advice.design.workloads for vm in entity.machines]
+    off = sum(bool(vm.power) for vm in listed)
+    switched_off = context.text("scope.switched-off", vms=context.vms(off)) if off else ""
+    yield context.sentences([switched_off, _staying(context)])
+
+
+def _systems(context: Context, *, tiered: bool) -> Iterator[str]:
+    blueprint = context.blueprint
+    if tiered:
+        workloads = sorted(context.workloads, key=lambda own: urgency(blueprint, own))
+        groups = grouped((tier_name(blueprint, own), own) for own in workloads)
+        rows = [
+            [escape(tier) or context.text("scope.no-tier"), *_cells(context, own)]
+            for tier, own in groups.items()
+        ]
+    else:
+        sites = grouped((own.site, own) for own in context.workloads)
+        alike = grouped((_shape(own), site) for site, own in sites.items())
+        rows = [
+            [
+                context.whom(names, "site"),
+                *_cells(context, [own for name in names for own in sites[name]]),
+            ]
+            if len(names) <= _MAX_COLUMNS
+            else [context.whom(names, "site"), *_each(context, sites[names[0]])]
+            for names in alike.values()
+        ]
+    head = context.columns("tier" if tiered else "site", "count", "systems", area="scope")
+    yield from context.table(context.text("scope.systems"), head, rows, numeric=(1,))
+
+
+def _shape(workloads: Sequence[Workload]) -> tuple[tuple[str, int], ...]:
+    return tuple(sorted((own.product, len(own_machines(own))) for own in workloads))
+
+
+def _cells(context: Context, workloads: Sequence[Workload]) -> list[str]:
+    blueprint, language = context.blueprint, context.language
+    pairs = [(own, vm) for own in workloads for vm in own_machines(own)]
+    names = [system_of(blueprint, own, vm) or kind_name([own], language) for own, vm in pairs]
+    if len(set(names)) > _MAX_SYSTEMS:
+        names = [kind_name([own], language) for own, _ in pairs]
+    return [f"{len(pairs):,}", escape(systems_text(names, language))]
+
+
+def _each(context: Context, workloads: Sequence[Workload]) -> list[str]:
+    """One of several like sites, by the kinds of its machines."""
+    kinds = [kind_name([own], context.language) for own in workloads for _ in own_machines(own)]
+    count = context.text("scope.each", count=len(kinds))
+    return [count, escape(systems_text(kinds, context.language))]
+
+
+def _places(context: Context) -> list[str]:
+    """The clusters that get a column; none if there are too many."""
+    homes = {vm.cluster for own in context.workloads for vm in own.machines_as(Role.MEMBER)}
+    ordered = [name for name in context.blueprint.clusters if name in homes]
+    return ordered if len(ordered) == _MAX_COLUMNS else []
+
+
+def _operating_systems(context: Context) -> Iterator[tuple[bool, tuple[str, Counter[str], str]]]:
+    """For each system whether it needs attention, its name, its counts and its word."""
+    blueprint, counts = context.blueprint, dict[str, Counter[str]]()
+    for own in context.workloads:
+        for vm in own_machines(own):
+            listed = listed_machine(blueprint, own, vm)
+            counts.setdefault(_system(vm.guest_system, listed), Counter())[vm.cluster] += 1
+    for entry in context.advice.design.left_out:
+        counts.setdefault(_system(entry.machine.guest_system, entry.machine), Counter())[""] += 1
+    words = by_id("workload")["guest_system"].words
+    order = [*reversed(WINDOWS_SERVER), *words, UNLISTED, UNKNOWN]
+    for system in sorted(counts, key=order.index):
+        name = words[system][context.language] if system in words and system != "other" else ""
+        dated = system in WINDOWS_SERVER
+        ending = dated and state_on(span_of(system), context.advice.as_of) not in _SUPPORTED
+        row = (name or context.text(f"scope.system.{system}"), counts[system], system)
+        yield ending or system == UNLISTED, row
+
+
+def _system(word: str, listed: Listed | None) -> str:
+    if listed and word not in WINDOWS_SERVER and is_unsupported(listed.system):
+        return UNLISTED
+    known = word in by_id("workload")["guest_system"].words or word == UNLISTED
+    return word if known else UNKNOWN
+
+
+def _support_table(
+    context: Context, rows: Sequence[tuple[str, Counter[str], str]]
+) -> Iterator[str]:
+    places, staying = _places(context), any(counts[""] for _, counts, _ in rows)
+
+    def figures(counts: Counter[str]) -> list[str]:
+        moving = [counts[name] for name in places] or [counts.total() - counts[""]]
+        return [f"{count:,}" if count else "–" for count in (*moving, *[counts[""]] * staying)]
+
+    head = [escape(context.blueprint.clusters[name].label) for name in places]
+    head = head or context.columns("moving" if staying else "count", area="scope")
+    head += context.columns("staying", area="scope") * staying
+    lines = [[name, *figures(counts), _support(context, system)] for name, counts, system in rows]
+    if rows[1:]:
+        totals = figures(sum((counts for _, counts, _ in rows), Counter()))
+        lines.append([*(f"**{cell}**" for cell in (context.text("scope.total"), *totals)), " "])
+    first, last = context.columns("system", "support", area="scope")
+    numeric = range(1, len(head) + 1)
+    yield from context.table(context.text("scope.by-system"), [first, *head, last], lines, numeric)
+
+
+def _support(context: Context, system: str) -> str:
+    refused = (
+        row
+        for row in context.assessment.rows
+        if (row.measure, row.status) == (Measure.SUPPORT, Status.NOT_MET)
+        and row.reason in ("guest-too-old", "guest-too-new")
+    )
+    workloads = context.blueprint.workloads
+    if system in (UNLISTED, WINDOWS_SERVER[0]) or any(
+        workloads[row.workload].guest_system == system for row in refused
+    ):
+        return status("bad", *(context.text(f"scope.unsupported{key}") for key in ("", ".rest")))
+    if system not in WINDOWS_SERVER:
+        return status("neutral", context.text("scope.unchecked"))
+    span = span_of(system)
+    state = state_on(span, context.advice.as_of)
+    key = "supported" if state in _SUPPORTED else "ending" if state == "ending" else "ended"
+    rest = context.text(f"scope.{key}.rest", date=date_words(span.extended, context.language))
+    marks = "" if key == "supported" else context.citations.marks([guidance()[span.record]])
+    tone = "good" if key == "supported" else "caution"
+    return status(tone, context.text(f"scope.{key}"), before_stop(rest, marks))
+
+
+def _staying(context: Context) -> str:
+    if not (left_out := _left_out(context)):
+        return ""
+    texts = [context.text("scope.unsized")]
+    machines = [entry.machine for entry in left_out.get(True, ())]
+    if machines and all(vm.processors and vm.memory_gb and vm.disk_gb for vm in machines):
+        sums = {
+            figure: f"{sum(getattr(vm, figure) for vm in machines):,.0f}"
+            for figure in ("processors", "memory_gb", "disk_gb")
+        }
+        texts.append(context.text("scope.staying.size", vms=context.vms(len(machines)), **sums))
+    if sources := sorted({vm.cluster for vm in machines} - {""}):
+        texts.append(context.text("scope.staying.where", names=context.names(sources)))
+    return context.sentences(texts)

@@ -30,11 +30,11 @@ def sizing_table(assessment: Assessment, language: str) -> Iterator[str]:
     rows = []
     for name, use in utilisation(assessment).items():
         cluster = assessment.blueprint.clusters[name]
-        if use.usages and (size := comma_list(_size(cluster.host, language), language)):
+        if use.usages and (size := comma_list(host_size(cluster.host, language), language)):
             cells = (
                 cluster.label,
                 phrase("sizing.hosts", language, count=cluster.hosts, size=size),
-                comma_list(_basis(assessment.blueprint, cluster, use, language), language),
+                comma_list(planning_basis(assessment.blueprint, cluster, use, language), language),
                 comma_list(_usages(use, language), language),
                 _limit(use, language),
             )
@@ -52,7 +52,8 @@ def sizings_side_by_side(advice: Advice, language: str, *, mixed: bool = True) -
         yield escape(sentences(texts, language))
 
 
-def _size(host: Host, language: str) -> Iterator[str]:
+def host_size(host: Host, language: str) -> Iterator[str]:
+    """The model, cores, memory and drives of a host."""
     generic = any(model.name == host.model for model in from_answer(""))  # nobody sells these
     if host.model and host.cores and host.memory_gb and not generic:
         yield phrase("sizing.model", language, name=host.model)
@@ -64,9 +65,10 @@ def _size(host: Host, language: str) -> Iterator[str]:
         yield phrase("sizing.drives", language, count=host.drives, tb=f"{host.drive_gb / 1000:g}")
 
 
-def _basis(
+def planning_basis(
     blueprint: Blueprint, cluster: Cluster, use: Utilisation, language: str
 ) -> Iterator[str]:
+    """The spare hosts, growth, reserve and ratio that a cluster is planned with."""
     machines = blueprint.machines_on(cluster.name)
     if cluster.clustered and blueprint.workloads_on(cluster.name):
         yield f"N+{cluster.spare_hosts}"

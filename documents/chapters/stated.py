@@ -6,12 +6,10 @@ from collections.abc import Iterator
 
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
-from documents.writing.markdown import bullets
 from facts.answers import GIVEN, Answer
 from knowledge.decisions import DECISIONS
 from knowledge.estate.blueprint.model import Event
 
-MAX_LINES = 10
 _DESCRIPTIVE = (
     *("site", "role", "tier", "guest_system", "instances"),
     *("product", "product_release", "sql_edition", "deployment"),
@@ -19,33 +17,27 @@ _DESCRIPTIVE = (
 _ALWAYS_SHOWN = (
     *("processors", "memory", "disk_gb", "survive"),
     *("host_release", "host_count", "host_memory", "volume_gb", "adapters"),
+    *("host_cores", "growth_percent", "replica_mbps", "existing", "vsphere", "witness.two_places"),
+    *("second_copy.changed_gb", "daily_change_percent", "software_assurance", "replaced"),
 )
 """Questions, or families of them, that have their place in other chapters."""
 _TOPICS = {decision.wish: topic for topic, decision in DECISIONS.items()}
 
 
-def section(context: Context) -> Iterator[str]:
-    """A line for those who share some answers."""
+def paragraph(context: Context) -> Iterator[str]:
+    """Each answer once, with all who share it."""
     subjects = grouped(
         ((entity, _text(context, answer)), name)
         for entity, name in _owners(context)
         for answer in context.answers_of(entity, name).values()
         if _is_in_force(answer) and not _is_shown(context, name, answer)
     )
-    alike = grouped(((entity, tuple(names)), text) for (entity, text), names in subjects.items())
-    lines = [
-        context.text(
-            "report.summary.line",
-            name=context.label("entity.design")
-            if entity == "design"
-            else context.whom(names, entity),
-            said=context.series(texts),
-        )
-        for (entity, names), texts in alike.items()
+    texts = [
+        text if entity == "design" else context.of(text, context.whom(names, entity))
+        for (entity, text), names in subjects.items()
     ]
-    if lines:
-        title = context.text("rationale.section.stated")
-        yield from context.shortened(title, lines, MAX_LINES, bullets)
+    if texts:
+        yield context.text("limits.stated", what=context.series(texts))
 
 
 def _owners(context: Context) -> Iterator[tuple[str, str]]:
@@ -75,7 +67,7 @@ def _is_shown(context: Context, name: str, answer: Answer) -> bool:
     if key in _TOPICS:  # one that is displaced is named after the verdict
         decision = context.advice.decision(_TOPICS[key], name)
         return decision.chosen == answer.value or not decision.in_force
-    return family in (*_DESCRIPTIVE, *_ALWAYS_SHOWN)
+    return not {key, family}.isdisjoint((*_DESCRIPTIVE, *_ALWAYS_SHOWN))
 
 
 def _text(context: Context, answer: Answer) -> str:

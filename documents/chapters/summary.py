@@ -1,246 +1,144 @@
-"""The title block and the first page: the verdict, what is built, and what to decide."""
+"""Page one: the proposal, its scope, the picture, the requirements, what to buy and to decide."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from functools import partial
-from math import inf
 
-from documents.chapters import protection, requirements, risks, scope
-from documents.chapters.purchase import purchases
+from documents.chapters import purchase, requirements, scope
+from documents.chapters.decisions import decisions_of, numbers_text
+from documents.chapters.figures import figure
+from documents.chapters.topology import mermaid
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
-from documents.writing.markdown import bullets, escape, heading, prose, table
-from facts.question_bank import by_id
-from knowledge.estate.assessment.denials import is_denied
-from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Measure, Row, Status
-from knowledge.estate.assessment.risks import MAX_NAMED, risks_of
-from knowledge.estate.blueprint.model import AnswerKey, Cluster, Event
-from knowledge.search.proposals.regrouping import TWO_SITES
-from knowledge.search.proposals.variants import variants_of
+from documents.writing.markdown import escape, heading
+from facts.question_bank import UNKNOWN
+from knowledge.estate.assessment.model import Status
+from knowledge.estate.assessment.of_advice import leaving
+from knowledge.estate.blueprint.model import Cluster, Event
+from knowledge.estate.capacity.failures import BY_HAND, OWN_COPY, RESTARTS, SWITCHES, UNAFFECTED
 from knowledge.text.catalogue import listed
-from knowledge.text.estate.assessment import event_key, span_text, verdict_text
-from knowledge.text.search.refusals import Refusal, refusals
-from knowledge.text.search.trade_offs import conditions
+from knowledge.text.estate.assessment import event_key, status_text, wishes_text
 
-_TITLES = ("project", "customer", "author", "version")
-MAX_ITEMS = 8
-_PROPOSED = {
-    **dict.fromkeys(("host_count", "host_cores", "host_memory", "clusters"), "hosts"),
-    **dict.fromkeys(("shared_storage", "s2d", "volume_gb"), "storage"),
-    "witness": "witness",
-    "survive": "needs",
-    **dict.fromkeys(("deployment", "instances", "guest_witness", "guest_storage"), "redundancy"),
-    **dict.fromkeys(("second_copy", "offsite"), "copies"),
+_RECOVERY = {
+    **dict.fromkeys((UNAFFECTED, SWITCHES, RESTARTS), "automatic"),
+    **dict.fromkeys((OWN_COPY, BY_HAND), "manual"),
 }
-"""What a proposed answer is about, by the first part of its question's id."""
 
 
 def title(context: Context) -> str:
     """The title: the project's name, if it has one."""
     project, name = str(context.answers.design["project"].value), context.text("report.title")
     if not project:
-        return name
+        moving = len(context.sites) == 1 and leaving(context.advice)
+        site = context.names(context.sites)
+        return context.text("front_page.title.move", site=site) if moving else name
     return context.text("report.title.project", project=escape(project), name=name)
-
-
-def title_block(context: Context, draft: str = "") -> str:
-    """What is judged, by whom and as of when, as far as that is stated."""
-    values = {key: str(context.answers.design[key].value) for key in _TITLES}
-    values |= {"version": draft or values["version"], "as_of": context.advice.as_of}
-    stated = {key: value for key, value in values.items() if value}
-    head = [context.question(by_id("design")[key]) for key in stated]
-    return table(head, [[*map(escape, stated.values())]])
 
 
 def summary(context: Context) -> Iterator[str]:
     """What somebody who reads nothing else has to know."""
-    yield escape(verdict_text(context.assessment, context.language))
-    yield from scope.paragraph(context)
-    yield from _refused(context)
-    yield from requirements.section(context)
-    built = context.text("report.summary.built")
-    yield heading(3, built)
-    yield bullets(_sites(context))
+    outcomes = (_recovery(context, event) for event in (Event.HOST, Event.SITE))
+    wishes = escape(wishes_text(context.blueprint, context.language))
+    yield context.sentences([_proposal(context), *outcomes, _verdict(context), wishes])
+    yield scope.paragraph(context)
+    if "physical" in context.drawings:
+        yield from figure(context, context.drawings, "physical")
+    elif context.sites:
+        yield mermaid(context.assessment, context.language)
+    yield from requirements.table(context)
+    yield purchase.paragraph(context)
+    if decisions := decisions_of(context):
+        rows = (
+            [str(number), decision.question, decision.advice, context.section(decision.section)]
+            for number, decision in enumerate(decisions, 1)
+        )
+        name = context.text("front_page.decisions")
+        yield "" if context.has_captions else heading(3, name)
+        head = context.columns("number", "question", "advice", "section", area="front_page")
+        yield from context.table(name, head, ([cell or "–" for cell in row] for row in rows))
+
+
+def _proposal(context: Context) -> str:
+    """The hosts of each site in one sentence; sites that are built alike are named together."""
+    blueprint = context.blueprint
+    if not context.sites:
+        return ""
+    releases = {site: _release(context, site) for site in context.sites}
+    common = set(releases.values()) if len(set(releases.values())) == 1 else set()
     alike = grouped(
-        (protection.summary_labels(context, workload), workload.name)
-        for workload in context.workloads
-    )
-    if rows := [[context.whom(names), *labels] for labels, names in alike.items()]:
-        head = context.columns("workload", "local", "remote")
-        yield from context.short_table(built, head, rows, MAX_ITEMS)
-    orders = [context.text("rationale.to-order", what=line) for line in purchases(context)]
-    yield bullets(
-        [
-            *_outages(context, Event.HOST),
-            *_outages(context, Event.SITE),
-            *_outages(context, Event.ISOLATION),
-            *orders,
-        ]
-    )
-    to_decide = context.text("report.summary.to-do")
-    yield heading(3, to_decide)
-    yield from context.shortened(to_decide, list(_to_decide(context)), MAX_ITEMS, bullets)
-
-
-def _outages(context: Context, event: Event) -> Iterator[str]:
-    """How long each workload is down; nothing where none has to survive the event."""
-    names = (workload.name for workload in context.workloads)
-    rows = {name: context.rows.get((name, event), ()) for name in names}
-    if any(rows.values()):
-        alike = grouped((_outage(context, own), name) for name, own in rows.items())
-        what = context.series(context.for_each(alike))
-        yield context.text(f"rationale.outage.{event_key(event, context.blueprint)}", what=what)
-
-
-def _outage(context: Context, rows: Sequence[Row]) -> str:
-    """The range of the outage in the rows of one workload and event, or why there is none."""
-    if not rows:
-        return context.text("rationale.outage.not-required")
-    outages = [row for row in rows if row.measure in (Measure.SURVIVAL, Measure.RTO)]
-    spans = [row.achieved or (0, inf) for row in outages]
-    longest = max((high for _, high in spans), default=inf)
-    if longest < inf and not any(row.status is Status.UNKNOWN for row in outages):
-        return span_text((min(low for low, _ in spans), longest), context.language)
-    unknown = any(row.status is Status.UNKNOWN for row in rows)
-    return context.text("rationale.outage.unknown" if unknown else "rationale.outage.unbounded")
-
-
-def _to_decide(context: Context) -> Iterator[str]:
-    yield from requirements.cures(context)
-    yield from (context.text("rationale.decide.answer", what=text) for text in _unanswered(context))
-    yield from _risks(context)
-    asked = {key for answers in context.advice.design.proposed.values() for key in answers}
-    if asked:
-        kinds = {_PROPOSED.get(key.partition(".")[0], "other") for key in asked}
-        order = dict.fromkeys([*_PROPOSED.values(), "other"])
-        what = context.join(
-            context.text(f"rationale.proposed.{kind}") for kind in order if kind in kinds
+        (
+            context.of(
+                _hosts(context, blueprint.clusters_at(site)), "" if common else releases[site]
+            ),
+            site,
         )
-        yield context.text("rationale.decide.proposed", what=what)
-    for variant in variants_of(context.advice)[:1]:
-        if needed := context.series(conditions(variant, context.language)):
-            yield context.text("rationale.decide.provide", what=escape(needed))
-    for variant in variants_of(context.advice):
-        if variant.condition == TWO_SITES:
-            status = context.text(f"proposals.status.{assessment_of(variant.advice).status}")
-            yield context.text("rationale.decide.replica-building", status=status)
-    yield context.text("rationale.decide.approve")
-
-
-def _risks(context: Context) -> Iterator[str]:
-    if ranked := risks_of(context.advice):
-        titles = (risks.title(context, risk.findings) for risk in ranked[:MAX_NAMED])
-        quoted = [context.text("rule_words.quoted", text=title) for title in titles]
-        what = listed(quoted, context.language, "rule_words.list.and")
-        key = "risks" if ranked[MAX_NAMED:] else "few-risks" if ranked[1:] else "risk"
-        yield context.text(f"rationale.decide.{key}", count=len(ranked), what=what)
-
-
-def proposed(context: Context) -> Iterator[str]:
-    """What was left open and is proposed here; equipment that is not proposed is left out."""
-    alike: dict[tuple[str, str, str], list[str]] = {}
-    for entity, answers in sorted(context.advice.design.proposed.items()):
-        kind, _, name = entity.partition(":")
-        for key, value in answers.items():
-            if value == "no" or (key == "witness.share" and not _has_share(context, name)):
-                continue
-            question = by_id(kind)[key]
-            label = context.question(question)
-            if key == "instances":  # asked as a limit, proposed as a number
-                label = context.text("rationale.proposed.instances")
-            alike.setdefault((kind, label, context.answer(question, value)), []).append(name)
-    if rows := [[context.whom(names, kind), *cells] for (kind, *cells), names in alike.items()]:
-        yield table(context.columns("whom", "item", "proposed"), rows)
-
-
-def _has_share(context: Context, site: str) -> bool:
-    return context.blueprint.choice("witness", site).option in ("file-share", "usb-share")
-
-
-def _refused(context: Context) -> Iterator[str]:
-    """Each "no" with its reason and what would lift it."""
-    lines = []
-    for refusal in refusals(context.advice, context.language):
-        text = _refusal_title(context, refusal)
-        way = refusal.way_out and context.text(
-            "report.refusal.way-out", said=prose(refusal.way_out)
+        for site in context.sites
+    )
+    places = [
+        context.text(
+            "front_page.at-each" if sites[1:] else "front_page.at",
+            what=what,
+            site=context.whom(sites, "site"),
         )
-        lines.append(context.sentences([text, prose(refusal.because), way]))
-    if lines:
-        title = context.text("report.summary.impossible")
-        yield heading(3, title)
-        yield from context.shortened(title, lines, MAX_ITEMS, bullets)
-
-
-def other_solutions(context: Context) -> Iterator[str]:
-    """The costlier ways to lift each refusal."""
-    for refusal in refusals(context.advice, context.language):
-        if refusal.other_ways:
-            yield _refusal_title(context, refusal)
-            yield bullets(map(escape, refusal.other_ways))
-
-
-def _refusal_title(context: Context, refusal: Refusal) -> str:
-    names = context.whom(refusal.names)
-    return context.text("report.refusal", names=names, what=prose(refusal.what))
-
-
-def _sites(context: Context) -> Iterator[str]:
-    for text, sites in grouped((_site(context, site), site) for site in context.sites).items():
-        clusters = (cluster for site in sites for cluster in context.blueprint.clusters_at(site))
-        names = context.join(_hosts(context, cluster) for cluster in clusters)
-        yield context.text("report.summary.line", name=names, said=text)
-
-
-def _hosts(context: Context, cluster: Cluster) -> str:
-    release = context.answers.sites[cluster.site]["host_release"]
+        for what, sites in alike.items()
+    ]
+    existing = all(cluster.existing for cluster in blueprint.clusters.values())
+    release = "".join(common)
     return context.text(
-        "report.summary.site.single" if cluster.hosts == 1 else "report.summary.site",
-        name=escape(cluster.label),
-        count=cluster.hosts or "?",
-        release=context.answer(release.question, release.value),
+        f"front_page.{'assesses' if existing else 'proposes'}{'.release' if release else ''}",
+        what=listed(places, context.language, "front_page.and", "front_page.next"),
+        release=release,
     )
 
 
-def _site(context: Context, name: str) -> str:
-    platform = context.advice.decision("platform", name)
-    texts = []
-    if context.built(platform).settled == "host-cluster":
-        storage = context.outcome(context.advice.decision("host_storage", name))
-        texts.append(context.text("report.summary.host-cluster", storage=storage))
-        for option, whom in context.by_cluster(name, partial(_witness_of, name)).items():
-            if option:
-                named = option if whom == [name] else context.of(option, context.names(whom))
-                texts.append(context.text("report.summary.witness", option=named))
-        if any(cluster.stretched for cluster in context.blueprint.clusters_at(name)):
-            texts.append(context.text("rationale.stretched"))
-    elif context.built(platform).settled:
-        texts.append(context.text("report.summary.standalone"))
+def _release(context: Context, site: str) -> str:
+    release = context.answers.sites[site]["host_release"]
+    return "" if release.value == UNKNOWN else context.answer(release.question, release.value)
+
+
+def _hosts(context: Context, clusters: Sequence[Cluster]) -> str:
+    first, hosts = clusters[0], sum(cluster.hosts or 0 for cluster in clusters)
+    storage = context.outcome(context.advice.decision("host_storage", first.site))
+    if not all(cluster.hosts for cluster in clusters):
+        key = "cluster.uncounted" if first.clustered else "standalone.uncounted"
+    elif not first.clustered:
+        key = "single" if hosts == 1 else "standalone"
     else:
-        texts.append(context.undecided(platform))
-    unobserved = context.blueprint.clusters_at(name)[0].unobserved
-    texts += [context.label(f"assessment.recommended.{part}") for part in unobserved]
-    texts.append(protection.fallback_gap(context, platform))
-    return context.sentences(texts)
+        key = "clusters" if clusters[1:] else "stretched" if first.stretched else "cluster"
+    if first.clustered and not first.undecided:
+        storage = context.text(f"front_page.storage.{first.storage.kind}")
+    text = context.text(f"front_page.{key}", hosts=hosts, count=len(clusters), storage=storage)
+    return context.text("report.foremost", option=text) if "platform" in first.undecided else text
 
 
-def _witness_of(site: str, context: Context) -> str:
-    witness = context.advice.decision("witness", site)
-    built = witness.shown and context.built(witness).settled not in ("", "nothing")
-    return context.outcome(witness) if built else ""
+def _recovery(context: Context, event: Event) -> str:
+    """Who comes back by itself, who by an operator, and who stays down."""
+    fates = requirements.fates_after(context, event)
+    required = [name for name in fates if (name, event) in context.rows]
+    if not required:
+        return ""
+    ways = grouped((_RECOVERY.get(fates[name].what, "none"), name) for name in required)
+    order = [way for way in ("automatic", "manual", "none") if way in ways]
+    parts = [
+        context.text(
+            f"front_page.recovery.{way}{'' if way == order[-1] else '.more'}",
+            whom=context.whom(ways[way]),
+        )
+        for way in order
+    ]
+    when = event_key(event, context.blueprint)
+    return context.text(
+        f"front_page.when.{when}", what=context.text("front_page.recovery.between").join(parts)
+    )
 
 
-def _unanswered(context: Context) -> Iterator[str]:
-    """Open questions and figures that a verdict waits for, each once with all whom it concerns."""
-    rows = context.assessment.rows
-    waiting = (row for row in rows if row.status is Status.UNKNOWN or is_denied(row))
-    missing = [key for row in waiting for key in row.missing]
-    asked: dict[str, list[str]] = {}
-    open_keys = [AnswerKey(q.entity, q.name, q.question) for q in context.advice.open_questions]
-    for answer in (*open_keys, *missing):
-        title = prose(by_id(answer.entity)[answer.question].title[context.language])
-        asked.setdefault(title, []).extend([answer.name] if answer.name else [])
-    for title, names in asked.items():
-        yield context.of(title, context.whom(names)) if names else title
+def _verdict(context: Context) -> str:
+    assessment = context.assessment
+    texts = [escape(status_text(assessment, context.language))]
+    decisions = decisions_of(context)
+    conditions = [number for number, decision in enumerate(decisions, 1) if decision.condition_at]
+    if conditions and assessment.status is Status.MET:
+        when = numbers_text(context, conditions)
+        texts.append(context.text("front_page.conditional", decisions=when))
+
+    return f"**{context.sentences(texts)}**"

@@ -9,18 +9,11 @@ from documents.writing.context import Context
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.decisions import WISHES
 from knowledge.search.changes import Point
-from knowledge.search.what_if.analysis import assumptions, inquiries
+from knowledge.search.what_if.analysis import inquiries
 from knowledge.search.what_if.sensitivity import Flip
 
 _LAYERS = ("guest_layer", "host_layer")
 """They are judged together: what turns one of them turns the pair."""
-
-
-MAX_TRIED = 1000
-"""Assumptions times sites and workloads, alike ones once, up to which a report tries each of them.
-
-That takes about a second; for 200 workloads with 2,000 assumptions it would be an hour.
-"""
 
 
 class Sensitivity(NamedTuple):
@@ -29,12 +22,6 @@ class Sensitivity(NamedTuple):
     decision: DecisionTaken
     names: tuple[str, ...]
     flips: tuple[Flip, ...]
-
-
-def too_many(advice: Advice) -> bool:
-    """Whether there are too many assumptions for a report to try each of them."""
-    subjects = len(advice.design.sites) + len(advice.profiles)
-    return len(assumptions(advice)) * subjects > MAX_TRIED
 
 
 def sensitivities(context: Context, *, assumed_only: bool) -> Iterator[Sensitivity]:

@@ -24,7 +24,8 @@ from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.dependents import DecisionDependencies
 from knowledge.reasoning.resolved_answers import Answers, answers_of
 from knowledge.text.catalogue import phrase
-from knowledge.text.estate.machine_sets import machines_name, own_machines, vm_count
+from knowledge.text.estate.assessment import reason_text, subjects_text
+from knowledge.text.estate.machine_sets import own_machines, subjects_name, vm_count
 from knowledge.text.estate.protection import copy_option_label
 from knowledge.text.explanation import (
     answer_text,
@@ -50,7 +51,6 @@ _H = TypeVar("_H", bound=Hashable)
 _LAYERS = ("pair", "guest_layer", "host_layer")
 _CAPTIONED = ("ja",)
 _BOTH_LAYERS = "documents.decision.both-layers"
-_MAX_EXCEPTIONS = 2
 _MAX_NAMES = 4
 _SLACK = 1.5
 """By how much a limit may be passed before shortening is worth the reader's detour."""
@@ -145,7 +145,7 @@ class Context:
     ) -> Iterator[str]:
         """A table; Japanese documents number it and give it its title. See ``markdown.table``."""
         numbering = self.numbering
-        if numbering.chapter and self.language in _CAPTIONED:
+        if numbering.chapter and self.has_captions:
             numbering.tables += 1
             number = f"{numbering.chapter}-{numbering.tables}"
             yield Caption(self.text("report.table", number=number, title=title))
@@ -211,23 +211,26 @@ class Context:
         """The rows of the assessment by workload and event."""
         return grouped(((row.workload, row.event), row) for row in self.assessment.rows)
 
-    def whom(self, names: Iterable[str], kind: str = "workload") -> str:
-        """Workloads as the customer knows their machines; sites or machines by name or number."""
-        unique = tuple(dict.fromkeys(filter(None, names)))
-        known = self.blueprint.workloads
-        if not unique:
-            return self.label("entity.design")
-        if kind == "workload" and all(name in known for name in unique):
-            workloads = [known[name] for name in unique]
-            return escape(machines_name(self.blueprint, workloads, self.language))
-        if kind == "machine" and len(unique) > _MAX_NAMES:
-            return self.vms(len(unique))
-        if len(unique) > _MAX_NAMES and self.blueprint.sites.keys() >= set(unique):
-            others = [site for site in self.sites if site not in unique]
-            if len(others) <= _MAX_EXCEPTIONS:
-                key = "sites-except" if others else "sites"
-                return self.text(f"rationale.whom.{key}", names=self.names(others), n=len(unique))
-        return self.names(unique)
+    def whom(self, names: Iterable[str], kind: str = "workload", *, start: bool = False) -> str:
+        """Workloads, sites or machines as the customer knows them; see ``subjects_name``."""
+        return escape(subjects_name(self.blueprint, names, self.language, kind, start=start))
+
+    def subjects(self, rows: Sequence[Row], *, start: bool = False) -> str:
+        """The machines, clusters or lines that some rows of the assessment are about."""
+        return escape(subjects_text(rows, self.blueprint, self.language, start=start))
+
+    def plain_names(self, names: Sequence[str]) -> str:
+        """Like ``whom``, for a text that is escaped as a whole."""
+        return subjects_name(self.blueprint, names, self.language)
+
+    def reason(self, row: Row) -> str:
+        """Why a row of the assessment has its status."""
+        return escape(reason_text(row, self.language, named=False, naming=self.plain_names))
+
+    @property
+    def has_captions(self) -> bool:
+        """Whether tables are numbered and have titles, so that they need no heading."""
+        return self.language in _CAPTIONED
 
     def for_each(self, alike: Mapping[str, Sequence[str]]) -> list[str]:
         """Each text after its workloads; the largest of several groups comes last, as the rest."""

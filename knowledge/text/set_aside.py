@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterable
+from functools import partial
+
 from facts.design import Design
 from knowledge.estate.planning.set_aside import SetAside, set_aside
 from knowledge.reasoning.resolved_answers import Answers
@@ -14,12 +17,19 @@ from knowledge.text.sentences import comma_list
 
 def set_aside_lines(design: Design, language: str, answers: Answers | None = None) -> list[str]:
     """A line for each group of answers that are ignored for the same reason."""
+    return lines_of(set_aside(design, answers), language, partial(names_words, language=language))
+
+
+def lines_of(
+    answers: Iterable[SetAside], language: str, naming: Callable[[list[str]], str]
+) -> list[str]:
+    """The same for some of those answers; ``naming`` words the names of sites and workloads."""
     alike: dict[tuple[str, tuple[str, ...], str], list[str]] = {}
-    for ignored in set_aside(design, answers):
+    for ignored in answers:
         what = answers_words(ignored.because, language)
         alike.setdefault((ignored.kind, ignored.names, what), []).append(_answer(ignored, language))
     return [
-        _line(kind, [name for name in names if name], what, texts, language)
+        _line(kind, naming([*names]) if any(names) else "", what, texts, language)
         for (kind, names, what), texts in alike.items()
     ]
 
@@ -31,8 +41,8 @@ def _answer(ignored: SetAside, language: str) -> str:
     )
 
 
-def _line(kind: str, names: list[str], what: str, answers: list[str], language: str) -> str:
+def _line(kind: str, names: str, what: str, answers: list[str], language: str) -> str:
     text = phrase(f"set_aside.{kind}", language, answers=comma_list(answers, language), what=what)
     if not names:
         return text
-    return phrase("set_aside.of", language, names=names_words(names, language), said=text)
+    return phrase("set_aside.of", language, names=names, said=text)

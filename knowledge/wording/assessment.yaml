@@ -14,8 +14,8 @@ verdict.unknown: {en: "This design is not final, because answers or figures are 
 verdict.unknown.what: {en: "Not known for {subject}: {what}.", ja: "{subject}の「{what}」を判定できない。"}
 verdict.refused: {en: "{subject} cannot be built as stated. Cause: {what}.", ja: "{subject}は、指定どおりに構成できない (原因: {what})。"}
 verdict.refused.found: {en: "{subject} is in operation with a fault. Cause: {what}.", ja: "稼働中の{subject}の構成に問題がある (原因: {what})。"}
+verdict.outdated: {en: "This design meets the availability requirements, but support has ended for the operating system of {subject}.", ja: "本設計は可用性の要件を満たすが、{subject}はゲスト OS のサポートが終了している。"}
 verdict.concerns: {en: "This concerns {subject}.", ja: "該当するのは{subject}である。"}
-verdict.machines: {en: "This concerns {count} machines of {subject}.", ja: "該当するのは、{subject}の仮想マシン {count} 台である。"}
 verdict.empty: {en: "This design has no workloads yet, so there is no requirement to judge.", ja: ワークロードが未登録のため、判定する要件がない。}
 ranges:
   en: Times are planning ranges, not guarantees; confirm them in the acceptance tests. Manual failover presumes an operator on call and a rehearsed procedure. Data loss counts written data only.

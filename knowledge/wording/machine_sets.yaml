@@ -1,14 +1,19 @@
-# A set of machines in a sentence or a cell.
+# A set of machines or sites in a sentence or a cell.
 count: {en: "{count} VMs", ja: "{count} 台"}
 count.one: {en: "1 VM", ja: "1 台"}
-all: {en: "all {vms}", ja: "全 {vms}"}
-tier: {en: "{name} tier ({vms})", ja: "重要度「{name}」({vms})"}
-tiers: {en: "{name} tiers ({vms})", ja: "重要度「{name}」({vms})"}
-in-tier: {en: "{vms} of the {name} tier", ja: "重要度「{name}」のうち{vms}"}
+all: {en: "all {vms}", ja: "全{vms}"}
+some: {en: "{vms}", ja: "仮想マシン{vms}"}
+tier: {en: "{name} ({vms})", ja: "{name}の{vms}"}
+in-tier: {en: "{vms} of {name}", ja: "{name}のうち{vms}"}
+tier-word: {en: tier, ja: 重要度}
+tier-name.one: {en: "{name} tier", ja: "重要度「{name}」"}
+tier-name.many: {en: "{name} tiers", ja: "重要度「{name}」"}
+tier-name.bare: {en: "{name}", ja: "「{name}」"}
+between-tiers: {en: " and ", ja: "」「"}
 site: {en: "the {vms} at {name}", ja: "{name}の{vms}"}
 cluster: {en: "the {vms} on {name}", ja: "{name}の{vms}"}
 except: {en: "all VMs except {name}", ja: "{name}を除く{vms}"}
 product: {en: "{vms} with {name}", ja: "{name}の{vms}"}
 system: {en: "{vms} on {name}", ja: "{name}の{vms}"}
-range: {en: "{first} to {last}", ja: "{first}～{last}"}
-between-tiers: {en: ", ", ja: "」「"}
+sites: {en: "all {count} sites", ja: "全 {count} サイト"}
+sites-except: {en: "the {count} sites other than {name}", ja: "{name}を除く {count} サイト"}

@@ -13,6 +13,7 @@ terms: {en: "Licence terms and prices used", ja: "算定に用いたライセン
 not-covered: {en: "Not on the list: client access licences (CALs), other software, boot drives, uplinks, cables, racks, power and support.", ja: "クライアント アクセス ライセンス (CAL)、その他のソフトウェア、起動用ドライブ、アップリンク、ケーブル、ラック、電源、保守は含まない。"}
 column.site: {en: "Site", ja: "サイト"}
 column.item: {en: "Item", ja: "品目"}
+column.specification: {en: "Specification", ja: "仕様"}
 column.quantity: {en: "Quantity", ja: "数量"}
 column.unit: {en: "Unit", ja: "単位"}
 column.price: {en: "Unit price", ja: "単価"}
@@ -99,22 +100,40 @@ detail.vcpus: {en: "{value} vCPU", ja: "{value} vCPU"}
 detail.memory: {en: "{value} GB of memory", ja: "メモリ {value} GB"}
 detail.disk: {en: "{value} GB of disk", ja: "ディスク {value} GB"}
 detail.assurance: {en: "with Software Assurance", ja: "ソフトウェア アシュアランス付き"}
-brief.server: {en: "{n} × server", ja: "サーバー × {n}"}
-brief.gpu: {en: "{n} × GPU", ja: "GPU × {n}"}
-brief.drive: {en: "{n} × drive", ja: "ドライブ × {n}"}
+brief.server: {en: "{n} servers", ja: "サーバー{n}台"}
+brief.server.one: {en: "{n} server", ja: "サーバー{n}台"}
+brief.gpu: {en: "{n} GPUs", ja: "GPU {n} 基"}
+brief.gpu.one: {en: "{n} GPU", ja: "GPU {n} 基"}
+brief.drive: {en: "{n} drives", ja: "ドライブ{n}台"}
+brief.drive.one: {en: "{n} drive", ja: "ドライブ{n}台"}
 brief.host-capacity: {en: "{n} usable in the hosts", ja: "内蔵ストレージ{n}"}
-brief.storage-system: {en: "{n} × storage system", ja: "ストレージ装置 × {n}"}
-brief.file-server: {en: "{n} × file server", ja: "ファイル サーバー × {n}"}
-brief.array-capacity: {en: "{n} usable", ja: "実効容量{n}"}
-brief.switch: {en: "{n} × switch", ja: "スイッチ × {n}"}
-brief.load-balancer: {en: "{n} × load balancer", ja: "ロード バランサー × {n}"}
-brief.usb-server: {en: "{n} × USB device server", ja: "USB デバイス サーバー × {n}"}
+brief.storage-system: {en: "{n} storage systems", ja: "ストレージ装置{n}台"}
+brief.storage-system.one: {en: "{n} storage system", ja: "ストレージ装置{n}台"}
+brief.file-server: {en: "{n} file servers", ja: "ファイル サーバー{n}台"}
+brief.file-server.one: {en: "{n} file server", ja: "ファイル サーバー{n}台"}
+brief.array-capacity: {en: "{n} of usable storage", ja: "実効容量{n}"}
+brief.azure-instance.one: {en: "Azure Site Recovery for {n} VM", ja: "Azure Site Recovery {n} 台分"}
+brief.replication-licence: {en: "licences for the storage systems to replicate", ja: "筐体間ミラーのライセンス"}
+brief.campus-link: {en: "a link between the two locations", ja: "建物間の回線"}
+brief.switch: {en: "{n} switches", ja: "スイッチ{n}台"}
+brief.switch.one: {en: "{n} switch", ja: "スイッチ{n}台"}
+brief.load-balancer: {en: "{n} load balancers", ja: "ロード バランサー{n}台"}
+brief.load-balancer.one: {en: "{n} load balancer", ja: "ロード バランサー{n}台"}
+brief.usb-server: {en: "{n} USB device servers", ja: "USB デバイス サーバー{n}台"}
+brief.usb-server.one: {en: "{n} USB device server", ja: "USB デバイス サーバー{n}台"}
 brief.line: {en: "{n} of bandwidth", ja: "回線帯域{n}"}
 brief.backup-capacity: {en: "{n} of off-site backup", ja: "遠隔地バックアップ{n}"}
-brief.azure-instance: {en: "{n} × Azure Site Recovery", ja: "Azure Site Recovery × {n}"}
-brief.new-machine: {en: "{n} × new virtual machine", ja: "追加する仮想マシン × {n}"}
-brief.windows-licence: {en: "{n} × Windows Server {edition} core licence", ja: "Windows Server {edition} コア ライセンス × {n}"}
-brief.sql-licence: {en: "{n} × SQL Server {edition} core licence", ja: "SQL Server {edition} コア ライセンス × {n}"}
+brief.azure-instance: {en: "Azure Site Recovery for {n} VMs", ja: "Azure Site Recovery {n} 台分"}
+brief.new-machine: {en: "{n} new VMs", ja: "追加の仮想マシン{n}台"}
+brief.new-machine.one: {en: "{n} new VM", ja: "追加の仮想マシン{n}台"}
+brief.windows-licence: {en: "{n} core licences of Windows Server {edition}", ja: "Windows Server {edition} {n} コア分"}
+brief.sql-licence: {en: "{n} core licences of SQL Server {edition}", ja: "SQL Server {edition} {n} コア分"}
+share.host-port: {en: "{n} × {of} ports", ja: "{of} {n} ポート"}
+share.hba-port: {en: "{n} × {of} ports", ja: "{of} {n} ポート"}
+share.switch-port: {en: "{n} ports in use on each", ja: "各 {n} ポートを使用"}
+share.array-capacity: {en: "{n} TB usable", ja: "実効 {n} TB"}
+at-site: {en: "{quantity} at {site}", ja: "{site}に{quantity}"}
+at-each: {en: "{quantity} each at {site}", ja: "{site}に各{quantity}"}
 part.servers: {en: "servers", ja: "サーバー"}
 part.storage: {en: "storage", ja: "ストレージ"}
 part.switches: {en: "Ethernet switches", ja: "イーサネット スイッチ"}

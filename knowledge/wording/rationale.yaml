@@ -14,6 +14,8 @@ section.alternatives: {en: Options not taken, ja: 採用しなかった選択肢
 section.ways: {en: Other solutions for what cannot be built, ja: 構成できない項目に対するその他の対応案}
 section.proposed: {en: "Proposed because not specified", ja: "指定がないため提案した項目"}
 section.counting: {en: "How the order list is counted", ja: "調達数量の算定根拠"}
+section.scope: {en: What the design covers, ja: 対象システム}
+section.unchecked: {en: Not checked, ja: 未確認の事項}
 section.changes: {en: What changed since the signed version, ja: 承認済みの版からの変更点}
 section.failures: {en: What each failure does, ja: 障害時の動作}
 section.capacity: {en: Capacity, ja: サイジング}
@@ -22,8 +24,6 @@ section.assumptions: {en: Assumptions to confirm, ja: 前提条件}
 section.arithmetic: {en: "How the capacity is calculated", ja: "容量の算定根拠"}
 engineer: {en: Notes for the engineer, ja: 構築担当者向けの補足資料}
 
-whom.sites: {en: "all {n} sites", ja: "全 {n} サイト"}
-whom.sites-except: {en: "the {n} sites other than {names}", ja: "{names}を除く {n} サイト"}
 whom.rest: {en: "the other {count} VMs", ja: "その他の {count} 台"}
 lists: {en: Names in full, ja: 省略した名前の一覧}
 lists.where: {en: "Shortened lists of names stand in full under “Lists and continued tables”.", ja: "省略した名前は、「一覧と表の続き」の章にすべて示す。"}
@@ -168,7 +168,7 @@ achieved.not-met: {en: "The requirement is **not met** for {whom}; see chapter 2
 achieved.at-risk: {en: "The requirement is **at risk** for {whom}; see chapter 2.", ja: "{whom}の要件は**未達のおそれ**がある (2 章)。"}
 achieved.unknown: {en: "The result is not known yet for {whom}; see chapter 2.", ja: "{whom}については、現時点では判定できない (2 章)。"}
 
-risk.none: {en: No risk was found beyond the effects of failures in chapter 2., ja: 2 章に示した障害時の影響のほかに、特記するリスクはない。}
+risk.none: {en: No risk was found beyond the effects of failures., ja: 障害時の影響のほかに、特記するリスクはない。}
 risk.waiting: {en: "The risks at {sites} cannot be listed in full until the release and number of the hosts are known.", ja: "{sites}のリスクは、ホストのバージョンと台数が決まるまで確定できない。"}
 risk.unconfirmed: {en: "{what} (to be confirmed)", ja: "{what} (要確認)"}
 risk.possible: {en: "to be checked for {whom}", ja: "{whom}は該当するか要確認"}
@@ -228,7 +228,7 @@ assumed.about: {en: "Nobody has stated the following, so it is assumed. Please c
 assumed.survive.host.yes: {en: "Service has to be restored automatically when a host fails.", ja: "ホストの障害時には、自動で復旧する必要がある。"}
 assumed.survive.site.no: {en: "Service need not survive the loss of the site.", ja: "サイトの被災時の業務継続は求めない。"}
 assumed.survive.site.yes: {en: "Service has to survive the loss of the site, because the design has a second place for it.", ja: "複製先にできる拠点があるため、災害対策の対象に含める。"}
-assumed.survive.no: {en: "Failures inside a guest, or maintenance, need no protection beyond what chapter 2 lists.", ja: "ゲスト内の障害や保守に対しては、2 章に示した以上の対策を求めない。"}
+assumed.survive.no: {en: "Failures inside a guest, or maintenance, need no protection beyond the stated requirements.", ja: "ゲスト内の障害や保守に対しては、提示された要件以上の対策を求めない。"}
 assumed.tolerated.outage.no-limit: {en: "There is no limit on the outage when a host fails.", ja: "ホスト障害時の停止時間に、上限の指定はない。"}
 assumed.tolerated.loss.no-limit: {en: "There is no limit on the data lost when a host fails.", ja: "ホスト障害時のデータ損失に、上限の指定はない。"}
 assumed.disaster.outage.no-limit: {en: "There is no limit on the outage after a disaster.", ja: "被災時の停止時間に、上限の指定はない。"}

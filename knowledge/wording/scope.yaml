@@ -1,5 +1,61 @@
-# What a design covers of the machines that were found.
-counts: {en: "Of {found} machines found, this design takes {planned}. Nothing is sized or ordered for the other {staying}, which stay where they are: {reasons}.", ja: "確認した {found} 台のうち、本設計の対象は {planned} 台である。残りの {staying} 台は現状のままとし、サイジングと調達には含めない。内訳は、{reasons}である。"}
-reason: {en: "{reason}, {count} ({names})", ja: "{reason} {count} 台 ({names})"}
-desktops: {en: "This is a desktop estate: {count} machines run a client release of Windows. They are sized like servers; the broker, its pools and images, and the licences for desktops are not designed here.", ja: "{count} 台がクライアント版の Windows であり、仮想デスクトップ (VDI) が中心の環境である。サイジングはサーバーと同じ方法で行っており、接続ブローカー、プール、マスター イメージ、デスクトップのライセンスは本設計に含まない。"}
-title: {en: Machines that are left out, ja: 設計の対象外としたマシン}
+# What a design covers of the machines that were found, and the table of all machines.
+lead: {en: "**Scope.** {text}", ja: "**対象範囲**　{text}"}
+partly: {en: "The inventory lists **{found}** virtual machines (VMs), of which the design takes **{n}**.", ja: "台帳の仮想マシン **{found} 台**のうち、**{n} 台**を対象とする。"}
+stay: {en: "**{n}** stay where they are: {reasons}.", ja: "**{n} 台**は現行環境に残す ({reasons})。"}
+stay.one: {en: "**One** stays where it is: {reasons}.", ja: "**1 台**は現行環境に残す ({reasons})。"}
+ignored: {en: "{n} entries are left out: {reasons}.", ja: "{reasons}の計 {n} 台は、対象外とする。"}
+ignored.one: {en: "One entry is left out: {reasons}.", ja: "{reasons}の 1 台は、対象外とする。"}
+listed: {en: "The design takes all **{n}** virtual machines (VMs) of the inventory.", ja: "台帳の仮想マシン **{n} 台**をすべて対象とする。"}
+listed.one: &one {en: "The design is for **one** virtual machine (VM).", ja: "対象の仮想マシンは **1 台**である。"}
+stated: {en: "The design is for **{n}** virtual machines (VMs).", ja: "対象の仮想マシンは **{n} 台**である。"}
+stated.one: *one
+added: {en: "It adds {vms} for redundancy.", ja: "冗長化のため、{vms}を追加する。"}
+desktops: {en: "This is a desktop estate: {count} VMs run a client release of Windows. They are sized like servers; the broker, its pools and images, and the licences for desktops are not designed here.", ja: "{count} 台がクライアント版の Windows であり、仮想デスクトップ (VDI) が中心の環境である。サイジングはサーバーと同じ方法で行っており、接続ブローカー、プール、マスター イメージ、デスクトップのライセンスは本設計に含まない。"}
+about.systems: {en: "A number in parentheses counts the VMs of a system. The appendix lists each VM.", ja: "対象システムを次に示す。括弧内は台数であり、記載のないものは 1 台である。仮想マシンごとの内訳は付録に示す。"}
+about.tiers: {en: "The inventory gives no purpose for the VMs, so they are grouped by tier and kind. The appendix lists each one.", ja: "台帳に用途の記載がないため、重要度と種類で分類して示す。仮想マシンごとの内訳は付録に示す。"}
+about.unnamed: {en: "The inventory gives no purpose or importance for the VMs, so they are grouped by operating system. The appendix lists each one.", ja: "台帳に用途と重要度の記載がないため、OS で分類して示す。仮想マシンごとの内訳は付録に示す。"}
+systems: {en: Systems, ja: 対象システム}
+by-system: {en: Operating systems, ja: OS 別の台数とサポート状況}
+no-tier: {en: No tier, ja: 区分なし}
+each: {en: "{count} each", ja: "各 {count}"}
+total: {en: Total, ja: 合計}
+system.unlisted: {en: Other systems that Hyper-V does not list, ja: Hyper-V の対応一覧にないその他の OS}
+system.other: {en: Other systems, ja: その他の OS}
+system.unknown: {en: Not stated, ja: 記載なし}
+unsupported: {en: Not supported, ja: サポート対象外}
+unsupported.rest: {en: " on these hosts", ja: " (移行先のホスト)"}
+unchecked: {en: Not checked, ja: 未確認}
+supported: {en: Supported, ja: サポート中}
+supported.rest: {en: " until {date}", ja: " ({date}まで)"}
+ending: {en: Ends, ja: 終了間近}
+ending.rest: {en: " on {date}", ja: " ({date})"}
+ended: {en: Ended, ja: 終了}
+ended.rest: {en: " on {date}", ja: " ({date})"}
+switched-off: {en: "The sizing includes {vms} now switched off.", ja: "停止中の{vms}も、サイジングに含めている。"}
+unsized: {en: "Nothing is sized or ordered for what is left out.", ja: 対象外のものは、サイジングと調達に含めない。}
+staying.size: {en: "What stays ({vms}) needs {processors} vCPUs, {memory_gb} GB of memory and {disk_gb} GB of disk.", ja: "現行環境に残す{vms}には、{processors} vCPU、メモリ {memory_gb} GB、ディスク {disk_gb} GB が必要である。"}
+staying.where: {en: "{names} cannot be shut down while it runs there.", ja: "これらが稼働している間は、{names}を停止できない。"}
+
+appendix: {en: "Appendix: the VMs", ja: 付録　仮想マシン一覧}
+listed-elsewhere: {en: "The Word edition of this document lists all {count} VMs.", ja: "全 {count} 台の一覧は、本書の Word 版に収めている。"}
+column.tier: {en: Tier, ja: 重要度}
+column.site: {en: Site, ja: サイト}
+column.count: {en: VMs, ja: 台数}
+column.systems: {en: Systems, ja: システム}
+column.system: {en: Operating system, ja: OS}
+column.moving: {en: In the design, ja: 対象}
+column.staying: {en: Left out, ja: 対象外}
+column.support: {en: Support, ja: サポート}
+column.name: {en: VM, ja: 仮想マシン}
+column.purpose: {en: Purpose, ja: 用途}
+column.software: {en: Software, ja: OS、製品}
+column.size: {en: vCPUs / memory / disk (GB), ja: vCPU / メモリ / ディスク (GB)}
+column.source: {en: From, ja: 移行元}
+column.target: {en: Runs on, ja: 配置先}
+several: {en: "{name} × {count}", ja: "{name} × {count}"}
+new.member: {en: new, ja: 新規}
+new.standby: {en: new standby, ja: 新規の待機系}
+new.witness: {en: new witness, ja: 新規のクォーラム監視用}
+is-off: {en: "off", ja: 停止中}
+replica: {en: "replica on {place}", ja: "複製先は{place}"}
+stays: {en: Left out, ja: 対象外}

@@ -5,13 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from documents.writing.context import Context
-from documents.writing.markdown import bullets, escape, grid, heading, table
+from documents.writing.markdown import escape, grid, heading, table
 from facts.answers import Answer
 from facts.question_bank import by_id, questions
 from knowledge.text.explanation import network_asked
-from knowledge.text.set_aside import set_aside_lines
 
-MAX_SET_ASIDE = 5
 _NOWHERE = "—"
 _DESCRIPTIVE = ("site", "product", "guest_system", "processors", "memory", "disk_gb")
 _PLAN_COLUMNS = ("plan", "redundancy", "role")
@@ -55,15 +53,6 @@ def _workloads(context: Context) -> Iterator[str]:
         columns = {context.whom(names): dict(answered) for answered, names in alike.items()}
         yield heading(2, context.text("report.answers.needs"))
         yield from grid(context.text("report.column.item"), columns, order, _NOWHERE)
-
-
-def set_aside(context: Context) -> Iterator[str]:
-    """The answers that were given and do not count, each with the reason."""
-    aside = set_aside_lines(context.advice.design, context.language, context.answers)
-    if aside:
-        title = context.text("report.answers.set-aside")
-        yield heading(3, title)
-        yield from context.shortened(title, [*map(escape, aside)], MAX_SET_ASIDE, bullets)
 
 
 def _given(context: Context, entity: str, name: str) -> dict[str, str]:

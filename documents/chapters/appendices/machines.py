@@ -1,85 +1,145 @@
-"""Appendix: every machine by name, and the lists of names that other parts shorten."""
+"""Appendix: one table of every machine, with those that the design adds and those that stay."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, fields
 
-from documents.chapters import scope
 from documents.writing.context import Context
-from documents.writing.markdown import bullets, escape, heading, sparse_table, table
+from documents.writing.grouping import grouped
+from documents.writing.markdown import escape, status
+from facts.left_out import LeftOut
+from facts.question_bank import by_id
+from facts.releases import WINDOWS_SERVER
 from knowledge.estate.assessment.model import Measure, Status
-from knowledge.estate.assessment.of_advice import leaving
-from knowledge.estate.blueprint.model import Machine
-from knowledge.text.estate.assessment import reason_text
+from knowledge.estate.blueprint.model import Machine, Workload
+from knowledge.text.estate.machine_sets import own_machines, tier_name
+from knowledge.text.estate.systems import kind_name, listed_machine, system_of
 
-MAX_IN_A_CELL = 12
-
-
-def machines(context: Context) -> Iterator[str]:
-    """Call it last: the lists are collected while the other parts are written."""
-    head = context.columns("workload", "site", "role", "count", "machines", "replica")
-    yield sparse_table(head, list(_rows(context)))
-    rows = context.assessment.rows
-    alike: dict[tuple[str, str, str], list[str]] = {}
-    for row in rows:
-        if row.measure is Measure.SUPPORT and row.workload and row.status is not Status.MET:
-            status = context.label(f"assessment.status.{row.status}")
-            reason = escape(reason_text(row, context.language, named=False))
-            key = (status, reason, _names(context, row.machines) or "–")
-            alike.setdefault(key, []).append(row.workload)
-    unsupported = [[context.whom(names), *cells] for cells, names in alike.items()]
-    named = {name for row in rows if row.measure is Measure.SUPPORT for name in row.machines}
-    for site in leaving(context.advice):
-        if names := [vm for vm in site.obstacles.get("unsupported-guest", ()) if vm not in named]:
-            reason = context.label("leaving.obstacle.unsupported-guest")
-            unsupported.append(["–", "–", reason, _names(context, names)])
-    if unsupported:
-        yield heading(2, context.text("rationale.unsupported"))
-        yield table(context.columns("workload", "verdict", "why", "machines"), unsupported)
-    yield from scope.appendix(context)
-    if context.lists:
-        yield heading(2, context.text("rationale.lists"))
-        yield from full_lists(context)
+_MAX_COLUMNS = 5
 
 
-def full_lists(context: Context) -> Iterator[str]:
-    """The lists of names that were shortened since the last call."""
-    lists, context.lists = context.lists, {}
-    yield bullets(
-        context.text("rationale.list", label=label, names=context.names(names))
-        for label, names in lists.items()
+@dataclass(slots=True)
+class Entry:
+    """The cells of one row, as Markdown."""
+
+    name: str
+    purpose: str
+    tier: str
+    software: str
+    size: str
+    source: str
+    target: str
+
+
+def entries(context: Context) -> list[Entry]:
+    """A row for each listed machine, and one for like machines that have no name."""
+    blueprint = context.blueprint
+    unsupported = {
+        name
+        for row in context.assessment.rows
+        if (row.measure, row.status) == (Measure.SUPPORT, Status.NOT_MET)
+        for name in row.machines
+    }
+    rows = [row for own in context.workloads for row in _of_workload(context, own, unsupported)]
+    rows.sort(key=lambda row: row.name)
+    rows += (
+        _entry(context, blueprint.workloads[vm.workload], [vm], [], is_new=True)
+        for vm in blueprint.added_controllers
+    )
+    return [*rows, *(_staying(context, entry) for entry in context.advice.design.left_out)]
+
+
+def table(context: Context, rows: Sequence[Entry]) -> Iterator[str]:
+    """The columns that tell machines apart; software gives way to the customer's own words."""
+    columns = {own.name: [getattr(row, own.name) for row in rows] for own in fields(Entry)}
+    if columns["purpose"] == columns["name"] or not any(columns["purpose"]):
+        del columns["purpose"]
+    columns = {key: cells for key, cells in columns.items() if any(cells)}
+    if len(set(columns.get("target", ()))) == 1:
+        del columns["target"]
+    if len(columns) > _MAX_COLUMNS:
+        columns.pop("source", None)
+    if len(columns) > _MAX_COLUMNS:
+        pairs = zip(columns["purpose"], columns.pop("software"), strict=True)
+        columns["purpose"] = [context.series(filter(None, pair)) for pair in pairs]
+    head = context.columns(*columns, area="scope")
+    lines = ([cell or "–" for cell in line] for line in zip(*columns.values(), strict=True))
+    if rows:
+        yield from context.table(context.text("report.appendix.machines"), head, lines)
+
+
+def _of_workload(context: Context, workload: Workload, unsupported: set[str]) -> Iterator[Entry]:
+    copies = grouped((vm.number, vm) for vm in workload.machines if vm.copied)
+    own = set(own_machines(workload))
+    running = (vm for vm in workload.machines if not vm.copied)
+    for (*_, is_new), alike in grouped(
+        ((vm.name, vm.cluster, vm.role, vm.certain, vm not in own), vm) for vm in running
+    ).items():
+        entry = _entry(context, workload, alike, copies.get(alike[0].number, []), is_new=is_new)
+        if alike[0].name in unsupported:
+            entry.software = context.of(entry.software, f"**{context.text('scope.unsupported')}**")
+        yield entry
+
+
+def _entry(
+    context: Context,
+    workload: Workload,
+    alike: Sequence[Machine],
+    copies: Sequence[Machine],
+    *,
+    is_new: bool,
+) -> Entry:
+    blueprint, vm = context.blueprint, alike[0]
+    listed = None if is_new else listed_machine(blueprint, workload, vm)
+    system = escape(system_of(blueprint, workload, own_machines(workload)[0] if is_new else vm))
+    name = escape(vm.name) or system or context.whom([workload.name])
+    purpose = escape(listed.purpose) if listed and listed.purpose else system or ""
+    purpose = purpose if vm.name else ""
+    if alike[1:]:
+        name = context.text("scope.several", name=name, count=len(alike))
+    marks = [context.text(f"scope.new.{vm.role}")] if is_new else []
+    marks += [context.text("scope.is-off")] if listed and listed.power else []
+    name = context.of(name, context.join(marks))
+    product = "" if workload.product == "other" else kind_name([workload], context.language)
+    guest = _system(context, vm.guest_system, listed.system if listed else "")
+    places = [escape(blueprint.clusters[vm.cluster].label)]
+    places += (
+        context.text("scope.replica", place=escape(blueprint.clusters[own.cluster].label))
+        for own in copies
+    )
+    return Entry(
+        name if vm.certain else context.text("report.foremost", option=name),
+        "" if purpose == escape(vm.name) else purpose,
+        escape(tier_name(blueprint, workload)),
+        context.join(filter(None, (guest, product))),
+        _size(vm.size.processors, vm.size.memory, vm.size.disk),
+        escape(listed.cluster) if listed else "",
+        context.series(places),
     )
 
 
-def _rows(context: Context) -> Iterator[list[str]]:
-    """A row for the machines of a workload that run alike; replicas are a cell of that row."""
-    for workload in sorted(context.workloads, key=lambda workload: workload.name):
-        alike: dict[tuple[str, str], list[Machine]] = {}
-        replicas = [vm for vm in workload.machines if vm.copied]
-        for vm in workload.machines:
-            if not vm.copied:
-                role = context.text(f"rationale.role.{vm.role}")
-                role = context.text("rationale.role.new", role=role) if vm.new else role
-                alike.setdefault((vm.cluster, _marked(context, role, vm)), []).append(vm)
-        for (cluster, role), group in alike.items():
-            names = _names(context, [vm.name for vm in group if vm.name])
-            numbers = {vm.number for vm in group}
-            copies = [vm for vm in replicas if vm.number in numbers]
-            places = context.join(
-                _marked(context, _place(context, vm.cluster), vm) for vm in copies
-            )
-            cells = (_place(context, cluster), role, str(len(group)), names or "–", places or "–")
-            yield [escape(workload.name), *cells]
+def _staying(context: Context, entry: LeftOut) -> Entry:
+    vm, reason = entry.machine, context.label(f"inventory.reason.{entry.reason}")
+    return Entry(
+        escape(vm.name),
+        escape(vm.purpose),
+        escape(entry.tier),
+        _system(context, vm.guest_system, vm.system),
+        _size(vm.processors, vm.memory_gb, vm.disk_gb),
+        escape(vm.cluster),
+        status("neutral", context.text("scope.stays"), f" ({reason})"),
+    )
 
 
-def _names(context: Context, names: Sequence[str]) -> str:
-    """Many names would fill pages in a narrow column, so they are listed below the table."""
-    return context.whom(names, "machine") if len(names) > MAX_IN_A_CELL else context.names(names)
+def _system(context: Context, word: str, as_listed: str) -> str:
+    """A release of Windows Server by its name, anything else as the list has it."""
+    question = by_id("workload")["guest_system"]
+    if as_listed and word not in WINDOWS_SERVER:
+        return escape(as_listed)
+    return context.answer(question, word) if word in question.words else ""
 
 
-def _place(context: Context, cluster: str) -> str:
-    return escape(context.blueprint.clusters[cluster].label)
-
-
-def _marked(context: Context, text: str, machine: Machine) -> str:
-    return text if machine.certain else context.text("report.foremost", option=text)
+def _size(*figures: float | None) -> str:
+    texts = (f"{figure:,.{int(figure < 1)}f}" if figure else "–" for figure in figures)
+    return " / ".join(texts) if any(figures) else ""

@@ -27,6 +27,7 @@ class Usage:
     offered: int
     complete: bool
     planned_free: int = 0
+    hosts_left: int = 0
 
     @property
     def percent(self) -> int:
@@ -79,7 +80,8 @@ def utilisation(assessment: Assessment) -> Mapping[str, Utilisation]:
         if row.measure in RESOURCES and row.required and row.achieved and row.achieved[0] > 0:
             needed = int(dict(row.values).get("with_reserve", row.required))
             offered, free = int(row.achieved[0]), needed - row.required
-            usage = Usage(row.measure, row.event, needed, offered, not row.missing, free)
+            left = int(dict(row.values).get("left", 0))
+            usage = Usage(row.measure, row.event, needed, offered, not row.missing, free, left)
             key = (row.cluster, row.measure)
             worst[key] = max(worst.get(key, usage), usage, key=lambda candidate: candidate.percent)
     return {

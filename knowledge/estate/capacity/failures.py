@@ -61,6 +61,11 @@ class Fate:
     stateless_image: bool = False
     """Whether they come back in that way and have no data of their own to lose."""
 
+    @property
+    def needs_operator(self) -> bool:
+        """Whether they come back only when somebody fails them over."""
+        return self.what in (OWN_COPY, BY_HAND)
+
 
 @dataclass(frozen=True, slots=True)
 class Failure:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from functools import partial
 from math import ceil, inf
 
 from facts.question_bank import by_id
@@ -20,6 +21,7 @@ from knowledge.guidance import guidance
 from knowledge.search.trials import MISSED
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.capacity import bandwidth_text, names_text
+from knowledge.text.estate.machine_sets import own_machines, subjects_name
 from knowledge.text.explanation import decision_label, duration_text, option_label
 from knowledge.text.fields import in_words
 from knowledge.text.sentences import comma_list, sentences, series, with_separators
@@ -33,7 +35,10 @@ _UNITS = {
 }
 _CAUSES = ("cluster-stops", "pool-stops", "storage-stops", "last-host-stops", "quorum-is-lost")
 _FCI_COPY = "standby-is-availability-replica"
-MAX_SUBJECTS = 3
+_OUTDATED = "guest-support-ended"
+_NAMED_VALUES = ("provider", "name")
+"""The values of a reason that may be the name of a workload."""
+Naming = Callable[[Sequence[str]], str]
 _MINUTE, _HOUR = 60, 3600
 COLUMNS = ("subject", "event", "required", "achieved", "status", "reason")
 
@@ -51,7 +56,7 @@ class TableRow:
 
 def verdict_text(assessment: Assessment, language: str) -> str:
     """The first sentence of the report and of the screen, and what to know about the wishes."""
-    parts = (_status_text(assessment, language), wishes_text(assessment.blueprint, language))
+    parts = (status_text(assessment, language), wishes_text(assessment.blueprint, language))
     return sentences(filter(None, parts), language)
 
 
@@ -59,7 +64,7 @@ def wishes_text(blueprint: Blueprint, language: str) -> str:
     """The wishes that are built although discouraged, and those not followed; empty without any."""
     unfollowed = [(wish.name, wish.decision, wish.option) for wish in blueprint.unfollowed]
     parts = (
-        phrase(key, language, items=_options_text(options, language))
+        phrase(key, language, items=_options_text(blueprint, options, language))
         for key, options in (
             ("wishes.discouraged", blueprint.discouraged_wishes),
             ("assessment.unfollowed", unfollowed),
@@ -69,7 +74,9 @@ def wishes_text(blueprint: Blueprint, language: str) -> str:
     return sentences(parts, language)
 
 
-def _options_text(options: Iterable[tuple[str, str, str]], language: str) -> str:
+def _options_text(
+    blueprint: Blueprint, options: Iterable[tuple[str, str, str]], language: str
+) -> str:
     """Options given as name, topic and option; each is listed once with all its names."""
     alike: dict[tuple[str, str], list[str]] = {}
     for name, topic, option in options:
@@ -80,45 +87,59 @@ def _options_text(options: Iterable[tuple[str, str, str]], language: str) -> str
             language,
             option=option_label(topic, option, language),
             decision=decision_label(topic, language),
-            names=names_text(names, language),
+            names=subjects_name(blueprint, names, language),
         )
         for (topic, option), names in alike.items()
     )
     return series(texts, language)
 
 
-def _status_text(assessment: Assessment, language: str) -> str:
+def status_text(assessment: Assessment, language: str) -> str:
+    """Whether the requirements are met, or else the gravest miss."""
     if not assessment.blueprint.workloads:
         return phrase("assessment.verdict.empty", language)
     if assessment.status is Status.MET:
         unsized = any(skipped.check == Measure.MEMORY for skipped in assessment.unchecked)
         return phrase(f"assessment.verdict.{'unsized' if unsized else 'met'}", language)
     blueprint = assessment.blueprint
-    groups = group_rows(row for row in assessment.rows if row.status is assessment.status)
-    group = min(groups, key=lambda rows: _precedence(rows, blueprint))
-    names = sorted({subject_text(row, blueprint, language) for row in group})
-    subject = names_text(names, language)
-    if len(names) > MAX_SUBJECTS:
-        subject = phrase("assessment.workloads", language, count=len(names))
-    first, verdict = group[0], f"assessment.verdict.{assessment.status}"
+    missed = [row for row in assessment.rows if row.status is not Status.MET]
+    groups = group_rows(row for row in missed if row.status is assessment.status)
+    first = min(groups, key=lambda rows: _precedence(rows, blueprint))[0]
+    group = [row for row in missed if _kind_of_miss(row) == _kind_of_miss(first)]
+    subject = subjects_text(group, blueprint, language)
+    verdict = f"assessment.verdict.{assessment.status}"
     parts = [phrase(verdict, language)]
     if first.reason == "refused":
         key = "assessment.verdict.refused" + (".found" if _is_as_found(first, blueprint) else "")
         parts.append(phrase(key, language, subject=subject, what=_refused_text(first, language)))
+    elif first.reason == _OUTDATED and _is_available(assessment):
+        parts = [phrase("assessment.verdict.outdated", language, subject=subject)]
     elif is_self_explaining(first):
-        parts.append(_filled(first.reason, first.values, language))
-        machines = sum(len(row.machines) for row in group)
-        key = f"assessment.verdict.{'machines' if machines > len(names) else 'concerns'}"
-        parts.append(phrase(key, language, subject=subject, count=f"{machines:,}"))
+        naming = partial(subjects_name, blueprint, language=language)
+        parts.append(_filled(first.reason, first.values, language, naming))
+        parts.append(phrase("assessment.verdict.concerns", language, subject=subject))
     else:
         what = requirement_text(first, language)
         parts.append(phrase(f"{verdict}.what", language, subject=subject, what=what))
     if first.turns_on_daily_change:
         parts.append(_assumed_change_text(language))
-    if others := sum(row.status is not Status.MET for row in assessment.rows) - len(group):
+    if others := len(set(map(_kind_of_miss, missed))) - 1:
         key = "assessment.others" if others > 1 else "assessment.others.one"
         parts.append(phrase(key, language, count=others))
     return sentences(parts, language)
+
+
+def _kind_of_miss(row: Row) -> tuple[object, ...]:
+    """Rows that a reader counts as one requirement, whichever machines they are about."""
+    told = (row.reason, row.values) if row.reason == "refused" or is_self_explaining(row) else ()
+    return row.status, row.event, row.measure, row.lost_sites, told
+
+
+def _is_available(assessment: Assessment) -> bool:
+    """Whether all is met but support, and something has to be survived."""
+    others = [row for row in assessment.rows if row.measure is not Measure.SUPPORT]
+    timed = any(row.measure in TIMES for row in others)
+    return timed and all(row.status is Status.MET for row in others)
 
 
 def is_self_explaining(row: Row) -> bool:
@@ -209,6 +230,23 @@ def subject_text(row: Row, blueprint: Blueprint, language: str) -> str:
     return place
 
 
+def subjects_text(
+    rows: Sequence[Row], blueprint: Blueprint, language: str, *, start: bool = False
+) -> str:
+    """The machines, clusters and lines that some rows are about."""
+    workloads = {row.workload for row in rows} - {""}
+    objected = dict.fromkeys(name for row in rows for name in row.machines)
+    texts = []
+    if workloads:
+        total = sum(len(own_machines(blueprint.workloads[name])) for name in workloads)
+        some = all(row.machines for row in rows if row.workload) and len(objected) < total
+        names, kind = (objected, "machine") if some else (sorted(workloads), "workload")
+        texts.append(subjects_name(blueprint, names, language, kind, start=start))
+    if places := [subject_text(row, blueprint, language) for row in rows if not row.workload]:
+        texts.append(subjects_name(blueprint, places, language, "site", start=start and not texts))
+    return comma_list(texts, language)
+
+
 def _measure_text(row: Row, language: str) -> str:
     if row.reason.startswith((IN_DOUBT, ON_ONE_HOST)):
         return phrase(f"assessment.measure.{row.reason.partition('.')[0]}", language)
@@ -286,10 +324,17 @@ def _time(seconds: float, language: str) -> str:
     return duration_text(ceil(seconds / step) * step, language)
 
 
-def reason_text(row: Row, language: str, *, named: bool = True) -> str:
-    """Why a row has its status, in a sentence or two; ``named`` adds its machines."""
+def reason_text(
+    row: Row, language: str, *, named: bool = True, naming: Naming | None = None
+) -> str:
+    """Why a row has its status, in a sentence or two.
+
+    ``named`` adds its machines. ``naming`` words the names of other workloads.
+    """
     causes = [step for step in row.chain if step.rule in _CAUSES and step.rule != row.reason]
-    parts = [step_text(step, language) for step in causes[:1] if row.measure is not Measure.RPO]
+    parts = [
+        step_text(step, language, naming) for step in causes[:1] if row.measure is not Measure.RPO
+    ]
     parts += [step_text(step, language) for step in row.chain if step.rule == _FCI_COPY][:1]
     if row.reason == "refused":
         what = _refused_text(row, language)
@@ -297,7 +342,7 @@ def reason_text(row: Row, language: str, *, named: bool = True) -> str:
     elif reverts_without_data(row):
         parts.append(phrase("assessment.reason.stateless", language))
     elif row.reason not in ("answer-missing", "figure-missing") or not row.missing:
-        parts.append(_filled(row.reason, row.values, language))
+        parts.append(_filled(row.reason, row.values, language, naming))
     if row.turns_on_daily_change:
         parts.append(_assumed_change_text(language))
     if MEASURED in row.records:
@@ -309,7 +354,7 @@ def reason_text(row: Row, language: str, *, named: bool = True) -> str:
         names = names_text(row.machines, language)
         parts.append(phrase("assessment.machines", language, names=names, count=len(row.machines)))
     if row.missing:
-        what = _questions(row.missing, row.workload, language)
+        what = _questions(row.missing, row.workload, language, naming)
         parts.append(phrase("assessment.missing", language, what=what))
     return sentences(parts, language)
 
@@ -329,17 +374,21 @@ def _refused_text(row: Row, language: str) -> str:
     return series(dict.fromkeys(names), language)
 
 
-def step_text(step: Step, language: str) -> str:
+def step_text(step: Step, language: str, naming: Naming | None = None) -> str:
     """One link of the chain from a failure to a requirement."""
-    text = _filled(step.rule, step.values, language)
-    return f"{step.provider}: {text}" if step.provider else text
+    text = _filled(step.rule, step.values, language, naming)
+    provider = naming([step.provider]) if naming and step.provider else step.provider
+    return f"{provider}: {text}" if provider else text
 
 
-def _filled(reason: str, values: Values, language: str) -> str:
-    return phrase(f"assessment.reason.{reason}", language, **with_separators(values))
+def _filled(reason: str, values: Values, language: str, naming: Naming | None = None) -> str:
+    texts = with_separators(values)
+    texts |= {key: naming([texts[key]]) for key in _NAMED_VALUES if naming and key in texts}
+    return phrase(f"assessment.reason.{reason}", language, **texts)
 
 
-def _questions(keys: Iterable[AnswerKey], own: str, language: str) -> str:
+def _questions(keys: Iterable[AnswerKey], own: str, language: str, naming: Naming | None) -> str:
+    naming = naming or partial(names_text, language=language)
     asked: dict[str, list[str]] = {}
     for key in keys:
         asked.setdefault(by_id(key.entity)[key.question].label[language], []).append(key.name)
@@ -347,7 +396,7 @@ def _questions(keys: Iterable[AnswerKey], own: str, language: str) -> str:
         (
             label
             if names == [own]
-            else phrase("assessment.of", language, what=label, name=names_text(names, language))
+            else phrase("assessment.of", language, what=label, name=naming(names))
             for label, names in asked.items()
         ),
         language,

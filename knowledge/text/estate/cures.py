@@ -14,23 +14,26 @@ from knowledge.search.changes import Change, Point
 from knowledge.search.cures import Cure, cure_of, waits_for_refusal
 from knowledge.search.trials import MISSED
 from knowledge.text.catalogue import first_phrase, listed, phrase
-from knowledge.text.estate.assessment import TIMES, span_text
+from knowledge.text.estate.assessment import TIMES, Naming, span_text
 from knowledge.text.estate.one_cluster import joining_action, joining_conditions
 from knowledge.text.explanation import answer_text, noted_name
 from knowledge.text.remedies import joined_actions, remedy_words
 from knowledge.text.sentences import capitalised, sentences, series
 
 
-def cure_text(advice: Advice, row: Row, language: str) -> str:
-    """What to change so that a missed row is met; empty for other rows."""
-    text = _remedy_text(advice, row, language)
+def cure_text(advice: Advice, row: Row, language: str, naming: Naming | None = None) -> str:
+    """What to change so that a missed row is met; empty for other rows.
+
+    ``naming`` words the names of workloads.
+    """
+    text = _remedy_text(advice, row, language, naming)
     if text and row.assumed_change_at and row.status in MISSED:
         first = phrase("assessment.cure.state-change", language, site=row.assumed_change_at)
         return sentences((first, text), language)
     return text
 
 
-def _remedy_text(advice: Advice, row: Row, language: str) -> str:
+def _remedy_text(advice: Advice, row: Row, language: str, naming: Naming | None) -> str:
     if row.status not in MISSED:
         in_doubt = row.reason.startswith(IN_DOUBT)
         return phrase(f"assessment.hint.{IN_DOUBT}", language) if in_doubt else ""
@@ -40,14 +43,14 @@ def _remedy_text(advice: Advice, row: Row, language: str) -> str:
     if cure is None:
         keys = (f"assessment.hint.{key}" for key in (row.reason, row.measure, row.event, "other"))
         return first_phrase(keys, language)
-    limit = _settings(cure.changes[-1:], row.workload, language) if cure.concedes else ""
+    limit = _settings(cure.changes[-1:], row.workload, language, naming) if cure.concedes else ""
     if cure.concedes and not cure.reaches:
         concede = phrase("assessment.cure.concede", language, changes=limit)
         return sentences([concede, *_drawbacks(cure, language)], language)
     texts = [phrase("assessment.cure.nearest", language)] if cure.concedes else []
     clusters = blueprint_of(advice).clusters.values()
     stretched = {cluster.site for cluster in clusters if cluster.stretched}
-    texts.append(_instruction(cure, row.workload, language, stretched))
+    texts.append(_instruction(cure, row.workload, language, stretched, naming))
     if cure.one_cluster:
         texts.append(joining_conditions(cure.one_cluster, language))
     if cure.reaches and cure.reaches[1] and row.measure in TIMES:
@@ -64,10 +67,12 @@ def _drawbacks(cure: Cure, language: str) -> list[str]:
     return [phrase("assessment.cure.drawbacks", language, what=names)] if names else []
 
 
-def _instruction(cure: Cure, workload: str, language: str, stretched: Collection[str]) -> str:
+def _instruction(
+    cure: Cure, workload: str, language: str, stretched: Collection[str], naming: Naming | None
+) -> str:
     changes = cure.changes[:-1] if cure.concedes else cure.changes
     actions = [joining_action(cure.one_cluster, language)] if cure.one_cluster else []
-    actions += change_actions(changes, workload, language, stretched)
+    actions += change_actions(changes, workload, language, stretched, naming)
     text = joined_actions(actions, "and", language)
     if any(answer.question == ROLE_WISH and value != "none" for answer, value in changes):
         return phrase("assessment.cure.clustered-role", language, actions=text)
@@ -76,7 +81,11 @@ def _instruction(cure: Cure, workload: str, language: str, stretched: Collection
 
 
 def change_actions(
-    changes: Iterable[Change], workload: str, language: str, stretched: Collection[str] = ()
+    changes: Iterable[Change],
+    workload: str,
+    language: str,
+    stretched: Collection[str] = (),
+    naming: Naming | None = None,
 ) -> list[str]:
     """Changed answers as instructions; mere settings come last, and do not name ``workload``.
 
@@ -89,24 +98,30 @@ def change_actions(
     actions: list[str] = []
     settings: list[Change] = []
     for (question, value, away), points in alike.items():
-        who = listed([point.label for point in points], language, "rule_words.list.and")
+        who = listed([_label(point, naming) for point in points], language, "rule_words.list.and")
         text = answer_text(points[0].asks, value, language)
         if action := remedy_words(question, "third-place" if away else value, who, text, language):
             actions.append(action)
         else:
             settings += ((point, value) for point in points)
     if settings:
-        joined = _settings(settings, workload, language)
+        joined = _settings(settings, workload, language, naming)
         actions.append(phrase("inquiry.cure", language, changes=joined))
     return actions
 
 
-def _settings(changes: Iterable[Change], workload: str, language: str) -> str:
+def _label(point: Point, naming: Naming | None) -> str:
+    return naming([point.label]) if naming and point.entity == "workload" else point.label
+
+
+def _settings(
+    changes: Iterable[Change], workload: str, language: str, naming: Naming | None
+) -> str:
     texts = []
     for point, value in changes:
         label = phrase("assessment.cure.item", language, what=point.asks.label[language])
         if (point.entity, point.label) != ("workload", workload):
-            label = phrase("assessment.of", language, what=label, name=point.label)
+            label = phrase("assessment.of", language, what=label, name=_label(point, naming))
         text = answer_text(point.asks, value, language)
         texts.append(phrase("assessment.cure.change", language, what=label, value=text))
     return listed(texts, language, "inquiry.changes.and")

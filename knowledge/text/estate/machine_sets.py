@@ -7,14 +7,19 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
+from math import inf
 
 from facts.question_bank import by_id
+from facts.releases import WINDOWS_SERVER
 from facts.tiers import QUESTION as TIER
 from knowledge.estate.blueprint.model import Blueprint, Machine, Role, Workload
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.systems import kind_name, listed_machine, system_of
-from knowledge.text.sentences import comma_list
+from knowledge.text.releases import release_range
+from knowledge.text.sentences import capitalised, comma_list
 
+_OUR_WORDS_FIRST = ("all", "except", "site", "cluster")
 _FEW, _SEVERAL, _MAX_EXCEPTIONS = 4, 12, 2
 
 
@@ -35,29 +40,83 @@ def tier_name(blueprint: Blueprint, workload: Workload) -> str:
     return str(blueprint.entities[workload.name].answers.get(TIER, ""))
 
 
-def machines_name(blueprint: Blueprint, workloads: Iterable[Workload], language: str) -> str:
-    """A few systems by name; else what only these machines share; else their number."""
+def subjects_name(
+    blueprint: Blueprint,
+    names: Iterable[str],
+    language: str,
+    kind: str = "workload",
+    *,
+    start: bool = False,
+) -> str:
+    """Workloads by their machines; many sites or machines by their number; the rest by name.
+
+    ``kind`` says what the names are, since a site and a workload may have the same.
+    """
+    unique = tuple(dict.fromkeys(filter(None, names)))
+    if not unique:
+        return phrase("entity.design", language)
+    if kind == "workload" and all(name in blueprint.workloads for name in unique):
+        workloads = [blueprint.workloads[name] for name in unique]
+        return machines_name(blueprint, workloads, language, start=start)
+    if kind == "machine" and len(unique) > _FEW:
+        return vm_count(len(unique), language)
+    if len(unique) > _FEW and blueprint.sites.keys() >= set(unique):
+        others = [site for site in blueprint.sites if site not in unique]
+        if len(others) <= _MAX_EXCEPTIONS:
+            key = "machine_sets.sites-except" if others else "machine_sets.sites"
+            text = phrase(key, language, name=comma_list(others, language), count=len(unique))
+            return capitalised(text) if start else text
+    return comma_list(unique, language)
+
+
+def machines_name(
+    blueprint: Blueprint, workloads: Iterable[Workload], language: str, *, start: bool = False
+) -> str:
+    """A few systems by name; else what only these machines share; else their number.
+
+    At the ``start`` of a cell or sentence, words of ours get a capital.
+    """
     chosen = {workload.name: workload for workload in workloads}
     own = [chosen[name] for name in sorted(chosen)]
     others = [other for name, other in blueprint.workloads.items() if name not in chosen]
+    key, name = _description(blueprint, own, others, language)
     count = sum(len(own_machines(workload)) for workload in own)
-    vms = vm_count(count, language)
+    if key == "names":
+        return name
+    text = phrase(f"machine_sets.{key}", language, name=name, vms=vm_count(count, language))
+    return capitalised(text) if start and key in _OUR_WORDS_FIRST else text
+
+
+def _description(
+    blueprint: Blueprint, own: Sequence[Workload], others: Sequence[Workload], language: str
+) -> tuple[str, str]:
+    """The key of the wording, and the name in it."""
     names = _names(blueprint, own, others)
+    listed = comma_list(names, language)
     if names and len(names) <= (_FEW if others else _MAX_EXCEPTIONS):
-        return comma_list(names, language)
+        return "names", listed
     if not others:
-        return phrase("machine_sets.all", language, vms=vms) if count > 1 else vms
-    for key, name in _shared(blueprint, own, others, language):
-        return phrase(f"machine_sets.{key}", language, name=name, vms=vms)
+        return "all", ""
+    if shared := next(_shared(blueprint, own, others, language), None):
+        return shared
     if 0 < len(exceptions := _names(blueprint, others, own)) <= _MAX_EXCEPTIONS:
-        name = comma_list(exceptions, language)
-        return phrase("machine_sets.except", language, name=name, vms=vms)
+        return "except", comma_list(exceptions, language)
     if names and len(names) <= _SEVERAL:
-        return comma_list(names, language)
+        return "names", listed
     tiers = {tier_name(blueprint, workload) for workload in own}
     if len(tiers) == 1 and (tier := tiers.pop()):
-        return phrase("machine_sets.in-tier", language, name=tier, vms=vms)
-    return vms
+        return "in-tier", _tiers_text([tier], language)
+    if len({workload.product for workload in own}) == 1 and own[0].product != "other":
+        return "product", kind_name(own, language)
+    return "some", ""
+
+
+def _tiers_text(tiers: Sequence[str], language: str) -> str:
+    """Tiers with the word for them, unless their names have it."""
+    names = phrase("machine_sets.between-tiers", language).join(tiers)
+    word = phrase("machine_sets.tier-word", language)
+    key = "bare" if all(word in tier.lower() for tier in tiers) else "many" if tiers[1:] else "one"
+    return phrase(f"machine_sets.tier-name.{key}", language, name=names)
 
 
 def systems_text(systems: Iterable[str], language: str) -> str:
@@ -72,15 +131,12 @@ def systems_text(systems: Iterable[str], language: str) -> str:
     )
 
 
-def releases_text(systems: Iterable[str], language: str) -> str:
+def _releases_text(systems: Iterable[str], language: str) -> str:
     """Releases of Windows Server, as the question bank writes them, from the first to the last."""
     words = by_id("workload")["guest_system"].words
     present = set(systems)
-    names = [text[language] for system, text in words.items() if system in present]
-    if len(names) < 2:
-        return "".join(names)
-    last = [system for system in words if system in present][-1]
-    return phrase("machine_sets.range", language, first=names[0], last=last.replace("R2", " R2"))
+    first, *later = (text[language] for system, text in words.items() if system in present)
+    return release_range(first, later[-1], language, oldest=False, newest=False) if later else first
 
 
 def _names(
@@ -113,10 +169,9 @@ def _shared(
         exclusive = "" not in values and values.keys().isdisjoint(map(attribute, others))
         return list(values) if exclusive else []
 
-    if tiers := only_theirs(lambda workload: tier_name(blueprint, workload)):
-        between = phrase("machine_sets.between-tiers", language)
-        ranked = sorted(tiers, key=lambda tier: _urgency(blueprint, own, tier))
-        yield "tiers" if tiers[1:] else "tier", between.join(ranked)
+    if only_theirs(lambda workload: tier_name(blueprint, workload)):
+        ranked = (tier_name(blueprint, w) for w in sorted(own, key=partial(urgency, blueprint)))
+        yield "tier", _tiers_text(list(dict.fromkeys(ranked)), language)
     if len(only_theirs(lambda workload: workload.product)) == 1 and own[0].product != "other":
         yield "product", kind_name(own, language)
     if 0 < len(sites := only_theirs(lambda workload: workload.site)) <= _FEW:
@@ -127,21 +182,18 @@ def _shared(
     ):
         yield "cluster", blueprint.clusters[homes.pop()].label
     systems = only_theirs(lambda workload: workload.guest_system)
-    releases = [word for word in by_id("workload")["guest_system"].words if word[:1].isdigit()]
+    releases = [word for word in by_id("workload")["guest_system"].words if word in WINDOWS_SERVER]
     if systems == ["linux"]:
-        yield "system", releases_text(systems, language)
+        yield "system", _releases_text(systems, language)
     elif systems and set(systems) <= set(releases):
         places = [releases.index(system) for system in systems]
         between_them = releases[min(places) : max(places) + 1]
         if not any(other.guest_system in between_them for other in others):
-            yield "system", releases_text(systems, language)
+            yield "system", _releases_text(systems, language)
 
 
-def _urgency(blueprint: Blueprint, workloads: Sequence[Workload], tier: str) -> tuple[float, str]:
-    limits = (
-        requirement.rto
-        for workload in workloads
-        if tier_name(blueprint, workload) == tier
-        for requirement in workload.requirements
-    )
-    return min((limit for limit in limits if limit is not None), default=float("inf")), tier
+def urgency(blueprint: Blueprint, workload: Workload) -> tuple[bool, float, str]:
+    """Orders workloads by their tiers, the most demanding first."""
+    limits = (need.rto for need in workload.requirements if need.rto is not None)
+    tier = tier_name(blueprint, workload)
+    return not tier, min(limits, default=inf), tier

@@ -11,16 +11,17 @@ from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.order_item import Item, summed
 from knowledge.estate.assessment.order_notes import Note, hardware_notes, sql_notes, windows_notes
 from knowledge.estate.assessment.prices import amount, subtotal, unpriced
+from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.parts import ALTERNATE, Part, PartKind
 from knowledge.estate.licensing.sql import instances_by_cluster
 from knowledge.guidance import guidance
-from knowledge.text.catalogue import catalogue, phrase
+from knowledge.text.catalogue import catalogue, first_phrase, phrase
 from knowledge.text.estate.capacity import bandwidth_text
+from knowledge.text.estate.machine_sets import subjects_name
 from knowledge.text.estate.measurements import kinds_text
 from knowledge.text.sentences import comma_list, series, with_separators
 
 UNCONFIRMED = "†"
-MAX_NAMES = 8
 _LICENCES = (Kind.WINDOWS_LICENCE, Kind.SQL_LICENCE)
 _CAPACITIES = (Kind.HOST_CAPACITY, Kind.ARRAY_CAPACITY, Kind.BACKUP_CAPACITY, Kind.AZURE_CAPACITY)
 _MEASURED = (*_CAPACITIES, Kind.LINE)
@@ -54,6 +55,11 @@ class SiteOrder:
 
 def description(item: Item, language: str) -> str:
     """What an item is, without its quantity."""
+    return comma_list(description_parts(item, language), language)
+
+
+def description_parts(item: Item, language: str) -> list[str]:
+    """The name of an item, then each part of its specification."""
     details = dict(item.details)
     if item.kind in _LICENCES:
         edition = f"{details.pop('release', '')} {item.of.title()}".strip()
@@ -63,8 +69,7 @@ def description(item: Item, language: str) -> str:
         parts = [phrase(f"order.item.{item.kind}", language)]
         parts += [phrase(f"order.type.{item.of}", language)] if item.of else []
     figures = with_separators(details.items()).items()
-    parts += [phrase(f"order.detail.{name}", language, value=value) for name, value in figures]
-    return comma_list(parts, language)
+    return parts + [phrase(f"order.detail.{key}", language, value=value) for key, value in figures]
 
 
 def part_text(part: Part, language: str) -> str:
@@ -123,18 +128,16 @@ def _main_items(order: Iterable[Item], language: str) -> list[str]:
         for item in order
     )
     parts = [
-        item_text(item, language)
-        if _unsized(item)
-        else phrase(
-            f"order.brief.{item.kind}",
-            language,
-            n=quantity(item, language),
-            edition=item.of.title(),
-        )
+        item_text(item, language) if _unsized(item) else _brief(item, language)
         for item in main
         if f"order.brief.{item.kind}" in catalogue()
     ]
     return parts or [item_text(item, language) for item in main]
+
+
+def _brief(item: Item, language: str) -> str:
+    keys = [f"order.brief.{item.kind}.one"] * (item.count == 1) + [f"order.brief.{item.kind}"]
+    return first_phrase(keys, language, n=quantity(item, language), edition=item.of.title())
 
 
 def items_by_site(order: Sequence[Item], language: str) -> tuple[str, ...]:
@@ -192,7 +195,7 @@ def site_orders(assessment: Assessment, language: str) -> Iterator[SiteOrder]:
         explanations = tuple(
             (title, sentences)
             for title, notes in topics.items()
-            if (sentences := tuple(_sentence(note, language) for note in notes))
+            if (sentences := tuple(_sentence(blueprint, note, language) for note in notes))
         )
         head = tuple(phrase(f"order.column.{column}", language) for column in columns)
         yield SiteOrder(site, head, rows, explanations)
@@ -216,15 +219,14 @@ def closing_notes(language: str) -> tuple[str, ...]:
     )
 
 
-def _sentence(note: Note, language: str) -> Sentence:
+def _sentence(blueprint: Blueprint, note: Note, language: str) -> Sentence:
     values = dict(note.values)
     parts = [phrase(f"order.part.{key}", language) for key in str(values.get("parts", "")).split()]
     parts += dict.fromkeys(part_text(part, language) for part in note.parts)
     if parts:
         values["parts"] = comma_list(parts, language)
     if names := str(values.get("names", "")).splitlines():
-        counted = phrase("assessment.workloads", language, count=len(names))
-        values["names"] = counted if len(names) > MAX_NAMES else comma_list(names, language)
+        values["names"] = subjects_name(blueprint, names, language)
     if kinds := str(values.get("kinds", "")).split():
         values["kinds"] = kinds_text(kinds, language)
     if "least_mbps" in values:

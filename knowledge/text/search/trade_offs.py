@@ -90,8 +90,8 @@ def outages(variant: Variant, language: str) -> Iterator[str]:
             yield phrase(key, language, time=achieved_text(row, language))
 
 
-def conditions(variant: Variant, language: str) -> Iterator[str]:
-    """What the user has to provide or confirm."""
+def conditions(variant: Variant, language: str, told: Collection[str] = ()) -> Iterator[str]:
+    """What the user has to provide or confirm, besides what is ``told`` elsewhere."""
     blueprint = blueprint_of(variant.advice)
     keys = [variant.condition] if variant.condition else []
     if any(key.question == "witness.two_places" for key in blueprint.unknown):
@@ -112,7 +112,8 @@ def conditions(variant: Variant, language: str) -> Iterator[str]:
             replicas = len(workload.group_machines)
             basic = replicas <= figure("sql-standard-has-two-members", "members")
             keys.append("basic-group" if basic else "enterprise")
-    yield from (phrase(f"proposals.takes.{key}", language) for key in dict.fromkeys(keys))
+    keys = [key for key in dict.fromkeys(keys) if key not in told]
+    yield from (phrase(f"proposals.takes.{key}", language) for key in keys)
     yield from _details_of_offer(variant, language)
 
 

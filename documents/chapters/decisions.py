@@ -1,0 +1,219 @@
+"""What the customer has to decide before ordering, each with a recommendation."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from documents.chapters import risk_texts
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from documents.writing.markdown import escape, prose
+from facts.answers import GIVEN
+from facts.left_out import STILL_RUNNING
+from facts.question_bank import by_id
+from knowledge.estate.assessment.denials import is_denied
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.assessment.of_advice import leaving
+from knowledge.estate.assessment.risks import MAX_NAMED
+from knowledge.estate.blueprint.model import AnswerKey, Event
+from knowledge.estate.blueprint.parts import Area, Ownership, PartKind
+from knowledge.search.proposals.regrouping import TWO_SITES
+from knowledge.search.proposals.variants import variants_of
+from knowledge.text.catalogue import first_phrase, listed
+from knowledge.text.estate.assessment import (
+    cure_groups,
+    is_self_explaining,
+    requirement_text,
+)
+from knowledge.text.estate.cures import cure_text
+from knowledge.text.estate.order import part_text
+from knowledge.text.search.refusals import refusals
+from knowledge.text.search.trade_offs import conditions
+
+_FINDINGS = {"guest-support-ended": "guest-out-of-support"}
+"""The finding that reports the same as a row's reason, where their names differ."""
+_SAME_AS_CONDITION = "witness"
+
+
+@dataclass(frozen=True, slots=True)
+class Decision:
+    """A question and its recommendation as Markdown, with the key of the section that tells more.
+
+    It deals with the ``findings``. Surviving a disaster at the sites ``condition_at`` rests on it.
+    """
+
+    question: str
+    advice: str
+    section: str = ""
+    findings: frozenset[str] = frozenset()
+    condition_at: frozenset[str] = frozenset()
+
+
+def decisions_of(context: Context) -> Sequence[Decision]:
+    """What stands in the way first, then what a verdict rests on, then what remains a risk."""
+    return context.advice.once(f"decisions {context.language}", lambda: _decisions(context))
+
+
+def numbers_text(context: Context, numbers: Sequence[int]) -> str:
+    """A reference to some decisions."""
+    first, last = numbers[0], numbers[-1]
+    if numbers[2:] and last - first + 1 == len(numbers):
+        named = context.count_range(first, last)
+    else:
+        named = listed(map(str, numbers), context.language, "front_page.numbers.and")
+    return context.text(f"front_page.numbers{'' if numbers[1:] else '.one'}", numbers=named)
+
+
+def _decisions(context: Context) -> list[Decision]:
+    steps = (_refused, _missed, _staying, _unanswered, _mirrors, _provisions, _site_loss)
+    decisions = [decision for step in steps for decision in step(context)]
+    settled = {finding for decision in decisions for finding in decision.findings}
+    return [*decisions, *_risks(context, settled), *_move(context)]
+
+
+def _refused(context: Context) -> Iterator[Decision]:
+    for refusal in refusals(context.advice, context.language):
+        what = context.text(
+            "front_page.refused", whom=context.whom(refusal.names), what=prose(refusal.what)
+        )
+        because = prose(refusal.because)
+        if refusal.way_out:
+            advice = context.text("front_page.way-out", way=prose(refusal.way_out))
+            yield Decision(context.sentences([what, because]), advice)
+        else:
+            yield Decision(what, because, findings=frozenset(refusal.about))
+
+
+def _missed(context: Context) -> Iterator[Decision]:
+    """One for the requirements that share a cure."""
+    assessment = context.assessment
+    groups = [group for group in cure_groups(assessment) if group[0].reason != "refused"]
+    groups += ((row,) for row in assessment.rows if row.status is Status.UNKNOWN)
+    cured: dict[str, list[Row]] = {}
+    for group in groups:
+        if cure := cure_text(context.advice, group[0], context.language, context.plain_names):
+            cured.setdefault(cure, []).extend(group)
+    for cure, rows in cured.items():
+        findings = frozenset(_FINDINGS.get(row.reason, row.reason) for row in rows)
+        is_risk = any(risk.findings[0].id in findings for risk in risk_texts.shown(context))
+        section = "risks" if is_risk else "failures" if rows[0].workload else "capacity"
+        yield Decision(_miss(context, rows), escape(cure), section, findings)
+
+
+def _miss(context: Context, rows: Sequence[Row]) -> str:
+    language, whom = context.language, context.subjects(rows)
+    if all(map(is_self_explaining, rows)):
+        keys = (f"front_page.question.{row.reason}" for row in rows)
+        if own := first_phrase(keys, language, whom=whom):
+            return own
+        why = context.sentences(dict.fromkeys(map(context.reason, rows)))
+        return context.text("front_page.fault", whom=whom, why=why)
+    # what is short in normal operation is short after a failure too
+    always = {row.measure for row in rows if row.event is Event.NORMAL}
+    shown = (row for row in rows if row.event is Event.NORMAL or row.measure not in always)
+    what = context.join(escape(requirement_text(row, language)) for row in shown)
+    certain = any(row.status is Status.NOT_MET for row in rows)
+    return context.text(f"front_page.{'missed' if certain else 'at-risk'}", whom=whom, what=what)
+
+
+def _staying(context: Context) -> Iterator[Decision]:
+    left_out = context.advice.design.left_out
+    if count := sum(entry.reason in STILL_RUNNING for entry in left_out):
+        question = context.text("front_page.staying", vms=context.vms(count))
+        yield Decision(question, context.text("front_page.staying.advice"), "scope")
+
+
+def _unanswered(context: Context) -> Iterator[Decision]:
+    """Open questions and figures that a verdict waits for, each once with all whom it concerns."""
+    rows = context.assessment.rows
+    waiting = (row for row in rows if row.status is Status.UNKNOWN or is_denied(row))
+    keys = [AnswerKey(q.entity, q.name, q.question) for q in context.advice.open_questions]
+    keys += (key for row in waiting for key in row.missing)
+    for (entity, question), names in grouped(
+        ((key.entity, key.question), key.name) for key in keys
+    ).items():
+        asked = by_id(entity)[question]
+        whom = context.whom(names, entity)
+        text = context.text(
+            "front_page.open" if any(names) else "front_page.open.general",
+            question=prose(asked.title[context.language]),
+            label=context.question(asked),
+            whom=whom,
+        )
+        if question == "product_release":
+            advice = context.text("front_page.open.release")
+            yield Decision(text, advice, "risks", frozenset({"product-out-of-support"}))
+        else:
+            yield Decision(text, context.text("front_page.open.advice"))
+
+
+def _mirrors(context: Context) -> Iterator[Decision]:
+    """Storage systems that copy each other: a second one to buy, and their maker's word."""
+    parts = context.blueprint.infrastructure
+    sites = frozenset(part.site for part in parts if part.kind is PartKind.REPLICATION_LICENCE)
+    states = {part.state for part in parts if part.kind is PartKind.ARRAY and part.site in sites}
+    if {Ownership.OWNED, Ownership.NEW} <= states:
+        advice = [context.text("front_page.second-array.advice"), *_without_mirror(context)]
+        question = context.text("front_page.second-array")
+        yield Decision(question, context.sentences(advice), "variants", condition_at=sites)
+    if sites:
+        key = "front_page.mirror.owned" if Ownership.OWNED in states else "front_page.mirror"
+        advice_text = context.text("front_page.mirror.advice")
+        yield Decision(context.text(key), advice_text, "order", condition_at=sites)
+
+
+def _without_mirror(context: Context) -> Iterator[str]:
+    for variant in variants_of(context.advice):
+        if variant.condition == TWO_SITES:
+            status = context.text(f"proposals.status.{assessment_of(variant.advice).status}")
+            yield context.text("front_page.second-array.instead", status=status)
+            return
+
+
+def _provisions(context: Context) -> Iterator[Decision]:
+    """What the design counts on, and nobody has said to exist."""
+    parts, language = context.blueprint.infrastructure, context.language
+    witnesses = (part for part in parts if part.kind is PartKind.WITNESS)
+    if sites := frozenset(part.site for part in witnesses if part.place.area is Area.THIRD):
+        yield Decision(*_worded(context, "third-place"), "platform", condition_at=sites)
+    doubtful = (
+        part
+        for part in parts
+        if part.state is Ownership.UNKNOWN and not (part.to and part.to.area is Area.THIRD)
+    )
+    if what := context.join(escape(part_text(part, language)) for part in doubtful):
+        question = context.text("front_page.exists", what=what)
+        yield Decision(question, context.text("front_page.exists.advice"), "order")
+    for variant in variants_of(context.advice)[:1]:
+        if what := context.series(conditions(variant, language, (_SAME_AS_CONDITION,))):
+            question = context.text("front_page.provide", what=escape(what))
+            yield Decision(question, context.text("front_page.provide.advice"), "variants")
+
+
+def _site_loss(context: Context) -> Iterator[Decision]:
+    """Nobody has said that a disaster may stop everything, and it would."""
+    answers = context.answers.workloads.values()
+    stated = any(own["survive.site"].status == GIVEN for own in answers)
+    required = any(event is Event.SITE for _, event in context.rows)
+    if answers and not (stated or required or context.blueprint.copies_leave_site):
+        yield Decision(*_worded(context, "site-loss"), "site-loss")
+
+
+def _risks(context: Context, settled: set[str]) -> Iterator[Decision]:
+    for risk in risk_texts.shown(context)[:MAX_NAMED]:
+        if (finding := risk.findings[0].id) not in settled:
+            title, whom = risk_texts.title(context, risk), risk_texts.whom(context, risk)
+            question = context.text("front_page.risk", what=title, whom=whom)
+            advice = risk_texts.texts(context, risk).remedy or context.text("front_page.risk.read")
+            yield Decision(question, advice, "risks", frozenset({finding}))
+
+
+def _move(context: Context) -> Iterator[Decision]:
+    if leaving(context.advice):
+        yield Decision(*_worded(context, "move"), "move")
+
+
+def _worded(context: Context, key: str) -> tuple[str, str]:
+    return context.text(f"front_page.{key}"), context.text(f"front_page.{key}.advice")

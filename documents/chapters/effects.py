@@ -1,0 +1,176 @@
+"""What each failure does, also those that no requirement covers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from math import inf
+from typing import NamedTuple
+
+from documents.chapters.requirements import envelope
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from documents.writing.markdown import escape, prose, status
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.model import Event, Workload
+from knowledge.estate.capacity.failures import (
+    DOWN,
+    FAILURES,
+    FATES,
+    OPEN,
+    RESTARTS,
+    SWITCHES,
+    UNAFFECTED,
+    Failure,
+    Fate,
+    Span,
+)
+from knowledge.text.estate.assessment import span_text
+from knowledge.text.estate.failures import assumed_texts, condition_words, shortage_text
+
+_TONES = {UNAFFECTED: "good", SWITCHES: "recovers", RESTARTS: "recovers", DOWN: "bad"}
+_DOUBTFUL = ("undetected", "partly")
+_WITH_SERVICES = "heartbeat-and-services"
+
+
+class _Effect(NamedTuple):
+    """A fate, the key of its words, and remarks as Markdown."""
+
+    fate: str
+    words: str
+    remarks: tuple[str, ...] = ()
+
+
+_Outcome = tuple[_Effect, Span | None]
+"""The effect on a workload, with its outage."""
+_Outcomes = Mapping[str, _Outcome]
+
+
+def section(context: Context) -> Iterator[str]:
+    """Failures that do the same share their rows. Each is one at the machines' own site."""
+    events = {**_inside_hosts(context), **_of_platform(context), **_inside_guests(context)}
+    alike = grouped((tuple(_cells(context, own)), label) for label, own in events.items() if own)
+    rows = [
+        [_label(context, labels) if not index else " ", *cells]
+        for lines, labels in alike.items()
+        for index, cells in enumerate(lines)
+    ]
+    yield context.text("effects.about.sites" if context.sites[1:] else "effects.about")
+    head = context.columns("event", "effect", "whom", area="effects")
+    yield from context.table(context.text("rationale.section.failures"), head, rows)
+    failures = context.assessment.failures
+    presumed = dict.fromkeys(
+        text for own in failures for text in assumed_texts(own, context.language)
+    )
+    if presumed:
+        yield context.text("effects.presumed", what=context.series(map(prose, presumed)))
+
+
+def _label(context: Context, labels: Sequence[str]) -> str:
+    first, *others = labels
+    return context.series([first, *(label[:1].lower() + label[1:] for label in others)])
+
+
+def _cells(context: Context, outcomes: _Outcomes) -> Iterator[tuple[str, str]]:
+    alike = grouped((effect, name) for name, (effect, _) in outcomes.items())
+    order = sorted(alike, key=lambda effect: (FATES.index(effect.fate), effect))
+    for effect in order:
+        names = alike[effect]
+        spans = [span for name in names if (span := outcomes[name][1])]
+        span = envelope(spans) if spans and effect.fate not in (UNAFFECTED, DOWN) else None
+        span = None if span is None or span[0] == inf or span == (0, inf) else span
+        key = "effects.time" if span and span[1] < inf else "effects.time.open"
+        time = span and context.text(key, span=span_text(span, context.language))
+        rest = context.text(f"effects.{effect.words}.rest", time=time or "")
+        rest = context.of(rest, context.series(effect.remarks))
+        tone = "caution" if effect.words in _DOUBTFUL else _TONES.get(effect.fate, "caution")
+        word = context.text(f"effects.{effect.words}")
+        yield status(tone, word, rest), context.whom(names, start=True)
+
+
+def _of_platform(context: Context) -> dict[str, _Outcomes]:
+    workloads, events = context.blueprint.workloads, dict[str, dict[str, _Outcome]]()
+    asked = any(event is Event.ISOLATION for _, event in context.rows)
+    for failure in sorted(context.assessment.failures, key=lambda own: FAILURES.index(own.id)):
+        label = prose(context.text(f"drill.failure.{failure.id}"))
+        for fate in failure.fates:
+            harmless = fate.what == UNAFFECTED
+            if failure.id == "domain-controller" and fate.what in (UNAFFECTED, SWITCHES):
+                continue  # as for any guest
+            if failure.id == "isolation" and harmless and not asked:
+                continue
+            effect = _effect(context, failure, fate)
+            for name in fate.workloads:
+                at_home = workloads[name].site == failure.site
+                if at_home or not harmless:
+                    where = label if at_home else context.of(label, escape(failure.site))
+                    own = events.setdefault(where, {})
+                    earlier = own.get(name, (effect, fate.outage))
+                    own[name] = max(earlier, (effect, fate.outage), key=_gravity)
+    return dict(events)
+
+
+def _gravity(outcome: _Outcome) -> tuple[int, int, Span]:
+    effect, outage = outcome
+    return FATES.index(effect.fate), len(effect.remarks), outage or (0, 0)
+
+
+def _effect(context: Context, failure: Failure, fate: Fate) -> _Effect:
+    language, words = context.language, fate.what
+    if fate.from_image == "restore-backup":
+        words = "restored"
+    if fate.what == UNAFFECTED:
+        return _Effect(fate.what, words)
+    presumed = assumed_texts(failure, language)
+    doubts = (text for text in condition_words(failure, language) if text not in presumed)
+    remarks = [context.text("effects.provided", what=prose(text)) for text in doubts]
+    if fate.site:
+        remarks.insert(0, context.text("effects.at", site=escape(fate.site)))
+    if fate.waits_for:
+        remarks.append(context.text("effects.after", whom=context.whom(fate.waits_for)))
+    if shortage_text(failure, language) and (fate.what == RESTARTS or fate.needs_operator):
+        words = "partly"
+    return _Effect(fate.what, words, tuple(remarks))
+
+
+def _inside_hosts(context: Context) -> dict[str, _Outcomes]:
+    outcomes = {own.name: _maintained(context, own) for own in context.workloads}
+    return {context.text("effects.maintenance"): outcomes}
+
+
+def _inside_guests(context: Context) -> dict[str, _Outcomes]:
+    return {
+        context.text(f"effects.{event}"): {
+            own.name: _watched(context, own, event) for own in context.workloads
+        }
+        for event in (Event.GUEST, Event.SERVICE)
+    }
+
+
+def _outage_row(context: Context, workload: Workload, event: Event) -> Row | None:
+    rows = context.rows.get((workload.name, event), ())
+    return next((row for row in rows if row.measure in (Measure.SURVIVAL, Measure.RTO)), None)
+
+
+def _maintained(context: Context, workload: Workload) -> _Outcome:
+    row = _outage_row(context, workload, Event.MAINTENANCE)
+    if row and row.status is Status.UNKNOWN:
+        return _Effect(OPEN, OPEN), None
+    moves = Event.MAINTENANCE in workload.hosts_cover
+    if row.achieved == (0, 0) if row else moves:
+        return _Effect(UNAFFECTED, UNAFFECTED), None
+    if Event.MAINTENANCE in workload.guests_cover and (not row or row.achieved):
+        return _Effect(SWITCHES, SWITCHES), row and row.achieved
+    return _Effect(OPEN, "planned-stop"), None
+
+
+def _watched(context: Context, workload: Workload, event: Event) -> _Outcome:
+    row = _outage_row(context, workload, event)
+    if row and row.status is Status.UNKNOWN:
+        return _Effect(OPEN, OPEN), None
+    if not row or row.achieved:
+        if event in workload.guests_cover:
+            return _Effect(SWITCHES, SWITCHES), row and row.achieved
+        watched = context.blueprint.choice("monitoring", workload.name).option == _WITH_SERVICES
+        if event in workload.hosts_cover and (row or event is Event.GUEST or watched):
+            return _Effect(RESTARTS, "restarts-in-place"), row and row.achieved
+    return _Effect(DOWN, "undetected"), None

@@ -1,0 +1,77 @@
+"""A risk in words: its name, whom it concerns, what can happen and what to do."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from documents.writing.context import Context
+from documents.writing.markdown import escape, prose
+from knowledge.estate.assessment.of_advice import leaving
+from knowledge.estate.assessment.risks import Risk, risks_of
+from knowledge.text.catalogue import first_phrase
+from knowledge.text.estate.risks import is_certain, risk_title
+from knowledge.text.explanation import noted_texts
+from knowledge.text.sentences import taken_apart
+
+_COMMAND = re.compile(r" ?\([^()`]*(?:`[^`]*`[^()`]*)+\)")
+_OF_THE_MOVE = (
+    "converted-machines-lack-their-vlan",
+    "conversion-is-a-preview",
+    "conversion-lacks-a-part",
+)
+_DATED = ("product-out-of-support", "product-on-paid-updates", "product-near-end-of-support")
+"""Their cases differ in the dates of a release, which name it."""
+_DATED_IN_SCOPE = ("guest-out-of-support", "guest-on-paid-updates")
+
+
+class Texts(NamedTuple):
+    """What can happen and what to do, as Markdown; not every finding has a remedy."""
+
+    effect: str
+    remedy: str
+
+
+def shown(context: Context) -> Sequence[Risk]:
+    """The ranked risks, without those that the chapter on the move tells."""
+    told = _OF_THE_MOVE if leaving(context.advice) else ()
+    return [risk for risk in risks_of(context.advice) if risk.findings[0].id not in told]
+
+
+def title(context: Context, risk: Risk) -> str:
+    """The name of a risk."""
+    return prose(risk_title(context.advice, risk.findings, context.language))
+
+
+def whom(context: Context, risk: Risk) -> str:
+    """Those for whom it is certain, then those for whom it has to be checked."""
+    subject = risk.findings[0].subject
+    certain = {own.whom: None for own in risk.findings if is_certain(context.advice, own)}
+    possible = [own.whom for own in risk.findings if own.whom not in certain]
+    parts = [context.whom(certain or possible, subject)]
+    if certain and possible:
+        parts.append(context.text("rationale.risk.possible", whom=context.whom(possible, subject)))
+    return context.series(parts)
+
+
+def texts(context: Context, risk: Risk) -> Texts:
+    """What holds for all who are concerned, then what differs among them."""
+    language, first = context.language, risk.findings[0]
+    cases = noted_texts(risk.findings, language, context.advice.reasons)
+    if first.override:  # the architect's own words stay whole
+        return Texts(context.sentences(map(escape, cases)), "")
+    split = [taken_apart(_COMMAND.sub("", text), language) for text in cases]
+    common = [sentence for sentence in split[0] if all(sentence in other for other in split)]
+    closing = int(first_phrase([f"remedy_length.{first.id}"], language) or 1)
+    remedy = split[0][len(split[0]) - closing :] if closing < len(split[0]) else []
+    remedy = remedy if set(remedy) <= set(common) else []
+    parts = [prose(sentence) for sentence in common if sentence not in remedy]
+    for sentences, findings in zip(split, cases.values(), strict=True):
+        own = context.sentences(prose(text) for text in sentences if text not in common)
+        if own and first.id in _DATED:
+            parts.append(own)
+        elif own and first.id not in _DATED_IN_SCOPE:
+            names = context.whom((finding.whom for finding in findings), first.subject)
+            parts.append(context.text("rationale.risk.for", names=names, said=own))
+    return Texts(context.sentences(parts), context.sentences(map(prose, remedy)))

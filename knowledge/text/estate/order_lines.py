@@ -1,0 +1,79 @@
+"""The order list as a customer reads it: each thing with its specification, as plain text."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from facts.prices import Kind
+from knowledge.estate.assessment.order_item import Item
+from knowledge.estate.blueprint.model import Blueprint
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate.machine_sets import subjects_name
+from knowledge.text.estate.order import description_parts
+from knowledge.text.sentences import comma_list
+
+_PART_OF = {
+    Kind.HOST_PORT: Kind.SERVER,
+    Kind.HBA_PORT: Kind.SERVER,
+    Kind.SWITCH_PORT: Kind.SWITCH,
+    Kind.ARRAY_CAPACITY: Kind.STORAGE_SYSTEM,
+}
+"""What is counted apart for its price, and bought with something else."""
+
+
+class Line(NamedTuple):
+    """An item of one site."""
+
+    item: Item
+    name: str
+    specification: str
+
+
+def lines_of(blueprint: Blueprint, order: Sequence[Item], language: str) -> Iterator[Line]:
+    """Without prices, ports and capacities are told with what has them, if each has the same."""
+    sites: dict[str, list[Item]] = {}
+    for item in order:
+        sites.setdefault(item.site, []).append(item)
+    folded: set[Item] = set()
+    further: dict[Item, list[str]] = {}
+    for item in () if blueprint.terms.prices else order:
+        if owners := _owners(blueprint, item, sites[item.site]):
+            folded.add(item)
+            text = _share_text(item, sum(owner.count for owner in owners), language)
+            for owner in owners:
+                further.setdefault(owner, []).append(text)
+    for item in sorted(order, key=lambda own: list(Kind).index(own.kind)):
+        if item not in folded:
+            details = dict(item.details)
+            if "workload" in details:
+                details["workload"] = subjects_name(blueprint, [str(details["workload"])], language)
+            name, *parts = description_parts(replace(item, details=(*details.items(),)), language)
+            yield Line(item, name, comma_list([*parts, *further.get(item, ())], language))
+
+
+def _owners(blueprint: Blueprint, item: Item, others: Sequence[Item]) -> list[Item]:
+    kind = _PART_OF.get(item.kind)
+    owners = [other for other in others if other.kind is kind]
+    if item.at_least or not owners:
+        return []
+    if kind is Kind.SERVER:
+        clusters = blueprint.clusters_at(item.site)
+        alike = len({cluster.host.ports for cluster in clusters}) == 1
+        hosts = sum(cluster.hosts or 0 for cluster in clusters)
+        whole = hosts == sum(owner.count for owner in owners) and not item.count % hosts
+        return owners if alike and whole else []
+    owners = [owner for owner in owners if owner.of == item.of]
+    if len(owners) != 1:
+        return []
+    if kind is Kind.SWITCH:
+        return [] if item.count % owners[0].count else owners
+    only = sum((other.kind, other.of) == (item.kind, item.of) for other in others) == 1
+    plain = set(item.details) <= set(owners[0].details)
+    return owners if only and plain and owners[0].count == 1 else []
+
+
+def _share_text(item: Item, owners: int, language: str) -> str:
+    of = phrase(f"order.type.{item.of}", language) if item.of else ""
+    return phrase(f"order.share.{item.kind}", language, n=f"{item.count // owners:,}", of=of)

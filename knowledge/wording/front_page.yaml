@@ -1,0 +1,111 @@
+# Page one of the rationale. What stands in braces is filled in, as Markdown.
+title.move: {en: "Moving {site} from vSphere to Hyper-V", ja: "{site}の vSphere から Hyper-V への移行 基本設計書"}
+proposes: {en: "We propose {what}.", ja: "{what}を構成する。"}
+proposes.release: {en: "We propose Hyper-V on {release}: {what}.", ja: "{what}を構成し、{release}の Hyper-V を使用する。"}
+assesses: {en: "This document assesses the platform in operation: {what}.", ja: "本書は、稼働中の基盤 ({what}) を評価する。"}
+assesses.release: {en: "This document assesses Hyper-V on {release} as it is in operation: {what}.", ja: "本書は、{release}で稼働中の Hyper-V 基盤 ({what}) を評価する。"}
+at: {en: "{what} at {site}", ja: "{site}に{what}"}
+at-each: {en: "{what} each at {site}", ja: "{site}にそれぞれ{what}"}
+next: {en: "{one}; {other}", ja: "{one}、{other}"}
+and: {en: "{one}, and {other}", ja: "{one}、{other}"}
+cluster: {en: "a cluster of {hosts} hosts on {storage}", ja: "ホスト {hosts} 台のクラスター ({storage})"}
+clusters: {en: "{count} clusters ({hosts} hosts in all) on {storage}", ja: "{storage}を使用する クラスター {count} 組 (ホスト計 {hosts} 台)"}
+stretched: {en: "one cluster of {hosts} hosts across two locations on {storage}", ja: "{storage}を使用し、2 か所にまたがるホスト {hosts} 台のクラスター"}
+cluster.uncounted: {en: "a cluster on {storage}", ja: "{storage}を使用するクラスター"}
+standalone: {en: "{hosts} standalone hosts", ja: "スタンドアロン ホスト {hosts} 台"}
+standalone.uncounted: {en: standalone hosts, ja: スタンドアロン ホスト}
+single: {en: one standalone host, ja: スタンドアロン ホスト 1 台}
+storage.s2d: {en: Storage Spaces Direct (S2D), ja: 記憶域スペース ダイレクト (S2D)}
+storage.iscsi: {en: iSCSI storage, ja: iSCSI ストレージ}
+storage.fc-san: {en: Fibre Channel storage, ja: FC ストレージ}
+storage.shared-sas: {en: shared SAS storage, ja: 共有 SAS ストレージ}
+storage.smb3: {en: SMB 3 storage, ja: SMB 3 ストレージ}
+when.host-loss: {en: "If a host fails, {what}.", ja: "ホストが故障した場合、{what}。"}
+when.site-loss: {en: "If a site is lost, {what}.", ja: "サイトが被災した場合、{what}。"}
+when.location-loss: {en: "If one of the two locations is lost, {what}.", ja: "2 か所の一方が被災した場合、{what}。"}
+recovery.between: {en: "; ", ja: 、}
+recovery.automatic: {en: "service resumes automatically for {whom}", ja: "{whom}は自動で復旧する"}
+recovery.automatic.more: {en: "service resumes automatically for {whom}", ja: "{whom}は自動で復旧し"}
+recovery.manual: {en: "an operator restores service for {whom}", ja: "{whom}は担当者の操作で復旧する"}
+recovery.manual.more: {en: "an operator restores service for {whom}", ja: "{whom}は担当者の操作で復旧し"}
+recovery.none: {en: "no recovery is assured for {whom}", ja: "{whom}は復旧を見込めない"}
+conditional: {en: "For a disaster, this depends on {decisions} below.", ja: "ただし、被災時の要件は、{decisions}が前提となる。"}
+
+requirements: {en: Requirements, ja: 要件の達成状況}
+column.event: {en: Event, ja: 事象}
+column.whom: {en: VMs, ja: 対象}
+column.required: {en: Requirement, ja: 要件}
+column.expected: {en: Expected, ja: 設計上の見込み}
+column.status: {en: Status, ja: 判定}
+event.host-loss: {en: A host fails, ja: ホストの故障}
+event.guest-failure: {en: A guest OS hangs, ja: ゲスト OS の応答停止}
+event.service-failure: {en: A service stops, ja: サービスの停止}
+event.maintenance: {en: Host maintenance, ja: ホストの計画保守}
+event.location-loss: {en: One location is lost, ja: 一方の設置場所の被災}
+event.site-loss: {en: Their site is lost, ja: サイトの被災}
+event.site-loss.one: {en: The site is lost, ja: サイトの被災}
+event.isolation: {en: Their site is cut off, ja: 回線障害によるサイトの孤立}
+required.guest-failure: {en: As for a host failure, ja: ホストの故障時と同じ}
+required.service-failure: {en: As for a host failure, ja: ホストの故障時と同じ}
+required.maintenance: {en: Continued service, ja: 業務を継続}
+survive: {en: "recover, with no time limit", ja: 復旧すること (時間の指定なし)}
+survive.isolation: {en: keep running, ja: 稼働を継続}
+rto: {en: "back within {time}", ja: "{time}以内に復旧"}
+rto.none: {en: no outage, ja: 無停止}
+rpo: {en: "lose at most {time}", ja: "損失{time}以内"}
+rpo.none: {en: lose no data, ja: データ損失なし}
+outage: {en: "back in {span}", ja: "{span}で復旧"}
+loss: {en: "loses {span}", ja: "データ損失{span}"}
+by-hand: {en: "{what} (manual)", ja: "{what} (手動)"}
+because: {en: "{what}. {why}", ja: "{what}。{why}"}
+available: {en: "{what} available", ja: "使用可能量は{what}"}
+not-known: {en: not known, ja: 不明}
+none: {en: None, ja: なし}
+rebuilt: {en: Down until rebuilt or restored, ja: 再構築または復元まで停止}
+may-stop: {en: May stop until rebuilt or restored, ja: 停止する場合がある}
+not-required: {en: Not required, ja: 対象外}
+met-if: {en: Met with conditions, ja: 条件付き達成}
+
+buy: {en: "**To buy.** {text}", ja: "**調達品**　{text}"}
+buy.items: {en: "{what}.", ja: "{what}。"}
+
+decisions: {en: Decisions before ordering, ja: 発注前に判断を要する事項}
+column.number: {en: No., ja: No.}
+column.question: {en: Question, ja: 事項}
+column.advice: {en: Recommendation, ja: 推奨する対応}
+column.section: {en: Section, ja: 参照}
+numbers: {en: "decisions {numbers}", ja: "判断事項 No. {numbers}"}
+numbers.one: {en: "decision {numbers}", ja: "判断事項 No. {numbers}"}
+numbers.and: {en: "{one} and {other}", ja: "{one}、{other}"}
+refused: {en: "{whom}: {what}.", ja: "{whom}: {what}。"}
+way-out: {en: "{way}.", ja: "{way}。"}
+missed: {en: "Change the design, or accept this miss for {whom}: {what}?", ja: "{whom}の「{what}」の未達"}
+at-risk: {en: "Change the design, or accept this risk for {whom}: {what}?", ja: "{whom}の「{what}」が未達となるおそれ"}
+fault: {en: "{why} What is to be done for {whom}?", ja: "{whom}への対応。{why}"}
+question.guest-support-ended: {en: "Accept {whom} without security updates?", ja: "サポートが終了したゲスト OS ({whom}) の扱い"}
+question.guest-too-old: &unsupported {en: "What becomes of {whom}? The hosts do not support this guest OS.", ja: "ホストがサポートしないゲスト OS ({whom}) の扱い"}
+question.guest-not-listed: *unsupported
+staying: {en: "What becomes of the {vms} left on the present platform?", ja: "現行環境に残す{vms}の扱い"}
+staying.advice: {en: "Upgrade or retire them, or keep a platform for them.", ja: "更改または廃止する。残す場合は、そのための基盤を維持する。"}
+open: {en: "{question} ({whom})", ja: "{whom}の「{label}」"}
+open.general: {en: "{question}", ja: "{label}"}
+open.advice: {en: "Have this confirmed; until then the design is not final.", ja: "発注前に確認する。確認できるまで、設計は確定しない。"}
+open.release: {en: "Have the owners state it; an old release may be out of support.", ja: "システムの所管部署に確認する。古いバージョンは、サポートが終了しているおそれがある。"}
+second-array: {en: "Buy a second storage system beside the existing one?", ja: 2 台目のストレージ装置の購入}
+second-array.advice: {en: "Yes; the copy at the other location needs it.", ja: 購入する。もう一方の設置場所に複製を置くために必要である。}
+second-array.instead: {en: "Hyper-V Replica would do without it, but fails over by hand, and that design {status}.", ja: "Hyper-V レプリカを使う案では不要だが、復旧は手動になる (判定: {status})。"}
+mirror: {en: "Can the storage systems replicate and fail over as planned?", ja: ストレージ装置の複製機能と切り替え方法}
+mirror.owned: {en: "Can the existing storage system replicate to a second one?", ja: 既設ストレージでの筐体間ミラーの可否}
+mirror.advice: {en: "Have the vendor confirm the models, the latency and the way of failover.", ja: 対応機種、許容される遅延、切り替え方法をベンダーに確認する。}
+third-place: {en: "Where will the quorum witness stand?", ja: クォーラム監視の設置場所}
+third-place.advice: {en: "Choose a third location that each of the other two reaches by its own line.", ja: 2 か所のどちらからも独立した回線で接続できる、第 3 の拠点を選定する。}
+exists: {en: "Does this exist already: {what}?", ja: "{what}の有無"}
+exists.advice: {en: "Confirm it, or add it to the order.", ja: 確認し、なければ調達品に加える。}
+provide: {en: "Can this be provided: {what}?", ja: "設計の前提 ({what})"}
+provide.advice: {en: "Confirm it; the design rests on it.", ja: 満たせることを発注前に確認する。}
+site-loss: {en: "Accept that losing a site stops all its VMs?", ja: サイトの被災による全停止の受容}
+site-loss.advice: {en: "If not, add a second site or an off-site copy to the design.", ja: 受容できない場合は、復旧サイトまたは遠隔地の複製を設計に加える。}
+risk: {en: "Accept this risk for {whom}: {what}?", ja: "{what} ({whom})"}
+risk.read: {en: "Weigh it before signing.", ja: 内容を確認し、受容するかを判断する。}
+move: {en: "Accept an outage of each VM for the move?", ja: 移行に伴う各仮想マシンの停止}
+move.advice: {en: "Yes; agree the outage windows with the owners.", ja: 停止できる時間帯を、システムの所管部署と合意する。}

@@ -1,0 +1,28 @@
+# The chapter on risks, assumptions and what was not checked.
+column.risk: {en: Risk, ja: リスク}
+column.effect: {en: What can happen, ja: 影響}
+column.remedy: {en: What to do, ja: 対策}
+risk: {en: "{what} – {whom}", ja: "{what} (対象: {whom})"}
+critical: {en: Critical, ja: 重大}
+critical.rest: {en: ". {what}", ja: "　{what}"}
+see-decision: {en: "See {decisions}.", ja: "{decisions}による。"}
+assumed: {en: "Nobody has stated the following. If it is not so, the design has to be reviewed.", ja: "次の事項は、提示がないため仮定した。相違がある場合は設計を見直す。"}
+column.assumption: {en: We assume, ja: 前提条件}
+column.changes: {en: Otherwise this changes, ja: 相違がある場合に見直す項目}
+area.methods: {en: The methods of protection, ja: 保護方式}
+area.copies: {en: The copies, ja: 複製と災害対策}
+area.sizes: {en: The sizing and the order, ja: サイジングと調達品}
+area.licences: {en: The methods and the licences, ja: 保護方式、ライセンス}
+area.storage: {en: The storage, ja: ストレージ}
+area.witness: {en: The witness, ja: クォーラム監視}
+area.migration: {en: Live migration, ja: ライブ マイグレーション}
+area.monitoring: {en: VM monitoring, ja: 仮想マシンの監視}
+guessed: {en: "{product} runs on {vms}, as recognised in the inventory.", ja: "台帳から{product}と判別した{vms}は、そのとおりの製品である。"}
+stated: {en: "Taken as stated – {what}.", ja: "次の事項は、提示のとおりとした。{what}。"}
+all-assumed: {en: "`advise.py hangs-on` tries each of these and says what would be chosen instead.", ja: "それぞれを変えた場合の結果は、`advise.py hangs-on` で確認できる。"}
+unchecked: {en: "{what}: {whom}.", ja: "{what} (対象: {whom})"}
+unchecked.everywhere: {en: "{what}.", ja: "{what}"}
+times: {en: "Actual outages. All times are planning ranges; measure them in the acceptance tests.", ja: 実際の停止時間 (本書の値は計画上の目安であり、受け入れ試験で測定する)}
+operator: {en: "That an operator is on call and has rehearsed each manual failover.", ja: 手動の切り替えに必要な体制 (担当者が常時対応でき、手順を訓練済みであることを前提とする)}
+licences: {en: "Licence terms. Have the reseller confirm them before ordering.", ja: ライセンス条件 (発注前に販売店に確認する)}
+others: {en: "Backup products, security and access rights, and performance tuning, which this document does not cover.", ja: バックアップ製品の選定、セキュリティとアクセス権、性能調整 (本書の対象外)}

@@ -1,0 +1,19 @@
+# The section on capacity.
+title: {en: Needed and available, ja: 必要量と使用可能量}
+about: {en: "The table shows the worst case that is required. Demand includes planned growth, and disk space includes checkpoints, logs and free space. Use is rounded up; the figure in bold sets the size.", ja: "要件のうち最も厳しい条件での必要量と使用可能量を次に示す。必要量は計画上の増加分を含み、ディスク容量はチェックポイント、ログ、空き領域を含む。使用率は切り上げ、余裕が最も少ないものを太字で示す。"}
+column.cluster: {en: Where, ja: 対象}
+column.resource: {en: Resource, ja: リソース}
+column.needed: {en: Needed, ja: 必要量}
+column.available: {en: Available, ja: 使用可能量}
+column.use: {en: Use, ja: 使用率}
+each: {en: "{whom} (each)", ja: "{whom} (それぞれ)"}
+case.host: {en: one host down, ja: ホスト 1 台停止時}
+case.hosts: {en: "{count} hosts down", ja: "ホスト {count} 台停止時"}
+case.location: {en: one location lost, ja: 一方の被災時}
+case.copies: {en: with the replicas started, ja: 複製の起動時}
+ordered: {en: To be ordered, ja: 新規に調達}
+not-stated: {en: Not stated, ja: 提示なし}
+bandwidth: {en: Bandwidth, ja: 帯域幅}
+hosts: {en: "{count} hosts, each with {size}. Planned for {basis}.", ja: "ホストは {count} 台 (各{size})、算定条件は{basis}である。"}
+hosts.one: {en: "One host with {size}. Planned for {basis}.", ja: "ホストは 1 台 ({size})、算定条件は{basis}である。"}
+packing: {en: "Memory sets the size: its sum would fit on fewer hosts, but the single VMs do not.", ja: "メモリの合計はより少ないホストに収まるが、個々の仮想マシンを配置できないため、この台数とする。"}
