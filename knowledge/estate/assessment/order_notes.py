@@ -13,7 +13,7 @@ from knowledge.estate.assessment.model import Values
 from knowledge.estate.assessment.order_item import HARD_DISKS
 from knowledge.estate.blueprint.client_access import CLIENT_ACCESS
 from knowledge.estate.blueprint.listed import lacks_sizes
-from knowledge.estate.blueprint.model import Blueprint, Cluster, Origin, Role
+from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Origin, Role
 from knowledge.estate.blueprint.parts import BUILDINGS, Ownership, Part, PartKind
 from knowledge.estate.blueprint.purchase_terms import OWNABLE
 from knowledge.estate.capacity.bulk_data import BULK, keeps_bulk_data
@@ -63,6 +63,7 @@ def hardware_notes(assessment: Assessment, site: str) -> Iterator[Note]:
     if unknown := tuple(part for part in parts if part.state is Ownership.UNKNOWN):
         yield Note("not-known", (), (), unknown)
     yield from _part_notes(assessment.blueprint, site)
+    yield from _shared_disk_notes(assessment.blueprint.machines_at(site))
     if terms.reused_hosts and "servers" not in terms.owned:
         yield _note("reused", hosts=terms.reused_hosts)
     clusters = assessment.blueprint.clusters_at(site)
@@ -101,12 +102,18 @@ def _part_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
             yield _note("usb-server", _USB_SERVER, names=names)
     if any(cluster.storage.attached for cluster in blueprint.clusters_at(site)):
         yield _note("attached")
-    if sharing := {vm.workload for vm in blueprint.machines_at(site) if vm.size.shared}:
-        system = figure(NODE_SIZE, "disk_gb")
-        yield _note("shared-disks", NODE_SIZE, names="\n".join(sorted(sharing)), system=system)
     third = {vm.workload for vm in blueprint.machines_at(site) if vm.role is Role.EXTENDED}
     if third:
         yield _note("extended", names="\n".join(sorted(third)))
+
+
+def _shared_disk_notes(machines: Sequence[Machine]) -> Iterator[Note]:
+    if sharing := {vm.workload for vm in machines if vm.size.shared}:
+        system = figure(NODE_SIZE, "disk_gb")
+        yield _note("shared-disks", NODE_SIZE, names="\n".join(sorted(sharing)), system=system)
+    if direct := [vm for vm in machines if vm.size.direct]:
+        names = "\n".join(sorted({vm.workload for vm in direct}))
+        yield _note("direct-disks", names=names, size=ceil(sum(vm.size.direct for vm in direct)))
 
 
 def _space_notes(assessment: Assessment, clusters: Sequence[Cluster]) -> Iterator[Note]:

@@ -3,6 +3,7 @@
 import json
 import random
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
@@ -347,6 +348,11 @@ def test_a_witness_and_a_line_without_copies_are_missed_when_removed(parts, gone
     result = assessed(parts)
     assert result.status == "met"
     assert without(result, PartKind(gone)).status in ("at-risk", "not-met")
+
+
+def test_the_schema_names_every_kind_of_part():
+    schema = (Path(__file__).parents[3] / "docs/schemas/assessment.schema.json").read_text("utf-8")
+    assert json.dumps(list(PartKind)) in schema
 
 
 ITEMS = {

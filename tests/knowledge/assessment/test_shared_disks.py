@@ -6,6 +6,7 @@ import pytest
 
 from facts.machines import Machine
 from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.order_notes import hardware_notes
 from knowledge.search.proposals.variants import recommended
 from tests.support.sized_designs import AS_OF, sized_design
 
@@ -52,6 +53,8 @@ def test_disks_on_an_array_of_the_guests_are_ordered_there():
     assert stored_gb(result) == 2 * SYSTEM_GB
     (item,) = (item for item in result.order if item.code == "array-capacity/iscsi")
     assert item.count == 6  # 4,872 GiB are 5.2 TB
+    notes = {note.key: dict(note.values) for note in hardware_notes(result, "A")}
+    assert notes["direct-disks"]["size"] == 5000 - SYSTEM_GB
 
 
 def test_a_replica_of_the_nodes_holds_the_data_once():
