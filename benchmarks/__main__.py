@@ -1,7 +1,7 @@
 """Measures, and writes docs/figures.md: ``python -m benchmarks [PART ...]``.
 
 Parts: branches, commands, engine, inference, inquiry, large-inputs, methods, pictures, proposals,
-sizing, browser (which needs Chromium); all without a name.
+sizing, browser and changes (these two need Chromium); all without a name.
 """
 
 from __future__ import annotations
@@ -13,6 +13,7 @@ from collections.abc import Callable, Iterable, Mapping
 from benchmarks import (
     branches,
     browser,
+    changes,
     commands,
     engine,
     inference,
@@ -37,6 +38,7 @@ PARTS: Mapping[str, Callable[[], Iterable[Figure]]] = {
     "proposals": proposals.figures,
     "sizing": sizing.figures,
     "browser": browser.figures,
+    "changes": changes.figures,
 }
 
 

@@ -17,7 +17,7 @@ from diagrams.picture.picture import Picture
 from diagrams.rendering import render
 from facts.design import Design
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.reasoning.advisor import advise
+from knowledge.search.proposals.variants import recommended
 from screens.questionnaire.sections import MORE
 from tests.browser import driver
 
@@ -97,7 +97,7 @@ def compared(
     """Measure the designs of these names on every tab; so many clicks of each kind."""
     for name in names:
         design = clicked_designs.designs()[name]
-        picture = _picture(design)
+        picture = picture_of(design)
         for tab in TABS:
             page = prepared(browser, server, folder, design, tab)
             shown = pages.widgets(page)
@@ -113,9 +113,9 @@ def compared(
             yield found
 
 
-def _picture(design: Design) -> str:
+def picture_of(design: Design) -> str:
     """The drawing that both tabs show first."""
-    picture = Picture(assessment_of(advise(design, "2026-11-22")), "en")
+    picture = Picture(assessment_of(recommended(design, "2026-11-22")), "en")
     svg = render(as_dot(picture.canvas()), "svg")
     return "" if svg is None else svg.decode("utf-8")
 

@@ -29,11 +29,13 @@ _SWITCHES = (
 class Click:
     """What one click cost: milliseconds in all and until the server's last word, and its words.
 
-    ``whole`` ends with the frame that shows the last change; ``server`` begins when the answer
-    leaves the page. ``changed`` says whether the page reads otherwise than before.
+    ``whole`` ends with the frame that shows the last change, and ``picture`` with the one that
+    shows the new status and picture; ``server`` begins when the answer leaves the page.
+    ``changed`` says whether the page reads otherwise than before.
     """
 
     whole: float
+    picture: float
     server: float
     messages: int
     bytes: int

@@ -4,9 +4,10 @@
   const QUIET_MS = 150; // so long nothing may change before a click counts as answered
   const APP = "[data-testid=stApp]";
   const CONTENT = "[data-testid=stMain], [data-testid=stSidebar]";
+  const RESULT = ".st-key-recommendation, .st-key-picture-image"; // the status and the picture
   const noted = { clicked: 0, sent: 0, received: 0, messages: 0, bytes: 0 };
   const first = { content: 0 };
-  let changed = 0, painted = 0, rest = 0, armed = false;
+  let changed = 0, painted = 0, pictured = 0, rest = 0, armed = false;
 
   // The messages of Streamlit's own connection: when the answer left, when the last word came.
   const Plain = window.WebSocket;
@@ -31,6 +32,11 @@
   const drawn = () => [...document.images].every((image) => image.complete);
   const next = () => requestAnimationFrame(() => { painted = performance.now(); });
 
+  function noteResult(node) {
+    const element = node instanceof Element ? node : node.parentElement;
+    if (element?.closest(RESULT)) requestAnimationFrame(() => { pictured = performance.now(); });
+  }
+
   function start(event) {
     if (!armed || !event.isTrusted) return;
     if (event.type === "keydown" && event.key !== "Enter") return;
@@ -39,12 +45,16 @@
   function begin(time) {
     armed = false;
     Object.assign(noted, { clicked: time, sent: 0, received: 0, messages: 0, bytes: 0, ended: false });
-    rest = changed = 0;
+    rest = changed = pictured = 0;
   }
   window.addEventListener("pointerup", start, true); // some buttons act on it, before the click
   window.addEventListener("keydown", start, true);
   document.addEventListener("load", (event) => {
-    if (event.target instanceof HTMLImageElement) { changed = performance.now(); next(); }
+    if (event.target instanceof HTMLImageElement) {
+      changed = performance.now();
+      next();
+      noteResult(event.target);
+    }
   }, true);
 
   function isContent(node) {
@@ -54,6 +64,9 @@
   new MutationObserver((records) => {
     const now = performance.now();
     for (const record of records) {
+      noteResult(record.target);
+      // Streamlit marks what it has not yet sent again, so an unchanged picture is noticed too.
+      if (record.attributeName === "data-stale") continue;
       if (record.attributeName === "data-test-script-state") {
         rest = now;
         next();
@@ -67,7 +80,7 @@
     )?.textContent.trim()) first.content = now;
   }).observe(document, {
     subtree: true, childList: true, characterData: true, attributes: true,
-    attributeFilter: ["src", "data-test-script-state"],
+    attributeFilter: ["src", "data-stale", "data-test-script-state"],
   });
 
   async function calm(patience_ms) {
@@ -85,6 +98,7 @@
     await calm(patience_ms);
     return {
       whole: painted - noted.clicked,
+      picture: (pictured || painted) - noted.clicked,
       server: noted.received - noted.sent,
       messages: noted.messages,
       bytes: noted.bytes,

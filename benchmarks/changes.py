@@ -1,0 +1,166 @@
+"""From a change to the new status and picture, in Chromium and beside a bare page.
+
+``python -m benchmarks changes`` takes the example with 300 machines, and the same workloads
+repeated up to 795 machines. ``python -m benchmarks.changes DESIGN`` takes a design file.
+
+*A size* is the growth of all machines of the first site, and *a tier* that of the largest workload.
+Both are typed under "All answers", beside the overview. *Use this* takes the first method that is
+offered, and *Use this variant* the second variant; each is undone before the next round. A figure
+is the median of the rounds. *Complete* includes what follows the picture: the tables of methods,
+the search for a cure, and the next question. The bare page has as many widgets and a picture.
+"""
+
+from __future__ import annotations
+
+import statistics
+import sys
+import tempfile
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
+from itertools import count
+from pathlib import Path
+
+from playwright.sync_api import Browser, Locator, Page
+
+from benchmarks import clicked_designs, clicks, pages, servers
+from benchmarks.figures import Figure
+from benchmarks.pages import Click
+from facts.design import Design, Entity
+from facts.design_file import load
+from knowledge.text.catalogue import phrase
+from screens.questionnaire.sections import MORE
+from screens.session.tier_edits import machine_count, with_initial_tiers
+from tests.browser import driver
+
+EXAMPLE = servers.ROOT / "examples" / "sized-vmware-exit-2025.yaml"
+_ORDINARY, _LARGE = 300, 795
+_TARGET_MS, _LARGE_TARGET_MS = 1000, 3000
+_ROUNDS = 5
+_Change = Callable[[int], Click]
+"""Makes the change of a round."""
+
+
+def figures() -> Iterator[Figure]:
+    """An ordinary and a large estate."""
+    example = _loaded(EXAMPLE)
+    yield from measured(example)
+    yield from measured(_enlarged(example, _LARGE))
+
+
+def measured(design: Design) -> Iterator[Figure]:
+    """Each kind of change on a design, with a server of its own."""
+    design = with_initial_tiers(design, "en")
+    largest = max(design.workloads, key=lambda workload: len(workload.machines))
+    # the first workload is the one that "All answers" shows
+    others = (workload for workload in design.workloads if workload is not largest)
+    design = replace(design, workloads=(largest, *others))
+    machines = machine_count(design.workloads)
+    target = _TARGET_MS if machines <= _ORDINARY else _LARGE_TARGET_MS
+    with (
+        tempfile.TemporaryDirectory() as name,
+        pages.chromium() as browser,
+        servers.running(servers.ADVISOR) as server,
+    ):
+        folder, picture = Path(name), clicks.picture_of(design)
+        file = folder / "design.yaml"
+        file.write_bytes(clicked_designs.as_file(design))
+        for kind, prepare in _KINDS.items():
+            page = pages.opened(browser, server.address)
+            driver.settle(page)
+            driver.upload(page, file)
+            change = prepare(page, design)
+            with servers.bare(folder, pages.widgets(page), picture, picture_follows=True) as bare:
+                ours, plain = _in_turn(browser, bare, change)
+            page.context.close()
+            what = f"{kind}, {machines:,} machines"
+            shown = statistics.median(click.picture for click in ours)
+            yield Figure(f"{what}, to the status and the picture", shown, " ms", target)
+            yield Figure(f"{what}, the slowest round", max(c.picture for c in ours), " ms")
+            yield Figure(f"{what}, complete", clicks.Series(ours).median, " ms", listed=True)
+            yield Figure(f"{what}, a bare page", clicks.Series(plain).median, " ms", listed=True)
+
+
+def _in_turn(
+    browser: Browser, bare: servers.Server, change: _Change
+) -> tuple[list[Click], list[Click]]:
+    beside = pages.opened(browser, bare.address)
+    pages.first_content(beside)
+    ours, plain = [], []
+    for turn in range(_ROUNDS):
+        plain.append(pages.clicked(beside, pages.bare_answer(beside, turn)))
+        ours.append(change(turn))
+    beside.context.close()
+    if not all(click.changed for click in ours):
+        raise RuntimeError("a click left the page as it was")
+    return ours, plain
+
+
+def _size(page: Page, design: Design) -> _Change:
+    field = _field(page, "site", design.sites[0], "growth_percent")
+    return lambda turn: _typed(page, field, str(35 + 15 * turn))
+
+
+def _tier(page: Page, design: Design) -> _Change:
+    workload = design.workloads[0]
+    field = _field(page, "workload", workload, "tier")
+    others = [tier.name for tier in design.tiers if tier.name != workload.answers.get("tier")]
+    return lambda turn: _typed(page, field, others[turn % len(others)])
+
+
+def _method(page: Page, _design: Design) -> _Change:
+    return lambda _: _used(page, "methods", "methods.screen.use", 0)
+
+
+def _variant(page: Page, _design: Design) -> _Change:
+    return lambda _: _used(page, "variants", "screens.variants.take", 1)
+
+
+_KINDS: Mapping[str, Callable[[Page, Design], _Change]] = {
+    "a changed size": _size,
+    "a changed tier": _tier,
+    "**Use this**": _method,
+    "**Use this variant**": _variant,
+}
+
+
+def _field(page: Page, kind: str, entity: Entity, question: str) -> Locator:
+    driver.sidebar(page)
+    driver.unfold(page, f"{kind}\n{entity.name}\n{MORE}")
+    return pages.widget(page, kind, entity.name, question, "en").locator("input")
+
+
+def _typed(page: Page, field: Locator, text: str) -> Click:
+    field.fill(text)
+    return pages.clicked(page, field, key="Enter")
+
+
+def _used(page: Page, screen: str, label: str, position: int) -> Click:
+    driver.tab(page, screen, "en")
+    buttons = page.get_by_role("button", name=phrase(label, "en"), exact=True)
+    click = pages.clicked(page, buttons.nth(position))
+    pages.clicked(page, driver.widget(page, "undo").get_by_role("button").first)
+    return click
+
+
+def _loaded(file: Path) -> Design:
+    design = load(file).design
+    if design is None:
+        raise ValueError(f"{file} is no design")
+    return design
+
+
+def _enlarged(design: Design, machines: int) -> Design:
+    """The design with copies of its workloads under other names, up to so many machines."""
+    workloads = list(design.workloads)
+    copies = ((number, workload) for number in count(2) for workload in design.workloads)
+    while lacking := machines - machine_count(workloads):
+        number, workload = next(copies)
+        renamed = tuple(replace(vm, name=f"{vm.name}-{number}") for vm in workload.machines)
+        name = f"{workload.name} {number}"
+        workloads.append(replace(workload, name=name, machines=renamed[:lacking]))
+    return replace(design, workloads=tuple(workloads))
+
+
+if __name__ == "__main__":
+    for figure in measured(_loaded(Path(sys.argv[1]))):
+        print(*figure.cells(), sep=" | ", flush=True)
