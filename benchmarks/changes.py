@@ -138,7 +138,8 @@ def _used(page: Page, screen: str, label: str, position: int) -> Click:
     driver.tab(page, screen, "en")
     buttons = page.get_by_role("button", name=phrase(label, "en"), exact=True)
     click = pages.clicked(page, buttons.nth(position))
-    pages.clicked(page, driver.widget(page, "undo").get_by_role("button").first)
+    pages.clicked(page, driver.widget(page, "undo-button").get_by_role("button").first)
+    page.mouse.move(0, 0)  # its tooltip would cover the screens
     return click
 
 

@@ -36,8 +36,11 @@ def show() -> None:
         layout="wide",
         initial_sidebar_state=_SIDEBAR_WIDTH,
     )
-    written = json.dumps(ui_text("screens.being-written"), ensure_ascii=False)
-    st.html(f"<style>{_CSS}\n:root {{ --being-written: {written}; }}</style>")
+    notes = "".join(
+        f"--{name}: {json.dumps(ui_text(f'screens.{name}'), ensure_ascii=False)}; "
+        for name in ("being-written", "working")
+    )
+    st.html(f"<style>{_CSS}\n:root {{ {notes}}}</style>")
     # before any slow work, so that an answer reaches the browser's draft first
     draft.exchange(intake.pending_draft())
     with scheduler.RUNS.turn(), language.fixed_for_run():

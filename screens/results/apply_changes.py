@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import streamlit as st
 
@@ -93,6 +93,12 @@ def apply_proposal(index: Index, design: Design, what: object, undo_key: str) ->
     if state.design() == index.design:  # else an answer arrived together with the click
         state.apply(design, what)
         focus_widget(undo_key)
+
+
+def apply_advised(index: Index, advice: Advice, what: object, undo_key: str) -> None:
+    """The same for a design that has its advice already."""
+    state.expect(advice)
+    apply_proposal(index, replace(advice.design, proposed={}), what, undo_key)
 
 
 def show_undo_notice(message: str, undo_key: str) -> None:

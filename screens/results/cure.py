@@ -194,7 +194,8 @@ def _cured(design: Design, rows: Sequence[Row], cure: Cure) -> Design | None:
 
 
 def _is_met(design: Design, before: Advice) -> bool:
-    return assessment_of(recommended(completed(design), before.as_of, before)).status is Status.MET
+    state.expect(after := recommended(completed(design), before.as_of, before))
+    return assessment_of(after).status is Status.MET
 
 
 def show_applied(assessment: Assessment) -> None:

@@ -10,7 +10,7 @@ import streamlit as st
 from facts.visible_text import visible
 from knowledge.estate.blueprint.model import Event
 from knowledge.guidance import Guidance
-from knowledge.search.proposals.method_remedies import design_after, house_rule_way, remedy_of
+from knowledge.search.proposals.method_remedies import advice_after_way, house_rule_way, remedy_of
 from knowledge.search.proposals.methods import (
     MAIN_COPIES,
     METHODS,
@@ -35,7 +35,7 @@ from screens.common.reasons import primary_link
 from screens.common.summary_text import name_list
 from screens.common.verdict_badge import verdict_badge
 from screens.results import picture_panel
-from screens.results.apply_changes import apply_proposal, show_undo_notice
+from screens.results.apply_changes import apply_advised, show_undo_notice
 from screens.results.details.why_tree import WhyTree
 from screens.session import state
 from screens.streamlit_support.escape_markdown import escaped, small
@@ -216,7 +216,7 @@ def _show_remedy(index: Index, table: MethodTable, method: Method, key: str) -> 
         key=f"method-remedy\n{key}",
         icon=":material/build:",
         wrap=True,
-        on_click=lambda: apply_proposal(index, design_after(table, way), used, _UNDO),
+        on_click=lambda: apply_advised(index, advice_after_way(table, way), used, _UNDO),
     )
 
 
@@ -236,7 +236,7 @@ def _show_action(
             ui_text("methods.screen.use"),
             key=f"method-use\n{key}",
             help=hint,
-            on_click=lambda: apply_proposal(index, table.design_with(method), used, _UNDO),
+            on_click=lambda: apply_advised(index, table.advice_with(method), used, _UNDO),
             width="stretch",
         )
 

@@ -127,7 +127,9 @@ def _count(warnings: Sequence[str]) -> str:
 
 def _adopt(proposal: Proposal, number: int) -> None:
     """Adopt a variant; this can be undone."""
-    state.commit_quietly(proposal.choose(number).given)
+    chosen = proposal.choose(number)
+    state.expect(chosen.advice)
+    state.commit_quietly(chosen.given)
     open_tab.go_to(open_tab.FIRST)
 
 

@@ -194,6 +194,11 @@ def advice() -> Advice:
     return kept
 
 
+def expect(coming: Advice) -> None:
+    """Hand in what ``recommended`` gave for a design that is about to be committed."""
+    st.session_state[_ADVICE] = coming
+
+
 def proposed_answers() -> Answers | None:
     """The answers including the best variant's proposals; None if nothing is proposed."""
 

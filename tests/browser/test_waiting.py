@@ -71,6 +71,21 @@ def test_a_file_that_takes_long_says_so(page):
     )
 
 
+def test_a_long_run_says_so_until_it_ends(page):
+    note = """() => {
+      const { content, visibility } = getComputedStyle(document.querySelector(".stApp"), "::after");
+      return visibility === "visible" ? content : "";
+    }"""
+    words = phrase("screens.working", "en")
+    driver.open_example(page, "en", "reference-design-2022")
+    driver.tab(page, "hand-over", "en")
+    page.get_by_text(phrase("screens.inquiry.check-all", "en")).click()
+    page.wait_for_function(f"words => ({note})().includes(words)", arg=words)
+    page.get_by_role("tab").nth(1).click()
+    driver.settle(page)
+    assert words not in page.evaluate(note)
+
+
 def test_three_hundred_workloads_alike_leave_the_page_usable(open_page, tmp_path):
     file, page = tmp_path / "alike.yaml", open_page("en")
     file.write_bytes(write(alike(300, 1)).encode())

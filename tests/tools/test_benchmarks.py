@@ -151,7 +151,7 @@ def test_percentiles() -> None:
 
 
 def _series(whole: float) -> Series:
-    return Series([Click(whole, whole / 2, 10, 1000, changed=True) for _ in range(3)])
+    return Series([Click(whole, whole, whole / 2, 10, 1000, changed=True) for _ in range(3)])
 
 
 def test_the_page_on_the_browser_says_which_goals_are_met() -> None:

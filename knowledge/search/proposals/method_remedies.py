@@ -7,7 +7,6 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from itertools import chain, islice
 
-from facts.design import Design
 from facts.question_bank import UNKNOWN, Value
 from knowledge.advice import Advice, Fact, Reason
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -25,6 +24,7 @@ from knowledge.search.proposals.method_rows import Method
 from knowledge.search.proposals.methods import METHODS, MethodTable
 from knowledge.search.proposals.open_points import TWO_PLACES
 from knowledge.search.proposals.variant_search import OneCluster, one_cluster_for
+from knowledge.search.proposals.variants import recommended
 from knowledge.search.remedies import achievable_limit, is_shortage, remedies
 from knowledge.tables.method_support import BY_EDITION, DISKS, UNREPLICATED
 from knowledge.tables.worthwhile_answers import LATER, worthwhile, worthwhile_answers
@@ -95,11 +95,12 @@ def house_rule_way(row: Method) -> Way | None:
     return Way(((HOUSE_RULE, "allow"),), row)
 
 
-def design_after(table: MethodTable, way: Way) -> Design:
-    """The design once a way is taken; allowing both clusters does not yet choose the method."""
+def advice_after_way(table: MethodTable, way: Way) -> Advice:
+    """The advice once a way is taken; allowing both clusters does not yet choose the method."""
     if way.changes[0][0] == HOUSE_RULE:
-        return changed(replace(table.advice.design, proposed={}), way.changes)
-    return table.design_with(way.row, way.changes)
+        advice = table.advice
+        return recommended(changed(advice.design, way.changes), advice.as_of, advice)
+    return table.advice_with(way.row, way.changes)
 
 
 def _remedy(table: MethodTable, row: Method) -> Remedy:

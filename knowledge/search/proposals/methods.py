@@ -155,8 +155,12 @@ class MethodTable:
         """The row of a method if some answers were different."""
         return self._tried(method.event, method.id, changes)
 
-    def design_with(self, method: Method, changes: Sequence[Change] = ()) -> Design:
-        """The answers that make a method the chosen one, with the figures that its row shows.
+    def design_with(self, method: Method) -> Design:
+        """The answers that make a method the chosen one."""
+        return replace(self.advice_with(method).design, proposed={})
+
+    def advice_with(self, method: Method, changes: Sequence[Change] = ()) -> Advice:
+        """The advice once a method is the chosen one, with the figures that its row shows.
 
         ``changes`` are those after which the row was tried.
         """
@@ -166,13 +170,15 @@ class MethodTable:
         # the fewer answers are written, the more stays open to later proposals
         for fate in (Other.DROPPED,) if method.conflict else (Other.OPEN, Other.KEPT):
             change = self._change(advice, method.event, method.id, fate, changes, trial=False)
-            fresh = assessment_of(recommended(change.design, advice.as_of, advice))
+            after = recommended(change.design, advice.as_of, advice)
+            fresh = assessment_of(after)
             figures = [row.achieved for row in figures_of(fresh, change.names, method.event)]
             workload = fresh.blueprint.workloads[change.names[0]]
             if figures == shown and chosen_method(workload, other) == chosen_method(built, other):
-                return change.design
+                return after
         # Proposing anew leads to another platform than the one that the method was tried on.
-        return adopted(self._build(advice, change, method.id, changes).design)
+        tried = self._build(advice, change, method.id, changes)
+        return recommended(adopted(tried.design), advice.as_of, advice)
 
     @cached_property
     def _base(self) -> Advice:

@@ -26,6 +26,7 @@ variants.take: {en: Use this variant, ja: この案を採用}
 
 requirements.shortage: {en: "{subject} ({event}): {required} needed, {achieved} available.", ja: "{subject} ({event}): {required}が必要ですが、使用できるのは{achieved}です。"}
 requirements.choose: {en: Show the reasons for a requirement and what to change, ja: 判定の根拠と対応案を表示する要件}
+working: {en: "Working out the result…", ja: "結果を計算しています…"}
 requirements.searching: {en: Looking for the smallest change, ja: 最小限の変更を探しています}
 requirements.apply: {en: Apply this change, ja: この変更を適用}
 requirements.concede: {en: Relax the requirement, ja: 要件を緩和}

@@ -13,7 +13,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import Point, changed
 from knowledge.search.proposals.method_changes import is_in_guests
-from knowledge.search.proposals.method_remedies import design_after, remedy_of
+from knowledge.search.proposals.method_remedies import advice_after_way, remedy_of
 from knowledge.search.proposals.methods import METHODS, chosen_method
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.search.method_remedies import remedy_text
@@ -48,7 +48,7 @@ def alone(site, workload="product: sql-server"):
 
 
 def after_the_remedy(methods, row):
-    design = design_after(methods, remedy_of(methods, row).ways[0])
+    design = advice_after_way(methods, remedy_of(methods, row).ways[0]).design
     return table(recommended(parse(write(design)).design, AS_OF))
 
 
