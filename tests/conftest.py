@@ -101,25 +101,11 @@ def full() -> bool:
     return FULL
 
 
-@pytest.fixture(autouse=True)
-def assumptions_not_tried(request: pytest.FixtureRequest) -> Iterator[None]:
-    """Trying each assumption takes most of a report's time, and fills one of its sections.
-
-    It is left to the tests of whole outputs, those marked ``tries_assumptions``, and the long form.
-    """
-    wanted = FULL or request.node.get_closest_marker("tries_assumptions")
-    with pytest.MonkeyPatch.context() as patch:
-        if not wanted and not request.node.nodeid.startswith(_WHOLE_OUTPUTS):
-            patch.setattr("documents.explanations.checks.MAX_TRIED", 0)
-        yield
-
-
 @pytest.fixture
 def nothing_searched() -> Iterator[None]:
     """Reports as of designs too large for searches, which take most of the time of the others."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("knowledge.search.what_if.analysis._MAX_JUDGED", 0)
-        patch.setattr("documents.explanations.checks.MAX_TRIED", 0)
         patch.setattr("documents.explanations.still_open.BUDGET", 0)
         yield
 
