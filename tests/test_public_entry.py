@@ -53,7 +53,6 @@ def test_a_bad_file_variant_or_language_is_named(tmp_path):
         report(assess(design, DAY), "de")
 
 
-@pytest.mark.tries_assumptions
 def test_a_result_can_be_copied_and_sent_to_another_process(tmp_path):
     result = assess(load(saved(tmp_path, OPEN % "10 s")), DAY)
     # Searches and documents leave more with the advice, which has to travel too.

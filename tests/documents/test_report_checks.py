@@ -19,8 +19,6 @@ from knowledge.search.what_if.analysis import inquiries
 from knowledge.text.search.changes import flip_words
 from tests.support.example_advice import AS_OF, ROOT
 
-pytestmark = pytest.mark.tries_assumptions
-
 FCI = ROOT / "examples" / "fci-on-vhd-set-2019.yaml"
 SITE = (
     "schema: 1\nsites:\n"
