@@ -61,7 +61,7 @@ def section(context: Context) -> Iterator[str]:
         for area in _ROWS
         if area in areas
     ]
-    yield context.text("limits.assumed" if rows else "documents.checks.none-assumed")
+    yield context.introduce("limits.assumed" if rows else "documents.checks.none-assumed")
     if rows:
         head = context.columns("assumption", "changes", area="limits")
         yield from context.table(context.text("rationale.section.assumptions"), head, rows)

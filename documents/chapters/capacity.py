@@ -43,7 +43,7 @@ def section(context: Context) -> Iterator[str]:
     lines = list(_lines(context))
     measured = any(use.usages for use in uses.values())
     if measured:
-        yield context.text("load.about")
+        yield context.introduce("load.about")
     elif any(vm.size.memory for own in context.workloads for vm in own.machines):
         yield context.text("rationale.load.no-hosts")
     else:

@@ -41,7 +41,8 @@ _SAME_AS_CONDITION = "witness"
 class Decision:
     """A question and its recommendation as Markdown, with the key of the section that tells more.
 
-    It deals with the ``findings``. Surviving a disaster at the sites ``condition_at`` rests on it.
+    It deals with the ``findings``. Surviving a disaster at the sites ``condition_at`` rests on it,
+    and ``condition`` is the key of the words for that.
     """
 
     question: str
@@ -49,6 +50,7 @@ class Decision:
     section: str = ""
     findings: frozenset[str] = frozenset()
     condition_at: frozenset[str] = frozenset()
+    condition: str = ""
 
 
 def decisions_of(context: Context) -> Sequence[Decision]:
@@ -157,11 +159,19 @@ def _mirrors(context: Context) -> Iterator[Decision]:
     if {Ownership.OWNED, Ownership.NEW} <= states:
         advice = [context.text("front_page.second-array.advice"), *_without_mirror(context)]
         question = context.text("front_page.second-array")
-        yield Decision(question, context.sentences(advice), "variants", condition_at=sites)
+        yield Decision(
+            question,
+            context.sentences(advice),
+            "variants",
+            condition_at=sites,
+            condition="second-array",
+        )
     if sites:
         key = "front_page.mirror.owned" if Ownership.OWNED in states else "front_page.mirror"
         advice_text = context.text("front_page.mirror.advice")
-        yield Decision(context.text(key), advice_text, "order", condition_at=sites)
+        yield Decision(
+            context.text(key), advice_text, "order", condition_at=sites, condition="mirror"
+        )
 
 
 def _without_mirror(context: Context) -> Iterator[str]:
@@ -177,7 +187,12 @@ def _provisions(context: Context) -> Iterator[Decision]:
     parts, language = context.blueprint.infrastructure, context.language
     witnesses = (part for part in parts if part.kind is PartKind.WITNESS)
     if sites := frozenset(part.site for part in witnesses if part.place.area is Area.THIRD):
-        yield Decision(*_worded(context, "third-place"), "platform", condition_at=sites)
+        yield Decision(
+            *_worded(context, "third-place"),
+            "platform",
+            condition_at=sites,
+            condition="third-place",
+        )
     doubtful = (
         part
         for part in parts

@@ -54,7 +54,7 @@ def section(context: Context) -> Iterator[str]:
         for lines, labels in alike.items()
         for index, cells in enumerate(lines)
     ]
-    yield context.text("effects.about.sites" if context.sites[1:] else "effects.about")
+    yield context.introduce("effects.about.sites" if context.sites[1:] else "effects.about")
     head = context.columns("event", "effect", "whom", area="effects")
     yield from context.table(context.text("rationale.section.failures"), head, rows)
     failures = context.assessment.failures

@@ -90,7 +90,7 @@ def _counts(context: Context, lines: Sequence[Line], sites: Sequence[str]) -> li
     language, prices, total = context.language, context.advice.design.prices, _total(lines)
     at = grouped((line.item.site, line) for line in lines)
     cells = [quantity(_total(at[site]), language) if site in at else "" for site in sites]
-    cells.append(quantity(total, language))
+    cells.append(quantity(total, language, with_unit=True))
     if prices:
         cells += [money(price_of(total.code, prices)), money(amount(total, prices))]
     return [*map(escape, cells)]

@@ -13,7 +13,7 @@ from documents.writing.grouping import grouped
 from documents.writing.markdown import escape, heading, status
 from knowledge.estate.assessment.model import Measure, Row, Status, worst
 from knowledge.estate.blueprint.model import Event
-from knowledge.estate.capacity.failures import EVENTS, FATES, SITE_LOSSES, Fate, Span
+from knowledge.estate.capacity.failures import DOWN, EVENTS, FATES, SITE_LOSSES, Fate, Span
 from knowledge.guidance import guidance
 from knowledge.text.catalogue import first_phrase
 from knowledge.text.estate.assessment import (
@@ -189,7 +189,7 @@ def _unrequired(
 ) -> Iterator[list[str]]:
     fates = fates_after(context, event)
     others = (name for name in fates if name not in required)
-    alike = grouped((_unrequired_fate(context, event, name, fates[name]), name) for name in others)
+    alike = grouped((_unrequired_fate(context, event, fates[name]), name) for name in others)
     own_sites = {context.blueprint.workloads[name].site for name in required}
     for expected, names in alike.items():
         elsewhere = any(context.blueprint.workloads[name].site not in own_sites for name in names)
@@ -204,12 +204,9 @@ def _unrequired(
         ]
 
 
-def _unrequired_fate(context: Context, event: Event, name: str, fate: Fate) -> str:
-    blueprint = context.blueprint
-    workload = blueprint.workloads[name]
-    if event is Event.SITE and not (workload.copy or workload.offsite):
-        stretched = blueprint.clusters[workload.cluster].stretched
-        return context.text(f"front_page.{'may-stop' if stretched else 'rebuilt'}")
+def _unrequired_fate(context: Context, event: Event, fate: Fate) -> str:
+    if event is Event.SITE and fate.what == DOWN:
+        return context.text("front_page.rebuilt")
     text = capitalised(_range(context, "outage", [fate.outage]))
     return context.text("front_page.by-hand", what=text) if fate.needs_operator else text
 

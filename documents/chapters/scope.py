@@ -76,7 +76,9 @@ def section(context: Context) -> Iterator[str]:
         system_of(blueprint, own, vm) for own in context.workloads for vm in own_machines(own)
     )
     tiered = any(tier_name(blueprint, own) for own in context.workloads)
-    yield context.text(f"scope.about.{'systems' if named else 'tiers' if tiered else 'unnamed'}")
+    yield context.introduce(
+        f"scope.about.{'systems' if named else 'tiers' if tiered else 'unnamed'}"
+    )
     if named or tiered or context.sites[1:]:
         yield from _systems(context, tiered=tiered)
     rows = list(_operating_systems(context))

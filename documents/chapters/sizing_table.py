@@ -43,9 +43,9 @@ def sizing_table(assessment: Assessment, language: str) -> Iterator[str]:
         yield table([phrase(f"sizing.column.{column}", language) for column in _COLUMNS], rows)
 
 
-def sizings_side_by_side(advice: Advice, language: str, *, mixed: bool = True) -> Iterator[str]:
+def sizings_side_by_side(advice: Advice, language: str) -> Iterator[str]:
     """The sizings and what was measured, as Markdown; nothing without measurements."""
-    if compared := sizings(advice, mixed=mixed):
+    if compared := sizings(advice):
         head, rows = comparison(compared, language)
         yield table([*map(escape, head)], [[*map(escape, row)] for row in rows])
     if texts := [*measured_texts(advice, language)]:

@@ -18,7 +18,7 @@ _ALWAYS_SHOWN = (
     *("processors", "memory", "disk_gb", "survive"),
     *("host_release", "host_count", "host_memory", "volume_gb", "adapters"),
     *("host_cores", "growth_percent", "replica_mbps", "existing", "vsphere", "witness.two_places"),
-    *("second_copy.changed_gb", "daily_change_percent", "software_assurance", "replaced"),
+    *("second_copy.changed_gb", "daily_change_percent", "software_assurance", "old_hosts"),
 )
 """Questions, or families of them, that have their place in other chapters."""
 _TOPICS = {decision.wish: topic for topic, decision in DECISIONS.items()}

@@ -136,9 +136,11 @@ def _verdict(context: Context) -> str:
     assessment = context.assessment
     texts = [escape(status_text(assessment, context.language))]
     decisions = decisions_of(context)
-    conditions = [number for number, decision in enumerate(decisions, 1) if decision.condition_at]
-    if conditions and assessment.status is Status.MET:
-        when = numbers_text(context, conditions)
-        texts.append(context.text("front_page.conditional", decisions=when))
-
+    conditions = {number: own.condition for number, own in enumerate(decisions, 1) if own.condition}
+    required = any(event is Event.SITE for _, event in context.rows)
+    if conditions and required and assessment.status is Status.MET:
+        words = (context.text(f"front_page.condition.{key}") for key in conditions.values())
+        what = listed(words, context.language, "front_page.numbers.and")
+        reference = numbers_text(context, [*conditions])
+        texts.append(context.text("front_page.conditional", what=what, decisions=reference))
     return f"**{context.sentences(texts)}**"

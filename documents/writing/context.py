@@ -151,6 +151,10 @@ class Context:
             yield Caption(self.text("report.table", number=number, title=title))
         yield table(head, rows, numeric)
 
+    def introduce(self, key: str) -> str:
+        """A text that leads to the next table, whose number it may name as ``{table}``."""
+        return self.text(key, table=f"{self.numbering.chapter}-{self.numbering.tables + 1}")
+
     def vms(self, count: int) -> str:
         """A number of virtual machines."""
         return vm_count(count, self.language)

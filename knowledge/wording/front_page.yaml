@@ -9,13 +9,13 @@ at-each: {en: "{what} each at {site}", ja: "{site}にそれぞれ{what}"}
 next: {en: "{one}; {other}", ja: "{one}、{other}"}
 and: {en: "{one}, and {other}", ja: "{one}、{other}"}
 cluster: {en: "a cluster of {hosts} hosts on {storage}", ja: "ホスト {hosts} 台のクラスター ({storage})"}
-clusters: {en: "{count} clusters ({hosts} hosts in all) on {storage}", ja: "{storage}を使用する クラスター {count} 組 (ホスト計 {hosts} 台)"}
-stretched: {en: "one cluster of {hosts} hosts across two locations on {storage}", ja: "{storage}を使用し、2 か所にまたがるホスト {hosts} 台のクラスター"}
-cluster.uncounted: {en: "a cluster on {storage}", ja: "{storage}を使用するクラスター"}
+clusters: {en: "{count} clusters ({hosts} hosts in all) on {storage}", ja: "クラスター {count} 組 (ホスト計 {hosts} 台、{storage})"}
+stretched: {en: "one cluster of {hosts} hosts across two locations on {storage}", ja: "ホスト {hosts} 台を 2 か所に分けたクラスター ({storage})"}
+cluster.uncounted: {en: "a cluster on {storage}", ja: "クラスター ({storage})"}
 standalone: {en: "{hosts} standalone hosts", ja: "スタンドアロン ホスト {hosts} 台"}
 standalone.uncounted: {en: standalone hosts, ja: スタンドアロン ホスト}
 single: {en: one standalone host, ja: スタンドアロン ホスト 1 台}
-storage.s2d: {en: Storage Spaces Direct (S2D), ja: 記憶域スペース ダイレクト (S2D)}
+storage.s2d: {en: Storage Spaces Direct (S2D), ja: 記憶域スペース ダイレクト}
 storage.iscsi: {en: iSCSI storage, ja: iSCSI ストレージ}
 storage.fc-san: {en: Fibre Channel storage, ja: FC ストレージ}
 storage.shared-sas: {en: shared SAS storage, ja: 共有 SAS ストレージ}
@@ -29,7 +29,10 @@ recovery.automatic.more: {en: "service resumes automatically for {whom}", ja: "{
 recovery.manual: {en: "an operator restores service for {whom}", ja: "{whom}は担当者の操作で復旧する"}
 recovery.manual.more: {en: "an operator restores service for {whom}", ja: "{whom}は担当者の操作で復旧し"}
 recovery.none: {en: "no recovery is assured for {whom}", ja: "{whom}は復旧を見込めない"}
-conditional: {en: "For a disaster, this depends on {decisions} below.", ja: "ただし、被災時の要件は、{decisions}が前提となる。"}
+conditional: {en: "For a disaster, that rests on {what} ({decisions}).", ja: "ただし、被災時の要件は、{what}が前提となる ({decisions})。"}
+condition.second-array: {en: a second storage system, ja: 2 台目のストレージ装置の購入}
+condition.mirror: {en: "the vendor's confirmation of the mirror", ja: 筐体間ミラーについてのベンダーの確認}
+condition.third-place: {en: a witness at a third location, ja: 第 3 の拠点へのクォーラム監視の設置}
 
 requirements: {en: Requirements, ja: 要件の達成状況}
 column.event: {en: Event, ja: 事象}
@@ -62,7 +65,6 @@ available: {en: "{what} available", ja: "使用可能量は{what}"}
 not-known: {en: not known, ja: 不明}
 none: {en: None, ja: なし}
 rebuilt: {en: Down until rebuilt or restored, ja: 再構築または復元まで停止}
-may-stop: {en: May stop until rebuilt or restored, ja: 停止する場合がある}
 not-required: {en: Not required, ja: 対象外}
 met-if: {en: Met with conditions, ja: 条件付き達成}
 
@@ -105,7 +107,7 @@ provide: {en: "Can this be provided: {what}?", ja: "設計の前提 ({what})"}
 provide.advice: {en: "Confirm it; the design rests on it.", ja: 満たせることを発注前に確認する。}
 site-loss: {en: "Accept that losing a site stops all its VMs?", ja: サイトの被災による全停止の受容}
 site-loss.advice: {en: "If not, add a second site or an off-site copy to the design.", ja: 受容できない場合は、復旧サイトまたは遠隔地の複製を設計に加える。}
-risk: {en: "Accept this risk for {whom}: {what}?", ja: "{what} ({whom})"}
+risk: {en: "Accept this risk for {whom}: {what}?", ja: "{whom}: {what}"}
 risk.read: {en: "Weigh it before signing.", ja: 内容を確認し、受容するかを判断する。}
 move: {en: "Accept an outage of each VM for the move?", ja: 移行に伴う各仮想マシンの停止}
 move.advice: {en: "Yes; agree the outage windows with the owners.", ja: 停止できる時間帯を、システムの所管部署と合意する。}

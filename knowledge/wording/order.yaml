@@ -3,6 +3,7 @@ title: {en: "Order list", ja: "調達品一覧"}
 nothing: {en: "Nothing to order", ja: "調達するものはない"}
 hardware: {en: "Equipment", ja: "機器"}
 at-least: {en: "at least {quantity}", ja: "{quantity}以上"}
+with-unit: {en: "{count}", ja: "{count} {unit}"}
 to-be-sized: {en: "to be sized", ja: "未算定"}
 counted: {en: "{quantity} × {item}", ja: "{item} × {quantity}"}
 measured: {en: "{item}: {quantity}", ja: "{item}: {quantity}"}

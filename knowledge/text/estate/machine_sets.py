@@ -125,7 +125,7 @@ def systems_text(systems: Iterable[str], language: str) -> str:
     return comma_list(
         (
             phrase("documents.join.of", language, what=name, who=count) if count > 1 else name
-            for name, count in counts.items()
+            for name, count in counts.most_common()
         ),
         language,
     )
