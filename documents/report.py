@@ -14,6 +14,7 @@ from documents.chapters import (
     changes,
     effects,
     purchase,
+    refused,
     risks,
     scope,
     summary,
@@ -42,6 +43,7 @@ _OUTLINE = {
     "scope": (
         Section("scope", scope.section, _has_machines),
         changes.SECTION,
+        refused.SECTION,
         Section("failures", effects.section, _has_machines),
     ),
     "why": why.SECTIONS,

@@ -10,9 +10,10 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import bullets, escape
 from knowledge.estate.assessment.load import required_cases
-from knowledge.estate.assessment.model import Measure
+from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.assessment.utilisation import Usage, Utilisation, utilisation
 from knowledge.estate.blueprint.model import Cluster, Event
+from knowledge.estate.capacity.failures import Span
 from knowledge.estate.capacity.packing import ANY_ORDER
 from knowledge.estate.capacity.site_capacity import NOT_STATED
 from knowledge.search.sizings import sizings
@@ -116,7 +117,7 @@ def _lines(context: Context) -> Iterator[list[str]]:
     rows = (row for row in context.assessment.rows if row.measure is Measure.BANDWIDTH)
     alike = grouped(
         (
-            (dict(row.values)["target"], row.least_required, row.required, row.achieved),
+            (dict(row.values)["target"], row.least_required, row.required, _stated(row)),
             str(dict(row.values)["source"]),
         )
         for row in rows
@@ -131,6 +132,10 @@ def _lines(context: Context) -> Iterator[list[str]]:
                 f"{offered[0]:,.0f} Mbps" if offered else context.text("load.ordered"),
                 f"{ceil(100 * needed / offered[0])} %" if offered and offered[0] else "–",
             ]
+
+
+def _stated(row: Row) -> Span | None:
+    return None if row.reason == "line-to-order" else row.achieved
 
 
 def _note(context: Context, cluster: Cluster, use: Utilisation) -> str:

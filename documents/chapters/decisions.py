@@ -19,21 +19,26 @@ from knowledge.estate.assessment.of_advice import leaving
 from knowledge.estate.assessment.risks import MAX_NAMED
 from knowledge.estate.blueprint.model import AnswerKey, Event
 from knowledge.estate.blueprint.parts import Area, Ownership, PartKind
+from knowledge.search.cures import cure_of, waits_for_refusal
 from knowledge.search.proposals.regrouping import TWO_SITES
 from knowledge.search.proposals.variants import variants_of
-from knowledge.text.catalogue import first_phrase, listed
+from knowledge.search.trials import MISSED
+from knowledge.text.catalogue import first_phrase
 from knowledge.text.estate.assessment import (
     cure_groups,
     is_self_explaining,
     requirement_text,
 )
 from knowledge.text.estate.cures import cure_text
+from knowledge.text.estate.machine_sets import enumeration
 from knowledge.text.estate.order import part_text
 from knowledge.text.search.refusals import refusals
 from knowledge.text.search.trade_offs import conditions
+from knowledge.text.sentences import capitalised, taken_apart
 
 _FINDINGS = {"guest-support-ended": "guest-out-of-support"}
 """The finding that reports the same as a row's reason, where their names differ."""
+_CLOSEST = "best-reachable"
 _SAME_AS_CONDITION = "witness"
 
 
@@ -64,7 +69,7 @@ def numbers_text(context: Context, numbers: Sequence[int]) -> str:
     if numbers[2:] and last - first + 1 == len(numbers):
         named = context.count_range(first, last)
     else:
-        named = listed(map(str, numbers), context.language, "front_page.numbers.and")
+        named = enumeration(map(str, numbers), context.language)
     return context.text(f"front_page.numbers{'' if numbers[1:] else '.one'}", numbers=named)
 
 
@@ -76,32 +81,42 @@ def _decisions(context: Context) -> list[Decision]:
 
 
 def _refused(context: Context) -> Iterator[Decision]:
-    for refusal in refusals(context.advice, context.language):
-        what = context.text(
-            "front_page.refused", whom=context.whom(refusal.names), what=prose(refusal.what)
+    refused = refusals(context.advice, context.language)
+    for (what, way_out), alike in grouped(
+        ((own.what, own.way_out), own) for own in refused
+    ).items():
+        whom = context.whom((name for own in alike for name in own.names), start=True)
+        advice = (
+            context.text("front_page.way-out", way=capitalised(prose(way_out)))
+            if way_out
+            else prose(taken_apart(alike[0].because, context.language)[-1])
         )
-        because = prose(refusal.because)
-        if refusal.way_out:
-            advice = context.text("front_page.way-out", way=prose(refusal.way_out))
-            yield Decision(context.sentences([what, because]), advice)
-        else:
-            yield Decision(what, because, findings=frozenset(refusal.about))
+        question = context.text("front_page.refused", whom=whom, what=prose(what))
+        yield Decision(question, advice, "refused", frozenset((*alike[0].about, _CLOSEST)))
 
 
 def _missed(context: Context) -> Iterator[Decision]:
     """One for the requirements that share a cure."""
-    assessment = context.assessment
-    groups = [group for group in cure_groups(assessment) if group[0].reason != "refused"]
+    advice, assessment = context.advice, context.assessment
+    groups = [
+        group
+        for group in cure_groups(assessment)
+        if group[0].reason != "refused" and not waits_for_refusal(advice, group[0])
+    ]
     groups += ((row,) for row in assessment.rows if row.status is Status.UNKNOWN)
-    cured: dict[str, list[Row]] = {}
+    cured: dict[object, list[tuple[str, Sequence[Row]]]] = {}
     for group in groups:
-        if cure := cure_text(context.advice, group[0], context.language, context.plain_names):
-            cured.setdefault(cure, []).extend(group)
-    for cure, rows in cured.items():
+        if text := cure_text(advice, group[0], context.language, context.plain_names):
+            cure = cure_of(advice, group[0]) if group[0].status in MISSED else None
+            shared = cure and all(point.entity != "workload" for point, _ in cure.changes)
+            cured.setdefault(cure.changes if cure and shared else text, []).append((text, group))
+    for alike in cured.values():
+        rows = [row for _, group in alike for row in group]
         findings = frozenset(_FINDINGS.get(row.reason, row.reason) for row in rows)
         is_risk = any(risk.findings[0].id in findings for risk in risk_texts.shown(context))
         section = "risks" if is_risk else "failures" if rows[0].workload else "capacity"
-        yield Decision(_miss(context, rows), escape(cure), section, findings)
+        fullest = max((text for text, _ in alike), key=len)
+        yield Decision(_miss(context, rows), escape(fullest), section, findings)
 
 
 def _miss(context: Context, rows: Sequence[Row]) -> str:
@@ -137,13 +152,13 @@ def _unanswered(context: Context) -> Iterator[Decision]:
         ((key.entity, key.question), key.name) for key in keys
     ).items():
         asked = by_id(entity)[question]
-        whom = context.whom(names, entity)
-        text = context.text(
-            "front_page.open" if any(names) else "front_page.open.general",
-            question=prose(asked.title[context.language]),
-            label=context.question(asked),
-            whom=whom,
+        # a Japanese table names a matter where an English one asks
+        text = (
+            context.question(asked)
+            if context.has_captions
+            else prose(asked.title[context.language])
         )
+        text = context.of(text, context.whom(names, entity) if any(names) else "")
         if question == "product_release":
             advice = context.text("front_page.open.release")
             yield Decision(text, advice, "risks", frozenset({"product-out-of-support"}))

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from documents.chapters.requirements import envelope
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
-from documents.writing.markdown import escape, prose, status
+from documents.writing.markdown import Tone, escape, prose
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import Event, Workload
 from knowledge.estate.capacity.failures import (
@@ -24,10 +24,17 @@ from knowledge.estate.capacity.failures import (
     Fate,
     Span,
 )
+from knowledge.text.catalogue import first_phrase
 from knowledge.text.estate.assessment import span_text
 from knowledge.text.estate.failures import assumed_texts, condition_words, shortage_text
 
-_TONES = {UNAFFECTED: "good", SWITCHES: "recovers", RESTARTS: "recovers", DOWN: "bad"}
+_TONES: Mapping[str, Tone] = {
+    UNAFFECTED: "good",
+    SWITCHES: "recovers",
+    RESTARTS: "recovers",
+    DOWN: "bad",
+}
+_MAX_NAMED = 4
 _DOUBTFUL = ("undetected", "partly")
 _WITH_SERVICES = "heartbeat-and-services"
 
@@ -73,18 +80,29 @@ def _label(context: Context, labels: Sequence[str]) -> str:
 def _cells(context: Context, outcomes: _Outcomes) -> Iterator[tuple[str, str]]:
     alike = grouped((effect, name) for name, (effect, _) in outcomes.items())
     order = sorted(alike, key=lambda effect: (FATES.index(effect.fate), effect))
-    for effect in order:
+    largest = max(order, key=lambda effect: len(alike[effect]))
+    complete = len(outcomes) == len(context.workloads)
+    rest = largest if order[1:] and complete and len(alike[largest]) > _MAX_NAMED else None
+    for effect in sorted(order, key=lambda effect: effect == rest):
         names = alike[effect]
         spans = [span for name in names if (span := outcomes[name][1])]
-        span = envelope(spans) if spans and effect.fate not in (UNAFFECTED, DOWN) else None
-        span = None if span is None or span[0] == inf or span == (0, inf) else span
-        key = "effects.time" if span and span[1] < inf else "effects.time.open"
-        time = span and context.text(key, span=span_text(span, context.language))
-        rest = context.text(f"effects.{effect.words}.rest", time=time or "")
-        rest = context.of(rest, context.series(effect.remarks))
+        timed = spans and effect.fate not in (UNAFFECTED, DOWN) and effect.words != "partly"
+        words = _words(context, effect, envelope(spans) if timed else None)
         tone = "caution" if effect.words in _DOUBTFUL else _TONES.get(effect.fate, "caution")
         word = context.text(f"effects.{effect.words}")
-        yield status(tone, word, rest), context.whom(names, start=True)
+        others = context.text("effects.others", vms=context.vms(context.count(names)))
+        yield (
+            context.status(tone, word, words),
+            others if effect == rest else context.whom(names, start=True),
+        )
+
+
+def _words(context: Context, effect: _Effect, outage: Span | None) -> str:
+    words = first_phrase([f"effects.{effect.words}.rest"], context.language)
+    if outage and outage[0] < inf and outage != (0, inf):
+        key = "effects.time" if outage[1] < inf else "effects.time.open"
+        words = context.text(key, what=words, span=span_text(outage, context.language))
+    return context.of(words, context.series(effect.remarks))
 
 
 def _of_platform(context: Context) -> dict[str, _Outcomes]:
@@ -159,7 +177,7 @@ def _maintained(context: Context, workload: Workload) -> _Outcome:
     if row.achieved == (0, 0) if row else moves:
         return _Effect(UNAFFECTED, UNAFFECTED), None
     if Event.MAINTENANCE in workload.guests_cover and (not row or row.achieved):
-        return _Effect(SWITCHES, SWITCHES), row and row.achieved
+        return _Effect(SWITCHES, SWITCHES), row.achieved if row else None
     return _Effect(OPEN, "planned-stop"), None
 
 
@@ -169,8 +187,8 @@ def _watched(context: Context, workload: Workload, event: Event) -> _Outcome:
         return _Effect(OPEN, OPEN), None
     if not row or row.achieved:
         if event in workload.guests_cover:
-            return _Effect(SWITCHES, SWITCHES), row and row.achieved
+            return _Effect(SWITCHES, SWITCHES), row.achieved if row else None
         watched = context.blueprint.choice("monitoring", workload.name).option == _WITH_SERVICES
         if event in workload.hosts_cover and (row or event is Event.GUEST or watched):
-            return _Effect(RESTARTS, "restarts-in-place"), row and row.achieved
+            return _Effect(RESTARTS, "restarts-in-place"), row.achieved if row else None
     return _Effect(DOWN, "undetected"), None

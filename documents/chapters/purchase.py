@@ -17,6 +17,7 @@ from knowledge.text.estate.order import (
     UNCONFIRMED,
     Sentence,
     SiteOrder,
+    counted,
     money,
     published_terms,
     quantity,
@@ -90,7 +91,7 @@ def _counts(context: Context, lines: Sequence[Line], sites: Sequence[str]) -> li
     language, prices, total = context.language, context.advice.design.prices, _total(lines)
     at = grouped((line.item.site, line) for line in lines)
     cells = [quantity(_total(at[site]), language) if site in at else "" for site in sites]
-    cells.append(quantity(total, language, with_unit=True))
+    cells.append(counted(total, language))
     if prices:
         cells += [money(price_of(total.code, prices)), money(amount(total, prices))]
     return [*map(escape, cells)]
@@ -99,7 +100,9 @@ def _counts(context: Context, lines: Sequence[Line], sites: Sequence[str]) -> li
 def _distribution(context: Context, lines: Sequence[Line]) -> str:
     """How many go where; sites that get the same are named together."""
     at = grouped((line.item.site, line) for line in lines)
-    alike = grouped((quantity(_total(own), context.language), site) for site, own in at.items())
+    if len(at) == 1:
+        return context.text("order.only-at", site=context.names(at))
+    alike = grouped((counted(_total(own), context.language), site) for site, own in at.items())
     return context.series(
         context.text(
             "order.at-each" if sites[1:] else "order.at-site",

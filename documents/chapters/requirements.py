@@ -10,7 +10,7 @@ from typing import NamedTuple
 from documents.chapters.decisions import decisions_of, numbers_text
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
-from documents.writing.markdown import escape, heading, status
+from documents.writing.markdown import Tone, escape, heading, status
 from knowledge.estate.assessment.model import Measure, Row, Status, worst
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.capacity.failures import DOWN, EVENTS, FATES, SITE_LOSSES, Fate, Span
@@ -32,8 +32,9 @@ from knowledge.text.sentences import capitalised
 
 _MAIN = (Event.HOST, Event.SITE, Event.ISOLATION)
 _EVENTS = (Event.HOST, Event.GUEST, Event.SERVICE, Event.MAINTENANCE, Event.SITE, Event.ISOLATION)
-_TONES = {Status.MET: "good", Status.NOT_MET: "bad"}
+_TONES: Mapping[Status, Tone] = {Status.MET: "good", Status.NOT_MET: "bad"}
 _WORDED: Mapping[Span | None, str] = {(0, 0): "none", (0, inf): "open"}
+_EVIDENT = ("copy-lags", "no-copy")
 _COLUMNS = ("event", "whom", "required", "expected", "status")
 
 
@@ -107,9 +108,10 @@ def _event_lines(context: Context, event: Event) -> Iterator[list[str]]:
 
 def _kind(context: Context, rows: Sequence[Row]) -> _Kind:
     first, verdict = rows[0], worst(row.status for row in rows)
-    reasons = tuple(
-        dict.fromkeys(context.reason(row) for row in rows if row.status is not Status.MET)
-    )
+    missed = [row for row in rows if row.status is not Status.MET]
+    # the range of the data lost says by itself that the copy lags
+    telling = [row for row in missed if row.reason not in _EVIDENT]
+    reasons = tuple(dict.fromkeys(map(context.reason, telling)))
     if first.event not in _MAIN and verdict is Status.MET:
         return _Kind(-1, -1, "", True, verdict, (), False)  # their limits are those for a host
     limits = {row.measure: row.required for row in rows if row.required is not None}
@@ -160,7 +162,7 @@ def _expected(context: Context, rows: Sequence[Row], *, manual: bool) -> Iterato
         row.workload for row in rows if row.measure is Measure.RPO
     }
     losses += (fates[name].loss for name in unlimited if name in fates and fates[name].loss)
-    if losses and any(outages):
+    if losses and (any(outages) or None in losses):
         reverts = [row for row in known if reverts_without_data(row)]
         if reverts and len(reverts) == len(losses):
             yield achieved_text(reverts[0], context.language)

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from documents.chapters import risk_texts
 from documents.chapters.decisions import decisions_of, numbers_text
 from documents.writing.context import Context
-from documents.writing.markdown import escape, status
+from documents.writing.markdown import escape
 from knowledge.estate.assessment.findings import findings_of
 from knowledge.estate.assessment.risks import Risk, waits_for_hosts
 from knowledge.terms import SERIOUS, Severity
@@ -41,8 +41,7 @@ def _row(context: Context, risk: Risk) -> list[str]:
         "limits.risk", what=risk_texts.title(context, risk), whom=risk_texts.whom(context, risk)
     )
     if risk.severity is Severity.CRITICAL:
-        rest = context.text("limits.critical.rest", what=name)
-        name = status("bad", context.text("limits.critical"), rest)
+        name = context.status("bad", context.text("limits.critical"), name)
     effect, remedy = risk_texts.texts(context, risk)
     numbered = enumerate(decisions_of(context), 1)
     deciding = {number: own for number, own in numbered if risk.findings[0].id in own.findings}

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
-from documents.writing.markdown import escape, status
+from documents.writing.markdown import Tone, escape, status
 from facts.inventory.guest_systems import is_unsupported
 from facts.left_out import REASONS, STILL_RUNNING, LeftOut
 from facts.machines import Machine as Listed
@@ -25,7 +25,7 @@ from knowledge.text.sentences import before_stop
 
 _MAX_SYSTEMS = 60
 """Beyond so many names in a cell, the appendix serves the reader better."""
-_MAX_COLUMNS = 2
+_MAX_COLUMNS, _MAX_MACHINES = 2, 12
 _SUPPORTED = ("mainstream", "extended")
 
 
@@ -76,15 +76,17 @@ def section(context: Context) -> Iterator[str]:
         system_of(blueprint, own, vm) for own in context.workloads for vm in own_machines(own)
     )
     tiered = any(tier_name(blueprint, own) for own in context.workloads)
-    yield context.introduce(
-        f"scope.about.{'systems' if named else 'tiers' if tiered else 'unnamed'}"
-    )
-    if named or tiered or context.sites[1:]:
-        yield from _systems(context, tiered=tiered)
-    rows = list(_operating_systems(context))
-    if not named or any(noteworthy for noteworthy, _ in rows):
-        yield from _support_table(context, [row for _, row in rows])
     listed = [vm for entity in context.advice.design.workloads for vm in entity.machines]
+    by_systems = bool(context.workloads[1:]) and (named or tiered or bool(context.sites[1:]))
+    if by_systems:
+        yield context.introduce(f"scope.about.{'systems' if named else 'kinds'}")
+        yield from _systems(context, tiered=tiered)
+        yield _by_site(context) if tiered else ""
+    elif listed and not named:
+        yield context.introduce("scope.about.unnamed")
+    rows = list(_operating_systems(context))
+    if not by_systems or any(noteworthy for noteworthy, _ in rows):
+        yield from _support_table(context, [row for _, row in rows])
     off = sum(bool(vm.power) for vm in listed)
     switched_off = context.text("scope.switched-off", vms=context.vms(off)) if off else ""
     yield context.sentences([switched_off, _staying(context)])
@@ -115,6 +117,20 @@ def _systems(context: Context, *, tiered: bool) -> Iterator[str]:
     yield from context.table(context.text("scope.systems"), head, rows, numeric=(1,))
 
 
+def _by_site(context: Context) -> str:
+    sites = grouped((own.site, own.name) for own in context.workloads)
+    alike = grouped((context.count(names), site) for site, names in sites.items())
+    parts = (
+        context.text(
+            "order.at-each" if names[1:] else "order.at-site",
+            quantity=context.vms(count),
+            site=context.whom(names, "site"),
+        )
+        for count, names in alike.items()
+    )
+    return context.text("scope.by-site", what=context.series(parts)) if len(sites) > 1 else ""
+
+
 def _shape(workloads: Sequence[Workload]) -> tuple[tuple[str, int], ...]:
     return tuple(sorted((own.product, len(own_machines(own))) for own in workloads))
 
@@ -122,7 +138,11 @@ def _shape(workloads: Sequence[Workload]) -> tuple[tuple[str, int], ...]:
 def _cells(context: Context, workloads: Sequence[Workload]) -> list[str]:
     blueprint, language = context.blueprint, context.language
     pairs = [(own, vm) for own in workloads for vm in own_machines(own)]
-    names = [system_of(blueprint, own, vm) or kind_name([own], language) for own, vm in pairs]
+    few = len(pairs) <= _MAX_MACHINES
+    names = [
+        system_of(blueprint, own, vm) or (few and vm.name) or kind_name([own], language)
+        for own, vm in pairs
+    ]
     if len(set(names)) > _MAX_SYSTEMS:
         names = [kind_name([own], language) for own, _ in pairs]
     return [f"{len(pairs):,}", escape(systems_text(names, language))]
@@ -200,7 +220,9 @@ def _support(context: Context, system: str) -> str:
     if system in (UNLISTED, WINDOWS_SERVER[0]) or any(
         workloads[row.workload].guest_system == system for row in refused
     ):
-        return status("bad", *(context.text(f"scope.unsupported{key}") for key in ("", ".rest")))
+        return context.status(
+            "bad", *(context.text(f"scope.unsupported{key}") for key in ("", ".rest"))
+        )
     if system not in WINDOWS_SERVER:
         return status("neutral", context.text("scope.unchecked"))
     span = span_of(system)
@@ -208,8 +230,8 @@ def _support(context: Context, system: str) -> str:
     key = "supported" if state in _SUPPORTED else "ending" if state == "ending" else "ended"
     rest = context.text(f"scope.{key}.rest", date=date_words(span.extended, context.language))
     marks = "" if key == "supported" else context.citations.marks([guidance()[span.record]])
-    tone = "good" if key == "supported" else "caution"
-    return status(tone, context.text(f"scope.{key}"), before_stop(rest, marks))
+    tone: Tone = "good" if key == "supported" else "caution"
+    return context.status(tone, context.text(f"scope.{key}"), before_stop(rest, marks))
 
 
 def _staying(context: Context) -> str:

@@ -18,6 +18,7 @@ from knowledge.estate.blueprint.model import Cluster, Event
 from knowledge.estate.capacity.failures import BY_HAND, OWN_COPY, RESTARTS, SWITCHES, UNAFFECTED
 from knowledge.text.catalogue import listed
 from knowledge.text.estate.assessment import event_key, status_text, wishes_text
+from knowledge.text.estate.machine_sets import enumeration
 
 _RECOVERY = {
     **dict.fromkeys((UNAFFECTED, SWITCHES, RESTARTS), "automatic"),
@@ -128,7 +129,8 @@ def _recovery(context: Context, event: Event) -> str:
     ]
     when = event_key(event, context.blueprint)
     return context.text(
-        f"front_page.when.{when}", what=context.text("front_page.recovery.between").join(parts)
+        f"front_page.when.{when}",
+        what=listed(parts, context.language, *["front_page.recovery.and"] * 2),
     )
 
 
@@ -140,7 +142,7 @@ def _verdict(context: Context) -> str:
     required = any(event is Event.SITE for _, event in context.rows)
     if conditions and required and assessment.status is Status.MET:
         words = (context.text(f"front_page.condition.{key}") for key in conditions.values())
-        what = listed(words, context.language, "front_page.numbers.and")
+        what = enumeration(words, context.language)
         reference = numbers_text(context, [*conditions])
         texts.append(context.text("front_page.conditional", what=what, decisions=reference))
     return f"**{context.sentences(texts)}**"

@@ -9,7 +9,7 @@ from itertools import groupby
 from typing import TypeVar
 
 from documents.writing.grouping import grouped
-from documents.writing.markdown import Caption, escape, heading, prose, table
+from documents.writing.markdown import Caption, Status, Tone, escape, heading, prose, status, table
 from facts.answers import Answer, resolve
 from facts.question_bank import Question, Value, by_id
 from knowledge.advice import Advice, DecisionTaken, Option, Reason
@@ -153,7 +153,12 @@ class Context:
 
     def introduce(self, key: str) -> str:
         """A text that leads to the next table, whose number it may name as ``{table}``."""
-        return self.text(key, table=f"{self.numbering.chapter}-{self.numbering.tables + 1}")
+        number = f"{self.numbering.chapter}-{self.numbering.tables + 1}"
+        return self.text(key, table=number if self.has_captions else self.text("report.below"))
+
+    def status(self, tone: Tone, word: str, rest: str = "") -> Status:
+        """A cell that begins with a status; ``rest`` goes on from it in the same sentence."""
+        return status(tone, word, rest and self.text("report.after-status", text=rest))
 
     def vms(self, count: int) -> str:
         """A number of virtual machines."""

@@ -142,7 +142,7 @@ def grid(
 ) -> list[str]:
     """Tables of a few columns each; a table has the rows of ``order`` that it has entries for."""
     names = list(columns)
-    tables = []
+    tables: list[str] = []
     for start in range(0, len(names), _GRID_COLUMNS):
         part = names[start : start + _GRID_COLUMNS]
         rows = [row for row in order if any(row in columns[name] for name in part)]

@@ -1,6 +1,6 @@
 # What each failure does. An effect is a bold word, and its `rest` follows directly.
-about: {en: "The table includes failures that no requirement covers.", ja: "障害ごとの動作を表 {table} に示す。要件の対象としていない障害も含む。"}
-about.sites: {en: "Each failure hits the VMs' own site, unless another is named. Not all are covered by a requirement.", ja: "障害ごとの動作を表 {table} に示す。サイト名のない事象は、各仮想マシンが稼働するサイトでの障害である。要件の対象としていない障害も含む。"}
+about: {en: "The table {table} includes failures that no requirement covers.", ja: "障害ごとの動作を表 {table} に示す。要件の対象としていない障害も含む。"}
+about.sites: {en: "In the table {table}, each failure hits the VMs' own site unless another is named. Not all are covered by a requirement.", ja: "障害ごとの動作を表 {table} に示す。サイト名のない事象は、各仮想マシンが稼働するサイトでの障害である。要件の対象としていない障害も含む。"}
 presumed: {en: "This presumes that {what}.", ja: "上表の前提: {what}。"}
 column.event: {en: Event, ja: 事象}
 column.effect: {en: Effect, ja: 影響と動作}
@@ -8,34 +8,33 @@ column.whom: {en: VMs, ja: 対象}
 maintenance: {en: A host is taken out for maintenance, ja: ホストの計画保守}
 guest-failure: {en: The operating system of a VM hangs, ja: ゲスト OS の応答停止}
 service-failure: {en: A service inside a VM stops, ja: ゲスト内のサービスの停止}
-time: {en: " in {span}", ja: " ({span})"}
-time.open: {en: ", taking {span}", ja: " ({span})"}
+others: {en: "The other {vms}", ja: "その他の{vms}"}
+time: {en: "{what} in {span}", ja: "{what} ({span})"}
+time.open: {en: "{what}, taking {span}", ja: "{what} ({span})"}
 at: {en: "at {site}", ja: "復旧先は{site}"}
 after: {en: "usable only with {whom} back", ja: "{whom}の復旧後に使用可能"}
 provided: {en: "if {what}", ja: "条件: {what}"}
 unaffected: {en: No outage, ja: 無停止}
-unaffected.rest: {en: "{time}", ja: "{time}"}
 switches: {en: Takeover, ja: 自動復旧}
-switches.rest: {en: " by a partner VM{time}", ja: "　別の仮想マシンが引き継ぐ{time}"}
+switches.rest: {en: "by a partner VM", ja: "別の仮想マシンが引き継ぐ"}
 restarts: {en: Restart, ja: 自動復旧}
-restarts.rest: {en: " on another host{time}", ja: "　残るホストで再起動する{time}"}
+restarts.rest: {en: "on another host", ja: "残るホストで再起動する"}
 restarts-in-place: {en: Restart, ja: 自動復旧}
-restarts-in-place.rest: {en: " of that VM{time}", ja: "　その仮想マシンを再起動する{time}"}
+restarts-in-place.rest: {en: "of that VM", ja: "その仮想マシンを再起動する"}
 partly: {en: Some may stay down, ja: 一部停止のおそれ}
-partly.rest: {en: ": memory may not suffice to start them all{time}", ja: "　メモリが不足し、すべては起動できない場合がある{time}"}
+partly.rest: {en: "for lack of memory", ja: "メモリが不足し、すべては起動できない場合がある"}
 own-copy: {en: Manual failover, ja: 手動復旧}
-own-copy.rest: {en: " to the standby server{time}", ja: "　待機サーバーに切り替える{time}"}
+own-copy.rest: {en: "to the standby server", ja: "待機サーバーに切り替える"}
 by-hand: {en: Manual start, ja: 手動復旧}
-by-hand.rest: {en: " of the copy{time}", ja: "　複製を起動する{time}"}
+by-hand.rest: {en: "of the copy", ja: "複製を起動する"}
 restored: {en: Restore, ja: 手動復旧}
-restored.rest: {en: " from the off-site backup{time}", ja: "　遠隔地バックアップから復元する{time}"}
+restored.rest: {en: "from the off-site backup", ja: "遠隔地バックアップから復元する"}
 open: {en: Not known, ja: 未確定}
-open.rest: {en: " until the open questions are answered{time}", ja: "　未回答の質問による{time}"}
+open.rest: {en: "until the open questions are answered", ja: "未回答の質問による"}
 cut-off: {en: Not reachable, ja: 接続不可}
-cut-off.rest: {en: ", though still running{time}", ja: "　稼働は続くが、接続できない{time}"}
+cut-off.rest: {en: "though still running", ja: "稼働は続くが、接続できない"}
 planned-stop: {en: Planned outage, ja: 計画停止}
-planned-stop.rest: {en: "{time}", ja: "　保守に合わせて停止する{time}"}
 undetected: {en: Not detected, ja: 手動復旧}
-undetected.rest: {en: "; an operator has to act{time}", ja: "　自動では検知しないため、担当者が対応する{time}"}
+undetected.rest: {en: "until an operator acts", ja: "自動では検知しないため、担当者が対応する"}
 down: {en: Down, ja: 停止}
-down.rest: {en: " until repaired or restored{time}", ja: "　修復、再構築、またはバックアップからの復元まで停止する{time}"}
+down.rest: {en: "until repaired or restored", ja: "修復、再構築、またはバックアップからの復元まで停止する"}

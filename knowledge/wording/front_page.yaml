@@ -5,7 +5,7 @@ proposes.release: {en: "We propose Hyper-V on {release}: {what}.", ja: "{what}�
 assesses: {en: "This document assesses the platform in operation: {what}.", ja: "本書は、稼働中の基盤 ({what}) を評価する。"}
 assesses.release: {en: "This document assesses Hyper-V on {release} as it is in operation: {what}.", ja: "本書は、{release}で稼働中の Hyper-V 基盤 ({what}) を評価する。"}
 at: {en: "{what} at {site}", ja: "{site}に{what}"}
-at-each: {en: "{what} each at {site}", ja: "{site}にそれぞれ{what}"}
+at-each: {en: "{what} at each of {site}", ja: "{site}にそれぞれ{what}"}
 next: {en: "{one}; {other}", ja: "{one}、{other}"}
 and: {en: "{one}, and {other}", ja: "{one}、{other}"}
 cluster: {en: "a cluster of {hosts} hosts on {storage}", ja: "ホスト {hosts} 台のクラスター ({storage})"}
@@ -15,7 +15,7 @@ cluster.uncounted: {en: "a cluster on {storage}", ja: "クラスター ({storage
 standalone: {en: "{hosts} standalone hosts", ja: "スタンドアロン ホスト {hosts} 台"}
 standalone.uncounted: {en: standalone hosts, ja: スタンドアロン ホスト}
 single: {en: one standalone host, ja: スタンドアロン ホスト 1 台}
-storage.s2d: {en: Storage Spaces Direct (S2D), ja: 記憶域スペース ダイレクト}
+storage.s2d: {en: Storage Spaces Direct, ja: 記憶域スペース ダイレクト}
 storage.iscsi: {en: iSCSI storage, ja: iSCSI ストレージ}
 storage.fc-san: {en: Fibre Channel storage, ja: FC ストレージ}
 storage.shared-sas: {en: shared SAS storage, ja: 共有 SAS ストレージ}
@@ -23,7 +23,7 @@ storage.smb3: {en: SMB 3 storage, ja: SMB 3 ストレージ}
 when.host-loss: {en: "If a host fails, {what}.", ja: "ホストが故障した場合、{what}。"}
 when.site-loss: {en: "If a site is lost, {what}.", ja: "サイトが被災した場合、{what}。"}
 when.location-loss: {en: "If one of the two locations is lost, {what}.", ja: "2 か所の一方が被災した場合、{what}。"}
-recovery.between: {en: "; ", ja: 、}
+recovery.and: {en: "{one}; {other}", ja: "{one}、{other}"}
 recovery.automatic: {en: "service resumes automatically for {whom}", ja: "{whom}は自動で復旧する"}
 recovery.automatic.more: {en: "service resumes automatically for {whom}", ja: "{whom}は自動で復旧し"}
 recovery.manual: {en: "an operator restores service for {whom}", ja: "{whom}は担当者の操作で復旧する"}
@@ -78,8 +78,9 @@ column.advice: {en: Recommendation, ja: 推奨する対応}
 column.section: {en: Section, ja: 参照}
 numbers: {en: "decisions {numbers}", ja: "判断事項 No. {numbers}"}
 numbers.one: {en: "decision {numbers}", ja: "判断事項 No. {numbers}"}
-numbers.and: {en: "{one} and {other}", ja: "{one}、{other}"}
 refused: {en: "{whom}: {what}.", ja: "{whom}: {what}。"}
+column.refused: {en: What, ja: 項目}
+column.because: {en: Why not, ja: 理由}
 way-out: {en: "{way}.", ja: "{way}。"}
 missed: {en: "Change the design, or accept this miss for {whom}: {what}?", ja: "{whom}の「{what}」の未達"}
 at-risk: {en: "Change the design, or accept this risk for {whom}: {what}?", ja: "{whom}の「{what}」が未達となるおそれ"}
@@ -89,8 +90,6 @@ question.guest-too-old: &unsupported {en: "What becomes of {whom}? The hosts do 
 question.guest-not-listed: *unsupported
 staying: {en: "What becomes of the {vms} left on the present platform?", ja: "現行環境に残す{vms}の扱い"}
 staying.advice: {en: "Upgrade or retire them, or keep a platform for them.", ja: "更改または廃止する。残す場合は、そのための基盤を維持する。"}
-open: {en: "{question} ({whom})", ja: "{whom}の「{label}」"}
-open.general: {en: "{question}", ja: "{label}"}
 open.advice: {en: "Have this confirmed; until then the design is not final.", ja: "発注前に確認する。確認できるまで、設計は確定しない。"}
 open.release: {en: "Have the owners state it; an old release may be out of support.", ja: "システムの所管部署に確認する。古いバージョンは、サポートが終了しているおそれがある。"}
 second-array: {en: "Buy a second storage system beside the existing one?", ja: 2 台目のストレージ装置の購入}

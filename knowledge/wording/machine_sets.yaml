@@ -4,15 +4,16 @@ count.one: {en: "1 VM", ja: "1 台"}
 all: {en: "all {vms}", ja: "全{vms}"}
 some: {en: "{vms}", ja: "仮想マシン{vms}"}
 tier: {en: "{name} ({vms})", ja: "{name}の{vms}"}
-in-tier: {en: "{vms} of {name}", ja: "{name}のうち{vms}"}
+in-tier: {en: "{vms} of the {name}", ja: "{name}のうち{vms}"}
 tier-word: {en: tier, ja: 重要度}
-tier-name.one: {en: "{name} tier", ja: "重要度「{name}」"}
-tier-name.many: {en: "{name} tiers", ja: "重要度「{name}」"}
-tier-name.bare: {en: "{name}", ja: "「{name}」"}
-between-tiers: {en: " and ", ja: "」「"}
+tier-name.one: {en: "{name} tier", ja: "重要度{name}"}
+tier-name.many: {en: "{name} tiers", ja: "重要度{name}"}
+tier-name.bare: {en: "{name}", ja: "{name}"}
+quoted: {en: "{name}", ja: "「{name}」"}
+and: {en: "{one} and {other}", ja: "{one}、{other}"}
 site: {en: "the {vms} at {name}", ja: "{name}の{vms}"}
 cluster: {en: "the {vms} on {name}", ja: "{name}の{vms}"}
-except: {en: "all VMs except {name}", ja: "{name}を除く{vms}"}
+except: {en: "the {vms} other than {name}", ja: "{name}を除く{vms}"}
 product: {en: "{vms} with {name}", ja: "{name}の{vms}"}
 system: {en: "{vms} on {name}", ja: "{name}の{vms}"}
 sites: {en: "all {count} sites", ja: "全 {count} サイト"}

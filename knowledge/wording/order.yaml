@@ -3,7 +3,6 @@ title: {en: "Order list", ja: "調達品一覧"}
 nothing: {en: "Nothing to order", ja: "調達するものはない"}
 hardware: {en: "Equipment", ja: "機器"}
 at-least: {en: "at least {quantity}", ja: "{quantity}以上"}
-with-unit: {en: "{count}", ja: "{count} {unit}"}
 to-be-sized: {en: "to be sized", ja: "未算定"}
 counted: {en: "{quantity} × {item}", ja: "{item} × {quantity}"}
 measured: {en: "{item}: {quantity}", ja: "{item}: {quantity}"}
@@ -122,18 +121,20 @@ brief.load-balancer: {en: "{n} load balancers", ja: "ロード バランサー{n
 brief.load-balancer.one: {en: "{n} load balancer", ja: "ロード バランサー{n}台"}
 brief.usb-server: {en: "{n} USB device servers", ja: "USB デバイス サーバー{n}台"}
 brief.usb-server.one: {en: "{n} USB device server", ja: "USB デバイス サーバー{n}台"}
-brief.line: {en: "{n} of bandwidth", ja: "回線帯域{n}"}
+brief.line: {en: "line bandwidth of {n}", ja: "回線帯域{n}"}
 brief.backup-capacity: {en: "{n} of off-site backup", ja: "遠隔地バックアップ{n}"}
 brief.azure-instance: {en: "Azure Site Recovery for {n} VMs", ja: "Azure Site Recovery {n} 台分"}
 brief.new-machine: {en: "{n} new VMs", ja: "追加の仮想マシン{n}台"}
 brief.new-machine.one: {en: "{n} new VM", ja: "追加の仮想マシン{n}台"}
 brief.windows-licence: {en: "{n} core licences of Windows Server {edition}", ja: "Windows Server {edition} {n} コア分"}
 brief.sql-licence: {en: "{n} core licences of SQL Server {edition}", ja: "SQL Server {edition} {n} コア分"}
+share.port: {en: "{n} network ports", ja: "NIC {n} ポート"}
 share.host-port: {en: "{n} × {of} ports", ja: "{of} {n} ポート"}
 share.hba-port: {en: "{n} × {of} ports", ja: "{of} {n} ポート"}
 share.switch-port: {en: "{n} ports in use on each", ja: "各 {n} ポートを使用"}
 share.array-capacity: {en: "{n} TB usable", ja: "実効 {n} TB"}
 at-site: {en: "{quantity} at {site}", ja: "{site}に{quantity}"}
+only-at: {en: "at {site}", ja: "{site}向け"}
 at-each: {en: "{quantity} each at {site}", ja: "{site}に各{quantity}"}
 part.servers: {en: "servers", ja: "サーバー"}
 part.storage: {en: "storage", ja: "ストレージ"}

@@ -11,6 +11,7 @@ isolation-delays-failover: {en: "0", ja: "0"}
 machine-version-before-2022: {en: "0", ja: "0"}
 metric-set-by-hand: {en: "2", ja: "2"}
 moves-need-delegation: {en: "0", ja: "0"}
+new-hosts-out-of-support: {en: "2", ja: "2"}
 no-locks-across-servers: {en: "0", ja: "0"}
 no-rolling-upgrade: {en: "2", ja: "2"}
 no-team-of-storage-ports: {en: "1", ja: "2"}

@@ -4,6 +4,8 @@ title.project: {en: "{project}: {name}", ja: "{project} {name}"}
 knowledge: {en: "The design was assessed with the knowledge base of {version} (checksum {hash}).", ja: "本書の判定には、{version} 版の知識ベース (チェックサム {hash}) を使用した。"}
 see.section: {en: "(section {number})", ja: "({number} 節)"}
 see.chapter: {en: "(chapter {number})", ja: "({number} 章)"}
+below: {en: below, ja: 次}
+after-status: {en: " {text}", ja: "　{text}"}
 table: {en: "Table {number}: {title}", ja: "表 {number}　{title}"}
 column.item: {en: Item, ja: 項目}
 column.site: {en: Site, ja: サイト}

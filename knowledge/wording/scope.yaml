@@ -11,9 +11,10 @@ stated: {en: "The design is for **{n}** virtual machines (VMs).", ja: "対象の
 stated.one: *one
 added: {en: "It adds {vms} for redundancy.", ja: "冗長化のため、{vms}を追加する。"}
 desktops: {en: "This is a desktop estate: {count} VMs run a client release of Windows. They are sized like servers; the broker, its pools and images, and the licences for desktops are not designed here.", ja: "{count} 台がクライアント版の Windows であり、仮想デスクトップ (VDI) が中心の環境である。サイジングはサーバーと同じ方法で行っており、接続ブローカー、プール、マスター イメージ、デスクトップのライセンスは本設計に含まない。"}
-about.systems: {en: "A number in parentheses counts the VMs of a system. The appendix lists each VM.", ja: "対象システムを表 {table} に示す。括弧内は台数であり、記載のないものは 1 台である。仮想マシンごとの内訳は付録に示す。"}
-about.tiers: {en: "The inventory gives no purpose for the VMs, so they are grouped by tier and kind. The appendix lists each one.", ja: "台帳に用途の記載がないため、重要度と種類で分類して表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
-about.unnamed: {en: "The inventory gives no purpose or importance for the VMs, so they are grouped by operating system. The appendix lists each one.", ja: "台帳に用途と重要度の記載がないため、OS で分類して表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
+about.systems: {en: "In the table {table}, a number in parentheses counts the VMs of a system. The appendix lists each VM.", ja: "対象システムを表 {table} に示す。括弧内は台数であり、記載のないものは 1 台である。仮想マシンごとの内訳は付録に示す。"}
+about.kinds: {en: "The inventory gives no purpose for the VMs, so the table {table} tells them by name or kind. The appendix lists each one.", ja: "台帳に用途の記載がないため、名前または種類で表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
+by-site: {en: "There are {what}.", ja: "サイト別では、{what}である。"}
+about.unnamed: {en: "The inventory gives no purpose or importance for the VMs, so the table {table} groups them by operating system. The appendix lists each one.", ja: "台帳に用途と重要度の記載がないため、OS で分類して表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
 systems: {en: Systems, ja: 対象システム}
 by-system: {en: Operating systems, ja: OS 別の台数とサポート状況}
 no-tier: {en: No tier, ja: 区分なし}
@@ -23,14 +24,14 @@ system.unlisted: {en: Other systems that Hyper-V does not list, ja: Hyper-V の�
 system.other: {en: Other systems, ja: その他の OS}
 system.unknown: {en: Not stated, ja: 記載なし}
 unsupported: {en: Not supported, ja: サポート対象外}
-unsupported.rest: {en: " on these hosts", ja: " (移行先のホスト)"}
+unsupported.rest: {en: "on these hosts", ja: "移行先のホストでは使用できない"}
 unchecked: {en: Not checked, ja: 未確認}
 supported: {en: Supported, ja: サポート中}
-supported.rest: {en: " until {date}", ja: " ({date}まで)"}
+supported.rest: {en: "until {date}", ja: "{date}まで"}
 ending: {en: Ends, ja: 終了間近}
-ending.rest: {en: " on {date}", ja: " ({date})"}
+ending.rest: {en: "on {date}", ja: "{date}"}
 ended: {en: Ended, ja: 終了}
-ended.rest: {en: " on {date}", ja: " ({date})"}
+ended.rest: {en: "on {date}", ja: "{date}"}
 switched-off: {en: "The sizing includes {vms} now switched off.", ja: "停止中の{vms}も、サイジングに含めている。"}
 unsized: {en: "Nothing is sized or ordered for what is left out.", ja: 対象外のものは、サイジングと調達に含めない。}
 staying.size: {en: "What stays ({vms}) needs {processors} vCPUs, {memory_gb} GB of memory and {disk_gb} GB of disk.", ja: "現行環境に残す{vms}には、{processors} vCPU、メモリ {memory_gb} GB、ディスク {disk_gb} GB が必要である。"}

@@ -14,7 +14,7 @@ from facts.question_bank import by_id
 from facts.releases import WINDOWS_SERVER
 from facts.tiers import QUESTION as TIER
 from knowledge.estate.blueprint.model import Blueprint, Machine, Role, Workload
-from knowledge.text.catalogue import phrase
+from knowledge.text.catalogue import listed, phrase
 from knowledge.text.estate.systems import kind_name, listed_machine, system_of
 from knowledge.text.releases import release_range
 from knowledge.text.sentences import capitalised, comma_list
@@ -27,6 +27,12 @@ def vm_count(count: int, language: str) -> str:
     """A number of virtual machines with its unit."""
     key = "machine_sets.count.one" if count == 1 else "machine_sets.count"
     return phrase(key, language, count=f"{count:,}")
+
+
+def enumeration(names: Iterable[str], language: str) -> str:
+    """Names as a sentence lists them; empty without any."""
+    names = list(names)
+    return listed(names, language, "machine_sets.and") if names else ""
 
 
 def own_machines(workload: Workload) -> Sequence[Machine]:
@@ -64,9 +70,9 @@ def subjects_name(
         others = [site for site in blueprint.sites if site not in unique]
         if len(others) <= _MAX_EXCEPTIONS:
             key = "machine_sets.sites-except" if others else "machine_sets.sites"
-            text = phrase(key, language, name=comma_list(others, language), count=len(unique))
+            text = phrase(key, language, name=enumeration(others, language), count=len(unique))
             return capitalised(text) if start else text
-    return comma_list(unique, language)
+    return enumeration(unique, language)
 
 
 def machines_name(
@@ -92,17 +98,16 @@ def _description(
 ) -> tuple[str, str]:
     """The key of the wording, and the name in it."""
     names = _names(blueprint, own, others)
-    listed = comma_list(names, language)
     if names and len(names) <= (_FEW if others else _MAX_EXCEPTIONS):
-        return "names", listed
+        return "names", enumeration(names, language)
     if not others:
         return "all", ""
     if shared := next(_shared(blueprint, own, others, language), None):
         return shared
     if 0 < len(exceptions := _names(blueprint, others, own)) <= _MAX_EXCEPTIONS:
-        return "except", comma_list(exceptions, language)
+        return "except", enumeration(exceptions, language)
     if names and len(names) <= _SEVERAL:
-        return "names", listed
+        return "names", enumeration(names, language)
     tiers = {tier_name(blueprint, workload) for workload in own}
     if len(tiers) == 1 and (tier := tiers.pop()):
         return "in-tier", _tiers_text([tier], language)
@@ -113,7 +118,9 @@ def _description(
 
 def _tiers_text(tiers: Sequence[str], language: str) -> str:
     """Tiers with the word for them, unless their names have it."""
-    names = phrase("machine_sets.between-tiers", language).join(tiers)
+    names = enumeration(
+        (phrase("machine_sets.quoted", language, name=own) for own in tiers), language
+    )
     word = phrase("machine_sets.tier-word", language)
     key = "bare" if all(word in tier.lower() for tier in tiers) else "many" if tiers[1:] else "one"
     return phrase(f"machine_sets.tier-name.{key}", language, name=names)
@@ -152,8 +159,8 @@ def _names(
     taken |= {own.purpose for other, vm in rest if (own := listed_machine(blueprint, other, vm))}
     names = []
     for (workload, vm), system in zip(pairs, systems, strict=True):
-        listed = listed_machine(blueprint, workload, vm)
-        forms = (system, listed.purpose if listed else "")
+        entry = listed_machine(blueprint, workload, vm)
+        forms = (system, entry.purpose if entry else "")
         name = next((form for form in forms if form and form not in taken), "")
         names.append(name or vm.name or workload.name)
     return list(dict.fromkeys(names))
@@ -175,7 +182,7 @@ def _shared(
     if len(only_theirs(lambda workload: workload.product)) == 1 and own[0].product != "other":
         yield "product", kind_name(own, language)
     if 0 < len(sites := only_theirs(lambda workload: workload.site)) <= _FEW:
-        yield "site", comma_list(sites, language)
+        yield "site", enumeration(sites, language)
     homes = {vm.cluster for workload in own for vm in own_machines(workload)}
     if len(homes) == 1 and not any(
         vm.cluster in homes for other in others for vm in own_machines(other)

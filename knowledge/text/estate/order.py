@@ -92,18 +92,23 @@ def unit(item: Item, language: str) -> str:
     return phrase(f"order.unit.{_UNITS.get(item.kind, 'pieces')}", language)
 
 
-def quantity(item: Item, language: str, *, with_unit: bool = False) -> str:
-    """The count of an item, with its unit where that is not plain or the language wants one."""
+def quantity(item: Item, language: str) -> str:
+    """The count of an item, with its unit where that is not plain."""
     text = f"{item.count:,}"
     if item.kind in _MEASURED:
         if _unsized(item):
             return phrase("order.to-be-sized", language)
         text = f"{text} {unit(item, language)}"
-    elif with_unit:
-        text = phrase("order.with-unit", language, count=text, unit=unit(item, language))
     if item.kind is Kind.LINE:
         text = bandwidth_text(item.count - item.above_least, item.count, language)
     return phrase("order.at-least", language, quantity=text) if item.at_least else text
+
+
+def counted(item: Item, language: str) -> str:
+    """The quantity with a counter word, which Japanese gives to every number."""
+    text = quantity(item, language)
+    is_bare = language == "ja" and item.kind not in _MEASURED and not item.at_least
+    return f"{text} {unit(item, language)}" if is_bare else text
 
 
 def _unsized(item: Item) -> bool:

@@ -76,4 +76,5 @@ def _owners(blueprint: Blueprint, item: Item, others: Sequence[Item]) -> list[It
 
 def _share_text(item: Item, owners: int, language: str) -> str:
     of = phrase(f"order.type.{item.of}", language) if item.of else ""
-    return phrase(f"order.share.{item.kind}", language, n=f"{item.count // owners:,}", of=of)
+    key = "port" if item.kind is Kind.HOST_PORT and not of else item.kind
+    return phrase(f"order.share.{key}", language, n=f"{item.count // owners:,}", of=of)

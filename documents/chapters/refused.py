@@ -1,0 +1,28 @@
+"""What cannot be built as stated, and why not."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from documents.writing.markdown import prose
+from documents.writing.outline import Section
+from knowledge.text.search.refusals import refusals
+
+
+def _table(context: Context) -> Iterator[str]:
+    alike = grouped(
+        ((refusal.what, refusal.because), name)
+        for refusal in refusals(context.advice, context.language)
+        for name in refusal.names
+    )
+    rows = (
+        [context.whom(names, start=True), prose(what), prose(because)]
+        for (what, because), names in alike.items()
+    )
+    head = [*context.columns("whom"), *context.columns("refused", "because", area="front_page")]
+    yield from context.table(context.text("rationale.section.refused"), head, rows)
+
+
+SECTION = Section("refused", _table, lambda context: refusals(context.advice, context.language))
