@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from itertools import accumulate
+from math import inf
 
 from wcwidth import wcwidth
 
@@ -24,6 +25,7 @@ _WIDTHS = {
 _KNOWN = {character: width for width, characters in _WIDTHS.items() for character in characters}
 _BREAK = re.compile(r"(?<!\d) |[、。]|(?=（)")
 """A figure stays with its unit."""
+_CLAUSE = re.compile("[.;:,] |[。、]")
 _ORDINARY, _FULL, _BOLD = 58, 100, 1.07
 
 
@@ -59,3 +61,13 @@ def wrapped(text: str, room: float, size: int) -> list[str]:
         lines.append(text[:end].rstrip())
         text = text[end:].lstrip()
     return [*lines, text] if text else lines
+
+
+def in_two_lines(text: str, room: float, size: int) -> list[str]:
+    """Bold lines of similar length, broken between clauses if possible; empty if two are too few."""
+    for pattern in (_CLAUSE, _BREAK):
+        pairs = ([text[: it.end()].rstrip(), text[it.end() :]] for it in pattern.finditer(text))
+        widths = {max(width_of(it, size, bold=True) for it in pair): pair for pair in pairs}
+        if min(widths, default=inf) <= room:
+            return widths[min(widths)]
+    return []

@@ -25,6 +25,8 @@ class ViewPage:
     title: str
     canvas: Callable[[], Canvas]
     words: Callable[[], str]
+    site: str = ""
+    """Set where the page shows one site alone."""
 
 
 @dataclass(frozen=True)
@@ -78,7 +80,7 @@ def network_pages(advice: Advice, language: str) -> list[ViewPage]:
             own = blueprint_of(advice.of_cluster(names[0])) if shown else blueprint
             canvas = partial(network_canvas, own, site, language, shown)
             words = partial(network_text, own, site, language, shown)
-            pages.append(ViewPage(", ".join(shown) or site, canvas, words))
+            pages.append(ViewPage(", ".join(shown) or site, canvas, words, site))
     return pages
 
 

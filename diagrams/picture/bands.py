@@ -11,7 +11,7 @@ from diagrams import icons
 from diagrams.canvas import INK, MUTED, SIZE, STEEL, WHITE, Key, Rect, fitting
 from diagrams.measure import width_of
 from diagrams.picture import marks
-from diagrams.picture.effects import Effect, is_elsewhere
+from diagrams.picture.effects import Effect, is_elsewhere, starts
 from diagrams.picture.headline import targets
 from diagrams.picture.model import OFF, RUNNING, Member, Service, Texts, state_of, workloads_of
 from diagrams.picture.paging import Band
@@ -114,7 +114,10 @@ def _own(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip], effect: Effe
             parts = (part for service in band.services for part in service.parts)
             places = targets(scene.topology.blueprint, parts, scene.topology.language)
             backs = (scene.texts("back-at", target=place, time=time)[0] for place in places)
-            verdict = replace(verdict, achieved=(*backs, time))
+            forms = (*backs, time)
+            if band.services[0].kind == "directory" and not is_elsewhere(effect.fate):
+                forms = scene.texts("fate.peers", time=time)
+            verdict = replace(verdict, achieved=forms)
         name = width_of(title[0], SIZE, bold=True) + 12
         method = width_of(fitting(note, room * 0.4), SIZE) + 12
         wanted = max(room - name - method, min(room - name, 270), min(room * 0.4, 270))
@@ -143,21 +146,16 @@ def _note(scene: Scene, band: Band) -> Texts:
     services, first = band.services, band.services[0]
     if _is_lost(scene, band):
         return ()
-    parts: list[Texts] = []
-    if len({service.method for service in services}) == 1:
-        parts += [first.method] * (not (first.local_copies and first.kind == "unprotected"))
-    elif groups := sum(service.is_group for service in services):
-        parts.append(scene.texts("rest.groups", count=groups))
-    if len(services) == 1 and first.shared_disks:
-        parts.append((first.shared_disks,))
-    if local := next((it.copy for it in services if it.local_copies), None):
-        parts += [local.label, *[local.detail] * bool(local.detail)]
+    parts = _methods(scene, band)
+    local = any(service.local_copies for service in services)
     copied = [service for service in services if service.outward]
     if copied and len(copied) < len(services):
         parts.append(scene.texts("rest.copied", count=sum(len(it.members) for it in copied)))
     elif copied and not band.sends:
         parts.append(_kept(scene, copied))
-    elif not copied and scene.page.right and first.parts and not local:
+    elif (
+        not copied and scene.page.right and first.parts and not local and first.kind != "directory"
+    ):
         parts.insert(0, scene.texts("not-copied"))
     if band.kept:
         parts.insert(0, scene.texts("rest.also-held", count=len(band.kept_copies)))
@@ -167,6 +165,24 @@ def _note(scene: Scene, band: Band) -> Texts:
         for count in range(len(parts), 0, -1)
         for form in (0, 1, 2)
     )
+
+
+def _methods(scene: Scene, band: Band) -> list[Texts]:
+    """How the machines are protected on their own cluster."""
+    services, first, parts = band.services, band.services[0], list[Texts]()
+    only_restart = all(service.kind == "restart" for service in services)
+    if only_restart and scene.topology.clusters[band.cluster].one_way:
+        parts.append(scene.texts("method.one-way"))
+    elif len({service.method for service in services}) == 1:
+        parts += [first.method] * (not (first.local_copies and first.kind == "unprotected"))
+    elif groups := sum(service.is_group for service in services):
+        parts.append(scene.texts("rest.groups", count=groups)[groups == len(services) :])
+    if len(services) == 1 and first.shared_disks:
+        parts.append((first.shared_disks,))
+    if local := next((it.copy for it in services if it.local_copies), None):
+        parts += [local.label, *[local.detail] * bool(local.detail)]
+        parts += [scene.texts("copy.by-hand")] * (state_of(local.members) == OFF)
+    return parts
 
 
 def _kept(scene: Scene, services: Sequence[Service]) -> Texts:
@@ -256,6 +272,9 @@ def _link(
     if is_group and service.shared_disks:
         canvas.line(way, ink, 3, ends=ends)
         canvas.shape(middle, (22, 26), WHITE, ink, 2, "cylinder")
+    elif RUNNING in states and OFF in states and scene.topology.clusters[band.cluster].one_way:
+        scene.shown.add("copy")
+        canvas.line(way, ink, 3, 1, 7, ends=ends)
     elif RUNNING in states and OFF in states and not band.held:
         canvas.line(way, ink, 1.5, ends=ends)  # a restart copies nothing
         canvas.disc(middle, 26, look(band)[0][1])
@@ -286,7 +305,7 @@ def _received(scene: Scene, band: Band, rect: Rect, effect: Effect | None) -> No
     """Copies: their name, and below it their count and what they achieve if their site is lost."""
     canvas, topology, (top, y) = scene.canvas, scene.topology, _lines(rect)
     members = [member for copy in band.copies for member in copy.members] or band.kept_copies
-    started = bool(effect and is_elsewhere(effect.fate))
+    started = bool(effect and is_elsewhere(effect.fate) and starts(effect.fate))
     if band.received:
         title, verdict = topology.names(band.services), _received_verdict(scene, band, effect)
         label = _received_label(scene, band, members, started=started)

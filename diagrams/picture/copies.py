@@ -141,9 +141,8 @@ def _data_lost(scene: Scene, corridor: Rect) -> None:
     if scene.incident:
         rows = [row for row in rows if scene.incident.failure.site in row.lost_sites]
     heading, limits = scene.texts("data-lost"), [it for it in rows if it.measure is Measure.RPO]
-    is_common = {it.workload for it in limits} >= required and len(
-        {it.required for it in limits}
-    ) == 1
+    alike = len({(it.required, it.status) for it in limits}) == 1
+    is_common = alike and {it.workload for it in limits} >= required
     if limits and not is_common:  # the missed or strictest limit, under the name of its system
         first = min(limits, key=lambda row: (row.status.rank, row.required or 0))
         limits = [it for it in limits if (it.status, it.required) == (first.status, first.required)]

@@ -177,6 +177,8 @@ def _page(words: Describer, page: Page, incident: Incident | None) -> Iterator[s
 def _site(words: Describer, site: Site, incident: Incident | None) -> str:
     details = [site.switches[0], text("load-balancer", words.language) * site.load_balancer]
     details += [text("place.off-site", words.language)] * bool(site.outside(PartKind.BACKUP))
+    if any(part.kind is PartKind.USB_SERVER for part in site.equipment):
+        details.append(text("usb-server", words.language))
     if site.stretched:
         details += [
             words.text("description.buildings"),

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from math import inf
 
-from diagrams.picture.headline import targets
+from diagrams.picture.headline import loss_text, targets
 from diagrams.picture.model import Cluster, Texts
 from diagrams.picture.verdicts import (
     LOST,
@@ -39,7 +39,6 @@ from knowledge.estate.capacity.failures import (
 )
 from knowledge.text.estate.assessment import span_text
 from knowledge.text.estate.failures import acts_text, failure_text
-from knowledge.text.estate.systems import system_name
 
 _LOST_LOCATION = {"place": 0, "larger-place": 0, "place-and-host": 0, "smaller-place": 1}
 _WHOLE_SITE = ("site", "storage", "switch", "line", "isolation", *_LOST_LOCATION)
@@ -51,6 +50,11 @@ _OFF_SITE = ("restore-backup", "start-in-azure")
 def recovers(fate: Fate) -> bool:
     """Whether something takes over."""
     return fate.what not in (UNAFFECTED, OPEN, CUT_OFF, DOWN)
+
+
+def starts(fate: Fate) -> bool:
+    """Whether it takes over at least in the best case."""
+    return recovers(fate) and (fate.outage is None or fate.outage[0] < inf)
 
 
 def is_elsewhere(fate: Fate) -> bool:
@@ -124,11 +128,12 @@ class Incident:
     def stopped_location(self, cluster: Cluster) -> int | None:
         """The location whose machines stop although its hosts run.
 
-        Without their line the second gives way, which is never the larger one.
+        Without their line the second gives way, which is never the larger one. With a mirror in
+        one direction the worst case is that the first does, since it runs the machines.
         """
         if cluster.name not in self.failures or not cluster.hosts[1:]:
             return None
-        return {"line": 1, "storage": 0}.get(self.id)
+        return {"line": int(not cluster.one_way), "storage": 0}.get(self.id)
 
     def stopped_hosts(self, cluster: Cluster) -> set[str]:
         """The hosts whose machines stop, also where the hosts themselves run on."""
@@ -152,6 +157,7 @@ class Incident:
         if (fate := self.fate(cluster, [row.workload] if row else names)) is None:
             return None
         words, verdicts = self._fate_words(fate), self._verdicts
+        words = (*(verdicts.cause(row) if row else ()), *words)
         # the requirement shown is that of the workloads whose time is shown
         own = [it for it in rows if it.workload in fate.workloads and it.measure in TIMED]
         has_cause = row and (row.measure not in TIMED or is_in_doubt(row))
@@ -178,6 +184,8 @@ class Incident:
         if not recovers(fate):
             return texts(f"fate.{fate.what}", language)
         if fate.outage is None or fate.outage[1] == inf:
+            if not starts(fate):
+                return texts("fate.uncertain", language)
             if fate.from_image == "restore-backup":
                 return texts("fate.from-backup.untimed", language)
             return texts("verdict.unbounded" if is_elsewhere(fate) else "fate.uncertain", language)
@@ -193,6 +201,22 @@ class Incident:
         return texts(
             f"votes.{votes.survived}", self._language, left=votes.fewest, before=votes.before
         )
+
+    def shortage(self, cluster: str) -> Texts:
+        """What the hosts of a cluster lack to start the machines that come to them."""
+        site = self._assessment.blueprint.clusters[cluster].site
+        for failure in self.failures.values():
+            if failure.room and failure.room.memory.best == "no":
+                is_here = (
+                    failure.cluster == cluster
+                    if failure.room_at == failure.site
+                    else (failure.room_at in (site, cluster))
+                )
+                if is_here:
+                    memory = failure.room.memory
+                    figures = {"needed": memory.needed[0], "offered": memory.offered}
+                    return texts("short.memory", self._language, **figures)
+        return ()
 
     def title(self) -> Texts:
         """What fails, and what follows at worst."""
@@ -242,41 +266,67 @@ class Incident:
         return sum(self._machines[key] for key in keys)
 
     def _recovery(self, keys: list[tuple[str, str]], *, counted: bool) -> Texts:
-        language, blueprint = self._language, self._assessment.blueprint
+        language = self._language
         fates = {self._fates[key] for key in keys}
         fate = max(fates, key=_severity, default=Fate(UNAFFECTED, ()))
         if fate.what == UNAFFECTED and counted:
             return texts("effect.some-run", language, count=self._count(keys))
         if not recovers(fate):
             return texts(f"effect.{fate.what}", language)
+        if not all(starts(fate) for fate in fates if recovers(fate)):
+            short = any(it.room and it.room.memory.best == "no" for it in self.failures.values())
+            return texts("effect.no-room" if short else "effect.unbounded", language)
         slowest = max((fate.outage[1] for fate in fates if fate.outage), default=inf)
-        time = time_text(slowest, language)
-        machines = text("returning", language, count=self._count(keys))
         if all(map(is_elsewhere, fates)):
-            workloads = (blueprint.workloads[name] for _, name in keys)
-            key = "effect.returns" if slowest < inf else "effect.untimed"
-            effects = [
-                form
-                for target in targets(blueprint, workloads, language)
-                for form in texts(key, language, machines=machines, target=target, time=time)
-            ]
+            effects = self._returns(keys)
         elif slowest == inf:
             return texts("effect.unbounded", language)
         else:
             key = "effect.by-hand" if fate.what in (OWN_COPY, BY_HAND) else "effect.back"
             key = "effect.some-back" if counted else key
-            effects = [text(key, language, machines=machines, time=time)]
-        loss = max((fate.loss[1] for fate in fates if fate.loss), default=inf)
-        if loss < inf and (loss or not any(fate.stateless_image for fate in fates)):
-            key = "effect.loss" if loss else "effect.no-loss"
-            lost = text(key, language, time=time_text(loss, language))
-            losing = [name for (_, name), it in self._fates.items() if _loses(it)]
-            if loss and not is_elsewhere(fate) and len(losing) < len(keys):
-                workloads = (blueprint.workloads[name] for name in losing)
-                name = system_name(blueprint, workloads, language)
-                lost = text("failure.at", language, what=lost, place=name)
+            machines = text("returning", language, count=self._count(keys))
+            effects = [text(key, language, machines=machines, time=time_text(slowest, language))]
+        # a backup loses far more than the copies beside it, so no one figure would do
+        mixed = len({it.from_image == "restore-backup" for it in fates}) > 1
+        if not mixed and (lost := self._loss(keys, named=not is_elsewhere(fate))):
             effects.insert(0, effects[0] + text("comma", language) + lost)
         return tuple(effects)
+
+    def _returns(self, keys: list[tuple[str, str]]) -> list[str]:
+        """Where the machines return and how fast: each place by itself, then all together."""
+        language, blueprint = self._language, self._assessment.blueprint
+        places: dict[str, list[tuple[str, str]]] = {}
+        for key in keys:
+            place = targets(blueprint, [blueprint.workloads[key[1]]], language)[0]
+            places.setdefault(place, []).append(key)
+        (place, most), *others = sorted(places.items(), key=lambda it: -self._count(it[1]))
+
+        def forms(own: list[tuple[str, str]], target: str) -> Texts:
+            outages = filter(None, (self._fates[key].outage for key in own))
+            slowest = max((outage[1] for outage in outages), default=inf)
+            machines = text("returning", language, count=self._count(own))
+            key, time = "effect.returns" if slowest < inf else "effect.untimed", slowest
+            return texts(
+                key, language, machines=machines, target=target, time=time_text(time, language)
+            )
+
+        also = [
+            text("effect.also", language, count=self._count(own), target=target)
+            for target, own in others
+        ]
+        each = (text("comma", language).join((form, *also)) for form in forms(most, place))
+        return [*each, *forms(keys, text("target.elsewhere", language))]
+
+    def _loss(self, keys: list[tuple[str, str]], *, named: bool) -> str:
+        """The data lost at worst, perhaps with whose it is; empty where that is not known."""
+        blueprint, fates = self._assessment.blueprint, {key[1]: self._fates[key] for key in keys}
+        losses = {name: fate.loss[1] for name, fate in fates.items() if fate.loss}
+        most = max(losses.values(), default=inf)
+        if most == inf or (not most and any(it.stateless_image for it in fates.values())):
+            return ""
+        if not most:
+            return text("effect.no-loss", self._language)
+        return loss_text(blueprint, losses, "effect.loss", self._language, named=named)
 
     def acts(self) -> Texts:
         """What somebody has to do."""
@@ -290,7 +340,3 @@ class Incident:
 
 def _severity(fate: Fate) -> tuple[object, ...]:
     return FATES.index(fate.what), fate.outage or (0, 0), fate.workloads
-
-
-def _loses(fate: Fate) -> bool:
-    return bool(fate.loss and fate.loss[1])

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from diagrams.picture.model import ARRAYS, Cluster, Texts, Topology, Witness
 from diagrams.picture.words import text, texts
-from knowledge.estate.blueprint.parts import Ownership, PartKind
+from knowledge.estate.blueprint.parts import Ownership, Part, PartKind
 
 
 @dataclass(frozen=True)
@@ -43,15 +43,19 @@ def floor_items(topology: Topology, clusters: Sequence[Cluster], location: int) 
             name = texts("fabric", language, count=part.count)
             note = texts("guest-array", language)
             items.append(FloorItem(part.kind, "switch", name, note, part.count, part.state))
-    for part in site.parts(PartKind.USB_SERVER, location):
-        name, note = texts("usb-server", language), texts("usb-server.note", language)
-        items.append(FloorItem(part.kind, "usb", name, note, part.count, part.state))
+    items += [usb_item(part, language) for part in site.parts(PartKind.USB_SERVER, location)]
     names = {cluster.name for cluster in clusters}
     gpus = [part for part in site.parts(PartKind.GPU, location) if names & {*part.clusters}]
     if count := sum(part.count for part in gpus):
         name, note = texts("gpus", language, count=count), texts("gpus.note", language)
         items.append(FloorItem(PartKind.GPU, "gpu", name, note, count, gpus[0].state))
     return items
+
+
+def usb_item(part: Part, language: str) -> FloorItem:
+    """A server that shares USB devices over the network."""
+    name, note = texts("usb-server", language), texts("usb-server.note", language)
+    return FloorItem(part.kind, "usb", name, note, part.count, part.state)
 
 
 def witness_item(witnesses: Sequence[Witness], icon: str, language: str) -> FloorItem:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from math import inf
 
 from diagrams.picture.model import Texts
@@ -126,7 +126,7 @@ def _met(
         agreed = event is Event.SITE and is_agreed(blueprint, (it.name for it in others))
         keys = ["exception.agreed", "exception"][not agreed :]
     forms = [(keys[0], full), *((key, form) for form in plain for key in keys)]
-    forms += [("exception.short", form) for form in plain if not waiting]
+    forms += [("exception.short", form) for form in plain if not (waiting or sites[1:])]
     rest = {"count": _machines(others), "site": others[0].site}
     return (*(text(key, language, claim=form, **rest) for key, form in forms), *plain)
 
@@ -136,12 +136,28 @@ def _loss(assessment: Assessment, covered: Sequence[Workload], event: Event, lan
     most = max(map(longest, rows))
     if most == inf or (not most and any(row.stateless_image for row in rows)):
         return ""
-    key = "headline.loss" if most else "headline.no-loss"
-    loss = text(key, language, time=time_text(most, language))
-    losing = [it for it, row in zip(covered, rows, strict=True) if longest(row)]
-    if event is Event.HOST and 0 < len(losing) < len(covered):
-        name = system_names(assessment.blueprint, losing, language)[0]
-        return text("failure.at", language, what=loss, place=name)
+    if not most:
+        return text("headline.no-loss", language)
+    losses = {workload.name: longest(row) for workload, row in zip(covered, rows, strict=True)}
+    named = event is Event.HOST
+    return loss_text(assessment.blueprint, losses, "headline.loss", language, named=named)
+
+
+def loss_text(
+    blueprint: Blueprint, losses: Mapping[str, float], key: str, language: str, *, named: bool
+) -> str:
+    """The most data that any workload loses; ``named`` says whose, if only some lose any.
+
+    The directory is told apart, since its replication is slower than that of most copies.
+    """
+    losing = [blueprint.workloads[name] for name, loss in losses.items() if loss]
+    most = max(losses.values())
+    others = max((losses[it.name] for it in losing if it.product != CONTROLLER), default=most)
+    loss = text(key, language, time=time_text(others, language))
+    if others < most:
+        return text("effect.directory-loss", language, loss=loss, time=time_text(most, language))
+    if named and len(losing) < len(losses):
+        return text("failure.at", language, what=loss, place=_named(blueprint, losing, language)[0])
     return loss
 
 
@@ -151,6 +167,10 @@ def _subject(blueprint: Blueprint, rows: Sequence[Row], language: str) -> Texts:
     if not first.workload:
         return (first.link or (first.cluster and blueprint.clusters[first.cluster].label),)
     workloads = [blueprint.workloads[name] for name in dict.fromkeys(it.workload for it in rows)]
+    return _named(blueprint, workloads, language)
+
+
+def _named(blueprint: Blueprint, workloads: Sequence[Workload], language: str) -> Texts:
     if all(workload.product == CONTROLLER for workload in workloads):
         return texts("directory", language)[:1]
     return system_names(blueprint, workloads, language)
@@ -187,9 +207,11 @@ def _missed(blueprint: Blueprint, missed: Sequence[Row], language: str) -> Texts
     figures["event"] = text(f"when.{event_key(row)}", language, site=site)
     figures["measure"] = measure = phrase(f"assessment.measure.{row.measure}", language)
     whats = [text(f"headline.missed.{key}", language, name=it, **figures) for it in names if it]
+    reason = first_sentence(reason_text(row, language, named=False), language).rstrip(".。")
     if key in ("doubt", "other") and names[0]:
-        reason = first_sentence(reason_text(row, language, named=False), language).rstrip(".。")
         whats.insert(0, text("headline.missed.reason", language, name=names[0], reason=reason))
+    elif key in ("survival", "data", "uncertain", "platform") and whats:
+        whats.insert(0, text("headline.missed.because", language, what=whats[0], reason=reason))
     forms = [
         text(f"headline.missed.{row.status}", language, what=what) for what in whats or [measure]
     ]

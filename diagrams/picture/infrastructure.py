@@ -27,8 +27,9 @@ from diagrams.canvas import (
 )
 from diagrams.measure import width_of, wrapped
 from diagrams.picture import marks
+from diagrams.picture.effects import Incident
 from diagrams.picture.layout import BAR, HOSTS, PAD, RAILS, SWITCHES, UPLINK, Column, Frame
-from diagrams.picture.model import Cluster, Line
+from diagrams.picture.model import Cluster, Line, Texts
 from diagrams.picture.scene import Scene
 from knowledge.estate.blueprint.parts import Ownership, PartKind
 
@@ -309,15 +310,30 @@ def _hosts(scene: Scene, cluster: Cluster) -> None:
             marks.cross(canvas, x, HOSTS + 27, 19, "host")
 
 
+def _building_lost(scene: Scene, cluster: Cluster) -> Texts:
+    """What two buildings achieve, where the bands tell of the other site instead."""
+    assessment = scene.verdicts.assessment
+    if scene.incident or not (cluster.hosts[1:] and scene.page.right):
+        return ()
+    for failure in assessment.failures:
+        if failure.cluster == cluster.name and failure.id in ("place", "larger-place"):
+            effects = Incident(assessment, failure, scene.topology.language).summary()
+            return tuple(scene.texts("building-lost", effect=effect)[0] for effect in effects)
+    return ()
+
+
 def _bar(scene: Scene, cluster: Cluster) -> None:
     """Name and size of a cluster; its votes after a failure, or what it is short of."""
     canvas, layout, incident = scene.canvas, scene.layout, scene.incident
     bar = layout.span(cluster.name, BAR, 58)
     if wide := bar.width > _WIDE_BAR:
         bar = layout.span(cluster.name, BAR + 7, 44)
-    votes = (incident.votes(cluster.name) if incident else ()) or cluster.shortage
+    lacks = incident.shortage(cluster.name) if incident and cluster.hosts[0] else ()
+    votes = lacks or (incident.votes(cluster.name) if incident else ())
+    is_short = bool(lacks or (cluster.shortage and not votes))
+    votes = votes or cluster.shortage or _building_lost(scene, cluster)
     fill, ink, plain = (NAVY, WHITE, LANE) if cluster.clustered else (WHITE, INK, MUTED)
-    if cluster.shortage:
+    if is_short:
         fill, ink, plain = RED, WHITE, WHITE
     hosts = sum(map(len, cluster.hosts))
     state = Ownership.OWNED if cluster.owned_hosts else Ownership.NEW
@@ -327,7 +343,7 @@ def _bar(scene: Scene, cluster: Cluster) -> None:
     tagged = marks.tag_width(owned, max(bar.width / 5, min(120, bar.width - 200)))
     y = bar.centre[1] if wide or not any(votes or cluster.size) else bar.top + 17
     with canvas.part("cluster", cluster.name):
-        canvas.box(bar, fill, RED if cluster.shortage else NAVY)
+        canvas.box(bar, fill, RED if is_short else NAVY)
         room, left = bar.width - 24 - tagged, bar.left + 12
         if wide:
             at = (left + room - 8 * bool(tagged), y)

@@ -55,6 +55,8 @@ def look(services: Sequence[Service], *, copied: bool) -> tuple[Colours, str]:
     kinds = {service.kind for service in services}
     if len(kinds) == 1 and services[0].is_group:
         return LOOKS[services[0].kind]
+    if kinds and not copied and all(service.is_group for service in services):
+        return LOOKS["servers"]
     return COPIED if copied else LOOKS["unprotected" if kinds == {"unprotected"} else "restart"]
 
 

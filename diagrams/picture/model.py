@@ -140,6 +140,8 @@ class Cluster:
     shortage: Texts = ()
     owned_hosts: int = 0
     file_server: str = ""
+    one_way: bool = False
+    """Whether its second location only gets an asynchronous copy of the first one's volumes."""
 
 
 @dataclass(frozen=True, slots=True)

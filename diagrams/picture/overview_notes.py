@@ -20,12 +20,12 @@ from diagrams.picture.verdicts import (
     TIMED,
     Verdict,
     Verdicts,
-    is_agreed,
     longest,
 )
 from diagrams.picture.words import text, texts
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import Event, Workload
+from knowledge.estate.capacity.failures import DOWN
 
 HEADING_LINE, PILL_LINE = 30, 36
 _EVENTS = {Event.SITE: "site", Event.ISOLATION: "line", Event.HOST: "host"}
@@ -75,10 +75,14 @@ def _notes(topology: Topology, verdicts: Verdicts, page: Overview) -> Iterator[N
                 receivers = (flow.target for flow in flows if flow.source is card)
                 near = next(receivers, card) if event is Event.SITE else card
                 yield Note(card, near, heading, told)
-            elif event is Event.SITE and own and flows and not any(map(_is_copied, own)):
-                agreed = is_agreed(topology.blueprint, (workload.name for workload in own))
-                words = texts("verdict.unprotected", language), texts("verdict.agreed", language)
-                yield Note(card, card, heading, (Verdict(EXEMPT, words[0], words[1] * agreed),))
+            elif event is Event.HOST or not own or not flows:
+                continue
+            elif any(map(_is_copied, own)) == (event is Event.ISOLATION):
+                is_asked = event is Event.SITE or any(
+                    it.event is event for it in verdicts.assessment.rows
+                )
+                if is_asked and (told := _not_required(topology, verdicts, own, key)):
+                    yield Note(card, card, heading, told)
     yield from _third_copies(topology, flows)
 
 
@@ -92,6 +96,27 @@ def _third_copies(topology: Topology, flows: Sequence[Flow]) -> Iterator[Note]:
         heading = texts("if.both", language, site=source.sites[0].name)[len(source.sites) > 1 :]
         words = texts("third-copy", language, count=count), texts("third-copy.note", language)
         yield Note(target, target, heading, (Verdict(PLAIN, *words),))
+
+
+def _not_required(
+    topology: Topology, verdicts: Verdicts, own: Sequence[Workload], key: str
+) -> tuple[Verdict, ...]:
+    """What stays down at the worst of some sites after a failure that they need not survive."""
+    sites, what = {workload.site for workload in own}, "site" if key == "site" else "isolation"
+    down = Counter[str]()
+    for failure in verdicts.assessment.failures:
+        if failure.id == what and failure.site in sites:
+            stopped = {name for it in failure.fates if it.what == DOWN for name in it.workloads}
+            machines = topology.blueprint.machines_on(failure.cluster)
+            down[failure.site] += sum(
+                vm.workload in stopped and vm.certain and not vm.copied for vm in machines
+            )
+    if not (count := max(down.values(), default=0)):
+        return ()
+    words = texts("verdict.stay-down", topology.language, count=count)
+    if what == "site":
+        return (verdicts.exempt((workload.name for workload in own), words),)
+    return (Verdict(EXEMPT, words, texts("verdict.not-required", topology.language)),)
 
 
 def _is_copied(workload: Workload) -> bool:

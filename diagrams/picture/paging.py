@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from itertools import islice, product
+from itertools import groupby, islice, product
 
 from diagrams.picture.model import PLACES, Cluster, Copy, Member, Service, Site, Topology, Witness
 from diagrams.picture.overview_plan import Overview as Overview
@@ -193,6 +193,11 @@ def _continued(
             return
 
 
+def _outcome(service: Service) -> tuple[bool, bool]:
+    """Whether it stays down with its site, and whether it waits for a restart."""
+    return service.outward is None, service.outward is None and not service.is_group
+
+
 def _precedence(service: Service) -> int:
     if service.kind == "directory" and not service.outward:
         return 0
@@ -238,18 +243,15 @@ class _Planner:
     def page(self, named_before: set[int], *, continued: bool) -> Page:
         candidates = [service for service in self.nameable if id(service) not in named_before]
         named: list[Service] = []
-        bands = self._bands(named, divided=False) or []
+        # unlike outcomes share a band only where the rows leave no choice
+        divided = self._bands(named, divided=True) is not None
+        bands = self._bands(named, divided=divided) or []
         for service in islice((other for other in candidates if other.is_group), _MAX_TRIED):
-            if more := self._bands([*named, service], divided=False):
+            if more := self._bands([*named, service], divided=divided):
                 named, bands = [*named, service], more
-        divided = self._bands(named, divided=True)
-        bands = divided or bands
         single = (other for other in candidates if not other.is_group and not continued)
         for service in islice(single, _MAX_TRIED):
-            more = self._bands([*named, service], divided=bool(divided))
-            if more is None and len(self.order) == 1:
-                break
-            if more:
+            if more := self._bands([*named, service], divided=divided):
                 named, bands = [*named, service], more
         return Page(self.left, self.right, tuple(bands), self.rows, continued)
 
@@ -263,18 +265,15 @@ class _Planner:
     def _bands(self, named: Sequence[Service], *, divided: bool) -> list[Band] | None:
         """The bands in their rows; None if there are too few rows.
 
-        ``divided`` gives the rest that is copied, the rest that is not and kept copies a band each.
+        ``divided`` gives a band each to kept copies and to the rest by its ``_outcome``.
         """
         taken: set[tuple[str, int]] = set()
-        bands: list[Band] = []
         ids = set(map(id, named))
-        for service in named:
-            copy, sends = service.outward, self._sends(service)
-            ends = [service.cluster, *[copy.target] * sends] if copy else [service.cluster]
-            if (row := self._take(ends, taken)) is None:
-                return None
-            bands.append(Band(service.cluster, row, (service,), True, sends=sends))
-            bands += [Band(end, row, (service,), True, received=True) for end in ends[1:]]
+        # the rows with arrows stay together, above the separate machines that are not copied
+        late = [it for it in named if not (it.is_group or self._sends(it))]
+        early = [it for it in named if it.is_group or self._sends(it)]
+        if (bands := self._named(early, taken)) is None:
+            return None
         rest = {name: list[Service]() for name in self.order}
         for service in self.services:
             if id(service) not in ids:
@@ -284,8 +283,20 @@ class _Planner:
             if copied is None:
                 return None
             bands += copied
+        single = self._named(late, taken)
         others = self._other_rest(rest, taken, divided=divided)
-        return None if others is None else bands + others
+        return None if single is None or others is None else bands + single + others
+
+    def _named(self, services: Sequence[Service], taken: set[tuple[str, int]]) -> list[Band] | None:
+        bands = []
+        for service in services:
+            copy, sends = service.outward, self._sends(service)
+            ends = [service.cluster, *[copy.target] * sends] if copy else [service.cluster]
+            if (row := self._take(ends, taken)) is None:
+                return None
+            bands.append(Band(service.cluster, row, (service,), True, sends=sends))
+            bands += [Band(end, row, (service,), True, received=True) for end in ends[1:]]
+        return bands
 
     def _other_rest(
         self, rest: dict[str, list[Service]], taken: set[tuple[str, int]], *, divided: bool
@@ -293,7 +304,8 @@ class _Planner:
         bands = []
         for name in self.order:
             own, kept = tuple(rest[name]), tuple(self.kept[name])
-            for services, copies in ((own, ()), ((), kept)) if divided else ((own, kept),):
+            alike = [(tuple(it), ()) for _, it in groupby(sorted(own, key=_outcome), _outcome)]
+            for services, copies in (*alike, ((), kept)) if divided else ((own, kept),):
                 if not services and not copies:
                     continue
                 if (row := self._take([name], taken)) is None:

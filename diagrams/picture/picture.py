@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import cached_property
 
 from diagrams.canvas import (
     EDGE,
@@ -14,7 +15,7 @@ from diagrams.canvas import (
     Shape,
     fitting,
 )
-from diagrams.measure import wrapped
+from diagrams.measure import in_two_lines, wrapped
 from diagrams.picture import marks
 from diagrams.picture.bands import draw_bands
 from diagrams.picture.copies import draw_copies
@@ -25,6 +26,7 @@ from diagrams.picture.layout import MARGIN, layout
 from diagrams.picture.legend import draw_legend
 from diagrams.picture.model import Texts
 from diagrams.picture.overview import draw_overview
+from diagrams.picture.overview_cards import Stacking, stacks
 from diagrams.picture.paging import Overview, Page, pages
 from diagrams.picture.scene import Scene
 from diagrams.picture.storage import draw_storage
@@ -71,6 +73,12 @@ class Picture:
                 return texts("headline.relay", self.language, **ends)
             return headline(self.assessment, self.language, page.left[0].site)
         return self.topology.headline
+
+    @cached_property
+    def twins(self) -> dict[str, str]:
+        """Of three or more sites, those that are built like an earlier one, and its name."""
+        alike = stacks(self.topology, Stacking.EQUIPMENT) if len(self.topology.sites) > 2 else []
+        return {site.name: first.name for first, *others in alike for site in others}
 
     def canvas(self, index: int = 0, *, stress_copies: bool = False) -> Canvas:
         """A page; ``stress_copies`` fades everything unrelated to copies."""
@@ -138,18 +146,16 @@ class Picture:
             taken = canvas.text((WIDTH - MARGIN, 36), 560, stamp, colour, align="right")
             title = incident.title() if incident else self.headline(index)
             room = WIDTH - 2 * MARGIN - taken - 24
-            size = 30 if fitting(title[:1], room, 30, bold=True) else 26
-            lines = wrapped(title[0], room / 1.08, 24)
-            if (
-                len(lines) == 2
-                and not fitting(title[:1], room, size, bold=True)
-                and self.topology.missed
-            ):
-                # what is missed matters more than a large headline
-                for y, line in zip((18, 47), lines, strict=True):
+            # a cause or an exception matters more than a large headline
+            wanted = title[: 1 if self.topology.missed else 2]
+            sizes = (it for it in (26, 24) if fitting(wanted, room, it, bold=True))
+            size = 30 if fitting(title[:1], room, 30, bold=True) else next(sizes, 0)
+            pairs = (in_two_lines(form, room, 24) for form in title[:3] * (not size))
+            if lines := next(filter(None, pairs), []):
+                for y, line in zip((19, 47), lines, strict=True):
                     canvas.text((MARGIN, y), room, line, size=24, bold=True)
             else:
-                canvas.text((MARGIN, 32), room, title, size=size, bold=True)
+                canvas.text((MARGIN, 32), room, title, size=size or 26, bold=True)
 
     def _aside(self, scene: Scene, rect: Rect) -> None:
         """Notes on the main failures with their requirements; the one shown is highlighted."""

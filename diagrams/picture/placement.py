@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from itertools import zip_longest
+from itertools import cycle, zip_longest
 
-from diagrams.picture.effects import Incident, is_elsewhere, recovers
+from diagrams.picture.effects import Incident, is_elsewhere, starts
 from diagrams.picture.layout import Column
 from diagrams.picture.model import OFF, RUNNING, Cluster, Member, Service, state_of
 from diagrams.picture.paging import Band
 from knowledge.estate.blueprint.model import CONTROLLER
-from knowledge.estate.capacity.failures import DOWN, RESTARTS, UNAFFECTED
+from knowledge.estate.capacity.failures import BY_HAND, DOWN, RESTARTS, UNAFFECTED
 
 
 @dataclass(frozen=True)
@@ -45,19 +45,27 @@ def chips(
     in_turn = (host for pair in zip_longest(*cluster.hosts) for host in pair if host)
     hosts = [host for host in in_turn if host != drained] or [""]
     column_of = {host: column for column in columns for host in column.hosts or [""]}
-    first, placed = _first_host(band, cluster, len(columns)), list[_Placed]()
     stopped = incident.stopped_hosts(cluster) if incident else set()
-    if stopped.intersection(hosts) and hosts[first % len(hosts)] not in stopped:
+    # only the source of a mirror in one direction can run machines that have no partner
+    waiting = [host for host in hosts if cluster.one_way and host in cluster.hosts[1]]
+    separate = not any(service.is_group for service in band.services)
+    homes = [host for host in hosts if not (separate and host in waiting)] or hosts
+    first, placed = _first_host(band, cluster, len(columns)), list[_Placed]()
+    if stopped.intersection(homes) and homes[first % len(homes)] not in stopped:
         # the assessment gives each workload's worst case: its active member is hit
-        first = next(number for number, host in enumerate(hosts) if host in stopped)
+        first = next(number for number, host in enumerate(homes) if host in stopped)
     for service in band.services:
-        own = _place(service, hosts, first)
-        if incident is None and service.kind == "database" and not cluster.hosts[1:]:
-            _centre_primary(own, len(columns))
-        if incident is None and band.named and _shows_restart(service, band, len(columns)):
-            own.append(_Placed(replace(own[0].member, state=OFF), hosts[(first + 1) % len(hosts)]))
+        own = _place(service, homes, first)
         if incident:
-            own += _strike(incident, service, cluster, own, hosts, column_of)
+            spare = homes if {*homes} - stopped else hosts
+            own += _strike(incident, service, cluster, own, spare, column_of)
+        elif homes != hosts:
+            off = (replace(machine.member, state=OFF) for machine in [*own])
+            own += map(_Placed, off, cycle(waiting))
+        elif service.kind == "database" and not cluster.hosts[1:]:
+            _centre_primary(own, len(columns))
+        elif band.named and _shows_restart(service, band, len(columns)):
+            own.append(_Placed(replace(own[0].member, state=OFF), hosts[(first + 1) % len(hosts)]))
         placed += own
         first += 1 if service.local_copies else len(service.members)
     by_column: dict[Column, list[_Placed]] = {}
@@ -127,9 +135,11 @@ def _strike(
         # machines on other standalone hosts are not touched by the loss of one
         for machine in placed:
             machine.lost |= cluster.clustered or service.is_group or not is_hit
-    elif recovers(fate) and is_hit:
+    elif starts(fate) and is_hit:
         alive = [host for host in hosts if host not in stopped]
-        return _recover(service, placed, alive, column_of, restarts=fate.what == RESTARTS)
+        by_volumes = fate.what == BY_HAND and cluster.one_way and not service.local_copies
+        restarts = fate.what == RESTARTS or by_volumes
+        return _recover(service, placed, alive, column_of, restarts=restarts)
     return []
 
 

@@ -123,6 +123,11 @@ def _method(workload: Workload, kind: str, members: int, language: str) -> Texts
         return texts("method.ag-synchronous", language)
     if members == 1 and workload.copy and workload.copy.kind == "log-shipping":
         return texts("method.log-shipping", language)
+    if members == 1 and kind == "servers":  # its partner is at another site
+        return texts(
+            "method." + ("restart" if workload.host_layer in RESTARTING else "unprotected"),
+            language,
+        )
     key = f"method.{workload.deployment}" if kind in ("database", "servers") else ""
     return texts(key, language) or texts(f"method.{kind}", language)
 

@@ -14,6 +14,7 @@ from diagrams.canvas import (
     PATHS,
     PINK,
     RAIL,
+    RED,
     STEEL,
     WHITE,
     Key,
@@ -21,18 +22,21 @@ from diagrams.canvas import (
     fitting,
 )
 from diagrams.picture import marks
-from diagrams.picture.floor import FloorItem, floor_items, witness_item
+from diagrams.picture.floor import FloorItem, floor_items, usb_item, witness_item
 from diagrams.picture.infrastructure import rails
 from diagrams.picture.layout import ARRAY_WIDTH, FABRIC_WIDTH, PAD, WITNESS_WIDTH, Frame
-from diagrams.picture.model import ARRAYS, Cluster
+from diagrams.picture.model import ARRAYS, Cluster, workloads_of
 from diagrams.picture.paging import outside_backups, outside_witnesses
 from diagrams.picture.scene import Scene
 from diagrams.picture.services import every
+from knowledge.estate.blueprint.model import Event
 from knowledge.estate.blueprint.parts import Part, PartKind
+from knowledge.estate.capacity.failures import SITE_LOSSES
+from knowledge.text.estate.systems import system_names
 
 _CLUSTERED_SERVERS = ("sofs", "sofs-on-the-hosts", "general-use")
 _MAX_ITEM, _MAX_CARD, _BACKUP_ARROW, _PATHS_WIDTH = 470, 520, 200, 76
-_OVER_ETHERNET = ("iscsi", "smb3")
+_SINGLE, _OVER_ETHERNET = "single", ("iscsi", "smb3")
 
 
 def draw_storage(scene: Scene) -> None:
@@ -51,9 +55,12 @@ def _floor(scene: Scene, frame: Frame) -> tuple[Rect, Key] | None:
     items, floor = floor_items(scene.topology, frame.clusters, frame.location), scene.layout.floor
     left, room = frame.rect.left + PAD, frame.rect.width - 2 * PAD
     if frame.site.place:
+        language, home = scene.topology.language, scene.layout.frames[0].site
         if witnesses := scene.witnesses(frame.site.place):
-            item = witness_item(witnesses, "cloud", scene.topology.language)
-            _items(scene, frame, [item], left, room, (floor + frame.rect.bottom) / 2)
+            items.append(witness_item(witnesses, "cloud", language))
+        if frame.site.place == "off-site":
+            items += [usb_item(part, language) for part in home.outside(PartKind.USB_SERVER)]
+        _items(scene, frame, items, left, room, (floor + frame.rect.bottom) / 2)
         return None
     if frame.clusters[0].storage not in ARRAYS:
         _items(scene, frame, items, left, room, floor + 117)
@@ -89,15 +96,20 @@ def _array(scene: Scene, frame: Frame, area: Rect) -> tuple[Rect, Key] | None:
         return None
     with canvas.part("storage", site.name, key=key):
         canvas.box(card, WHITE, EDGE)
-        clustered = cluster.file_server in _CLUSTERED_SERVERS
-        (icons.file_servers if clustered else icons.array)(canvas, icon, y)
+        if cluster.file_server == _SINGLE:
+            icons.server(canvas, icon, y, 70, 44)
+        else:
+            clustered = cluster.file_server in _CLUSTERED_SERVERS
+            (icons.file_servers if clustered else icons.array)(canvas, icon, y)
         x, room = card.left + (88 if way > 0 else 12), card.width - 98
         disks = [] if frame.location else scene.witnesses("storage", frame)
         licences = site.parts(PartKind.REPLICATION_LICENCE, frame.location)
         tagged = scene.tags_equipment
         lines = 1 + bool(site.array or (tagged and disks)) + bool(disks or tagged)
         top = y - 15 * (lines - 1)
-        canvas.text((x, top), room - 30 * bool(licences), cluster.storage_title, bold=True)
+        warning = scene.texts("single-point") * (cluster.file_server == _SINGLE)
+        title, width = cluster.storage_title, room - 30 * bool(licences)
+        canvas.text((x, top), width, title, bold=True, tail=warning, tail_colour=RED)
         sized = canvas.text((x, top + 29), room - 92 * bool(tagged and disks), site.array, MUTED)
     bottom = top + 30 * (lines - 1)
     at = (x + sized + 8 * bool(sized), top + 29) if disks else (x, bottom)
@@ -130,6 +142,7 @@ def _paths(
     x, port = (
         outer + way * step for step in ((54, FABRIC_WIDTH) if fabrics else (24, _PATHS_WIDTH))
     )
+    is_single = frame.clusters[0].file_server == _SINGLE
     switched = not fabrics and frame.clusters[0].storage in _OVER_ETHERNET
     keys = [("fabric", frame.key, path) if fabrics or switched else RAIL for path in (0, 1)]
     feeds = [([(x, y - 24)], keys[0]), ([(outer + way * 2, y + 24), (x, y + 24)], keys[1])]
@@ -138,7 +151,7 @@ def _paths(
         rails(canvas, floor + 12, [frame] if fabrics else served, floor, feeds)
         for path, (feed, key) in enumerate(feeds):
             start = (x + way * (40 if fabrics else 14 * switched), feed[-1][1])
-            for down in (-24, 24) * has_array:
+            for down in ((20 * path - 10,) if is_single else (-24, 24)) * has_array:
                 ends = (key, ("array", frame.key))
                 canvas.line([start, (port, y + down)], PATHS[path], ends=ends)
             if fabrics and served[1:]:  # on to the fabric of the other building
@@ -201,6 +214,14 @@ def _mirror(scene: Scene, frame: Frame, left: tuple[Rect, Key], right: tuple[Rec
     scene.shown.add("sync" if solid else "copy")
     with scene.canvas.part("mirror", site.name):
         marks.copy_arrow(scene.canvas, way, ends, (name, detail), ink, solid=solid, mutual=solid)
+    names = workloads_of(scene.topology.services_at(site.name))
+    rows = [row for row in scene.verdicts.rows(names, Event.SITE) if row.one_location]
+    is_told = not solid and (incident is None or incident.id in SITE_LOSSES)
+    if is_told and (verdict := scene.verdicts.loss(rows)):
+        room = right[0].left - left[0].right - 16
+        scene.shown.add(verdict.mark)
+        end = (left[0].right + right[0].left + marks.pill_width(verdict, room)) / 2
+        marks.pill(scene.canvas, verdict, (end, y + 49), room)
 
 
 def _items(
@@ -292,15 +313,19 @@ def _backup(scene: Scene, part: Part, rect: Rect) -> None:
     with canvas.part("backup", part.site, key=key):
         canvas.box(rect, GROUND, STEEL)
         icons.backup(canvas, rect.left + 40, y)
-        note = scene.texts("witness.for", names=part.site)
-        if not part.workloads:
-            note = scene.texts("place.off-site.unrated")
+        note, blueprint = scene.texts("place.off-site.unrated"), scene.topology.blueprint
+        if restored := [blueprint.workloads[name] for name in part.workloads]:
+            names = system_names(blueprint, restored, scene.topology.language)
+            note = tuple(scene.texts("place.off-site.restores", names=it)[0] for it in names)
         item_name = scene.texts("place.off-site")
         marks.two_lines(canvas, (rect.left + 76, y), rect.width - 86, item_name, note)
     scene.shown.add("copy")
+    ink, detail = PINK[0], every(part.interval_s, scene.topology.language)
+    if scene.fails("site", frame) or scene.fails("isolation", frame):
+        ink, detail = MUTED, scene.texts("copy.interrupted")
     with canvas.part("backup-copy", part.site):
         down = _way_down(frame, Rect(x - 20, rect.top, 40, rect.height))
-        canvas.line([*down[:-1], (x, y)], PINK[0], 4, ends=(frame.key, RAIL))
-        words = scene.texts("copy.backup-restore"), every(part.interval_s, scene.topology.language)
+        canvas.line([*down[:-1], (x, y)], ink, 4, ends=(frame.key, RAIL))
+        words = scene.texts("copy.backup-restore"), detail
         way = (x, y), (rect.left, y)
-        marks.copy_arrow(canvas, way, (RAIL, key), words, PINK[0], solid=False)
+        marks.copy_arrow(canvas, way, (RAIL, key), words, ink, solid=False)

@@ -8,7 +8,7 @@ from math import ceil
 from diagrams.picture.headline import headline
 from diagrams.picture.model import Cluster, Line, Site, Texts, Topology
 from diagrams.picture.services import services, witness_of
-from diagrams.picture.verdicts import MISSED
+from diagrams.picture.verdicts import MISSED, event_key
 from diagrams.picture.words import text, texts
 from facts.question_bank import by_id
 from knowledge.estate.assessment.evaluate import Assessment
@@ -93,6 +93,7 @@ def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> C
         _shortage(assessment, cluster.name, language),
         _owned_hosts(blueprint, cluster),
         storage.file_server,
+        cluster.stretched and "asynchronous" in storage.replication,
     )
 
 
@@ -113,7 +114,14 @@ def _shortage(assessment: Assessment, cluster: str, language: str) -> Texts:
         return ()
     names = dict.fromkeys(phrase(f"assessment.measure.{row.measure}", language) for row in rows)
     status = worst(row.status for row in rows)
-    return texts(f"fate.{status}", language, fate=text("comma", language).join(names))
+    marked = texts(f"fate.{status}", language, fate=text("comma", language).join(names))
+    if len(names) == 1 and rows[0].measure is Measure.MEMORY and rows[0].achieved:
+        needed, offered = rows[0].required or 0, int(rows[0].achieved[0])
+        if needed > offered:
+            figures = text("short.memory", language, needed=needed, offered=offered)
+            after = texts(f"verdict.{event_key(rows[0])}", language, time=figures)
+            return (*(after or [figures]), *marked)
+    return marked
 
 
 def _terabytes(spaces: Sequence[Space], language: str) -> Texts:

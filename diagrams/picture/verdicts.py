@@ -34,7 +34,11 @@ class Verdicts:
     """The rows of an assessment by workload."""
 
     def __init__(self, assessment: Assessment, language: str) -> None:
-        self._blueprint, self._language = assessment.blueprint, language
+        self.assessment, self._blueprint, self._language = (
+            assessment,
+            assessment.blueprint,
+            language,
+        )
         self._rows: dict[str, list[Row]] = {}
         for row in assessment.rows:
             self._rows.setdefault(row.workload, []).append(row)
@@ -55,10 +59,14 @@ class Verdicts:
             key = "verdict.some" + ".at-risk" * (row.status is Status.AT_RISK)
             same = [it for it in telling if (it.measure, it.status) == (row.measure, row.status)]
             count = machines_of(self._blueprint, same)
-            achieved = (*texts(key, self._language, count=count, what=achieved[0]), *achieved)
+            achieved = (
+                *texts(key, self._language, count=count, what=self._figure(row)[0]),
+                *achieved,
+            )
         if with_event and row.measure in TIMED and row.status is not Status.UNKNOWN:
             key = f"verdict.{event_key(row)}"
-            achieved = (*texts(key, self._language, time=achieved[0]), *achieved)
+            told = dict.fromkeys((*self.cause(row), achieved[0]))
+            achieved = (*(text(key, self._language, time=form) for form in told), *achieved)
         return Verdict(row.status, achieved, self.required(row))
 
     def of_all(self, workloads: Sequence[str], event: Event) -> Verdict | None:
@@ -91,7 +99,18 @@ class Verdicts:
         key = "verdict.allowed" if row.measure is Measure.RPO else "verdict.required"
         return texts(key, self._language, time=duration_text(row.required, self._language))
 
+    def cause(self, row: Row) -> Texts:
+        """Why a row is missed, where that says more than its figure; else empty."""
+        if row.status not in MISSED or longest(row) < inf:
+            return ()
+        steps = ((row.reason, row.values), *((step.rule, step.values) for step in row.chain))
+        causes = (texts(f"cause.{key}", self._language, **dict(values)) for key, values in steps)
+        return next(filter(None, causes), ())
+
     def _achieved(self, row: Row) -> Texts:
+        return (*self.cause(row), *self._figure(row))
+
+    def _figure(self, row: Row) -> Texts:
         language, most = self._language, longest(row)
         if row.status is Status.UNKNOWN:
             return texts("fate.open", language)

@@ -114,6 +114,9 @@ class _Detailed(_Chart):
             if part.kind is PartKind.BACKUP and not part.workloads:
                 label = _label(text("copy.backup-restore", self.words.language))
                 self.edges.append(f"{node} ==>|{label}| {self._place('off-site')}")
+            elif part.kind is PartKind.USB_SERVER and not part.place.site:
+                self._outside[f"{node}u"] = f"([{_label(text('usb-server', self.words.language))}])"
+                self.edges.append(f"{self._place('off-site')} --- {node}u")
 
     def _building(self, node: str, site: Site, building: int) -> None:
         """The hosts, drives and equipment of a building; 0 is a site that has only one."""
@@ -145,12 +148,19 @@ class _Detailed(_Chart):
             # at a recovery site the farm is among the copies that the hosts keep
             farms = guests or [next(iter(hosts.values()))]
             self.edges += [f"{node}b{building} --> {farm}" for farm in farms]
+        elif part.kind is PartKind.USB_SERVER:
+            label = _label(text("usb-server", words.language), state)
+            self.nodes.append(f"{node}u{building}([{label}])")
+            users_of_it = guests or [next(iter(hosts.values()))]
+            self.edges += [f"{user} --- {node}u{building}" for user in users_of_it]
         elif part.kind is PartKind.ARRAY:
             array = _array_node(node, part.of, building)
             users = [cluster for cluster in site.clusters if cluster.name in part.clusters]
             name = text(f"storage.{part.of}", words.language)
             if users and users[0].storage == part.of:
                 name = words.storage(users[0])
+            for servers in site.parts(PartKind.FILE_SERVER, max(building - 1, 0)) * bool(users):
+                state = words.series((text("nodes", words.language, count=servers.count), state))
             self.nodes.append(f"{array}[({_label(name, state)})]")
             # guests that attach themselves use the second array only after a failure
             ends = [

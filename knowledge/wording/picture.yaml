@@ -39,8 +39,9 @@ headline.missed.doubt: {en: "support is in doubt for {name}", ja: "{name}のサ�
 headline.missed.short: {en: "{name} is short of {measure}", ja: "{name}の{measure}が不足"}
 headline.missed.other: {en: "{measure} ({name})", ja: "{measure} ({name})"}
 headline.missed.reason: {en: "{name}: {reason}", ja: "{name}: {reason}"}
-headline.missed.more: {en: "{claim}; {count} more findings", ja: "{claim}、ほか {count} 件"}
-headline.missed.more.one: {en: "{claim}; 1 more finding", ja: "{claim}、ほか 1 件"}
+headline.missed.because: {en: "{what}. {reason}", ja: "{what}。{reason}"}
+headline.missed.more: {en: "{claim}; {count} more findings", ja: "{claim}。ほか {count} 件"}
+headline.missed.more.one: {en: "{claim}; 1 more finding", ja: "{claim}。ほか 1 件"}
 when.host-loss: {en: "if a host fails", ja: "ホスト障害時"}
 when.site-loss: {en: "if {site} is lost", ja: "{site}の被災時"}
 when.building: {en: "if a building is lost", ja: "建物の被災時"}
@@ -154,6 +155,12 @@ storage.smb3.sofs: {en: "Scale-Out File Server", ja: "スケールアウト フ�
 storage.smb3.sofs.2: {en: "SOFS cluster", ja: "SOFS クラスター"}
 storage.smb3.general-use: {en: "File server cluster", ja: "ファイル サーバー クラスター"}
 storage.smb3.general-use.2: {en: "SMB cluster", ja: "SMB クラスター"}
+storage.smb3.single: {en: "Single file server", ja: "単体のファイル サーバー"}
+storage.smb3.single.2: {en: "One server", ja: "単体サーバー"}
+nodes: {en: "{count} nodes", ja: "{count} ノード"}
+nodes.one: {en: 1 node, ja: 1 ノード}
+single-point: {en: "single point of failure", ja: "単一障害点"}
+single-point.2: {en: "no spare", ja: "予備なし"}
 storage.smb3.nas: {en: "SMB 3 NAS", ja: "SMB 3 NAS"}
 storage.s2d: {en: Storage Spaces Direct, ja: 記憶域スペース ダイレクト}
 storage.s2d.2: {en: S2D, ja: S2D}
@@ -189,6 +196,7 @@ place.off-site.start: {en: "restored by hand", ja: "手動で復元"}
 place.off-site.hosts: {en: "No hosts stand by", ja: "待機ホストなし"}
 place.off-site.note: {en: "hosts are provided after the loss", ja: "被災後に用意して復元"}
 place.off-site.note.2: {en: "provided after the loss", ja: "被災後に用意"}
+place.off-site.restores: {en: "restores {names}", ja: "{names}を復元"}
 place.off-site.unrated: {en: "recovery not assessed", ja: "復旧時間は評価対象外"}
 witness.for: {en: "for {names}", ja: "{names}用"}
 witness.for-count: {en: "for {count} clusters", ja: "{count} クラスター用"}
@@ -229,6 +237,8 @@ method.balanced: {en: behind the load balancer, ja: ロード バランサーで
 method.balanced.2: {en: load-balanced, ja: 負荷分散}
 method.restart: {en: restart on another host, ja: 別のホストで再起動}
 method.restart.2: {en: restart, ja: 再起動}
+method.one-way: {en: "restart on another host; in the other building by hand", ja: "別のホストで再起動、別棟へは手動"}
+method.one-way.2: {en: "other building by hand", ja: "別棟へは手動"}
 method.unprotected: {en: no restart on another host, ja: 別のホストでの再起動なし}
 method.unprotected.2: {en: no restart, ja: 再起動なし}
 rest.groups: {en: "{count} groups of servers among them", ja: "冗長構成 {count} 組を含む"}
@@ -350,13 +360,33 @@ verdict.loss: {en: "loses {time} of data", ja: "データ損失 {time}"}
 verdict.loss.2: {en: "loss {time}", ja: "損失 {time}"}
 verdict.no-loss: {en: "no data lost", ja: "データ損失なし"}
 verdict.any-loss: {en: "data may be lost", ja: "データ損失のおそれ"}
-verdict.any-loss.2: {en: "data loss", ja: "データ損失"}
+verdict.any-loss.2: {en: "no limit", ja: "上限なし"}
 verdict.support: {en: "not supported", ja: "サポート対象外"}
 verdict.some: {en: "{count} {what}", ja: "{count} 台が{what}"}
 verdict.some.at-risk: {en: "{what} for {count}", ja: "{count} 台が{what}"}
 verdict.support.at-risk: {en: "support in doubt", ja: "サポート要確認"}
 verdict.configuration: {en: "check configuration", ja: "構成に問題"}
-verdict.unprotected: {en: "not protected", ja: "復旧先なし"}
+cause.no-room: {en: "no room to restart", ja: "再起動の空きなし"}
+cause.no-room.2: {en: "no room", ja: "空きなし"}
+cause.no-room-at-target: {en: "no room for the copies", ja: "切り替え先の空きなし"}
+cause.no-room-at-target.2: {en: "no room", ja: "空きなし"}
+cause.copy-falls-behind: {en: "line too slow, copy falls behind", ja: "回線不足で遅れが拡大"}
+cause.copy-falls-behind.2: {en: "line too slow", ja: "回線不足"}
+cause.provider-is-cut-off: {en: "cut off from {provider}", ja: "{provider}に接続できず停止"}
+cause.provider-is-cut-off.2: {en: "needs {provider}", ja: "{provider}に依存"}
+cause.provider-is-down: {en: "stays down with {provider}", ja: "{provider}とともに停止"}
+cause.provider-is-down.2: {en: "needs {provider}", ja: "{provider}に依存"}
+cause.directory-is-cut-off: {en: "nobody can sign in", ja: "サインイン不可"}
+cause.directory-is-cut-off.2: {en: "no sign-in", ja: "認証不可"}
+cause.controller-in-a-circle: {en: "may not start after a power failure", ja: "停電後に起動できないおそれ"}
+cause.controller-in-a-circle.2: {en: "may not start", ja: "起動に懸念"}
+cause.guest-support-ended: {en: "guest OS out of support", ja: "ゲスト OS のサポート終了"}
+cause.guest-support-ended.2: {en: "OS out of support", ja: "OS サポート終了"}
+cause.partners-on-one-host: {en: "partners on one host", ja: "冗長構成が同じホスト上"}
+verdict.stay-down: {en: "{count} machines stay down", ja: "仮想マシン {count} 台は停止"}
+verdict.stay-down.one: {en: "1 machine stays down", ja: "仮想マシン 1 台は停止"}
+verdict.stay-down.2: {en: "{count} stay down", ja: "{count} 台は停止"}
+verdict.stay-down.2.one: {en: "1 stays down", ja: "1 台は停止"}
 verdict.agreed: {en: "as agreed", ja: "合意済み"}
 verdict.not-required: {en: "not required", ja: "対象外"}
 data-lost: {en: "Data lost", ja: "データ損失"}
@@ -407,6 +437,9 @@ effect.unaffected: {en: nothing stops, ja: 停止なし}
 effect.back: {en: "back within {time}", ja: "{time}以内に復旧"}
 effect.by-hand: {en: "back within {time}, by hand", ja: "手動で{time}以内に復旧"}
 effect.unbounded: {en: recovery is not certain, ja: 復旧は保証されない}
+effect.no-room: {en: "no room for every machine", ja: "空きが足りず一部の仮想マシンは起動できない"}
+effect.also: {en: "{count} {target}", ja: "{count} 台は{target}復旧"}
+effect.directory-loss: {en: "{loss} (AD: {time})", ja: "{loss} (AD は{time})"}
 effect.cut-off: {en: the machines cannot be reached, ja: 仮想マシンに接続できない}
 effect.open: {en: depends on open questions, ja: 未回答の質問による}
 effect.loss: {en: "up to {time} of data lost", ja: "データ損失は最大{time}"}
@@ -428,6 +461,12 @@ fate.down.2: {en: down, ja: 停止}
 fate.some-down: {en: "{count} stay down", ja: "{count} 台は停止"}
 fate.some-down.one: {en: 1 stays down, ja: 1 台は停止}
 fate.uncertain: {en: "may stay down", ja: "復旧しないおそれ"}
+fate.peers: {en: "other controllers take over in {time}", ja: "他の DC が{time}で引き継ぎ"}
+fate.peers.2: {en: "other DCs, {time}", ja: "他の DC へ {time}"}
+fate.peers.3: {en: "to other DCs", ja: "他の DC へ"}
+short.memory: {en: "needs {needed} GB, has {offered} GB", ja: "メモリ不足 (必要 {needed} GB、残り {offered} GB)"}
+short.memory.2: {en: "{needed} GB > {offered} GB", ja: "{needed} GB > {offered} GB"}
+building-lost: {en: "building lost: {effect}", ja: "建物被災時は{effect}"}
 fate.not-met: {en: "NOT MET: {fate}", ja: "要件未達: {fate}"}
 fate.not-met.2: {en: NOT MET, ja: 要件未達}
 fate.at-risk: {en: "AT RISK: {fate}", ja: "未達のおそれ: {fate}"}

@@ -263,3 +263,72 @@ def test_no_two_hosts_share_a_name():
     clusters = picture("chain").topology.clusters.values()
     names = [host for cluster in clusters for hosts in cluster.hosts for host in hosts]
     assert names == ["HV-01", "HV-02", "HV-03", "DR1-01", "DR2-01"]
+
+
+def counted(canvas, state):
+    return sum(chip.count for chip in parts(canvas, "chip") if chip.name == state)
+
+
+def test_an_asynchronous_mirror_runs_at_its_source_and_everything_arrives_by_hand():
+    drawn = Picture(
+        assessed(
+            "sites: [{name: S, host_release: 2022, host_count: 4, shared_storage: {fc-san: yes},"
+            " witness: {two_places: yes, azure: yes},"
+            " places: {replication: storage-replica-asynchronous}}]\n"
+            f"workloads: [{{name: App, site: S, product: other, instances: 8, {SIZE},"
+            " survive: {site: yes}, disaster: {loss: 1 h}}]"
+        ),
+        "en",
+    )
+    check(drawn.assessment)
+    canvas = drawn.canvas()
+    first = outline(parts(canvas, "site")[0])
+    for chip in parts(canvas, "chip"):
+        assert (chip.name == "running") == (outline(chip).right < first.right)
+    assert any(text.endswith("1 h") and "5 min" in text for text in words(canvas, "status"))
+    lost = after(drawn, "place")
+    assert [counted(lost, state) for state in ("lost", "took-over", "running")] == [8, 8, 0]
+
+
+def test_machines_without_room_are_not_drawn_as_restarted():
+    drawn = Picture(
+        assessed(
+            "sites: [{name: S, host_release: 2022, host_count: 3, host_memory: 128,"
+            " shared_storage: {smb3: yes}, smb3: {server: single}}]\n"
+            "workloads: [{name: App, site: S, product: other, instances: 10, memory: 32}]"
+        ),
+        "en",
+    )
+    canvas = after(drawn, "host")
+    assert not counted(canvas, "took-over")
+    assert "needs 320 GB, has 256 GB" in words(canvas, "cluster")  # 10 x 32 on 2 x 128
+    assert words(canvas, "storage")[0].startswith("Single file server")
+
+
+def test_a_restore_shares_no_band_with_machines_that_stay_down():
+    design = DESIGNS["azure"].replace("azure_mbps: 200", "azure_mbps: 200, backup: yes")
+    for name in ("A", "B", "C", "Archive"):
+        way = "backup-restore" if name == "Archive" else "azure-site-recovery"
+        design += f"- {{name: {name}, site: Chicago, product: other, {SIZE},"
+        design += f" survive: {{site: yes}}, wishes: {{second_copy: {way}}}}}\n"
+    drawn = Picture(assessed(design), "en")
+    for band in drawn.pages[0].bands:
+        assert len({service.place for service in band.services}) == 1
+    canvas = after(drawn, "site")
+    assert "7 machines return in Azure within 2 h, 1 from backup" in " ".join(
+        words(canvas, "title")
+    )
+    assert words(canvas, "backup-copy") == ["Backup", "interrupted"]
+
+
+def test_a_site_that_is_cut_off_names_what_its_machines_need():
+    design = copying(2, [(0, 1), (1, 0)]).replace(
+        "survive: {site: yes,", "depends_on: W1, survive: {isolation: yes, site: yes,", 1
+    )
+    drawn = Picture(assessed(design), "en")
+    assert "It needs W1" in drawn.headline(0)[0]
+    assert "cut off from W1" in words(after(drawn, "isolation", "S0"), "status")
+
+
+def test_slides_show_one_of_the_sites_that_are_built_alike():
+    assert Picture(assessed(branches(6, strict=5)), "en").twins == {"S3": "S1", "S4": "S2"}

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from itertools import combinations
+from math import inf
 
 from diagrams.canvas import HEIGHT, RAIL, WIDTH, Line, Rect, Shape, Text
 from diagrams.picture.paging import Page
@@ -171,7 +172,8 @@ def check_failure(picture, failure):
         chips = {it.name for it in in_row if it.kind == "chip"}
         # a controller's partner may run at another site, or outside the design
         is_controller = all(it.product == CONTROLLER for it in band.services[0].parts)
-        if own == {"restarts"} or (own == {"switches"} and not is_controller):
+        lacks_room = any(it.outage == (inf, inf) and it.what in own for it in failure.fates)
+        if (own == {"restarts"} and not lacks_room) or (own == {"switches"} and not is_controller):
             assert chips - {"lost"}, (failure.id, "nothing is left to take over")
             assert any(access.count for access in parts(canvas, "access")), failure.id
     if failure.id not in ("domain-controller", "isolation"):

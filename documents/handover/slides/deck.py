@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from collections import Counter
 from collections.abc import Iterator
 from datetime import datetime
 from functools import partial
@@ -15,6 +16,7 @@ from pptx.util import Emu
 
 from diagrams.canvas import HEIGHT, WIDTH, Canvas
 from diagrams.picture.description import describe_failure
+from diagrams.picture.paging import Page
 from diagrams.views import VIEWS, ViewPage, picture_of
 from documents.handover.slides.shapes import draw, emu
 from documents.handover.slides.text import FONT, JAPANESE_FONT, write_notes
@@ -27,6 +29,7 @@ from knowledge.text.catalogue import phrase
 
 MAX_SLIDES = 12
 """Of each kind; a last slide counts the rest."""
+_MAX_LINES = 8
 _TITLE_ONLY = 5
 """The place of that layout in the library's template."""
 _THEME_FONTS = {
@@ -57,17 +60,28 @@ def slide_deck(advice: Advice, language: str) -> bytes:
 
 def _pages(advice: Advice, language: str) -> Iterator[ViewPage]:
     picture = picture_of(advice, language)
+    twins = picture.twins
+    physical = zip(VIEWS["physical"].pages(advice, language), picture.pages or [None], strict=True)
+    networks = VIEWS["network"].pages(advice, language) if advice.design.sites else []
     kinds = {
-        "physical": VIEWS["physical"].pages(advice, language),
+        "physical": [
+            view
+            for view, page in physical
+            if not (isinstance(page, Page) and page.left[0].site in twins)
+        ],
         "failures": [
             ViewPage(
                 "", partial(picture.after, failure), partial(describe_failure, picture, failure)
             )
             for failure in required_failures(assessment_of(advice))
+            if failure.site not in twins
         ],
-        "network": VIEWS["network"].pages(advice, language) if advice.design.sites else [],
+        "network": [page for page in networks if page.site not in twins],
     }
-    omitted = []
+    omitted = [
+        phrase("handover.slides.omitted.alike", language, site=site, count=count)
+        for site, count in Counter(twins.values()).most_common(_MAX_LINES)
+    ]
     for kind, pages in kinds.items():
         yield from pages[:MAX_SLIDES]
         if rest := len(pages[MAX_SLIDES:]):

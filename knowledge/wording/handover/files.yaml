@@ -14,6 +14,7 @@ contents: {en: Contents, ja: 目次}
 page.physical: {en: "Topology: {name}", ja: "物理構成: {name}"}
 page.network: {en: "Networks: {name}", ja: "ネットワーク構成: {name}"}
 slides.omitted: {en: Not in these slides, ja: このスライドに含まれない図}
+slides.omitted.alike: {en: "Further sites that are built like {site}: {count}. The overview names them.", ja: "{site}と同じ構成の {count} サイト (サイトの全体像を参照)"}
 slides.omitted.physical: {en: "Further pages of the topology: {count}. The file for draw.io has them.", ja: "物理構成図の残り {count} ページ (draw.io 用のファイルに収録)"}
 slides.omitted.failures: {en: "Further required failures: {count}. The design document has the results.", ja: "要件の対象となる障害の残り {count} 件 (結果は基本設計書に記載)"}
 slides.omitted.network: {en: "Further pages of the networks: {count}. The file for draw.io has them.", ja: "ネットワーク構成図の残り {count} ページ (draw.io 用のファイルに収録)"}
