@@ -64,7 +64,7 @@ def wrapped(text: str, room: float, size: int) -> list[str]:
 
 
 def in_two_lines(text: str, room: float, size: int) -> list[str]:
-    """Bold lines of similar length, broken between clauses if possible; empty if two are too few."""
+    """Bold lines of similar length, broken between clauses if possible; empty if too long."""
     for pattern in (_CLAUSE, _BREAK):
         pairs = ([text[: it.end()].rstrip(), text[it.end() :]] for it in pattern.finditer(text))
         widths = {max(width_of(it, size, bold=True) for it in pair): pair for pair in pairs}

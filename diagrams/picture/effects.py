@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from math import inf
 
-from diagrams.picture.headline import loss_text, targets
+from diagrams.picture.headline import loss_text, returning_key, targets
 from diagrams.picture.model import Cluster, Texts
 from diagrams.picture.verdicts import (
     LOST,
@@ -304,7 +304,8 @@ class Incident:
         def forms(own: list[tuple[str, str]], target: str) -> Texts:
             outages = filter(None, (self._fates[key].outage for key in own))
             slowest = max((outage[1] for outage in outages), default=inf)
-            machines = text("returning", language, count=self._count(own))
+            returning = returning_key(blueprint.workloads[name] for _, name in own)
+            machines = text(returning, language, count=self._count(own))
             key, time = "effect.returns" if slowest < inf else "effect.untimed", slowest
             return texts(
                 key, language, machines=machines, target=target, time=time_text(time, language)

@@ -71,6 +71,14 @@ def targets(blueprint: Blueprint, workloads: Iterable[Workload], language: str) 
     return (*(places if len(places) == 1 else ()), text("target.elsewhere", language))
 
 
+def returning_key(workloads: Iterable[Workload]) -> str:
+    """Machines return one for one, unless a group goes on with fewer servers at the other site."""
+    fewer = any(
+        0 < len(it.machines_as(Role.STANDBY)) < len(it.machines_as(Role.MEMBER)) for it in workloads
+    )
+    return "returning.work" if fewer else "returning"
+
+
 def _machines(workloads: Iterable[Workload]) -> int:
     return sum(len(workload.machines_as(Role.MEMBER)) for workload in workloads)
 
@@ -102,6 +110,8 @@ def _met(
     counted = "sites" if len(sites) == len({it.site for it in own}) else "headline.protected-sites"
     its = "protected" if any(it.site in sites for it in others) else "machines"
     machines = f"headline.its-{its}" if key.startswith("sites") else "returning"
+    if machines == "returning" and kind == "site":
+        machines = returning_key(covered)
     figures = {
         "machines": text(machines, language, count=count),
         "time": time_text(slowest, language),

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from itertools import groupby, islice, product
+from functools import partial
+from itertools import groupby, product
 
 from diagrams.picture.model import PLACES, Cluster, Copy, Member, Service, Site, Topology, Witness
 from diagrams.picture.overview_plan import Overview as Overview
@@ -19,6 +20,7 @@ MAX_CLUSTERS = 3
 MAX_CONTINUED = 2
 """Further pages for the groups that the first page of some clusters only counts."""
 _MAX_TRIED = 12
+_UNDIVIDED, _BY_COPY, _BY_PROTECTION = range(3)
 
 
 @dataclass(frozen=True)
@@ -189,13 +191,26 @@ def _continued(
             return
         yield page
         named_before |= named
-        if all(id(service) in named_before for service in planner.nameable if service.is_group):
+        # the name of one group is still read on the band of the rest
+        if sum(id(it) not in named_before for it in planner.nameable if it.is_group) <= 1:
             return
 
 
-def _outcome(service: Service) -> tuple[bool, bool]:
-    """Whether it stays down with its site, and whether it waits for a restart."""
-    return service.outward is None, service.outward is None and not service.is_group
+def _outcome(service: Service, division: int) -> tuple[bool, ...]:
+    """Whether it stays down with its site, and then whether it waits for a restart."""
+    stays = service.outward is None
+    return (stays, stays and not service.is_group)[:division]
+
+
+def _mixture(bands: Sequence[Band]) -> int:
+    """How much unlike protection shares a band; what is copied and what is not weighs most."""
+    score = 0
+    for band in (band for band in bands if not band.received):
+        copies = {service.outward and service.outward.label for service in band.services}
+        score += 4 * (None in copies and len(copies) > 1) + 2 * max(0, len(copies) - 1)
+        score += len({service.is_group for service in band.services}) > 1
+        score += bool(band.services and band.kept)
+    return score
 
 
 def _precedence(service: Service) -> int:
@@ -241,19 +256,26 @@ class _Planner:
         self.nameable.sort(key=lambda it: _precedence(it) if right else 0)
 
     def page(self, named_before: set[int], *, continued: bool) -> Page:
-        candidates = [service for service in self.nameable if id(service) not in named_before]
-        named: list[Service] = []
-        # unlike outcomes share a band only where the rows leave no choice
-        divided = self._bands(named, divided=True) is not None
-        bands = self._bands(named, divided=divided) or []
-        for service in islice((other for other in candidates if other.is_group), _MAX_TRIED):
-            if more := self._bands([*named, service], divided=divided):
-                named, bands = [*named, service], more
-        single = (other for other in candidates if not other.is_group and not continued)
-        for service in islice(single, _MAX_TRIED):
-            if more := self._bands([*named, service], divided=divided):
-                named, bands = [*named, service], more
-        return Page(self.left, self.right, tuple(bands), self.rows, continued)
+        """Of the ways to divide the rest, the one that mixes least."""
+        # new groups first, and among them those whose arrows would else be merged
+        groups = [service for service in self.nameable if service.is_group]
+        groups.sort(
+            key=lambda it: (id(it) in named_before, _precedence(it) > 1 and not self._sends(it))
+        )
+        single = [service for service in self.nameable if not service.is_group]
+        ways = []
+        for division in (_BY_PROTECTION, _BY_COPY, _UNDIVIDED):
+            named: list[Service] = []
+            if (bands := self._bands(named, division)) is None:
+                continue
+            for service in (*groups[:_MAX_TRIED], *single[:_MAX_TRIED]):
+                if more := self._bands([*named, service], division):
+                    named, bands = [*named, service], more
+            ways.append(bands)
+            if not _mixture(bands):
+                break
+        best = min(ways, key=_mixture, default=[])
+        return Page(self.left, self.right, tuple(best), self.rows, continued)
 
     def _sends(self, service: Service) -> bool:
         """Whether its copy crosses from one side of the page to the other."""
@@ -262,10 +284,10 @@ class _Planner:
             return False
         return (service.cluster in left) != (copy.target in left)
 
-    def _bands(self, named: Sequence[Service], *, divided: bool) -> list[Band] | None:
+    def _bands(self, named: Sequence[Service], division: int) -> list[Band] | None:
         """The bands in their rows; None if there are too few rows.
 
-        ``divided`` gives a band each to kept copies and to the rest by its ``_outcome``.
+        Any ``division`` gives a band each to kept copies and to the rest by its ``_outcome``.
         """
         taken: set[tuple[str, int]] = set()
         ids = set(map(id, named))
@@ -279,12 +301,12 @@ class _Planner:
             if id(service) not in ids:
                 rest[service.cluster].append(service)
         for side in (self.left, self.right):
-            copied = self._copied_rest(_names(side), rest, taken, divided=divided)
+            copied = self._copied_rest(_names(side), rest, taken, division)
             if copied is None:
                 return None
             bands += copied
         single = self._named(late, taken)
-        others = self._other_rest(rest, taken, divided=divided)
+        others = self._other_rest(rest, taken, division)
         return None if single is None or others is None else bands + single + others
 
     def _named(self, services: Sequence[Service], taken: set[tuple[str, int]]) -> list[Band] | None:
@@ -299,13 +321,14 @@ class _Planner:
         return bands
 
     def _other_rest(
-        self, rest: dict[str, list[Service]], taken: set[tuple[str, int]], *, divided: bool
+        self, rest: dict[str, list[Service]], taken: set[tuple[str, int]], division: int
     ) -> list[Band] | None:
         bands = []
         for name in self.order:
             own, kept = tuple(rest[name]), tuple(self.kept[name])
-            alike = [(tuple(it), ()) for _, it in groupby(sorted(own, key=_outcome), _outcome)]
-            for services, copies in (*alike, ((), kept)) if divided else ((own, kept),):
+            key = partial(_outcome, division=division)
+            alike = [(tuple(it), ()) for _, it in groupby(sorted(own, key=key), key)]
+            for services, copies in (*alike, ((), kept)) if division else ((own, kept),):
                 if not services and not copies:
                     continue
                 if (row := self._take([name], taken)) is None:
@@ -318,8 +341,7 @@ class _Planner:
         side: Sequence[str],
         rest: dict[str, list[Service]],
         taken: set[tuple[str, int]],
-        *,
-        divided: bool,
+        division: int,
     ) -> list[Band] | None:
         """One row for all that a side sends; what it takes is removed from ``rest``."""
         senders = [name for name in side if any(map(self._sends, rest[name]))]
@@ -333,9 +355,11 @@ class _Planner:
             return None
         bands = [Band(name, row, tuple(sent), received=True) for name, sent in received.items()]
         for name in senders:
-            sent = tuple(service for service in rest[name] if self._sends(service) or not divided)
+            sent = tuple(service for service in rest[name] if self._sends(service) or not division)
             bands.append(Band(name, row, sent, sends=True))
-            rest[name] = [service for service in rest[name] if divided and not self._sends(service)]
+            rest[name] = [
+                service for service in rest[name] if division and not self._sends(service)
+            ]
         return bands
 
     def _take(self, ends: Sequence[str], taken: set[tuple[str, int]]) -> int | None:

@@ -147,7 +147,7 @@ class Picture:
             title = incident.title() if incident else self.headline(index)
             room = WIDTH - 2 * MARGIN - taken - 24
             # a cause or an exception matters more than a large headline
-            wanted = title[: 1 if self.topology.missed else 2]
+            wanted = title[: 1 if self.topology.missed else 3]
             sizes = (it for it in (26, 24) if fitting(wanted, room, it, bold=True))
             size = 30 if fitting(title[:1], room, 30, bold=True) else next(sizes, 0)
             pairs = (in_two_lines(form, room, 24) for form in title[:3] * (not size))

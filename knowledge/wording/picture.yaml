@@ -54,6 +54,7 @@ headline.its-machines: {en: its machines return, ja: 業務}
 headline.its-protected: {en: its protected machines return, ja: 保護対象}
 returning: {en: "{count} machines return", ja: "仮想マシン {count} 台"}
 returning.one: {en: "1 machine returns", ja: "仮想マシン 1 台"}
+returning.work: {en: "the work of {count} machines resumes", ja: "仮想マシン {count} 台分の業務"}
 target.site: {en: "at {site}", ja: "{site}で"}
 target.azure: {en: "in Azure", ja: "Azure で"}
 target.off-site: {en: "from backup", ja: "バックアップから"}
@@ -464,7 +465,7 @@ fate.uncertain: {en: "may stay down", ja: "復旧しないおそれ"}
 fate.peers: {en: "other controllers take over in {time}", ja: "他の DC が{time}で引き継ぎ"}
 fate.peers.2: {en: "other DCs, {time}", ja: "他の DC へ {time}"}
 fate.peers.3: {en: "to other DCs", ja: "他の DC へ"}
-short.memory: {en: "needs {needed} GB, has {offered} GB", ja: "メモリ不足 (必要 {needed} GB、残り {offered} GB)"}
+short.memory: {en: "needs {needed} GB RAM, has {offered} GB", ja: "メモリ不足 (必要 {needed} GB、残り {offered} GB)"}
 short.memory.2: {en: "{needed} GB > {offered} GB", ja: "{needed} GB > {offered} GB"}
 building-lost: {en: "building lost: {effect}", ja: "建物被災時は{effect}"}
 fate.not-met: {en: "NOT MET: {fate}", ja: "要件未達: {fate}"}

@@ -190,8 +190,8 @@ def test_a_shortage_is_marked_on_its_cluster():
         assessment = assessed(f"sites: [{SAN % ', host_memory: 100'}]\n{workloads}")
         return words(Picture(assessment, "en").canvas(), "cluster")
 
-    assert "NOT MET: memory" in bar(40)  # 240 GB on the two hosts that are left
-    assert not any("MET" in text for text in bar(20))
+    assert "host lost: needs 240 GB RAM, has 200 GB" in bar(40)  # 6 x 40 on 2 x 100
+    assert not any("needs" in text for text in bar(20))
 
 
 @pytest.mark.parametrize("azure", ["no", "yes"])

@@ -43,7 +43,9 @@ def write(
     frame.margin_left, frame.margin_top, frame.margin_right, frame.margin_bottom = (
         Emu(round(margin * EMU_PER_PIXEL)) for margin in margins
     )
-    paragraph = frame.add_paragraph() if frame.text else frame.paragraphs[0]
+    if frame.text:
+        frame.add_paragraph()  # type: ignore[no-untyped-call]
+    paragraph = frame.paragraphs[-1]
     paragraph.alignment = _ALIGN[text.align]
     for words, ink, bold in (
         (text.text, text.colour, text.bold),
