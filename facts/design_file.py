@@ -225,6 +225,7 @@ def _signature(signature: Signature) -> dict[str, object]:
         "date": text_node(signature.date),
         "signer": signature.signer,
         "assessed": signature.assessed and text_node(write_results(signature.assessed), style="|"),
+        "ordered": signature.ordered and text_node(write_results(signature.ordered), style="|"),
         "advised": text_node(write_results(signature.advised), style="|"),
         "design": text_node(signature.design, style="|"),
     }

@@ -23,9 +23,9 @@ class Signature:
     """A version of the design under the name it was signed with.
 
     ``advised`` holds the result of each decision or finding (``host_storage/site:Main``) at
-    signing, and ``assessed`` that of each requirement. ``design`` is the text of the design file
-    without its signatures. Older signatures lack ``assessed``, and their ``design`` lists no
-    machines.
+    signing, ``assessed`` that of each requirement, and ``ordered`` the count of each order line.
+    ``design`` is the text of the design file without its signatures. Older signatures lack
+    ``ordered``; the oldest also lack ``assessed``, and their ``design`` lists no machines.
     """
 
     name: str
@@ -34,6 +34,7 @@ class Signature:
     design: str
     signer: str = ""
     assessed: tuple[tuple[str, str], ...] = ()
+    ordered: tuple[tuple[str, str], ...] = ()
 
 
 KEYS = tuple(field.name for field in fields(Signature))
@@ -67,4 +68,5 @@ _READERS: Mapping[str, Callable[[str], Any]] = {
     "design": str,
     "signer": lambda text: check_text(text, MAX_NAME_LENGTH),
     "assessed": _read_results,
+    "ordered": _read_results,
 }

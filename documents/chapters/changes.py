@@ -2,43 +2,81 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
+from dataclasses import dataclass
 
 from documents.writing.context import Context
 from documents.writing.markdown import escape, table
 from documents.writing.outline import Section
+from documents.writing.plain_text import plain
+from knowledge.search.comparison.revisions import EDIT, history, since_signature
 from knowledge.search.comparison.signing import Since, since_signed
-from knowledge.text.search.since_signed import draft_name, heading_words, in_brief
+from knowledge.text.releases import date_words
+from knowledge.text.search.revisions import MAX_ROWS, Change, Changes
+from knowledge.text.sentences import capitalised
 
 _ROLES = ("author", "reviewer", "approver")
+_ALWAYS_WITH_REVISIONS = ("ja",)
+_NUMBER = re.compile(r"[0-9]+(\.[0-9]+)*")
 
 
-def _date(context: Context) -> str:
-    # A date pinned in the design may lie before its signatures.
-    return max([context.advice.as_of, *(version.date for version in context.advice.design.signed)])
+@dataclass(frozen=True, slots=True)
+class Edition:
+    """What the title page says, as Markdown; ``version`` includes its state."""
+
+    customer: str
+    author: str
+    version: str
+    date: str
 
 
-def _since(context: Context) -> Since | None:
-    return since_signed(context.advice, _date(context))
+def edition(context: Context) -> Edition:
+    """For whom and by whom the document is written, and which version it is."""
+    customer, author = (
+        name and context.text(f"revision.{key}", name=name)
+        for key in ("customer", "author")
+        for name in [_answer(context, key)]
+    )
+    name, state = _present(context)
+    version = context.text(
+        "revision.with-state",
+        version=_spelt_out(context, name),
+        state=context.text(f"revision.state.{state}"),
+    )
+    return Edition(customer, author, version, date_words(_date(context), context.language))
 
 
 def byline(context: Context) -> str:
     """The line below the title."""
-    values = [str(context.answers.design[key].value) for key in ("customer", "author", "version")]
-    return " \\| ".join(map(escape, filter(None, [*values, context.advice.as_of])))
+    own = edition(context)
+    return " \\| ".join(filter(None, (own.customer, own.author, own.version, own.date)))
 
 
-def revisions(context: Context) -> Iterator[str]:
-    """The table of versions."""
-    since, date = _since(context), _date(context)
-    rows = [
-        [escape(signature.name), signature.date, escape(signature.signer) or " ", " "]
-        for signature in context.advice.design.signed
+def revisions(context: Context, *, always: bool = False) -> Iterator[str]:
+    """The table of versions; in English only once one is signed, unless it is wanted ``always``."""
+    signed, since = context.advice.design.signed, _since(context)
+    if not (signed or always or context.language in _ALWAYS_WITH_REVISIONS):
+        return
+    unreadable = context.text("revision.unreadable")
+    summaries = [context.text("revision.first")]
+    summaries += [
+        escape(Changes(step, context.language).summary()) if step else unreadable
+        for step in (history(since) if since is not None else [None] * (len(signed) - 1))
     ]
-    if since and (draft := draft_name(since, context.language)):
-        rows.append([escape(draft), date, " ", " "])
-    if rows:
-        yield table(context.columns("version", "date", "name", "change"), rows)
+    rows = [
+        [escape(signature.name), signature.date, summary, _approved(context, signature.signer)]
+        for signature, summary in zip(signed, summaries, strict=False)
+    ]
+    name, state = _present(context)
+    if state != "approved":
+        summary = unreadable if signed else summaries[0]
+        if changes := _changes(context):
+            summary = context.see(escape(changes.summary()), SECTION.key)
+        status = capitalised(context.text(f"revision.state.{state}"))
+        rows.append([name if signed or _answer(context, "version") else "–", _date(context), summary, status])
+    head = context.columns("version", "date", "change") + context.columns("state", area="revision")
+    yield table(head, rows)
 
 
 def approval(context: Context) -> Iterator[str]:
@@ -47,10 +85,105 @@ def approval(context: Context) -> Iterator[str]:
     yield table(columns, [[context.text(f"report.role.{role}"), " ", " ", " "] for role in _ROLES])
 
 
-def _changes(context: Context) -> Iterator[str]:
-    if (since := _since(context)) is not None:
-        title, text = (words(since, context.language) for words in (heading_words, in_brief))
-        yield context.sentences([f"**{escape(title)}**", escape(text)])
+def _answer(context: Context, key: str) -> str:
+    return escape(str(context.answers.design[key].value))
 
 
-SECTION = Section("changes", _changes, _since)
+def _date(context: Context) -> str:
+    # A date pinned in the design may lie before its signatures.
+    return max([context.advice.as_of, *(version.date for version in context.advice.design.signed)])
+
+
+def _since(context: Context) -> Since | None:
+    advice = context.advice
+    return advice.once("since signed", lambda: since_signed(advice, _date(context)))
+
+
+def _changes(context: Context) -> Changes | None:
+    """From the last signature to this document; None if nothing is signed or that is unreadable."""
+    if (since := _since(context)) is None:
+        return None
+    language = context.language
+    return context.advice.once(
+        f"changes {language}", lambda: Changes(since_signature(since), language)
+    )
+
+
+def _present(context: Context) -> tuple[str, str]:
+    """The name of this version and the key of its state."""
+    signed, stated = context.advice.design.signed, _answer(context, "version")
+    if not signed:
+        return stated or context.text("revision.first.name"), "pending"
+    last, changes = escape(signed[-1].name), _changes(context)
+    if changes and EDIT not in changes.causes:
+        return last, "reassessed" if changes.causes else "approved"
+    # a version that was already stated at the signature is not the name of the next one
+    used = {escape(signature.name) for signature in signed}
+    used |= {escape(str(changes.revision.before.design.answers.get("version")))} if changes else {*()}
+    if stated and stated not in used:
+        return stated, "pending"
+    return context.text("revision.draft", name=_in_sentence(context, last)), "pending"
+
+
+def _spelt_out(context: Context, name: str) -> str:
+    """A bare number as a version; any other name speaks for itself."""
+    return context.text("revision.numbered", name=name) if _NUMBER.fullmatch(plain(name)) else name
+
+
+def _in_sentence(context: Context, name: str) -> str:
+    return context.text("revision.numbered.inside", name=name) if _NUMBER.fullmatch(plain(name)) else name
+
+
+def _approved(context: Context, signer: str) -> str:
+    key = "revision.state.approved-by" if signer else "revision.state.approved"
+    return capitalised(context.text(key, name=escape(signer)))
+
+
+def _applies(context: Context) -> bool:
+    changes = _changes(context)
+    return changes is not None and (bool(changes.causes) or not changes.revision.is_complete)
+
+
+def _title(context: Context) -> str:
+    version = _in_sentence(context, escape(context.advice.design.signed[-1].name))
+    return context.text("revision.title", version=version)
+
+
+def _section(context: Context) -> Iterator[str]:
+    changes, signature = _changes(context), context.advice.design.signed[-1]
+    assert changes is not None
+    version = _spelt_out(context, escape(signature.name))
+    date = date_words(signature.date, context.language)
+    lead = [context.text("revision.lead", version=version, date=date), escape(changes.unchanged())]
+    if not changes.causes:
+        lead = [escape(changes.summary())]
+    if not changes.revision.is_complete:
+        lead.append(context.text("revision.not-recorded"))
+    elif not signature.ordered:
+        lead.append(context.text("revision.order-recalculated"))
+    yield context.sentences(lead)
+    name, state = _present(context)
+    present = _spelt_out(context, name) if state == "pending" else context.text("revision.today")
+    head = [*context.columns("kind", area="revision"), *context.columns("item"), version, present]
+    rows = [
+        [" " if number else context.text(f"revision.kind.{kind}"), *cells]
+        for kind, own in changes.by_kind.items()
+        for number, cells in enumerate(_rows(context, own, MAX_ROWS[kind]))
+    ]
+    if rows:
+        yield from context.table(context.text("revision.caption"), head, rows)
+
+
+def _rows(context: Context, changes: list[Change], limit: int) -> Iterator[list[str]]:
+    shown = changes if len(changes) <= limit + 1 else changes[:limit]
+    for change in shown:
+        notes = [escape(change.note)] if change.note else []
+        if change.causes != (EDIT,):
+            notes += [context.text(f"revision.cause.{cause}") for cause in change.causes]
+        now = context.of(f"**{escape(change.now)}**", context.join(notes))
+        yield [escape(change.item), escape(change.was), now]
+    if rest := len(changes) - len(shown):
+        yield [context.text("revision.more", count=rest), " ", " "]
+
+
+SECTION = Section("changes", _section, _applies, _title)

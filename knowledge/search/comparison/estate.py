@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping
 from dataclasses import dataclass
 
 from facts import machines
+from facts.prices import Kind
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
+from knowledge.estate.assessment.order_item import Item
 from knowledge.estate.blueprint.model import Machine
 from knowledge.estate.planning.build import blueprint_of
 
@@ -69,10 +72,34 @@ def recorded_rows(advice: Advice) -> Iterator[tuple[str, str]]:
     assessment = assessment_of(advice)
     yield OVERALL, assessment.status.value
     for row in assessment.rows:
-        subject = ", ".join(filter(None, (row.workload, row.cluster, row.link)))
         result = row.status.value
         if row.required is not None:
             result += f" required={row.required}"
         if row.achieved:
             result += " achieved={:.0f}..{:.0f}".format(*row.achieved)
-        yield f"{row.event}/{row.measure}/{row.key[-1]}/{subject}", result
+        yield f"{row.event}/{row.measure}/{row.key[-1]}/{recorded_subject(row)}", result
+
+
+def recorded_subject(row: Row) -> str:
+    """How a signature names what a row is about."""
+    return ", ".join(filter(None, (row.workload, row.cluster, row.link)))
+
+
+def recorded_order(advice: Advice) -> Iterator[tuple[str, str]]:
+    """The order list as a signature stores it: ``kind/of/model/site`` and the count.
+
+    The first entry tells an empty list from one that was not recorded.
+    """
+    counts: Counter[str] = Counter()
+    for item in assessment_of(advice).order:
+        counts[f"{item.kind}/{item.of}/{item.model}/{item.site}"] += item.count
+    yield "format", "1"
+    yield from ((key, str(count)) for key, count in counts.items())
+
+
+def recorded_item(key: str, count: str) -> Item | None:
+    """An entry of ``recorded_order`` without details; None for what is no known item."""
+    kind, of, model, site = [*key.split("/", 3), "", "", ""][:4]
+    if kind not in tuple(Kind) or not re.fullmatch(r"[0-9]{1,12}", count):
+        return None
+    return Item(site, Kind(kind), int(count), of, model=model)

@@ -18,7 +18,7 @@ from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.standing import standing
 from knowledge.search.comparison.advices import Comparison, Difference, choices, compared
-from knowledge.search.comparison.estate import recorded_rows
+from knowledge.search.comparison.estate import recorded_order, recorded_rows
 from knowledge.search.proposals.variants import Proposal, taken
 from knowledge.terms import SERIOUS
 from knowledge.verdicts import FIRM
@@ -53,10 +53,12 @@ class Since:
     present: Advice
     reassessed: tuple[tuple[str, str, str], ...] = ()
     """Requirements that today's knowledge assesses differently: key, signed and present result."""
+    reordered: tuple[tuple[str, str, str], ...] = ()
+    """Order lines that today's knowledge counts differently, in the same form."""
 
     def __bool__(self) -> bool:
         """Whether anything is different."""
-        return bool(self.knowledge or self.reassessed or self.answers or self.calendar)
+        return any((self.knowledge, self.reassessed, self.reordered, self.answers, self.calendar))
 
 
 def signed(advice: Advice, name: str, date: str, signer: str = "") -> Design:
@@ -66,10 +68,20 @@ def signed(advice: Advice, name: str, date: str, signer: str = "") -> Design:
     """
     design = _as_signed(advice.design)
     judged = advise(design, date, advice)
-    signature = Signature(
-        name, date, tuple(_advised(judged)), write(design), signer, tuple(recorded_rows(judged))
-    )
+    signature = replace(recorded(judged), name=name, design=write(design), signer=signer)
     return replace(advice.design, proposed={}, signed=(*advice.design.signed, signature))
+
+
+def recorded(advice: Advice) -> Signature:
+    """The results that a signature would store of an advice; it has no name and no design."""
+    return Signature(
+        name="",
+        date=advice.as_of,
+        advised=tuple(_advised(advice)),
+        design="",
+        assessed=tuple(recorded_rows(advice)),
+        ordered=tuple(recorded_order(advice)),
+    )
 
 
 def since_signed(
@@ -87,7 +99,7 @@ def since_signed(
     if before is not None and before.signature == signature:
         then, nearest = before.answers.before, before.answers.after
     else:
-        design = _signed_design(signature)
+        design = signed_design(signature)
         if design is None:
             return None
         then = nearest = advise(design, signature.date)
@@ -108,12 +120,14 @@ def since_signed(
             replace(part, machines=(), requirements=()) for part in (answers, calendar)
         )
     knowledge = tuple(_knowledge_changes(signature, then))
-    return Since(signature, knowledge, answers, calendar, advice, reassessed)
+    ordered = dict(signature.ordered)
+    reordered = tuple(_differing(ordered, dict(recorded_order(then)))) if ordered else ()
+    return Since(signature, knowledge, answers, calendar, advice, reassessed, reordered)
 
 
 def signed_number(proposal: Proposal) -> int:
     """The number of the variant with the platform that was signed last; 0 if there is none."""
-    design = _signed_design(proposal.given.signed[-1])
+    design = signed_design(proposal.given.signed[-1])
     if design is None:
         return 0
 
@@ -156,7 +170,7 @@ def _differing(was: Mapping[str, str], now: Mapping[str, str]) -> Iterator[tuple
             yield key, was.get(key, ""), now.get(key, "")
 
 
-def _signed_design(signature: Signature) -> Design | None:
+def signed_design(signature: Signature) -> Design | None:
     """The signed design, less any answers that the question bank no longer knows."""
     design = parse(signature.design).design
     if design is not None:

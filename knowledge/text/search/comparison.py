@@ -141,10 +141,11 @@ def _entities(comparison: Comparison, language: str) -> Iterator[_Row]:
 
 def _answer_row(difference: Difference[Answer], language: str) -> _Row:
     label = difference.ends[-1].question.label[language]
-    return label, _answer(difference.was, language), _answer(difference.now, language)
+    return label, stated_text(difference.was, language), stated_text(difference.now, language)
 
 
-def _answer(answer: Answer | None, language: str) -> str:
+def stated_text(answer: Answer | None, language: str) -> str:
+    """An answer, marked if it is only proposed or assumed."""
     if answer is None or answer.status == NOT_ASKED:
         return NOTHING
     text = answer_text(answer.question, answer.value, language)

@@ -9,7 +9,7 @@ from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.guidance import guidance
-from knowledge.search.comparison.estate import OVERALL
+from knowledge.search.comparison.estate import OVERALL, recorded_item
 from knowledge.search.comparison.signing import KnowledgeChange, Since
 from knowledge.terms import Severity
 from knowledge.text.catalogue import catalogue, phrase
@@ -24,6 +24,7 @@ from knowledge.text.reasons import names_words
 from knowledge.text.releases import date_words
 from knowledge.text.search.comparison import Table, choice_text, tables, that_matter
 from knowledge.text.search.estate_changes import NOTHING
+from knowledge.text.search.order_changes import item_name
 from knowledge.text.sentences import capitalised, comma_list, first_sentence, sentences
 
 _MAX_RECORDS = 3
@@ -85,7 +86,7 @@ def _counts(since: Since, language: str) -> str:
         "machines": len(edits.machines),
         "requirements": len(edits.requirements) + len(since.calendar.requirements),
         "calendar": len({end.id for change in dated for end in change.ends}),
-        "knowledge": len(since.knowledge) + len(since.reassessed),
+        "knowledge": len(since.knowledge) + len(since.reassessed) + len(since.reordered),
     }
     texts = [
         phrase(f"since_signed.count.{cause}", language, count=count)
@@ -113,10 +114,11 @@ def causes(since: Since, language: str) -> Iterator[tuple[str, tuple[Table, ...]
         differences = tuple(tables(comparison, named, language))
         if differences:
             yield phrase(f"since_signed.{cause}", language), differences
-    if since.knowledge or since.reassessed:
+    if since.knowledge or since.reassessed or since.reordered:
         head = (phrase("since_signed.about", language), *ends)
         rows = tuple(_row(change, language) for change in since.knowledge)
         rows += tuple(_reassessed_row(*change, language) for change in since.reassessed)
+        rows += tuple(_reordered_row(*change, language) for change in since.reordered)
         title = phrase("since_signed.judged-otherwise", language)
         yield phrase("since_signed.knowledge", language), (Table(title, head, rows),)
 
@@ -150,6 +152,14 @@ def _reassessed_row(key: str, was: str, now: str, language: str) -> tuple[str, s
         result(was),
         result(now),
     )
+
+
+def _reordered_row(key: str, was: str, now: str, language: str) -> tuple[str, str, str]:
+    item = recorded_item(key, "0")
+    if item is not None:
+        who = comma_list(filter(None, (item.model, item.site)), language)
+        key = phrase("comparison.who", language, what=item_name(item, language), names=who)
+    return key, was or NOTHING, now or NOTHING
 
 
 def _row(change: KnowledgeChange, language: str) -> tuple[str, str, str]:

@@ -1,0 +1,269 @@
+"""Two versions of a design, matched machine by machine however the machines are grouped."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from itertools import pairwise
+
+from facts.answers import GIVEN, Answer, resolve
+from facts.signatures import Signature
+from knowledge.advice import Advice
+from knowledge.decisions import DECISIONS
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Status, worst
+from knowledge.estate.assessment.order_item import Item
+from knowledge.estate.blueprint.model import Event, Machine
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.advisor import advise
+from knowledge.search.changes import answers_in
+from knowledge.search.comparison.estate import OVERALL, recorded_item, recorded_subject
+from knowledge.search.comparison.names import Names, Who
+from knowledge.search.comparison.signing import Since, recorded, signed_design
+from knowledge.terms import Verdict
+
+KNOWLEDGE, EDIT, CALENDAR = "knowledge", "edit", "calendar"
+DESIGN: Who = ("design", "")
+NOBODY: Who = ("", "")
+_SAID_ELSEWHERE = ("as_of", "version", "instances", "memory", "processors", "disk_gb")
+"""Answers that the title or the changes of scope show."""
+_Results = Mapping[Who, Mapping[str, str]]
+
+
+@dataclass(frozen=True)
+class State:
+    """An advice with its results: those that were signed, or those of today's knowledge."""
+
+    advice: Advice
+    results: Signature
+    is_later: bool = False
+
+    def choices(self) -> _Results:
+        """The option of each decision, with its verdict unless that is a good one."""
+        good = (Verdict.RECOMMENDED, Verdict.SUITABLE)
+        return {
+            who: {
+                topic: " ".join(word for word in ids.split() if word not in good)
+                for topic, ids in results.items()
+                if topic in DECISIONS
+            }
+            for who, results in self._advised.items()
+        }
+
+    def findings(self) -> _Results:
+        """The severity of each serious finding."""
+        return {
+            who: {key: severity for key, severity in results.items() if key not in DECISIONS}
+            for who, results in self._advised.items()
+        }
+
+    @cached_property
+    def _advised(self) -> _Results:
+        results: dict[Who, dict[str, str]] = {}
+        for key, result in self.results.advised:
+            about, _, who = key.partition("/")
+            subject, _, name = who.partition(":")
+            results.setdefault((subject, name), {})[about] = result
+        return results
+
+    def statuses(self) -> _Results:
+        """The worst status by ``event.NAME``; in normal operation by ``measure.NAME``."""
+        assessment = assessment_of(self.advice)
+        owners: dict[str, Who] = {}
+        for row in assessment.rows:
+            site = ("site", assessment.blueprint.clusters[row.cluster].site) if row.cluster else None
+            who = ("workload", row.workload) if row.workload else site or DESIGN
+            owners[recorded_subject(row)] = who
+        results: dict[Who, dict[str, str]] = {}
+        for key, result in self.results.assessed:
+            event, measure, _, subject = [*key.split("/", 3), "", "", ""][:4]
+            status = result.partition(" ")[0]
+            if status in tuple(Status) and (key == OVERALL or subject in owners):
+                about = f"measure.{measure}" if event == Event.NORMAL else f"event.{event}"
+                own = results.setdefault(owners.get(subject, DESIGN), {})
+                about = OVERALL if key == OVERALL else about
+                own[about] = worst((Status(status), Status(own.get(about, status))))
+        return results
+
+    def order(self) -> list[Item]:
+        """The order list; a signed line that today's knowledge lacks comes without its details."""
+        today = assessment_of(self.advice).order
+        if not self.results.ordered:
+            return list(today)
+        alike: dict[tuple[str, str], list[Item]] = {}
+        for item in today:
+            alike.setdefault((item.site, item.code), []).append(item)
+        items = []
+        for signed in filter(None, (recorded_item(*entry) for entry in self.results.ordered)):
+            own = alike.get((signed.site, signed.code), [])
+            if sum(item.count for item in own) != signed.count:
+                own = [replace(own[0], count=signed.count, above_least=0) if own else signed]
+            items += own
+        return items
+
+
+@dataclass(frozen=True, slots=True)
+class Match:
+    """A subject in both versions. Of workloads, it is the ``machines`` that the two share."""
+
+    was: Who
+    now: Who
+    machines: tuple[Machine, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Traced:
+    """A result that differs for some subjects, and why; an absent one is empty."""
+
+    about: str
+    was: str
+    now: str
+    causes: tuple[str, ...]
+    subjects: tuple[Match, ...]
+
+
+@dataclass(frozen=True)
+class Revision:
+    """The states from one version to the next, and the ``causes`` of the steps between them.
+
+    ``proposals`` are the changed answers that were left to the advisor; None if that is not known.
+    """
+
+    states: tuple[State, ...]
+    causes: tuple[str, ...]
+    proposals: frozenset[tuple[str, str, str]] | None = None
+
+    @property
+    def before(self) -> Advice:
+        """The earlier version."""
+        return self.states[0].advice
+
+    @property
+    def after(self) -> Advice:
+        """The later version."""
+        return self.states[-1].advice
+
+    @property
+    def is_complete(self) -> bool:
+        """Whether the signature recorded machines and requirements."""
+        return bool(self.states[0].results.assessed)
+
+    @cached_property
+    def names(self) -> Names:
+        """The sites and workloads that were renamed, added or removed."""
+        return Names(self.before.design, self.after.design)
+
+    @cached_property
+    def machines(self) -> list[tuple[Machine | None, Machine | None]]:
+        """Each of the customer's machines as it was and as it is."""
+        was = self._own_machines(self.before, lambda name: self.names.now("workload", name))
+        now = self._own_machines(self.after, str)
+        return [(was.get(key), now.get(key)) for key in {**now, **was}]
+
+    def _own_machines(self, advice: Advice, rename: Callable[[str], str]) -> dict[Hashable, Machine]:
+        found: dict[Hashable, Machine] = {}
+        for workload in blueprint_of(advice).workloads.values():
+            for vm in workload.own_machines:
+                named = self.is_complete and vm.name and vm.name not in found
+                found[vm.name if named else (rename(workload.name), vm.number)] = vm
+        return found
+
+    @cached_property
+    def matches(self) -> list[Match]:
+        """The design, its sites and its machines; what is new was NOBODY."""
+        earlier = {self.names.now("site", site.name): site.name for site in self.before.design.sites}
+        sites = [
+            Match(("site", earlier[site.name]) if site.name in earlier else NOBODY, who)
+            for site in self.after.design.sites
+            for who in [("site", site.name)]
+        ]
+        shared: dict[tuple[Who, Who], list[Machine]] = {}
+        for was, now in self.machines:
+            if now is not None:
+                owners = ("workload", was.workload) if was else NOBODY, ("workload", now.workload)
+                shared.setdefault(owners, []).append(now)
+        workloads = (Match(*owners, tuple(machines)) for owners, machines in shared.items())
+        return [Match(DESIGN, DESIGN), *sites, *workloads]
+
+    def traced(self, read: Callable[[State], _Results]) -> list[Traced]:
+        """The results that differ between the first and the last state."""
+        results = [(state.is_later, read(state)) for state in self.states]
+        alike: dict[tuple[str, str, str, tuple[str, ...]], list[Match]] = {}
+        for match in self.matches:
+            own = [of.get(match.now if later else match.was, {}) for later, of in results]
+            for about in {**own[-1], **own[0]}:
+                values = [state.get(about, "") for state in own]
+                if values[0] != values[-1]:
+                    key = (about, values[0], values[-1], self.causes_of(values))
+                    alike.setdefault(key, []).append(match)
+        return [Traced(*key, tuple(subjects)) for key, subjects in alike.items()]
+
+    def causes_of(self, values: Sequence[object]) -> tuple[str, ...]:
+        """The causes of the steps at which a value, given for each state, changes."""
+        steps = zip(self.causes, pairwise(values), strict=True)
+        return tuple(cause for cause, (was, now) in steps if was != now)
+
+    def answers(self) -> Iterator[tuple[Match, Answer, Answer, bool]]:
+        """Each changed answer that somebody gave, and whether it may be a mere proposal."""
+        for match in (*self.matches, *self._links()):
+            if match.was == NOBODY:
+                continue
+            earlier, later = _answers(self.before, match.was), _answers(self.after, match.now)
+            for key, now in later.items():
+                was = earlier[key]
+                value = was.value
+                if now.question.kind == "site":
+                    value = self.names.now("site", str(value))
+                given = GIVEN in (was.status, now.status)
+                if given and value != now.value and key not in _SAID_ELSEWHERE:
+                    yield match, was, now, self._is_proposal(match, now)
+
+    def _links(self) -> Iterator[Match]:
+        sites = {site.name for site in self.before.design.sites}
+        sites &= {site.name for site in self.after.design.sites}
+        links = (*self.before.design.links, *self.after.design.links)
+        for name in dict.fromkeys(link.name for link in links if sites >= set(link.between)):
+            yield Match(("link", name), ("link", name))
+
+    def _is_proposal(self, match: Match, answer: Answer) -> bool:
+        if self.proposals is None:
+            return answer.question.may_be_proposed
+        return (*match.now, answer.question.id) in self.proposals
+
+
+def _answers(advice: Advice, who: Who) -> Mapping[str, Answer]:
+    subject, name = who
+    if subject == "link":
+        return resolve("link", next((it.answers for it in advice.design.links if it.name == name), {}))
+    return answers_in(advice, subject, (name,))
+
+
+def since_signature(since: Since) -> Revision:
+    """From the signed version to the present one, a step for each cause."""
+    then, changed, later = since.answers.before, since.answers.after, since.calendar.after
+    states = (
+        State(then, since.signature),
+        State(then, recorded(then)),
+        *(State(advice, recorded(advice), is_later=True) for advice in (changed, later)),
+    )
+    proposals = {
+        (change.subject, change.name, change.ends[0].question.id)
+        for change in since.answers.proposals
+    }
+    for owner, answers in since.present.design.proposed.items():
+        subject, _, name = owner.partition(":")
+        proposals |= {(subject, name, question) for question in answers}
+    return Revision(states, (KNOWLEDGE, EDIT, CALENDAR), frozenset(proposals))
+
+
+def history(since: Since) -> Iterator[Revision | None]:
+    """From each signed version to the next; None where one of the two cannot be read."""
+    states: list[State | None] = [State(since.answers.before, since.signature)]
+    nearest = since.answers.before
+    for signature in reversed(since.present.design.signed[:-1]):
+        design = signed_design(signature)
+        nearest = advise(design, signature.date, nearest) if design else nearest
+        states.append(State(nearest, signature) if design else None)
+    for was, now in pairwise(reversed(states)):
+        yield Revision((was, replace(now, is_later=True)), (EDIT,)) if was and now else None

@@ -1,0 +1,72 @@
+"""What differs between two order lists, item by item. Nothing is escaped."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
+
+from facts.prices import Kind
+from knowledge.estate.assessment.order_item import Item
+from knowledge.text.catalogue import catalogue, phrase
+from knowledge.text.estate.order import description, quantity, unit
+from knowledge.text.search.estate_changes import NOTHING
+from knowledge.text.sentences import comma_list, series, with_separators
+
+PORTS = (Kind.HOST_PORT, Kind.HBA_PORT, Kind.SWITCH_PORT)
+_MAX_LINES = 3
+_WITH_COUNTERS = ("ja",)
+
+
+def item_name(item: Item, language: str) -> str:
+    """What an item is, without its size. A signature may hold a type that is no longer known."""
+    is_licence = item.kind in (Kind.WINDOWS_LICENCE, Kind.SQL_LICENCE)
+    of = item.of if is_licence or f"order.type.{item.of}" in catalogue() else ""
+    return description(replace(item, of=of, model="", details=()), language)
+
+
+def by_line(
+    items: Iterable[Item], rename: Callable[[str], str]
+) -> dict[tuple[str, Kind, str], list[Item]]:
+    """Items by site, kind and type. The workload of a new machine does not count."""
+    lines: dict[tuple[str, Kind, str], list[Item]] = {}
+    for item in items:
+        details = tuple(
+            (name, rename(str(value)) if name == "to" else value)
+            for name, value in item.details
+            if name != "workload"
+        )
+        own = replace(item, site=rename(item.site), details=details)
+        lines.setdefault((own.site, own.kind, own.of), []).append(own)
+    return lines
+
+
+def ordered_text(items: Sequence[Item], others: Sequence[Item], language: str) -> str:
+    """The quantities of some items, with the details that the ``others`` do not all share."""
+    if not items:
+        return NOTHING
+    details = [_details(item, language) for item in (*items, *others)]
+    shared = set.intersection(*map(set, details)) if others else set()
+    alike: dict[str, Item] = {}
+    for item, own in zip(items, details, strict=False):
+        text = comma_list((detail for detail in own if detail not in shared), language)
+        alike[text] = replace(item, count=item.count + alike[text].count) if text in alike else item
+    if len(alike) > _MAX_LINES:
+        alike = {"": replace(items[0], count=sum(item.count for item in items))}
+    amounts = ((_amount(item, language), text) for text, item in alike.items())
+    return series((f"{amount} ({text})" if text else amount for amount, text in amounts), language)
+
+
+def _details(item: Item, language: str) -> list[str]:
+    texts = [
+        phrase(key, language, value=value) if (key := f"order.detail.{name}") in catalogue() else value
+        for name, value in with_separators(item.details).items()
+    ]
+    if item.kind is Kind.SQL_LICENCE and item.model:
+        return [*texts, phrase("order.detail.assurance", language)]
+    return texts or [item.model] * bool(item.model)
+
+
+def _amount(item: Item, language: str) -> str:
+    text = quantity(item, language)
+    counted = language in _WITH_COUNTERS and text == f"{item.count:,}"
+    return f"{text} {unit(item, language)}" if counted else text

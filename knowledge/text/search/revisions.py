@@ -1,0 +1,316 @@
+"""What changed from one version to the next, in the customer's terms. Nothing is escaped."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from facts import tiers
+from facts.prices import Kind
+from knowledge.decisions import DECISIONS
+from knowledge.estate.assessment.model import Status
+from knowledge.estate.blueprint.model import Blueprint, Event, Machine
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.comparison.estate import OVERALL
+from knowledge.search.comparison.revisions import EDIT, NOBODY, Match, Revision, State, Traced
+from knowledge.text.catalogue import first_phrase, phrase
+from knowledge.text.estate.assessment import event_key
+from knowledge.text.estate.machine_sets import machines_name, own_machines, vm_count
+from knowledge.text.estate.systems import listed_machine, system_of
+from knowledge.text.explanation import decision_label
+from knowledge.text.search.comparison import choice_text, stated_text
+from knowledge.text.search.estate_changes import NOTHING
+from knowledge.text.search.order_changes import PORTS, by_line, item_name, ordered_text
+from knowledge.text.sentences import capitalised, comma_list, sentences
+
+MAX_ROWS = {
+    **{"scope": 12, "answers": 8, "demand": 3, "choices": 5},
+    **{"verdicts": 6, "risks": 3, "order": 10},
+}
+"""The kinds of change in their order, and the rows of each; further ones are counted."""
+_FEW = 4
+_FIGURES = ("processors", "memory", "disk")
+_LEADING = ("platform", "host_storage", "pair", "second_copy", "witness", "guest_storage")
+"""The decisions that a customer notices."""
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """A row of the table; ``brief`` is its sentence in a summary, unless its cells make one."""
+
+    item: str
+    was: str
+    now: str
+    note: str = ""
+    causes: tuple[str, ...] = (EDIT,)
+    brief: str = ""
+
+
+@dataclass(frozen=True)
+class Changes:
+    """A revision in one language."""
+
+    revision: Revision
+    language: str
+
+    @cached_property
+    def by_kind(self) -> dict[str, list[Change]]:
+        """The changes of each kind that the signature allows to compare."""
+        complete = self.revision.is_complete
+        kinds: dict[str, Callable[[], Iterable[Change]]] = {
+            "scope": self._scope,
+            "answers": lambda: self._answers(proposals=not complete),
+            "demand": self._demand,
+            "choices": self._choices,
+            "verdicts": self._verdicts,
+            "risks": self._risks,
+            "order": self._order,
+        }
+        compared = kinds if complete else ("answers", "choices", "risks")
+        found = {kind: list(kinds[kind]()) for kind in compared}
+        if not complete and (scope := list(self._scope())):
+            found = {"scope": scope, **found}
+        if not any(found.values()):
+            found["answers"] = list(self._answers(proposals=True))
+        return found
+
+    @cached_property
+    def causes(self) -> list[str]:
+        """What made any of the changes."""
+        found = {cause for own in self.by_kind.values() for row in own for cause in row.causes}
+        return [cause for cause in self.revision.causes if cause in found]
+
+    def summary(self) -> str:
+        """What was changed and what follows from it, in a few sentences."""
+        kinds = self.by_kind
+        made = [*kinds.get("scope", ()), *kinds["answers"]]
+        follows = [*kinds.get("verdicts", ())[:1], *kinds.get("order", ())]
+        follows = follows or [*kinds["choices"], *kinds["risks"]]
+        shown = [*made[:2], *follows[:2]]
+        texts = [self._text(f"because.{cause}") for cause in self.causes if cause != EDIT]
+        for row in shown:
+            key = "brief.new" if row.was == NOTHING else "brief.gone" if row.now == NOTHING else "brief"
+            texts.append(row.brief or self._text(key, item=row.item, was=row.was, now=row.now))
+        if rest := len(made) + len(follows) - len(shown):
+            texts.append(self._text("brief.more", count=rest))
+        none = "none" if self.revision.is_complete else "none-recorded"
+        return sentences(texts, self.language) or self._text(none)
+
+    def unchanged(self) -> str:
+        """The kinds without a change, as a sentence."""
+        kinds = [self._text(f"same.{kind}") for kind, rows in self.by_kind.items() if not rows]
+        if not kinds:
+            return ""
+        return self._text("same", kinds=comma_list(kinds, self.language))
+
+    def _text(self, key: str, **values: object) -> str:
+        return phrase(f"revision.{key}", self.language, **values)
+
+    @cached_property
+    def _blueprints(self) -> tuple[Blueprint, Blueprint]:
+        return blueprint_of(self.revision.before), blueprint_of(self.revision.after)
+
+    # --- scope and demand ---
+
+    def _scope(self) -> Iterator[Change]:
+        yield from self._added_and_removed()
+        designs = self.revision.before.design, self.revision.after.design
+        stayed, stay = ({entry.machine.name for entry in design.left_out} for design in designs)
+        if stayed != stay and self.revision.is_complete:
+            counts = (vm_count(len(names), self.language) for names in (stayed, stay))
+            yield Change(self._text("staying"), next(counts), next(counts))
+        kept = [(was, now) for was, now in self.revision.machines if was and now]
+        yield from self._resized([pair for pair in kept if _size(pair[:1]) != _size(pair[1:])])
+        if described := [now for was, now in kept if self._is_described_otherwise(was, now)]:
+            whom = self._vms(described)
+            brief = self._text("brief.described", whom=whom)
+            yield Change(self._text("described", whom=whom), NOTHING, self._text("updated"), brief=brief)
+        were, are = ([site.name for site in design.sites] for design in designs)
+        if set(were) != set(are):
+            gone, new = ([name for name in own if name not in other] for own, other in ((were, are), (are, were)))
+            if len(were) <= _FEW >= len(are):
+                gone, new = were, are
+            yield Change(self._text("sites"), self._sites(gone), self._sites(new))
+
+    def _added_and_removed(self) -> Iterator[Change]:
+        """A row for each of a few systems, else one for all machines."""
+        pairs = self.revision.machines
+        systems = [self._system(was, now) for was, now in pairs]
+        touched = dict.fromkeys(name for name, pair in zip(systems, pairs, strict=True) if not all(pair))
+        if "" in touched or len(touched) > _FEW:
+            touched, systems = {"": None}, [""] * len(pairs)
+        stay = {entry.machine.name for entry in self.revision.after.design.left_out}
+        for system in touched:
+            own = [pair for name, pair in zip(systems, pairs, strict=True) if name == system]
+            gone = [was for was, now in own if was and not now]
+            moves = {
+                "added": [now for was, now in own if now and not was],
+                "removed": [vm for vm in gone if vm.name not in stay],
+                "left-out": [vm for vm in gone if vm.name in stay],
+            }
+            notes, briefs = [], []
+            for how, machines in moves.items():
+                if machines:
+                    count, whom = vm_count(len(machines), self.language), self._vms(machines)
+                    notes.append(self._text(how, whom=whom))
+                    whom = self._text("of-system", system=system, vms=count) if system else whom
+                    briefs.append(self._text(f"brief.{how}", whom=whom))
+            was, now = (vm_count(sum(map(bool, end)), self.language) for end in zip(*own, strict=True))
+            note, brief = comma_list(notes, self.language), sentences(briefs, self.language)
+            yield Change(system or self._text("planned"), was, now, note, brief=brief)
+
+    def _system(self, was: Machine | None, now: Machine | None) -> str:
+        blueprint, vm = self._blueprints[bool(now)], now or was
+        return system_of(blueprint, blueprint.workloads[vm.workload], vm) if vm else ""
+
+    def _resized(self, pairs: Sequence[tuple[Machine, Machine]]) -> Iterator[Change]:
+        for own in [[pair] for pair in pairs] if len(pairs) < _FEW else [list(pairs)]:
+            were, are = zip(*own, strict=True)
+            whom = self._whom_of(are)
+            brief = self._text("brief.resized", whom=whom)
+            item = self._text("size.sum" if own[1:] else "size", whom=whom)
+            yield Change(item, *self._figures(_size(were), _size(are)), brief=brief)
+
+    def _figures(self, was: Sequence[float], now: Sequence[float]) -> tuple[str, str]:
+        """The figures that differ."""
+        differing = [n for n in range(len(_FIGURES)) if was[n] != now[n]] or range(len(_FIGURES))
+        before, after = (
+            comma_list(
+                (self._text(f"figure.{_FIGURES[n]}", value=f"{end[n]:,.12g}") for n in differing),
+                self.language,
+            )
+            for end in (was, now)
+        )
+        return before, after
+
+    def _is_described_otherwise(self, *ends: Machine) -> bool:
+        was, now = (
+            listed_machine(blueprint, blueprint.workloads[vm.workload], vm)
+            for blueprint, vm in zip(self._blueprints, ends, strict=True)
+        )
+        if was is None or now is None or was == now:
+            return False
+        sizes = ("processors", "memory_gb", "disk_gb", "doubts")
+        return replace(was, **{name: getattr(now, name) for name in sizes}) != now
+
+    def _demand(self) -> Iterator[Change]:
+        was, now = (_size(filter(None, (pair[n] for pair in self.revision.machines))) for n in (0, 1))
+        for figure, *ends in zip(_FIGURES, was, now, strict=True):
+            before, after = (self._text(f"total.{figure}", value=f"{end:,.0f}") for end in ends)
+            if before != after:
+                yield Change(self._text(f"demand.{figure}"), before, after)
+
+    # --- answers and results ---
+
+    def _answers(self, *, proposals: bool) -> Iterator[Change]:
+        changed = [row[:3] for row in self.revision.answers() if proposals or not row[3]]
+        moved = {match.was + match.now for match, _, now in changed if now.question.id == tiers.QUESTION}
+        alike: dict[tuple[str, str, str], list[Match]] = {}
+        for match, was, now in changed:
+            # the objectives follow from the tier
+            if match.was + match.now not in moved or now.question.id not in tiers.OBJECTIVES:
+                before, after = (stated_text(end, self.language) for end in (was, now))
+                label = now.question.label[self.language]
+                alike.setdefault((label, before, after), []).append(match)
+        for (label, before, after), subjects in alike.items():
+            yield Change(self._about(label, subjects), before, after)
+
+    def _choices(self) -> Iterator[Change]:
+        order = [*_LEADING, *DECISIONS]
+        traced = self.revision.traced(State.choices)
+        for change in sorted(traced, key=lambda change: order.index(change.about)):
+            if subjects := tuple(match for match in change.subjects if match.was != NOBODY):
+                was, now = (
+                    choice_text(change.about, ids, self.language) if ids else NOTHING
+                    for ids in (change.was, change.now)
+                )
+                label = decision_label(change.about, self.language)
+                yield Change(self._about(label, subjects), was, now, causes=change.causes)
+
+    def _verdicts(self) -> Iterator[Change]:
+        def rank(change: Traced) -> tuple[bool, int]:
+            return change.about != OVERALL, Status(change.now or Status.MET).rank
+
+        for change in sorted(self.revision.traced(State.statuses), key=rank):
+            kind, _, name = change.about.partition(".")
+            subjects = change.subjects
+            if {change.was, change.now} == {"", Status.MET}:
+                # only a failure that an edit newly requires, or no longer does, is news
+                required = kind == "event" and EDIT in change.causes
+                subjects = tuple(it for it in subjects if required and it.machines and it.was != NOBODY)
+            if subjects:
+                name = event_key(Event(name), self._blueprints[1]) if name == Event.SITE else name
+                keys = ("comparison.overall" if kind == OVERALL else f"assessment.{kind}.{name}",)
+                label = capitalised(first_phrase(keys, self.language) or name)
+                yield self._result(change, label, subjects, "assessment.status")
+
+    def _risks(self) -> Iterator[Change]:
+        for change in sorted(self.revision.traced(State.findings), key=lambda it: not it.now):
+            label = first_phrase([f"finding.{change.about}.name"], self.language) or change.about
+            yield self._result(change, label, change.subjects, "severity")
+
+    def _result(self, change: Traced, label: str, subjects: Sequence[Match], area: str) -> Change:
+        was, now = (
+            first_phrase([f"{area}.{end}"], self.language) or end or NOTHING
+            for end in (change.was, change.now)
+        )
+        return Change(self._about(label, subjects), was, now, causes=change.causes)
+
+    def _order(self) -> Iterator[Change]:
+        def now_called(site: str) -> str:
+            return self.revision.names.now("site", site)
+
+        lists = [
+            by_line(state.order(), str if state.is_later else now_called)
+            for state in self.revision.states
+        ]
+        kinds, alike = list(Kind), dict[Change, list[str]]()
+        lines = {**lists[-1], **lists[0]}
+        for line in sorted(lines, key=lambda line: (line[1] in PORTS, kinds.index(line[1]))):
+            items = [own.get(line, []) for own in lists]
+            was, now = items[0], items[-1]
+            ends = ordered_text(was, now, self.language), ordered_text(now, was, self.language)
+            if ends[0] != ends[1]:
+                causes = self.revision.causes_of([Counter(own) for own in items])
+                change = Change(item_name(lines[line][0], self.language), *ends, causes=causes)
+                alike.setdefault(change, []).append(line[0])
+        for change, sites in alike.items():
+            subjects = [Match(NOBODY, ("site", site)) for site in sites]
+            yield replace(change, item=self._about(change.item, subjects))
+
+    # --- whom a change concerns ---
+
+    def _about(self, label: str, subjects: Sequence[Match]) -> str:
+        machines = [vm for match in subjects for vm in match.machines]
+        places = [match.now[1] for match in subjects if match.now[1] and not match.machines]
+        several = any(len(blueprint.sites) > 1 for blueprint in self._blueprints)
+        whom = self._whom_of(machines) if machines else ""
+        whom = whom or (self._sites(places) if places and several else "")
+        return self._text("about", what=label, whom=whom) if whom else label
+
+    def _sites(self, names: Sequence[str]) -> str:
+        if len(names) > _FEW:
+            return self._text("site-count", count=len(names))
+        return comma_list(names, self.language) or NOTHING
+
+    def _whom_of(self, machines: Sequence[Machine]) -> str:
+        """Machines of the later version; whole workloads as the rest of the document names them."""
+        blueprint = self._blueprints[1]
+        workloads = [blueprint.workloads[name] for name in {vm.workload for vm in machines}]
+        if sum(len(own_machines(workload)) for workload in workloads) == len(machines):
+            return machines_name(blueprint, workloads, self.language)
+        return self._vms(machines)
+
+    def _vms(self, machines: Sequence[Machine]) -> str:
+        names = [vm.name for vm in machines]
+        if len(names) <= _FEW and all(names):
+            return comma_list(names, self.language)
+        return vm_count(len(names), self.language)
+
+
+def _size(machines: Iterable[Machine]) -> tuple[float, ...]:
+    """The sums of ``_FIGURES``."""
+    sizes = [vm.size for vm in machines]
+    return tuple(sum(getattr(size, figure) or 0 for size in sizes) for figure in _FIGURES)

@@ -1,0 +1,82 @@
+# Versions of the document, and what changed from one to the next.
+customer: {en: "For {name}", ja: "{name} 御中"}
+author: {en: "Prepared by {name}", ja: "作成: {name}"}
+numbered: {en: "Version {name}", ja: "第 {name} 版"}
+numbered.inside: {en: "version {name}", ja: "第 {name} 版"}
+first: {en: First issue., ja: 初版}
+first.name: {en: Draft, ja: 初版}
+draft: {en: "Draft after {name}", ja: "{name}の改訂案"}
+today: {en: Today, ja: 現在}
+with-state: {en: "{version}, {state}", ja: "{version} ({state})"}
+state.approved: {en: approved, ja: 承認済み}
+state.approved-by: {en: "approved by {name}", ja: "承認済み ({name})"}
+state.pending: {en: not yet approved, ja: 承認待ち}
+state.reassessed: {en: reassessed since its approval, ja: 承認後に再判定}
+column.state: {en: Status, ja: 状態}
+column.kind: {en: Area, ja: 区分}
+none: {en: The design is unchanged., ja: 設計内容に変更はない。}
+none-recorded: {en: The recorded answers and decisions are the same., ja: 記録されている回答と決定事項に変更はない。}
+unreadable: {en: The signed design cannot be read for a comparison., ja: 承認時の設計を読み込めないため、比較できない。}
+
+title: {en: "What changed since {version}", ja: "{version}からの変更点"}
+caption: {en: Changes, ja: 変更点}
+lead: {en: "{version} was approved on {date}. The table shows what differs from it.", ja: "{version} ({date}承認) からの変更点を次の表に示す。"}
+same: {en: "Unchanged: {kinds}.", ja: "{kinds}に変更はない。"}
+same.scope: {en: the scope, ja: 対象}
+same.answers: {en: the stated conditions, ja: 設計条件}
+same.demand: {en: the demand, ja: 必要量}
+same.choices: {en: the methods and settings, ja: 方式と設定}
+same.verdicts: {en: the verdicts, ja: 要件の判定}
+same.risks: {en: the warnings, ja: 指摘事項}
+same.order: {en: the order list, ja: 調達品}
+kind.scope: {en: Scope, ja: 対象}
+kind.answers: {en: Conditions, ja: 設計条件}
+kind.demand: {en: Demand, ja: 必要量}
+kind.choices: {en: Methods, ja: 方式}
+kind.verdicts: {en: Verdicts, ja: 判定}
+kind.risks: {en: Warnings, ja: 指摘事項}
+kind.order: {en: To buy, ja: 調達品}
+more: {en: "{count} further changes", ja: "その他の変更 {count} 件"}
+not-recorded:
+  en: That signature did not record the machines or the assessment, so changes to VMs, verdicts and the order list cannot be shown.
+  ja: 署名に仮想マシンと判定結果が記録されていないため、仮想マシン、要件の判定、調達品の変更は示せない。
+order-recalculated:
+  en: The signature does not hold the order list, so that of the approved version is worked out again from its answers.
+  ja: 署名には調達品が記録されていないため、承認時の調達品は当時の設計条件から算定し直した。
+cause.knowledge: {en: newer guidance, ja: 新しい知見による}
+cause.edit: {en: the changes to the design, ja: 設計の変更による}
+cause.calendar: {en: a date has passed, ja: 期日の経過による}
+because.knowledge: {en: Reassessed with newer guidance., ja: 新しい知見に基づき再判定。}
+because.calendar: {en: Reassessed because dates have passed., ja: 期日の経過に伴い再判定。}
+
+brief: {en: "{item}: from {was} to {now}.", ja: "{item}を{was}から{now}に変更。"}
+brief.new: {en: "{item}: now {now}.", ja: "{item}を追加 ({now})。"}
+brief.gone: {en: "{item}: no longer applies.", ja: "{item}を削除。"}
+brief.more: {en: "Further changes: {count}.", ja: "その他の変更は {count} 件。"}
+brief.added: {en: "Added {whom}.", ja: "{whom}を追加。"}
+brief.removed: {en: "Removed {whom}.", ja: "{whom}を削除。"}
+brief.left-out: {en: "Left out {whom}.", ja: "{whom}を対象外に変更。"}
+brief.resized: {en: "Resized {whom}.", ja: "{whom}の割り当てを変更。"}
+brief.described: {en: "Updated the inventory data of {whom}.", ja: "{whom}の台帳の記載を更新。"}
+of-system: {en: "{vms} of {system}", ja: "{system} {vms}"}
+added: {en: "{whom} added", ja: "{whom}を追加"}
+removed: {en: "{whom} removed", ja: "{whom}を削除"}
+left-out: {en: "{whom} left out", ja: "{whom}を対象外に変更"}
+planned: {en: VMs in the design, ja: 対象の仮想マシン}
+staying: {en: VMs left out, ja: 対象外の仮想マシン}
+described: {en: "Inventory data of {whom}", ja: "{whom}の台帳の記載"}
+updated: {en: updated, ja: 更新}
+sites: {en: Sites, ja: サイト}
+site-count: {en: "{count} sites", ja: "{count} サイト"}
+size: {en: "Size of {whom}", ja: "{whom}の割り当て"}
+size.sum: {en: "Total size of {whom}", ja: "{whom}の割り当ての合計"}
+figure.processors: {en: "{value} vCPUs", ja: "{value} vCPU"}
+figure.memory: {en: "{value} GB of memory", ja: "メモリ {value} GB"}
+figure.disk: {en: "{value} GB of disk", ja: "ディスク {value} GB"}
+demand.processors: {en: Processors of all VMs, ja: プロセッサの合計}
+demand.memory: {en: Memory of all VMs, ja: メモリの合計}
+demand.disk: {en: Virtual disks of all VMs, ja: 仮想ディスクの合計}
+total.processors: {en: "{value} vCPUs", ja: "{value} vCPU"}
+total.memory: {en: "{value} GB", ja: "{value} GB"}
+total.disk: {en: "{value} GB", ja: "{value} GB"}
+about: {en: "{what} for {whom}", ja: "{whom}の{what}"}
