@@ -66,12 +66,12 @@ DRAWINGS = "drawings"
 class Rationale:
     """The parts of the document as Markdown blocks, which each format puts in its own order.
 
-    ``title``, ``byline``, ``revisions`` and ``approval`` have no heading. ``chapters`` and
+    ``title``, ``edition``, ``revisions`` and ``approval`` have no heading. ``chapters`` and
     ``sources`` have headings from level 2 on, and each appendix has one of level 1.
     """
 
     title: str
-    byline: str
+    edition: changes.Edition
     revisions: list[str]
     chapters: list[str]
     approval: list[str]
@@ -87,8 +87,8 @@ def rationale_parts(
     body = list(chapters(context, _OUTLINE))
     return Rationale(
         summary.title(context),
-        changes.byline(context),
-        list(changes.revisions(context)),
+        changes.edition(context),
+        list(changes.revisions(context, always=True)),
         body,
         list(changes.approval(context)),
         _sources(context),

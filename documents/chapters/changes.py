@@ -13,6 +13,7 @@ from documents.writing.plain_text import plain
 from knowledge.search.comparison.revisions import EDIT, history, since_signature
 from knowledge.search.comparison.signing import Since, since_signed
 from knowledge.text.releases import date_words
+from knowledge.text.search.estate_changes import NOTHING
 from knowledge.text.search.revisions import MAX_ROWS, Change, Changes
 from knowledge.text.sentences import capitalised
 
@@ -25,6 +26,7 @@ _NUMBER = re.compile(r"[0-9]+(\.[0-9]+)*")
 class Edition:
     """What the title page says, as Markdown; ``version`` includes its state."""
 
+    title_lines: tuple[str, ...]
     customer: str
     author: str
     version: str
@@ -44,7 +46,8 @@ def edition(context: Context) -> Edition:
         version=_spelt_out(context, name),
         state=context.text(f"revision.state.{state}"),
     )
-    return Edition(customer, author, version, date_words(_date(context), context.language))
+    lines = tuple(filter(None, (_answer(context, "project"), context.text("report.title"))))
+    return Edition(lines, customer, author, version, date_words(_date(context), context.language))
 
 
 def byline(context: Context) -> str:
@@ -74,7 +77,14 @@ def revisions(context: Context, *, always: bool = False) -> Iterator[str]:
         if changes := _changes(context):
             summary = context.see(escape(changes.summary()), SECTION.key)
         status = capitalised(context.text(f"revision.state.{state}"))
-        rows.append([name if signed or _answer(context, "version") else "–", _date(context), summary, status])
+        rows.append(
+            [
+                name if signed or _answer(context, "version") else "–",
+                _date(context),
+                summary,
+                status,
+            ]
+        )
     head = context.columns("version", "date", "change") + context.columns("state", area="revision")
     yield table(head, rows)
 
@@ -115,23 +125,20 @@ def _present(context: Context) -> tuple[str, str]:
     if not signed:
         return stated or context.text("revision.first.name"), "pending"
     last, changes = escape(signed[-1].name), _changes(context)
+    # a version that was already stated at the signature is not the name of the next one
+    used = [signature.name for signature in signed]
+    used += [str(changes.revision.before.design.answers.get("version"))] if changes else []
+    if stated and stated not in map(escape, used):
+        return stated, "pending"
     if changes and EDIT not in changes.causes:
         return last, "reassessed" if changes.causes else "approved"
-    # a version that was already stated at the signature is not the name of the next one
-    used = {escape(signature.name) for signature in signed}
-    used |= {escape(str(changes.revision.before.design.answers.get("version")))} if changes else {*()}
-    if stated and stated not in used:
-        return stated, "pending"
-    return context.text("revision.draft", name=_in_sentence(context, last)), "pending"
+    return context.text("revision.draft", name=_spelt_out(context, last, ".inside")), "pending"
 
 
-def _spelt_out(context: Context, name: str) -> str:
+def _spelt_out(context: Context, name: str, place: str = "") -> str:
     """A bare number as a version; any other name speaks for itself."""
-    return context.text("revision.numbered", name=name) if _NUMBER.fullmatch(plain(name)) else name
-
-
-def _in_sentence(context: Context, name: str) -> str:
-    return context.text("revision.numbered.inside", name=name) if _NUMBER.fullmatch(plain(name)) else name
+    is_number = _NUMBER.fullmatch(plain(name))
+    return context.text(f"revision.numbered{place}", name=name) if is_number else name
 
 
 def _approved(context: Context, signer: str) -> str:
@@ -145,7 +152,7 @@ def _applies(context: Context) -> bool:
 
 
 def _title(context: Context) -> str:
-    version = _in_sentence(context, escape(context.advice.design.signed[-1].name))
+    version = _spelt_out(context, escape(context.advice.design.signed[-1].name), ".inside")
     return context.text("revision.title", version=version)
 
 
@@ -180,7 +187,8 @@ def _rows(context: Context, changes: list[Change], limit: int) -> Iterator[list[
         notes = [escape(change.note)] if change.note else []
         if change.causes != (EDIT,):
             notes += [context.text(f"revision.cause.{cause}") for cause in change.causes]
-        now = context.of(f"**{escape(change.now)}**", context.join(notes))
+        now = change.now if change.now == NOTHING else f"**{escape(change.now)}**"
+        now = context.of(now, context.join(notes))
         yield [escape(change.item), escape(change.was), now]
     if rest := len(changes) - len(shown):
         yield [context.text("revision.more", count=rest), " ", " "]

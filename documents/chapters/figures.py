@@ -1,13 +1,14 @@
-"""Pictures in a report: numbered, with their names below them."""
+"""Pictures in a report: their captions, drawings and alternative texts."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
 from diagrams.dot import as_dot
-from diagrams.views import VIEWS, page_name, picture_of
+from diagrams.picture.description import describe_failure
+from diagrams.views import VIEWS, ViewPage, page_name, picture_of
 from documents.writing.context import Context
-from documents.writing.markdown import escape, image
+from documents.writing.markdown import Caption, escape, image
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.required_failures import shown_failures
@@ -22,13 +23,21 @@ MAX_PAGES = 12
 def figure(
     context: Context, drawings: Mapping[str, str], view: str, name: str = ""
 ) -> Iterator[str]:
-    """A numbered picture, if there is one; ``name`` is that of its view unless it is given."""
-    if view in drawings:
-        named = name or context.text(f"report.figure.{view}")
-        context.figures += 1
-        text = context.text("report.figure", n=context.figures, name=named)
-        yield image(text, drawings[view])
-        yield text
+    """A picture, if there is one; ``name`` is that of its view unless it is given.
+
+    Japanese documents number it within its chapter. In English the main picture has no caption.
+    """
+    if view not in drawings:
+        return
+    text, numbering = name or context.text(f"report.figure.{view}"), context.numbering
+    if numbered := context.has_captions:
+        numbering.figures += 1
+        text = context.text(
+            "report.figure", n=f"{numbering.chapter}-{numbering.figures}", name=text
+        )
+    yield image(text, drawings[view])
+    if numbered or view != "physical":
+        yield Caption(text)
 
 
 def view_figures(
@@ -65,11 +74,23 @@ def failure_figures(context: Context, drawings: Mapping[str, str]) -> Iterator[s
 
 def drawings_of(advice: Advice, language: str) -> dict[str, str]:
     """Every drawing of a report as DOT text by its name: the views, then some failures."""
-    drawn = {
-        page_name(name, index): as_dot(page.canvas())
-        for name, view in VIEWS.items()
-        for index, page in enumerate(view.pages(advice, language)[:MAX_PAGES])
-    }
+    drawn = {name: as_dot(page.canvas()) for name, page in _pages(advice, language).items()}
     for name, failure in failures_drawn(advice).items():
         drawn[name] = as_dot(picture_of(advice, language).after(failure))
     return drawn
+
+
+def alternative_texts(advice: Advice, language: str) -> dict[str, str]:
+    """What each of the drawings shows, in words."""
+    texts = {name: page.words() for name, page in _pages(advice, language).items()}
+    for name, failure in failures_drawn(advice).items():
+        texts[name] = describe_failure(picture_of(advice, language), failure)
+    return texts
+
+
+def _pages(advice: Advice, language: str) -> dict[str, ViewPage]:
+    return {
+        page_name(name, index): page
+        for name, view in VIEWS.items()
+        for index, page in enumerate(view.pages(advice, language)[:MAX_PAGES])
+    }

@@ -104,7 +104,6 @@ class Context:
     numbering: Numbering = field(default_factory=Numbering)
     drawings: Mapping[str, str] = field(default_factory=dict)
     """The addresses of the pictures, by the names of their views."""
-    figures: int = 0
     labels: dict[tuple[str, ...], str] = field(default_factory=dict)
     """The short label of each long list of names."""
     lists: dict[str, tuple[str, ...]] = field(default_factory=dict)

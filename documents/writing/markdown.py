@@ -60,9 +60,17 @@ def _inline(part: str) -> str:
     return f"{before}{_escaped(_MARKUP.sub(_ESCAPED, visible(part)))}{after}"
 
 
-def heading(level: int, text: str) -> str:
+class Heading(str):
+    """A heading as Markdown, which keeps its level."""
+
+    level: int
+
+
+def heading(level: int, text: str) -> Heading:
     """A heading; ``text`` is Markdown already."""
-    return f"{'#' * level} {text}"
+    block = Heading(f"{'#' * level} {text}")
+    block.level = level
+    return block
 
 
 def bullets(lines: Iterable[str], mark: str = "-") -> str:
@@ -84,12 +92,14 @@ class Status(str):
     """A cell that begins with a status. Text joined to it is a plain cell again."""
 
     tone: Tone
+    word: str
+    rest: str
 
 
 def status(tone: Tone, word: str, rest: str = "") -> Status:
     """A cell with a bold ``word``; ``rest`` follows it directly, so it brings its own separator."""
     cell = Status(f"**{word}**{rest}")
-    cell.tone = tone
+    cell.tone, cell.word, cell.rest = tone, word, rest
     return cell
 
 
@@ -127,9 +137,17 @@ def link(text: str, address: str) -> str:
     return f"[{text}]({quote(address, safe=_IN_ADDRESS)})"
 
 
-def image(text: str, address: str) -> str:
+class Figure(str):
+    """A picture as Markdown, which keeps its address."""
+
+    address: str
+
+
+def image(text: str, address: str) -> Figure:
     """A picture by its relative address; ``text`` is Markdown already."""
-    return "!" + link(text, address)
+    block = Figure("!" + link(text, address))
+    block.address = address
+    return block
 
 
 def document(blocks: Iterable[str]) -> str:

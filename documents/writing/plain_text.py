@@ -18,9 +18,11 @@ def parsed(text: str) -> list[Token]:
     return _reader().parse(text)
 
 
+def parsed_line(text: str) -> Token:
+    """One line, such as a cell."""
+    return _reader().parseInline(text)[0]
+
+
 def plain(text: str) -> str:
     """What a reader of one line of Markdown sees, without its looks."""
-    tokens = _reader().parseInline(text)
-    return "".join(
-        child.content for token in tokens for child in token.children or () if not child.nesting
-    )
+    return "".join(child.content for child in parsed_line(text).children or () if not child.nesting)

@@ -112,7 +112,7 @@ summary.to-do: {en: "To decide", ja: "判断が必要な事項"}
 summary.risks: {en: Residual risks, ja: 残存リスク}
 buy.adapters: {en: "{site}: each host has {there} network ports and needs {adapters}.", ja: "{site}: 各ホストに NIC が {adapters} ポート必要であるが、{there} ポートしかない。"}
 range: {en: "{least} to {most}", ja: "{least}～{most}"}
-figure: {en: "Figure {n}: {name}", ja: "図 {n}: {name}"}
+figure: {en: "Figure {n}: {name}", ja: "図 {n}　{name}"}
 figure.physical: {en: Physical topology, ja: 物理構成図}
 figure.network: {en: Networks of the hosts, ja: ネットワーク構成図}
 figure.page: {en: "{name} ({page})", ja: "{name} ({page})"}

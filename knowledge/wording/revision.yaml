@@ -51,7 +51,10 @@ because.calendar: {en: Reassessed because dates have passed., ja: 期日の経�
 
 brief: {en: "{item}: from {was} to {now}.", ja: "{item}を{was}から{now}に変更。"}
 brief.new: {en: "{item}: now {now}.", ja: "{item}を追加 ({now})。"}
-brief.gone: {en: "{item}: no longer applies.", ja: "{item}を削除。"}
+brief.quoted: {en: "{item}: from “{was}” to “{now}”.", ja: "{item}を「{was}」から「{now}」に変更。"}
+brief.arisen: {en: "{item}: now “{now}”.", ja: "{item}が「{now}」に該当。"}
+brief.ended: {en: "{item}: no longer applies.", ja: "{item}は該当しなくなった。"}
+brief.gone: {en: "{item}: dropped.", ja: "{item}を削除。"}
 brief.more: {en: "Further changes: {count}.", ja: "その他の変更は {count} 件。"}
 brief.added: {en: "Added {whom}.", ja: "{whom}を追加。"}
 brief.removed: {en: "Removed {whom}.", ja: "{whom}を削除。"}
@@ -79,4 +82,5 @@ demand.disk: {en: Virtual disks of all VMs, ja: 仮想ディスクの合計}
 total.processors: {en: "{value} vCPUs", ja: "{value} vCPU"}
 total.memory: {en: "{value} GB", ja: "{value} GB"}
 total.disk: {en: "{value} GB", ja: "{value} GB"}
-about: {en: "{what} for {whom}", ja: "{whom}の{what}"}
+about: {en: "{what} ({whom})", ja: "{whom}の{what}"}
+about.result: {en: "{what} ({whom})", ja: "{what} ({whom})"}

@@ -6,17 +6,13 @@ import random
 import re
 import zipfile
 
-import docx
 import pytest
-from docx.oxml.ns import qn
 
 from documents.handover.files import make_file
-from documents.handover.word.document import WordDocument
 from documents.handover.workbooks.filled_workbook import read_sheets
 from documents.handover.workbooks.spreadsheet import INPUT, Book, Cell
 from documents.report import appendices, report
 from documents.writing.context import Context
-from documents.writing.markdown import table
 from facts.question_bank import ENTITIES, questions
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.of_advice import drill
@@ -150,17 +146,6 @@ def test_a_campus_cluster_is_not_called_stretched():
     text = report(advice, "en") + appendices(advice, "en")["options"]
     assert "**Campus cluster, synchronous**" in text
     assert "stretched cluster" not in text.lower()
-
-
-def test_word_colours_a_status_and_keeps_its_word():
-    document = WordDocument("", "2026-12-20", "en")
-    rows = [["met", "met"], ["B", "**at risk**"], ["C", "**not met**"]]
-    document.markdown(table(["Applies to", "Status"], rows))
-    (grid,) = docx.Document(io.BytesIO(document.content())).tables
-    names, statuses = (column.cells[1:] for column in grid.columns)
-    assert [cell.text for cell in statuses] == ["met", "at risk", "not met"]
-    assert len({cell._tc.tcPr.find(qn("w:shd")).get(qn("w:fill")) for cell in statuses}) == 3
-    assert [cell._tc.tcPr.find(qn("w:shd")) for cell in names] == [None] * 3
 
 
 @pytest.mark.parametrize("verb", ["tests", "parameters", "order", "hearing"])

@@ -14,17 +14,17 @@ from docx.shared import Cm
 from PIL import Image
 
 import advise as command_line
+from diagrams.views import VIEWS
+from documents.chapters.figures import drawings_of
 from documents.handover.word import layout
-from documents.handover.word.document import WordDocument
+from documents.handover.word.document import Picture, WordDocument
 from documents.handover.word.parts import UnusableTemplate
 from documents.handover.word.rationale import rationale
-from documents.report import report
-from documents.writing.markdown import escape, table, visible
-from documents.writing.plain_text import parsed
+from documents.report import rationale_parts
+from documents.writing.markdown import Caption, bullets, escape, image, status, table, visible
+from documents.writing.plain_text import parsed, plain
 from tests.support.example_advice import ROOT, advised
 from tests.support.hostile_texts import HOSTILE_TEXTS
-
-pytestmark = pytest.mark.usefixtures("nothing_searched")
 
 COVER = "Cover of the customer"
 
@@ -61,17 +61,21 @@ def template() -> bytes:
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_a_word_document_says_what_the_report_says(language):
     content = document(language)
-    assert content == rationale(advised("reference-design-2022"), language)
-    said = words(content)
-    left_out = []
-    views = {"physical": "physical", "network": "network"}
-    for token in parsed(report(advised("reference-design-2022"), language, drawings=views)):
-        if token.type == "inline":
-            text = "".join(one.content for one in token.children or () if one.type != "image")
-            if "".join(text.split()) not in said:
-                left_out.append(text)
-    assert left_out == []
-    # three views and two failures
+    advice = advised("reference-design-2022")
+    assert content == rationale(advice, language)
+    parts = rationale_parts(
+        advice, language, drawings={v: v for v in drawings_of(advice, language)}
+    )
+    blocks = [*parts.revisions, *parts.chapters, *parts.approval, *parts.sources]
+    blocks += [block for appendix in parts.appendices.values() for block in appendix]
+    lines = (
+        "".join(child.content for child in token.children if child.type != "image")
+        for block in blocks
+        for token in parsed(block)
+        if token.type == "inline"
+    )
+    written = words(content)
+    assert [line for line in lines if "".join(line.split()) not in written] == []
     # topology, the networks of two sites, replication, two failures
     assert len(set(opened(content).element.xpath(".//a:blip/@r:embed"))) == 6
 
@@ -87,7 +91,11 @@ def test_every_entry_of_the_contents_leads_to_a_heading():
         for link in body.iter(qn("w:hyperlink"))
         if link.get(qn("w:anchor"))
     }
-    assert len(entries) > 20
+    chapters = [
+        line.text for line in opened(document()).paragraphs if line.style.name == "Heading 1"
+    ]
+    assert list(entries.values()) == chapters
+    assert chapters[0].startswith("1. ")
     assert {place: places.get(place) for place in entries} == entries
 
 
@@ -101,12 +109,12 @@ def test_a_template_keeps_its_cover_and_gets_the_styles_that_it_lacks():
 @pytest.mark.parametrize("content", [b"", b"PK\x03\x04 no archive", b"%PDF-1.7"])
 def test_what_is_no_word_document_is_no_template(content):
     with pytest.raises(UnusableTemplate):
-        WordDocument("", "2026-12-20", "en", content)
+        WordDocument("", "2026-12-20", content)
 
 
 def test_names_stay_text():
-    made = WordDocument("", "2026-12-20", "ja")
-    made.markdown(table(["name"], [[escape(one)] for one in HOSTILE_TEXTS]))
+    made = WordDocument("", "2026-12-20")
+    made.add([table(["name"], [[escape(text)] for text in HOSTILE_TEXTS])])
     cells = [row.cells[0].text for row in opened(made.content()).tables[0].rows]
     assert cells[1:] == [visible(one) for one in HOSTILE_TEXTS]
 
@@ -129,14 +137,17 @@ def test_the_command_line_takes_a_template_for_word_alone(tmp_path, capsys):
         assert said in capsys.readouterr().err
 
 
-def test_the_picture_stands_under_its_heading_across_the_text():
-    made = opened(document())
+@pytest.mark.parametrize("language", ["en", "ja"])
+def test_the_picture_is_in_the_summary_with_its_full_alternative_text(language):
+    made = opened(document(language))
     lines = made.paragraphs
-    heading = max(n for n, line in enumerate(lines) if line.text.startswith("3.1 "))
-    assert lines[heading].paragraph_format.keep_with_next
-    assert lines[heading + 1]._p.xpath(".//w:drawing")
-    assert lines[heading + 2].text == "Figure 1: Physical topology"
-    assert made.inline_shapes[0].width.cm == pytest.approx(17, abs=0.01)
+    first, second = [n for n, line in enumerate(lines) if line.style.name == "Heading 1"][:2]
+    picture = next(n for n, line in enumerate(lines) if line._p.xpath(".//w:drawing"))
+    assert first < picture < second
+    expected = VIEWS["physical"].alternative_text(advised("reference-design-2022"), language)
+    assert made.inline_shapes[0]._inline.docPr.get("descr") == expected
+    assert all("\n" in shape._inline.docPr.get("descr") for shape in made.inline_shapes)
+    assert lines[picture + 1].text.startswith("図 1-1") == (language == "ja")
 
 
 def saved(made):
@@ -160,26 +171,33 @@ def test_added_styles_refer_to_the_ids_of_the_template():
     for style in [style for style in made.styles if style.name != "Normal"]:
         style.delete()
     made.styles["Normal"].style_id = "a"
-    styles = opened(WordDocument("", "2026-12-20", "ja", saved(made)).content()).styles.element
+    styles = opened(WordDocument("", "2026-12-20", saved(made)).content()).styles.element
     assert set(styles.xpath("(.//w:basedOn | .//w:next | .//w:link)/@w:val")) == {"a"}
 
 
 def test_a_long_title_is_shortened_and_broken_xml_is_no_template():
-    content = WordDocument("x" * 300, "2026-12-20", "en").content()
+    content = WordDocument("x" * 300, "2026-12-20").content()
     assert opened(content).core_properties.title == "x" * 255
     broken = io.BytesIO()
     with zipfile.ZipFile(io.BytesIO(content)) as old, zipfile.ZipFile(broken, "w") as new:
         for name in old.namelist():
             new.writestr(name, old.read(name)[: 200 if name == "word/document.xml" else None])
     with pytest.raises(UnusableTemplate):
-        WordDocument("", "2026-12-20", "en", broken.getvalue())
+        WordDocument("", "2026-12-20", broken.getvalue())
 
 
 def test_there_are_a_cover_page_numbers_and_table_styles():
     made = opened(document())
     body, settings = made.element.body, made.settings.element
-    assert made.sections[0].different_first_page_header_footer
-    assert "Customer\tExample Manufacturing" in [line.text for line in made.paragraphs[:10]]
+    cover, text = made.sections
+    assert "Example Manufacturing" in made.paragraphs[0].text
+    grids = [block for block in cover.iter_inner_content() if isinstance(block, docx.table.Table)]
+    assert [grid.cell(0, 0).text for grid in grids] == ["Version", "Role"]
+    assert cover.header.is_linked_to_previous
+    assert "not yet approved" in text.header.paragraphs[0].text
+    assert text._sectPr.xpath("w:pgNumType/@w:start") == ["1"]
+    sizes = [made.styles[name].font.size.pt for name in ("Normal", "Design Table Text")]
+    assert sizes == [10, 9]
     fields = [text.split()[1] for text in body.xpath(".//w:instrText/text()")]
     assert fields == body.xpath(".//w:hyperlink/@w:anchor")
     assert settings.xpath("w:updateFields/@w:val") == ["true"]
@@ -187,14 +205,51 @@ def test_there_are_a_cover_page_numbers_and_table_styles():
     assert {grid.style.name for grid in made.tables} == {"Design Table"}
 
 
-def test_a_tall_picture_leaves_room_on_its_page():
+def with_picture(width, height):
     png = io.BytesIO()
-    Image.new("RGB", (400, 1200)).save(png, "png")
-    made = WordDocument("", "2026-12-20", "en")
-    made.markdown("before\n\n![Figure 1](p)\n\nFigure 1\n\nafter", pictures={"p": png.getvalue()})
+    Image.new("RGB", (width, height)).save(png, "png")
+    return WordDocument("", "2026-12-20", pictures={"p": Picture(png.getvalue(), "words")})
+
+
+def test_a_tall_picture_leaves_room_on_its_page_and_captions_stay_with_their_subjects():
+    made = with_picture(400, 1200)
+    made.add([image("F", "p"), Caption("F"), Caption("T"), table(["a"], [["b"]])])
     result = opened(made.content())
-    assert [line.text for line in result.paragraphs] == ["before", "", "Figure 1", "after"]
+    kept = [(line.text, line.paragraph_format.keep_with_next) for line in result.paragraphs[:3]]
+    assert kept == [("", True), ("F", None), ("T", True)]
     assert result.inline_shapes[0].height < Cm(20)
+
+
+@pytest.mark.parametrize(
+    ("rows", "widths", "fits"), [(5, (17, 18), True), (28, (13, 17), True), (60, (12, 13), False)]
+)
+def test_the_picture_shrinks_for_the_summary_to_fit_its_page_but_stays_legible(rows, widths, fits):
+    made = with_picture(1000, 600)
+    made.add_on_one_page([image("F", "p"), table(["a"], [["b"]] * rows)])
+    made.add(["# Next"])
+    result = opened(made.content())
+    assert widths[0] < result.inline_shapes[0].width.cm < widths[1]
+    assert bool(result.paragraphs[-1].paragraph_format.page_break_before) == fits
+
+
+def test_a_status_is_coloured_by_its_tone_and_numbers_stand_at_the_right():
+    tones = ("good", "recovers", "caution", "bad", "neutral")
+    rows = [["**Met**", "1,024", status(tone, "Met", " in 2 min")] for tone in tones]
+    made = WordDocument("", "2026-12-20")
+    made.add([table(["Name", "GB", "Status"], rows, numeric=[1])])
+    names, numbers, statuses = (
+        column.cells[1:] for column in opened(made.content()).tables[0].columns
+    )
+    assert {cell.text for cell in statuses} == {plain(rows[0][2])}
+    assert len({cell._tc.xpath("w:tcPr/w:shd/@w:fill")[0] for cell in statuses}) == len(tones)
+    assert not any(cell._tc.xpath(".//w:shd | .//w:jc") for cell in names)
+    assert all(cell._tc.xpath(".//w:jc/@w:val") == ["right"] for cell in numbers)
+
+
+def test_a_numbered_list_keeps_its_numbers():
+    made = WordDocument("", "2026-12-20")
+    made.add(["7. a\n8. b", bullets(["c"])])
+    assert [line.text for line in opened(made.content()).paragraphs] == ["7.\ta", "8.\tb", "c"]
 
 
 @pytest.mark.parametrize("sentence", ["The copy lags behind. " * 8, "複製には遅れがある。" * 9])

@@ -77,13 +77,6 @@ def test_an_edit_is_counted_apart_from_the_proposals():
     assert "## Changes to the design" in text
 
 
-def test_report_names_signer_and_draft():
-    text = report(advise(grown(sign(DESIGN)), "2026-11-01"), "en").replace("\\", "")
-    assert f"| 1.0 | {DATE} | Architect |" in text
-    assert f"| draft after 1.0 | {DATE} |" in text
-    assert "| draft after 1.0 |" in text.partition("\n## ")[0]
-
-
 def test_result_that_differs_from_the_signed_one_is_newer_knowledge():
     (version,) = sign(grown(DESIGN)).signed
     version = replace(version, assessed=(("overall", "met"), *version.assessed[1:]))
@@ -137,6 +130,7 @@ workloads: [{name: App, site: Main, product: other, stateful: yes}]
     smaller = parse(text.replace("host_count: 4", "host_count: 2")).design
     design = replace(smaller, signed=sign(parse(text).design).signed)
     document = in_one(advise(design, DATE), "en")
-    assert "New critical findings: " in document
+    assert "New critical findings: " in changes(design)
+    assert "**Critical**" in document
     assert "its verdict was “recommended”" in document
     assert "although its verdict" not in document

@@ -37,21 +37,21 @@ def build_plan(advice: Advice, language: str, parameters: Parameters = NOTHING) 
     text = plan.markdown()
     scripts = dict.fromkeys(f"{entry.step.script}.ps1" for entry in plan.entries if entry.step)
     return {
-        **_document(plan.title, text, advice.as_of, language),
+        **_document(plan.title, text, advice.as_of),
         "values.json": _json({"Sites": [*plan.values.values()]}).encode("utf-8"),
         **{name: script(name) for name in (*SUPPORT, *scripts)},
     }
 
 
-def _document(title: str, text: str, date: str, language: str) -> dict[str, bytes]:
+def _document(title: str, text: str, date: str) -> dict[str, bytes]:
     """The steps as a Word document, or as Markdown where its library does not load."""
     if native.load_failure(native.WORD):
         return {"build-plan.md": text.encode("utf-8")}
     from documents.handover.word.document import WordDocument
 
-    word_document = WordDocument(title, date, language)
+    word_document = WordDocument(title, date)
     word_document.header(title, date)
-    word_document.markdown(text, down=-1)
+    word_document.add([text], down=-1)
     return {"build-plan.docx": word_document.content()}
 
 

@@ -1,94 +1,72 @@
-"""Converts our Markdown to a Word document, optionally after a customer's template."""
+"""Writes blocks of our Markdown into a Word document, optionally after a customer's template."""
 
 from __future__ import annotations
 
 import datetime
 import io
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 
+from docx.enum.section import WD_SECTION
 from docx.enum.text import WD_ALIGN_PARAGRAPH, WD_TAB_ALIGNMENT, WD_TAB_LEADER
 from docx.image.image import Image
-from docx.oxml.ns import qn
-from docx.shared import Cm, Length, Pt, RGBColor
+from docx.shared import Cm, Length, Pt
 from docx.text.paragraph import Paragraph
 from markdown_it.token import Token
 
-from documents.handover.word import colours, layout, parts
+from documents.handover.word import inline, layout, parts, styles, tables
+from documents.handover.word.inline import Span, spans_of, text_of
 from documents.writing.archive import zipped_again
+from documents.writing.markdown import Caption, Figure, Heading, Table
 from documents.writing.plain_text import parsed
 
-_FONTS = {"en": "Calibri", "ja": "Yu Gothic"}
-_CODE = "Consolas"
-_SMALL, _SMALLER = Pt(9), Pt(8)
-_MANY_COLUMNS = 7
-_LINE_HEIGHT, _LEADING = Pt(14), 3
-_DARK = RGBColor(0x1F, 0x29, 0x33)
-_MARGIN, _INDENT = Cm(2), Cm(0.6)
-_TEXT = Pt(10)
-_GAP, _BULLET_GAP = 6, 3
+_INDENT = Cm(0.7)
+_ITEM_GAP, _TABLE_GAP = Pt(2), Pt(6)
 _MAX_PICTURE_HEIGHT = 0.68
 """Part of the page's height that a picture takes at most."""
-_MAX_ENTRIES = 42
-"""Entries that fit on the page of contents; the later texts lose their subheadings first."""
+_MIN_PICTURE_SCALE = 0.72
+"""How far a picture may shrink to leave room on its page, and stay legible."""
+_SPARE = 16
+"""Points kept free on a page whose content is only estimated."""
 _BULLETS = ("List Bullet", "List Bullet 2")
 _TASK = "[ ] "
 _MAX_PROPERTY = 255
-_MAX_UNBROKEN_ROWS = 3
-"""Rows of a table that is not divided between pages."""
+
+
+@dataclass(frozen=True, slots=True)
+class Picture:
+    """A PNG file with its alternative text."""
+
+    content: bytes
+    description: str
 
 
 class WordDocument:
     """A Word document being written."""
 
-    def __init__(self, title: str, date: str, language: str, template: bytes | None = None) -> None:
-        """``date`` is stored as the creation date, so that the bytes do not depend on the clock."""
+    def __init__(
+        self,
+        title: str,
+        date: str,
+        template: bytes | None = None,
+        pictures: Mapping[str, Picture] | None = None,
+    ) -> None:
+        """``date`` is stored as the creation date, so that the bytes do not depend on the clock.
+
+        ``pictures`` are by the addresses under which figures name them.
+        """
         self._document = parts.opened(template)
-        self._without_template = template is None
-        self._title, self._headings = title, 0
-        self._language = language
-        self._list_depth = 0
+        self._has_template, self._pictures = template is not None, pictures or {}
+        styles.set_up(self._document, is_template=self._has_template)
         self._new_page = False
-        self._caption = ""
-        self._table_style = parts.table_style(self._document)
         self._last: Paragraph | None = None
-        self._styles: dict[str, str] = {}
-        self._parsed: dict[str, list[Token]] = {}
-        for name in ("Title", "Heading 1", "Heading 2", "Heading 3", "Caption"):
-            parts.bring_style(self._document, name)
-        if self._without_template:
-            self._set_styles(language)
+        self._contents: Paragraph | None = None
+        self._chapters = 0
+        self._style_ids: dict[str, str] = {}
         about, made = self._document.core_properties, datetime.datetime.fromisoformat(date)
         about.title, about.created, about.modified = title[:_MAX_PROPERTY], made, made
         about.author = about.last_modified_by = about.comments = ""
         about.revision = 1
-
-    def _set_styles(self, language: str) -> None:
-        page = self._document.sections[0]
-        page.page_width, page.page_height = Cm(21), Cm(29.7)
-        page.left_margin = page.right_margin = page.top_margin = page.bottom_margin = _MARGIN
-        page.header_distance = page.footer_distance = _MARGIN // 2
-        for name in ("Normal", "Title", "Heading 1", "Heading 2", "Heading 3", "Caption"):
-            looks = self._document.styles[name].element.get_or_add_rPr()
-            fonts = looks.get_or_add_rFonts()
-            fonts.attrib.clear()
-            for script in ("ascii", "hAnsi", "eastAsia", "cs"):
-                fonts.set(qn(f"w:{script}"), _FONTS[language if script == "eastAsia" else "en"])
-            if name != "Normal":
-                self._document.styles[name].font.color.rgb = _DARK
-        self._document.styles["Caption"].paragraph_format.alignment = WD_ALIGN_PARAGRAPH.CENTER
-        self._document.styles["Title"].font.size = Pt(20)
-        normal = self._document.styles["Normal"]
-        normal.font.size = _TEXT
-        normal.paragraph_format.space_after = Pt(_GAP)
-        # Yu Gothic brings a line gap of more than half its size
-        normal.paragraph_format.line_spacing = _LINE_HEIGHT
-        self._document.styles["Heading 1"].paragraph_format.space_before = Pt(16)
-        for name in ("Heading 1", "Heading 2", "Heading 3"):
-            self._document.styles[name].paragraph_format.line_spacing = 1.0
-            self._document.styles[name].paragraph_format.space_after = Pt(4)
-        # Latin words in Japanese text stay English, or they would be divided anywhere
-        locale = parts.element("lang", val="en-US", eastAsia="ja-JP")
-        normal.element.get_or_add_rPr().append(locale)
 
     def content(self) -> bytes:
         """The finished file."""
@@ -96,200 +74,170 @@ class WordDocument:
         self._document.save(target)
         return zipped_again(target.getvalue())
 
-    # --- around the text ---
-
-    def cover(self, markdown: str) -> None:
-        """A page with the title and, one below the other, the cells of a title table."""
-        if self._without_template:
-            self._document.sections[0].different_first_page_header_footer = True
-            self._document.add_paragraph().paragraph_format.space_after = Cm(7)
-        tokens = iter(parsed(markdown))
-        for token in tokens:
-            if token.type == "heading_open":
-                self._heading(next(tokens), 0)
-            elif token.type == "paragraph_open":
-                self._paragraph(next(tokens), {})
-            elif token.type == "table_open":
-                for label, value, *_ in zip(*_rows(tokens), strict=True):
-                    line = self._document.add_paragraph()
-                    line.paragraph_format.left_indent = Cm(4)
-                    line.paragraph_format.first_line_indent = -Cm(4)
-                    self._inline(line, label, bold=True)
-                    line.add_run("\t")
-                    self._inline(line, value)
-        self.page_break()
-
-    def header(self, left: str, right: str) -> None:
-        """Lines above and below every page, unless a template has its own."""
-        if not self._without_template:
-            return
-        page = self._document.sections[0]
-        above, below = page.header.paragraphs[0], page.footer.paragraphs[0]
-        for line in (above, below):
-            if line.style is not None:
-                # the style has a stop in the middle, which would come first
-                self._document.styles[line.style.name].paragraph_format.tab_stops.clear_all()
-            line.paragraph_format.tab_stops.add_tab_stop(self._width, WD_TAB_ALIGNMENT.RIGHT)
-        above.add_run(f"{left}\t{right}")
-        below.add_run("\t")
-        parts.field(below, "PAGE", "1")
-        below.add_run(" / ")
-        parts.field(below, "NUMPAGES", "1")
-        for line in (*above.runs, *below.runs):
-            line.font.size = _SMALL
-
     @property
     def _width(self) -> Length:
         page = self._document.sections[-1]
-        return Length(
-            (page.page_width or Cm(21))
-            - (page.left_margin or _MARGIN)
-            - (page.right_margin or _MARGIN)
-        )
+        margins = (page.left_margin or styles.MARGIN) + (page.right_margin or styles.MARGIN)
+        return Length((page.page_width or Cm(21)) - margins)
 
     @property
     def _height(self) -> Length:
         page = self._document.sections[-1]
-        return Length(
-            (page.page_height or Cm(29.7))
-            - (page.top_margin or _MARGIN)
-            - (page.bottom_margin or _MARGIN)
-        )
+        margins = (page.top_margin or styles.MARGIN) + (page.bottom_margin or styles.MARGIN)
+        return Length((page.page_height or Cm(29.7)) - margins)
 
-    def contents(self, title: str, texts: Sequence[tuple[str, int]]) -> None:
-        """The headings of Markdown texts, each with the levels that it is moved down by.
+    # --- around the text ---
 
-        They lead to their places; the reader's program works out the page numbers. There is no
-        TOC field around them, because LibreOffice leaves the numbers inside one as they are saved.
+    def line(self, style: str, *markdown: str, gap: float = 0) -> None:
+        """A paragraph of some lines, ``gap`` points further down."""
+        paragraph = self._paragraph(style)
+        paragraph.paragraph_format.keep_with_next = style == styles.COVER_HEADING or None
+        if gap:
+            paragraph.paragraph_format.space_before = Pt(gap)
+        for number, text in enumerate(markdown):
+            inline.write(paragraph, (Span("\n"),) * bool(number) + spans_of(text))
+
+    def contents(self) -> None:
+        """List here the chapters that follow; the reader's program works out the page numbers.
+
+        There is no TOC field around them, because LibreOffice leaves the numbers inside one as
+        they are saved.
         """
         parts.update_fields_on_opening(self._document)
-        top = self._document.add_paragraph()
-        top.paragraph_format.page_break_before, self._new_page = self._new_page or None, False
-        run = top.add_run(title)
-        run.bold, run.font.size = True, Pt(13)
-        self._parsed |= {markdown: parsed(markdown) for markdown, _ in texts}
-        headings = [
-            heading for text, down in texts for heading in _headings(self._parsed[text], down)
-        ]
-        numbered = enumerate(headings, 1)
-        entries = [(number, text, level) for number, (text, level) in numbered if level < 3]
-        first = len([*_headings(self._parsed[texts[0][0]], texts[0][1])])
-        for last in (first, 0):
-            if len(entries) > _MAX_ENTRIES:
-                entries = [entry for entry in entries if entry[2] == 1 or entry[0] <= last]
-        for number, text, level in entries:
-            line = self._document.add_paragraph()
-            line.paragraph_format.left_indent = Cm(0.7 * (level - 1))
-            line.paragraph_format.space_after = Pt(2)
-            stops = line.paragraph_format.tab_stops
-            stops.add_tab_stop(self._width, WD_TAB_ALIGNMENT.RIGHT, WD_TAB_LEADER.DOTS)
-            parts.linked(line, text, place=_place(number)).bold = level == 1 or None
-            line.add_run("\t")
-            parts.field(line, rf"PAGEREF {_place(number)} \h", "–")
+        self._contents = self._document.paragraphs[-1]
 
-    # --- Markdown ---
+    def end_cover(self) -> None:
+        """Begin page 1. A template keeps its own sections and its numbering."""
+        if self._has_template:
+            self.page_break()
+        else:
+            parts.restart_page_numbers(self._document.add_section(WD_SECTION.NEW_PAGE))
+
+    def header(self, left: str, right: str) -> None:
+        """Lines above and below each page after the cover, unless a template has its own."""
+        if self._has_template:
+            return
+        page = self._document.sections[-1]
+        page.header.is_linked_to_previous = page.footer.is_linked_to_previous = False
+        above, below = page.header.paragraphs[0], page.footer.paragraphs[0]
+        above.paragraph_format.tab_stops.add_tab_stop(self._width, WD_TAB_ALIGNMENT.RIGHT)
+        above.add_run(f"{left}\t{right}")
+        below.alignment = WD_ALIGN_PARAGRAPH.CENTER
+        parts.field(below, "PAGE", "1")
 
     def page_break(self) -> None:
         """Start a new page at the next heading."""
         self._new_page = True
 
-    def markdown(
-        self, text: str, down: int = 0, pictures: Mapping[str, bytes] | None = None
-    ) -> None:
-        """Add a text; headings are moved ``down`` by as many levels, one at level 0 is the title.
+    # --- blocks ---
 
-        ``pictures`` are PNG files by the addresses under which the text names them.
+    def add(self, blocks: Iterable[str], down: int = 0, picture_height: float = 0) -> None:
+        """Add blocks; headings are moved ``down`` by as many levels, and level 0 is the title."""
+        below_picture = False
+        for block in blocks:
+            if isinstance(block, Table):
+                self._table(tables.from_block(block))
+            elif isinstance(block, Figure):
+                self._picture(self._pictures[block.address], picture_height)
+            elif isinstance(block, Caption):
+                self._caption(block, below_picture=below_picture)
+            else:
+                self._markdown(iter(parsed(block)), down)
+            below_picture = isinstance(block, Figure)
+
+    def add_on_one_page(self, blocks: Sequence[str], down: int = 0) -> None:
+        """Add blocks with their picture shrunk to leave room for the rest, if that is enough.
+
+        What follows then begins a new page.
         """
-        tokens = iter(self._parsed.pop(text, []) or parsed(text))
+        room = self._height.pt - _SPARE - sum(self._estimate(block, down) for block in blocks)
+        figures = (self._pictures[block.address] for block in blocks if isinstance(block, Figure))
+        least = sum(self._size(picture)[1] for picture in figures) * _MIN_PICTURE_SCALE
+        self.add(blocks, down, max(room, least))
+        if room >= least:
+            self.page_break()
+
+    def _estimate(self, block: str, down: int) -> float:
+        """The height of a block in points, without its picture."""
+        if isinstance(block, Table):
+            return tables.from_block(block).height(self._width.pt) + _TABLE_GAP.pt
+        style = "Caption" if isinstance(block, Caption) else "Normal"
+        look = styles.LOOKS[
+            _heading_style(block.level + down) if isinstance(block, Heading) else style
+        ]
+        text = "\n".join(text_of(spans_of(line)) for line in block.split("\n"))
+        lines = (
+            0 if isinstance(block, Figure) else layout.line_count(text, look.size, self._width.pt)
+        )
+        return lines * look.line + look.before + look.after
+
+    def _markdown(self, tokens: Iterator[Token], down: int) -> None:
+        lists: list[str] = []
+        mark = ""
         for token in tokens:
             match token.type:
                 case "heading_open":
-                    self._heading(next(tokens), int(token.tag[1:]) + down)
+                    self._heading(tuple(inline.spans(next(tokens))), int(token.tag[1:]) + down)
+                case "bullet_list_open" | "ordered_list_open":
+                    lists.append(token.type)
+                case "bullet_list_close" | "ordered_list_close":
+                    lists.pop()
+                case "list_item_open":
+                    mark = token.info and token.info + token.markup
                 case "paragraph_open":
-                    self._paragraph(next(tokens), pictures or {})
-                case "bullet_list_open":
-                    self._list_depth += 1
-                case "bullet_list_close":
-                    self._list_depth -= 1
+                    self._text(next(tokens), len(lists), mark)
                 case "fence" if token.info != "mermaid":
                     self._code(token.content)
                 case "table_open":
-                    self._table(_rows(tokens))
+                    self._table(tables.from_tokens(tokens))
 
-    def _styled(self, name: str) -> Paragraph:
-        line = self._document.add_paragraph()
-        self._give_style(line, name)
-        return line
+    def _paragraph(self, style: str = "") -> Paragraph:
+        """A style is set by its cached id; the library would search all styles each time."""
+        paragraph = self._document.add_paragraph()
+        if style:
+            if style not in self._style_ids:
+                self._style_ids[style] = str(self._document.styles[style].style_id)
+            paragraph._p.style = self._style_ids[style]
+        return paragraph
 
-    def _give_style(self, line: Paragraph, name: str) -> None:
-        """Set a style by its cached id; the library would search all styles each time."""
-        if name not in self._styles:
-            self._styles[name] = str(self._document.styles[name].style_id)
-        line._p.style = self._styles[name]
-
-    def _heading(self, inline: Token, level: int) -> None:
-        if level == 0:
-            self._inline(self._styled("Title"), inline)
-            return
-        line = self._styled(f"Heading {min(level, 3)}")
-        line.paragraph_format.keep_with_next = True
-        line.paragraph_format.page_break_before = self._new_page or None
+    def _heading(self, line: tuple[Span, ...], level: int) -> None:
+        paragraph = self._paragraph(_heading_style(level))
+        paragraph.paragraph_format.keep_with_next = True
+        paragraph.paragraph_format.page_break_before = self._new_page or None
         self._new_page, self._last = False, None
-        self._headings += 1
-        self._inline(line, inline)
-        parts.bookmark(line, self._headings, _place(self._headings))
+        inline.write(paragraph, line)
+        if level == 1 and self._contents is not None:
+            self._contents = self._list_in_contents(paragraph, text_of(line), self._contents)
 
-    def _paragraph(self, inline: Token, pictures: Mapping[str, bytes]) -> None:
-        shown = [entry for entry in inline.children or () if entry.type == "image"]
-        for image in shown:
-            if content := pictures.get(str(image.attrs["src"])):
-                self._picture(content, _plain_text(image))
-        text, caption = _plain_text(inline), self._caption
-        self._caption = _plain_text(shown[-1]) if shown else ""
-        if shown or text == caption:  # a picture brings its caption
-            return
-        line = self._last = self._document.add_paragraph()
-        if self._list_depth:
-            self._bullet(line, inline)
-        self._inline(line, inline)
+    def _list_in_contents(self, heading: Paragraph, text: str, after: Paragraph) -> Paragraph:
+        self._chapters += 1
+        place = parts.bookmark(heading, self._chapters)
+        entry = self._paragraph(styles.CONTENTS)
+        after._p.addnext(entry._p)
+        stops = entry.paragraph_format.tab_stops
+        stops.add_tab_stop(self._width, WD_TAB_ALIGNMENT.RIGHT, WD_TAB_LEADER.DOTS)
+        entry._p.append(parts.hyperlink(entry, entry.add_run(text)._r, place=place))
+        entry.add_run("\t")
+        parts.field(entry, rf"PAGEREF {place} \h", "–")
+        return entry
 
-    def _bullet(self, line: Paragraph, inline: Token) -> None:
-        """A bullet of the style; of our own where a template has none, or where one is ticked."""
-        line.paragraph_format.space_after = Pt(_BULLET_GAP)
-        style = _BULLETS[min(self._list_depth, len(_BULLETS)) - 1]
-        if not inline.content.startswith(_TASK) and style in self._document.styles:
-            self._give_style(line, style)
-            return
-        line.paragraph_format.left_indent = Length(_INDENT * self._list_depth)
-        line.paragraph_format.first_line_indent = -_INDENT
-        line.paragraph_format.tab_stops.add_tab_stop(Length(_INDENT * self._list_depth))
-        if not inline.content.startswith(_TASK):
-            line.add_run("•\t")
-            return
-        line.add_run("☐\t")
-        first = next(child for child in inline.children or () if child.type == "text")
-        first.content = first.content.removeprefix(_TASK)
-
-    def _inline(
-        self, line: Paragraph, inline: Token, *, bold: bool = False, size: Length | None = None
-    ) -> None:
-        strong, address = bold, ""
-        for token in inline.children or ():
-            if token.type in ("strong_open", "strong_close"):
-                strong = bold or token.type == "strong_open"
-            elif token.type in ("link_open", "link_close"):
-                address = str(token.attrs.get("href", ""))
-            elif token.type == "softbreak":
-                line.add_run(" ")
-            elif text := token.content:
-                run = parts.linked(line, text, address) if address else line.add_run(text)
-                run.bold = strong or None
-                if address:
-                    run.font.underline = True
-                if token.type == "code_inline":
-                    run.font.name = _CODE
-                if size:
-                    run.font.size = size
+    def _text(self, token: Token, depth: int, mark: str) -> None:
+        """A paragraph or an item of a list, which has the ``mark`` if it is numbered."""
+        line = tuple(inline.spans(token))
+        if depth and token.content.startswith(_TASK):
+            mark, line = "☐", (Span(line[0].text.removeprefix(_TASK)), *line[1:])
+        style = _BULLETS[min(depth, len(_BULLETS)) - 1] if depth and not mark else ""
+        # a template may lack the style of bullets
+        style = style if style and style in self._document.styles else ""
+        paragraph = self._last = self._paragraph(style)
+        looks = paragraph.paragraph_format
+        if depth:
+            looks.space_after = _ITEM_GAP
+        if depth and not style:
+            looks.left_indent, looks.first_line_indent = Length(_INDENT * depth), -_INDENT
+            looks.tab_stops.add_tab_stop(Length(_INDENT * depth))
+            paragraph.add_run(f"{mark or '•'}\t")
+        inline.write(paragraph, line)
 
     def _keep_previous_with_next(self) -> None:
         """Keep the previous paragraph on the page of the table or script that follows."""
@@ -299,81 +247,45 @@ class WordDocument:
 
     def _code(self, text: str) -> None:
         self._keep_previous_with_next()
-        line = self._document.add_paragraph()
-        line.paragraph_format.left_indent = Cm(0.5)
-        line.paragraph_format.keep_together = text.count("\n") < 25
-        parts.shade(line, "F5F7FA")
-        run = line.add_run(text.rstrip("\n"))
-        run.font.name, run.font.size = _CODE, Pt(8.5)
+        paragraph = self._paragraph()
+        paragraph.paragraph_format.left_indent = Cm(0.5)
+        paragraph.paragraph_format.keep_together = text.count("\n") < 25
+        parts.shade(paragraph, "F5F7FA")
+        run = paragraph.add_run(text.rstrip("\n"))
+        run.font.name, run.font.size = inline.CODE_FONT, Pt(8.5)
 
-    def _picture(self, content: bytes, caption: str) -> None:
-        """As wide as the text, and on the page of its caption."""
-        image = Image.from_blob(content)
-        width = min(
-            self._width, self._height * _MAX_PICTURE_HEIGHT * image.px_width / image.px_height
-        )
-        line = self._document.add_paragraph()
-        line.alignment = WD_ALIGN_PARAGRAPH.CENTER
-        line.paragraph_format.keep_with_next = True
-        line.paragraph_format.line_spacing = 1.0
-        shape = line.add_run().add_picture(io.BytesIO(content), Length(int(width)))
-        shape._inline.docPr.set("descr", caption)
-        self._styled("Caption").add_run(caption)
-        self._last = None
+    def _size(self, picture: Picture, height: float = 0) -> tuple[float, float]:
+        """Width and height in points: as wide as the text, unless it would be too high."""
+        image = Image.from_blob(picture.content)
+        ratio = image.px_height / image.px_width
+        most = min(self._height.pt * _MAX_PICTURE_HEIGHT, self._width.pt * ratio)
+        height = min(height or most, most)
+        return height / ratio, height
 
-    def _table(self, rows: Sequence[Sequence[Token]]) -> None:
+    def _picture(self, picture: Picture, height: float) -> None:
+        paragraph = self._last = self._paragraph()
+        paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
+        paragraph.paragraph_format.line_spacing = 1.0
+        width = Pt(self._size(picture, height)[0])
+        shape = paragraph.add_run().add_picture(io.BytesIO(picture.content), width)
+        shape._inline.docPr.set("descr", picture.description)
+
+    def _caption(self, caption: str, *, below_picture: bool) -> None:
+        paragraph = self._paragraph("Caption")
+        inline.write(paragraph, spans_of(caption))
         self._keep_previous_with_next()
-        texts = [[_plain_text(cell) for cell in cells] for cells in rows]
-        size = _SMALLER if len(rows[0]) >= _MANY_COLUMNS else _SMALL
-        widths = layout.column_shares(texts, size.pt, self._width.pt)
-        fills = colours.fills(texts, self._language)
-        table = parts.table_frame(widths, self._table_style)
-        for number, cells in enumerate(rows):
-            line = parts.row(head=number == 0)
-            for inline, width, fill in zip(cells, widths, fills[number], strict=True):
-                inside = Paragraph(parts.element("p"), self._document._body)
-                inside.paragraph_format.space_after = Pt(1)
-                inside.paragraph_format.line_spacing = Pt(size.pt + _LEADING)
-                inside.paragraph_format.keep_with_next = (
-                    not number or number < len(rows) - 1 <= _MAX_UNBROKEN_ROWS
-                )
-                self._inline(inside, inline, bold=number == 0, size=size)
-                line.append(parts.cell(width, fill, inside))
-            table.append(line)
+        if below_picture:
+            paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
+        else:
+            self._last = paragraph
+
+    def _table(self, grid: tables.Grid) -> None:
+        self._keep_previous_with_next()
         # a table at the end, or two in a row, need a paragraph below
-        after = self._document.add_paragraph()
-        after._p.addprevious(table)
-        after.paragraph_format.space_after = Pt(2)
-        after.paragraph_format.line_spacing = Pt(6)
+        after = self._paragraph()
+        after._p.addprevious(tables.table_element(self._document, grid, self._width.pt))
+        after.paragraph_format.space_after, after.paragraph_format.line_spacing = Pt(0), _TABLE_GAP
 
 
-def _place(number: int) -> str:
-    # far from what Word has numbered in a template
-    return f"_Toc{900_000_000 + number}"
-
-
-def _headings(blocks: Iterable[Token], down: int) -> Iterator[tuple[str, int]]:
-    """Every heading with its level in the document; its title is none."""
-    tokens = iter(blocks)
-    for token in tokens:
-        if token.type == "heading_open":
-            level = int(token.tag[1:]) + down
-            text = _plain_text(next(tokens))
-            if level:
-                yield text, level
-
-
-def _rows(tokens: Iterator[Token]) -> list[list[Token]]:
-    result: list[list[Token]] = []
-    for token in tokens:
-        if token.type == "table_close":
-            break
-        if token.type == "tr_open":
-            result.append([])
-        elif token.type == "inline":
-            result[-1].append(token)
-    return result
-
-
-def _plain_text(inline: Token) -> str:
-    return "".join(child.content for child in inline.children or ())
+def _heading_style(level: int) -> str:
+    return f"Heading {min(level, 3)}" if level else "Title"

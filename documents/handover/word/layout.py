@@ -4,33 +4,59 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from functools import cache
+from math import ceil
 
 from facts.visible_text import columns
 
 SHARES = 5000
 """What a table's width is divided into."""
-_NARROW, _WIDE = 0.42, 1.0
-"""Average width of a character in Calibri and in a Japanese font, as a part of the font size."""
-_RESERVE = 1.35
-"""A word must not be divided even in bold, or in a wider font that stands in for ours."""
-_TERM = 5
+_WIDTHS = {" .,:;'!/[]()-|fijlrtI": 0.3, "mwMW%": 0.88, "ABCDEFGHKNOPQRSUVXYZ": 0.7}
+_USUAL = 0.55
+"""Widths of characters in Arial, as a part of the font size; a Japanese one has 1."""
+_RESERVE = 1.12
+"""A word must not be divided even in bold."""
+_TERM = 6
 """Width up to which a Japanese term stays on one line, in font sizes."""
-_PADDING = 8
-_STEP = 6
+_PADDING = 10
+_STEP = 4
 _SAMPLE = 60
 """Rows of a long table that its widths are worked out from."""
+_RAGGED = 1.06
+"""What is lost at the ends of wrapped lines."""
 _WORD = re.compile(r"[!-,.-~]+[-、。]?")
 """What is not divided between lines: no line begins with a full stop or comma."""
 
 
+@cache
+def _character_width(character: str) -> float:
+    if columns(character) > 1 or character in "◎○△×":
+        return 1.0
+    return next((width for known, width in _WIDTHS.items() if character in known), _USUAL)
+
+
 def text_width(text: str, size: float) -> float:
-    """The width of a text on one line."""
-    wide = max(columns(text) - len(text), 0)
-    return size * (wide * _WIDE + (len(text) - wide) * _NARROW)
+    """The width of a text, or of the longest of its lines."""
+    return size * max(sum(map(_character_width, line)) for line in text.split("\n"))
+
+
+def line_count(text: str, size: float, width: float) -> int:
+    """The lines that a text takes."""
+    lengths = (text_width(line, size) for line in text.split("\n"))
+    return sum(1 if length <= width else ceil(length * _RAGGED / width) for length in lengths)
+
+
+def table_lines(rows: Sequence[Sequence[str]], size: float, width: float) -> int:
+    """The lines that the rows of a table take together."""
+    widths = [
+        max(share * width / SHARES - _PADDING, 1) for share in column_shares(rows, size, width)
+    ]
+    return sum(max(map(line_count, row, [size] * len(row), widths)) for row in rows)
 
 
 def column_shares(rows: Sequence[Sequence[str]], size: float, width: float) -> list[int]:
     """Shares for each column: room for its longest word, then for the lowest rows."""
+    rows = rows[:: len(rows) // _SAMPLE + 1]
     by_column = list(zip(*rows, strict=True))
     lengths = [[text_width(cell, size) for cell in row] for row in rows]
     longest = [*map(max, zip(*lengths, strict=True))]
@@ -38,14 +64,13 @@ def column_shares(rows: Sequence[Sequence[str]], size: float, width: float) -> l
     for cells, most in zip(by_column, longest, strict=True):
         word = text_width(max(_WORD.findall(" ".join(cells)), key=len, default=""), size)
         # a column left empty is filled in by hand
-        least = max(word * _RESERVE, min(most, _TERM * size) if any(cells[1:]) else _TERM * size)
-        widths.append(min(least + _PADDING, width / len(by_column)))
-    sample = lengths[:: len(lengths) // _SAMPLE + 1]
-    while sum(widths) < width:
-        wrapping = [n for n, now in enumerate(widths) if longest[n] * _RESERVE + _PADDING > now]
+        least = max(word, min(most, _TERM * size) if any(cells[1:]) else 2 * _TERM * size)
+        widths.append(min(least * _RESERVE + _PADDING, width / len(by_column)))
+    while sum(widths) + _STEP < width:
+        wrapping = [n for n, now in enumerate(widths) if longest[n] * _RAGGED + _PADDING > now]
         if not wrapping:
             break
-        widths[max(wrapping, key=_gains(sample, widths).__getitem__)] += _STEP
+        widths[max(wrapping, key=_gains(lengths, widths).__getitem__)] += _STEP
     return [int(SHARES * column / sum(widths)) for column in widths]
 
 

@@ -5,18 +5,16 @@ from __future__ import annotations
 import io
 import zipfile
 import zlib
-from collections.abc import Sequence
 from copy import deepcopy
 
 from docx import Document
 from docx.document import Document as DocumentObject
-from docx.enum.style import WD_STYLE_TYPE
 from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 from docx.oxml.xmlchemy import BaseOxmlElement
+from docx.section import Section
 from docx.text.paragraph import Paragraph
-from docx.text.run import Run
 
 from documents.writing.archive import zipped_again
 
@@ -25,8 +23,6 @@ _MAX_BYTES = 50_000_000
 _AFTER_SHADE = ("tabs", "spacing", "ind", "jc", "outlineLvl", "rPr", "sectPr")
 _FIRST_MARK = 100_000
 """Where our numbers of bookmarks begin, far from those of a template."""
-_TWIPS = 2
-"""Twentieths of a point for one share of the width, as wide as a page of A4."""
 # lxml's error for broken XML is a SyntaxError
 _UNREADABLE = (
     zipfile.BadZipFile,
@@ -45,8 +41,6 @@ _AFTER_UPDATE = (
 )
 """Settings that the schema puts after ``updateFields``."""
 _WORD_2013 = "15"
-TABLE_STYLE = "Design Table"
-_LINE, _SHADE = "9AA5B1", "E4E7EB"
 
 
 class UnusableTemplate(Exception):
@@ -87,7 +81,8 @@ def element(tag: str, /, *children: BaseOxmlElement, **attributes: str | int) ->
     return result
 
 
-def _background(colour: str) -> BaseOxmlElement:
+def background(colour: str) -> BaseOxmlElement:
+    """The background of a cell or paragraph."""
     return element("shd", val="clear", color="auto", fill=colour)
 
 
@@ -107,20 +102,6 @@ def bring_style(document: DocumentObject, name: str) -> None:
         else:
             style.remove(reference)
     styles.element.append(style)
-
-
-def table_style(document: DocumentObject) -> str:
-    """The id of the style of our tables; a template may define its own under that name."""
-    if TABLE_STYLE not in document.styles:
-        borders, margins = element("tblBorders"), element("tblCellMar")
-        for side in ("top", "left", "bottom", "right", "insideH", "insideV"):
-            borders.append(element(side, val="single", sz=4, space=0, color=_LINE))
-        for side, width in (("top", 25), ("left", 70), ("bottom", 15), ("right", 70)):
-            margins.append(element(side, w=width, type="dxa"))
-        whole = element("tblPr", borders, margins)
-        head = element("tblStylePr", element("tcPr", _background(_SHADE)), type="firstRow")
-        document.styles.add_style(TABLE_STYLE, WD_STYLE_TYPE.TABLE).element.extend((whole, head))
-    return str(document.styles[TABLE_STYLE].style_id)
 
 
 def update_fields_on_opening(document: DocumentObject) -> None:
@@ -145,52 +126,39 @@ def field(paragraph: Paragraph, instruction: str, shown: str) -> None:
     paragraph.add_run()._r.append(element("fldChar", fldCharType="end"))
 
 
-def linked(paragraph: Paragraph, text: str, address: str = "", place: str = "") -> Run:
-    """A link to an address or to a bookmark of the document."""
-    link = element("hyperlink", history=1)
+def hyperlink(
+    paragraph: Paragraph, run: BaseOxmlElement, address: str = "", place: str = ""
+) -> BaseOxmlElement:
+    """A run of a paragraph as a link to an address or to a bookmark of the document."""
+    link = element("hyperlink", run, history=1)
     if address:
         target = paragraph.part.relate_to(address, RELATIONSHIP_TYPE.HYPERLINK, is_external=True)
         link.set(qn("r:id"), target)
     else:
         link.set(qn("w:anchor"), place)
-    run = paragraph.add_run(text)
-    link.append(run._r)
-    paragraph._p.append(link)
-    return run
+    return link
 
 
-def bookmark(paragraph: Paragraph, number: int, name: str) -> None:
-    """Make a paragraph a place that links lead to."""
+def bookmark(paragraph: Paragraph, number: int) -> str:
+    """Make a paragraph a place that links lead to, and return its name."""
+    name = f"_Toc{_FIRST_MARK + number}"
     paragraph._p.append(element("bookmarkStart", id=_FIRST_MARK + number, name=name))
     paragraph._p.append(element("bookmarkEnd", id=_FIRST_MARK + number))
+    return name
 
 
 def shade(paragraph: Paragraph, colour: str) -> None:
     """Give a paragraph a background."""
     properties = paragraph._p.get_or_add_pPr()
-    properties.insert_element_before(_background(colour), *(f"w:{tag}" for tag in _AFTER_SHADE))
+    properties.insert_element_before(background(colour), *(f"w:{tag}" for tag in _AFTER_SHADE))
 
 
-def table_frame(widths: Sequence[int], style: str) -> BaseOxmlElement:
-    """A table without rows, as wide as the page; widths are shares of 5,000."""
-    properties = element(
-        "tblPr",
-        element("tblStyle", val=style),
-        element("tblW", w=5000, type="pct"),
-        element("tblLook", val="0620", firstRow=1, noHBand=1, noVBand=1),
-    )
-    columns = (element("gridCol", w=width * _TWIPS) for width in widths)
-    return element("tbl", properties, element("tblGrid", *columns))
+def rule_below(properties: BaseOxmlElement, colour: str, eighths: int) -> None:
+    """Give the properties of a paragraph a line below it, some eighths of a point thick."""
+    line = element("bottom", val="single", sz=eighths, space=3, color=colour)
+    properties.insert_element_before(element("pBdr", line), *(f"w:{tag}" for tag in _AFTER_SHADE))
 
 
-def row(*, head: bool) -> BaseOxmlElement:
-    """A row that stays on one page; the first is repeated on each."""
-    repeated = [element("tblHeader")] if head else []
-    return element("tr", element("trPr", element("cantSplit"), *repeated))
-
-
-def cell(width: int, fill: str, paragraph: Paragraph) -> BaseOxmlElement:
-    """A cell around a paragraph, with a background if ``fill`` is a colour."""
-    background = [_background(fill)] if fill else []
-    properties = element("tcPr", element("tcW", w=width, type="pct"), *background)
-    return element("tc", properties, paragraph._p)
+def restart_page_numbers(section: Section) -> None:
+    """Number the pages of a section from 1."""
+    section._sectPr.insert_element_before(element("pgNumType", start=1), "w:cols", "w:docGrid")

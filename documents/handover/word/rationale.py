@@ -1,16 +1,22 @@
-"""The design rationale as a Word document: the report, its drawings and its appendices."""
+"""The design rationale as a Word document: a cover, the chapters and the appendices."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
 from diagrams.rendering import render
-from documents.chapters.figures import drawings_of
-from documents.handover.word.document import WordDocument
-from documents.report import appendices, report
+from documents.chapters.figures import alternative_texts, drawings_of
+from documents.handover.word import styles
+from documents.handover.word.document import Picture, WordDocument
+from documents.report import Rationale, rationale_parts
+from documents.writing.markdown import Heading
 from documents.writing.plain_text import plain
 from knowledge.advice import Advice
 from knowledge.text.catalogue import phrase
+
+_CHAPTER = 2
+"""The level of a chapter's heading in Markdown."""
+_COVER_GAP = 36
 
 
 def rationale(
@@ -25,22 +31,40 @@ def rationale(
     ``drawings`` are PNG files by the names of the views; without them they are drawn here.
     Raises ``UnusableTemplate``.
     """
-    pictures = _drawn(advice, language) if drawings is None else drawings
-    addresses = {view: view for view in pictures}
-    text = report(advice, language, drawings=addresses)
-    further = appendices(advice, language, drawings=addresses).values()
-    title = plain(text.partition("\n")[0].removeprefix("# "))
-    document = WordDocument(title, advice.as_of, language, template)
-    document.header(title, advice.as_of)
-    head, _, body = text.partition("\n## ")
-    body = f"## {body}"
-    document.cover(head)
-    parts = [(body, -1), *((appendix, 0) for appendix in further)]
-    document.contents(phrase("handover.contents", language), parts)
+    files = _drawn(advice, language) if drawings is None else drawings
+    texts = alternative_texts(advice, language) if files else {}
+    pictures = {view: Picture(content, texts[view]) for view, content in files.items()}
+    parts = rationale_parts(advice, language, drawings={view: view for view in pictures})
+    title = plain(parts.title)
+    document = WordDocument(title, advice.as_of, template, pictures)
+    _cover(document, parts, language)
+    document.header(title, plain(parts.edition.version))
+    blocks = [*parts.chapters, *parts.sources]
+    starts = [
+        number
+        for number, block in enumerate(blocks)
+        if isinstance(block, Heading) and block.level == _CHAPTER
+    ]
+    document.add_on_one_page(blocks[: starts[1]], down=-1)
+    document.add(blocks[starts[1] :], down=-1)
     document.page_break()
-    for part, down in parts:
-        document.markdown(part, down, pictures)
+    for appendix in parts.appendices.values():
+        document.add(appendix)
     return document.content()
+
+
+def _cover(document: WordDocument, parts: Rationale, language: str) -> None:
+    edition = parts.edition
+    document.line(styles.COVER_TEXT, edition.customer, gap=_COVER_GAP)
+    document.line("Title", *edition.title_lines, gap=_COVER_GAP)
+    facts = filter(None, (edition.version, edition.date))
+    document.line(styles.COVER_TEXT, *filter(None, (" \\| ".join(facts), edition.author)))
+    document.line(styles.COVER_HEADING, phrase("handover.contents", language), gap=_COVER_GAP)
+    document.contents()
+    for key, blocks in (("revisions", parts.revisions), ("approval", parts.approval)):
+        document.line(styles.COVER_HEADING, phrase(f"report.chapter.{key}", language))
+        document.add(blocks)
+    document.end_cover()
 
 
 def _drawn(advice: Advice, language: str) -> dict[str, bytes]:

@@ -211,6 +211,12 @@ class Workload:
         return tuple(vm for vm in self.machines if vm.role in roles and vm.certain)
 
     @property
+    def own_machines(self) -> tuple[Machine, ...]:
+        """The members that the customer has or has asked for, without those that are added."""
+        members = self.machines_as(Role.MEMBER)
+        return tuple(vm for vm in members if not vm.new) or members[:1]
+
+    @property
     def group_machines(self) -> tuple[Machine, ...]:
         """Its members, with the standbys that belong to the same group."""
         joined = self.copy is not None and self.copy.joins_group

@@ -86,20 +86,21 @@ def recorded_subject(row: Row) -> str:
 
 
 def recorded_order(advice: Advice) -> Iterator[tuple[str, str]]:
-    """The order list as a signature stores it: ``kind/of/model/site`` and the count.
+    """The order list as a signature stores it: ``kind/of/model site`` and the count.
 
     The first entry tells an empty list from one that was not recorded.
     """
     counts: Counter[str] = Counter()
     for item in assessment_of(advice).order:
-        counts[f"{item.kind}/{item.of}/{item.model}/{item.site}"] += item.count
+        counts[f"{item.kind}/{item.of}/{item.model} {item.site}"] += item.count
     yield "format", "1"
     yield from ((key, str(count)) for key, count in counts.items())
 
 
 def recorded_item(key: str, count: str) -> Item | None:
     """An entry of ``recorded_order`` without details; None for what is no known item."""
-    kind, of, model, site = [*key.split("/", 3), "", "", ""][:4]
+    code, _, site = key.partition(" ")
+    kind, of, model = [*code.split("/", 2), "", ""][:3]
     if kind not in tuple(Kind) or not re.fullmatch(r"[0-9]{1,12}", count):
         return None
     return Item(site, Kind(kind), int(count), of, model=model)

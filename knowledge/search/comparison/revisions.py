@@ -8,6 +8,7 @@ from functools import cached_property
 from itertools import pairwise
 
 from facts.answers import GIVEN, Answer, resolve
+from facts.cluster_plan import FIGURES, RDMA_ANSWERS
 from facts.signatures import Signature
 from knowledge.advice import Advice
 from knowledge.decisions import DECISIONS
@@ -28,6 +29,8 @@ DESIGN: Who = ("design", "")
 NOBODY: Who = ("", "")
 _SAID_ELSEWHERE = ("as_of", "version", "instances", "memory", "processors", "disk_gb")
 """Answers that the title or the changes of scope show."""
+_SIZED = (*FIGURES.values(), *RDMA_ANSWERS, "host_sockets", "clusters.plan")
+"""What the advisor answers when it sizes the hosts; a signature holds it as if it were stated."""
 _Results = Mapping[Who, Mapping[str, str]]
 
 
@@ -72,7 +75,9 @@ class State:
         assessment = assessment_of(self.advice)
         owners: dict[str, Who] = {}
         for row in assessment.rows:
-            site = ("site", assessment.blueprint.clusters[row.cluster].site) if row.cluster else None
+            site = (
+                ("site", assessment.blueprint.clusters[row.cluster].site) if row.cluster else None
+            )
             who = ("workload", row.workload) if row.workload else site or DESIGN
             owners[recorded_subject(row)] = who
         results: dict[Who, dict[str, str]] = {}
@@ -161,7 +166,9 @@ class Revision:
         now = self._own_machines(self.after, str)
         return [(was.get(key), now.get(key)) for key in {**now, **was}]
 
-    def _own_machines(self, advice: Advice, rename: Callable[[str], str]) -> dict[Hashable, Machine]:
+    def _own_machines(
+        self, advice: Advice, rename: Callable[[str], str]
+    ) -> dict[Hashable, Machine]:
         found: dict[Hashable, Machine] = {}
         for workload in blueprint_of(advice).workloads.values():
             for vm in workload.own_machines:
@@ -171,17 +178,22 @@ class Revision:
 
     @cached_property
     def matches(self) -> list[Match]:
-        """The design, its sites and its machines; what is new was NOBODY."""
-        earlier = {self.names.now("site", site.name): site.name for site in self.before.design.sites}
+        """The design, its sites and its machines; a new site or workload was NOBODY."""
+        earlier = {
+            self.names.now("site", site.name): site.name for site in self.before.design.sites
+        }
         sites = [
             Match(("site", earlier[site.name]) if site.name in earlier else NOBODY, who)
             for site in self.after.design.sites
             for who in [("site", site.name)]
         ]
+        homes = {now.workload: was.workload for was, now in self.machines if was and now}
         shared: dict[tuple[Who, Who], list[Machine]] = {}
         for was, now in self.machines:
             if now is not None:
-                owners = ("workload", was.workload) if was else NOBODY, ("workload", now.workload)
+                # an added machine takes the past of those that it joins
+                home = was.workload if was else homes.get(now.workload)
+                owners = ("workload", home) if home else NOBODY, ("workload", now.workload)
                 shared.setdefault(owners, []).append(now)
         workloads = (Match(*owners, tuple(machines)) for owners, machines in shared.items())
         return [Match(DESIGN, DESIGN), *sites, *workloads]
@@ -227,15 +239,20 @@ class Revision:
             yield Match(("link", name), ("link", name))
 
     def _is_proposal(self, match: Match, answer: Answer) -> bool:
+        question = answer.question
+        is_usual = question.may_be_proposed or question.id in _SIZED
         if self.proposals is None:
-            return answer.question.may_be_proposed
-        return (*match.now, answer.question.id) in self.proposals
+            return is_usual
+        withdrawn = is_usual and answer.status != GIVEN
+        return withdrawn or (*match.now, question.id) in self.proposals
 
 
 def _answers(advice: Advice, who: Who) -> Mapping[str, Answer]:
     subject, name = who
     if subject == "link":
-        return resolve("link", next((it.answers for it in advice.design.links if it.name == name), {}))
+        return resolve(
+            "link", next((it.answers for it in advice.design.links if it.name == name), {})
+        )
     return answers_in(advice, subject, (name,))
 
 

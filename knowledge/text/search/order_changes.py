@@ -58,7 +58,9 @@ def ordered_text(items: Sequence[Item], others: Sequence[Item], language: str) -
 
 def _details(item: Item, language: str) -> list[str]:
     texts = [
-        phrase(key, language, value=value) if (key := f"order.detail.{name}") in catalogue() else value
+        phrase(key, language, value=value)
+        if (key := f"order.detail.{name}") in catalogue()
+        else value
         for name, value in with_separators(item.details).items()
     ]
     if item.kind is Kind.SQL_LICENCE and item.model:

@@ -17,7 +17,7 @@ from knowledge.search.comparison.estate import OVERALL
 from knowledge.search.comparison.revisions import EDIT, NOBODY, Match, Revision, State, Traced
 from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.estate.assessment import event_key
-from knowledge.text.estate.machine_sets import machines_name, own_machines, vm_count
+from knowledge.text.estate.machine_sets import machines_name, vm_count
 from knowledge.text.estate.systems import listed_machine, system_of
 from knowledge.text.explanation import decision_label
 from knowledge.text.search.comparison import choice_text, stated_text
@@ -26,8 +26,13 @@ from knowledge.text.search.order_changes import PORTS, by_line, item_name, order
 from knowledge.text.sentences import capitalised, comma_list, sentences
 
 MAX_ROWS = {
-    **{"scope": 12, "answers": 8, "demand": 3, "choices": 5},
-    **{"verdicts": 6, "risks": 3, "order": 10},
+    "scope": 12,
+    "answers": 8,
+    "demand": 3,
+    "choices": 5,
+    "verdicts": 6,
+    "risks": 3,
+    "order": 10,
 }
 """The kinds of change in their order, and the rows of each; further ones are counted."""
 _FEW = 4
@@ -91,7 +96,13 @@ class Changes:
         shown = [*made[:2], *follows[:2]]
         texts = [self._text(f"because.{cause}") for cause in self.causes if cause != EDIT]
         for row in shown:
-            key = "brief.new" if row.was == NOTHING else "brief.gone" if row.now == NOTHING else "brief"
+            key = (
+                "brief.new"
+                if row.was == NOTHING
+                else "brief.gone"
+                if row.now == NOTHING
+                else "brief"
+            )
             texts.append(row.brief or self._text(key, item=row.item, was=row.was, now=row.now))
         if rest := len(made) + len(follows) - len(shown):
             texts.append(self._text("brief.more", count=rest))
@@ -126,10 +137,15 @@ class Changes:
         if described := [now for was, now in kept if self._is_described_otherwise(was, now)]:
             whom = self._vms(described)
             brief = self._text("brief.described", whom=whom)
-            yield Change(self._text("described", whom=whom), NOTHING, self._text("updated"), brief=brief)
+            yield Change(
+                self._text("described", whom=whom), NOTHING, self._text("updated"), brief=brief
+            )
         were, are = ([site.name for site in design.sites] for design in designs)
         if set(were) != set(are):
-            gone, new = ([name for name in own if name not in other] for own, other in ((were, are), (are, were)))
+            gone, new = (
+                [name for name in own if name not in other]
+                for own, other in ((were, are), (are, were))
+            )
             if len(were) <= _FEW >= len(are):
                 gone, new = were, are
             yield Change(self._text("sites"), self._sites(gone), self._sites(new))
@@ -138,7 +154,9 @@ class Changes:
         """A row for each of a few systems, else one for all machines."""
         pairs = self.revision.machines
         systems = [self._system(was, now) for was, now in pairs]
-        touched = dict.fromkeys(name for name, pair in zip(systems, pairs, strict=True) if not all(pair))
+        touched = dict.fromkeys(
+            name for name, pair in zip(systems, pairs, strict=True) if not all(pair)
+        )
         if "" in touched or len(touched) > _FEW:
             touched, systems = {"": None}, [""] * len(pairs)
         stay = {entry.machine.name for entry in self.revision.after.design.left_out}
@@ -157,7 +175,9 @@ class Changes:
                     notes.append(self._text(how, whom=whom))
                     whom = self._text("of-system", system=system, vms=count) if system else whom
                     briefs.append(self._text(f"brief.{how}", whom=whom))
-            was, now = (vm_count(sum(map(bool, end)), self.language) for end in zip(*own, strict=True))
+            was, now = (
+                vm_count(sum(map(bool, end)), self.language) for end in zip(*own, strict=True)
+            )
             note, brief = comma_list(notes, self.language), sentences(briefs, self.language)
             yield Change(system or self._text("planned"), was, now, note, brief=brief)
 
@@ -196,7 +216,9 @@ class Changes:
         return replace(was, **{name: getattr(now, name) for name in sizes}) != now
 
     def _demand(self) -> Iterator[Change]:
-        was, now = (_size(filter(None, (pair[n] for pair in self.revision.machines))) for n in (0, 1))
+        was, now = (
+            _size(filter(None, (pair[n] for pair in self.revision.machines))) for n in (0, 1)
+        )
         for figure, *ends in zip(_FIGURES, was, now, strict=True):
             before, after = (self._text(f"total.{figure}", value=f"{end:,.0f}") for end in ends)
             if before != after:
@@ -206,7 +228,9 @@ class Changes:
 
     def _answers(self, *, proposals: bool) -> Iterator[Change]:
         changed = [row[:3] for row in self.revision.answers() if proposals or not row[3]]
-        moved = {match.was + match.now for match, _, now in changed if now.question.id == tiers.QUESTION}
+        moved = {
+            match.was + match.now for match, _, now in changed if now.question.id == tiers.QUESTION
+        }
         alike: dict[tuple[str, str, str], list[Match]] = {}
         for match, was, now in changed:
             # the objectives follow from the tier
@@ -215,7 +239,9 @@ class Changes:
                 label = now.question.label[self.language]
                 alike.setdefault((label, before, after), []).append(match)
         for (label, before, after), subjects in alike.items():
-            yield Change(self._about(label, subjects), before, after)
+            item = self._about(label, subjects)
+            brief = self._text("brief.quoted", item=item, was=before, now=after)
+            yield Change(item, before, after, brief=brief)
 
     def _choices(self) -> Iterator[Change]:
         order = [*_LEADING, *DECISIONS]
@@ -239,7 +265,9 @@ class Changes:
             if {change.was, change.now} == {"", Status.MET}:
                 # only a failure that an edit newly requires, or no longer does, is news
                 required = kind == "event" and EDIT in change.causes
-                subjects = tuple(it for it in subjects if required and it.machines and it.was != NOBODY)
+                subjects = tuple(
+                    it for it in subjects if required and it.machines and it.was != NOBODY
+                )
             if subjects:
                 name = event_key(Event(name), self._blueprints[1]) if name == Event.SITE else name
                 keys = ("comparison.overall" if kind == OVERALL else f"assessment.{kind}.{name}",)
@@ -256,7 +284,10 @@ class Changes:
             first_phrase([f"{area}.{end}"], self.language) or end or NOTHING
             for end in (change.was, change.now)
         )
-        return Change(self._about(label, subjects), was, now, causes=change.causes)
+        item = self._about(label, subjects, "about.result")
+        key = "brief.quoted" if change.was else "brief.arisen"
+        brief = self._text(key if change.now else "brief.ended", item=item, was=was, now=now)
+        return Change(item, was, now, causes=change.causes, brief=brief)
 
     def _order(self) -> Iterator[Change]:
         def now_called(site: str) -> str:
@@ -282,13 +313,13 @@ class Changes:
 
     # --- whom a change concerns ---
 
-    def _about(self, label: str, subjects: Sequence[Match]) -> str:
+    def _about(self, label: str, subjects: Sequence[Match], key: str = "about") -> str:
         machines = [vm for match in subjects for vm in match.machines]
         places = [match.now[1] for match in subjects if match.now[1] and not match.machines]
         several = any(len(blueprint.sites) > 1 for blueprint in self._blueprints)
         whom = self._whom_of(machines) if machines else ""
         whom = whom or (self._sites(places) if places and several else "")
-        return self._text("about", what=label, whom=whom) if whom else label
+        return self._text(key, what=label, whom=whom) if whom else label
 
     def _sites(self, names: Sequence[str]) -> str:
         if len(names) > _FEW:
@@ -299,7 +330,7 @@ class Changes:
         """Machines of the later version; whole workloads as the rest of the document names them."""
         blueprint = self._blueprints[1]
         workloads = [blueprint.workloads[name] for name in {vm.workload for vm in machines}]
-        if sum(len(own_machines(workload)) for workload in workloads) == len(machines):
+        if sum(len(workload.own_machines) for workload in workloads) == len(machines):
             return machines_name(blueprint, workloads, self.language)
         return self._vms(machines)
 

@@ -1,0 +1,127 @@
+"""Tables of Word: widths from their content, numbers at the right, coloured statuses."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+
+from docx.document import Document
+from docx.oxml.xmlchemy import BaseOxmlElement
+from docx.text.paragraph import Paragraph
+from markdown_it.token import Token
+
+from documents.handover.word import inline, layout, styles
+from documents.handover.word.inline import Span
+from documents.handover.word.parts import background, element
+from documents.writing.markdown import Status, Table
+
+_SIZE = styles.LOOKS[styles.TABLE_TEXT].size
+_MAX_UNBROKEN_ROWS = 6
+"""Rows of a table that is not divided between pages."""
+_TWIPS = 20
+_ROW_TO_FILL_IN = 26 * _TWIPS
+_JAPANESE_GAP = "\u3000"
+
+
+@dataclass(frozen=True, slots=True)
+class Cell:
+    """The text of a cell, and its background if it has one."""
+
+    line: tuple[Span, ...]
+    fill: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Grid:
+    """Rows of cells, the head first; the columns at the positions ``numeric`` hold numbers."""
+
+    rows: Sequence[Sequence[Cell]]
+    numeric: Collection[int]
+
+    def texts(self) -> list[list[str]]:
+        """What the cells say."""
+        return [[inline.text_of(cell.line) for cell in row] for row in self.rows]
+
+    def height(self, width: float) -> float:
+        """An estimate in points."""
+        lines = layout.table_lines(self.texts(), _SIZE, width)
+        return lines * styles.LOOKS[styles.TABLE_TEXT].line + len(self.rows) * styles.ROW_PADDING
+
+
+def from_block(table: Table) -> Grid:
+    """A table that still has its cells."""
+    return Grid([[_cell(text) for text in row] for row in table.rows], table.numeric)
+
+
+def _cell(markdown: str) -> Cell:
+    if not isinstance(markdown, Status):
+        return Cell(inline.spans_of(markdown))
+    fill, colour = styles.TONES[markdown.tone]
+    word = (span._replace(bold=True, colour=colour) for span in inline.spans_of(markdown.word))
+    # what a Japanese gap sets apart gets a line of its own
+    gap = {_JAPANESE_GAP: "\n", " ": " "}.get(markdown.rest[:1], "")
+    rest = inline.spans_of(markdown.rest[len(gap) :])
+    return Cell((*word, *([Span(gap)] if gap else ()), *rest), fill)
+
+
+def from_tokens(tokens: Iterator[Token]) -> Grid:
+    """A table of a parsed text, read up to its end."""
+    rows: list[list[Cell]] = []
+    numeric = set()
+    for token in tokens:
+        if token.type == "table_close":
+            break
+        if token.type == "tr_open":
+            rows.append([])
+        elif token.type == "th_open" and token.attrs.get("style") == "text-align:right":
+            numeric.add(len(rows[-1]))
+        elif token.type == "inline":
+            rows[-1].append(Cell(tuple(inline.spans(token))))
+    return Grid(rows, numeric)
+
+
+def table_element(document: Document, grid: Grid, width: float) -> BaseOxmlElement:
+    """A table as wide as the text. Its head is repeated on each page, and no row is divided."""
+    texts = grid.texts()
+    shares = layout.column_shares(texts, _SIZE, width)
+    table_style, text_style = (
+        document.styles[name].style_id for name in (styles.TABLE, styles.TABLE_TEXT)
+    )
+    properties = element(
+        "tblPr",
+        element("tblStyle", val=table_style),
+        element("tblW", w=layout.SHARES, type="pct"),
+        element("tblLayout", type="fixed"),
+        element("tblLook", val="0620", firstRow=1, noHBand=1, noVBand=1),
+    )
+    columns = (element("gridCol", w=int(own * width * _TWIPS / layout.SHARES)) for own in shares)
+    table = element("tbl", properties, element("tblGrid", *columns))
+    is_form = not any(text for row in texts[1:] for text in row[1:])
+    last = len(texts) - 1
+    for number, cells in enumerate(grid.rows):
+        marks = [element("trHeight", val=_ROW_TO_FILL_IN)] if number and is_form else []
+        marks += [] if number else [element("tblHeader")]
+        row = element("tr", element("trPr", element("cantSplit"), *marks))
+        together = number < last and (number < 2 or last <= _MAX_UNBROKEN_ROWS)
+        for column, cell in enumerate(cells):
+            looks = element("pPr", element("pStyle", val=text_style))
+            looks.extend([element("keepNext")] if together else ())
+            looks.extend([element("jc", val="right")] if column in grid.numeric else ())
+            paragraph = Paragraph(element("p", looks), document._body)
+            line = cell.line if number else tuple(span._replace(bold=True) for span in cell.line)
+            inline.write(paragraph, line)
+            frame = element("tcPr", element("tcW", w=shares[column], type="pct"))
+            frame.extend(_joins(texts, number) if number and not column else ())
+            frame.extend([background(cell.fill)] if cell.fill else ())
+            frame.extend([element("vAlign", val="center")] if is_form else ())
+            row.append(element("tc", frame, paragraph._p))
+        table.append(row)
+    return table
+
+
+def _joins(texts: Sequence[Sequence[str]], number: int) -> list[BaseOxmlElement]:
+    """An empty first cell continues the one above it, so no line divides the two."""
+    sides = {"top": number, "bottom": number + 1}
+    open_sides = [side for side, row in sides.items() if 1 < row < len(texts) and not texts[row][0]]
+    borders = (element(side, val="nil") for side in open_sides)
+    return [element("tcBorders", *borders)] if open_sides else []
