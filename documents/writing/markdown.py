@@ -66,7 +66,7 @@ class Heading(str):
     level: int
 
 
-def heading(level: int, text: str) -> Heading:
+def heading(level: int, text: str) -> str:
     """A heading; ``text`` is Markdown already."""
     block = Heading(f"{'#' * level} {text}")
     block.level = level
@@ -110,9 +110,7 @@ class Table(str):
     numeric: Collection[int]
 
 
-def table(
-    head: Sequence[str], rows: Iterable[Sequence[str]], numeric: Collection[int] = ()
-) -> Table:
+def table(head: Sequence[str], rows: Iterable[Sequence[str]], numeric: Collection[int] = ()) -> str:
     """A table; the cells are Markdown already. Only here does code need its bars escaped.
 
     The columns at the positions ``numeric`` are aligned right.
@@ -143,7 +141,7 @@ class Figure(str):
     address: str
 
 
-def image(text: str, address: str) -> Figure:
+def image(text: str, address: str) -> str:
     """A picture by its relative address; ``text`` is Markdown already."""
     block = Figure("!" + link(text, address))
     block.address = address

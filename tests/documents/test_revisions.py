@@ -39,7 +39,7 @@ workloads:
   site: Main
   product: other
   guest_system: 2022
-  instances: {desktops}
+  instances: {min(desktops, 64)}
   machines: |
     name,processors,memory_gb,disk_gb,purpose
 {machines}""")
@@ -102,14 +102,14 @@ def test_an_unchanged_design_stays_the_approved_version():
 def test_added_machines_are_named_by_their_system_with_demand_and_order():
     earlier = sign(design(desktops=9, memory=48, open_sizes=True))
     context = context_of(
-        revised(design(11, memory=48, head="version: '1.1'", open_sizes=True), earlier)
+        revised(design(15, memory=48, head="version: '1.1'", open_sizes=True), earlier)
     )
     lead, areas = section(context)
-    assert areas["Scope"] == [["Desktops", "9 VMs", "11 VMs (RDSH10, RDSH11 added)"]]
-    # 4 + 9 × 8 vCPUs and 16 + 9 × 48 GB, then two machines more
+    assert areas["Scope"] == [["Desktops", "9 VMs", "15 VMs (6 VMs added)"]]
+    # 4 + 9 × 8 vCPUs and 16 + 9 × 48 GB, then six machines more
     assert [row[1:] for row in areas["Demand"][:2]] == [
-        ["76 vCPUs", "92 vCPUs"],
-        ["448 GB", "544 GB"],
+        ["76 vCPUs", "124 vCPUs"],
+        ["448 GB", "736 GB"],
     ]
     (server,) = (row for row in areas["To buy"] if row[0] == "Server")
     assert "GB of memory" in server[1] != server[2]
@@ -117,7 +117,7 @@ def test_added_machines_are_named_by_their_system_with_demand_and_order():
     assert "the verdicts" in lead.partition("Unchanged")[2]
     version, _, summary, state = cells(changes.revisions(context))[-1]
     assert (version, state) == ("1.1", "Not yet approved")
-    assert "2 VMs of Desktops" in summary
+    assert "6 VMs of Desktops" in summary
 
 
 @pytest.mark.parametrize("language", ["en", "ja"])

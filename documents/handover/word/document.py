@@ -160,7 +160,7 @@ class WordDocument:
     def _estimate(self, block: str, down: int) -> float:
         """The height of a block in points, without its picture."""
         if isinstance(block, Table):
-            return tables.from_block(block).height(self._width.pt) + _TABLE_GAP.pt
+            return float(tables.from_block(block).height(self._width.pt) + _TABLE_GAP.pt)
         style = "Caption" if isinstance(block, Caption) else "Normal"
         look = styles.LOOKS[
             _heading_style(block.level + down) if isinstance(block, Heading) else style

@@ -24,7 +24,7 @@ _SAMPLE = 60
 """Rows of a long table that its widths are worked out from."""
 _RAGGED = 1.06
 """What is lost at the ends of wrapped lines."""
-_WORD = re.compile(r"[!-,.-~]+[-、。]?")
+_WORD = re.compile(r"(?:[!-,.-~]|-(?=[0-9]))+[-、。]?")
 """What is not divided between lines: no line begins with a full stop or comma."""
 
 
