@@ -26,7 +26,7 @@ _NUMBER = re.compile(r"[0-9]+(\.[0-9]+)*")
 class Edition:
     """What the title page says, as Markdown; ``version`` includes its state."""
 
-    title_lines: tuple[str, ...]
+    project: str
     customer: str
     author: str
     version: str
@@ -46,8 +46,13 @@ def edition(context: Context) -> Edition:
         version=_spelt_out(context, name),
         state=context.text(f"revision.state.{state}"),
     )
-    lines = tuple(filter(None, (_answer(context, "project"), context.text("report.title"))))
-    return Edition(lines, customer, author, version, date_words(_date(context), context.language))
+    return Edition(
+        _answer(context, "project"),
+        customer,
+        author,
+        version,
+        date_words(_date(context), context.language),
+    )
 
 
 def byline(context: Context) -> str:
@@ -161,7 +166,11 @@ def _section(context: Context) -> Iterator[str]:
     assert changes is not None
     version = _spelt_out(context, escape(signature.name))
     date = date_words(signature.date, context.language)
-    lead = [context.text("revision.lead", version=version, date=date), escape(changes.unchanged())]
+    lead = [
+        context.text("revision.lead", version=version, date=date),
+        context.introduce("revision.table"),
+        escape(changes.unchanged()),
+    ]
     if not changes.causes:
         lead = [escape(changes.summary())]
     if not changes.revision.is_complete:

@@ -30,7 +30,7 @@ def figure(
     if view not in drawings:
         return
     text, numbering = name or context.text(f"report.figure.{view}"), context.numbering
-    if numbered := context.has_captions:
+    if numbered := context.has_captions and numbering.chapter:
         numbering.figures += 1
         text = context.text(
             "report.figure", n=f"{numbering.chapter}-{numbering.figures}", name=text

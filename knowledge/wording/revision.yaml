@@ -20,7 +20,8 @@ unreadable: {en: The signed design cannot be read for a comparison., ja: 承認�
 
 title: {en: "What changed since {version}", ja: "{version}からの変更点"}
 caption: {en: Changes, ja: 変更点}
-lead: {en: "{version} was approved on {date}. The table shows what differs from it.", ja: "{version} ({date}承認) からの変更点を次の表に示す。"}
+lead: {en: "{version} was approved on {date}.", ja: "{version}は{date}に承認された。"}
+table: {en: "The table {table} shows what differs from it.", ja: "その後の変更点を表 {table} に示す。"}
 same: {en: "Unchanged: {kinds}.", ja: "{kinds}に変更はない。"}
 same.scope: {en: the scope, ja: 対象}
 same.answers: {en: the stated conditions, ja: 設計条件}

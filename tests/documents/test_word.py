@@ -221,7 +221,7 @@ def test_a_tall_picture_leaves_room_on_its_page_and_captions_stay_with_their_sub
 
 
 @pytest.mark.parametrize(
-    ("rows", "widths", "fits"), [(5, (17, 18), True), (28, (13, 17), True), (60, (12, 13), False)]
+    ("rows", "widths", "fits"), [(5, (17, 18), True), (28, (13, 17), True), (60, (17, 18), False)]
 )
 def test_the_picture_shrinks_for_the_summary_to_fit_its_page_but_stays_legible(rows, widths, fits):
     made = with_picture(1000, 600)

@@ -26,7 +26,7 @@ _MAX_PICTURE_HEIGHT = 0.68
 """Part of the page's height that a picture takes at most."""
 _MIN_PICTURE_SCALE = 0.72
 """How far a picture may shrink to leave room on its page, and stay legible."""
-_SPARE = 16
+_SPARE = 10
 """Points kept free on a page whose content is only estimated."""
 _BULLETS = ("List Bullet", "List Bullet 2")
 _TASK = "[ ] "
@@ -153,7 +153,7 @@ class WordDocument:
         room = self._height.pt - _SPARE - sum(self._estimate(block, down) for block in blocks)
         figures = (self._pictures[block.address] for block in blocks if isinstance(block, Figure))
         least = sum(self._size(picture)[1] for picture in figures) * _MIN_PICTURE_SCALE
-        self.add(blocks, down, max(room, least))
+        self.add(blocks, down, room if room >= least else 0)
         if room >= least:
             self.page_break()
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from functools import cache
+from itertools import permutations, product
 from math import ceil
 
 from facts.visible_text import columns
@@ -22,6 +23,8 @@ _PADDING = 10
 _STEP = 4
 _SAMPLE = 60
 """Rows of a long table that its widths are worked out from."""
+_MAX_TUNED_ROWS, _MOVES = 16, (4, 8, 16, 24, 36, 52)
+"""In a short table, so many points are tried out between each two columns."""
 _RAGGED = 1.06
 """What is lost at the ends of wrapped lines."""
 _WORD = re.compile(r"(?:[!-,.-~]|-(?=[0-9]))+[-、。]?")
@@ -42,8 +45,11 @@ def text_width(text: str, size: float) -> float:
 
 def line_count(text: str, size: float, width: float) -> int:
     """The lines that a text takes."""
-    lengths = (text_width(line, size) for line in text.split("\n"))
-    return sum(1 if length <= width else ceil(length * _RAGGED / width) for length in lengths)
+    return sum(_lines(text_width(line, size), width) for line in text.split("\n"))
+
+
+def _lines(length: float, width: float) -> int:
+    return 1 if length <= width else ceil(length * _RAGGED / width)
 
 
 def table_lines(rows: Sequence[Sequence[str]], size: float, width: float) -> int:
@@ -66,12 +72,34 @@ def column_shares(rows: Sequence[Sequence[str]], size: float, width: float) -> l
         # a column left empty is filled in by hand
         least = max(word, min(most, _TERM * size) if any(cells[1:]) else 2 * _TERM * size)
         widths.append(min(least * _RESERVE + _PADDING, width / len(by_column)))
+    floors = list(widths)
     while sum(widths) + _STEP < width:
         wrapping = [n for n, now in enumerate(widths) if longest[n] * _RAGGED + _PADDING > now]
         if not wrapping:
             break
         widths[max(wrapping, key=_gains(lengths, widths).__getitem__)] += _STEP
-    return [int(SHARES * column / sum(widths)) for column in widths]
+    widths = [column * width / sum(widths) for column in widths]
+    while len(rows) <= _MAX_TUNED_ROWS and (better := _with_fewer_lines(lengths, widths, floors)):
+        widths = better
+    return [int(SHARES * column / width) for column in widths]
+
+
+def _with_fewer_lines(
+    lengths: Sequence[Sequence[float]], widths: Sequence[float], floors: Sequence[float]
+) -> list[float]:
+    """The widths after the first move of room to one column that saves a line; else empty."""
+
+    def lines(own: Sequence[float]) -> int:
+        rooms = [max(width - _PADDING, 1) for width in own]
+        return sum(max(map(_lines, row, rooms)) for row in lengths)
+
+    now = lines(widths)
+    for gain, (giver, taker) in product(_MOVES, permutations(range(len(widths)), 2)):
+        moved = list(widths)
+        moved[giver], moved[taker] = widths[giver] - gain, widths[taker] + gain
+        if moved[giver] >= floors[giver] and lines(moved) < now:
+            return moved
+    return []
 
 
 def _gains(lengths: Sequence[Sequence[float]], widths: Sequence[float]) -> list[float]:

@@ -17,6 +17,8 @@ from knowledge.text.catalogue import phrase
 _CHAPTER = 2
 """The level of a chapter's heading in Markdown."""
 _COVER_GAP = 36
+_KIND_IN_TITLE = ("ja",)
+"""Languages whose cover names the kind of document in the title, and not above it."""
 
 
 def rationale(
@@ -56,7 +58,14 @@ def rationale(
 def _cover(document: WordDocument, parts: Rationale, language: str) -> None:
     edition = parts.edition
     document.line(styles.COVER_TEXT, edition.customer, gap=_COVER_GAP)
-    document.line("Title", *edition.title_lines, gap=_COVER_GAP)
+    kind = phrase("report.title", language)
+    subject = edition.project or parts.title
+    if subject == kind or language in _KIND_IN_TITLE:
+        lines = (subject, kind) if edition.project else (subject,)
+        document.line("Title", *lines, gap=_COVER_GAP)
+    else:
+        document.line(styles.COVER_TEXT, kind, gap=_COVER_GAP)
+        document.line("Title", subject)
     facts = filter(None, (edition.version, edition.date))
     document.line(styles.COVER_TEXT, *filter(None, (" \\| ".join(facts), edition.author)))
     document.line(styles.COVER_HEADING, phrase("handover.contents", language), gap=_COVER_GAP)

@@ -16,7 +16,7 @@ from documents.writing.markdown import Tone
 
 TABLE, TABLE_TEXT, COVER_TEXT = "Design Table", "Design Table Text", "Design Cover"
 COVER_HEADING, CONTENTS = "Design Cover Heading", "Design Contents"
-MARGIN = Cm(1.8)
+MARGIN = Cm(1.7)
 _FONT, _JAPANESE_FONT = "Arial", "Yu Gothic"
 _NAVY, _BLUE, _GREY, _LINE = "1F3350", "0B65A8", "5B6673", "CBD2D9"
 TONES: Mapping[Tone, tuple[str, str]] = {
@@ -44,7 +44,7 @@ class Look:
 
 _BUILT_IN = {
     "Title": Look(24, 32, 4, 10, _NAVY, bold=True, rule=_BLUE),
-    "Heading 1": Look(15, 20, 14, 6, _NAVY, bold=True, rule=_NAVY),
+    "Heading 1": Look(15, 19, 12, 6, _NAVY, bold=True, rule=_NAVY),
     "Heading 2": Look(11.5, 15, 8, 3, _BLUE, bold=True),
     "Heading 3": Look(10, 14, 6, 3, _NAVY, bold=True),
     "Caption": Look(9, 12, 3, 3, _NAVY, bold=True),
@@ -89,6 +89,9 @@ def set_up(document: Document, *, is_template: bool) -> None:
     normal = styles["Normal"]
     normal.font.name = _FONT
     normal.element.rPr.rFonts.set(qn("w:eastAsia"), _JAPANESE_FONT)
+    # our Japanese has its own spaces around Latin words and numbers
+    for gap in ("autoSpaceDE", "autoSpaceDN"):
+        normal.element.pPr.insert_element_before(element(gap, val=0), "w:spacing")
     # Latin words in Japanese text stay English, or they would be divided anywhere
     normal.element.rPr.append(element("lang", val="en-US", eastAsia="ja-JP"))
 
