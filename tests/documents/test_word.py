@@ -230,6 +230,7 @@ def test_the_picture_shrinks_for_the_summary_to_fit_its_page_but_stays_legible(r
     result = opened(made.content())
     assert widths[0] < result.inline_shapes[0].width.cm < widths[1]
     assert bool(result.paragraphs[-1].paragraph_format.page_break_before) == fits
+    assert isinstance(next(result.iter_inner_content()), docx.table.Table) != fits
 
 
 def test_a_status_is_coloured_by_its_tone_and_numbers_stand_at_the_right():

@@ -146,16 +146,22 @@ class WordDocument:
             below_picture = isinstance(block, Figure)
 
     def add_on_one_page(self, blocks: Sequence[str], down: int = 0) -> None:
-        """Add blocks with their picture shrunk to leave room for the rest, if that is enough.
+        """Add blocks with their picture shrunk to leave room for the rest, then begin a new page.
 
-        What follows then begins a new page.
+        A picture that would become illegible follows the rest instead.
         """
+        figures = [(n, block) for n, block in enumerate(blocks) if isinstance(block, Figure)]
+        if not figures:
+            self.add(blocks, down)
+            return
+        place, figure = figures[0]
         room = self._height.pt - _SPARE - sum(self._estimate(block, down) for block in blocks)
-        figures = (self._pictures[block.address] for block in blocks if isinstance(block, Figure))
-        least = sum(self._size(picture)[1] for picture in figures) * _MIN_PICTURE_SCALE
-        self.add(blocks, down, room if room >= least else 0)
-        if room >= least:
+        if room >= self._size(self._pictures[figure.address])[1] * _MIN_PICTURE_SCALE:
+            self.add(blocks, down, room)
             self.page_break()
+            return
+        end = place + 1 + any(isinstance(block, Caption) for block in blocks[place + 1 : place + 2])
+        self.add([*blocks[:place], *blocks[end:], *blocks[place:end]], down)
 
     def _estimate(self, block: str, down: int) -> float:
         """The height of a block in points, without its picture."""
