@@ -1,140 +1,276 @@
-"""The methods that could protect a workload, side by side."""
+"""The methods compared for the most critical systems; VMs of one product share a table."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import NamedTuple
 
+from documents.chapters.options import verdict_cell
 from documents.writing.context import Context
-from documents.writing.markdown import bullets, escape, prose, table
-from knowledge.estate.blueprint.model import Event
-from knowledge.search.proposals.methods import MAIN_COPIES, Method, MethodTable, alike, method_table
-from knowledge.tables.method_support import VENDOR_CONFIRMS, SupportLevel
-from knowledge.text.search.method_remedies import remedy_text
-from knowledge.text.search.methods import (
-    COLUMNS,
-    MethodText,
-    caveats,
-    event_title,
-    method_text,
-    not_applicable_text,
+from documents.writing.grouping import grouped
+from documents.writing.markdown import escape, prose
+from knowledge.estate.assessment.model import Measure, Status
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Requirement, Workload
+from knowledge.guidance import guidance
+from knowledge.reasoning.advisor import facts_of
+from knowledge.rules import applies_to
+from knowledge.search.proposals.deployments import BALANCERS
+from knowledge.search.proposals.method_changes import chosen_method
+from knowledge.search.proposals.method_rows import Need, rank, support_for
+from knowledge.search.proposals.methods import (
+    MAIN_COPIES,
+    METHODS,
+    Method,
+    MethodTable,
+    alike,
+    method_table,
 )
-from knowledge.text.sentences import series
+from knowledge.search.remedies import is_shortage
+from knowledge.tables.method_support import DISKS, SupportLevel
+from knowledge.terms import Verdict
+from knowledge.text.estate import order
+from knowledge.text.estate.assessment import required_text, span_text
+from knowledge.text.estate.systems import kind_name
+from knowledge.text.explanation import duration_text, option_label
+from knowledge.text.fields import in_words
+from knowledge.text.search.method_reasons import COMBINING
+from knowledge.text.search.method_remedies import remedy_text
+from knowledge.text.search.methods import method_text
+from knowledge.text.search.support import support_text
+from knowledge.text.sentences import capitalised
 
-MAX_TABLES = 3
+MAX_TABLES, MAX_CASES = 3, 2
+"""Each case of a table costs an assessment for each of its rows."""
+_DATABASES = ("sql-server", "exchange", "oracle-database")
+_NAMED_BY_THE_LABEL = ("sql-availability-group", "sql-failover-cluster-instance", "exchange-dag")
+_WRITE_ORDER, _ALWAYS_ORDERED = "sql-write-order-flag", "sql-write-order-always-on"
+_VERDICTS = {
+    Verdict.RECOMMENDED: "recommended",
+    Verdict.SUITABLE: "possible",
+    Verdict.DISCOURAGED: "discouraged",
+    Verdict.INSUFFICIENT: "insufficient",
+    Verdict.UNDETERMINED: "open",
+}
+
+
+class _Case(NamedTuple):
+    """Workloads for which every method fares alike, and the table of the largest."""
+
+    names: list[str]
+    table: MethodTable
 
 
 def section(context: Context) -> Iterator[str]:
-    """The tables of the most critical workloads, one of a product before a second."""
-    groups, language = alike(context.advice), context.language
-    firsts = {context.blueprint.workloads[names[0]].product: names for names in reversed(groups)}
-    leading = sorted(groups, key=lambda names: names not in firsts.values())[:MAX_TABLES]
-    # no vendor has said anything of an unnamed application, so its table is the first to go
-    named = [names for names in leading if context.blueprint.workloads[names[0]].product != "other"]
-    leading = named if len(named) == MAX_TABLES - 1 == len(leading) - 1 else leading
-    notes: list[str] = []
-    writer = TableWriter(context, for_print=True)
-    for names in leading:
-        methods = method_table(context.advice, names[0], context.text("methods.new-site"))
-        yield f"**{context.whom(names)}**"
-        yield from writer.tables(methods)
-        notes += caveats(methods, language)
-    if len(groups) > len(leading):
-        notes.append(context.text("methods.only-critical", shown=len(leading), count=len(groups)))
-    if groups:
-        yield context.sentences([context.text("methods.lead"), *dict.fromkeys(notes)])
+    """The methods against the failure of a host."""
+    tables = _compared(context, Event.HOST)
+    for cases in tables:
+        yield from _table(context, cases, Event.HOST)
+    yield context.sentences(_notes(context, [case for cases in tables for case in cases]))
 
 
-@dataclass
-class TableWriter:
-    """Writes tables of methods; what it has said of a method once, it refers to.
+def for_the_site(context: Context) -> Iterator[str]:
+    """The main methods against the loss of the site, for systems that have to survive it."""
+    for cases in _compared(context, Event.SITE):
+        yield from _table(context, cases, Event.SITE)
 
-    ``for_print`` keeps to the main copies, and leaves failures in the guest to their own section.
-    """
 
-    context: Context
-    for_print: bool = False
-    _told: set[object] = field(default_factory=set)
+def _need(workload: Workload, event: Event) -> Requirement | None:
+    return next((need for need in workload.requirements if need.event is event), None)
 
-    def tables(self, methods: MethodTable) -> Iterator[str]:
-        """A table for the failure of a host, and one for the loss of the site.
 
-        Methods that cannot be built are listed below, where a reason has the width of the page.
-        """
-        context = self.context
-        for event, wanted in ((Event.HOST, ()), (Event.SITE, MAIN_COPIES * self.for_print)):
-            title = event_title(methods, event, context.language)
-            shown = methods.methods(event, wanted)
-            built = [self._row(methods, method) for method in shown if method.workload]
-            head = [title, *context.columns(*COLUMNS, area="methods")]
-            yield table(head, built) if built else f"*{title}*"
-            lines = [
-                self._refusal(methods, method)
-                for method in shown
-                if not (method.workload or method.cannot_apply)
-            ]
-            folded = [method for method in shown if method.cannot_apply]
-            if text := not_applicable_text(folded, context.language, hint=not self.for_print):
-                lines.append(escape(text))
-            if lines:
-                yield bullets(lines)
+def _compared(context: Context, event: Event) -> list[list[_Case]]:
+    """For the most critical products, the workloads with the strictest limits."""
+    workloads = (context.blueprint.workloads[name] for own in alike(context.advice) for name in own)
+    products = grouped(
+        (workload.product, workload)
+        for workload in workloads
+        if event is Event.HOST or _need(workload, event)
+    )
+    # no vendor has said anything of an unnamed application
+    named = [product for product in products if product != "other"] or [*products]
+    databases = [product for product in named if product in _DATABASES]
+    leading = [*databases, *[product for product in named if product not in databases][:1]]
+    return [_cases(context, products[product], event) for product in leading[:MAX_TABLES]]
 
-    def _is_new(self, statement: object) -> bool:
-        new = statement not in self._told
-        self._told.add(statement)
-        return new
 
-    def _row(self, methods: MethodTable, method: Method) -> list[str]:
-        context = self.context
-        views = not (self.for_print and method.combines_clusters) or self._is_new("views")
-        words = method_text(method, context.language, views=views)
-        label = prose(words.label)
-        if method.chosen:
-            label = f"**{label}** ({context.text('methods.chosen')})"
-        loss, inside = (
-            text and context.text(f"methods.figures.{key}", text=text)
-            for key, text in (("loss", words.loss), ("inside", words.inside))
+def _cases(context: Context, workloads: Sequence[Workload], event: Event) -> list[_Case]:
+    def terms(workload: Workload) -> object:
+        need = _need(workload, event)
+        return need and (need.rto, need.rpo), chosen_method(workload, event), workload.deployment
+
+    def situation(workload: Workload) -> object:
+        return (
+            *(support_for(context.advice, workload.name, event, own) for own in METHODS[event]),
+            *(chosen_method(workload, own) for own in METHODS),
+            *(row.status for row in context.rows.get((workload.name, event), ())),
+            workload.stateful,
+            context.blueprint.clusters[workload.cluster].clustered,
         )
-        figures = (words.outage, escape(words.wait), loss, "" if self.for_print else inside)
-        return [
-            label,
-            self._support(methods, method, words),
-            self._fitness(methods, method, words),
-            series(filter(None, figures), context.language),
-            escape(words.adds) or "–",
-        ]
 
-    def _refusal(self, methods: MethodTable, method: Method) -> str:
-        context = self.context
-        words = method_text(method, context.language)
-        if self._is_new((methods.name, method.id, words.reason)):
-            parts = [self._fitness(methods, method, words)]
-            if not words.support_decides:
-                parts.append(self._titled("support", self._support(methods, method, words)))
-            text = context.sentences(parts)
-        else:
-            text = context.text("methods.as-for-the-host", verdict=words.verdict)
-        return context.text("methods.cell", title=prose(words.label), text=text)
+    strictest = (workload for workload in workloads if terms(workload) == terms(workloads[0]))
+    cases = []
+    for group in [*grouped((situation(own), own) for own in strictest).values()][:MAX_CASES]:
+        largest = max(group, key=lambda own: max(vm.size.memory or 0 for vm in own.machines))
+        table = method_table(context.advice, largest.name, context.text("methods.new-site"))
+        cases.append(_Case([workload.name for workload in group], table))
+    return cases
 
-    def _support(self, methods: MethodTable, method: Method, words: MethodText) -> str:
-        support = method.support
-        shared = support.conditions == (VENDOR_CONFIRMS,)
-        repeated = not self._is_new((methods.name, shared or method.id, support.conditions))
-        if self.for_print and repeated and support.level is SupportLevel.CONDITIONAL:
-            keys = (
-                f"support.level.{support.level}",
-                "methods.support.vendor" if shared else "methods.support.as-for-the-host",
-            )
-            return self.context.sentences(map(self.context.text, keys))
-        return self.context.cite(escape(words.support), *filter(None, [words.support_record]))
 
-    def _fitness(self, methods: MethodTable, method: Method, words: MethodText) -> str:
-        context = self.context
-        remedy = escape(remedy_text(methods, method, context.language, brief=True))
-        reason = context.cite(escape(words.reason), *words.records)
-        reason = context.sentences([reason, self._titled("remedy", remedy)])
-        return context.text("methods.verdict", verdict=words.verdict, reason=reason)
+def _table(context: Context, cases: Sequence[_Case], event: Event) -> Iterator[str]:
+    first, names = cases[0].table, [name for case in cases for name in case.names]
+    product = escape(kind_name([first.workload], context.language))
+    title = whom = context.whom(names)
+    if first.workload.product != "other" and product not in whom:
+        title = context.of(whom, product)
+    yield context.text(
+        f"why_design.methods.{event}", whom=title, limits=_limits(context, first.workload, event)
+    )
+    shown = [
+        method
+        for method in first.methods(event, MAIN_COPIES if event is Event.SITE else ())
+        if method.workload or not (method.cannot_apply or method.id in BALANCERS)
+    ]
+    settled = any(method.chosen and method.holds for method in shown)
+    rows = [_row(context, cases, method, with_remedy=not settled) for method in shown]
+    vendor = "vendor" if first.workload.product in ("other", "oracle-database") else "microsoft"
+    head = context.columns("method", "outage", "loss", f"support.{vendor}", area="why_design")
+    yield from context.table(capitalised(title), [*head, *context.columns("verdict")], rows)
 
-    def _titled(self, column: str, text: str) -> str:
-        title = self.context.text(f"methods.column.{column}")
-        return text and self.context.text("methods.cell", title=title, text=text)
+
+def _limits(context: Context, workload: Workload, event: Event) -> str:
+    need = _need(workload, event)
+    limits = [
+        context.text(
+            f"why_design.limit.{measure}" if seconds else f"why_design.limit.{measure}.none",
+            time=duration_text(seconds, context.language),
+        )
+        for measure, seconds in (("rto", need and need.rto), ("rpo", need and need.rpo))
+        if isinstance(seconds, int)
+    ]
+    return context.join(limits) or context.text("why_design.limit.none")
+
+
+def _row(context: Context, cases: Sequence[_Case], row: Method, *, with_remedy: bool) -> list[str]:
+    """One method for all cases: the best of them, then for whom it fares worse."""
+    tried = [(case.table.method(row.event, row.id), case) for case in cases]
+    (best, own), *others = sorted(
+        tried, key=lambda entry: (entry[0].workload is None, -rank(entry[0].verdict))
+    )
+    built = [method for method, _ in tried if method.workload]
+    slowest = max(built, key=lambda method: (method.figures[0] or (0, 0))[1], default=best)
+    words = method_text(slowest, context.language)
+    support = [_support(context, best)]
+    verdict, reason, more = _verdict(context, best, single=len(cases) == len(own.names) == 1)
+    for other, case in others:
+        whom = context.whom(case.names)
+        if other.support.level is not best.support.level:
+            support.append(context.text("why_design.for", whom=whom, text=_support(context, other)))
+        if (worse := _verdict_key(other)) != verdict:
+            word = context.text(f"why_design.verdict.{worse}")
+            more = context.sentences([more, context.text("why_design.but", whom=whom, word=word)])
+    if with_remedy:
+        remedy = escape(remedy_text(own.table, best, context.language, brief=True))
+        more = context.sentences([more, remedy and context.text("why_design.remedy", text=remedy)])
+    return [
+        prose(method_text(best, context.language).label),
+        _outage(context, slowest, words.outage),
+        capitalised(words.loss) or "–",
+        context.sentences(support),
+        verdict_cell(context, verdict, reason, more),
+    ]
+
+
+def _outage(context: Context, method: Method, own: str) -> str:
+    if not (method.wait and method.outage):
+        return capitalised(own) or "–"
+    span, whom = method.outage.achieved, context.whom([method.wait.provider])
+    total = span_text(span, context.language) if span else context.text("methods.outage.unbounded")
+    return context.text("why_design.wait", own=own, total=total, whom=whom)
+
+
+def _support(context: Context, method: Method) -> str:
+    """The vendor's statement; the kinds of shared storage have their own section."""
+    support, shortened = method.support, bool(context.section("combining"))
+    disks = [key for key in support.conditions if key.startswith(DISKS) and shortened]
+    obvious = _NAMED_BY_THE_LABEL if method.workload else ()
+    kept = tuple(key for key in support.conditions if key not in (*disks, *obvious))
+    text = escape(support_text(replace(support, conditions=kept), context.language))
+    texts = [context.cite(text, *(guidance()[key] for key in [support.record] if key))]
+    if disks:
+        texts.append(context.see(context.text("why_design.needs-disks"), "combining"))
+    if method.id == HYPER_V_REPLICA and _WRITE_ORDER in kept:
+        record = guidance()[_ALWAYS_ORDERED]
+        facts = facts_of(context.advice, "workload", context.advice.alike("workload", method.name)[0])
+        if applies_to(record, "own", {name: fact.value for name, fact in facts.items()}) == "yes":
+            texts.append(context.cite(context.text("why_design.write-order"), record))
+    return context.sentences(texts)
+
+
+def _verdict_key(method: Method) -> str:
+    if method.chosen:
+        return "chosen" if method.holds else "chosen-despite"
+    if method.miss and method.verdict is Verdict.DISCOURAGED:
+        return "at-risk"
+    refused = method.support.level is SupportLevel.NOT_SUPPORTED
+    return _VERDICTS.get(method.verdict, "not-supported" if refused else "impossible")
+
+
+def _verdict(context: Context, method: Method, *, single: bool) -> tuple[str, str, str]:
+    """The key of the verdict, its reason as a clause, and further sentences."""
+    key, miss, language = _verdict_key(method), method.miss, context.language
+    if key == "not-supported":
+        return key, "", ""  # the cell before it says why
+    if miss and miss.event is method.event and miss.measure in (Measure.RTO, Measure.RPO):
+        if miss.achieved and miss.required is not None and not is_shortage(miss):
+            level = "insufficient" if miss.status is Status.NOT_MET else "at-risk"
+            what = required_text(miss, language)
+            return key, context.text(f"why_design.misses.{level}", what=what), ""
+    plain = not (miss or method.conflict or method.remote_first or method.preferred_to)
+    against = method.objection.guidance if method.objection else ()
+    if plain and method.holds and method.need not in (Need.SECOND_CONTROLLER, Need.CURES):
+        if not against:
+            return key, _adds(context, method, single=single), ""
+        if method.combines_clusters and set(against) & set(COMBINING):
+            reason = context.see(context.text("why_design.combined"), "combining")
+            return key, context.series([reason, _adds(context, method, single=single)]), ""
+    words = method_text(method, language, views=False)
+    return key, "", context.cite(escape(words.reason), *words.records)
+
+
+def _adds(context: Context, method: Method, *, single: bool) -> str:
+    """What a method takes; VMs are counted only for a ``single`` workload."""
+    adds, language = method.adds, context.language
+    machines = adds.machines + adds.local_machines
+    things = [
+        context.text(f"why_design.adds.{key}", vms=context.vms(machines))
+        for key, needed in (
+            ("machines" if single else "more-machines", machines),
+            ("replicas", adds.replicas),
+            ("site", adds.site),
+            ("disks", adds.shared_storage),
+            ("witness", adds.witness),
+            ("licences", adds.licences),
+        )
+        if needed
+    ]
+    things += [option_label("host_storage", kind, language) for kind in [adds.host_storage] if kind]
+    things += dict.fromkeys(order.part_text(part, language) for part in adds.parts if not part.to)
+    if not things:
+        return context.text("why_design.adds.nothing")
+    return context.text("why_design.takes", what=escape(in_words(things, language, "and")))
+
+
+def _notes(context: Context, cases: Sequence[_Case]) -> Iterator[str]:
+    """What is needed to read the tables."""
+    workloads = context.workloads
+    if context.blueprint.guests_out_of_support & {name for case in cases for name in case.names}:
+        yield context.see(context.text("why_design.support-of-method"), "risks")
+    rows = (method for case in cases for method in case.table.methods(Event.HOST))
+    if any(case.table.on_excerpt for case in cases) or any(method.sampled for method in rows):
+        yield context.text("why_design.room-unchecked")
+    unnamed = [workload for workload in workloads if workload.product == "other"]
+    balanced = any(workload.guest_layer in BALANCERS for workload in workloads)
+    if unnamed and not balanced and all(workload.stateful for workload in workloads):
+        text = context.text("why_design.balancing")
+        yield context.cite(text, guidance()["guest-nlb-balances-stateless"])

@@ -2,152 +2,154 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import partial
 
-from documents.chapters import options, settings
+from documents.chapters import options, setting_rows
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
-from documents.writing.markdown import sparse_table
 from facts.question_bank import NO_LIMIT
 from knowledge.advice import DecisionTaken
 from knowledge.decisions import CONVERGING
-from knowledge.guidance import guidance
+from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.shared_ports import (
     OWN,
     PATTERN,
-    SharedPorts,
     may_be_on_their_own,
     role_on_shared_ports,
+    shared_ports,
     sharing,
-    sure_networks,
 )
+from knowledge.text.catalogue import first_phrase
+from knowledge.text.sentences import capitalised
 
-_WITHOUT_NETWORK = ("fc-san", "shared-sas")
+_CABLED = ("fc-san", "shared-sas")
 """Storage that hosts reach over cables of its own."""
-_ISCSI = ("iscsi-host", "iscsi-guest")
+_ASPECTS = ("network_redundancy", "virtual_switch", "network_role")
 
 
-def networks(context: Context) -> Iterator[str]:
-    """The ports of the hosts, once for the sites that are alike, and the table of networks."""
-    alike = grouped(
-        (text, name)
+def section(context: Context) -> Iterator[str]:
+    """What holds for the ports of the hosts, and a row for each network."""
+    described = {
+        name: described
         for site in context.sites
-        for text, names in context.by_cluster(site, partial(_paragraph, site)).items()
+        for described, names in context.by_cluster(site, partial(_described, site)).items()
         for name in names
-    )
-    for text, sites in alike.items():
-        yield context.text("report.summary.line", name=context.names(sites), said=text)
-    head = context.columns("network", "site", "redundancy", "virtual-switch", "cluster-role")
-    yield sparse_table(head, _networks(context))
+    }
+    yield from options.remarks(context, {name: own for name, (own, _) in described.items()}, "site")
+    alike = grouped((row, name) for name, (_, own) in described.items() for row in own)
+    rows = [
+        [context.of(network, context.whom(names, "site") * (len(names) < len(described))), *cells]
+        for (network, *cells), names in alike.items()
+    ]
+    head = context.columns("network", "ports", "redundancy", "switch", "role", area="settings")
+    if rows:
+        used = 4 if all(row[4] == "–" for row in rows) else 5
+        title = context.text("settings.title.networks")
+        yield from context.table(title, head[:used], [row[:used] for row in rows])
 
 
-def _paragraph(site: str, context: Context) -> str:
-    details = settings.details(context, "networks", "site", site)
-    return context.sentences([*_pattern(context, site), _adapters(context, site), *details])
+def _described(site: str, context: Context) -> tuple[tuple[str, ...], tuple[tuple[str, ...], ...]]:
+    return tuple(_sentences(context, site)), tuple(_rows(context, site))
 
 
-def _pattern(context: Context, site: str) -> Iterator[str]:
-    pattern = context.blueprint.choice(PATTERN, site).settled
-    if not pattern or context.blueprint.choice("platform", site).settled != "host-cluster":
-        return
-    decision = context.advice.decision(PATTERN, site)
-    sharing_kinds = context.join(
-        context.label(f"network.short.{kind}")
-        for kind in CONVERGING
-        if context.blueprint.choice(f"network.{kind}", site).settled == "nothing"
-    )
-    if pattern == "separate" and sharing_kinds:
-        yield context.text("rationale.networks.partly-separate", kinds=sharing_kinds)
-    else:
-        yield _cited(context, context.text(f"rationale.networks.{pattern}"), decision)
-    yield options.reservation(context, decision)
-    storage = context.blueprint.choice("host_storage", site).settled
-    if storage == "s2d":
-        yield context.text("rationale.networks.s2d")
-    elif storage in _WITHOUT_NETWORK:
-        yield context.text("report.summary.networks.none")
-    kinds = sure_networks(context.advice, site)
-    if pattern != "separate" and kinds.intersection(_ISCSI):
-        yield context.text("rationale.networks.iscsi")
+def _sentences(context: Context, site: str) -> Iterator[str]:
+    choice, decision = context.blueprint.choice, context.advice.decision(PATTERN, site)
+    pattern = choice(PATTERN, site).settled
+    if pattern and choice("platform", site).settled == "host-cluster":
+        lacking = [kind for kind in CONVERGING if choice(f"network.{kind}", site).settled == "nothing"]
+        if pattern == "separate" and lacking:
+            yield context.text("settings.networks.partly-separate", kinds=_name(context, lacking))
+        else:
+            yield _cited(context, context.text(f"settings.networks.{pattern}"), decision)
+    yield _adapters(context, site)
+    yield from options.departures(context, decision)
+    yield from setting_rows.details(context, "networks", "site", site, "why")
+    for kind in may_be_on_their_own(context.advice, site):
+        for family in ("network", *_ASPECTS):
+            own = context.advice.decision(f"{family}.{kind}", site)
+            texts = options.departures(context, own) if own.in_force and own.chosen else ()
+            if text := context.sentences(texts):
+                yield context.text("settings.about", what=context.topic(own.topic), text=text)
 
 
 def _cited(context: Context, text: str, decision: DecisionTaken) -> str:
-    """A text on the chosen option, with the pages that speak for it."""
-    reason = options.best_merit(context, decision) if decision.chosen else None
-    records = [guidance()[name] for name in reason.guidance] if reason else []
-    return context.cite(text, *(record for record in records if record.primary))
-
-
-def _taken(context: Context, decision: DecisionTaken) -> str:
-    """What is taken, marked while that is open, and its verdict where something is against it."""
-    text, settled = context.outcome(decision), context.built(decision).settled
-    if not settled:
-        return text
-    option = decision.option(settled)
-    if option.objections:
-        return context.text("report.but", option=text, verdict=context.verdict(option))
-    return _cited(context, text, decision)
+    """A text on the chosen option, with the page that speaks for it."""
+    taken = decision.chosen and context.built(decision).option == decision.chosen
+    reason = options.best_merit(context, decision) if taken else None
+    return context.cite(text, decisive(reason)) if reason and decisive(reason).primary else text
 
 
 def _adapters(context: Context, site: str) -> str:
     least, most = context.blueprint.sites[site].adapters
-    needed = context.count_range(least, most)
-    there = context.answers.sites[site]["adapters"]
-    if there.value == NO_LIMIT or not isinstance(there.value, int):
-        key = "adapters.unknown"
+    there = context.answers.sites[site]["adapters"].value
+    if there == NO_LIMIT or not isinstance(there, int):
+        key = "needed"
     else:
-        enough = "yes" if there.value >= most else "no" if there.value < least else "open"
-        key = f"adapters.{enough}"
-    return context.text(f"report.{key}", needed=needed, there=there.value)
+        key = "enough" if there >= most else "too-few" if there < least else "open"
+    needed = context.count_range(least, most)
+    return context.text(f"settings.ports.{key}", needed=needed, there=there)
 
 
-def _networks(context: Context) -> list[list[str]]:
-    """A row for each network that is, or may be, needed; the same for several sites once."""
-    rows: dict[tuple[str, ...], list[str]] = {}
-    for site in context.sites:
-        for own, names in context.by_cluster(site, partial(_rows, site)).items():
-            for row in own:
-                rows.setdefault(row, []).extend(names)
-    named = len({name for names in rows.values() for name in names}) > 1 or context.sites[1:]
-    return [
-        [name, context.names(names) if named else "–", *cells]
-        for (name, *cells), names in rows.items()
-    ]
-
-
-def _rows(site: str, context: Context) -> tuple[tuple[str, ...], ...]:
-    shared = sharing(context.advice, site)
-    rows = []
-    for kind, ports in shared.items():
-        cells = _shared(context, site, kind, ports)
-        rows.append((_name(context, kind, settled=kind not in ports.open), *cells))
-    for kind in may_be_on_their_own(context.advice, site):
-        own = context.advice.decision(f"network.{kind}", site)
-        if kind not in shared and OWN in own.racing:
-            rows.append(
-                (_name(context, kind, settled=own.chosen == OWN), *_own(context, site, kind))
+def _rows(context: Context, site: str) -> Iterator[tuple[str, ...]]:
+    """A row for each network that is, or may be, needed; those alike on shared ports have one."""
+    advice, cluster = context.advice, context.blueprint.clusters_at(site)[0]
+    for group in shared_ports(advice, site):
+        roles = grouped(
+            ((role_on_shared_ports(advice, site, kind), kind in group.open), kind)
+            for kind in group.kinds
+        )
+        ports = _ports(context, site, group.kinds[0])
+        for (role, is_open), kinds in roles.items():
+            name = _name(context, kinds)
+            if cluster.storage.kind == "s2d" and "csv" in kinds:
+                name = context.join(["S2D", name])
+            yield (
+                context.text("report.foremost", option=name) if is_open else name,
+                ports if len(roles) == 1 else context.text("settings.ports.shared", ports=ports),
+                _short(context, "network_redundancy", group.redundancy),
+                _short(context, "virtual_switch", group.switch),
+                _short(context, "network_role", role) if role and cluster.clustered else "–",
             )
-    return tuple(rows)
+    shared = sharing(advice, site)
+    for kind in may_be_on_their_own(advice, site):
+        own = advice.decision(f"network.{kind}", site)
+        if kind not in shared and OWN in (*own.racing, context.built(own).option):
+            cells = [_taken(context, advice.decision(f"{key}.{kind}", site)) for key in _ASPECTS[:2]]
+            role = advice.decision(f"network_role.{kind}", site)
+            yield (
+                options.marked(context, _name(context, [kind]), own),
+                _ports(context, site, kind),
+                *cells,
+                _taken(context, role) if cluster.clustered else "–",
+            )
+    if cluster.storage.kind in _CABLED:
+        mpio = _short(context, "network_redundancy", "mpio")
+        ports = context.text(f"settings.ports.{cluster.storage.kind}")
+        none = _short(context, "virtual_switch", "no-switch")
+        yield context.text("settings.networks.storage"), ports, mpio, none, "–"
 
 
-def _name(context: Context, kind: str, *, settled: bool) -> str:
-    name = context.label(f"network.short.{kind}")
-    return name if settled else context.text("report.foremost", option=name)
+def _name(context: Context, kinds: Sequence[str]) -> str:
+    return capitalised(context.join(context.text(f"settings.network.{kind}") for kind in kinds))
 
 
-def _own(context: Context, site: str, kind: str) -> list[str]:
-    topics = (
-        f"{family}.{kind}" for family in ("network_redundancy", "virtual_switch", "network_role")
-    )
-    return [_taken(context, context.advice.decision(topic, site)) for topic in topics]
+def _ports(context: Context, site: str, kind: str) -> str:
+    host = context.blueprint.clusters_at(site)[0].host
+    ports = [port for port in host.ports if kind in port.networks]
+    if not ports or ports[0].speed in ("", "not-stated", "unknown"):
+        return str(len(ports) or "–")
+    return f"{len(ports)} × {context.text(f'cables.speed.{ports[0].speed}')}"
 
 
-def _shared(context: Context, site: str, kind: str, ports: SharedPorts) -> list[str]:
-    """A network on ports that it shares with others."""
-    role = role_on_shared_ports(context.advice, site, kind)
-    return [
-        context.option(f"network_redundancy.{kind}", ports.redundancy),
-        context.option(f"virtual_switch.{kind}", ports.switch),
-        context.option(f"network_role.{kind}", role) if role else "–",
-    ]
+def _short(context: Context, family: str, option: str) -> str:
+    keys = (f"settings.option.{family}.{option}", f"option.{family}.{option}")
+    return capitalised(first_phrase(keys, context.language))
+
+
+def _taken(context: Context, decision: DecisionTaken) -> str:
+    option = context.built(decision).option
+    if not option:
+        return capitalised(context.label("option.none"))
+    label = _short(context, decision.topic.partition(".")[0], option)
+    return _cited(context, options.marked(context, label, decision), decision)

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from documents.writing.context import Context
-from documents.writing.markdown import escape, sparse_table, table
+from documents.writing.grouping import grouped
+from documents.writing.markdown import Tone, bullets, escape, prose, status
+from knowledge.estate.blueprint.choices import Firmness
+from knowledge.text.sentences import capitalised
 from knowledge.advice import DecisionTaken, Option, Reason
 from knowledge.decisions import DECISIONS, network_of
 from knowledge.reasoning.decisive import decisive
@@ -16,7 +19,7 @@ from knowledge.reasoning.explain.rejected_options import lost
 from knowledge.search.proposals.variants import Variant, variants_of
 from knowledge.terms import Verdict
 from knowledge.text.catalogue import catalogue, first_phrase
-from knowledge.text.explanation import fact_value, override_words
+from knowledge.text.explanation import fact_value, missed_text, override_words
 from knowledge.text.grounds import (
     facts_sentence,
     is_proposed,
@@ -34,16 +37,111 @@ MAIN = tuple(
 )
 """Decisions whose alternatives the customer's appendix lists."""
 _IDLE = Verdict.NOT_APPLICABLE
-_DESCRIBED = ("guest_layer", "host_layer", "second_copy", "host_storage", "witness")
-"""Decisions whose paragraphs describe the chosen option instead of giving its merit."""
 _REQUIRED = ("survive_", "needs_")
+_TONES: Mapping[str, Tone] = {
+    **dict.fromkeys(("chosen", "recommended"), "good"),
+    **dict.fromkeys(("chosen-despite", "discouraged", "at-risk", "open"), "caution"),
+    **dict.fromkeys(("insufficient", "not-supported", "impossible"), "bad"),
+    "possible": "neutral",
+}
+
+
+def verdict_cell(context: Context, verdict: str, reason: str = "", more: str = "") -> str:
+    """A bold verdict, with a clause that gives its ``reason`` and ``more`` sentences."""
+    key = "both" if reason and more else "clause" if reason else "sentences"
+    rest = context.text(f"why_design.cell.{key}", word="", reason=reason, more=more)
+    word = context.text(f"why_design.verdict.{verdict}")
+    return status(_TONES[verdict], word, rest if reason or more else "")
+
+
+def remarks(
+    context: Context, texts: Mapping[str, Iterable[str]], subject: str = "workload"
+) -> Iterator[str]:
+    """Sentences by site or workload, each once: those for all, then a list that says for whom."""
+    names = grouped((text, name) for name, own in texts.items() for text in dict.fromkeys(own))
+    alike = grouped((tuple(own), text) for text, own in names.items() if text)
+    yield context.sentences(alike.pop(tuple(texts), ()))
+    yield bullets(
+        context.text(
+            "settings.remark",
+            whom=capitalised(context.whom(own, subject)),
+            text=context.sentences(sentences),
+        )
+        for own, sentences in alike.items()
+    )
+
+
+def marked(context: Context, label: str, decision: DecisionTaken) -> str:
+    """The label of what is built, marked if that is open or only the closest option."""
+    key = {Firmness.OPEN: "report.foremost", Firmness.CLOSEST: "rationale.closest"}
+    firmness = context.built(decision).firmness
+    return context.text(key[firmness], option=label) if firmness in key else label
+
+
+def departures(context: Context, decision: DecisionTaken) -> Iterator[str]:
+    """All that keeps a decision from being a plain choice on its merits; texts may be empty."""
+    if found := context.as_found(decision):
+        yield found
+        return
+    yield unsettled(context, decision)
+    yield reservation(context, decision)
+    yield from preferences(context, decision)
+
+
+def unsettled(context: Context, decision: DecisionTaken) -> str:
+    """That a decision is open, or that no option is acceptable; else empty."""
+    if decision.provisional:
+        built = context.built(decision).option
+        rivals = (context.option(decision.topic, own) for own in decision.racing if own != built)
+        if named := context.text("documents.join.or").join(rivals):
+            state = context.text("rationale.open.between", rivals=named)
+        else:
+            state = context.text("rationale.open")
+        return context.sentences([state, context.still_open(decision)])
+    if decision.chosen:
+        return ""
+    if missed := decision.fallback and prose(missed_text(decision.gap, context.language)):
+        return context.text("rationale.no-option.missed", missed=missed)
+    return context.text("rationale.no-option.closest" if decision.fallback else "rationale.no-option")
+
+
+def preferences(context: Context, decision: DecisionTaken) -> Iterator[str]:
+    """That a stated preference is followed, or why it is not."""
+    definition, built = DECISIONS[decision.topic], context.built(decision).option
+    if is_proposed(context.advice, decision.subject, decision.name, definition.wish):
+        return
+    for option in filter(lambda option: option.wished, decision.options):
+        label = context.option_in(decision, option.id)
+        if option.id not in (built, decision.beside, *decision.racing):
+            why = why_not(context, decision, option)
+            yield context.text("rationale.displaced", option=label, why=why)
+        elif option.id == decision.chosen and not definition.planned:
+            yield context.text("rationale.as-wished", option=label)
+
+
+def without_effect(context: Context) -> str:
+    """Preferences and exceptions on decisions that do not arise in this design."""
+    idle = grouped(
+        ((wish.decision, wish.option), wish.name)
+        for wish in context.blueprint.unfollowed
+        if not context.advice.decision(wish.decision, wish.name).in_force
+    )
+    items = context.series(
+        context.of(
+            context.text("rationale.decided", what=context.topic(topic), option=context.option(topic, option)),
+            context.whom(names, DECISIONS[topic].subject),
+        )
+        for (topic, option), names in idle.items()
+    )
+    return items and context.text("rationale.without-effect", items=items)
 
 
 def why_taken(context: Context, decision: DecisionTaken) -> str:
     """What speaks for the chosen option, and against it if anything does."""
     if override_of(context.advice, decision):
         return reservation(context, decision)
-    return context.sentences([merit(context, decision), reservation(context, decision)])
+    texts = [merit(context, decision), reservation(context, decision)]
+    return context.sentences([*texts, *preferences(context, decision)])
 
 
 def merit(context: Context, decision: DecisionTaken) -> str:
@@ -51,10 +149,7 @@ def merit(context: Context, decision: DecisionTaken) -> str:
     reason = best_merit(context, decision)
     if reason is not None:
         return _merit_text(context, reason)
-    wish = context.text("rationale.as-wished") if decision.option(decision.chosen).wished else ""
-    return context.sentences(
-        [wish, _written(context, f"default.{decision.topic}.{decision.chosen}")]
-    )
+    return _written(context, f"default.{decision.topic}.{decision.chosen}")
 
 
 def _merit_text(context: Context, reason: Reason) -> str:
@@ -113,6 +208,8 @@ def objection(context: Context, reason: Reason) -> str:
     cases = (reason.rule, f"{record}.{reason.slots['option']}", record)
     if no_guest_storage_named(context.advice, reason):
         parts = [context.text("rationale.no-guest-storage")]
+    elif record in COMBINING and context.section("combining"):
+        parts = [context.see(context.text("why_design.combining.against"), "combining")]
     elif record in COMBINING:
         views, records = combining_text(context.advice, context.language)
         parts = [context.cite(views, *records)]
@@ -130,57 +227,6 @@ def objection(context: Context, reason: Reason) -> str:
     return context.sentences(
         [*parts, "" if reason.status == FIRM else context.text("rationale.if-open")]
     )
-
-
-def runner_up(context: Context, decision: DecisionTaken) -> Option | None:
-    """The best applicable option that was not taken: a wish first, and doing nothing last."""
-    taken = context.built(decision).option
-    others = [
-        option
-        for option in decision.options
-        if option.id not in (taken, decision.beside) and (option.wished or option.verdict != _IDLE)
-    ]
-    return max(
-        others,
-        key=lambda option: (
-            option.wished,
-            option.id != "nothing",
-            VERDICTS.index(option.high),
-            len(option.merits),
-        ),
-        default=None,
-    )
-
-
-def runner_up_text(context: Context, decision: DecisionTaken) -> str:
-    """The runner-up and why it lost; empty without one."""
-    option = runner_up(context, decision)
-    if option is None:
-        return ""
-    label = context.option(decision.topic, option.id)
-    return context.text(
-        "rationale.runner-up", option=label, why=why_second(context, decision, option)
-    )
-
-
-def why_second(context: Context, decision: DecisionTaken, option: Option) -> str:
-    """Why an option lost, without repeating what was said of the chosen one."""
-    why = why_not(context, decision, option)
-    if not decision.chosen:
-        return why
-    worst = (gravest(context.advice, rival) for rival in (option, decision.option(decision.chosen)))
-    theirs, ours = (reason and decisive(reason).id for reason in worst)
-    if theirs and theirs == ours:
-        return context.text("rationale.same-drawback")
-    has_merit_text = decision.topic not in _DESCRIBED and not override_of(context.advice, decision)
-    if (
-        has_merit_text
-        and not theirs
-        and best_merit(context, decision)
-        and merit(context, decision) in why
-    ):
-        return context.text("rationale.lacks")
-    return why
 
 
 def why_not(context: Context, decision: DecisionTaken, option: Option) -> str:
@@ -211,34 +257,6 @@ def why_not(context: Context, decision: DecisionTaken, option: Option) -> str:
     return context.text("rationale.tie")
 
 
-def variants(context: Context) -> Iterator[str]:
-    """What each other design would gain and give up, where several were compared."""
-    compared = variants_of(context.advice)
-    if len(compared) < 2:
-        return
-    first, *others = cards(compared, context.language)
-    yield context.text(
-        "rationale.variants", name=escape(first.name), status=escape(first.status_text)
-    )
-    head = ("builds", "status", "cost", "gains", "saves", "gives-up", "takes")
-    rows = [
-        [(card.name,), (card.status_text,), cost, card.gains, card.saves, card.gives_up, card.takes]
-        for card, cost in zip(others, _costs(context, compared), strict=True)
-    ]
-    yield sparse_table(
-        [context.label(f"proposals.row.{key}") for key in head],
-        [[escape(context.series(cell)) or "–" for cell in row] for row in rows],
-    )
-    yield escape(cost_basis_text(compared, context.language))
-
-
-def _costs(context: Context, compared: Sequence[Variant]) -> Iterator[tuple[str, ...]]:
-    for other in compared[1:]:
-        cost = other.measures.cost_against(compared[0].measures)
-        name = context.label("cost.recommended")
-        yield (cost_text(cost, name, context.language),) if cost else ()
-
-
 def alternatives(context: Context, topics: Collection[str]) -> Iterator[str]:
     """The options not taken; of those that do not apply, only what was wished for or planned."""
     concerned: dict[str, dict[tuple[str, str, str], list[str]]] = {}
@@ -258,7 +276,10 @@ def alternatives(context: Context, topics: Collection[str]) -> Iterator[str]:
         for (label, verdict, why), whom in concerned.get(topic, {}).items()
     ]
     head = context.columns("item", "option", "whom", "verdict", "why-not")
-    yield table(head, rows) if rows else context.text("report.alternatives.none")
+    if rows:
+        yield from context.table(context.text("rationale.section.alternatives"), head, rows)
+    else:
+        yield context.text("report.alternatives.none")
 
 
 def _named(context: Context, decision: DecisionTaken, option: Option) -> str:

@@ -1,186 +1,190 @@
-"""The decisions about sites, each with its reason and its runner-up."""
+"""The settings of clusters, storage and VMs, as one table."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections import Counter
+from collections.abc import Iterator
 from functools import partial
 
-from documents.chapters import options
+from documents.chapters import options, setting_rows
+from documents.chapters.setting_rows import Cells, Row, detailed
 from documents.writing.context import Context
 from documents.writing.markdown import escape
 from knowledge.advice import DecisionTaken
-from knowledge.decisions import DECISIONS
-from knowledge.estate.blueprint.model import Event, Location
-from knowledge.reasoning.advisor import facts_of
-from knowledge.reasoning.decisive import decisive
-from knowledge.reasoning.explain.obstacles import may_be_in_force
-from knowledge.reasoning.explain.overridden import override_of
-from knowledge.search.proposals.variants import variants_of
+from knowledge.estate.blueprint.model import Location, Role
+from knowledge.guidance import figure, guidance
+from knowledge.search.proposals.method_changes import STRETCHED
+from knowledge.terms import BARRING
+from knowledge.text.estate.assessment import witness_text
 from knowledge.text.estate.places import building_names
-from knowledge.text.fields import in_words
-from knowledge.text.search import trade_offs
-from knowledge.text.search.proposals import name_of
+from knowledge.text.grounds import is_proposed
 
-MAIN = ("platform", "host_storage", "witness")
+_SERVICES = "heartbeat-and-services"
 
 
-def decisions(context: Context, topics: Iterable[str]) -> Iterator[str]:
-    """A paragraph for each decision, with its runner-up."""
-    return paragraphs(context, topics, _reason)
+def title(context: Context) -> str:
+    """The heading, which speaks of a cluster only if there is one."""
+    clustered = any(cluster.clustered for cluster in context.blueprint.clusters.values())
+    return context.text("rationale.section.platform" if clustered else "settings.title.standalone")
 
 
-def paragraphs(
-    context: Context, topics: Iterable[str], reason: Callable[[Context, DecisionTaken], str]
-) -> Iterator[str]:
-    """A paragraph for each decision that ``reason`` has words for; those decided alike share it."""
-    for topic in topics:
-        alike: dict[tuple[str, str], list[str]] = {}
-        for decision, names in context.decided:
-            if decision.topic != topic or not may_be_in_force(context.advice, decision):
-                continue
-            describe = partial(_outcome_and_reason, reason, topic, decision.name)
-            of_site = decision.subject == "site"
-            cases = (
-                context.by_cluster(decision.name, describe)
-                if of_site
-                else {describe(context): [*names]}
-            )
-            for (outcome, why), concerned in cases.items():
-                if why:
-                    alike.setdefault((outcome, why), []).extend(concerned)
-        for (outcome, why), subjects in alike.items():
-            title = context.text("rationale.decided", what=context.topic(topic), option=outcome)
-            whom = context.whom(subjects, DECISIONS[topic].subject)
-            yield context.text("rationale.decision", title=title, whom=whom, why=why)
-
-
-def _outcome_and_reason(
-    reason: Callable[[Context, DecisionTaken], str], topic: str, name: str, context: Context
-) -> tuple[str, str]:
-    decision = context.advice.decision(topic, name)
-    why = reason(context, decision) if decision.chosen else _undecided(context, decision)
-    return context.outcome(decision), context.as_found(decision) or why
-
-
-def _reason(context: Context, decision: DecisionTaken) -> str:
-    if not override_of(context.advice, decision):
-        if decision.topic == "host_storage":
-            return context.sentences(_storage(context, decision))
-        if decision.topic == "witness" and decision.chosen != "nothing":
-            return context.sentences(_witness(context, decision))
-        if decision.topic == "platform" and (parts := list(_platform(context, decision))):
-            return context.sentences([*parts, options.reservation(context, decision)])
-    parts = [options.why_taken(context, decision), options.runner_up_text(context, decision)]
-    return context.sentences(parts) or context.text("rationale.only-option")
-
-
-def _undecided(context: Context, decision: DecisionTaken) -> str:
-    """Why no option is chosen; the title has already named the decision."""
-    if decision.provisional:
-        labels = (context.option(decision.topic, rival) for rival in decision.contenders)
-        rivals = context.text("documents.join.or").join(labels)
-        state = context.text(
-            "rationale.open.between" if rivals else "rationale.open", rivals=rivals
-        )
-        return context.sentences([state, context.still_open(decision)])
-    state = context.text(
-        "rationale.no-option.closest" if decision.fallback else "rationale.no-option"
+def section(context: Context) -> Iterator[str]:
+    """The table, and the preferences that no row could show."""
+    clusters = context.blueprint.clusters.values()
+    # why the hosts are clustered stands with the methods
+    obvious = all(cluster.clustered for cluster in clusters) and not any(
+        any(options.departures(context, context.advice.decision("platform", site)))
+        for site in context.sites
     )
-    return context.sentences([state, options.runner_up_text(context, decision)])
+    rows = [] if obvious else [*decided(context, "platform")]
+    for topic in ("witness", "host_storage", "pool_resiliency"):
+        rows += decided(context, topic)
+    rows += setting_rows.of_sites(context, "mirror", _mirror)
+    for topic in ("machine_storage", "csv_file_system", "disk_format"):
+        rows += decided(context, topic)
+    rows += setting_rows.of_sites(context, "space", _space)
+    rows += decided(context, "placement")
+    rows += setting_rows.of_workloads(context, "apart", partial(_apart, _kept_apart(context)))
+    rows += decided(context, "guest_storage")
+    rows += setting_rows.of_workloads(context, "guest_quorum", _guest_quorum)
+    rows += _monitoring(context)
+    yield from setting_rows.table(context, context.text("settings.title", what=title(context)), rows)
+    yield options.without_effect(context)
 
 
-def _witness(context: Context, decision: DecisionTaken) -> Iterator[str]:
-    clusters = context.blueprint.clusters_at(decision.name)
-    if any(cluster.stretched for cluster in clusters):
-        site = context.blueprint.sites[decision.name]
-        if any(site.buildings):
-            first, second = map(escape, building_names(site, context.language))
-            yield context.text("rationale.buildings", first=first, second=second)
-        yield context.text("rationale.witness.need.stretched")
+def decided(context: Context, topic: str) -> Iterator[Row]:
+    """The rows of one decision."""
+    explain = {"platform": _platform, "witness": _witness, "host_storage": _storage}
+    return setting_rows.of_decision(context, topic, explain.get(topic))
+
+
+def _platform(context: Context, decision: DecisionTaken) -> Cells:
+    site, blueprint = decision.name, context.blueprint
+    has_own = any(workload.site == site for workload in blueprint.workloads.values())
+    if decision.chosen == "host-cluster":
+        case = "cluster" if has_own or not blueprint.machines_at(site) else "recovery"
+    elif context.answers.sites[site]["host_count"].value == 1:
+        return Cells(context.text("settings.one-host"), context.text("settings.platform.single"))
+    elif has_own:
+        cluster = decision.option("host-cluster")
+        return Cells("", "" if cluster.wished else options.why_not(context, decision, cluster))
     else:
-        two = facts_of(context.advice, "site", decision.name)["host_count"].value == 2
-        yield context.text("rationale.witness.need.two" if two else "rationale.witness.need")
-    wished = decision.option(decision.chosen).wished
-    yield context.text("rationale.as-wished" if wished else f"rationale.witness.{decision.chosen}")
-    yield options.reservation(context, decision)
-    yield options.runner_up_text(context, decision)
-    offline = context.answers.sites[decision.name]["witness.azure"].value == "no"
-    at_the_site = clusters[0].witness and clusters[0].witness.location is Location.SITE
-    if clusters[0].runs_alone and at_the_site:
-        yield context.text("rationale.witness.at-the-site")
-    elif offline and decision.chosen in ("file-share", "usb-share") and not wished:
-        yield context.text("rationale.witness.no-azure")
-    if (reason := options.best_merit(context, decision)) and decisive(reason).primary:
-        yield context.text(
-            "rationale.source.choice", marks=context.citations.marks([decisive(reason)])
-        )
+        case = "copies-only"
+    return Cells("", context.text(f"settings.platform.{case}"))
 
 
-def _platform(context: Context, decision: DecisionTaken) -> Iterator[str]:
-    if decision.chosen == "standalone":
-        if context.answers.sites[decision.name]["host_count"].value == 1:
-            yield context.text("rationale.platform.single")
-        elif not any(workload.site == decision.name for workload in context.workloads):
-            yield context.text("rationale.platform.copies-only")
-        return
-    protected = [
-        workload.name
-        for workload in context.blueprint.workloads.values()
-        if workload.site == decision.name
-        and Event.HOST in workload.hosts_cover
-        and any(requirement.event is Event.HOST for requirement in workload.requirements)
+def _witness(context: Context, decision: DecisionTaken) -> Cells:
+    cluster = context.blueprint.clusters_at(decision.name)[0]
+    if cluster.witness is None or decision.chosen == "nothing":
+        return Cells("", options.merit(context, decision))
+
+    def cited(key: str, record: str) -> str:
+        return context.cite(context.text(f"settings.witness.{key}"), guidance()[record])
+
+    kind, location = decision.chosen, cluster.witness.location
+    site, why = context.blueprint.sites[decision.name], []
+    if cluster.stretched and any(site.buildings):
+        first, second = map(escape, building_names(site, context.language))
+        why.append(context.text("settings.witness.buildings", first=first, second=second))
+    if cluster.stretched:
+        why.append(cited("two-places", "witness-at-a-third-place"))
+    else:
+        why.append(cited("tie", "guest-witness-breaks-a-tie"))
+    if kind in ("disk", "cloud", "usb-share"):
+        why.append(context.text(f"settings.witness.{kind}"))
+    if kind in ("file-share", "usb-share"):
+        if cluster.storage.kind == "s2d":
+            why.append(cited("not-with-s2d", "disk-witness-not-with-s2d"))
+        elif cluster.stretched:
+            why.append(cited("disk-is-lost", "disk-witness-lies-at-one-place"))
+        if cluster.runs_alone and location is Location.SITE:
+            why.append(context.text("settings.witness.at-the-site"))
+        elif context.answers.sites[decision.name]["witness.azure"].value == "no":
+            why.append(context.text("settings.witness.no-azure"))
+    value = context.text(f"settings.witness.share.{location}") if kind == "file-share" else ""
+    return Cells(value, context.sentences(why))
+
+
+def _storage(context: Context, decision: DecisionTaken) -> Cells:
+    kind = decision.chosen
+    proposed = is_proposed(context.advice, "site", decision.name, f"shared_storage.{kind}")
+    origin = context.text("settings.storage.proposed" if proposed else "settings.storage.stated")
+    origin = context.see(origin, "variants") if proposed else origin
+    return Cells("", context.sentences([origin, context.text(f"settings.storage.{kind}")]))
+
+
+def _mirror(context: Context, site: str) -> Cells | None:
+    """How the volumes of a cluster in two locations are kept in both, and whose."""
+    blueprint = context.blueprint
+    cluster = blueprint.clusters_at(site)[0]
+    if not (cluster.stretched and cluster.storage.replication):
+        return None
+    answer = context.answers.sites[site]["places.replication"]
+    value = context.answer(answer.question, answer.value)
+    own = [workload for workload in blueprint.workloads.values() if workload.site == site]
+    mirrored = [each.name for each in own if each.copy and each.copy.kind == STRETCHED]
+    if 0 < len(mirrored) < len(own):
+        value = context.text("settings.mirror.for", what=value, whom=context.whom(mirrored))
+    key, record = "hosts", "stretched-cluster-survives-a-place"
+    if cluster.storage.replication.startswith("array"):
+        key, record = "arrays", "array-replication-is-the-vendors"
+    return Cells(value, context.cite(context.text(f"settings.mirror.{key}"), guidance()[record]))
+
+
+def _space(context: Context, site: str) -> Cells:
+    storage = context.blueprint.clusters_at(site)[0].storage
+    percent = storage.free_percent
+    if percent is None:
+        percent = figure("csv-capacity-sum", "percent")
+    value = context.text("settings.space", percent=percent)
+    # early releases keep a memory file whatever the stop action is
+    saved = storage.saves_memory or ("site", site, "plan-space-for-memory-images") in context.firm_notes
+    cells = detailed(context, "space", "site", site, Cells(value, ""))
+    not_saved = "" if saved else context.text("settings.space.not-saved")
+    return cells._replace(why=context.sentences([cells.why, not_saved]))
+
+
+def _kept_apart(context: Context) -> set[str]:
+    """Workloads with a machine whose partner runs on the same group of several hosts."""
+    running = [
+        vm
+        for workload in context.workloads
+        for vm in workload.machines_as(Role.MEMBER, Role.STANDBY)
+        if vm.apart and context.blueprint.clusters[vm.cluster].hosts != 1
     ]
-    if protected:
-        yield context.text("rationale.platform.needed", whom=context.whom(protected))
-        yield context.text(
-            "rationale.runner-up",
-            option=context.option("platform", "standalone"),
-            why=context.text("choices.drawback.platform.standalone"),
-        )
-    elif not any(workload.site == decision.name for workload in context.workloads):
-        clusters = context.blueprint.clusters_at(decision.name)
-        if any(context.blueprint.machines_on(cluster.name) for cluster in clusters):
-            yield context.text("rationale.platform.recovery")
+    partners = Counter((vm.cluster, vm.apart) for vm in running)
+    return {vm.workload for vm in running if partners[vm.cluster, vm.apart] > 1}
 
 
-def _storage(context: Context, decision: DecisionTaken) -> Iterator[str]:
-    proposals = context.advice.design.proposed.get(f"site:{decision.name}", {})
-    proposed = f"shared_storage.{decision.chosen}" in proposals
-    yield context.text("rationale.storage.proposed" if proposed else "rationale.storage.stated")
-    yield context.text(f"rationale.storage.{decision.chosen}")
-    yield options.reservation(context, decision)
-    if options.runner_up(context, decision):
-        yield options.runner_up_text(context, decision)
-    elif proposed:
-        yield _other_variant(context, decision)
+def _apart(names: set[str], context: Context, name: str) -> Cells | None:
+    if name not in names:
+        return None
+    cells = Cells(context.text("settings.apart"), context.text("settings.apart.why"))
+    return detailed(context, "apart", "workload", name, cells)
 
 
-def _other_variant(context: Context, decision: DecisionTaken) -> str:
-    """The best compared design with other storage at this site, and what it is worse in."""
-    compared, language = variants_of(context.advice), context.language
-    for other in compared[1:]:
-        if other.condition:
-            continue
-        if other.advice.decision("host_storage", decision.name).chosen == decision.chosen:
-            continue
-        losses = {
-            "lacks": trade_offs.advantages(compared[0], other, language),
-            "costs": trade_offs.extra_cost(other, compared[0], language),
-        }
-        for key, differences in losses.items():
-            if what := _listed(context, differences):
-                why = context.text(f"rationale.variant.{key}", what=what)
-                savings = trade_offs.extra_cost(compared[0], other, language)
-                if saved := _listed(context, savings):
-                    why = context.sentences(
-                        [why, context.text("rationale.variant.saves", what=saved)]
-                    )
-                return context.text(
-                    "rationale.runner-up", option=escape(name_of(other, language)), why=why
-                )
-    return ""
+def _guest_quorum(context: Context, name: str) -> Cells | None:
+    workload = context.blueprint.workloads[name]
+    group = workload.group
+    if not (group and group.votes):
+        return None
+    value = context.text(
+        "settings.members.two-sites" if group.remote_votes else "settings.members",
+        votes=group.votes,
+        remote=group.remote_votes,
+        witness=witness_text(workload, context.language),
+    )
+    why = context.text("settings.members.why")
+    return Cells(value, context.cite(why, guidance()["guest-quorum-needs-a-majority"]))
 
 
-def _listed(context: Context, phrases: Iterable[str]) -> str:
-    texts = [*map(escape, phrases)]
-    return in_words(texts, context.language, "and") if texts else ""
+def _monitoring(context: Context) -> Iterator[Row]:
+    """Where no VM has its services watched, the reason says what that would take."""
+    decisions = [own for own, _ in context.decided if own.topic == "monitoring"]
+    unwatched = all(own.chosen == "heartbeat" for own in decisions) and any(
+        own.option(_SERVICES).verdict not in BARRING for own in decisions
+    )
+    for name, value, why in setting_rows.of_decision(context, "monitoring"):
+        record = guidance()["service-monitoring-needs-trust"]
+        more = unwatched and context.cite(context.text("settings.services-would-need"), record)
+        yield name, value, context.sentences([why, more or ""])

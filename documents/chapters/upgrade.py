@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
-from documents.writing.markdown import prose
+from documents.writing.markdown import bullets, prose
 from facts.releases import is_release
 from knowledge.advice import Noted
 from knowledge.guidance import guidance
@@ -16,18 +16,24 @@ _FIELDS = ("upgrade_to", "upgrade_step", "in_place_path")
 """What the rules on an upgrade read."""
 
 
+def sites(context: Context) -> list[str]:
+    """The sites whose hosts are to be upgraded."""
+    answers = context.answers.sites
+    return [site for site in context.sites if is_release(str(answers[site]["upgrade_to"].value))]
+
+
 def section(context: Context) -> Iterator[str]:
-    """A paragraph for the sites that go the same way."""
-    upgraded = (
-        site
-        for site in context.sites
-        if is_release(str(context.answers.sites[site]["upgrade_to"].value))
-    )
-    for text, sites in grouped((_paragraph(context, site), site) for site in upgraded).items():
-        yield context.text("report.summary.line", name=context.names(sites), said=text)
+    """The path and its conditions, once for the sites that go the same way."""
+    for (start, end, *texts), names in grouped(
+        (_path(context, site), site) for site in sites(context)
+    ).items():
+        whom = context.whom(names, "site")
+        yield context.text("settings.upgrade", whom=whom, start=start, end=end)
+        yield bullets(texts)
 
 
-def _paragraph(context: Context, site: str) -> str:
+def _path(context: Context, site: str) -> tuple[str, ...]:
+    """The two releases, then the findings on the way between them."""
     answers = (context.answers.sites[site][key] for key in ("host_release", "upgrade_to"))
     start, end = (context.answer(answer.question, answer.value) for answer in answers)
     findings = [
@@ -37,8 +43,7 @@ def _paragraph(context: Context, site: str) -> str:
     ]
     # the way first: only its rules read the target
     findings.sort(key=lambda finding: not _read(context, finding) & {"upgrade_to", "in_place_path"})
-    texts = dict.fromkeys(_cited(context, finding) for finding in findings)
-    return context.sentences([context.text("rationale.upgrade", start=start, end=end), *texts])
+    return start, end, *dict.fromkeys(_cited(context, finding) for finding in findings)
 
 
 def _read(context: Context, finding: Noted) -> set[str]:

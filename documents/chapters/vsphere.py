@@ -1,104 +1,131 @@
-"""The move from VMware vSphere: in which waves, how each workload moves, and how to go back."""
+"""The move from VMware vSphere: how the VMs move, in which steps, and how to go back."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
+from documents.chapters import options
 from documents.writing.context import Context
-from documents.writing.markdown import bullets, escape, prose, table
+from documents.writing.markdown import escape
 from documents.writing.outline import Section
 from facts.machines import OBSTACLES
 from knowledge.estate.assessment.of_advice import leaving
-from knowledge.estate.capacity.migration_waves import Plan
-from knowledge.estate.planning.leaving_vsphere import BEHIND, CONVERTED, WAYS, Leaving
+from knowledge.estate.capacity.migration_waves import Wave
+from knowledge.estate.planning.leaving_vsphere import (
+    BEHIND,
+    CONVERTED,
+    PREPARED,
+    SWITCHED_OFF,
+    WAYS,
+    Leaving,
+)
 from knowledge.guidance import guidance
+from knowledge.text.estate.systems import is_named, kind_name, system_name
+from knowledge.text.sentences import capitalised
 
-_WAVES = ("wave", "moved", "there", "emptied", "left")
-MAX_WAVES = 10
-_NO_KIT = "vm-conversion-lacks-its-kit"
+_CONVERSIONS = (CONVERTED, SWITCHED_OFF, PREPARED)
+_LATER_STEPS = ("leaving.step.try", "leaving.step.move", "leaving.rollback")
 
 
 def chapter(context: Context) -> Iterator[str]:
-    """The chapter, for a design in which machines leave vSphere."""
+    """The conversion, the VMs that move otherwise, the steps, and what each site has to know."""
     sites = leaving(context.advice)
-    for site in sites:
-        yield from _waves(context, site)
-        yield from _source(context, site)
-    yield _ways(context, sites)
+    counts = sum((Counter(site.counts) for site in sites), Counter[str]())
+    converted = sum(counts[way] for way in _CONVERSIONS)
+    if converted:
+        yield context.sentences(_conversion(context, sites, counts, converted))
+    if rows := [_way(context, sites, way) for way in WAYS if counts[way] and way not in _CONVERSIONS]:
+        yield context.text("leaving.not-converted", vms=context.vms(counts.total() - converted))
+        head = context.columns("machines", "way", "down", "why", area="leaving")
+        yield from context.table(context.text("leaving.ways"), head, rows)
     if rows := [*_obstacles(context, sites)]:
-        yield table(context.columns("obstacle", "machines", "remedy", area="leaving"), rows)
-    yield context.text("leaving.obstacles-known")
-    differences = context.quoted(guidance()["converted-machines-differ"])
-    yield bullets(
-        [prose(context.text("leaving.networks")), context.text("leaving.rollback"), differences]
-    )
+        yield context.text("leaving.obstacles")
+        head = context.columns("obstacle", "machines", "remedy", area="leaving")
+        yield from context.table(context.text("leaving.column.obstacle"), head, rows)
+    prepare = [context.text("leaving.step.prepare")]
+    if converted:
+        prepare.append(context.cite(context.text("leaving.tools"), guidance()[BEHIND[SWITCHED_OFF]]))
+    steps = [context.sentences(prepare), *map(context.text, _LATER_STEPS)]
+    yield "\n".join(f"{number}. {step}" for number, step in enumerate(steps, 1))
+    yield from options.remarks(context, {site.site: _site(context, site) for site in sites}, "site")
 
 
-def _waves(context: Context, site: Leaving) -> Iterator[str]:
-    name = escape(site.site)
-    if site.plan is None:
-        missing = "leaving.not-stated" if site.hosts else "leaving.no-source-hosts"
-        yield context.text("leaving.no-plan" if site.stated else missing, site=name)
-        return
-    count = sum(len(wave.moved) for wave in site.plan.waves)
-    texts = [context.text("leaving.intro", site=name, count=count, hosts=site.hosts)]
-    if site.plan.first and site.reused:
-        texts.append(context.text("leaving.intro.first", hosts=site.plan.first))
-    if site.plan.borrowed:
-        texts.append(context.text("leaving.intro.borrowed", hosts=site.plan.borrowed))
-    if site.left_out:
-        texts.append(context.text("leaving.left-out", names=context.whom(site.left_out)))
-    yield context.sentences(texts)
-    head, rows = context.columns(*_WAVES, area="leaving"), [*_rows(context, site.plan)]
-    yield from context.short_table(context.text("leaving.waves"), head, rows, MAX_WAVES)
+def _conversion(
+    context: Context, sites: Sequence[Leaving], counts: Counter[str], converted: int
+) -> Iterator[str]:
+    records = guidance()
+    key = "leaving.convert.all" if converted == counts.total() else "leaving.convert"
+    yield context.text(key, vms=context.vms(converted))
+    yield context.cite(context.text("leaving.convert.off"), records[BEHIND[SWITCHED_OFF]])
+    if used := sum(site.space[0] for site in sites):
+        yield context.text("leaving.space", used=f"{used:,.0f}")
+    if counts[CONVERTED]:
+        running = context.text("leaving.running", vms=context.vms(counts[CONVERTED]))
+        yield context.cite(running, records[BEHIND[CONVERTED]])
+        yield context.cite(context.text("leaving.no-kit"), records["vm-conversion-lacks-its-kit"])
 
 
-def _source(context: Context, site: Leaving) -> Iterator[str]:
-    name = escape(site.site)
-    if len(site.clusters) > 1:
-        yield context.text("leaving.clusters", site=name, names=context.names(site.clusters))
-    if site.elsewhere:
-        yield context.text("leaving.elsewhere", names=context.whom(site.elsewhere, "machine"))
-    used, provisioned = site.space
-    if used:
-        yield context.text(
-            "leaving.space", site=name, used=f"{used:,.0f}", provisioned=f"{provisioned:,.0f}"
-        )
+def _way(context: Context, sites: Sequence[Leaving], way: str) -> list[str]:
+    names = [name for site in sites for name in site.ways.get(way, ())]
+    count = sum(site.counts.get(way, 0) for site in sites)
+    if context.blueprint.workloads.keys() >= set(names) and context.count(names) == count:
+        whom = context.whom(names)
+    else:
+        whom = context.whom(names, "machine") if len(names) == count else context.vms(count)
+    why = context.cite(context.text(f"leaving.why.{way}"), guidance()[BEHIND[way]])
+    return [capitalised(whom), *(context.text(f"leaving.{key}.{way}") for key in ("way", "down")), why]
 
 
 def _obstacles(context: Context, sites: Sequence[Leaving]) -> Iterator[list[str]]:
     for obstacle in OBSTACLES:
-        names = [name for site in sites for name in site.obstacles.get(obstacle, ())]
-        if names:
-            label, remedy = (
-                context.text(f"leaving.{key}.{obstacle}") for key in ("obstacle", "remedy")
-            )
-            yield [label, context.whom(names, "machine"), remedy]
+        if names := [name for site in sites for name in site.obstacles.get(obstacle, ())]:
+            label = capitalised(context.text(f"leaving.obstacle.{obstacle}"))
+            yield [label, context.whom(names, "machine"), context.text(f"leaving.remedy.{obstacle}")]
 
 
-def _rows(context: Context, plan: Plan) -> Iterator[list[str]]:
-    for position, wave in enumerate(plan.waves, 1):
-        counts = Counter(machine.name for machine in wave.moved)
-        moved = [
-            context.text("leaving.moved", name=escape(name), count=count)
-            for name, count in counts.items()
-        ]
-        figures = (wave.hosts, wave.emptied, wave.left)
-        yield [str(position), context.series(moved), *map(str, figures)]
+def _site(context: Context, site: Leaving) -> Iterator[str]:
+    """Whether the hosts carry the move, and what is not part of it."""
+    if plan := site.plan:
+        vms = context.vms(sum(len(wave.moved) for wave in plan.waves))
+        yield context.text("leaving.waves", vms=vms, hosts=site.hosts, waves=len(plan.waves))
+        if plan.first and site.reused:
+            yield context.text("leaving.waves.first", hosts=plan.first)
+        if plan.borrowed:
+            yield context.text("leaving.waves.borrowed", hosts=plan.borrowed)
+        if site.left_out:
+            yield context.text("leaving.left-out", names=context.whom(site.left_out))
+    elif site.stated or site.hosts:
+        yield context.text("leaving.no-plan" if site.stated else "leaving.not-stated")
+    if site.elsewhere:
+        yield context.text("leaving.elsewhere", names=context.whom(site.elsewhere, "machine"))
 
 
-def _ways(context: Context, sites: Sequence[Leaving]) -> str:
-    rows = []
-    for way in WAYS:
-        names = [name for site in sites for name in site.ways.get(way, ())]
-        if names:
-            why = [context.cite(context.text(f"leaving.why.{way}"), guidance()[BEHIND[way]])]
-            if way == CONVERTED:
-                why.append(context.cite(context.text("leaving.why.no-kit"), guidance()[_NO_KIT]))
-            texts = [context.text(f"leaving.{what}.{way}") for what in ("way", "down")]
-            rows.append([texts[0], context.whom(names, "entry"), texts[1], context.sentences(why)])
-    return table(context.columns("way", "whom", "down", "why", area="leaving"), rows)
+def for_the_engineer(context: Context) -> Iterator[str]:
+    """The waves of each site, and how converted VMs differ."""
+    sites = leaving(context.advice)
+    head = context.columns("wave", "moved", "there", "emptied", "left", area="leaving")
+    for site in sites:
+        if site.plan:
+            rows = [
+                [str(number), _moved(context, wave), *map(str, (wave.hosts, wave.emptied, wave.left))]
+                for number, wave in enumerate(site.plan.waves, 1)
+            ]
+            title = context.text("leaving.waves.title", site=escape(site.site))
+            yield f"**{title}**"
+            yield from context.table(title, head, rows, (2, 3, 4))
+    if sites:
+        yield context.quoted(guidance()["converted-machines-differ"])
+
+
+def _moved(context: Context, wave: Wave) -> str:
+    blueprint, language = context.blueprint, context.language
+    counts = Counter[str]()
+    for name, count in Counter(machine.name for machine in wave.moved).items():
+        own = [blueprint.workloads[name]]
+        named = is_named(blueprint, own[0])
+        counts[system_name(blueprint, own, language) if named else kind_name(own, language)] += count
+    return context.series(context.of(escape(name), context.vms(n)) for name, n in counts.items())
 
 
 SECTIONS = (Section("move", chapter, lambda context: leaving(context.advice)),)

@@ -2,22 +2,18 @@
 
 from __future__ import annotations
 
-from documents.chapters import methods, platform, protection, settings, upgrade
-from documents.chapters.networks import networks
-from documents.chapters.options import variants
+from itertools import chain
+
+from documents.chapters import combining, methods, protection, site_loss, variants
 from documents.writing.outline import Section
 
 SECTIONS = (
-    Section("variants", variants),
-    Section("methods", methods.section),
-    Section("local", protection.within_site),
-    Section("remote", protection.copies),
-)
-SETTINGS = (
-    Section("platform", lambda context: platform.decisions(context, platform.MAIN)),
-    Section("networks", networks),
-    Section("volumes", settings.volumes),
-    Section("guests", settings.guests),
-    Section("replica", settings.replica),
-    Section("upgrade", upgrade.section),
+    Section("variants", variants.section, variants.compared),
+    Section(
+        "methods",
+        lambda context: chain(protection.section(context), methods.section(context)),
+        lambda context: context.workloads,
+    ),
+    Section("combining", combining.section, combining.arises),
+    Section("site-loss", site_loss.section, lambda context: context.workloads),
 )

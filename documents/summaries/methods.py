@@ -8,9 +8,8 @@ from math import inf
 from typing import Any
 
 from documents.chapters.appendices.sources import source_list
-from documents.chapters.methods import TableWriter
 from documents.writing.context import Context
-from documents.writing.markdown import document, heading
+from documents.writing.markdown import bullets, document, escape, heading, prose, table
 from knowledge.advice import Advice
 from knowledge.estate.capacity.failures import Span
 from knowledge.guidance import Guidance
@@ -18,7 +17,7 @@ from knowledge.search.proposals.methods import METHODS, Method, MethodTable
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import primary_text
 from knowledge.text.search.method_remedies import remedy_text
-from knowledge.text.search.methods import caveats, inside_guest, method_text, monitoring_note
+from knowledge.text.search.methods import COLUMNS, MethodText, caveats, event_title, inside_guest, method_text, monitoring_note, not_applicable_text
 from knowledge.text.search.support import support_conditions
 
 SCHEMA = 1
@@ -27,13 +26,13 @@ Groups = Sequence[tuple[str, ...]]
 
 def methods_markdown(advice: Advice, groups: Groups, language: str) -> str:
     """The tables for groups of workloads that are alike, with their sources."""
-    context = Context(advice, language, full_names=True)
+    context = Context(advice, language)
     blocks = [heading(1, phrase("methods.title", language))]
     if not groups:
         return document([*blocks, phrase("methods.no-workloads", language)])
     blocks.append(phrase("methods.lead", language))
     for names, methods in _tables(advice, groups, language):
-        blocks += [heading(2, context.names(names)), *TableWriter(context).tables(methods)]
+        blocks += [heading(2, context.names(names)), *_comparison(context, methods)]
         note, records = monitoring_note(methods, language)
         cited = context.cite(note, *records) if note else ""
         blocks.append(context.sentences([cited, *caveats(methods, language)]))
@@ -42,19 +41,88 @@ def methods_markdown(advice: Advice, groups: Groups, language: str) -> str:
     )
 
 
+def _comparison(context: Context, methods: MethodTable) -> Iterator[str]:
+    """A table for the failure of a host, and one for the loss of the site.
+
+    Methods that cannot be built are listed below, where a reason has the width of the page.
+    """
+    refusals: set[tuple[str, str]] = set()
+    for event in METHODS:
+        title, shown = event_title(methods, event, context.language), methods.methods(event)
+        built = [_row(context, methods, method) for method in shown if method.workload]
+        head = [title, *context.columns(*COLUMNS, area="methods")]
+        yield table(head, built) if built else f"*{title}*"
+        lines = [
+            _refusal(context, methods, method, refusals)
+            for method in shown
+            if not (method.workload or method.cannot_apply)
+        ]
+        folded = [method for method in shown if method.cannot_apply]
+        yield bullets(filter(None, [*lines, escape(not_applicable_text(folded, context.language))]))
+
+
+def _row(context: Context, methods: MethodTable, method: Method) -> list[str]:
+    words = method_text(method, context.language)
+    label = prose(words.label)
+    if method.chosen:
+        label = f"**{label}** ({context.text('methods.chosen')})"
+    loss, inside = (
+        text and context.text(f"methods.figures.{key}", text=text)
+        for key, text in (("loss", words.loss), ("inside", words.inside))
+    )
+    return [
+        label,
+        _support(context, words),
+        _fitness(context, methods, method, words),
+        context.series(filter(None, (words.outage, escape(words.wait), loss, inside))),
+        escape(words.adds) or "–",
+    ]
+
+
+def _refusal(
+    context: Context, methods: MethodTable, method: Method, given: set[tuple[str, str]]
+) -> str:
+    """Why a method cannot be built; a reason that is ``given`` already is referred to."""
+    words = method_text(method, context.language)
+    if (method.id, words.reason) in given:
+        text = context.text("methods.as-for-the-host", verdict=words.verdict)
+    else:
+        given.add((method.id, words.reason))
+        text = _fitness(context, methods, method, words)
+        if not words.support_decides:
+            text = context.sentences([text, _titled(context, "support", _support(context, words))])
+    return context.text("methods.cell", title=prose(words.label), text=text)
+
+
+def _support(context: Context, words: MethodText) -> str:
+    return context.cite(escape(words.support), *filter(None, [words.support_record]))
+
+
+def _fitness(context: Context, methods: MethodTable, method: Method, words: MethodText) -> str:
+    remedy = escape(remedy_text(methods, method, context.language, brief=True))
+    reason = context.cite(escape(words.reason), *words.records)
+    reason = context.sentences([reason, _titled(context, "remedy", remedy)])
+    return context.text("methods.verdict", verdict=words.verdict, reason=reason)
+
+
+def _titled(context: Context, column: str, text: str) -> str:
+    title = context.text(f"methods.column.{column}")
+    return text and context.text("methods.cell", title=title, text=text)
+
+
 def methods_json(advice: Advice, groups: Groups, language: str) -> str:
     """The same as data; times are in seconds."""
     workloads = [
         {
             "names": list(names),
-            "on_excerpt": table.on_excerpt,
+            "on_excerpt": methods.on_excerpt,
             "methods": [
-                _as_data(table, method, language)
+                _as_data(methods, method, language)
                 for event in METHODS
-                for method in table.methods(event)
+                for method in methods.methods(event)
             ],
         }
-        for names, table in _tables(advice, groups, language)
+        for names, methods in _tables(advice, groups, language)
     ]
     data = {"schema": SCHEMA, "as_of": advice.as_of, "workloads": workloads}
     return json.dumps(data, ensure_ascii=False, indent=2) + "\n"
@@ -67,7 +135,7 @@ def _tables(
         yield names, MethodTable(advice, names[0], phrase("methods.new-site", language))
 
 
-def _as_data(table: MethodTable, method: Method, language: str) -> dict[str, Any]:
+def _as_data(methods: MethodTable, method: Method, language: str) -> dict[str, Any]:
     words, adds = method_text(method, language), method.adds
     outage, loss = map(_span, method.figures)
     record, support = next(iter(words.records), words.support_record), method.support
@@ -93,7 +161,7 @@ def _as_data(table: MethodTable, method: Method, language: str) -> dict[str, Any
         "support": support.level.value,
         "conditions": support_conditions(support, language),
         "support_source": _address(words.support_record),
-        "remedy": remedy_text(table, method, language) or None,
+        "remedy": remedy_text(methods, method, language) or None,
         "waits_for": _wait(method),
         "conflicts_with": method.conflict.chosen.id if method.conflict else None,
     }

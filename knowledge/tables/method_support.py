@@ -342,6 +342,12 @@ def _shared_disks(facts: Facts) -> list[str]:
     return [DISKS + kind for kind in kinds if not left_out.get(kind)]
 
 
+def shared_disks_on(host_release: str) -> list[str]:
+    """The kinds of shared storage that hosts of a release can give some guest cluster."""
+    facts = {**dict.fromkeys(_FIELDS, UNKNOWN), "host_release": host_release}
+    return [key.removeprefix(DISKS) for key in _shared_disks({**facts, "product": "sql-server"})]
+
+
 def _for_windows_only(record: str) -> Support:
     return Support(SupportLevel.NOT_DOCUMENTED, record, (record,))
 

@@ -2,34 +2,33 @@
 # A placeholder is a field that the rule reads. The footnote follows the last sentence, which says what the page says.
 
 # Why an option is taken, by the rule that speaks for it.
-merit.vhdx_is_recommended: {en: "The hosts run {host_release}, so they can use VHDX. It performs better than VHD and is protected against corruption in a power failure.", ja: "ホストが{host_release}のため、VHDX を使用できる。VHDX は VHD より性能が高く、停電時にも破損しにくい。"}
-merit.csv_lets_several_machines_share_a_lun: {en: "All hosts reach the same volumes. With CSV, several machines share a volume, so there are fewer volumes to manage.", ja: "全ホストが同じボリュームに接続する。CSV であれば、複数の仮想マシンを 1 つのボリュームに置けるため、管理するボリュームが少なくて済む。"}
-merit.csv_is_the_premise_of_a_host_cluster: {en: "All hosts reach the same volumes. With CSV they use a volume at the same time, so a machine fails over without remounting it.", ja: "全ホストが同じボリュームに接続する。CSV であれば全ホストが同時に使用できるため、フェールオーバー時の再マウントが不要である。"}
+merit.vhdx_is_recommended: {en: "It is faster than VHD and protected against corruption in a power failure.", ja: "VHD より性能が高く、停電時にも破損しにくい。"}
+merit.csv_lets_several_machines_share_a_lun: {en: "Many VMs share one volume, so there are fewer volumes to manage.", ja: "複数の仮想マシンを 1 つのボリュームに置けるため、管理するボリュームが少なくて済む。"}
+merit.csv_is_the_premise_of_a_host_cluster: {en: "All hosts use a volume at the same time, so a VM fails over without remounting it.", ja: "全ホストが同時に使用できるため、フェールオーバー時の再マウントが不要である。"}
 merit.san_volumes_are_formatted_with_ntfs: {en: "With NTFS, every host reads and writes the shared volumes directly.", ja: "NTFS であれば、各ホストが共有ボリュームを直接読み書きできる。"}
-merit.s2d_volumes_are_formatted_with_refs: {en: "The volumes are on S2D, for which Microsoft recommends ReFS: it speeds up operations on virtual disks and guards against corruption.", ja: "ボリュームは S2D に置く。S2D では、仮想ディスクの操作が速く、破損にも強い ReFS が推奨されている。"}
-merit.the_cluster_balances_the_machines: {en: "Virtual Machine Manager is not planned, so the cluster spreads the load itself. It moves machines off busy hosts without an outage.", ja: "VMM は使用しない前提のため、負荷の分散はクラスターに任せる。クラスターは、負荷の高いホストから仮想マシンを無停止で移動する。"}
-merit.vmm_balances_the_machines: {en: "Virtual Machine Manager manages these hosts. Its dynamic optimization spreads the machines over the cluster.", ja: "ホストは VMM で管理する。VMM の動的最適化が、仮想マシンをクラスター内に分散する。"}
+merit.s2d_volumes_are_formatted_with_refs: {en: "Microsoft recommends ReFS for S2D.", ja: "S2D では、Microsoft が ReFS を推奨している。"}
+merit.the_cluster_balances_the_machines: {en: "The cluster moves VMs off busy hosts without an outage.", ja: "クラスターが、負荷の高いホストから仮想マシンを無停止で移動する。"}
+merit.vmm_balances_the_machines: {en: "The dynamic optimization of Virtual Machine Manager spreads the VMs over the hosts.", ja: "VMM の動的最適化が、仮想マシンをクラスター内に分散する。"}
 merit.fast_adapters_can_be_shared: {en: "The hosts are planned with adapters of 10 Gbps or more. At that speed, several kinds of traffic can share them.", ja: "ホストの NIC は 10 Gbps 以上で計画している。この速度であれば、複数の種類の通信で NIC を共用できる。"}
-merit.standalone_hosts_share_one_switch: {en: "Without a cluster there is no cluster traffic to keep apart. The host and its machines can share the ports of one virtual switch.", ja: "クラスターを構成しないため、分離すべきクラスターの通信がない。ホストと仮想マシンは、1 つの仮想スイッチのポートを共用できる。"}
+merit.standalone_hosts_share_one_switch: {en: "Without a cluster there is no cluster traffic to keep apart. The host and its VMs can share the ports of one virtual switch.", ja: "クラスターを構成しないため、分離すべきクラスターの通信がない。ホストと仮想マシンは、1 つの仮想スイッチのポートを共用できる。"}
 merit.networks_were_each_their_own_before_set: {en: "{host_release} has no Switch Embedded Teaming. Isolating each kind of traffic keeps performance steady.", ja: "{host_release}では SET を使用できない。通信を種類ごとに分離すれば、性能が安定する。"}
 merit.slow_adapters_carry_a_network_each: {en: "The adapters are not known to reach 10 Gbps, so they are not shared. Isolating each kind of traffic keeps performance steady.", ja: "10 Gbps 以上の NIC を前提にできないため、共用はしない。通信を種類ごとに分離すれば、性能が安定する。"}
-merit.s2d_has_ports_beside_the_switch: {en: "S2D sends every write over the network. In Microsoft's pattern for Azure Local, which also uses S2D, storage has ports of its own and does not compete with the machines.", ja: "S2D では、すべての書き込みがネットワークを経由する。同じく S2D を使用する Azure Local の構成例でも、ストレージには専用のポートを設け、仮想マシンの通信と競合しないようにしている。"}
-merit.three_way_mirror_is_recommended_for_machines: {en: "The site has {host_count} hosts, enough for three copies. Mirroring is the fastest kind of resiliency, which suits virtual machines.", ja: "ホストが {host_count} 台あり、3 つのコピーを保持できる。ミラーは最も高速な回復性の方式であり、仮想マシンに適する。"}
-merit.nested_mirror_is_recommended_on_two_servers: {en: "The cluster has only two hosts. With nested resiliency, the volumes stay online even if one host and a drive in the other fail together.", ja: "ホストは 2 台だけである。入れ子になった回復性であれば、1 台のホストと、もう 1 台のドライブが同時に故障しても、ボリュームは停止しない。"}
-merit.vhd_set_can_be_resized_and_backed_up: {en: "These hosts and guests can use a VHD Set. It can be resized while in use and included in checkpoints.", ja: "このホストとゲストでは VHD セットを使用できる。VHD セットは稼働中にサイズを変更でき、チェックポイントの対象にもできる。"}
-merit.host_cluster_meets_the_need: {en: "Workloads at this site have to outlast the failure of a host. In a cluster, their machines fail over to another host automatically.", ja: "このサイトには、ホストの障害後も稼働を続ける必要のあるワークロードがある。クラスターであれば、仮想マシンは別のホストへ自動でフェールオーバーする。"}
+merit.s2d_has_ports_beside_the_switch: {en: "S2D sends every write over the network. In Microsoft's pattern for Azure Local, which also uses S2D, storage has ports of its own and does not compete with the VMs.", ja: "S2D では、すべての書き込みがネットワークを経由する。同じく S2D を使用する Azure Local の構成例でも、ストレージには専用のポートを設け、仮想マシンの通信と競合しないようにしている。"}
+merit.three_way_mirror_is_recommended_for_machines: {en: "Mirroring is the fastest kind of resiliency, which suits VMs.", ja: "ミラーは最も高速な方式であり、仮想マシンに適する。"}
+merit.nested_mirror_is_recommended_on_two_servers: {en: "The volumes stay online even if one of the two hosts and a drive in the other fail together.", ja: "2 台のホストの一方と、もう一方のドライブが同時に故障しても、ボリュームは停止しない。"}
+merit.vhd_set_can_be_resized_and_backed_up: {en: "A VHD Set can be resized while in use and included in checkpoints.", ja: "VHD セットは稼働中にサイズを変更でき、チェックポイントの対象にもできる。"}
+merit.host_cluster_meets_the_need: {en: "VMs at this site have to outlast the failure of a host. In a cluster, they fail over to another host automatically.", ja: "このサイトには、ホストの故障後も稼働を続ける必要のある仮想マシンがある。クラスターであれば、別のホストへ自動でフェールオーバーする。"}
 
 # Why an option is taken where no rule speaks for it, by decision and option.
-default.monitoring.heartbeat: {en: "The cluster restarts a machine whose guest OS stops responding. It does not watch the services inside.", ja: "ゲスト OS が応答しなくなると、クラスターが仮想マシンを再起動する。ゲスト内のサービスは監視しない。"}
-default.monitoring.heartbeat-and-services: {en: "The cluster also restarts a machine when one of its watched services keeps failing.", ja: "監視対象のサービスが繰り返し停止した場合も、クラスターが仮想マシンを再起動する。"}
-default.replica_authentication.kerberos: {en: "Both ends are in one domain or in domains that trust each other, so no certificates are needed. The traffic is not encrypted.", ja: "複製元と複製先は同じドメイン、または信頼関係のあるドメインに属するため、証明書は不要である。通信は暗号化されない。"}
+default.monitoring.heartbeat: {en: "The cluster restarts a VM whose operating system hangs.", ja: "ゲスト OS が応答しなくなると、クラスターが仮想マシンを再起動する。"}
+default.monitoring.heartbeat-and-services: {en: "The cluster also restarts a VM when a watched service keeps failing.", ja: "監視対象のサービスが繰り返し停止した場合も、仮想マシンを再起動する。"}
+default.replica_authentication.kerberos: {en: "Within one domain or a trust, it needs no certificates. The traffic is not encrypted.", ja: "同じドメインか信頼関係のあるドメインの間では、証明書が不要である。通信は暗号化されない。"}
 default.replica_authentication.certificate: {en: "Certificates encrypt the traffic and need no common domain.", ja: "証明書を使用すれば通信が暗号化され、共通のドメインも不要である。"}
-default.replica_interval.5-minutes: {en: "This is the usual interval of Hyper-V Replica, and no stated limit calls for a shorter one.", ja: "Hyper-V レプリカの標準的な間隔であり、これより短い間隔を必要とする要件はない。"}
-default.replica_broker.broker: {en: "The machines move between the hosts of this cluster, so replication needs one fixed address for it.", ja: "仮想マシンはクラスター内のホスト間を移動するため、レプリケーションには固定の接続先が必要である。"}
-default.placement.dynamic: {en: "Any host may run any machine, so the load can be spread as needed.", ja: "仮想マシンをどのホストでも稼働できるようにし、負荷に応じて分散する。"}
+default.replica_interval.5-minutes: {en: "It is the usual interval, and no requirement calls for a shorter one.", ja: "標準の間隔であり、これより短くする要件はない。"}
+default.placement.dynamic: {en: "Any host may run any VM, so the load can be spread as needed.", ja: "仮想マシンをどのホストでも稼働できるようにし、負荷に応じて分散する。"}
 default.disk_format.vhd: {en: "VHD is the format that these hosts can use.", ja: "このホストで使用できる形式は VHD である。"}
-default.machine_storage.smb-share: {en: "The machines are kept on an SMB share, so the hosts need no cluster volumes.", ja: "仮想マシンは SMB 共有に置くため、ホスト側のクラスター ボリュームは不要である。"}
-default.machine_storage.csv: {en: "Several machines can share a volume and still fail over one by one.", ja: "複数の仮想マシンを 1 つのボリュームに置いたまま、個別にフェールオーバーできる。"}
+default.machine_storage.smb-share: {en: "The VMs are kept on an SMB share, so the hosts need no cluster volumes.", ja: "仮想マシンは SMB 共有に置くため、ホスト側のクラスター ボリュームは不要である。"}
+default.machine_storage.csv: {en: "Several VMs can share a volume and still fail over one by one.", ja: "複数の仮想マシンを 1 つのボリュームに置いたまま、個別にフェールオーバーできる。"}
 default.pool_resiliency.two-way-mirror: {en: "The pool keeps two copies, so it survives one failure at a time.", ja: "データを 2 つ保持するため、同時に 1 件までの障害に耐える。"}
 default.guest_storage.iscsi: {en: "The guests connect to the iSCSI storage themselves, so their shared disks do not depend on the volumes of the hosts.", ja: "ゲストが iSCSI ストレージに直接接続するため、共有ディスクはホストのボリュームに依存しない。"}
 default.guest_storage.virtual-fibre-channel: {en: "The guests reach their shared LUNs through the Fibre Channel adapters of the hosts.", ja: "ゲストは、ホストの FC アダプターを経由して共有 LUN に接続する。"}
@@ -38,20 +37,20 @@ default.guest_storage.smb3: {en: "The guests keep their shared data on an SMB sh
 default.guest_storage.s2d: {en: "The guests mirror their own virtual disks, so they need no shared disks.", ja: "ゲストが各自の仮想ディスクをミラーするため、共有ディスクは不要である。"}
 
 # Why an option lost, by the rule that objects to it, or by its record with or without the option.
-objection.disk_for_each_machine_is_laborious: {en: "Only one host at a time could use a volume, so each machine would need its own.", ja: "ボリュームを同時に使用できるホストは 1 台だけのため、仮想マシンごとにボリュームが必要になる。"}
+objection.disk_for_each_machine_is_laborious: {en: "Only one host at a time could use a volume, so each VM would need its own.", ja: "ボリュームを同時に使用できるホストは 1 台だけのため、仮想マシンごとにボリュームが必要になる。"}
 objection.pinning_works_against_the_cluster: {en: "The cluster moves the ownership of its volumes by itself, so the pinning would not last.", ja: "クラスターがボリュームの所有者を自動で入れ替えるため、固定した配置を維持できない。"}
 objection.refs_on_a_san_is_redirected: {en: "On this storage, ReFS would send the I/O of all other hosts through the host that owns the volume.", ja: "このストレージで ReFS を使用すると、ほかのホストの I/O がすべて、ボリュームを所有するホストを経由する。"}
 objection.not-converged-below-10-gbps: {en: "The adapters are not known to reach 10 Gbps, and one live migration could fill a slower one.", ja: "10 Gbps 以上の NIC を前提にできず、低速な NIC では、1 件のライブ マイグレーションが帯域を使い切るおそれがある。"}
 objection.replica_needs_a_broker_at_a_clustered_site: {en: "A cluster cannot receive replicas without a broker.", ja: "ブローカーがなければ、クラスターはレプリケーションを受信できない。"}
 objection.two_way_mirror_is_for_two_servers: {en: "It would survive only one failure at a time, where a three-way mirror survives two.", ja: "3 方向ミラーは同時に 2 件の障害に耐えるが、この案では 1 件までしか耐えられない。"}
-objection.standalone_hosts_leave_a_need_unmet: {en: "Some machines here have to restart by themselves when their host fails, and that takes a cluster.", ja: "ホストの障害時に自動で再起動する必要のある仮想マシンがあり、それにはクラスターが必要である。"}
-objection.standalone_hosts_are_what_is_left_of_a_cluster: {en: "It lacks the cluster that moves the machines of a failed host to another one automatically.", ja: "障害が起きたホストの仮想マシンを、別のホストへ自動で移す仕組みがない。"}
+objection.standalone_hosts_leave_a_need_unmet: {en: "Some VMs here have to restart by themselves when their host fails, and that takes a cluster.", ja: "ホストの障害時に自動で再起動する必要のある仮想マシンがあり、それにはクラスターが必要である。"}
+objection.standalone_hosts_are_what_is_left_of_a_cluster: {en: "It lacks the cluster that moves the VMs of a failed host to another one automatically.", ja: "障害が起きたホストの仮想マシンを、別のホストへ自動で移す仕組みがない。"}
 objection.host_cluster_has_no_storage_that_it_could_share: {en: "These hosts have no shared storage that a cluster could use. Every host of a cluster has to reach the same storage.", ja: "このホストには、クラスターで使用できる共有ストレージがない。クラスターでは、全ホストが同じストレージに接続する必要がある。"}
-objection.replica_within_one_cluster_gains_nothing: {en: "The replica would be in the same cluster, which restarts the machines there anyway.", ja: "複製先が同じクラスター内になり、クラスターによる再起動と役割が重複する。"}
+objection.replica_within_one_cluster_gains_nothing: {en: "The replica would be in the same cluster, which restarts the VMs there anyway.", ja: "複製先が同じクラスター内になり、クラスターによる再起動と役割が重複する。"}
 objection.replica_has_no_frequency_that_loses_little_enough: {en: "Even its shortest interval is too long for the tolerated data loss. A failover can lose the changes of up to one interval.", ja: "最短の間隔でも、許容できるデータ損失に収まらない。フェールオーバーでは、最大で複製間隔 1 回分の変更が失われる。"}
 objection.two_nodes_need_a_witness: {en: "Without a witness, a cluster of two hosts may not survive the failure of one.", ja: "ホスト 2 台のクラスターは、クォーラム監視がないと、1 台の障害で停止することがある。"}
 objection.guest_cluster_on_one_host_is_for_tests: {en: "The site has only one host. In production, the nodes of a guest cluster belong on different hosts.", ja: "このサイトのホストは 1 台だけである。本番環境では、ゲスト クラスターのノードを別々のホストに配置する。"}
-objection.exchange-replica-not-supported: {en: "Starting a replica returns the server to an earlier state, as a snapshot does, so we treat it as not supported. Microsoft does not support snapshots of Exchange virtual machines.", ja: "レプリカを起動すると、スナップショットと同様にサーバーが過去の状態に戻るため、本書ではサポート対象外として扱う。Microsoft は、Exchange の仮想マシンのスナップショットをサポートしていない。"}
+objection.exchange-replica-not-supported: {en: "Starting a replica returns the server to an earlier state, as a snapshot does, so we treat it as not supported. Microsoft does not support snapshots of Exchange VMs.", ja: "レプリカを起動すると、スナップショットと同様にサーバーが過去の状態に戻るため、本書ではサポート対象外として扱う。Microsoft は、Exchange の仮想マシンのスナップショットをサポートしていない。"}
 objection.disk-witness-not-with-s2d: {en: "It is not supported with Storage Spaces Direct, which this cluster uses.", ja: "このクラスターで使用する S2D では、サポート対象外である。"}
 objection.disk-witness-lies-at-one-place: {en: "Its disk would stand in one of the two locations and be lost with it.", ja: "この案では、ディスクが 2 か所の一方に置かれ、その場所とともに失われる。"}
 objection.storage-replica-joins-like-with-like: {en: "Only one of the two sites has a cluster, and Storage Replica copies between two clusters or two standalone servers.", ja: "記憶域レプリカはクラスター同士またはスタンドアロン サーバー同士で使用するが、本設計でクラスターがあるのは一方のサイトだけである。"}
@@ -79,35 +78,35 @@ misses.network-path: {en: "No network would carry this traffic.", ja: "この案
 misses.deployment: {en: "It does not fit the stated deployment.", ja: "この案は、指定された導入構成に合わない。"}
 
 # What an option costs where no rule objects to it, by decision and option; a further part names the winner it is true for.
-drawback.platform.standalone: {en: The machines of a failed host would then stay down until somebody acts., ja: この案では、障害が起きたホストの仮想マシンは、担当者が対応するまで停止したままになる。}
-drawback.platform.host-cluster: {en: "It adds a cluster and shared storage to operate, which no workload here requires.", ja: クラスターと共有ストレージの運用が増えるが、それを必要とするワークロードがない。}
+drawback.platform.standalone: {en: The VMs of a failed host would then stay down until somebody acts., ja: この案では、障害が起きたホストの仮想マシンは、担当者が対応するまで停止したままになる。}
+drawback.platform.host-cluster: {en: "A cluster would add shared storage to operate, and no VM here requires one.", ja: "クラスターにすると共有ストレージの運用が増えるが、それを必要とする仮想マシンがない。"}
 drawback.host_storage.iscsi.fc-san: {en: It would take further network ports in every host., ja: この案では、各ホストに NIC ポートが追加で必要になる。}
 drawback.witness.cloud: {en: It would make the vote depend on Azure and the internet connection., ja: この案では、クォーラムの票が Azure とインターネット接続に依存する。}
 drawback.witness.file-share: {en: It would make the vote depend on a further server., ja: この案では、クォーラムの票が別のサーバーの稼働に依存する。}
 drawback.witness.usb-share: {en: It would make the vote depend on a further device., ja: この案では、クォーラムの票が別の機器の稼働に依存する。}
 drawback.witness.nothing: {en: No extra vote would then break a tie between the hosts., ja: この案では、ホストの票が同数に分かれたときに決め手となる票がない。}
-drawback.guest_layer.load-balancer: {en: It needs a redundant load balancer besides the machines., ja: この案では、冗長化したロード バランサーが別途必要になる。}
+drawback.guest_layer.load-balancer: {en: It needs a redundant load balancer besides the VMs., ja: この案では、冗長化したロード バランサーが別途必要になる。}
 drawback.guest_layer.guest-cluster: {en: It adds a cluster with shared disks inside the guests., ja: この案では、共有ディスクを使うクラスターをゲスト内で運用することになる。}
-drawback.host_layer.restart-only.restart-and-live-migration: {en: Every planned move would pause the machine., ja: この案では、保守で移動するたびに仮想マシンが一時停止する。}
+drawback.host_layer.restart-only.restart-and-live-migration: {en: Every planned move would pause the VM., ja: この案では、保守で移動するたびに仮想マシンが一時停止する。}
 drawback.host_layer.restart-alone: {en: Every planned move would need a shutdown., ja: この案では、保守で移動するたびにシャットダウンが必要になる。}
-drawback.host_layer.nothing: {en: A machine would stay off until its host is repaired., ja: この案では、ホストが復旧するまで仮想マシンが停止したままになる。}
+drawback.host_layer.nothing: {en: A VM would stay off until its host is repaired., ja: この案では、ホストが復旧するまで仮想マシンが停止したままになる。}
 drawback.second_copy.hyper-v-replica: {en: Its copy lags by an interval and is off until an operator starts it., ja: この案では、複製間隔の分だけデータが遅れ、担当者がレプリカを起動する必要もある。}
-drawback.second_copy.storage-replica: {en: "It needs log volumes at both sites and fails over whole volumes, not single machines.", ja: この案では、両サイトにログ用ボリュームが必要で、切り替えも仮想マシン単位ではなくボリューム単位になる。}
+drawback.second_copy.storage-replica: {en: "It needs log volumes at both sites and fails over whole volumes, not single VMs.", ja: この案では、両サイトにログ用ボリュームが必要で、切り替えも仮想マシン単位ではなくボリューム単位になる。}
 drawback.second_copy.array-replication: {en: It ties both sites to matching arrays and fails over whole volumes., ja: この案では、両サイトで同種のストレージ装置を維持する必要があり、切り替えもボリューム単位になる。}
 drawback.second_copy.log-shipping: {en: It covers the databases only and needs a manual switch to a second SQL Server., ja: この案では、複製の対象がデータベースに限られ、2 台目の SQL Server への切り替えも手動になる。}
 drawback.second_copy.log-shipping.application: {en: "It sends changes only when its jobs run, so more data can be lost.", ja: "この案では、ジョブの実行時にしか変更が転送されないため、失われるデータが多くなる。"}
 drawback.second_copy.dfs-replication: {en: "It covers the files only, with no bound on the delay.", ja: この案では、複製の対象がファイルに限られ、遅延の上限も決められない。}
 drawback.second_copy.application: {en: It needs a second server that runs and is maintained all the time., ja: この案では、2 台目のサーバーを常時稼働させて保守する必要がある。}
-drawback.second_copy.stretched-cluster.application: {en: "The machine would first have to restart in the other location, while a second server is already running there.", ja: "この案では、もう一方の場所で仮想マシンが再起動するまで、サービスが停止する。"}
+drawback.second_copy.stretched-cluster.application: {en: "The VM would first have to restart in the other location, while a second server is already running there.", ja: "この案では、もう一方の場所で仮想マシンが再起動するまで、サービスが停止する。"}
 drawback.second_copy.nothing: {en: "No copy would then exist outside these hosts.", ja: "この案では、現在のホストの外に複製が残らない。"}
-drawback.guest_layer.nothing: {en: "The service would stop whenever its only machine does.", ja: "この案では、1 台の仮想マシンが停止するだけでサービスも停止する。"}
-drawback.disk_format.vhd.vhdx: {en: "It is needed only for machines that may move to a host older than Windows Server 2012.", ja: "VHD が必要になるのは、Windows Server 2012 より前のホストへ移す可能性がある場合だけである。"}
+drawback.guest_layer.nothing: {en: "The service would stop whenever its only VM does.", ja: "この案では、1 台の仮想マシンが停止するだけでサービスも停止する。"}
+drawback.disk_format.vhd.vhdx: {en: "It is needed only for VMs that may move to a host older than Windows Server 2012.", ja: "VHD が必要になるのは、Windows Server 2012 より前のホストへ移す可能性がある場合だけである。"}
 drawback.monitoring.heartbeat-and-services: {en: "It has to be set up for each service in each guest, and no requirement depends on it.", ja: "ゲストごと、サービスごとの設定が必要になるが、これを前提とする要件はない。"}
 drawback.replica_authentication.certificate.kerberos: {en: "Certificates would have to be issued and renewed for every host, and no requirement asks for encryption.", ja: "全ホストで証明書の発行と更新が必要になるが、暗号化の要件は提示されていない。"}
 drawback.replica_interval.15-minutes.5-minutes: {en: "It could lose three times as much data.", ja: "この案では、失われるデータが最大で 3 倍になる。"}
 drawback.replica_interval.30-seconds.5-minutes: {en: "The line would have to carry every peak at once, and no requirement calls for so small a loss.", ja: "変更が集中したときも回線が即座に転送する必要があるが、そこまで短い間隔を必要とする要件はない。"}
-drawback.placement.pinned: {en: "Somebody would have to keep each machine on its host by hand.", ja: "この案では、仮想マシンの配置を手作業で維持する必要がある。"}
+drawback.placement.pinned: {en: "Somebody would have to keep each VM on its host by hand.", ja: "この案では、仮想マシンの配置を手作業で維持する必要がある。"}
 drawback.network_pattern.separate: {en: "It would take more network ports in every host.", ja: "この案では、各ホストに必要な NIC ポートが増える。"}
-drawback.network_pattern.converged.storage-apart: {en: "Cluster traffic would compete with the machines for the same ports.", ja: "この案では、クラスターの通信が仮想マシンの通信と同じポートで競合する。"}
+drawback.network_pattern.converged.storage-apart: {en: "Cluster traffic would compete with the VMs for the same ports.", ja: "この案では、クラスターの通信が仮想マシンの通信と同じポートで競合する。"}
 drawback.pool_resiliency.two-way-mirror.nested-two-way-mirror: {en: "It needs half the drives, but a drive that fails while one host is down would stop the volumes.", ja: "ドライブは半分で済むが、一方のホストの停止中にドライブが故障すると、ボリュームが停止する。"}
 drawback.witness.disk.nothing: {en: "With this odd number of hosts, its vote would make the total even.", ja: "ホストの台数が奇数のため、クォーラム監視の票を加えると合計が偶数になる。"}

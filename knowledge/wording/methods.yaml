@@ -88,9 +88,6 @@ ends-host-cluster: {en: The hosts then need no cluster of their own., ja: この
 combining.views:
   en: Microsoft recommends running a guest cluster on a host cluster, to protect at both levels; a community guide of 2012 advises against it for its complexity.
   ja: ホスト クラスターとの併用について、Microsoft は両方のレベルで保護できるとして推奨しているが、2012 年のコミュニティの設計ガイドは複雑になるとして推奨していない。
-combining.above: {en: "On combining both clusters, see above.", ja: ホスト クラスターとの併用については、上記を参照。}
-support.vendor: {en: Its vendor has to confirm it., ja: ベンダーへの確認が必要である。}
-support.as-for-the-host: {en: They are the same as for a host failure., ja: 条件はホスト障害時と同じである。}
 combining.discourage: {en: The house rule of this design follows the guide., ja: この設計の社内基準は、併用を推奨しない立場をとる。}
 combining.allow: {en: The house rule of this design follows Microsoft., ja: この設計の社内基準は、併用を認める立場をとる。}
 price: {en: "Against the recommended method ({method}), this preference costs: {costs}.", ja: "推奨方式 ({method}) ではなく希望の方式を採用したため、次の点で不利になる: {costs}。"}
@@ -117,7 +114,7 @@ need.not-asked: {en: No requirement calls for it., ja: 要件上は不要であ�
 by-hand:
   en: An operator has to start the replica, where the host cluster restarts the machine by itself.
   ja: ホスト クラスターなら自動で再起動するが、レプリカは担当者が起動する必要がある。
-not-built: {en: The other answers on this workload leave no room for it., ja: このワークロードのほかの回答と両立しない。}
+not-built: {en: "The other answers on this system leave no room for it.", ja: "このシステムのほかの回答と両立しない。"}
 undetermined:
   en: An answer that is still unknown decides whether this is possible.
   ja: 採用できるかどうかは、未確定の回答によって決まる。
@@ -137,9 +134,6 @@ on-excerpt:
 sampled:
   en: Where more than {count} unrelated servers would each get a partner, the method is tried on the largest. What it adds is counted for all; room on the hosts is checked once it is chosen.
   ja: 互いに独立したサーバーが {count} 台を超える場合、1 台ずつ冗長化する方式は最大のサーバーで評価する。追加で必要なものは全台分を示す。ホストに収まるかどうかは、方式を採用した時点で確認する。
-only-critical:
-  en: "The tables cover the {shown} most critical of {count} kinds of workload."
-  ja: "{count} 種類のワークロードのうち、重要度の高い {shown} 種類を示す。"
 open-deployment:
   en: The deployment is open, so these verdicts hold only for the one taken here. The command `methods` judges each method with the deployment that it needs.
   ja: 構成は未指定のため、以上の判定は、ここで採用した構成に限ったものである。`methods` コマンドは、各方式に必要な構成を適用して判定する。
@@ -156,3 +150,4 @@ screen.choose: {en: Choose a workload, ja: ワークロードを選択}
 screen.recovery: {en: What happens, ja: 障害時の動作}
 screen.nothing-against: {en: No rule speaks against it., ja: この方式に反対するルールはありません。}
 source: {en: Source, ja: 出典}
+combining.elsewhere: {en: "It puts a guest cluster on a host cluster.", ja: "ホスト クラスターとの併用になる。"}

@@ -39,7 +39,7 @@ why.restart:
   en: Its virtual machines restart automatically, and the next one does not save enough to give that up.
   ja: 仮想マシンが自動的に再起動し、次の案にはそれを手放すほどの費用の差がないため
 why.conditional: {en: It meets what the designs without its condition miss., ja: この前提条件がない案では満たせない要件を満たすため}
-why.deployments: {en: Fewer workloads need a second server than in the next one., ja: サーバーの追加が必要なワークロードが次の案よりも少ないため}
+why.deployments: {en: "Fewer systems need a second server than in the next one.", ja: "サーバーの追加が必要なシステムが次の案よりも少ないため"}
 why.as-answered: {en: It is the best design that the present answers allow., ja: 現在の回答の範囲で最も適した構成であるため}
 why.offered: {en: It depends on something that the answers do not state., ja: 回答にない条件を前提とするため}
 why.one-stretched-cluster: {en: "It turns the two sites into one cluster, which the answers do not state.", ja: 回答では別々の 2 つのサイトを、1 つのクラスターにまとめる案であるため}

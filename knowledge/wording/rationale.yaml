@@ -1,14 +1,18 @@
 # The reasoning of the report. What stands in braces is filled in, as Markdown.
 section.topology: {en: Topology, ja: 全体構成}
-section.platform: {en: Hosts and storage, ja: ホストとストレージ}
-section.networks: {en: Networks of the hosts, ja: ホストのネットワーク}
+section.platform: {en: "Cluster and storage", ja: "クラスターとストレージ"}
+section.networks: {en: "Networks", ja: "ネットワーク"}
 section.volumes: {en: Volumes and virtual disks, ja: ボリュームと仮想ハード ディスク}
 section.guests: {en: "Shared disks, placement and monitoring of the guests", ja: ゲストの共有ディスク、配置、監視}
 section.replica: {en: Hyper-V Replica, ja: Hyper-V レプリカ}
-section.methods: {en: Methods compared, ja: 保護方式の比較}
+section.methods: {en: "How the VMs are protected", ja: "仮想マシンの保護方式"}
 section.local: {en: Protection within the site, ja: サイト内の障害への対策}
 section.remote: {en: Copies and the loss of a site, ja: 複製と災害対策}
-section.variants: {en: Other designs compared, ja: 比較した構成案}
+section.combining: {en: A guest cluster on top of the host cluster, ja: ホスト クラスターとゲスト クラスターの併用}
+section.site-loss: {en: Loss of the site, ja: サイトの被災への備え}
+section.site-methods: {en: Methods compared for the loss of the site, ja: サイト被災時の保護方式の比較}
+section.waves: {en: Details of the move, ja: 移行の詳細}
+section.variants: {en: "Designs compared", ja: "構成案の比較"}
 section.order: {en: Order list, ja: 調達品}
 section.alternatives: {en: Options not taken, ja: 採用しなかった選択肢}
 section.ways: {en: Other solutions for what cannot be built, ja: 構成できない項目に対するその他の対応案}
@@ -63,7 +67,10 @@ source.choice: {en: "Microsoft's advice on this choice is in {marks}.", ja: "選
 source.basis: {en: "(based on {marks})", ja: "(根拠: {marks})"}
 source.inferred: {en: "(inferred from {marks})", ja: "(出典 {marks}からの推定)"}
 source.unconfirmed: {en: "(to be confirmed; see {marks})", ja: "(要確認。参考: {marks})"}
-as-wished: {en: This follows the stated preference., ja: 提示された希望に従う。}
+as-wished: {en: "“{option}” follows the stated preference.", ja: "「{option}」は、提示された希望に従い採用した。"}
+displaced: {en: "“{option}” was asked for, but is not taken. {why}", ja: "希望のあった「{option}」は採用しない。{why}"}
+without-effect: {en: "Asked for, but without effect in this design: {items}.", ja: "希望または計画のうち、本設計では該当しないもの: {items}。"}
+no-option.missed: {en: "No option meets every requirement; the closest one misses: {missed}.", ja: "すべての要件を満たす選択肢がないため、次善の構成とする (満たさない要件: {missed})。"}
 if-open: {en: Whether this applies depends on an open question., ja: 該当するかどうかは、未回答の質問による。}
 no-guest-storage: {en: No storage that these guests could share has been named., ja: ゲスト間で共有できるストレージが提示されていない。}
 outdone: {en: "It would work, but “{chosen}” suits this design better. {why}", ja: "採用は可能だが、本設計には「{chosen}」のほうが適する。{why}"}

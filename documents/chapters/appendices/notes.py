@@ -83,12 +83,17 @@ def _note_text(context: Context, notes: list[Noted]) -> str:
 
 def _concerned(context: Context, notes: Iterable[Noted | Conflict]) -> str:
     """Those concerned; those of whom it is still open are marked."""
-    named = [(note.whom if isinstance(note, Noted) else note.name, note.status) for note in notes]
-    firm = dict.fromkeys(name for name, status in named if status == FIRM)
-    perhaps = dict.fromkeys(name for name, _ in named if name not in firm)
-    texts = [context.whom(firm)] if firm else []
-    if perhaps:
-        texts.append(context.text("report.perhaps", names=context.whom(perhaps)))
+    named = [
+        (note.subject, note.whom if isinstance(note, Noted) else note.name, note.status)
+        for note in notes
+    ]
+    texts = []
+    for subject, own in grouped((subject, rest) for subject, *rest in named).items():
+        firm = dict.fromkeys(name for name, status in own if status == FIRM)
+        if firm:
+            texts.append(context.whom(firm, subject))
+        if perhaps := [name for name, _ in own if name not in firm]:
+            texts.append(context.text("report.perhaps", names=context.whom(perhaps, subject)))
     return context.series(texts)
 
 

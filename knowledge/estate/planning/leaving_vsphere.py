@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
@@ -54,7 +55,7 @@ class Leaving:
     workloads whose memory nobody has stated. ``ways`` names a workload if all its machines move
     alike, else the machines. ``obstacles`` holds the machines with each; ``space`` is the used and
     the provisioned GB of the machines that state both. Machines that run ``elsewhere`` than on
-    vSphere are in none of these.
+    vSphere are in none of these. ``counts`` are the machines of each way.
     """
 
     site: str
@@ -67,7 +68,8 @@ class Leaving:
     obstacles: Mapping[str, tuple[str, ...]]
     clusters: tuple[str, ...]
     space: tuple[float, float]
-    elsewhere: tuple[str, ...] = ()
+    elsewhere: tuple[str, ...]
+    counts: Mapping[str, int]
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,6 +142,7 @@ def leaving(advice: Advice, site: str) -> Leaving | None:
     stated = bool(machines and old.hosts and old.room and new.hosts and new.room)
     reused = answers["vsphere.reused"].value == "yes"
     plan = migration_waves.plan(machines, old, new, _terms(), reused=reused) if stated else None
+    unlisted = {workload.name for workload in workloads if not workload.machines}
     return Leaving(
         site,
         old.hosts or None,
@@ -156,7 +159,13 @@ def leaving(advice: Advice, site: str) -> Leaving | None:
         tuple(sorted(name for name in sources if same_name(group_name(name)) not in kept)),
         (sum(used for used, _ in measured), sum(size for _, size in measured)),
         tuple(elsewhere.values()),
+        _counts(moves, Counter(vm.workload for vm in loads if vm.workload in unlisted)),
     )
+
+
+def _counts(moves: Sequence[_Move], unlisted: Mapping[str, int]) -> Counter[str]:
+    """A workload without a list of machines has one move for all of them."""
+    return Counter(move.way for move in moves for _ in range(unlisted.get(move.workload, 1)))
 
 
 def _on_vsphere(machine: Machine) -> bool:

@@ -106,9 +106,7 @@ class Method:
     @property
     def support(self) -> Support:
         """What the vendor says of the method for this product, however it fares here."""
-        facts = facts_of(self.advice, "workload", self.advice.alike("workload", self.name)[0])
-        values = {name: fact.value for name, fact in facts.items()}
-        return support_of(values, self.id, remote=self.event is Event.SITE)
+        return support_for(self.advice, self.name, self.event, self.id)
 
     @property
     def is_barred(self) -> bool:
@@ -158,6 +156,13 @@ class Method:
         if self.id != "guest-cluster" or self.workload is None:
             return False
         return blueprint_of(self.advice).clusters[self.workload.cluster].clustered
+
+
+def support_for(advice: Advice, name: str, event: Event, method: str) -> Support:
+    """What the vendor says of a method for the product of a workload."""
+    facts = facts_of(advice, "workload", advice.alike("workload", name)[0])
+    values = {field: fact.value for field, fact in facts.items()}
+    return support_of(values, method, remote=event is Event.SITE)
 
 
 def choices_of(advice: Advice, name: str, event: Event, method: str) -> tuple[Choice, ...]:

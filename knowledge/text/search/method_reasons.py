@@ -79,7 +79,7 @@ def row_reason(method: Method, language: str, *, views: bool) -> _Cited:
     if BY_EDITION in method.support.conditions:
         parts = parts[:1]
     elif method.combines_clusters or (method.ends_host_cluster and method.id == "guest-cluster"):
-        above = (phrase("methods.combining.above", language), ())
+        above = (phrase("methods.combining.elsewhere", language), ())
         parts.append(combining_text(method.advice, language) if views else above)
     if method.preferred_to and method.preferred_to.need is not Need.SECOND_CONTROLLER:
         parts.append((_price(method, method.preferred_to, language), ()))

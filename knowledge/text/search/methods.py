@@ -111,7 +111,7 @@ def method_text(method: Method, language: str, *, views: bool = True) -> MethodT
     )
 
 
-def not_applicable_text(methods: Sequence[Method], language: str, *, hint: bool = True) -> str:
+def not_applicable_text(methods: Sequence[Method], language: str) -> str:
     """One line for the methods that are not meant for a product; empty if there is none."""
     methods = [method for method in methods if not _comes_with_the_product(method)]
     if not methods:
@@ -121,7 +121,7 @@ def not_applicable_text(methods: Sequence[Method], language: str, *, hint: bool 
     workload = blueprint_of(methods[0].advice).workloads[methods[0].name]
     unasked = workload.product == "other" and any(method.id in BALANCERS for method in methods)
     return sentences(
-        [line, phrase("methods.unless-stated", language) * (hint and unasked)], language
+        [line, phrase("methods.unless-stated", language) * unasked], language
     )
 
 

@@ -65,8 +65,15 @@ def architecture(variant: Variant, language: str) -> Iterator[str]:
 
 
 def outages(variant: Variant, language: str) -> Iterator[str]:
+    """The longest outages in words."""
+    for event, row in longest_outages(variant).items():
+        key = f"proposals.outage.{event_key(event, blueprint_of(variant.advice))}"
+        yield phrase(key, language, time=achieved_text(row, language))
+
+
+def longest_outages(variant: Variant) -> dict[Event, Row]:
     """The longest outage when a host fails and when a site is lost, of what has to survive it."""
-    assessment = assessment_of(variant.advice)
+    assessment, longest = assessment_of(variant.advice), {}
     for event in (Event.HOST, Event.SITE):
         limited = {
             row.workload: row
@@ -86,8 +93,8 @@ def outages(variant: Variant, language: str) -> Iterator[str]:
         ]
         known = [row for row in rows if row.achieved or row.status in MISSED]
         if row := max(known, key=lambda row: (row.achieved or (inf, inf))[::-1], default=None):
-            key = f"proposals.outage.{event_key(event, assessment.blueprint)}"
-            yield phrase(key, language, time=achieved_text(row, language))
+            longest[event] = row
+    return longest
 
 
 def conditions(variant: Variant, language: str, told: Collection[str] = ()) -> Iterator[str]:
@@ -151,8 +158,10 @@ def shortcomings(variant: Variant, language: str) -> Iterator[str]:
     return _requirements(variant, _misses(variant), language)
 
 
-def extra_cost(variant: Variant, other: Variant, language: str) -> Iterator[str]:
-    """What one variant needs more of than another."""
+def extra_cost(
+    variant: Variant, other: Variant, language: str, without: Collection[str] = ()
+) -> Iterator[str]:
+    """What one variant needs more of than another, ``without`` some kinds."""
     more = _resources(variant) - _resources(other)
     own, others = (total(assessment_of(v.advice).order, v.design.prices) for v in (variant, other))
     if own is not None and others is not None and own > others:
@@ -160,13 +169,19 @@ def extra_cost(variant: Variant, other: Variant, language: str) -> Iterator[str]
     for kind, count in more.items():
         key = f"proposals.cost.{kind}"
         singular = count == 1 and f"{key}.one" in catalogue()
-        yield phrase(f"{key}.one" if singular else key, language, count=f"{count:,}")
+        if kind not in without:
+            yield phrase(f"{key}.one" if singular else key, language, count=f"{count:,}")
+
+
+def worse_rows(variant: Variant, other: Variant) -> list[Row]:
+    """The requirements that one variant misses and in which another fares better."""
+    is_worse = worse_than(assessment_of(other.advice).rows, requirement_key)
+    return [row for row in _misses(variant) if is_worse(row)]
 
 
 def advantages(variant: Variant, other: Variant, language: str) -> Iterator[str]:
     """The requirements and the protection in which one variant is better than another."""
-    is_worse = worse_than(assessment_of(variant.advice).rows, requirement_key)
-    yield from _requirements(other, filter(is_worse, _misses(other)), language)
+    yield from _requirements(other, worse_rows(other, variant), language)
     features = sorted(_features(variant) - _features(other))
     if manual_workloads(other.advice) - manual_workloads(variant.advice):
         features.append("restart")

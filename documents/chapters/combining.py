@@ -1,0 +1,84 @@
+"""A guest cluster on top of a host cluster: both views, the house rule, and shared storage."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from documents.chapters import protection
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from documents.writing.markdown import escape
+from knowledge.estate.blueprint.model import Origin, Workload
+from knowledge.guidance import guidance
+from knowledge.reasoning.explain.overridden import override_of
+from knowledge.search.changes import answer_at
+from knowledge.search.proposals.method_remedies import HOUSE_RULE
+from knowledge.tables.method_support import shared_disks_on
+from knowledge.text.grounds import is_proposed
+from knowledge.text.search.method_reasons import COMBINING
+from knowledge.text.sentences import capitalised
+
+
+def arises(context: Context) -> bool:
+    """Whether Windows guests run on a host cluster."""
+    clusters = context.blueprint.clusters
+    return any(
+        clusters[workload.cluster].clustered and workload.guest_system != "linux"
+        for workload in context.workloads
+    )
+
+
+def section(context: Context) -> Iterator[str]:
+    """The views; then who combines the two and why, or which storage it would take."""
+    views = (context.cite(context.text(f"why_design.{key}"), guidance()[key]) for key in COMBINING)
+    rule = context.text(f"why_design.combining.{answer_at(context.advice, HOUSE_RULE).value}")
+    yield context.sentences([context.text("why_design.combining"), *views, rule])
+    clusters = context.blueprint.clusters
+    hosted = [workload for workload in context.workloads if clusters[workload.cluster].clustered]
+    causes = grouped(
+        (_cause(context, workload), workload.name)
+        for workload in hosted
+        if workload.guest_layer == "guest-cluster"
+    )
+    if causes:
+        texts = (
+            context.text(f"why_design.combining.used.{cause}", whom=context.whom(names))
+            for cause, names in causes.items()
+        )
+        storage = context.see(context.text("why_design.combining.storage"), "platform")
+        yield context.sentences([*texts, storage])
+        return
+    replicating = any(own.group and own.group.kind in ("ag", "dag") for own in hosted)
+    key = "unused.but-groups" if replicating else "unused"
+    yield context.text(f"why_design.combining.{key}")
+    yield from context.table(
+        context.text("why_design.disks"),
+        context.columns("shared-storage", "condition", area="why_design"),
+        _storage(context, hosted),
+    )
+
+
+def _cause(context: Context, workload: Workload) -> str:
+    decision = context.advice.decision("guest_layer", workload.name)
+    stated = workload.origins.get("deployment") in (Origin.GIVEN, Origin.IMPORTED)
+    wished = decision.option("guest-cluster").wished and not is_proposed(
+        context.advice, "workload", workload.name, "wishes.guest_layer"
+    )
+    if (stated and workload.deployment != "standalone") or wished:
+        return "specified"
+    if override_of(context.advice, decision):
+        return "specified"
+    return "slow-restart" if protection.restart_is_slow(workload) else "best"
+
+
+def _storage(context: Context, hosted: list[Workload]) -> Iterator[list[str]]:
+    """The kinds that these hosts could offer; virtual Fibre Channel only where there is a SAN."""
+    clusters = [context.blueprint.clusters[workload.cluster] for workload in hosted]
+    releases = dict.fromkeys(cluster.host.release for cluster in clusters)
+    kinds = dict.fromkeys(kind for release in releases for kind in shared_disks_on(release))
+    has_san = any(cluster.storage.kind == "fc-san" for cluster in clusters)
+    for kind in kinds:
+        if kind != "s2d" and (has_san or kind != "virtual-fibre-channel"):
+            record = "vhd-set-in-older-guests" if kind == "vhd-set" else f"guest-storage-{kind}"
+            condition = context.cite(context.text(f"why_design.disks.{kind}"), guidance()[record])
+            yield [capitalised(escape(context.text(f"option.guest_storage.{kind}"))), condition]

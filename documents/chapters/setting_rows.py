@@ -1,0 +1,172 @@
+"""Rows of Setting, Value, Why. Equal rows are merged; where they differ, the value says for whom."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from functools import partial
+from typing import NamedTuple
+
+from documents.chapters import options
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from knowledge.advice import DecisionTaken
+from knowledge.decisions import DECISIONS
+from knowledge.guidance import guidance
+from knowledge.reasoning.explain.obstacles import may_be_in_force
+from knowledge.reasoning.explain.overridden import override_of
+from knowledge.text.catalogue import first_phrase
+from knowledge.text.sentences import capitalised
+
+DETAILS = {
+    "host_storage": (("set-up-host-mpio", "fibre-channel-and-sas-use-mpio"),),
+    "machine_storage": (
+        ("add-shared-volumes", "one-csv-for-one-lun"),
+        ("create-s2d-volumes", "s2d-volume-number"),
+        ("create-s2d-volumes-2016", "s2d-volume-number-2016"),
+        ("spread-csv-owners", "csv-owners-spread-from-2012r2"),
+    ),
+    "disk_format": (("fixed-vhd", "fixed-vhd-dynamic-vhdx"),),
+    "space": (
+        ("plan-space-for-memory-images", "memory-image-takes-disk-space"),
+        ("plan-space-for-saved-states", "saved-state-takes-disk-space"),
+        ("watch-free-space", "free-space-is-watched"),
+    ),
+    "networks": (("set-csv-metric", "csv-metric-below-1000"),),
+    "guest_storage": (("keep-fibre-channel-path-check", "virtual-fibre-channel-needs-npiv"),),
+    "apart": (
+        ("set-anti-affinity", "anti-affinity-class-names"),
+        ("enforce-anti-affinity", "enforced-anti-affinity-is-set-for-the-cluster"),
+        ("create-affinity-rule", "affinity-rules-from-2022"),
+    ),
+    "monitoring": (
+        ("check-heartbeat-monitoring", "heartbeat-monitoring-is-a-setting"),
+        ("set-up-service-monitoring", "service-monitoring-needs-trust"),
+        ("open-monitoring-firewall", "service-monitoring-needs-firewall"),
+        ("set-service-recovery-options", "service-monitoring-needs-recovery-options"),
+    ),
+    "replica_authentication": (
+        ("open-replica-http", "replica-runs-over-http"),
+        ("issue-replica-certificates", "replica-certificate-requirements"),
+        ("issue-replica-certificates", "replica-runs-over-http"),
+    ),
+    "replica_broker": (
+        ("create-replica-broker", "replica-broker-per-clustered-site"),
+        ("create-replica-broker", "replica-broker-needs-name-and-address"),
+    ),
+    "planned": (("rehearse-planned-failover", "replica-planned-swaps-roles"),),
+    "unplanned": (
+        ("decide-when-failover-is-final", "replica-loses-up-to-an-interval"),
+        ("plan-reverse-replication", "replica-reverses-after-unplanned"),
+    ),
+    "drills": (("rehearse-test-failover", "replica-drills-are-regular"),),
+}
+"""By setting: a task or finding, and the record whose ``settings.value.RECORD`` or
+``settings.why.RECORD`` it calls for. Only what the rules conclude is printed, so it fits the release.
+"""
+
+
+class Cells(NamedTuple):
+    """The value of a setting and its reason."""
+
+    value: str
+    why: str
+
+
+Row = tuple[str, str, str]
+Describe = Callable[[Context, str], Cells | None]
+"""The cells of the site or workload of that name; None where the setting does not arise."""
+
+
+def table(context: Context, title: str, rows: Iterable[Row]) -> Iterator[str]:
+    """The rows under their head."""
+    return context.table(title, context.columns("setting", "value", "why", area="settings"), rows)
+
+
+def details(context: Context, setting: str, subject: str, name: str, cell: str) -> Iterator[str]:
+    """The parts of a ``value`` or ``why`` that hold for one site or workload, with sources."""
+    for note, key in DETAILS.get(setting, ()):
+        if (subject, name, note) in context.firm_notes:
+            record = guidance()[key]
+            if text := first_phrase([f"settings.{cell}.{key}"], context.language, **record.values):
+                yield context.cite(text, record)
+
+
+def detailed(context: Context, setting: str, subject: str, name: str, cells: Cells) -> Cells:
+    """Cells with the details of their setting; empty parts are left out."""
+    values = filter(None, [cells.value, *details(context, setting, subject, name, "value")])
+    why = [cells.why, *details(context, setting, subject, name, "why")]
+    return Cells(context.join(values), context.sentences(why))
+
+
+def of_sites(context: Context, setting: str, describe: Describe) -> Iterator[Row]:
+    """The rows of a setting of sites, or of their clusters where those differ."""
+    cases = grouped(
+        (cells, name)
+        for site in context.sites
+        for cells, names in context.by_cluster(site, partial(_described, describe, site)).items()
+        for name in names
+    )
+    clustered = {own.site for own in context.blueprint.clusters.values() if own.clustered}
+    return _rows(context, setting, cases, "site", (set(context.sites), clustered))
+
+
+def _described(describe: Describe, name: str, context: Context) -> Cells | None:
+    return describe(context, name)
+
+
+def of_workloads(
+    context: Context, setting: str, describe: Describe, everyone: Collection[str] = ()
+) -> Iterator[Row]:
+    """The rows of a setting of workloads; a row for ``everyone`` names nobody."""
+    cases = grouped((describe(context, own.name), own.name) for own in context.workloads)
+    return _rows(context, setting, cases, "workload", (set(everyone or context.blueprint.workloads),))
+
+
+def _rows(
+    context: Context,
+    setting: str,
+    cases: Mapping[Cells | None, list[str]],
+    subject: str,
+    unnamed: Sequence[set[str]],
+) -> Iterator[Row]:
+    title = context.text(f"settings.name.{setting}")
+    present = {cells: names for cells, names in cases.items() if cells and cells.value}
+    for cells, names in present.items():
+        value = capitalised(cells.value)
+        if len(present) > 1 or set(names) not in unnamed:
+            whom = capitalised(context.whom(names, subject))
+            value = context.text("settings.for", value=value, whom=whom)
+        yield title, value, cells.why or "–"
+
+
+def of_decision(
+    context: Context,
+    topic: str,
+    explain: Callable[[Context, DecisionTaken], Cells] | None = None,
+    everyone: Collection[str] = (),
+) -> Iterator[Row]:
+    """The rows of a decision. ``explain`` words an option that is chosen on its merits."""
+
+    def describe(own: Context, name: str) -> Cells | None:
+        decision = own.advice.decision(topic, name)
+        if not (decision.shown and may_be_in_force(own.advice, decision)):
+            return None
+        built = own.built(decision).option
+        special = own.sentences(options.departures(own, decision))
+        if (topic, built, special) == ("replica_broker", "nothing", ""):
+            return None
+        value = first_phrase([f"settings.option.{topic}.{built}"], own.language) or (
+            own.option(topic, built) if built else own.label("option.none")
+        )
+        why = ""
+        if built and built == decision.chosen and not override_of(own.advice, decision):
+            explained = explain(own, decision) if explain else None
+            value = (explained and explained.value) or value
+            why = explained.why if explained else options.merit(own, decision)
+        cells = Cells(options.marked(own, value, decision), why)
+        value, why = detailed(own, topic, decision.subject, name, cells)
+        return Cells(value, own.sentences([why, special]))
+
+    if DECISIONS[topic].subject == "site":
+        return of_sites(context, topic, describe)
+    return of_workloads(context, topic, describe, everyone)

@@ -1,0 +1,86 @@
+"""The loss of a site: how each kind of copy works, or what one would take."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from documents.chapters import options, protection
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Workload
+from knowledge.guidance import figure, guidance
+from knowledge.search.proposals.method_rows import support_for
+from knowledge.tables.method_support import SupportLevel
+from knowledge.text.estate.assessment import span_text
+
+_RECORDS = {
+    HYPER_V_REPLICA: "replica-copies-to-another-host",
+    "log-shipping": "log-shipping-sends-backups",
+    "dfs-replication": "dfs-replication-keeps-copies",
+    "storage-replica": "storage-replica-between-clusters",
+    "stretched-cluster": "stretched-cluster-survives-a-place",
+    "azure-site-recovery": "site-recovery-to-azure",
+}
+_LOSS = "replica-may-lose-two-intervals"
+
+
+def section(context: Context) -> Iterator[str]:
+    """A sentence for each kind of copy, and what holds only for some systems."""
+    workloads = context.workloads
+    alike = grouped((kind, own) for own in workloads for kind in _kinds(context, own))
+    if [*alike] == ["nothing"]:
+        texts = [context.text("why_design.copy.nothing.at-all"), *_what_replica_takes(context)]
+    else:
+        texts = []
+        for kind, group in sorted(alike.items(), key=lambda entry: entry[0] == "nothing"):
+            whom = context.whom(workload.name for workload in group)
+            text = context.text(f"why_design.copy.{kind}", whom=whom)
+            records = [guidance()[_RECORDS[kind]]] if kind in _RECORDS else []
+            if kind == "application":
+                records = protection.stated_source(context, group, "second_copy")
+            texts.append(context.cite(text, *records))
+    blueprint, names = context.blueprint, {workload.name for workload in workloads}
+    added = (vm for vm in blueprint.added_controllers if vm.workload in names)
+    if sites := [blueprint.clusters[vm.cluster].site for vm in added]:
+        texts.append(context.text("why_design.controllers", sites=context.whom(sites, "site")))
+    yield context.sentences(texts)
+    decisions = (context.advice.decision("second_copy", workload.name) for workload in workloads)
+    yield from options.remarks(
+        context, {decision.name: options.departures(context, decision) for decision in decisions}
+    )
+
+
+def _kinds(context: Context, workload: Workload) -> Iterator[str]:
+    """What is left of a workload when its site is lost."""
+    copy, clusters = workload.copy, context.blueprint.clusters
+    if protection.is_backed_by_peers(context, workload):
+        yield "peers"
+    elif copy and (clusters[copy.target].site != workload.site or clusters[copy.source].stretched):
+        yield copy.kind
+    elif not workload.offsite:
+        yield "same-site" if copy else "nothing"
+    if workload.offsite:
+        yield workload.offsite.kind
+
+
+def _what_replica_takes(context: Context) -> Iterator[str]:
+    """The usual way to a second site, unless the hosts or all the products rule it out."""
+    refused = [
+        name
+        for names in context.groups
+        if support_for(context.advice, names[0], Event.SITE, HYPER_V_REPLICA).level
+        is SupportLevel.NOT_SUPPORTED
+        for name in names
+    ]
+    if len(refused) == len(context.blueprint.workloads):
+        return
+    loss = (figure(_LOSS, "five_minutes_s"), figure(_LOSS, "five_minutes_twice_s"))
+    text = context.text("why_design.replica.would", loss=span_text(loss, context.language))
+    yield context.cite(text, guidance()[_RECORDS[HYPER_V_REPLICA]])
+    broker = guidance()["replica-broker-per-clustered-site"]
+    yield context.cite(context.text("why_design.replica.takes"), broker)
+    if refused:
+        support = (support_for(context.advice, own, Event.SITE, HYPER_V_REPLICA) for own in refused)
+        records = (guidance()[own.record] for own in support if own.record)
+        text = context.text("why_design.replica.not-for", whom=context.whom(refused))
+        yield context.cite(text, *records)

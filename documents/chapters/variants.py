@@ -1,0 +1,122 @@
+"""The designs that were compared, in one table."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from math import inf
+
+from documents.chapters.options import verdict_cell
+from documents.writing.context import Context
+from documents.writing.markdown import escape
+from facts.prices import Kind
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.blueprint.model import Event
+from knowledge.search.proposals.ranking import CLOSE_CALLS, manual_workloads, standing
+from knowledge.search.proposals.variants import Variant, variants_of
+from knowledge.text.estate.assessment import event_key, requirement_text, span_text
+from knowledge.text.fields import in_words
+from knowledge.text.search import trade_offs
+from knowledge.text.search.costs import ratio_text
+from knowledge.text.search.proposals import cost_basis_text, name_of
+
+_IN_OTHER_COLUMNS = ("hosts", "cores", "price")
+
+
+def compared(context: Context) -> Sequence[Variant]:
+    """The design of the document, then its rivals; none if it has none."""
+    found = variants_of(context.advice)
+    if len(found) < 2 or found[0].design != context.advice.design:
+        return ()
+    return sorted(found, key=lambda variant: bool(variant.condition))
+
+
+def section(context: Context) -> Iterator[str]:
+    """What each design takes, how it recovers, and why it is chosen or not."""
+    variants = compared(context)
+    chosen, *others = variants
+    outages = [trade_offs.longest_outages(variant) for variant in variants]
+    events = [event for event in (Event.HOST, Event.SITE) if any(event in own for own in outages)]
+    figures = {event: [_outage(context, own.get(event)) for own in outages] for event in events}
+    events = [event for event in events if len(set(figures[event])) > 1] or events[:1]
+    kinds = dict.fromkeys(cluster.storage.kind for cluster in context.blueprint.clusters.values())
+    yield context.sentences(
+        [
+            context.text("why_design.variants", count=len(variants)),
+            *(context.text("why_design.variants.s2d") for kind in kinds if kind == "s2d"),
+        ]
+    )
+    verdicts = [_chosen(context, chosen, others[0]), *(_rival(context, chosen, v) for v in others)]
+    rows = [
+        [
+            escape(name_of(variant, context.language)),
+            *_quantities(variant),
+            context.series(figures[event][place] for event in events) or "–",
+            verdicts[place],
+        ]
+        for place, variant in enumerate(variants)
+    ]
+    after = context.series(
+        context.text(f"why_design.after.{event_key(event, context.blueprint)}") for event in events
+    )
+    head = [
+        *context.columns("design", "hosts", "licences", area="why_design"),
+        context.text("why_design.column.outage-after", events=after),
+        *context.columns("verdict"),
+    ]
+    yield from context.table(context.text("rationale.section.variants"), head, rows, (1, 2))
+    if basis := cost_basis_text(variants, context.language):
+        yield escape(basis) if chosen.design.prices else context.text("why_design.variants.costs")
+
+
+def _quantities(variant: Variant) -> Iterator[str]:
+    assessment = assessment_of(variant.advice)
+    hosts = sum(cluster.hosts or 0 for cluster in assessment.blueprint.clusters.values())
+    cores = sum(item.count for item in assessment.order if item.kind is Kind.WINDOWS_LICENCE)
+    return (f"{count:,}" if count else "–" for count in (hosts, cores))
+
+
+def _outage(context: Context, row: Row | None) -> str:
+    if row is None or row.status is Status.UNKNOWN:
+        return "–"
+    if row.achieved is None or row.achieved[0] == inf:
+        return context.text("methods.outage.unbounded")
+    return span_text(row.achieved, context.language)
+
+
+def _chosen(context: Context, chosen: Variant, rival: Variant) -> str:
+    lead = None if rival.condition else standing(chosen.measures, rival.measures)
+    if lead is None:
+        return verdict_cell(context, "chosen")
+    reason = context.text(f"proposals.why.{lead.measure}")
+    if not lead.firm:
+        reason = context.text("proposals.why.open", reason=reason)
+    cost = rival.measures.cost_against(chosen.measures)
+    close = cost and not cost.sign and any(lead.measure == own.measure for own in CLOSE_CALLS)
+    parts = [context.text("proposals.why.close") if close else "", reason]
+    return verdict_cell(context, "chosen", more=context.sentences(parts))
+
+
+def _rival(context: Context, chosen: Variant, rival: Variant) -> str:
+    """What it misses, else what it lacks or adds; then its cost and its conditions."""
+    language = context.language
+    missed = trade_offs.worse_rows(rival, chosen)
+    refused = [row for row in missed if row.status is Status.NOT_MET]
+    if missed:
+        verdict = "insufficient" if refused else "at-risk"
+        names = dict.fromkeys(requirement_text(row, language) for row in refused or missed)
+        reason = context.text(f"why_design.misses.{verdict}", what=context.names(names))
+    elif manual_workloads(rival.advice) - manual_workloads(chosen.advice):
+        verdict, reason = "discouraged", context.text("why_design.variants.manual")
+    else:
+        extra = [*trade_offs.extra_cost(rival, chosen, language, without=_IN_OTHER_COLUMNS)]
+        what = extra and escape(in_words(extra, language, "and"))
+        verdict, reason = "possible", context.text("why_design.takes", what=what) if what else ""
+    more = []
+    if cost := rival.measures.cost_against(chosen.measures):
+        ratio = ratio_text(cost, context.text("cost.recommended"), language)
+        more.append(context.text("why_design.variants.cost", ratio=ratio))
+    if rival.condition:
+        condition = context.text(f"proposals.takes.{rival.condition}")
+        more.append(context.text("why_design.variants.condition", what=condition))
+    return verdict_cell(context, verdict, reason, context.sentences(more))

@@ -1,0 +1,147 @@
+# The chapter "Why this design" of the rationale. What stands in braces is filled in, as Markdown.
+column.design: {en: Design, ja: 構成案}
+column.hosts: {en: Hosts, ja: ホスト (台)}
+column.licences: {en: Windows core licences, ja: Windows ライセンス (コア)}
+column.outage-after: {en: "Outage ({events})", ja: "停止時間 ({events})"}
+column.vms: {en: VMs, ja: 対象}
+column.local: {en: Protection within the site, ja: ホスト故障への備え}
+column.remote: {en: Second copy, ja: 複製}
+column.method: {en: Method, ja: 方式}
+column.outage: {en: Outage, ja: 停止時間}
+column.loss: {en: Data lost, ja: データ損失}
+column.support.microsoft: {en: "Microsoft's support and its conditions", ja: Microsoft のサポートと条件}
+column.support.vendor: {en: Support and its conditions, ja: サポートと条件}
+column.shared-storage: {en: Shared storage, ja: 共有ストレージ}
+column.condition: {en: Condition, ja: 条件}
+
+# A verdict, then a clause, sentences, or both.
+cell.clause: {en: "{word}: {reason}", ja: "{word}　{reason}"}
+cell.sentences: {en: "{word}. {more}", ja: "{word}　{more}"}
+cell.both: {en: "{word}: {reason}. {more}", ja: "{word}　{reason}。{more}"}
+verdict.chosen: {en: Chosen, ja: ◎ 採用}
+verdict.chosen-despite: {en: Chosen, ja: △ 採用}
+verdict.recommended: {en: Recommended, ja: ○ 推奨}
+verdict.possible: {en: Possible, ja: ○ 採用可}
+verdict.discouraged: {en: Discouraged, ja: △ 推奨しない}
+verdict.at-risk: {en: At risk, ja: △ 未達のおそれ}
+verdict.open: {en: Open, ja: △ 判定保留}
+verdict.insufficient: {en: Not enough, ja: × 要件未達}
+verdict.not-supported: {en: Not supported, ja: × サポート対象外}
+verdict.impossible: {en: Not possible here, ja: × 採用不可}
+misses.insufficient: {en: "misses {what}", ja: "{what}を満たさない"}
+misses.at-risk: {en: "may miss {what}", ja: "{what}を満たさないおそれがある"}
+takes: {en: "adds {what}", ja: "{what}を追加"}
+
+variants: {en: "{count} designs were sized for the same VMs.", ja: "同じ仮想マシンを前提に、{count} つの構成案を比較した。"}
+variants.s2d:
+  en: Storage Spaces Direct (S2D) pools the drives of the hosts and needs no storage system. In return, the team that runs the hosts also runs the storage.
+  ja: 記憶域スペース ダイレクト (S2D) はホストの内蔵ドライブを束ねるため、ストレージ装置が不要である。その代わり、ホストの担当者がストレージも運用することになる。
+variants.manual: {en: no automatic restart, ja: 自動では再起動しない}
+variants.cost: {en: "It costs {ratio}.", ja: "費用は{ratio}。"}
+variants.costs: {en: "Costs are our estimate; only a quotation settles a close call.", ja: 費用は概算による比較である。僅差の場合は見積もりで確認する。}
+variants.condition: {en: "It takes {what}.", ja: "前提は、{what}。"}
+after.host-loss: {en: host failure, ja: ホスト故障時}
+after.site-loss: {en: loss of the site, ja: サイト被災時}
+after.location-loss: {en: loss of a building, ja: 1 棟被災時}
+
+protection: {en: 'Protection of each system', ja: システムごとの保護方式}
+host.restart-and-live-migration:
+  en: The host cluster restarts the VMs of a failed host, and moves running ones for maintenance.
+  ja: ホスト クラスターは、故障したホストの仮想マシンを自動で再起動し、保守時は稼働させたまま別のホストへ移動する。
+host.restart-only: {en: "A move for maintenance causes a short outage; after a failure, the cluster restarts the VMs.", ja: 保守時の移動には短時間の停止を伴う。故障時は、クラスターが自動で再起動する。}
+host.restart-alone: {en: "A move for maintenance needs a shutdown; after a failure, the cluster restarts the VMs.", ja: 保守時の移動にはシャットダウンが必要である。故障時は、クラスターが自動で再起動する。}
+host.copy: {en: "No cluster restarts the VMs, so a host failure is covered only by the second copy.", ja: クラスターによる再起動がないため、ホストの故障には複製だけで備える。}
+host.nothing: {en: "No cluster restarts the VMs: they stay down until their host is repaired.", ja: クラスターによる再起動がないため、ホストが復旧するまで仮想マシンは停止する。}
+host.one-maker: {en: Running VMs can move only between hosts with processors of one vendor., ja: 稼働させたまま移動できるのは、プロセッサのメーカーが同じホストの間に限られる。}
+partners: {en: "For {whom}, another server is already running and can take over.", ja: "{whom}は、複数のサーバーを稼働させ、残るサーバーが引き継ぐ。"}
+partners.needed:
+  en: "For {whom}, a restart can take too long, so another server is already running and takes over."
+  ja: "{whom}は、再起動では間に合わないおそれがあるため、複数のサーバーを稼働させ、残るサーバーが引き継ぐ。"
+partners.added: {en: "The design adds {vms} for this.", ja: "このために仮想マシンを{vms}追加する。"}
+saves-enterprise:
+  en: An availability group of all these servers would need the Enterprise edition, because Standard allows only two replicas.
+  ja: すべてのサーバーで可用性グループを構成する案は、Standard ではレプリカが 2 つまでのため、Enterprise エディションが必要になる。
+
+methods.host-loss: {en: "Methods for **{whom}** when a host fails ({limits}):", ja: "{whom}について、ホスト故障時の保護方式を次の表で比較する (要件: {limits})。"}
+methods.site-loss: {en: "Methods for **{whom}** when the site is lost ({limits}):", ja: "{whom}について、サイト被災時の保護方式を次の表で比較する (要件: {limits})。"}
+limit.rto: {en: "back within {time}", ja: "{time}以内に復旧"}
+limit.rto.none: {en: no outage, ja: 無停止}
+limit.rpo: {en: "at most {time} of data lost", ja: "データ損失{time}以内"}
+limit.rpo.none: {en: no data lost, ja: データ損失なし}
+limit.none: {en: no limit is set on the outage, ja: 停止時間の上限なし}
+for: {en: "For {whom}: {text}", ja: "{whom}は、{text}"}
+but: {en: "For {whom}: **{word}**.", ja: "ただし、{whom}は「{word}」。"}
+remedy: {en: "What would work: {text}", ja: "対処: {text}"}
+wait: {en: "{own}; with the wait for {whom}: {total}", ja: "{own} ({whom}の復旧待ちを含めると、{total})"}
+needs-disks: {en: Needs shared storage., ja: 共有ストレージが必要である。}
+write-order: {en: These hosts always keep the write order., ja: 本設計のホストでは、書き込み順序は常に保持される。}
+combined: {en: guest cluster on a host cluster, ja: ホスト クラスターとの併用になる}
+adds.nothing: {en: adds no VM, ja: 追加の構成が不要}
+adds.machines: {en: "{vms}", ja: "仮想マシン{vms}"}
+adds.more-machines: {en: further VMs, ja: 仮想マシン}
+adds.replicas: {en: room for the replicas, ja: レプリカの容量}
+adds.site: {en: a second site, ja: 第 2 サイト}
+adds.disks: {en: shared disks, ja: 共有ディスク}
+adds.witness: {en: a witness, ja: クォーラム監視}
+adds.licences: {en: licences, ja: ライセンス}
+support-of-method:
+  en: The statements on support concern the method; the operating system of these VMs is itself out of support.
+  ja: サポートの記載は方式についてのものである。対象の仮想マシンには、OS 自体のサポートが終了したものがある。
+room-unchecked: {en: Room on the hosts was checked only for the chosen method., ja: ホストの容量は、採用した方式についてのみ確認した。}
+balancing:
+  en: No VM is known to be free of data of its own, and load balancing suits only such servers.
+  ja: データを持たないと確認できた仮想マシンはなく、そのようなサーバー向けの負荷分散は採用しない。
+
+combining: {en: There are two views., ja: 併用には 2 つの見解がある。}
+combined-clustering-recommended:
+  en: Microsoft recommends running the nodes of a guest cluster on different hosts of a host cluster, which protects the application at both levels.
+  ja: Microsoft は、ゲストとホストの両方で保護できるため、ゲスト クラスターのノードをホスト クラスターの別々のホストに置くことを推奨している。
+combined-clustering-discouraged:
+  en: A community design guide of 2012 advises against the combination because of its complexity.
+  ja: 一方、2012 年のコミュニティの設計ガイドは、構成が複雑になるため推奨していない。
+combining.discourage:
+  en: "The house rule of this design prefers the simpler operation: a guest cluster only where a requirement calls for one."
+  ja: 本書は運用の簡素さを優先し、要件上必要な場合に限って併用する方針とする。
+combining.allow: {en: The house rule of this design follows Microsoft and allows the combination., ja: 本書は Microsoft の見解に従い、併用を認める方針とする。}
+combining.against: {en: The house rule discourages a guest cluster on a host cluster., ja: ホスト クラスターとゲスト クラスターの併用は、本書の方針では推奨しない。}
+combining.unused: {en: "No VM runs in a guest cluster. One would need shared storage of one of these kinds:", ja: 本設計では併用しない。将来併用する場合は、次のいずれかの共有ストレージが必要である。}
+combining.unused.but-groups:
+  en: "No VM runs in a guest cluster with shared disks; availability groups share none. One would need storage of one of these kinds:"
+  ja: 本設計には、ディスクを共有するゲスト クラスターはない (可用性グループや DAG はディスクを共有しない)。将来併用する場合は、次のいずれかの共有ストレージが必要である。
+combining.used.specified: {en: "For {whom}, the two are combined as specified.", ja: "{whom}は、指定に従って併用する。"}
+combining.used.slow-restart: {en: "For {whom}, the two are combined because a restart can take too long.", ja: "{whom}は、再起動では間に合わないおそれがあるため併用する。"}
+combining.used.best: {en: "For {whom}, the two are combined because no other method suits the requirements better.", ja: "{whom}は、ほかに要件に適した方式がないため併用する。"}
+combining.storage: {en: The shared storage is among the settings., ja: 共有ストレージは基盤設計に示す。}
+disks: {en: Shared storage for a guest cluster, ja: ゲスト クラスターの共有ストレージ}
+disks.iscsi: {en: "Needs an iSCSI target; use multipath I/O (MPIO) in the guest.", ja: iSCSI ターゲットが必要である。ゲスト内の経路はマルチパス I/O (MPIO) で二重化する。}
+disks.virtual-fibre-channel: {en: The SAN and the adapters must support NPIV., ja: SAN と HBA が NPIV に対応している必要がある。}
+disks.smb3: {en: "Guests from Windows Server 2012 on; the share must be continuously available.", ja: Windows Server 2012 以降のゲストと、継続的可用性を備えた共有が必要である。}
+disks.shared-vhdx: {en: "On these hosts it cannot be resized, backed up or replicated.", ja: このホストでは、サイズ変更、バックアップ、複製ができない。}
+disks.vhd-set: {en: "For guests before Windows Server 2016, Microsoft's support is unclear.", ja: Windows Server 2016 より前のゲストでは、Microsoft のサポートが明確でない。}
+
+copy.at: {en: "{what}, at {site}", ja: "{what}、複製先は{site}"}
+copy.extended: {en: "{what} (extended to {site})", ja: "{what} (さらに{site}へ拡張)"}
+copy.peers.label: {en: domain controllers at other sites, ja: 他サイトのドメイン コントローラーで代替}
+copy.peers: {en: "For {whom}, no copy is needed, because controllers at another site hold the same directory.", ja: "{whom}は、別のサイトのドメイン コントローラーが同じディレクトリを保持するため、複製は不要である。"}
+copy.nothing: {en: "No copy is kept of {whom}; after a loss, the only way back is to rebuild or restore.", ja: "{whom}は複製しないため、被災時は再構築またはバックアップからの復元が必要になる。"}
+copy.nothing.at-all: {en: No copy of the VMs is kept elsewhere., ja: 仮想マシンは別の場所に複製しないため、被災時は再構築またはバックアップからの復元が必要になる。}
+copy.same-site: {en: "The copies of {whom} stay at the same site, so they do not protect against its loss.", ja: "{whom}の複製は同じサイト内にあるため、サイトの被災への備えにはならない。"}
+copy.application: {en: "For {whom}, a server that runs in the second place receives the changes and can take over.", ja: "{whom}は、複製先でもサーバーを稼働させて変更を反映し、被災時はそのサーバーに切り替える。"}
+copy.hyper-v-replica: {en: "Hyper-V Replica copies whole VMs, which stay off until an operator starts them.", ja: Hyper-V レプリカは仮想マシン全体を複製し、被災時は担当者がレプリカを起動する。}
+copy.log-shipping: {en: "With log shipping, a second SQL Server restores the logs, and an operator puts it into service.", ja: ログ配布では、2 台目の SQL Server にログを適用しておき、被災時は担当者が切り替える。}
+copy.dfs-replication: {en: DFS Replication keeps the files on a second file server., ja: DFS レプリケーションは、2 台目のファイル サーバーにファイルを複製する。}
+copy.storage-replica: {en: "Storage Replica copies the volumes, and an operator starts the VMs from the copy.", ja: 記憶域レプリカはボリュームを複製し、被災時は担当者が複製先で仮想マシンを起動する。}
+copy.array-replication: {en: "The storage systems copy the volumes, and an operator starts the VMs from the copy.", ja: ストレージ装置がボリュームを複製し、被災時は担当者が複製先で仮想マシンを起動する。}
+copy.stretched-cluster: {en: "The cluster has hosts and storage in both locations, so VMs can restart in the one that remains.", ja: クラスターのホストとストレージを 2 か所に置くため、被災していない側で仮想マシンを再起動できる。}
+copy.azure-site-recovery: {en: "Azure Site Recovery copies whole VMs to Azure, where an operator starts them.", ja: Azure Site Recovery は仮想マシン全体を Azure に複製し、被災時は担当者が切り替える。}
+copy.backup-restore: {en: "For {whom}, an off-site backup is restored to replacement hosts.", ja: "{whom}は、被災後に遠隔地バックアップから代替のホストへ復元する。"}
+controllers:
+  en: "One domain controller is added at each site that would otherwise have none while its line is down ({sites})."
+  ja: "回線の障害中にドメイン コントローラーを利用できなくなるサイト ({sites}) には、1 台ずつ追加する。"
+replica.would:
+  en: "Hyper-V Replica to a second site would limit the data lost to {loss}, by our planning figure. An operator would start the copies."
+  ja: "Hyper-V レプリカで第 2 サイトに複製すれば、データ損失を{loss} (計画値) に抑えられる。レプリカは担当者が起動する。"
+replica.takes:
+  en: It needs hosts at that site, a line, and a Replica Broker on each cluster that receives copies, also for failing back.
+  ja: これには、複製先のホストと回線のほか、切り戻しを含めて複製を受信する各クラスターにレプリカ ブローカーが必要である。
+replica.not-for: {en: "It is no option for {whom}.", ja: "ただし、{whom}には使用できない。"}
