@@ -13,10 +13,12 @@ from documents.chapters import (
     capacity,
     changes,
     effects,
+    methods,
     purchase,
     refused,
     risks,
     scope,
+    settings,
     summary,
     unchecked,
     vsphere,
@@ -47,7 +49,7 @@ _OUTLINE = {
         Section("failures", effects.section, _has_machines),
     ),
     "why": why.SECTIONS,
-    "settings": why.SETTINGS,
+    "settings": settings.SECTIONS,
     "load": (Section("capacity", capacity.section), Section("order", purchase.section)),
     "vsphere": vsphere.SECTIONS,
     "risks": (
@@ -189,9 +191,11 @@ def _appendices(context: Context) -> dict[str, list[str]]:
         "report.load.copies": calculations.copies(context),
         "rationale.section.counting": purchase.arithmetic(context),
         "report.load.failures": calculations.failures(context),
+        "rationale.section.waves": vsphere.for_the_engineer(context),
     }
     options = {
         "rationale.section.ways": proposed.other_solutions(context),
+        "rationale.section.site-methods": methods.for_the_site(context),
         "rationale.section.alternatives": alternatives(context, MAIN),
     }
     advice, drawings = context.advice, context.drawings

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from documents.chapters import protection
+from documents.chapters import options, protection
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
@@ -14,7 +14,6 @@ from knowledge.reasoning.explain.overridden import override_of
 from knowledge.search.changes import answer_at
 from knowledge.search.proposals.method_remedies import HOUSE_RULE
 from knowledge.tables.method_support import shared_disks_on
-from knowledge.text.grounds import is_proposed
 from knowledge.text.search.method_reasons import COMBINING
 from knowledge.text.sentences import capitalised
 
@@ -61,12 +60,9 @@ def section(context: Context) -> Iterator[str]:
 def _cause(context: Context, workload: Workload) -> str:
     decision = context.advice.decision("guest_layer", workload.name)
     stated = workload.origins.get("deployment") in (Origin.GIVEN, Origin.IMPORTED)
-    wished = decision.option("guest-cluster").wished and not is_proposed(
-        context.advice, "workload", workload.name, "wishes.guest_layer"
-    )
-    if (stated and workload.deployment != "standalone") or wished:
-        return "specified"
-    if override_of(context.advice, decision):
+    wish = options.stated_wish(context, decision)
+    asked_for = (wish and wish.id == "guest-cluster") or override_of(context.advice, decision)
+    if asked_for or (stated and workload.deployment != "standalone"):
         return "specified"
     return "slow-restart" if protection.restart_is_slow(workload) else "best"
 

@@ -7,17 +7,24 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from documents.chapters.options import verdict_cell
+from documents.chapters.protection import is_backed_by_peers
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape, prose
-from knowledge.estate.assessment.model import Measure, Status
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Requirement, Workload
-from knowledge.guidance import guidance
-from knowledge.reasoning.advisor import facts_of
+from knowledge.estate.assessment.model import Measure
+from knowledge.estate.blueprint.model import (
+    CONTROLLER,
+    HYPER_V_REPLICA,
+    Event,
+    Requirement,
+    Workload,
+)
+from knowledge.guidance import Guidance, guidance
+from knowledge.reasoning.decisive import decisive
 from knowledge.rules import applies_to
 from knowledge.search.proposals.deployments import BALANCERS
 from knowledge.search.proposals.method_changes import chosen_method
-from knowledge.search.proposals.method_rows import Need, rank, support_for
+from knowledge.search.proposals.method_rows import Need, rank, support_for, values_of
 from knowledge.search.proposals.methods import (
     MAIN_COPIES,
     METHODS,
@@ -30,14 +37,15 @@ from knowledge.search.remedies import is_shortage
 from knowledge.tables.method_support import DISKS, SupportLevel
 from knowledge.terms import Verdict
 from knowledge.text.estate import order
-from knowledge.text.estate.assessment import required_text, span_text
+from knowledge.text.estate.assessment import span_text
 from knowledge.text.estate.systems import kind_name
 from knowledge.text.explanation import duration_text, option_label
 from knowledge.text.fields import in_words
+from knowledge.text.search.method_names import method_label
 from knowledge.text.search.method_reasons import COMBINING
 from knowledge.text.search.method_remedies import remedy_text
 from knowledge.text.search.methods import method_text
-from knowledge.text.search.support import support_text
+from knowledge.text.search.support import support_conditions, support_text
 from knowledge.text.sentences import capitalised
 
 MAX_TABLES, MAX_CASES = 3, 2
@@ -90,8 +98,18 @@ def _compared(context: Context, event: Event) -> list[list[_Case]]:
     # no vendor has said anything of an unnamed application
     named = [product for product in products if product != "other"] or [*products]
     databases = [product for product in named if product in _DATABASES]
-    leading = [*databases, *[product for product in named if product not in databases][:1]]
-    return [_cases(context, products[product], event) for product in leading[:MAX_TABLES]]
+    others = [product for product in named if product not in databases][:1]
+    if databases and others and not _is_telling(context, products[others[0]][0], event):
+        others = []
+    leading = [*databases, *others][:MAX_TABLES]
+    return [_cases(context, products[product], event) for product in leading]
+
+
+def _is_telling(context: Context, workload: Workload, event: Event) -> bool:
+    """Whether it has a limit, and no server at another site evens out the methods' times."""
+    need, copy = _need(workload, event), workload.copy
+    relieved = is_backed_by_peers(context, workload) or (copy and copy.remote and copy.automatic)
+    return need is not None and need.rto is not None and not relieved
 
 
 def _cases(context: Context, workloads: Sequence[Workload], event: Event) -> list[_Case]:
@@ -132,10 +150,25 @@ def _table(context: Context, cases: Sequence[_Case], event: Event) -> Iterator[s
         if method.workload or not (method.cannot_apply or method.id in BALANCERS)
     ]
     settled = any(method.chosen and method.holds for method in shown)
-    rows = [_row(context, cases, method, with_remedy=not settled) for method in shown]
+    tried = [
+        sorted(((case.table.method(event, row.id), case) for case in cases), key=_standing)
+        for row in shown
+    ]
+    tried.sort(key=lambda own: _standing(own[0]))
+    rows = [_row(context, own, with_remedy=not settled) for own in tried]
     vendor = "vendor" if first.workload.product in ("other", "oracle-database") else "microsoft"
     head = context.columns("method", "outage", "loss", f"support.{vendor}", area="why_design")
-    yield from context.table(capitalised(title), [*head, *context.columns("verdict")], rows)
+    yield from context.table(title, [*head, *context.columns("verdict")], rows)
+    if (
+        first.workload.product == CONTROLLER
+        and context.blueprint.controllers_of(first.workload.site)[1:]
+    ):
+        yield context.text("why_design.other-controller")
+
+
+def _standing(entry: tuple[Method, _Case]) -> tuple[bool, bool, float]:
+    method, _ = entry
+    return not method.chosen, method.workload is None, -rank(method.verdict)
 
 
 def _limits(context: Context, workload: Workload, event: Event) -> str:
@@ -151,22 +184,30 @@ def _limits(context: Context, workload: Workload, event: Event) -> str:
     return context.join(limits) or context.text("why_design.limit.none")
 
 
-def _row(context: Context, cases: Sequence[_Case], row: Method, *, with_remedy: bool) -> list[str]:
+def _row(
+    context: Context, tried: Sequence[tuple[Method, _Case]], *, with_remedy: bool
+) -> list[str]:
     """One method for all cases: the best of them, then for whom it fares worse."""
-    tried = [(case.table.method(row.event, row.id), case) for case in cases]
-    (best, own), *others = sorted(
-        tried, key=lambda entry: (entry[0].workload is None, -rank(entry[0].verdict))
-    )
+    (best, own), *others = tried
     built = [method for method, _ in tried if method.workload]
     slowest = max(built, key=lambda method: (method.figures[0] or (0, 0))[1], default=best)
     words = method_text(slowest, context.language)
     support = [_support(context, best)]
-    verdict, reason, more = _verdict(context, best, single=len(cases) == len(own.names) == 1)
+    verdict, reason, more = _verdict(context, best, single=not others and len(own.names) == 1)
     for other, case in others:
-        whom = context.whom(case.names)
+        whom, worse = context.whom(case.names), _verdict_key(other)
+        if worse == "not-supported" != verdict:
+            conditions = escape(
+                context.sentences(support_conditions(other.support, context.language))
+            )
+            support.append(context.cite(conditions, *_records(other)))
+            support.append(context.text("why_design.excludes", whom=whom))
+            only = context.text("why_design.only-for", whom=context.whom(own.names))
+            reason = context.text("why_design.clauses", one=only, other=reason) if reason else only
+            continue
         if other.support.level is not best.support.level:
             support.append(context.text("why_design.for", whom=whom, text=_support(context, other)))
-        if (worse := _verdict_key(other)) != verdict:
+        if worse != verdict:
             word = context.text(f"why_design.verdict.{worse}")
             more = context.sentences([more, context.text("why_design.but", whom=whom, word=word)])
     if with_remedy:
@@ -193,18 +234,24 @@ def _support(context: Context, method: Method) -> str:
     """The vendor's statement; the kinds of shared storage have their own section."""
     support, shortened = method.support, bool(context.section("combining"))
     disks = [key for key in support.conditions if key.startswith(DISKS) and shortened]
-    obvious = _NAMED_BY_THE_LABEL if method.workload else ()
+    obvious = [*_NAMED_BY_THE_LABEL] if method.workload else []
+    standalone = context.blueprint.workloads[method.name].deployment == "standalone"
+    if standalone and _WRITE_ORDER in support.conditions:
+        obvious.append("sql-replica-standalone-only")
     kept = tuple(key for key in support.conditions if key not in (*disks, *obvious))
     text = escape(support_text(replace(support, conditions=kept), context.language))
-    texts = [context.cite(text, *(guidance()[key] for key in [support.record] if key))]
+    texts = [context.cite(text, *_records(method))]
     if disks:
         texts.append(context.see(context.text("why_design.needs-disks"), "combining"))
-    if method.id == HYPER_V_REPLICA and _WRITE_ORDER in kept:
+    if standalone and _WRITE_ORDER in kept:
         record = guidance()[_ALWAYS_ORDERED]
-        facts = facts_of(context.advice, "workload", context.advice.alike("workload", method.name)[0])
-        if applies_to(record, "own", {name: fact.value for name, fact in facts.items()}) == "yes":
+        if applies_to(record, "own", values_of(context.advice, method.name)) == "yes":
             texts.append(context.cite(context.text("why_design.write-order"), record))
     return context.sentences(texts)
+
+
+def _records(method: Method) -> list[Guidance]:
+    return [guidance()[key] for key in [method.support.record] if key]
 
 
 def _verdict_key(method: Method) -> str:
@@ -218,24 +265,46 @@ def _verdict_key(method: Method) -> str:
 
 def _verdict(context: Context, method: Method, *, single: bool) -> tuple[str, str, str]:
     """The key of the verdict, its reason as a clause, and further sentences."""
-    key, miss, language = _verdict_key(method), method.miss, context.language
+    key, objection = _verdict_key(method), method.objection
     if key == "not-supported":
         return key, "", ""  # the cell before it says why
-    if miss and miss.event is method.event and miss.measure in (Measure.RTO, Measure.RPO):
-        if miss.achieved and miss.required is not None and not is_shortage(miss):
-            level = "insufficient" if miss.status is Status.NOT_MET else "at-risk"
-            what = required_text(miss, language)
-            return key, context.text(f"why_design.misses.{level}", what=what), ""
-    plain = not (miss or method.conflict or method.remote_first or method.preferred_to)
-    against = method.objection.guidance if method.objection else ()
-    if plain and method.holds and method.need not in (Need.SECOND_CONTROLLER, Need.CURES):
-        if not against:
-            return key, _adds(context, method, single=single), ""
-        if method.combines_clusters and set(against) & set(COMBINING):
-            reason = context.see(context.text("why_design.combined"), "combining")
-            return key, context.series([reason, _adds(context, method, single=single)]), ""
-    words = method_text(method, language, views=False)
-    return key, "", context.cite(escape(words.reason), *words.records)
+    if missed := _missed_limit(context, method):
+        return key, missed, ""
+    if method.id == HYPER_V_REPLICA and objection and objection.slots["decision"] == "pair":
+        return key, context.text("why_design.by-hand"), ""
+    combined = objection is not None and decisive(objection).id in COMBINING
+    special = method.remote_first or method.preferred_to or method.need is Need.SECOND_CONTROLLER
+    if special or not method.holds or (objection and not combined):
+        words = method_text(method, context.language, views=False)
+        return key, "", context.cite(escape(words.reason), *words.records)
+    reason = _adds(context, method, single=single)
+    if combined and not method.chosen:
+        both = context.see(context.text("why_design.combined"), "combining")
+        reason = context.text("why_design.clauses", one=both, other=reason)
+    return key, reason, _conflict(context, method)
+
+
+def _missed_limit(context: Context, method: Method) -> str:
+    """Which figure of its own row exceeds a limit; empty where something else is at fault."""
+    miss = method.miss
+    if not (miss and miss.event is method.event and miss.measure in (Measure.RTO, Measure.RPO)):
+        return ""
+    explained = miss.achieved and miss.required is not None and not is_shortage(miss)
+    return context.text(f"why_design.{miss.measure}.{miss.status}") if explained else ""
+
+
+def _conflict(context: Context, method: Method) -> str:
+    """That the method for the other event would have to change, and to which."""
+    if not (conflict := method.conflict):
+        return ""
+    lost, instead = (
+        prose(method_label(own, context.language)) if own else ""
+        for own in (conflict.chosen, conflict.instead)
+    )
+    objection = conflict.refused and conflict.refused.objection
+    text = context.text(f"why_design.rules-out.{conflict.chosen.event}", method=lost)
+    text = context.cite(text, decisive(objection)) if objection else text
+    return context.sentences([text, instead and context.text("why_design.instead", method=instead)])
 
 
 def _adds(context: Context, method: Method, *, single: bool) -> str:

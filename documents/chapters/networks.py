@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from functools import partial
+from typing import TypeVar
 
 from documents.chapters import options, setting_rows
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
+from documents.writing.markdown import bullets
 from facts.question_bank import NO_LIMIT
 from knowledge.advice import DecisionTaken
 from knowledge.decisions import CONVERGING
@@ -23,48 +25,69 @@ from knowledge.reasoning.explain.shared_ports import (
 from knowledge.text.catalogue import first_phrase
 from knowledge.text.sentences import capitalised
 
+_T = TypeVar("_T", bound=Hashable)
+_Describe = Callable[[Context, str], Iterator[_T]]
 _CABLED = ("fc-san", "shared-sas")
 """Storage that hosts reach over cables of its own."""
 _ASPECTS = ("network_redundancy", "virtual_switch", "network_role")
 
 
 def section(context: Context) -> Iterator[str]:
-    """What holds for the ports of the hosts, and a row for each network."""
-    described = {
-        name: described
-        for site in context.sites
-        for described, names in context.by_cluster(site, partial(_described, site)).items()
-        for name in names
-    }
-    yield from options.remarks(context, {name: own for name, (own, _) in described.items()}, "site")
-    alike = grouped((row, name) for name, (_, own) in described.items() for row in own)
-    rows = [
-        [context.of(network, context.whom(names, "site") * (len(names) < len(described))), *cells]
-        for (network, *cells), names in alike.items()
-    ]
+    """What holds for the ports of the hosts, a row for each network, and what is amiss."""
+    yield from options.remarks(context, _by_name(context, _sentences), "site")
+    rows = [[context.of(name, whom), *cells] for (name, *cells), whom in _merged(context, _rows)]
     head = context.columns("network", "ports", "redundancy", "switch", "role", area="settings")
     if rows:
         used = 4 if all(row[4] == "–" for row in rows) else 5
         title = context.text("settings.title.networks")
         yield from context.table(title, head[:used], [row[:used] for row in rows])
+    yield bullets(
+        context.text("settings.remark", whom=whom, text=text) if whom else text
+        for text, whom in _merged(context, _departures)
+    )
 
 
-def _described(site: str, context: Context) -> tuple[tuple[str, ...], tuple[tuple[str, ...], ...]]:
-    return tuple(_sentences(context, site)), tuple(_rows(context, site))
+def _by_name(context: Context, describe: _Describe[_T]) -> dict[str, tuple[_T, ...]]:
+    """The entries of each site, or of its clusters where those differ."""
+
+    def entries(site: str, own: Context) -> tuple[_T, ...]:
+        return tuple(describe(own, site))
+
+    return {
+        name: own
+        for site in context.sites
+        for own, names in context.by_cluster(site, partial(entries, site)).items()
+        for name in names
+    }
+
+
+def _merged(context: Context, describe: _Describe[_T]) -> Iterator[tuple[_T, str]]:
+    """Each entry once, with the sites that have it unless all do."""
+    by_name = _by_name(context, describe)
+    for entry, names in grouped((own, name) for name in by_name for own in by_name[name]).items():
+        yield entry, context.whom(names, "site") if len(names) < len(by_name) else ""
 
 
 def _sentences(context: Context, site: str) -> Iterator[str]:
     choice, decision = context.blueprint.choice, context.advice.decision(PATTERN, site)
     pattern = choice(PATTERN, site).settled
     if pattern and choice("platform", site).settled == "host-cluster":
-        lacking = [kind for kind in CONVERGING if choice(f"network.{kind}", site).settled == "nothing"]
+        lacking = [
+            kind for kind in CONVERGING if choice(f"network.{kind}", site).settled == "nothing"
+        ]
         if pattern == "separate" and lacking:
             yield context.text("settings.networks.partly-separate", kinds=_name(context, lacking))
         else:
             yield _cited(context, context.text(f"settings.networks.{pattern}"), decision)
     yield _adapters(context, site)
+    if "networks" in context.blueprint.clusters_at(site)[0].unobserved:
+        yield context.label("assessment.recommended.networks")
     yield from options.departures(context, decision)
     yield from setting_rows.details(context, "networks", "site", site, "why")
+
+
+def _departures(context: Context, site: str) -> Iterator[str]:
+    """Where single networks are not as planned, or have a drawback."""
     for kind in may_be_on_their_own(context.advice, site):
         for family in ("network", *_ASPECTS):
             own = context.advice.decision(f"{family}.{kind}", site)
@@ -99,15 +122,19 @@ def _rows(context: Context, site: str) -> Iterator[tuple[str, ...]]:
             ((role_on_shared_ports(advice, site, kind), kind in group.open), kind)
             for kind in group.kinds
         )
-        ports = _ports(context, site, group.kinds[0])
-        for (role, is_open), kinds in roles.items():
+        for place, ((role, is_open), kinds) in enumerate(roles.items()):
             name = _name(context, kinds)
             if cluster.storage.kind == "s2d" and "csv" in kinds:
                 name = context.join(["S2D", name])
+            repeated = place > 0 and "guest-service" in group.kinds
             yield (
                 context.text("report.foremost", option=name) if is_open else name,
-                ports if len(roles) == 1 else context.text("settings.ports.shared", ports=ports),
-                _short(context, "network_redundancy", group.redundancy),
+                context.text("settings.ports.shared")
+                if repeated
+                else _ports(context, site, kinds[0]),
+                context.text("settings.set")
+                if repeated and group.redundancy == "set"
+                else _short(context, "network_redundancy", group.redundancy),
                 _short(context, "virtual_switch", group.switch),
                 _short(context, "network_role", role) if role and cluster.clustered else "–",
             )
@@ -115,7 +142,9 @@ def _rows(context: Context, site: str) -> Iterator[tuple[str, ...]]:
     for kind in may_be_on_their_own(advice, site):
         own = advice.decision(f"network.{kind}", site)
         if kind not in shared and OWN in (*own.racing, context.built(own).option):
-            cells = [_taken(context, advice.decision(f"{key}.{kind}", site)) for key in _ASPECTS[:2]]
+            cells = [
+                _taken(context, advice.decision(f"{key}.{kind}", site)) for key in _ASPECTS[:2]
+            ]
             role = advice.decision(f"network_role.{kind}", site)
             yield (
                 options.marked(context, _name(context, [kind]), own),

@@ -8,15 +8,13 @@ from dataclasses import replace
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import Tone, bullets, escape, prose, status
-from knowledge.estate.blueprint.choices import Firmness
-from knowledge.text.sentences import capitalised
 from knowledge.advice import DecisionTaken, Option, Reason
 from knowledge.decisions import DECISIONS, network_of
+from knowledge.estate.blueprint.choices import Firmness
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.obstacles import may_be_in_force
 from knowledge.reasoning.explain.overridden import override_of
 from knowledge.reasoning.explain.rejected_options import lost
-from knowledge.search.proposals.variants import Variant, variants_of
 from knowledge.terms import Verdict
 from knowledge.text.catalogue import catalogue, first_phrase
 from knowledge.text.explanation import fact_value, missed_text, override_words
@@ -26,11 +24,9 @@ from knowledge.text.grounds import (
     no_guest_storage_named,
     with_proposals,
 )
-from knowledge.text.search.costs import cost_text
 from knowledge.text.search.method_reasons import COMBINING, combining_text
-from knowledge.text.search.proposals import cards, cost_basis_text
 from knowledge.text.search.refusals import gravest
-from knowledge.verdicts import FIRM, VERDICTS
+from knowledge.verdicts import FIRM
 
 MAIN = tuple(
     topic for topic in DECISIONS if topic not in ("pair", "guest_layer") and not network_of(topic)
@@ -64,7 +60,7 @@ def remarks(
     yield bullets(
         context.text(
             "settings.remark",
-            whom=capitalised(context.whom(own, subject)),
+            whom=context.whom(own, subject, start=True),
             text=context.sentences(sentences),
         )
         for own, sentences in alike.items()
@@ -85,7 +81,7 @@ def departures(context: Context, decision: DecisionTaken) -> Iterator[str]:
         return
     yield unsettled(context, decision)
     yield reservation(context, decision)
-    yield from preferences(context, decision)
+    yield displaced(context, decision)
 
 
 def unsettled(context: Context, decision: DecisionTaken) -> str:
@@ -102,21 +98,38 @@ def unsettled(context: Context, decision: DecisionTaken) -> str:
         return ""
     if missed := decision.fallback and prose(missed_text(decision.gap, context.language)):
         return context.text("rationale.no-option.missed", missed=missed)
-    return context.text("rationale.no-option.closest" if decision.fallback else "rationale.no-option")
+    return context.text(
+        "rationale.no-option.closest" if decision.fallback else "rationale.no-option"
+    )
 
 
-def preferences(context: Context, decision: DecisionTaken) -> Iterator[str]:
-    """That a stated preference is followed, or why it is not."""
-    definition, built = DECISIONS[decision.topic], context.built(decision).option
-    if is_proposed(context.advice, decision.subject, decision.name, definition.wish):
-        return
-    for option in filter(lambda option: option.wished, decision.options):
-        label = context.option_in(decision, option.id)
-        if option.id not in (built, decision.beside, *decision.racing):
-            why = why_not(context, decision, option)
-            yield context.text("rationale.displaced", option=label, why=why)
-        elif option.id == decision.chosen and not definition.planned:
-            yield context.text("rationale.as-wished", option=label)
+def stated_wish(context: Context, decision: DecisionTaken) -> Option | None:
+    """The option that somebody asked for; a proposal of ours is none."""
+    question = DECISIONS[decision.topic].wish
+    if is_proposed(context.advice, decision.subject, decision.name, question):
+        return None
+    return next((option for option in decision.options if option.wished), None)
+
+
+def displaced(context: Context, decision: DecisionTaken) -> str:
+    """Why a stated wish is not followed; empty if there is none, or it is."""
+    wish, built = stated_wish(context, decision), context.built(decision).option
+    if wish is None or wish.id in (built, decision.beside, *decision.racing):
+        return ""
+    label, why = context.option_in(decision, wish.id), why_not(context, decision, wish)
+    return context.text("rationale.displaced", option=label, why=why)
+
+
+def preferred(context: Context, decision: DecisionTaken) -> str:
+    """That a stated wish is followed although another option has more in its favour."""
+    wish = stated_wish(context, decision)
+    if wish is None or wish.id != decision.chosen:
+        return ""
+    if not any(
+        not own.objections and len(own.merits) > len(wish.merits) for own in decision.options
+    ):
+        return ""
+    return context.text("why_design.preferred", option=context.option_in(decision, wish.id))
 
 
 def without_effect(context: Context) -> str:
@@ -128,7 +141,9 @@ def without_effect(context: Context) -> str:
     )
     items = context.series(
         context.of(
-            context.text("rationale.decided", what=context.topic(topic), option=context.option(topic, option)),
+            context.text(
+                "rationale.decided", what=context.topic(topic), option=context.option(topic, option)
+            ),
             context.whom(names, DECISIONS[topic].subject),
         )
         for (topic, option), names in idle.items()
@@ -140,8 +155,7 @@ def why_taken(context: Context, decision: DecisionTaken) -> str:
     """What speaks for the chosen option, and against it if anything does."""
     if override_of(context.advice, decision):
         return reservation(context, decision)
-    texts = [merit(context, decision), reservation(context, decision)]
-    return context.sentences([*texts, *preferences(context, decision)])
+    return context.sentences([merit(context, decision), reservation(context, decision)])
 
 
 def merit(context: Context, decision: DecisionTaken) -> str:
@@ -149,7 +163,11 @@ def merit(context: Context, decision: DecisionTaken) -> str:
     reason = best_merit(context, decision)
     if reason is not None:
         return _merit_text(context, reason)
-    return _written(context, f"default.{decision.topic}.{decision.chosen}")
+    wish = stated_wish(context, decision)
+    wished = context.text("rationale.as-wished") if wish and wish.id == decision.chosen else ""
+    return context.sentences(
+        [wished, _written(context, f"default.{decision.topic}.{decision.chosen}")]
+    )
 
 
 def _merit_text(context: Context, reason: Reason) -> str:
@@ -271,7 +289,13 @@ def alternatives(context: Context, topics: Collection[str]) -> Iterator[str]:
                 key = (_named(context, decision, option), context.verdict(option), why)
                 concerned.setdefault(decision.topic, {}).setdefault(key, []).extend(names)
     rows = [
-        [context.topic(topic), label, context.whom(whom, definition.subject), verdict, why]
+        [
+            context.topic(topic),
+            label,
+            context.whom(whom, definition.subject, start=True),
+            verdict,
+            why,
+        ]
         for topic, definition in DECISIONS.items()
         for (label, verdict, why), whom in concerned.get(topic, {}).items()
     ]

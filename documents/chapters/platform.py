@@ -11,15 +11,20 @@ from documents.chapters.setting_rows import Cells, Row, detailed
 from documents.writing.context import Context
 from documents.writing.markdown import escape
 from knowledge.advice import DecisionTaken
-from knowledge.estate.blueprint.model import Location, Role
+from knowledge.estate.blueprint.model import Cluster, Location, Role, Witness
 from knowledge.guidance import figure, guidance
-from knowledge.search.proposals.method_changes import STRETCHED
 from knowledge.terms import BARRING
 from knowledge.text.estate.assessment import witness_text
 from knowledge.text.estate.places import building_names
 from knowledge.text.grounds import is_proposed
 
 _SERVICES = "heartbeat-and-services"
+_WITNESS_RECORDS = {
+    "tie": "guest-witness-breaks-a-tie",
+    "two-places": "witness-at-a-third-place",
+    "not-with-s2d": "disk-witness-not-with-s2d",
+    "disk-is-lost": "disk-witness-lies-at-one-place",
+}
 
 
 def title(context: Context) -> str:
@@ -48,7 +53,9 @@ def section(context: Context) -> Iterator[str]:
     rows += decided(context, "guest_storage")
     rows += setting_rows.of_workloads(context, "guest_quorum", _guest_quorum)
     rows += _monitoring(context)
-    yield from setting_rows.table(context, context.text("settings.title", what=title(context)), rows)
+    yield from setting_rows.table(
+        context, context.text("settings.title", what=title(context)), rows
+    )
     yield options.without_effect(context)
 
 
@@ -77,32 +84,34 @@ def _witness(context: Context, decision: DecisionTaken) -> Cells:
     cluster = context.blueprint.clusters_at(decision.name)[0]
     if cluster.witness is None or decision.chosen == "nothing":
         return Cells("", options.merit(context, decision))
-
-    def cited(key: str, record: str) -> str:
-        return context.cite(context.text(f"settings.witness.{key}"), guidance()[record])
-
-    kind, location = decision.chosen, cluster.witness.location
-    site, why = context.blueprint.sites[decision.name], []
+    kind, site, why = decision.chosen, context.blueprint.sites[decision.name], []
+    if "witness" in cluster.unobserved:
+        why.append(context.label("assessment.recommended.witness"))
     if cluster.stretched and any(site.buildings):
         first, second = map(escape, building_names(site, context.language))
         why.append(context.text("settings.witness.buildings", first=first, second=second))
-    if cluster.stretched:
-        why.append(cited("two-places", "witness-at-a-third-place"))
-    else:
-        why.append(cited("tie", "guest-witness-breaks-a-tie"))
-    if kind in ("disk", "cloud", "usb-share"):
-        why.append(context.text(f"settings.witness.{kind}"))
-    if kind in ("file-share", "usb-share"):
-        if cluster.storage.kind == "s2d":
-            why.append(cited("not-with-s2d", "disk-witness-not-with-s2d"))
-        elif cluster.stretched:
-            why.append(cited("disk-is-lost", "disk-witness-lies-at-one-place"))
-        if cluster.runs_alone and location is Location.SITE:
-            why.append(context.text("settings.witness.at-the-site"))
-        elif context.answers.sites[decision.name]["witness.azure"].value == "no":
-            why.append(context.text("settings.witness.no-azure"))
-    value = context.text(f"settings.witness.share.{location}") if kind == "file-share" else ""
-    return Cells(value, context.sentences(why))
+    for key in _witness_reasons(context, cluster, cluster.witness):
+        records = [guidance()[_WITNESS_RECORDS[key]]] if key in _WITNESS_RECORDS else []
+        why.append(context.cite(context.text(f"settings.witness.{key}"), *records))
+    share = f"settings.witness.share.{cluster.witness.location}"
+    return Cells(context.text(share) if kind == "file-share" else "", context.sentences(why))
+
+
+def _witness_reasons(context: Context, cluster: Cluster, witness: Witness) -> Iterator[str]:
+    """Why there is one, what speaks for its kind, and why a share is neither disk nor cloud."""
+    yield "two-places" if cluster.stretched else "tie"
+    if witness.kind != "file-share":
+        yield witness.kind
+    if witness.kind in ("disk", "cloud"):
+        return
+    if cluster.storage.kind == "s2d":
+        yield "not-with-s2d"
+    elif cluster.stretched:
+        yield "disk-is-lost"
+    if cluster.runs_alone and witness.location is Location.SITE:
+        yield "at-the-site"
+    elif context.answers.sites[cluster.site]["witness.azure"].value == "no":
+        yield "no-azure"
 
 
 def _storage(context: Context, decision: DecisionTaken) -> Cells:
@@ -121,10 +130,9 @@ def _mirror(context: Context, site: str) -> Cells | None:
         return None
     answer = context.answers.sites[site]["places.replication"]
     value = context.answer(answer.question, answer.value)
-    own = [workload for workload in blueprint.workloads.values() if workload.site == site]
-    mirrored = [each.name for each in own if each.copy and each.copy.kind == STRETCHED]
-    if 0 < len(mirrored) < len(own):
-        value = context.text("settings.mirror.for", what=value, whom=context.whom(mirrored))
+    here = (workload for workload in blueprint.workloads.values() if workload.site == site)
+    if left_out := [workload.name for workload in here if workload.copy is None]:
+        value = context.text("settings.mirror.for", what=value, whom=context.whom(left_out))
     key, record = "hosts", "stretched-cluster-survives-a-place"
     if cluster.storage.replication.startswith("array"):
         key, record = "arrays", "array-replication-is-the-vendors"
@@ -138,7 +146,9 @@ def _space(context: Context, site: str) -> Cells:
         percent = figure("csv-capacity-sum", "percent")
     value = context.text("settings.space", percent=percent)
     # early releases keep a memory file whatever the stop action is
-    saved = storage.saves_memory or ("site", site, "plan-space-for-memory-images") in context.firm_notes
+    saved = (
+        storage.saves_memory or ("site", site, "plan-space-for-memory-images") in context.firm_notes
+    )
     cells = detailed(context, "space", "site", site, Cells(value, ""))
     not_saved = "" if saved else context.text("settings.space.not-saved")
     return cells._replace(why=context.sentences([cells.why, not_saved]))

@@ -31,7 +31,7 @@ def section(context: Context) -> Iterator[str]:
     if len(alike) > 1 or copied or _has_partners(context.workloads[0]):
         rows = [
             [
-                capitalised(context.whom(workload.name for workload in group)),
+                context.whom((workload.name for workload in group), start=True),
                 context.cite(local, *stated_source(context, group, "guest_layer")),
                 remote_label(context, group),
             ][: 2 + copied]
@@ -63,7 +63,11 @@ def local_label(context: Context, workload: Workload) -> str:
     if workload.guest_layer not in ("", "nothing"):
         parts.append(prose(guest_label(workload, context.language)))
     if workload.host_layer not in ("", "nothing"):
-        how = "" if workload.host_layer == _LIVE else context.option("host_layer", workload.host_layer)
+        how = (
+            ""
+            if workload.host_layer == _LIVE
+            else context.option("host_layer", workload.host_layer)
+        )
         parts.append(context.of(context.option("platform", "host-cluster"), how))
     label = " + ".join(parts) or context.text("methods.none")
     return capitalised(options.marked(context, label, pair))
@@ -146,7 +150,8 @@ def _remarks(context: Context, workload: Workload) -> Iterator[str]:
     reservations = [options.reservation(context, layer) for layer in layers]
     yield from reservations if any(reservations) else [options.reservation(context, pair)]
     for layer in layers:
-        yield from options.preferences(context, layer)
+        yield options.displaced(context, layer)
+        yield options.preferred(context, layer)
     standby = workload.machines_as(Role.STANDBY)
     if workload.deployment == "fci" and workload.edition == "standard" and standby:
         yield context.text("why_design.saves-enterprise")

@@ -1,4 +1,4 @@
-"""Rows of Setting, Value, Why. Equal rows are merged; where they differ, the value says for whom."""
+"""Rows of Setting, Value, Why. Equal rows are merged; where they differ, a value says for whom."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from knowledge.decisions import DECISIONS
 from knowledge.guidance import guidance
 from knowledge.reasoning.explain.obstacles import may_be_in_force
 from knowledge.reasoning.explain.overridden import override_of
-from knowledge.text.catalogue import first_phrase
+from knowledge.text.catalogue import first_phrase, listed
 from knowledge.text.sentences import capitalised
 
 DETAILS = {
@@ -61,7 +61,7 @@ DETAILS = {
     "drills": (("rehearse-test-failover", "replica-drills-are-regular"),),
 }
 """By setting: a task or finding, and the record whose ``settings.value.RECORD`` or
-``settings.why.RECORD`` it calls for. Only what the rules conclude is printed, so it fits the release.
+``settings.why.RECORD`` it calls for. Only what the rules conclude is printed.
 """
 
 
@@ -92,10 +92,12 @@ def details(context: Context, setting: str, subject: str, name: str, cell: str) 
 
 
 def detailed(context: Context, setting: str, subject: str, name: str, cells: Cells) -> Cells:
-    """Cells with the details of their setting; empty parts are left out."""
-    values = filter(None, [cells.value, *details(context, setting, subject, name, "value")])
+    """Cells with the details of their setting."""
+    values = [cells.value, *details(context, setting, subject, name, "value")]
     why = [cells.why, *details(context, setting, subject, name, "why")]
-    return Cells(context.join(values), context.sentences(why))
+    return Cells(
+        listed(values, context.language, "settings.then", "settings.then"), context.sentences(why)
+    )
 
 
 def of_sites(context: Context, setting: str, describe: Describe) -> Iterator[Row]:
@@ -119,7 +121,9 @@ def of_workloads(
 ) -> Iterator[Row]:
     """The rows of a setting of workloads; a row for ``everyone`` names nobody."""
     cases = grouped((describe(context, own.name), own.name) for own in context.workloads)
-    return _rows(context, setting, cases, "workload", (set(everyone or context.blueprint.workloads),))
+    return _rows(
+        context, setting, cases, "workload", (set(everyone or context.blueprint.workloads),)
+    )
 
 
 def _rows(
@@ -131,12 +135,19 @@ def _rows(
 ) -> Iterator[Row]:
     title = context.text(f"settings.name.{setting}")
     present = {cells: names for cells, names in cases.items() if cells and cells.value}
-    for cells, names in present.items():
-        value = capitalised(cells.value)
-        if len(present) > 1 or set(names) not in unnamed:
-            whom = capitalised(context.whom(names, subject))
-            value = context.text("settings.for", value=value, whom=whom)
-        yield title, value, cells.why or "–"
+    named = len(present) > 1 or any(set(names) not in unnamed for names in present.values())
+    for why, alike in grouped((cells.why, cells) for cells in present).items():
+        values = [
+            context.text(
+                "settings.for",
+                value=own.value,
+                whom=context.whom(present[own], subject, start=own is alike[0]),
+            )
+            if named
+            else capitalised(own.value)
+            for own in alike
+        ]
+        yield title, context.series(values), why or "–"
 
 
 def of_decision(
@@ -158,6 +169,8 @@ def of_decision(
         value = first_phrase([f"settings.option.{topic}.{built}"], own.language) or (
             own.option(topic, built) if built else own.label("option.none")
         )
+        # sources are numbered in reading order, and the value stands first
+        list(details(own, topic, decision.subject, name, "value"))
         why = ""
         if built and built == decision.chosen and not override_of(own.advice, decision):
             explained = explain(own, decision) if explain else None

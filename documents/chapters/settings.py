@@ -35,7 +35,9 @@ def _replica(context: Context) -> Iterator[str]:
     yield from setting_rows.table(context, context.text("settings.title.replica"), rows)
 
 
-def _failover(setting: str, replicated: frozenset[str], context: Context, name: str) -> Cells | None:
+def _failover(
+    setting: str, replicated: frozenset[str], context: Context, name: str
+) -> Cells | None:
     if name not in replicated:
         return None
     cells = Cells(context.text(f"settings.{setting}"), "")

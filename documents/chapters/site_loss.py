@@ -45,9 +45,11 @@ def section(context: Context) -> Iterator[str]:
         texts.append(context.text("why_design.controllers", sites=context.whom(sites, "site")))
     yield context.sentences(texts)
     decisions = (context.advice.decision("second_copy", workload.name) for workload in workloads)
-    yield from options.remarks(
-        context, {decision.name: options.departures(context, decision) for decision in decisions}
-    )
+    remarks = {
+        own.name: [*options.departures(context, own), options.preferred(context, own)]
+        for own in decisions
+    }
+    yield from options.remarks(context, remarks)
 
 
 def _kinds(context: Context, workload: Workload) -> Iterator[str]:

@@ -35,7 +35,9 @@ def chapter(context: Context) -> Iterator[str]:
     converted = sum(counts[way] for way in _CONVERSIONS)
     if converted:
         yield context.sentences(_conversion(context, sites, counts, converted))
-    if rows := [_way(context, sites, way) for way in WAYS if counts[way] and way not in _CONVERSIONS]:
+    if rows := [
+        _way(context, sites, way) for way in WAYS if counts[way] and way not in _CONVERSIONS
+    ]:
         yield context.text("leaving.not-converted", vms=context.vms(counts.total() - converted))
         head = context.columns("machines", "way", "down", "why", area="leaving")
         yield from context.table(context.text("leaving.ways"), head, rows)
@@ -45,7 +47,9 @@ def chapter(context: Context) -> Iterator[str]:
         yield from context.table(context.text("leaving.column.obstacle"), head, rows)
     prepare = [context.text("leaving.step.prepare")]
     if converted:
-        prepare.append(context.cite(context.text("leaving.tools"), guidance()[BEHIND[SWITCHED_OFF]]))
+        prepare.append(
+            context.cite(context.text("leaving.tools"), guidance()[BEHIND[SWITCHED_OFF]])
+        )
     steps = [context.sentences(prepare), *map(context.text, _LATER_STEPS)]
     yield "\n".join(f"{number}. {step}" for number, step in enumerate(steps, 1))
     yield from options.remarks(context, {site.site: _site(context, site) for site in sites}, "site")
@@ -70,18 +74,26 @@ def _way(context: Context, sites: Sequence[Leaving], way: str) -> list[str]:
     names = [name for site in sites for name in site.ways.get(way, ())]
     count = sum(site.counts.get(way, 0) for site in sites)
     if context.blueprint.workloads.keys() >= set(names) and context.count(names) == count:
-        whom = context.whom(names)
+        whom = context.whom(names, start=True)
     else:
         whom = context.whom(names, "machine") if len(names) == count else context.vms(count)
     why = context.cite(context.text(f"leaving.why.{way}"), guidance()[BEHIND[way]])
-    return [capitalised(whom), *(context.text(f"leaving.{key}.{way}") for key in ("way", "down")), why]
+    return [
+        whom,
+        *(context.text(f"leaving.{key}.{way}") for key in ("way", "down")),
+        why,
+    ]
 
 
 def _obstacles(context: Context, sites: Sequence[Leaving]) -> Iterator[list[str]]:
     for obstacle in OBSTACLES:
         if names := [name for site in sites for name in site.obstacles.get(obstacle, ())]:
             label = capitalised(context.text(f"leaving.obstacle.{obstacle}"))
-            yield [label, context.whom(names, "machine"), context.text(f"leaving.remedy.{obstacle}")]
+            yield [
+                label,
+                context.whom(names, "machine"),
+                context.text(f"leaving.remedy.{obstacle}"),
+            ]
 
 
 def _site(context: Context, site: Leaving) -> Iterator[str]:
@@ -108,7 +120,11 @@ def for_the_engineer(context: Context) -> Iterator[str]:
     for site in sites:
         if site.plan:
             rows = [
-                [str(number), _moved(context, wave), *map(str, (wave.hosts, wave.emptied, wave.left))]
+                [
+                    str(number),
+                    _moved(context, wave),
+                    *map(str, (wave.hosts, wave.emptied, wave.left)),
+                ]
                 for number, wave in enumerate(site.plan.waves, 1)
             ]
             title = context.text("leaving.waves.title", site=escape(site.site))
@@ -124,7 +140,9 @@ def _moved(context: Context, wave: Wave) -> str:
     for name, count in Counter(machine.name for machine in wave.moved).items():
         own = [blueprint.workloads[name]]
         named = is_named(blueprint, own[0])
-        counts[system_name(blueprint, own, language) if named else kind_name(own, language)] += count
+        counts[system_name(blueprint, own, language) if named else kind_name(own, language)] += (
+            count
+        )
     return context.series(context.of(escape(name), context.vms(n)) for name, n in counts.items())
 
 

@@ -17,7 +17,16 @@ from knowledge.search.proposals.methods import METHODS, Method, MethodTable
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import primary_text
 from knowledge.text.search.method_remedies import remedy_text
-from knowledge.text.search.methods import COLUMNS, MethodText, caveats, event_title, inside_guest, method_text, monitoring_note, not_applicable_text
+from knowledge.text.search.methods import (
+    COLUMNS,
+    MethodText,
+    caveats,
+    event_title,
+    inside_guest,
+    method_text,
+    monitoring_note,
+    not_applicable_text,
+)
 from knowledge.text.search.support import support_conditions
 
 SCHEMA = 1

@@ -343,9 +343,11 @@ def _shared_disks(facts: Facts) -> list[str]:
 
 
 def shared_disks_on(host_release: str) -> list[str]:
-    """The kinds of shared storage that hosts of a release can give some guest cluster."""
-    facts = {**dict.fromkeys(_FIELDS, UNKNOWN), "host_release": host_release}
-    return [key.removeprefix(DISKS) for key in _shared_disks({**facts, "product": "sql-server"})]
+    """The kinds of shared storage that hosts of a release can give a guest cluster."""
+    kinds = [
+        kind for kind, (first, _) in _DISKS_FROM.items() if not _is_before(host_release, first)
+    ]
+    return [kind for kind in kinds if kind != "shared-vhdx" or "vhd-set" not in kinds]
 
 
 def _for_windows_only(record: str) -> Support:

@@ -67,7 +67,7 @@ source.choice: {en: "Microsoft's advice on this choice is in {marks}.", ja: "選
 source.basis: {en: "(based on {marks})", ja: "(根拠: {marks})"}
 source.inferred: {en: "(inferred from {marks})", ja: "(出典 {marks}からの推定)"}
 source.unconfirmed: {en: "(to be confirmed; see {marks})", ja: "(要確認。参考: {marks})"}
-as-wished: {en: "“{option}” follows the stated preference.", ja: "「{option}」は、提示された希望に従い採用した。"}
+as-wished: {en: "This follows the stated preference.", ja: "提示された希望に従う。"}
 displaced: {en: "“{option}” was asked for, but is not taken. {why}", ja: "希望のあった「{option}」は採用しない。{why}"}
 without-effect: {en: "Asked for, but without effect in this design: {items}.", ja: "希望または計画のうち、本設計では該当しないもの: {items}。"}
 no-option.missed: {en: "No option meets every requirement; the closest one misses: {missed}.", ja: "すべての要件を満たす選択肢がないため、次善の構成とする (満たさない要件: {missed})。"}

@@ -12,8 +12,8 @@ title.standalone: {en: Hosts and storage, ja: ホストとストレージ}
 title.networks: {en: Networks of the hosts, ja: ホストのネットワーク}
 title.replica: {en: Settings of Hyper-V Replica, ja: Hyper-V レプリカの設定}
 for: {en: "{whom}: {value}", ja: "{whom}: {value}"}
-remark: {en: "{whom}: {text}", ja: "{whom}: {text}"}
-about: {en: "{what}. {text}", ja: "{what}について。{text}"}
+remark: {en: "**{whom}**: {text}", ja: "**{whom}**: {text}"}
+about: {en: "{what}. {text}", ja: "{what}: {text}"}
 upgrade: {en: "The hosts of {whom} go from {start} to {end}.", ja: "{whom}のホストは、{start}から{end}に移行する。"}
 
 name.platform: {en: Hosts, ja: ホストの構成}
@@ -74,15 +74,15 @@ storage.iscsi: {en: It needs no Fibre Channel equipment., ja: FC の機器が不
 storage.fc-san: {en: It takes none of the network ports., ja: ホストの NIC ポートを使用しない。}
 storage.shared-sas: {en: It needs no storage network., ja: ホストと直結するため、ストレージ用のネットワークが不要である。}
 storage.smb3: {en: The hosts have no LUNs to manage., ja: ホストでの LUN の管理が不要である。}
-mirror.for: {en: "{what}, for {whom}", ja: "{what}。対象は{whom}"}
+mirror.for: {en: "{what}; not for {whom}", ja: "{what}。{whom}は対象外"}
 mirror.hosts: {en: VMs can restart in the other location only if their storage is there too., ja: もう一方の場所で仮想マシンを再起動するには、そこにもストレージが必要である。}
 mirror.arrays: {en: "Both locations need the data. The vendor specifies the supported latency, configuration and failover.", ja: 両方の場所にデータが必要である。対応する遅延、構成、切り替え方法はベンダーが定める。}
 space: {en: "{percent} %", ja: "{percent} %"}
 space.not-saved: {en: "VMs are not saved when a host stops, so memory files need no room.", ja: ホストの停止時に状態は保存しないため、メモリ ファイルの容量は見込まない。}
 apart: {en: on different hosts, ja: 別々のホストに配置}
 apart.why: {en: One host failure must not stop them all., ja: 1 台のホストの故障で、すべてが同時に停止することを防ぐ。}
-members: {en: "{votes} members; witness: {witness}", ja: "メンバー {votes} 台。クォーラム監視は{witness}"}
-members.two-sites: {en: "{votes} members here and {remote} at the other site; witness: {witness}", ja: "メンバーは自サイトに {votes} 台、他サイトに {remote} 台。クォーラム監視は{witness}"}
+members: {en: "{votes} members, and as witness {witness}", ja: "メンバー {votes} 台、クォーラム監視は{witness}"}
+members.two-sites: {en: "{votes} members here, {remote} at the other site, and as witness {witness}", ja: "メンバーは自サイトに {votes} 台と他サイトに {remote} 台、クォーラム監視は{witness}"}
 members.why: {en: Failover is automatic only while more than half of the votes remain., ja: 自動で切り替わるのは、過半数の票が残る場合に限られる。}
 services-would-need: {en: "Watching services would also need domain trust and settings in each guest.", ja: サービスの監視には、ドメインの信頼関係と、ゲストごとの設定も必要になる。}
 planned: {en: by an operator, ja: 担当者が実行}
@@ -104,7 +104,7 @@ ports.needed: {en: "Each host needs {needed} network ports.", ja: "各ホスト�
 ports.enough: {en: "Each host needs {needed} network ports and has {there}.", ja: "各ホストに必要な NIC は {needed} ポートであり、搭載する {there} ポートで足りる。"}
 ports.too-few: {en: "Each host needs {needed} network ports and **has only {there}**.", ja: "各ホストに NIC が {needed} ポート必要であるが、**{there} ポートしかない**。"}
 ports.open: {en: "Each host needs {needed} network ports, depending on open questions, and has {there}.", ja: "各ホストに必要な NIC は、未回答の質問によって {needed} ポートとなる。搭載するのは {there} ポートである。"}
-ports.shared: {en: "{ports}, shared", ja: "{ports}、共用"}
+ports.shared: {en: "As for the VMs", ja: "仮想マシンと共用"}
 ports.fc-san: {en: Fibre Channel, ja: FC}
 ports.shared-sas: {en: SAS, ja: SAS}
 
@@ -135,3 +135,5 @@ why.replica-planned-swaps-roles: {en: "The VM is shut down and its last changes 
 why.replica-loses-up-to-an-interval: {en: Changes since the last completed transfer are lost., ja: 最後に完了した転送より後の更新は失われる。}
 why.replica-reverses-after-unplanned: {en: "Until the reversal, the VM has no replica.", ja: 反転するまでは、複製のない状態が続く。}
 why.replica-drills-are-regular: {en: Microsoft advises these intervals., ja: Microsoft が推奨する頻度である。}
+then: {en: "{one}, {other}", ja: "{one}。{other}"}
+set: {en: "SET", ja: "SET"}

@@ -2,7 +2,7 @@
 column.design: {en: Design, ja: 構成案}
 column.hosts: {en: Hosts, ja: ホスト (台)}
 column.licences: {en: Windows core licences, ja: Windows ライセンス (コア)}
-column.outage-after: {en: "Outage ({events})", ja: "停止時間 ({events})"}
+column.outage-after: {en: "Outage after {events}", ja: "{events}の停止時間"}
 column.vms: {en: VMs, ja: 対象}
 column.local: {en: Protection within the site, ja: ホスト故障への備え}
 column.remote: {en: Second copy, ja: 複製}
@@ -32,17 +32,17 @@ misses.insufficient: {en: "misses {what}", ja: "{what}を満たさない"}
 misses.at-risk: {en: "may miss {what}", ja: "{what}を満たさないおそれがある"}
 takes: {en: "adds {what}", ja: "{what}を追加"}
 
-variants: {en: "{count} designs were sized for the same VMs.", ja: "同じ仮想マシンを前提に、{count} つの構成案を比較した。"}
+variants: {en: "We sized {count} designs for the same VMs.", ja: "同じ仮想マシンを前提に、{count} つの構成案を比較した。"}
 variants.s2d:
   en: Storage Spaces Direct (S2D) pools the drives of the hosts and needs no storage system. In return, the team that runs the hosts also runs the storage.
   ja: 記憶域スペース ダイレクト (S2D) はホストの内蔵ドライブを束ねるため、ストレージ装置が不要である。その代わり、ホストの担当者がストレージも運用することになる。
 variants.manual: {en: no automatic restart, ja: 自動では再起動しない}
-variants.cost: {en: "It costs {ratio}.", ja: "費用は{ratio}。"}
+variants.cost: {en: "Cost: {ratio}.", ja: "費用は{ratio}。"}
 variants.costs: {en: "Costs are our estimate; only a quotation settles a close call.", ja: 費用は概算による比較である。僅差の場合は見積もりで確認する。}
 variants.condition: {en: "It takes {what}.", ja: "前提は、{what}。"}
-after.host-loss: {en: host failure, ja: ホスト故障時}
-after.site-loss: {en: loss of the site, ja: サイト被災時}
-after.location-loss: {en: loss of a building, ja: 1 棟被災時}
+after.host-loss: {en: "a host failure", ja: "ホスト故障時"}
+after.site-loss: {en: "the loss of the site", ja: "サイト被災時"}
+after.location-loss: {en: "the loss of a building", ja: "1 棟被災時"}
 
 protection: {en: 'Protection of each system', ja: システムごとの保護方式}
 host.restart-and-live-migration:
@@ -75,7 +75,7 @@ remedy: {en: "What would work: {text}", ja: "対処: {text}"}
 wait: {en: "{own}; with the wait for {whom}: {total}", ja: "{own} ({whom}の復旧待ちを含めると、{total})"}
 needs-disks: {en: Needs shared storage., ja: 共有ストレージが必要である。}
 write-order: {en: These hosts always keep the write order., ja: 本設計のホストでは、書き込み順序は常に保持される。}
-combined: {en: guest cluster on a host cluster, ja: ホスト クラスターとの併用になる}
+combined: {en: "on a host cluster", ja: "ホスト クラスターとの併用になる"}
 adds.nothing: {en: adds no VM, ja: 追加の構成が不要}
 adds.machines: {en: "{vms}", ja: "仮想マシン{vms}"}
 adds.more-machines: {en: further VMs, ja: 仮想マシン}
@@ -88,9 +88,7 @@ support-of-method:
   en: The statements on support concern the method; the operating system of these VMs is itself out of support.
   ja: サポートの記載は方式についてのものである。対象の仮想マシンには、OS 自体のサポートが終了したものがある。
 room-unchecked: {en: Room on the hosts was checked only for the chosen method., ja: ホストの容量は、採用した方式についてのみ確認した。}
-balancing:
-  en: No VM is known to be free of data of its own, and load balancing suits only such servers.
-  ja: データを持たないと確認できた仮想マシンはなく、そのようなサーバー向けの負荷分散は採用しない。
+balancing: {en: "Load balancing would suit only VMs that keep no data of their own, and none is known to be of that kind.", ja: "負荷分散はデータを持たないサーバー向けの方式であり、該当すると確認できた仮想マシンはない。"}
 
 combining: {en: There are two views., ja: 併用には 2 つの見解がある。}
 combined-clustering-recommended:
@@ -138,10 +136,21 @@ copy.backup-restore: {en: "For {whom}, an off-site backup is restored to replace
 controllers:
   en: "One domain controller is added at each site that would otherwise have none while its line is down ({sites})."
   ja: "回線の障害中にドメイン コントローラーを利用できなくなるサイト ({sites}) には、1 台ずつ追加する。"
-replica.would:
-  en: "Hyper-V Replica to a second site would limit the data lost to {loss}, by our planning figure. An operator would start the copies."
-  ja: "Hyper-V レプリカで第 2 サイトに複製すれば、データ損失を{loss} (計画値) に抑えられる。レプリカは担当者が起動する。"
+replica.would: {en: "With Hyper-V Replica to a second site, we would expect {loss} of data to be lost. An operator would start the copies.", ja: "Hyper-V レプリカで第 2 サイトに複製すれば、データ損失を{loss} (計画値) に抑えられる。レプリカは担当者が起動する。"}
 replica.takes:
   en: It needs hosts at that site, a line, and a Replica Broker on each cluster that receives copies, also for failing back.
   ja: これには、複製先のホストと回線のほか、切り戻しを含めて複製を受信する各クラスターにレプリカ ブローカーが必要である。
 replica.not-for: {en: "It is no option for {whom}.", ja: "ただし、{whom}には使用できない。"}
+excludes: {en: "This excludes {whom}.", ja: "このため、{whom}は対象外である。"}
+only-for: {en: "only for {whom}", ja: "{whom}に限る"}
+clauses: {en: "{one}; {other}", ja: "{one}。{other}"}
+by-hand: {en: "an operator has to start the copy", ja: "手動の起動が必要"}
+rto.not-met: {en: "too slow", ja: "復旧が間に合わない"}
+rto.at-risk: {en: "may be too slow", ja: "復旧が間に合わないおそれ"}
+rpo.not-met: {en: "loses more data than allowed", ja: "データ損失が要件を超える"}
+rpo.at-risk: {en: "may lose more data than allowed", ja: "データ損失が要件を超えるおそれ"}
+rules-out.site-loss: {en: "It rules out the present second copy: {method}.", ja: "現在の複製方式である{method}とは併用できない。"}
+rules-out.host-loss: {en: "It rules out the present protection within the site: {method}.", ja: "ホスト故障に備える{method}とは併用できない。"}
+instead: {en: "In its place: {method}.", ja: "代わりに{method}を使用する。"}
+other-controller: {en: "The times are those of the directory: another domain controller answers meanwhile.", ja: "表の時間は、残るドメイン コントローラーが応答するまでのものである。"}
+preferred: {en: "“{option}” follows the stated preference.", ja: "「{option}」は、提示された希望に従い採用した。"}

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from math import inf
 
+from facts.question_bank import Value
 from knowledge.advice import Advice, Reason
 from knowledge.decisions import RESTARTING, pair
 from knowledge.estate.assessment.evaluate import Assessment
@@ -158,11 +159,15 @@ class Method:
         return blueprint_of(self.advice).clusters[self.workload.cluster].clustered
 
 
+def values_of(advice: Advice, name: str) -> dict[str, Value]:
+    """What the rules know of a workload, by field."""
+    facts = facts_of(advice, "workload", advice.alike("workload", name)[0])
+    return {field: fact.value for field, fact in facts.items()}
+
+
 def support_for(advice: Advice, name: str, event: Event, method: str) -> Support:
     """What the vendor says of a method for the product of a workload."""
-    facts = facts_of(advice, "workload", advice.alike("workload", name)[0])
-    values = {field: fact.value for field, fact in facts.items()}
-    return support_of(values, method, remote=event is Event.SITE)
+    return support_of(values_of(advice, name), method, remote=event is Event.SITE)
 
 
 def choices_of(advice: Advice, name: str, event: Event, method: str) -> tuple[Choice, ...]:
