@@ -196,6 +196,7 @@ def _appendices(context: Context) -> dict[str, list[str]]:
     options = {
         "rationale.section.ways": proposed.other_solutions(context),
         "rationale.section.site-methods": methods.for_the_site(context),
+        "rationale.section.remedies": methods.remedies(context),
         "rationale.section.alternatives": alternatives(context, MAIN),
     }
     advice, drawings = context.advice, context.drawings

@@ -83,6 +83,25 @@ def for_the_site(context: Context) -> Iterator[str]:
         yield from _table(context, cases, Event.SITE)
 
 
+def remedies(context: Context) -> Iterator[str]:
+    """What would make each refused method of the tables possible."""
+    rows = [
+        [
+            context.whom(case.names, start=True),
+            context.text(f"methods.event.{event}"),
+            capitalised(prose(method_label(method, context.language))),
+            escape(text),
+        ]
+        for event in METHODS
+        for case, *_ in _compared(context, event)
+        for method in _shown(case.table, event)
+        if (text := remedy_text(case.table, method, context.language, brief=True))
+    ]
+    if rows:
+        head = context.columns("vms", "event", "method", "remedy", area="why_design")
+        yield from context.table(context.text("rationale.section.remedies"), head, rows)
+
+
 def _need(workload: Workload, event: Event) -> Requirement | None:
     return next((need for need in workload.requirements if need.event is event), None)
 
@@ -144,26 +163,34 @@ def _table(context: Context, cases: Sequence[_Case], event: Event) -> Iterator[s
     yield context.text(
         f"why_design.methods.{event}", whom=title, limits=_limits(context, first.workload, event)
     )
-    shown = [
-        method
-        for method in first.methods(event, MAIN_COPIES if event is Event.SITE else ())
-        if method.workload or not (method.cannot_apply or method.id in BALANCERS)
-    ]
-    settled = any(method.chosen and method.holds for method in shown)
     tried = [
         sorted(((case.table.method(event, row.id), case) for case in cases), key=_standing)
-        for row in shown
+        for row in _shown(first, event)
     ]
     tried.sort(key=lambda own: _standing(own[0]))
-    rows = [_row(context, own, with_remedy=not settled) for own in tried]
+    rows = [_row(context, own) for own in tried]
     vendor = "vendor" if first.workload.product in ("other", "oracle-database") else "microsoft"
     head = context.columns("method", "outage", "loss", f"support.{vendor}", area="why_design")
     yield from context.table(title, [*head, *context.columns("verdict")], rows)
-    if (
-        first.workload.product == CONTROLLER
-        and context.blueprint.controllers_of(first.workload.site)[1:]
-    ):
+    if first.workload.product == CONTROLLER and _has_peers(context, first.workload):
         yield context.text("why_design.other-controller")
+
+
+def _has_peers(context: Context, workload: Workload) -> bool:
+    """Whether a controller of its domain runs on another host."""
+    controllers = context.blueprint.controllers_of(workload.site)
+    clusters = {context.blueprint.clusters[vm.cluster].name for vm in controllers}
+    several_hosts = len(clusters) > 1 or context.blueprint.clusters[workload.cluster].hosts != 1
+    return len(controllers) > 1 and several_hosts
+
+
+def _shown(table: MethodTable, event: Event) -> list[Method]:
+    """The methods that are meant for the product."""
+    return [
+        method
+        for method in table.methods(event, MAIN_COPIES if event is Event.SITE else ())
+        if method.workload or not (method.cannot_apply or method.id in BALANCERS)
+    ]
 
 
 def _standing(entry: tuple[Method, _Case]) -> tuple[bool, bool, float]:
@@ -184,9 +211,7 @@ def _limits(context: Context, workload: Workload, event: Event) -> str:
     return context.join(limits) or context.text("why_design.limit.none")
 
 
-def _row(
-    context: Context, tried: Sequence[tuple[Method, _Case]], *, with_remedy: bool
-) -> list[str]:
+def _row(context: Context, tried: Sequence[tuple[Method, _Case]]) -> list[str]:
     """One method for all cases: the best of them, then for whom it fares worse."""
     (best, own), *others = tried
     built = [method for method, _ in tried if method.workload]
@@ -210,9 +235,6 @@ def _row(
         if worse != verdict:
             word = context.text(f"why_design.verdict.{worse}")
             more = context.sentences([more, context.text("why_design.but", whom=whom, word=word)])
-    if with_remedy:
-        remedy = escape(remedy_text(own.table, best, context.language, brief=True))
-        more = context.sentences([more, remedy and context.text("why_design.remedy", text=remedy)])
     return [
         prose(method_text(best, context.language).label),
         _outage(context, slowest, words.outage),
@@ -260,6 +282,8 @@ def _verdict_key(method: Method) -> str:
     if method.miss and method.verdict is Verdict.DISCOURAGED:
         return "at-risk"
     refused = method.support.level is SupportLevel.NOT_SUPPORTED
+    if method.workload is None and method.verdict is not Verdict.UNDETERMINED:
+        return "not-supported" if refused else "impossible"
     return _VERDICTS.get(method.verdict, "not-supported" if refused else "impossible")
 
 

@@ -145,12 +145,12 @@ def _rows(context: Context, site: str) -> Iterator[tuple[str, ...]]:
             cells = [
                 _taken(context, advice.decision(f"{key}.{kind}", site)) for key in _ASPECTS[:2]
             ]
-            role = advice.decision(f"network_role.{kind}", site)
+            of_role = advice.decision(f"network_role.{kind}", site)
             yield (
                 options.marked(context, _name(context, [kind]), own),
                 _ports(context, site, kind),
                 *cells,
-                _taken(context, role) if cluster.clustered else "–",
+                _taken(context, of_role) if cluster.clustered else "–",
             )
     if cluster.storage.kind in _CABLED:
         mpio = _short(context, "network_redundancy", "mpio")

@@ -9,6 +9,7 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import prose
 from knowledge.estate.assessment.failures.timing import restart_outage
+from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import CONTROLLER, Event, Role, Workload
 from knowledge.guidance import Guidance, guidance
 from knowledge.reasoning.decisive import decisive
@@ -143,7 +144,12 @@ def _remarks(context: Context, workload: Workload) -> Iterator[str]:
         text = context.text(f"why_design.host.{workload.host_layer}")
         yield context.cite(text, guidance()[_RESTART])
     elif workload.host_layer != _LIVE and not _has_partners(workload):
-        yield context.text(f"why_design.host.{'copy' if workload.copy else 'nothing'}")
+        back = context.assessment.recovery(workload.name, Event.HOST, Measure.RTO).achieved
+        by_copy = workload.copy or (workload.offsite and back)
+        yield context.text("why_design.host.copy" if by_copy else "why_design.host.nothing")
+    elif context.blueprint.clusters[workload.cluster].hosts == 1:
+        if workload.group and workload.group.members > 1:
+            yield context.text("why_design.host.one-host")
     elif context.answers.sites[workload.site]["host_processors"].value == "other-makers":
         yield context.text("why_design.host.one-maker") * (workload.host_layer == _LIVE)
     yield options.unsettled(context, pair)

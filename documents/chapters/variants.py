@@ -19,6 +19,7 @@ from knowledge.text.fields import in_words
 from knowledge.text.search import trade_offs
 from knowledge.text.search.costs import ratio_text
 from knowledge.text.search.proposals import cost_basis_text, name_of
+from knowledge.text.sentences import capitalised
 
 _IN_OTHER_COLUMNS = ("hosts", "cores", "price")
 
@@ -80,7 +81,7 @@ def _outage(context: Context, row: Row | None) -> str:
     if row is None or row.status is Status.UNKNOWN:
         return "–"
     if row.achieved is None or row.achieved[0] == inf:
-        return context.text("methods.outage.unbounded")
+        return capitalised(context.text("methods.outage.unbounded"))
     return span_text(row.achieved, context.language)
 
 

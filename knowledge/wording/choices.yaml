@@ -110,3 +110,8 @@ drawback.network_pattern.separate: {en: "It would take more network ports in eve
 drawback.network_pattern.converged.storage-apart: {en: "Cluster traffic would compete with the VMs for the same ports.", ja: "この案では、クラスターの通信が仮想マシンの通信と同じポートで競合する。"}
 drawback.pool_resiliency.two-way-mirror.nested-two-way-mirror: {en: "It needs half the drives, but a drive that fails while one host is down would stop the volumes.", ja: "ドライブは半分で済むが、一方のホストの停止中にドライブが故障すると、ボリュームが停止する。"}
 drawback.witness.disk.nothing: {en: "With this odd number of hosts, its vote would make the total even.", ja: "ホストの台数が奇数のため、クォーラム監視の票を加えると合計が偶数になる。"}
+merit.replica_every_30_seconds_leaves_a_margin_for_the_site: {en: "A failover may lose two intervals, which at 5 minutes would exceed the limit.", ja: "フェールオーバーでは 2 回分の変更を失うことがあり、5 分間隔では許容値を超える。"}
+merit.the_shortest_frequency_comes_closest_for_the_site: {en: "Less than 5 minutes of data may be lost, and the shortest interval comes closest to that.", ja: "許容できるデータ損失が 5 分未満のため、最短の間隔とする。"}
+merit.replica_every_30_seconds_leaves_a_margin_for_the_host: {en: "A failover may lose two intervals, which at 5 minutes would exceed the limit.", ja: "フェールオーバーでは 2 回分の変更を失うことがあり、5 分間隔では許容値を超える。"}
+merit.the_shortest_frequency_comes_closest_for_the_host: {en: "Less than 5 minutes of data may be lost, and the shortest interval comes closest to that.", ja: "許容できるデータ損失が 5 分未満のため、最短の間隔とする。"}
+merit.four_copies_survive_a_room_and_a_host: {en: "Each location has two copies, so the cluster survives the loss of a location and of one more host.", ja: "各場所に 2 つずつコピーを置くため、一方の場所とさらに 1 台のホストを失っても稼働を続けられる。"}

@@ -13,7 +13,6 @@ column.why: {en: Reason, ja: 理由}
 column.network: {en: Network, ja: ネットワーク}
 column.plan: {en: Plan, ja: 計画}
 column.redundancy: {en: Redundancy, ja: 冗長化}
-column.virtual-switch: {en: Virtual switch, ja: 仮想スイッチ}
 column.cluster-role: {en: Cluster role, ja: クラスターでの役割}
 column.remarks: {en: Remarks, ja: 備考}
 column.option: {en: Option, ja: 選択肢}
@@ -92,20 +91,7 @@ summary.site: {en: "{name} ({count} hosts, {release})", ja: "{name} (ホスト {
 summary.site.single: {en: "{name} (1 host, {release})", ja: "{name} (ホスト 1 台、{release})"}
 summary.host-cluster: {en: "A cluster restarts the machines of a failed host on the others. Shared storage: {storage}.", ja: "ホスト クラスターを構成し、障害時は残るホストで仮想マシンを再起動する。共有ストレージには{storage}を使用する。"}
 summary.witness: {en: "Quorum witness: {option}.", ja: "クォーラム監視は{option}とする。"}
-summary.networks.none: {en: The storage needs no network adapters., ja: ストレージとの接続に NIC は使用しない。}
 summary.standalone: {en: "No cluster, so the machines of a failed host do not restart by themselves.", ja: "クラスターは構成せず、スタンドアロンで運用する。"}
-summary.host.restart-and-live-migration: {en: "The cluster restarts failed machines, and moves running ones for maintenance.", ja: "障害時はクラスターが仮想マシンを自動で再起動し、保守時は稼働したまま別のホストへ移動する。"}
-summary.one-maker: {en: "Running virtual machines can move only between hosts with processors of the same vendor.", ja: "稼働したまま移動できるのは、プロセッサのメーカーが同じホストの間に限られる。"}
-summary.host.restart-only:
-  en: If a host fails, the virtual machines restart on another one; moving them for maintenance causes a short outage.
-  ja: ホストの障害時には、仮想マシンが別のホストで自動的に再起動する。保守時の移動には短時間の停止を伴う。
-summary.host.restart-alone:
-  en: If a host fails, the virtual machines restart on another one; for maintenance they are shut down and started there.
-  ja: ホストの障害時には、仮想マシンが別のホストで自動的に再起動する。保守時は、シャットダウンしてから別のホストで起動し直す。
-summary.host.nothing:
-  en: The virtual machine runs on one host and does not restart on another one.
-  ja: 仮想マシンは 1 台のホストだけで稼働し、ホストの障害時に自動では再起動しない。
-summary.fallback: {en: "This is the closest option and does not meet every requirement (not met: {missed}).", ja: "すべての要件を満たす選択肢がないため、次善の構成とする (満たさない要件: {missed})。"}
 summary.survives: {en: Effect of failures, ja: 障害時の影響}
 summary.provided: {en: "{name} (provided that {said})", ja: "{name} (条件: {said})"}
 summary.to-do: {en: "To decide", ja: "判断が必要な事項"}
@@ -126,17 +112,12 @@ load.copies: {en: Copies between sites, ja: サイト間の複製}
 load.failures: {en: State and action for each failure, ja: 障害ごとの状態と対応}
 load.between: {en: "From {source} to {target}", ja: "{source}から{target}"}
 
-adapters.unknown: {en: "Each host needs {needed} network ports.", ja: "各ホストに NIC が {needed} ポート必要である。"}
-adapters.yes: {en: "Each host needs {needed} network ports and has {there}.", ja: "各ホストに必要な NIC は {needed} ポートであり、搭載する {there} ポートで足りる。"}
-adapters.no: {en: "Each host needs {needed} network ports and **has only {there}**.", ja: "各ホストに NIC が {needed} ポート必要であるが、**{there} ポートしかない**。"}
-adapters.open: {en: "Each host needs {needed} network ports, depending on open questions, and has {there}.", ja: "各ホストに必要な NIC は、未回答の質問によって {needed} ポートとなる。搭載するのは {there} ポートである。"}
 network.part: {en: "{what}: {value}", ja: "{what}: {value}"}
 network.metric: {en: Metric, ja: メトリック}
 network.vlan: {en: VLANs of the virtual machines, ja: 仮想マシンの VLAN}
 
 perhaps: {en: "perhaps {names}", ja: "{names} (未確定)"}
 foremost: {en: "{option} (not final)", ja: "{option} (暫定)"}
-but: {en: "{option} ({verdict})", ja: "{option} ({verdict})"}
 planned: {en: "{option} (planned)", ja: "{option} (計画)"}
 wished: {en: "{option} (preference)", ja: "{option} (希望)"}
 undecided: {en: "{what}: not decided yet ({option} or {rivals}).", ja: "{what}は未定である (候補: {option}、{rivals})。"}

@@ -19,7 +19,7 @@ cell.clause: {en: "{word}: {reason}", ja: "{word}　{reason}"}
 cell.sentences: {en: "{word}. {more}", ja: "{word}　{more}"}
 cell.both: {en: "{word}: {reason}. {more}", ja: "{word}　{reason}。{more}"}
 verdict.chosen: {en: Chosen, ja: ◎ 採用}
-verdict.chosen-despite: {en: Chosen, ja: △ 採用}
+verdict.chosen-despite: {en: "Chosen with reservations", ja: "△ 次善策として採用"}
 verdict.recommended: {en: Recommended, ja: ○ 推奨}
 verdict.possible: {en: Possible, ja: ○ 採用可}
 verdict.discouraged: {en: Discouraged, ja: △ 推奨しない}
@@ -28,8 +28,8 @@ verdict.open: {en: Open, ja: △ 判定保留}
 verdict.insufficient: {en: Not enough, ja: × 要件未達}
 verdict.not-supported: {en: Not supported, ja: × サポート対象外}
 verdict.impossible: {en: Not possible here, ja: × 採用不可}
-misses.insufficient: {en: "misses {what}", ja: "{what}を満たさない"}
-misses.at-risk: {en: "may miss {what}", ja: "{what}を満たさないおそれがある"}
+misses.insufficient: {en: "misses the requirement on {what}", ja: "{what}の要件を満たさない"}
+misses.at-risk: {en: "may miss the requirement on {what}", ja: "{what}の要件を満たさないおそれがある"}
 takes: {en: "adds {what}", ja: "{what}を追加"}
 
 variants: {en: "We sized {count} designs for the same VMs.", ja: "同じ仮想マシンを前提に、{count} つの構成案を比較した。"}
@@ -71,7 +71,6 @@ limit.rpo.none: {en: no data lost, ja: データ損失なし}
 limit.none: {en: no limit is set on the outage, ja: 停止時間の上限なし}
 for: {en: "For {whom}: {text}", ja: "{whom}は、{text}"}
 but: {en: "For {whom}: **{word}**.", ja: "ただし、{whom}は「{word}」。"}
-remedy: {en: "What would work: {text}", ja: "対処: {text}"}
 wait: {en: "{own}; with the wait for {whom}: {total}", ja: "{own} ({whom}の復旧待ちを含めると、{total})"}
 needs-disks: {en: Needs shared storage., ja: 共有ストレージが必要である。}
 write-order: {en: These hosts always keep the write order., ja: 本設計のホストでは、書き込み順序は常に保持される。}
@@ -113,7 +112,7 @@ combining.storage: {en: The shared storage is among the settings., ja: 共有ス
 disks: {en: Shared storage for a guest cluster, ja: ゲスト クラスターの共有ストレージ}
 disks.iscsi: {en: "Needs an iSCSI target; use multipath I/O (MPIO) in the guest.", ja: iSCSI ターゲットが必要である。ゲスト内の経路はマルチパス I/O (MPIO) で二重化する。}
 disks.virtual-fibre-channel: {en: The SAN and the adapters must support NPIV., ja: SAN と HBA が NPIV に対応している必要がある。}
-disks.smb3: {en: "Guests from Windows Server 2012 on; the share must be continuously available.", ja: Windows Server 2012 以降のゲストと、継続的可用性を備えた共有が必要である。}
+disks.smb3: {en: "For applications such as SQL Server, from Windows Server 2012 on; the share must be continuously available.", ja: "SQL Server などの対応アプリケーションと、継続的可用性を備えた共有が必要である (Windows Server 2012 以降)。"}
 disks.shared-vhdx: {en: "On these hosts it cannot be resized, backed up or replicated.", ja: このホストでは、サイズ変更、バックアップ、複製ができない。}
 disks.vhd-set: {en: "For guests before Windows Server 2016, Microsoft's support is unclear.", ja: Windows Server 2016 より前のゲストでは、Microsoft のサポートが明確でない。}
 
@@ -154,3 +153,6 @@ rules-out.host-loss: {en: "It rules out the present protection within the site: 
 instead: {en: "In its place: {method}.", ja: "代わりに{method}を使用する。"}
 other-controller: {en: "The times are those of the directory: another domain controller answers meanwhile.", ja: "表の時間は、残るドメイン コントローラーが応答するまでのものである。"}
 preferred: {en: "“{option}” follows the stated preference.", ja: "「{option}」は、提示された希望に従い採用した。"}
+column.event: {en: "Failure", ja: "事象"}
+column.remedy: {en: "What would work", ja: "対処"}
+host.one-host: {en: "All these servers run on the only host, so its failure stops them together.", ja: "すべて同じ 1 台のホストで稼働するため、ホストの故障時は同時に停止する。"}
