@@ -227,8 +227,11 @@ def _row(context: Context, tried: Sequence[tuple[Method, _Case]]) -> list[str]:
             )
             support.append(context.cite(conditions, *_records(other)))
             support.append(context.text("why_design.excludes", whom=whom))
-            only = context.text("why_design.only-for", whom=context.whom(own.names))
-            reason = context.text("why_design.clauses", one=only, other=reason) if reason else only
+            if best.workload:
+                only = context.text("why_design.only-for", whom=context.whom(own.names))
+                reason = (
+                    context.text("why_design.clauses", one=only, other=reason) if reason else only
+                )
             continue
         if other.support.level is not best.support.level:
             support.append(context.text("why_design.for", whom=whom, text=_support(context, other)))
@@ -290,7 +293,8 @@ def _verdict_key(method: Method) -> str:
 def _verdict(context: Context, method: Method, *, single: bool) -> tuple[str, str, str]:
     """The key of the verdict, its reason as a clause, and further sentences."""
     key, objection = _verdict_key(method), method.objection
-    if key == "not-supported":
+    excluded = objection and decisive(objection).id in method.support.conditions
+    if key == "not-supported" or (key == "impossible" and excluded):
         return key, "", ""  # the cell before it says why
     if missed := _missed_limit(context, method):
         return key, missed, ""

@@ -18,6 +18,7 @@ from knowledge.reasoning.explain.rejected_options import lost
 from knowledge.terms import Verdict
 from knowledge.text.catalogue import catalogue, first_phrase
 from knowledge.text.explanation import fact_value, missed_text, override_words
+from knowledge.text.fields import in_words
 from knowledge.text.grounds import (
     facts_sentence,
     is_proposed,
@@ -89,8 +90,10 @@ def unsettled(context: Context, decision: DecisionTaken) -> str:
     if decision.provisional:
         built = context.built(decision).option
         rivals = (context.option(decision.topic, own) for own in decision.racing if own != built)
-        if named := context.text("documents.join.or").join(rivals):
-            state = context.text("rationale.open.between", rivals=named)
+        if named := [context.text("rationale.quoted", text=rival) for rival in rivals]:
+            state = context.text(
+                "rationale.open.between", rivals=in_words(named, context.language, "or")
+            )
         else:
             state = context.text("rationale.open")
         return context.sentences([state, context.still_open(decision)])

@@ -83,7 +83,10 @@ def _platform(context: Context, decision: DecisionTaken) -> Cells:
 def _witness(context: Context, decision: DecisionTaken) -> Cells:
     cluster = context.blueprint.clusters_at(decision.name)[0]
     if cluster.witness is None or decision.chosen == "nothing":
-        return Cells("", options.merit(context, decision))
+        share = decision.option("file-share")
+        return Cells(
+            "", options.merit(context, decision) or options.why_not(context, decision, share)
+        )
     kind, site, why = decision.chosen, context.blueprint.sites[decision.name], []
     if "witness" in cluster.unobserved:
         why.append(context.label("assessment.recommended.witness"))

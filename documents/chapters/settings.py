@@ -41,7 +41,8 @@ def _failover(
     if name not in replicated:
         return None
     cells = Cells(context.text(f"settings.{setting}"), "")
-    return setting_rows.detailed(context, setting, "workload", name, cells)
+    cells = setting_rows.detailed(context, setting, "workload", name, cells)
+    return cells if cells.why else None
 
 
 SECTIONS = (

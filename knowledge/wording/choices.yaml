@@ -29,6 +29,7 @@ default.placement.dynamic: {en: "Any host may run any VM, so the load can be spr
 default.disk_format.vhd: {en: "VHD is the format that these hosts can use.", ja: "このホストで使用できる形式は VHD である。"}
 default.machine_storage.smb-share: {en: "The VMs are kept on an SMB share, so the hosts need no cluster volumes.", ja: "仮想マシンは SMB 共有に置くため、ホスト側のクラスター ボリュームは不要である。"}
 default.machine_storage.csv: {en: "Several VMs can share a volume and still fail over one by one.", ja: "複数の仮想マシンを 1 つのボリュームに置いたまま、個別にフェールオーバーできる。"}
+default.pool_resiliency.three-way-mirror: {en: "The pool keeps three copies, each on another host.", ja: "データを 3 つ、別々のホストに保持する。"}
 default.pool_resiliency.two-way-mirror: {en: "The pool keeps two copies, so it survives one failure at a time.", ja: "データを 2 つ保持するため、同時に 1 件までの障害に耐える。"}
 default.guest_storage.iscsi: {en: "The guests connect to the iSCSI storage themselves, so their shared disks do not depend on the volumes of the hosts.", ja: "ゲストが iSCSI ストレージに直接接続するため、共有ディスクはホストのボリュームに依存しない。"}
 default.guest_storage.virtual-fibre-channel: {en: "The guests reach their shared LUNs through the Fibre Channel adapters of the hosts.", ja: "ゲストは、ホストの FC アダプターを経由して共有 LUN に接続する。"}

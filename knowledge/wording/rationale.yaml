@@ -67,7 +67,8 @@ no-guest-storage: {en: No storage that these guests could share has been named.,
 outdone: {en: "It would work, but “{chosen}” suits this design better. {why}", ja: "採用は可能だが、本設計には「{chosen}」のほうが適する。{why}"}
 tie: {en: "It would work too, but no requirement calls for it.", ja: "採用は可能だが、これを必要とする要件がない。"}
 open: {en: "This is likely, but not final.", ja: "この見込みであるが、確定していない。"}
-open.between: {en: "This is not decided yet; the other possibility is “{rivals}”.", ja: "未確定であり、「{rivals}」になる可能性もある。"}
+open.between: {en: "This is not decided yet; it may become {rivals}.", ja: "未確定であり、{rivals}になる可能性もある。"}
+quoted: {en: "“{text}”", ja: "「{text}」"}
 no-option: {en: "No option meets the requirements.", ja: "要件を満たす選択肢がない。"}
 no-option.closest: {en: "No option meets the requirements, so this is only the closest one.", ja: "要件を満たす選択肢がないため、次善の構成としている。"}
 closest: {en: "{option} (closest option)", ja: "{option} (次善の案)"}
