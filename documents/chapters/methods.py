@@ -11,7 +11,7 @@ from documents.chapters.protection import is_backed_by_peers
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape, prose
-from knowledge.estate.assessment.model import Measure
+from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
     HYPER_V_REPLICA,
@@ -37,7 +37,7 @@ from knowledge.search.remedies import is_shortage
 from knowledge.tables.method_support import DISKS, SupportLevel
 from knowledge.terms import Verdict
 from knowledge.text.estate import order
-from knowledge.text.estate.assessment import span_text
+from knowledge.text.estate.assessment import requirement_text, span_text
 from knowledge.text.estate.systems import kind_name
 from knowledge.text.explanation import duration_text, option_label
 from knowledge.text.fields import in_words
@@ -160,9 +160,8 @@ def _table(context: Context, cases: Sequence[_Case], event: Event) -> Iterator[s
     title = whom = context.whom(names)
     if first.workload.product != "other" and product not in whom:
         title = context.of(whom, product)
-    yield context.text(
-        f"why_design.methods.{event}", whom=title, limits=_limits(context, first.workload, event)
-    )
+    limits = _limits(context, first.workload, event)
+    yield context.introduce(f"why_design.methods.{event}", whom=title, limits=limits)
     tried = [
         sorted(((case.table.method(event, row.id), case) for case in cases), key=_standing)
         for row in _shown(first, event)
@@ -296,8 +295,10 @@ def _verdict(context: Context, method: Method, *, single: bool) -> tuple[str, st
     excluded = objection and decisive(objection).id in method.support.conditions
     if key == "not-supported" or (key == "impossible" and excluded):
         return key, "", ""  # the cell before it says why
-    if missed := _missed_limit(context, method):
-        return key, missed, ""
+    if method.miss:
+        return key, *_missed(context, method, method.miss)
+    if method.verdict is Verdict.UNDETERMINED:
+        return key, "", context.text("methods.undetermined")
     if method.id == HYPER_V_REPLICA and objection and objection.slots["decision"] == "pair":
         return key, context.text("why_design.by-hand"), ""
     combined = objection is not None and decisive(objection).id in COMBINING
@@ -312,13 +313,15 @@ def _verdict(context: Context, method: Method, *, single: bool) -> tuple[str, st
     return key, reason, _conflict(context, method)
 
 
-def _missed_limit(context: Context, method: Method) -> str:
-    """Which figure of its own row exceeds a limit; empty where something else is at fault."""
-    miss = method.miss
-    if not (miss and miss.event is method.event and miss.measure in (Measure.RTO, Measure.RPO)):
-        return ""
-    explained = miss.achieved and miss.required is not None and not is_shortage(miss)
-    return context.text(f"why_design.{miss.measure}.{miss.status}") if explained else ""
+def _missed(context: Context, method: Method, miss: Row) -> tuple[str, str]:
+    """Which requirement is missed; and why, unless the figures of the row show it."""
+    limited = miss.event is method.event and miss.measure in (Measure.RTO, Measure.RPO)
+    if limited and miss.achieved and miss.required is not None and not is_shortage(miss):
+        return context.text(f"why_design.{miss.measure}.{miss.status}"), ""
+    level = "insufficient" if miss.status is Status.NOT_MET else "at-risk"
+    what = escape(requirement_text(miss, context.language))
+    conflict = _conflict(context, method) if miss.event is not method.event else ""
+    return context.text(f"why_design.misses.{level}", what=what), conflict or context.reason(miss)
 
 
 def _conflict(context: Context, method: Method) -> str:

@@ -126,16 +126,12 @@ def _storage(context: Context, decision: DecisionTaken) -> Cells:
 
 
 def _mirror(context: Context, site: str) -> Cells | None:
-    """How the volumes of a cluster in two locations are kept in both, and whose."""
-    blueprint = context.blueprint
-    cluster = blueprint.clusters_at(site)[0]
+    """How the volumes of a cluster in two locations are kept in both."""
+    cluster = context.blueprint.clusters_at(site)[0]
     if not (cluster.stretched and cluster.storage.replication):
         return None
     answer = context.answers.sites[site]["places.replication"]
     value = context.answer(answer.question, answer.value)
-    here = (workload for workload in blueprint.workloads.values() if workload.site == site)
-    if left_out := [workload.name for workload in here if workload.copy is None]:
-        value = context.text("settings.mirror.for", what=value, whom=context.whom(left_out))
     key, record = "hosts", "stretched-cluster-survives-a-place"
     if cluster.storage.replication.startswith("array"):
         key, record = "arrays", "array-replication-is-the-vendors"

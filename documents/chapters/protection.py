@@ -13,8 +13,8 @@ from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import CONTROLLER, Event, Role, Workload
 from knowledge.guidance import Guidance, guidance
 from knowledge.reasoning.decisive import decisive
-from knowledge.search.proposals.method_changes import chosen_method, is_in_guests
-from knowledge.text.estate.protection import copy_label, guest_label
+from knowledge.search.proposals.method_changes import STRETCHED, chosen_method, is_in_guests
+from knowledge.text.estate.protection import copy_label, copy_option_label, guest_label
 from knowledge.text.sentences import capitalised
 from knowledge.verdicts import FIRM
 
@@ -28,7 +28,7 @@ def section(context: Context) -> Iterator[str]:
         ((local_label(context, workload), copy_kind(context, workload)), workload)
         for workload in context.workloads
     )
-    copied = any(map(has_copy, context.workloads))
+    copied = any(has_copy(own) or spans_locations(context, own) for own in context.workloads)
     if len(alike) > 1 or copied or _has_partners(context.workloads[0]):
         rows = [
             [
@@ -39,6 +39,8 @@ def section(context: Context) -> Iterator[str]:
             for (local, _), group in sorted(alike.items(), key=lambda entry: _urgency(entry[1]))
         ]
         head = context.columns("vms", "local", "remote", area="why_design")[: 2 + copied]
+        if context.has_captions:
+            yield context.introduce("why_design.protection.lead")
         yield from context.table(context.text("why_design.protection"), head, rows)
     yield from reasons(context)
 
@@ -55,6 +57,16 @@ def _has_partners(workload: Workload) -> bool:
 def has_copy(workload: Workload) -> bool:
     """Whether a second copy is kept anywhere."""
     return bool(workload.copy or workload.offsite)
+
+
+def spans_locations(context: Context, workload: Workload) -> bool:
+    """Whether its second copy is that of a cluster in two locations, which holds all its VMs."""
+    if has_copy(workload):
+        return (
+            workload.copy is not None and workload.copy.kind == STRETCHED and not workload.offsite
+        )
+    cluster = context.blueprint.clusters[workload.cluster]
+    return cluster.campus or (cluster.stretched and bool(cluster.storage.replication))
 
 
 def local_label(context: Context, workload: Workload) -> str:
@@ -79,7 +91,9 @@ def copy_kind(context: Context, workload: Workload) -> str:
     if is_backed_by_peers(context, workload):
         return context.text("why_design.copy.peers.label")
     label = context.text("methods.none")
-    if has_copy(workload):
+    if spans_locations(context, workload):
+        label = prose(copy_option_label(context.blueprint, workload, STRETCHED, context.language))
+    elif has_copy(workload):
         label = prose(copy_label(context.blueprint, workload, context.language))
     if workload.copy and workload.offsite:
         label = context.text("rationale.copy.with-backup", what=label)

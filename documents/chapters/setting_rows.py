@@ -78,8 +78,11 @@ Describe = Callable[[Context, str], Cells | None]
 
 
 def table(context: Context, title: str, rows: Iterable[Row]) -> Iterator[str]:
-    """The rows under their head."""
-    return context.table(title, context.columns("setting", "value", "why", area="settings"), rows)
+    """The rows under their head; where tables are numbered, a sentence refers to it."""
+    if context.has_captions:
+        yield context.introduce("settings.lead", title=title)
+    head = context.columns("setting", "value", "why", area="settings")
+    yield from context.table(title, head, rows)
 
 
 def details(context: Context, setting: str, subject: str, name: str, cell: str) -> Iterator[str]:

@@ -57,6 +57,8 @@ def _kinds(context: Context, workload: Workload) -> Iterator[str]:
     copy, clusters = workload.copy, context.blueprint.clusters
     if protection.is_backed_by_peers(context, workload):
         yield "peers"
+    elif protection.spans_locations(context, workload):
+        yield "stretched-cluster"
     elif copy and (clusters[copy.target].site != workload.site or clusters[copy.source].stretched):
         yield copy.kind
     elif not workload.offsite:

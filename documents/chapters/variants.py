@@ -43,7 +43,7 @@ def section(context: Context) -> Iterator[str]:
     kinds = dict.fromkeys(cluster.storage.kind for cluster in context.blueprint.clusters.values())
     yield context.sentences(
         [
-            context.text("why_design.variants", count=len(variants)),
+            context.introduce("why_design.variants", count=len(variants)),
             *(context.text("why_design.variants.s2d") for kind in kinds if kind == "s2d"),
         ]
     )

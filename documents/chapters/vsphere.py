@@ -109,6 +109,8 @@ def _site(context: Context, site: Leaving) -> Iterator[str]:
             yield context.text("leaving.left-out", names=context.whom(site.left_out))
     elif site.stated or site.hosts:
         yield context.text("leaving.no-plan" if site.stated else "leaving.not-stated")
+    if site.clusters[1:]:
+        yield context.text("leaving.clusters", names=context.names(site.clusters))
     if site.elsewhere:
         yield context.text("leaving.elsewhere", names=context.whom(site.elsewhere, "machine"))
 

@@ -150,10 +150,11 @@ class Context:
             yield Caption(self.text("report.table", number=number, title=title))
         yield table(head, rows, numeric)
 
-    def introduce(self, key: str) -> str:
+    def introduce(self, key: str, /, **values: object) -> str:
         """A text that leads to the next table, whose number it may name as ``{table}``."""
         number = f"{self.numbering.chapter}-{self.numbering.tables + 1}"
-        return self.text(key, table=number if self.has_captions else self.text("report.below"))
+        where = number if self.has_captions else self.text("report.below")
+        return self.text(key, table=where, **values)
 
     def status(self, tone: Tone, word: str, rest: str = "") -> Status:
         """A cell that begins with a status; ``rest`` goes on from it in the same sentence."""

@@ -4,7 +4,7 @@ host_cluster_workable: {en: a host cluster is possible, ja: ホスト クラス�
 cluster_disks_workable: {en: the hosts share disks that a cluster can use, ja: クラスターで使用できる共有ディスクがある}
 nodes_odd: {en: the number of hosts is odd, ja: ホストの台数が奇数である}
 witness_chosen: {en: witness of the cluster, ja: クラスターのクォーラム監視}
-workload_needs_host_cluster: {en: a workload needs the host cluster, ja: ホスト クラスターを必要とするワークロードがある}
+workload_needs_host_cluster: {en: a system needs the host cluster, ja: ホスト クラスターを必要とするシステムがある}
 host_cluster_chosen: {en: the site has a host cluster, ja: サイトにホスト クラスターがある}
 target_host_cluster_workable: {en: a host cluster is possible at the replica site, ja: 複製先でホスト クラスターを構成できる}
 target_host_cluster_chosen: {en: the replica site has a host cluster, ja: 複製先にホスト クラスターがある}
@@ -45,8 +45,8 @@ replica_interval_best: {en: best verdict among the replication frequencies, ja: 
 takes_part_in_replication: {en: the site sends or receives replicas, ja: サイトがレプリケーションの対象である}
 survive_any_failure: {en: at least one type of failure at the site must be survived, ja: サイト内の障害に備える必要がある}
 hosts_reach_iscsi: {en: the hosts use iSCSI storage, ja: ホストによる iSCSI ストレージの使用}
-workload_needs_copy_on_another_host: {en: workloads that need a host cluster that is not possible, ja: ホスト クラスターが必要であるが構成できないワークロード}
-workload_needs_host_cluster_too: {en: workloads with replication of their own that also benefit from a host cluster, ja: 製品独自の複製に加えてホスト クラスターも利用できるワークロード}
+workload_needs_copy_on_another_host: {en: systems that need a host cluster that is not possible, ja: ホスト クラスターが必要であるが構成できないシステム}
+workload_needs_host_cluster_too: {en: systems with replication of their own that also benefit from a host cluster, ja: 製品独自の複製に加えてホスト クラスターも利用できるシステム}
 moves_between_hosts: {en: running virtual machines can move to another host, ja: 稼働中の仮想マシンの別ホストへの移動}
 arrays_at_both_ends: {en: storage arrays of one kind at both sites, ja: 両サイトの同種のストレージ装置}
 guest_storage_beside_fibre_channel: {en: suitable storage for a guest cluster other than virtual Fibre Channel, ja: 仮想ファイバー チャネル以外で使用できるゲスト クラスターのストレージ}

@@ -52,7 +52,8 @@ running: {en: "The VM Conversion extension of Windows Admin Center could copy {v
 no-kit: {en: "But it needs VMware's kit VDDK, and in September 2026 Microsoft advised against evaluating it until further notice.", ja: "ただし VMware の VDDK が必要であり、Microsoft は 2026 年 9 月に、この拡張機能の評価を当面見合わせるよう案内している。"}
 not-converted: {en: "A conversion does not suit {vms}:", ja: "次の{vms}は、変換せずに移行する。"}
 obstacles: {en: "These obstacles have to be dealt with first:", ja: "移行の前に、次の阻害要因に対処する。"}
-step.prepare: {en: "**Prepare.** Note the VLAN of each port group, carry all VLANs to every host, and give the virtual switch the same name on each.", ja: "**準備**　各ポート グループの VLAN を記録し、すべての VLAN を全ホストに通す。仮想スイッチの名前は全ホストで統一する。"}
+step.prepare: {en: "**Prepare.** Check each VM for obstacles that the inventory does not show. Note the VLAN of each port group, carry all VLANs to every host, and give the virtual switch the same name on each.", ja: "**準備**　インベントリに現れない阻害要因がないか、仮想マシンごとに確認する。各ポート グループの VLAN を記録し、すべての VLAN を全ホストに通す。仮想スイッチの名前は全ホストで統一する。"}
 tools: {en: "Remove snapshots and VMware Tools from each VM before converting it.", ja: "変換の前に、スナップショットと VMware Tools を削除する。"}
 step.try: {en: "**Try.** Move a few uncritical VMs of each kind before fixing dates.", ja: "**試行**　日程を決める前に、種類ごとに重要度の低い数台で試す。"}
 step.move: {en: "**Move** the others in small groups, and set the VLAN on each network adapter.", ja: "**移行**　残りを少数ずつ移行し、各 NIC に VLAN を設定する。"}
+clusters: {en: "The vSphere clusters {names} are merged; check whether security or licences require them to stay apart.", ja: "移行元のクラスター ({names}) は統合する。セキュリティやライセンスの理由で分離が必要でないか確認する。"}

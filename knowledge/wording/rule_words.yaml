@@ -146,8 +146,8 @@ clause.arrays_at_both_ends.no: {en: there are no storage arrays of the same type
 clause.domain_controllers: {en: "the number of domain controllers in the design is {value}", ja: "設計内のドメイン コントローラーの台数が{value}である"}
 clause.controller_outside.yes: {en: another domain controller runs outside the host cluster, ja: ホスト クラスターの外に別のドメイン コントローラーがある}
 clause.controller_outside.no: {en: no other domain controller runs outside the host cluster, ja: ホスト クラスターの外に別のドメイン コントローラーがない}
-clause.stateful.yes: {en: the workload is stateful, ja: ワークロードが状態を保持する}
-clause.stateful.no: {en: the workload is stateless, ja: ワークロードが状態を保持しない}
+clause.stateful.yes: {en: the system is stateful, ja: システムが状態を保持する}
+clause.stateful.no: {en: the system is stateless, ja: システムが状態を保持しない}
 clause.cluster_aware.yes: {en: the application is cluster-aware, ja: アプリケーションがクラスターに対応している}
 clause.cluster_aware.no: {en: the application is not cluster-aware, ja: アプリケーションがクラスターに対応していない}
 clause.cluster_aware.generic: {en: the application can be clustered only as a generic role, ja: アプリケーションを汎用の役割としてのみクラスター化できる}
@@ -158,7 +158,7 @@ clause.sql_edition: {en: "the edition of SQL Server is {value}", ja: "SQL Server
 clause.guest_system: {en: "the guest OS is {value}", ja: "ゲスト OS が{value}である"}
 clause.guest_support: {en: "the support status of the guest OS is {value}", ja: "ゲスト OS のサポート状況が{value}である"}
 clause.product_support: {en: "the support status of the product release is {value}", ja: "製品バージョンのサポート状況が{value}である"}
-clause.instances: {en: "the workload can use {value} virtual machines", ja: "使用できる仮想マシンの台数が{value}"}
+clause.instances: {en: "the system can use {value} virtual machines", ja: "使用できる仮想マシンの台数が{value}"}
 clause.farm_addresses.several-subnets: {en: the virtual machines of the farm are in several subnets or at several sites, ja: ファームの仮想マシンが複数のサブネットまたはサイトに分かれている}
 clause.farm_addresses: {en: "the IP addresses of the virtual machines of the farm are {value}", ja: "ファームの仮想マシンの IP アドレスが{value}である"}
 clause.farm_clustered.yes: {en: the virtual machines of the farm are nodes of a failover cluster, ja: ファームの仮想マシンがフェールオーバー クラスターのノードである}
@@ -173,19 +173,19 @@ clause.farm_mode: {en: "the operation mode of NLB is {value}", ja: "NLB のク�
 clause.instances_named: {en: "the number of virtual machines given is {value}", ja: "回答された仮想マシンの台数が{value}"}
 clause.controllers_share_a_site.yes: {en: several domain controllers run at the site, ja: 同じサイトで複数のドメイン コントローラーが稼働している}
 clause.controller_at_another_site.yes: {en: a domain controller runs at another site, ja: 別のサイトでドメイン コントローラーが稼働している}
-clause.controller_at_another_site.no: {en: no domain controller at another site stands in for the workload, ja: ワークロードの代わりになるドメイン コントローラーが別のサイトにない}
+clause.controller_at_another_site.no: {en: no domain controller at another site stands in for the system, ja: システムの代わりになるドメイン コントローラーが別のサイトにない}
 clause.offsite_azure.yes: {en: Azure Site Recovery may be used, ja: Azure Site Recovery を利用できる}
 clause.offsite_azure.no: {en: Azure Site Recovery may not be used, ja: Azure Site Recovery を利用できない}
 clause.offsite_backup.yes: {en: a backup is kept off site, ja: バックアップを遠隔地に保管する}
 clause.offsite_backup.no: {en: no backup is kept off site, ja: バックアップを遠隔地に保管しない}
-clause.spare_host.yes: {en: there are more hosts than virtual machines of the workload, ja: ホストの台数がワークロードの仮想マシンの台数を上回っている}
-clause.spare_host.no: {en: the number of hosts does not exceed the number of virtual machines of the workload, ja: ホストの台数がワークロードの仮想マシンの台数以下である}
+clause.spare_host.yes: {en: there are more hosts than virtual machines of the system, ja: ホストの台数がシステムの仮想マシンの台数を上回っている}
+clause.spare_host.no: {en: the number of hosts does not exceed the number of virtual machines of the system, ja: ホストの台数がシステムの仮想マシンの台数以下である}
 clause.survive_any_failure.yes: {en: at least one type of failure within the site must be survived, ja: サイト内の何らかの障害に耐える必要がある}
 clause.survive_any_failure.no: {en: no failure within the site has to be survived, ja: サイト内の障害に耐える必要がない}
-clause.survive_isolation.yes: {en: the workload must keep running while its site is cut off, ja: サイトの孤立中も稼働を継続する必要がある}
-clause.survive_isolation.no: {en: the workload may stop while its site is cut off, ja: サイトの孤立中に稼働を継続する必要がない}
-clause.survive.yes: {en: "the workload must survive {failure}", ja: "{failure}に耐える必要がある"}
-clause.survive.no: {en: "the workload does not have to survive {failure}", ja: "{failure}に耐える必要がない"}
+clause.survive_isolation.yes: {en: the system must keep running while its site is cut off, ja: サイトの孤立中も稼働を継続する必要がある}
+clause.survive_isolation.no: {en: the system may stop while its site is cut off, ja: サイトの孤立中に稼働を継続する必要がない}
+clause.survive.yes: {en: "the system must survive {failure}", ja: "{failure}に耐える必要がある"}
+clause.survive.no: {en: "the system does not have to survive {failure}", ja: "{failure}に耐える必要がない"}
 clause.tolerated_outage: {en: "the tolerated outage (RTO) within the site is {value}", ja: "サイト内の許容停止時間 (RTO) が{value}"}
 clause.tolerated_loss: {en: "the tolerated data loss (RPO) within the site is {value}", ja: "サイト内の許容データ損失 (RPO) が{value}"}
 clause.disaster_outage: {en: "the tolerated outage in a disaster (RTO) is {value}", ja: "災害時の許容停止時間 (RTO) が{value}"}
@@ -230,10 +230,10 @@ clause.host_cluster_workable.yes: {en: a host cluster is possible at the site, j
 clause.host_cluster_workable.no: {en: a host cluster is not possible at the site, ja: サイトにホスト クラスターを構成できない}
 clause.target_host_cluster_workable.yes: {en: a host cluster is possible at the other site, ja: 複製先にホスト クラスターを構成できる}
 clause.target_host_cluster_workable.no: {en: a host cluster is not possible at the other site, ja: 複製先にホスト クラスターを構成できない}
-clause.workload_needs_copy_on_another_host.yes: {en: at least one workload needs a host cluster but cannot have one, ja: 必要なホスト クラスターを構成できないワークロードがある}
-clause.workload_needs_copy_on_another_host.no: {en: every workload that needs a host cluster can have one, ja: 必要なホスト クラスターを構成できないワークロードはない}
-clause.workload_needs_host_cluster_too.yes: {en: at least one workload with its own replication can also use a host cluster, ja: 製品独自の機能で冗長化し、ホスト クラスターも利用できるワークロードがある}
-clause.workload_needs_host_cluster_too.no: {en: no workload with its own replication can also use a host cluster, ja: 製品独自の機能で冗長化し、ホスト クラスターも利用できるワークロードはない}
+clause.workload_needs_copy_on_another_host.yes: {en: at least one system needs a host cluster but cannot have one, ja: 必要なホスト クラスターを構成できないシステムがある}
+clause.workload_needs_copy_on_another_host.no: {en: every system that needs a host cluster can have one, ja: 必要なホスト クラスターを構成できないシステムはない}
+clause.workload_needs_host_cluster_too.yes: {en: at least one system with its own replication can also use a host cluster, ja: 製品独自の機能で冗長化し、ホスト クラスターも利用できるシステムがある}
+clause.workload_needs_host_cluster_too.no: {en: no system with its own replication can also use a host cluster, ja: 製品独自の機能で冗長化し、ホスト クラスターも利用できるシステムはない}
 clause.hosts_reach_iscsi.yes: {en: the hosts use iSCSI storage, ja: ホストが iSCSI ストレージを使用する}
 clause.hosts_reach_iscsi.no: {en: the hosts do not use iSCSI storage, ja: ホストが iSCSI ストレージを使用しない}
 clause.machine_storage_chosen: {en: "the virtual machines are stored on {value}", ja: "仮想マシンの保存先が{value}である"}
@@ -281,8 +281,8 @@ clause.needs_guest_cluster.no: {en: no guest cluster is specified or preferred, 
 clause.needs_host_cluster_too.yes: {en: a host cluster is useful, ja: ホスト クラスターも有用である}
 clause.needs.yes: {en: "{need} is needed", ja: "{need}が必要である"}
 clause.needs.no: {en: "{need} is not needed", ja: "{need}が必要ではない"}
-clause.workload_needs.yes: {en: "at least one workload needs {need}", ja: "{need}を必要とするワークロードがある"}
-clause.workload_needs.no: {en: "no workload needs {need}", ja: "{need}を必要とするワークロードがない"}
+clause.workload_needs.yes: {en: "at least one system needs {need}", ja: "{need}を必要とするシステムがある"}
+clause.workload_needs.no: {en: "no system needs {need}", ja: "{need}を必要とするシステムがない"}
 clause.chosen.yes: {en: "{option} is chosen as {decision}", ja: "{decision}に{option}を採用している"}
 clause.chosen.no: {en: "{option} is not chosen as {decision}", ja: "{decision}に{option}を採用していない"}
 clause.covers.yes: {en: "{option} covers {failure}", ja: "{option}で{failure}に備えられる"}

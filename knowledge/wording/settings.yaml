@@ -74,7 +74,6 @@ storage.iscsi: {en: It needs no Fibre Channel equipment., ja: FC の機器が不
 storage.fc-san: {en: It takes none of the network ports., ja: ホストの NIC ポートを使用しない。}
 storage.shared-sas: {en: It needs no storage network., ja: ホストと直結するため、ストレージ用のネットワークが不要である。}
 storage.smb3: {en: The hosts have no LUNs to manage., ja: ホストでの LUN の管理が不要である。}
-mirror.for: {en: "{what}; not for {whom}", ja: "{what}。{whom}は対象外"}
 mirror.hosts: {en: VMs can restart in the other location only if their storage is there too., ja: もう一方の場所で仮想マシンを再起動するには、そこにもストレージが必要である。}
 mirror.arrays: {en: "Both locations need the data. The vendor specifies the supported latency, configuration and failover.", ja: 両方の場所にデータが必要である。対応する遅延、構成、切り替え方法はベンダーが定める。}
 space: {en: "{percent} %", ja: "{percent} %"}
@@ -137,3 +136,4 @@ why.replica-reverses-after-unplanned: {en: "Until the reversal, the VM has no re
 why.replica-drills-are-regular: {en: Microsoft advises these intervals., ja: Microsoft が推奨する頻度である。}
 then: {en: "{one}, {other}", ja: "{one}。{other}"}
 set: {en: "SET", ja: "SET"}
+lead: {en: "{title} are shown {table}.", ja: "{title}を表 {table} に示す。"}

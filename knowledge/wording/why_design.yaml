@@ -32,7 +32,7 @@ misses.insufficient: {en: "misses the requirement on {what}", ja: "{what}の要�
 misses.at-risk: {en: "may miss the requirement on {what}", ja: "{what}の要件を満たさないおそれがある"}
 takes: {en: "adds {what}", ja: "{what}を追加"}
 
-variants: {en: "We sized {count} designs for the same VMs.", ja: "同じ仮想マシンを前提に、{count} つの構成案を比較した。"}
+variants: {en: "We sized the {count} designs {table} for the same VMs.", ja: "同じ仮想マシンを前提に、{count} つの構成案を比較した (表 {table})。"}
 variants.s2d:
   en: Storage Spaces Direct (S2D) pools the drives of the hosts and needs no storage system. In return, the team that runs the hosts also runs the storage.
   ja: 記憶域スペース ダイレクト (S2D) はホストの内蔵ドライブを束ねるため、ストレージ装置が不要である。その代わり、ホストの担当者がストレージも運用することになる。
@@ -62,8 +62,8 @@ saves-enterprise:
   en: An availability group of all these servers would need the Enterprise edition, because Standard allows only two replicas.
   ja: すべてのサーバーで可用性グループを構成する案は、Standard ではレプリカが 2 つまでのため、Enterprise エディションが必要になる。
 
-methods.host-loss: {en: "Methods for **{whom}** when a host fails ({limits}):", ja: "{whom}について、ホスト故障時の保護方式を次の表で比較する (要件: {limits})。"}
-methods.site-loss: {en: "Methods for **{whom}** when the site is lost ({limits}):", ja: "{whom}について、サイト被災時の保護方式を次の表で比較する (要件: {limits})。"}
+methods.host-loss: {en: "Methods for **{whom}** when a host fails ({limits}) are compared {table}.", ja: "{whom}について、ホスト故障時の保護方式を表 {table} で比較する (要件: {limits})。"}
+methods.site-loss: {en: "Methods for **{whom}** when the site is lost ({limits}) are compared {table}.", ja: "{whom}について、サイト被災時の保護方式を表 {table} で比較する (要件: {limits})。"}
 limit.rto: {en: "back within {time}", ja: "{time}以内に復旧"}
 limit.rto.none: {en: no outage, ja: 無停止}
 limit.rpo: {en: "at most {time} of data lost", ja: "データ損失{time}以内"}
@@ -156,3 +156,4 @@ preferred: {en: "“{option}” follows the stated preference.", ja: "「{option
 column.event: {en: "Failure", ja: "事象"}
 column.remedy: {en: "What would work", ja: "対処"}
 host.one-host: {en: "All these servers run on the only host, so its failure stops them together.", ja: "すべて同じ 1 台のホストで稼働するため、ホストの故障時は同時に停止する。"}
+protection.lead: {en: "The protection of each system is shown {table}.", ja: "システムごとの保護方式を表 {table} に示す。"}

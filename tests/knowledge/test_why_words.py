@@ -84,7 +84,7 @@ def fact(field: str, value: str | int, question: str, origin: str = "given") -> 
         ),
         (
             fact("survive_host", "unknown", "survive.host", "unknown"),
-            "it is unknown whether the workload must survive a host failure",
+            "it is unknown whether the system must survive a host failure",
             "ホストの障害に耐える必要があるかどうかが不明である",
         ),
         (
