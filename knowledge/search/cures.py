@@ -27,6 +27,7 @@ from knowledge.terms import ReasonStatus, Severity
 
 MAX_TRIALS, MAX_LARGE_TRIALS = 10, 3
 """Changed designs that are assessed for one row; the second for the whole of a large design."""
+_MAX_KEPT = 4
 _EFFORT = {
     **dict.fromkeys(("offsite.backup", "offsite.azure"), 6),
     "shared_storage.s2d": 5,
@@ -165,7 +166,7 @@ def _search(advice: Advice, target: Row, trials: int, *, confirm: bool = False) 
         if not queue:
             break
         changes = heappop(queue)[2]
-        trial = advice_after(advice, changes.items())
+        trial = _tried(advice, changes)
         left = goal.still_missed(trial)
         if left is None and confirm:
             trial = _once_taken(advice, changes.items(), trial)
@@ -178,6 +179,18 @@ def _search(advice: Advice, target: Row, trials: int, *, confirm: bool = False) 
             seen.add(left)
             extend(trial, left, changes)
     return nearer
+
+
+def _tried(advice: Advice, changes: Changes) -> Advice:
+    """The advice after some changes; many rows share a remedy that is about their site."""
+    if any(point.entity == "workload" for point in changes):
+        return advice_after(advice, changes.items())
+    recent: dict[Hashable, Advice] = advice.once("trials of cures", dict)
+    key = frozenset(changes.items())
+    trial = recent[key] = recent.pop(key, None) or advice_after(advice, changes.items())
+    for old in [*recent][:-_MAX_KEPT]:
+        recent.pop(old, None)
+    return trial
 
 
 def firm_warnings(advice: Advice) -> Iterator[Noted]:

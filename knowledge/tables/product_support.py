@@ -96,7 +96,10 @@ def rows_left(
 ) -> list[SupportRow]:
     """The rows on an option that may speak of a workload, up to the first that certainly does."""
     left: list[SupportRow] = []
-    for row in (row for row in rows() if row.option == option):
+    product = facts["product"]
+    for row in [
+        row for row in rows() if row.option == option and product in (row.product, UNKNOWN)
+    ]:
         outcome = matches(row, facts, guidance)
         if outcome != "no":
             left.append(row)

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from facts.prices import Kind
+from facts.value_class import value_class
 from knowledge.estate.assessment.model import Values
 
 HARD_DISKS = ("hard-disks", "")
@@ -13,7 +14,7 @@ HARD_DISKS = ("hard-disks", "")
 _POSITION = {kind: position for position, kind in enumerate(Kind)}
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Item:
     """Something to buy or provide for a site.
 

@@ -367,8 +367,15 @@ class Blueprint:
 
     def workloads_on(self, cluster: str) -> tuple[Workload, ...]:
         """The workloads whose members run on a cluster, each with those and their copies only."""
-        shares = (_share(self.parts[name], cluster) for name in self._running_on[cluster])
-        return tuple(share for share in shares if share and share.cluster == cluster)
+        return self._workloads_on[cluster]
+
+    @cached_property
+    def _workloads_on(self) -> Mapping[str, tuple[Workload, ...]]:
+        def running_on(cluster: str) -> tuple[Workload, ...]:
+            shares = (_share(self.parts[name], cluster) for name in self._running_on[cluster])
+            return tuple(share for share in shares if share and share.cluster == cluster)
+
+        return {cluster: running_on(cluster) for cluster in self.clusters}
 
     @cached_property
     def parts(self) -> Mapping[str, tuple[Workload, ...]]:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from enum import StrEnum
 
+from facts.value_class import value_class
 from knowledge.decisions import BLOCK_STORAGE
 
 ARRAYS = (*BLOCK_STORAGE, "smb3")
@@ -46,7 +46,7 @@ class Area(StrEnum):
     AZURE = "azure"
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Place:
     """Where a part stands. ``building`` is one of ``BUILDINGS`` at a site that has two, else 0."""
 
@@ -63,7 +63,7 @@ def at_site(site: str) -> Place:
     return Place(Area.SITE, site)
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Part:
     """``count`` equal things in one place, which ``site`` uses and has on its order list.
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from facts.value_class import value_class
 from knowledge.estate.blueprint.kinds import Event
 from knowledge.estate.capacity.site_capacity import Case
 from knowledge.estate.capacity.votes import Loss
@@ -67,7 +68,7 @@ class Fate:
         return self.what in (OWN_COPY, BY_HAND)
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Failure:
     """One failure at a site, and how many of its hosts are left.
 

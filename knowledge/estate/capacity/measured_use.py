@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 
 from facts.machines import Machine as ListedMachine
+from facts.value_class import value_class
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Size
 from knowledge.guidance import figure
 
@@ -29,7 +30,7 @@ def planned_space(machine: ListedMachine, disk_gb: float | None) -> float | None
     return space if 0 < space < (disk_gb or 0) else None
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class ProcessorUse:
     """The virtual processors of some machines, those without a measurement, and the others' load.
 

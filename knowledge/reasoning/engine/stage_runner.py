@@ -8,6 +8,7 @@ from itertools import islice
 from typing import Any
 
 from facts.question_bank import UNKNOWN
+from facts.value_class import value_class
 from knowledge.advice import Fact, Reason, decision_id
 from knowledge.decisions import DECISIONS, Decision
 from knowledge.guidance import Guidance
@@ -34,7 +35,7 @@ _VERDICTS = {verdict.value: verdict for verdict in Verdict}
 _NOTHING_MISSED: frozenset[str] = frozenset()
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Step:
     """The facts from other subjects that a step began with, and the sizes of the findings then."""
 

@@ -159,6 +159,8 @@ def _counts(subject: Findings, topic: str, option: str) -> str:
     taken = any_of(
         [is_taken(subject.judgements[topic], option), stands_beside(subject, topic, option)]
     )
+    if taken == "no":
+        return ""
     return {"yes": FIRM, "unknown": OPEN, "no": ""}[
         all_of([taken, in_force(subject, DECISIONS[topic])])
     ]

@@ -409,8 +409,10 @@ def advice_keeping_proposals(design: Design, before: Advice, names: Collection[s
         return completed(with_proposed(design, protection), pool, sized=False)
 
     advice = judge({})
-    missing = {row.workload for row in assessment_of(advice).rows if row.status is not Status.MET}
-    groups = {name for name in names if blueprint_of(advice).workloads[name].group} & missing
+    groups = {name for name in names if blueprint_of(advice).workloads[name].group}
+    if not groups:
+        return advice  # not assessed here: the rules may refuse it anyway
+    groups &= {row.workload for row in assessment_of(advice).rows if row.status is not Status.MET}
     # a faster method is of use only if what it waits for gets faster too
     rows = (row for row in assessment_of(advice).rows if row.workload in groups and row.wait)
     groups |= {row.wait.provider for row in rows if row.wait and row.status is not Status.MET}
