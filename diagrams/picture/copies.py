@@ -9,7 +9,7 @@ from diagrams import icons
 from diagrams.canvas import BLUE, CLEAR, INK, MUTED, Rect
 from diagrams.picture import marks
 from diagrams.picture.bands import band_key, effect_on, look
-from diagrams.picture.effects import is_elsewhere
+from diagrams.picture.effects import is_elsewhere, starts
 from diagrams.picture.model import Copy, Texts, workloads_of
 from diagrams.picture.paging import Band
 from diagrams.picture.scene import Scene
@@ -90,7 +90,7 @@ def _arrow(scene: Scene, corridor: Rect, senders: list[Band], receivers: list[Ba
     effect, ink = effect_on(scene, receiver), look(receiver)[0][0]
     solid, mutual = (all(copy.synchronous for copy in copies), all(it.mutual for it in copies))
     meaning = "sync" if solid else "copy"
-    if effect and is_elsewhere(effect.fate):
+    if effect and is_elsewhere(effect.fate) and starts(effect.fate):
         ink, solid, mutual, meaning = INK, True, False, "takeover"
         detail = scene.texts("copy.takes-over" if effect.fate.what == SWITCHES else "copy.by-hand")
         if effect.fate.what != SWITCHES and (step := _step(scene, receiver)):

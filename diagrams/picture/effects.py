@@ -25,6 +25,7 @@ from diagrams.picture.words import text, texts
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Row, Status, worst
 from knowledge.estate.assessment.required_failures import is_about
+from knowledge.estate.blueprint.model import CONTROLLER
 from knowledge.estate.capacity.failures import (
     BY_HAND,
     CUT_OFF,
@@ -244,6 +245,10 @@ class Incident:
         language, fates = self._language, self._fates
         down = [key for key, fate in fates.items() if fate.what == DOWN]
         others = [key for key, fate in fates.items() if fate.what != DOWN]
+        workloads = self._assessment.blueprint.workloads
+        only_peers = all(workloads[name].product == CONTROLLER for _, name in others)
+        if down and only_peers and not self._rows(name for _, name in others) and self.id == "site":
+            others = []  # that the directory lives on elsewhere is no recovery of this site
         count = self._count(down)
         if down and not others:
             machines = text("machines", language, count=count)

@@ -32,6 +32,7 @@ from diagrams.picture.layout import BAR, HOSTS, PAD, RAILS, SWITCHES, UPLINK, Co
 from diagrams.picture.model import Cluster, Line, Texts
 from diagrams.picture.scene import Scene
 from knowledge.estate.blueprint.parts import Ownership, PartKind
+from knowledge.estate.capacity.failures import DOWN
 
 CORRIDOR_FILL = "#F1F4F7"
 _LOST_GROUND, _LOST_LANE, _IDLE_HOST = "#FFF6F0", "#F8DFD0", "#9AA5B1"
@@ -139,6 +140,14 @@ def _is_served(scene: Scene, frame: Frame) -> bool:
     incident = scene.incident
     if incident is None or scene.is_lost(frame):
         return incident is None
+    failure = incident.failures.get(frame.clusters[0].name)
+    if (
+        frame.site.stretched
+        and failure
+        and failure.goes_on == "no"
+        and all(it.what == DOWN for it in failure.fates)
+    ):
+        return False
     return incident.id != "line" or incident.stopped_location(frame.clusters[0]) != frame.location
 
 
@@ -146,7 +155,11 @@ def _users(scene: Scene) -> None:
     """The users with their way to each frame; a lost way is crossed out."""
     canvas, frames, inside = scene.canvas, scene.layout.frames, _users_frame(scene)
     x = inside.rect.left + PAD + 36 if inside else (frames[0].rect.right + frames[1].rect.left) / 2
-    reached = [inside] if inside else [it for it in frames if it.site.place != "off-site"]
+    # a backup serves nobody until it is restored
+    restored = scene.fails("site", frames[0])
+    reached = (
+        [inside] if inside else [it for it in frames if restored or it.site.place != "off-site"]
+    )
     if scene.incident and scene.incident.id == "isolation":
         reached = [frame for frame in reached if frame.site.name == scene.incident.failure.site]
     for frame in reached:
@@ -218,8 +231,9 @@ def _place(scene: Scene, frame: Frame) -> None:
     (x,), y, home = _switch_places(scene, frame), HOSTS + 38, scene.layout.frames[0].site
     with canvas.part("azure" if site.place == "azure" else "backup", home.name, key=("lane", name)):
         canvas.box(lane, LANE)
-        if site.place == "azure":
+        if site.place == "azure" or scene.fails("site", scene.layout.frames[0]):
             canvas.line([(x, UPLINK), (x, HOSTS)], STEEL, ends=(RAIL, ("lane", name)))
+        if site.place == "azure":
             icons.cloud(canvas, x, y - 2, 0.8, NAVY)
         else:
             icons.backup(canvas, x, y + 2)

@@ -81,7 +81,7 @@ def draw_overview(
 def _note(canvas: Canvas, note: Note, rect: Rect) -> None:
     left, room = rect.left + NOTE_INDENT, rect.width - NOTE_INDENT
     lines = note.lines(room)
-    with canvas.part("note", note.card.sites[0].name):
+    with canvas.part("note", note.cards[0].sites[0].name):
         canvas.line([(rect.left + 2, rect.top), (rect.left + 2, rect.bottom)], EDGE, 4)
         for number, line in enumerate(lines):
             canvas.text((left, rect.top + 14 + HEADING_LINE * number), room, line, bold=True)
@@ -191,14 +191,14 @@ class _Drawing:
                 self._foot(card, left, rect.bottom - foot + 13, room)
 
     def _no_others(self, card: Card, first: int) -> None:
-        """Empty rows above or below the bands say so, if the card has nothing but copies."""
+        """Empty rows above or below the bands say so, unless the card goes on in another block."""
         own, layout, rect = (
             [it for it in self.cells if it.card is card],
             self.layout,
             self.rects[card],
         )
         taken = self.block.rows(card)
-        if len(own) > len(taken) or any(cell.kind == OWN and not cell.sends for cell in own):
+        if len(own) > len(taken):
             return
         end = first + round((rect.height - layout.head - layout.foot) / layout.pitch)
         if free := range(max(taken, default=first - 1) + 1, end) or range(first, min(taken)):

@@ -27,6 +27,16 @@ class OverviewLayout:
     rects: dict[tuple[int, Card], Rect] = field(default_factory=dict)
     notes: tuple[tuple[Note, Rect], ...] = ()
 
+    @property
+    def strays(self) -> int:
+        """The notes that stand under a card which they are not about."""
+        columns = {rect.left for rect in self.rects.values()}
+        return sum(
+            rect.left
+            in columns - {it.left for (_, card), it in self.rects.items() if card in note.cards}
+            for note, rect in self.notes
+        )
+
     def row(self, card: Rect, row: int) -> Rect:
         """The place of a band."""
         top = TOP + self.head + row * self.pitch
@@ -34,9 +44,8 @@ class OverviewLayout:
 
 
 def overview_layout(page: Overview, notes: Sequence[Note]) -> OverviewLayout:
-    """The widest cards and highest rows that leave room for most notes."""
-    layouts = [*_layouts(page, notes)]
-    return max(layouts, key=lambda layout: len(layout.notes))
+    """The widest cards and highest rows that leave room for most notes, each under its card."""
+    return max(_layouts(page, notes), key=lambda layout: (len(layout.notes), -layout.strays))
 
 
 def _layouts(page: Overview, notes: Sequence[Note]) -> Iterator[OverviewLayout]:
@@ -66,7 +75,9 @@ def _cards(
         for card, side, first in places:
             end = block.end_of(card, first)
             is_last = all(row <= first for _, at, row in places if at == side)
-            if is_last and end + 1 == block.end:  # nearly equal cards are made equal
+            if (
+                is_last and end + 1 == block.end and min(block.rows(card), default=first) == first
+            ):  # nearly equal cards are made equal
                 end += 1
             left = MARGIN + (side - places[0][1]) * (width + GAP)
             height = layout.head + (end - first) * layout.pitch + (layout.foot or -6)
@@ -85,11 +96,17 @@ def _notes(
     for left, width in slots:
         above = (it for it in layout.rects.values() if it.left < left + width and it.right > left)
         tops[left] = max((rect.bottom + _NOTE_GAP + 4 for rect in above), default=TOP)
-    lefts = {card: rect.left for (_, card), rect in layout.rects.items()}
-    for note in notes:
-        rects = (Rect(x, tops[x], width, note.height(width - NOTE_INDENT)) for x, width in slots)
-        wanted = slots[0][0] if beside else lefts[note.near]
-        if fitting := [rect for rect in rects if rect.bottom <= _BOTTOM + 4]:
-            rect = min(fitting, key=lambda rect: (rect.left != wanted, rect.top))
-            tops[rect.left] = rect.bottom + _NOTE_GAP
-            yield note, rect
+    lefts, waiting = {card: rect.left for (_, card), rect in layout.rects.items()}, [*notes]
+    for anywhere in (beside, True):
+        for note in [*waiting]:
+            wanted = [slots[0][0]] if beside else [lefts[card] for card in note.cards]
+            rects = [
+                Rect(left, tops[left], width, note.height(width - NOTE_INDENT))
+                for left, width in slots
+                if anywhere or left in wanted
+            ]
+            if fitting := [rect for rect in rects if rect.bottom <= _BOTTOM + 4]:
+                rect = min(fitting, key=lambda it: [*wanted, it.left].index(it.left))
+                tops[rect.left] = rect.bottom + _NOTE_GAP
+                waiting.remove(note)
+                yield note, rect

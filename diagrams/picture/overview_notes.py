@@ -34,10 +34,9 @@ _MAX_NAMED, _BOLD = 3, 1.08
 
 @dataclass(frozen=True)
 class Note:
-    """An outcome for the sites of a ``card``; it is best placed under ``near``."""
+    """An outcome, which belongs under one of its ``cards``, best the first."""
 
-    card: Card
-    near: Card
+    cards: tuple[Card, ...]
     heading: Texts
     verdicts: tuple[Verdict, ...]
 
@@ -61,6 +60,7 @@ def notes_of(topology: Topology, verdicts: Verdicts, page: Overview) -> list[Not
 def _notes(topology: Topology, verdicts: Verdicts, page: Overview) -> Iterator[Note]:
     language, cards = topology.language, page.cards
     flows = [flow for block in page.blocks for flow in block.flows if flow.services]
+    is_chain = any(service.kind == "replica" for flow in flows for service in flow.services)
     for event, key in _EVENTS.items():
         for card in (card for card in cards if not card.sites[0].place):
             names = {site.name for site in card.sites}
@@ -73,16 +73,17 @@ def _notes(topology: Topology, verdicts: Verdicts, page: Overview) -> Iterator[N
             )
             if told := _outcome(topology, verdicts, own, rows):
                 receivers = (flow.target for flow in flows if flow.source is card)
-                near = next(receivers, card) if event is Event.SITE else card
-                yield Note(card, near, heading, told)
-            elif event is Event.HOST or not own or not flows:
+                near = [next(receivers, card)] * (event is Event.SITE)
+                # in a chain, the loss of a site stands under the one that takes over
+                yield Note((*near, card) if is_chain else (card, *near), heading, told)
+            elif event is Event.HOST or not own:
                 continue
             elif any(map(_is_copied, own)) == (event is Event.ISOLATION):
                 is_asked = event is Event.SITE or any(
                     it.event is event for it in verdicts.assessment.rows
                 )
                 if is_asked and (told := _not_required(topology, verdicts, own, key)):
-                    yield Note(card, card, heading, told)
+                    yield Note((card,), heading, told)
     yield from _third_copies(topology, flows)
 
 
@@ -95,7 +96,7 @@ def _third_copies(topology: Topology, flows: Sequence[Flow]) -> Iterator[Note]:
     for (source, target), count in (+counts).items():
         heading = texts("if.both", language, site=source.sites[0].name)[len(source.sites) > 1 :]
         words = texts("third-copy", language, count=count), texts("third-copy.note", language)
-        yield Note(target, target, heading, (Verdict(PLAIN, *words),))
+        yield Note((target,), heading, (Verdict(PLAIN, *words),))
 
 
 def _not_required(

@@ -56,7 +56,7 @@ def chips(
         first = next(number for number, host in enumerate(homes) if host in stopped)
     for service in band.services:
         own = _place(service, homes, first)
-        if incident:
+        if incident and cluster.name in incident.failures:
             spare = homes if {*homes} - stopped else hosts
             own += _strike(incident, service, cluster, own, spare, column_of)
         elif homes != hosts:

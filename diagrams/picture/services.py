@@ -138,14 +138,15 @@ def _members(
     hosts = list(dict.fromkeys(vm.host for vm in machines if vm.host))
     active = workload.product == CONTROLLER or workload.deployment in ("multi-master", "scale-out")
     joined = workload.copy is not None and workload.copy.joins_group
+    is_node = joined and workload.deployment != "fci"
     for number, vm in enumerate(machines, first):
         waits = vm.role is Role.STANDBY or (kind in _ONE_ACTIVE and number > 1)
         state = OFF if vm.copied else STANDBY if waits and not active else RUNNING
         role = "controller" if workload.product == CONTROLLER else "machine"
         if vm.copied:
             role = "replica"
-        elif kind == "guest-cluster" and vm.role is Role.STANDBY and not joined:
-            role = f"database.{state}"  # no node of the cluster
+        elif kind == "guest-cluster" and vm.role is Role.STANDBY and not is_node:
+            kind, role = "database", f"database.{state}"
         elif kind in _ONE_ACTIVE and not active:
             role = f"{kind}.{state}"
         name = vm.name

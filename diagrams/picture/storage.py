@@ -151,7 +151,9 @@ def _paths(
         rails(canvas, floor + 12, [frame] if fabrics else served, floor, feeds)
         for path, (feed, key) in enumerate(feeds):
             start = (x + way * (40 if fabrics else 14 * switched), feed[-1][1])
-            for down in ((20 * path - 10,) if is_single else (-24, 24)) * has_array:
+            # without a switch, a path ends at one controller
+            ports = (-24, 24) if fabrics or switched or not feeds[1:] else (48 * path - 24,)
+            for down in ((20 * path - 10,) if is_single else ports) * has_array:
                 ends = (key, ("array", frame.key))
                 canvas.line([start, (port, y + down)], PATHS[path], ends=ends)
             if fabrics and served[1:]:  # on to the fabric of the other building
