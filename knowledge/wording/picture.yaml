@@ -103,6 +103,7 @@ gpus.note: {en: "in the hosts", ja: "ホストに搭載"}
 usb-server: {en: "USB device server", ja: "USB デバイス サーバー"}
 usb-server.2: {en: "USB", ja: "USB"}
 usb-server.note: {en: "on the network", ja: "ネットワーク接続"}
+usb-server.note.2: {en: LAN, ja: LAN}
 guest-array: {en: "for guests", ja: "ゲスト用"}
 users: {en: Users, ja: 利用者}
 load-balancer: {en: "Load balancer", ja: "ロード バランサー"}
@@ -405,7 +406,7 @@ sites: {en: "{count} sites", ja: "{count} サイト"}
 sites.and-others: {en: "{names} and others", ja: "{names} など"}
 sites.or: {en: "{names} or {last}", ja: "{names}、{last}のいずれか"}
 sites.one-of: {en: "one of the {count} sites", ja: "{count} サイトのうち 1 つ"}
-sites.one-like: {en: "{name} or a site like it", ja: "{name}など {count} サイトのうち 1 つ"}
+sites.one-like: {en: "one of {count} sites like {name}", ja: "{name}など {count} サイトのうち 1 つ"}
 copied-among: {en: Copied among these sites, ja: これらのサイト間で複製}
 no-machines: {en: No machines, ja: 仮想マシンなし}
 no-other-machines: {en: No other machines, ja: ほかの仮想マシンなし}
