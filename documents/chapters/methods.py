@@ -49,7 +49,8 @@ from knowledge.text.search.support import support_conditions, support_text
 from knowledge.text.sentences import capitalised
 
 MAX_TABLES, MAX_CASES = 3, 2
-"""Each case of a table costs an assessment for each of its rows."""
+MANY_WORKLOADS = 100
+"""Each case of a table costs an assessment for each row, so a larger design gets only one."""
 _DATABASES = ("sql-server", "exchange", "oracle-database")
 _NAMED_BY_THE_LABEL = ("sql-availability-group", "sql-failover-cluster-instance", "exchange-dag")
 _WRITE_ORDER, _ALWAYS_ORDERED = "sql-write-order-flag", "sql-write-order-always-on"
@@ -85,6 +86,8 @@ def for_the_site(context: Context) -> Iterator[str]:
 
 def remedies(context: Context) -> Iterator[str]:
     """What would make each refused method of the tables possible."""
+    if context.workloads[MANY_WORKLOADS:]:
+        return
     rows = [
         [
             context.whom(case.names, start=True),
@@ -120,8 +123,9 @@ def _compared(context: Context, event: Event) -> list[list[_Case]]:
     others = [product for product in named if product not in databases][:1]
     if databases and others and not _is_telling(context, products[others[0]][0], event):
         others = []
-    leading = [*databases, *others][:MAX_TABLES]
-    return [_cases(context, products[product], event) for product in leading]
+    tables, cases = (1, 1) if context.workloads[MANY_WORKLOADS:] else (MAX_TABLES, MAX_CASES)
+    leading = [*databases, *others][:tables]
+    return [_cases(context, products[product], event, cases) for product in leading]
 
 
 def _is_telling(context: Context, workload: Workload, event: Event) -> bool:
@@ -131,7 +135,7 @@ def _is_telling(context: Context, workload: Workload, event: Event) -> bool:
     return need is not None and need.rto is not None and not relieved
 
 
-def _cases(context: Context, workloads: Sequence[Workload], event: Event) -> list[_Case]:
+def _cases(context: Context, workloads: Sequence[Workload], event: Event, most: int) -> list[_Case]:
     def terms(workload: Workload) -> object:
         need = _need(workload, event)
         return need and (need.rto, need.rpo), chosen_method(workload, event), workload.deployment
@@ -147,7 +151,7 @@ def _cases(context: Context, workloads: Sequence[Workload], event: Event) -> lis
 
     strictest = (workload for workload in workloads if terms(workload) == terms(workloads[0]))
     cases = []
-    for group in [*grouped((situation(own), own) for own in strictest).values()][:MAX_CASES]:
+    for group in [*grouped((situation(own), own) for own in strictest).values()][:most]:
         largest = max(group, key=lambda own: max(vm.size.memory or 0 for vm in own.machines))
         table = method_table(context.advice, largest.name, context.text("methods.new-site"))
         cases.append(_Case([workload.name for workload in group], table))
@@ -216,7 +220,7 @@ def _row(context: Context, tried: Sequence[tuple[Method, _Case]]) -> list[str]:
     built = [method for method, _ in tried if method.workload]
     slowest = max(built, key=lambda method: (method.figures[0] or (0, 0))[1], default=best)
     words = method_text(slowest, context.language)
-    support = [_support(context, best)]
+    support = [_support(context, best, own.table.workload)]
     verdict, reason, more = _verdict(context, best, single=not others and len(own.names) == 1)
     for other, case in others:
         whom, worse = context.whom(case.names), _verdict_key(other)
@@ -233,7 +237,11 @@ def _row(context: Context, tried: Sequence[tuple[Method, _Case]]) -> list[str]:
                 )
             continue
         if other.support.level is not best.support.level:
-            support.append(context.text("why_design.for", whom=whom, text=_support(context, other)))
+            support.append(
+                context.text(
+                    "why_design.for", whom=whom, text=_support(context, other, case.table.workload)
+                )
+            )
         if worse != verdict:
             word = context.text(f"why_design.verdict.{worse}")
             more = context.sentences([more, context.text("why_design.but", whom=whom, word=word)])
@@ -254,12 +262,12 @@ def _outage(context: Context, method: Method, own: str) -> str:
     return context.text("why_design.wait", own=own, total=total, whom=whom)
 
 
-def _support(context: Context, method: Method) -> str:
+def _support(context: Context, method: Method, workload: Workload) -> str:
     """The vendor's statement; the kinds of shared storage have their own section."""
     support, shortened = method.support, bool(context.section("combining"))
     disks = [key for key in support.conditions if key.startswith(DISKS) and shortened]
     obvious = [*_NAMED_BY_THE_LABEL] if method.workload else []
-    standalone = context.blueprint.workloads[method.name].deployment == "standalone"
+    standalone = workload.deployment == "standalone"
     if standalone and _WRITE_ORDER in support.conditions:
         obvious.append("sql-replica-standalone-only")
     kept = tuple(key for key in support.conditions if key not in (*disks, *obvious))
@@ -269,7 +277,7 @@ def _support(context: Context, method: Method) -> str:
         texts.append(context.see(context.text("why_design.needs-disks"), "combining"))
     if standalone and _WRITE_ORDER in kept:
         record = guidance()[_ALWAYS_ORDERED]
-        if applies_to(record, "own", values_of(context.advice, method.name)) == "yes":
+        if applies_to(record, "own", values_of(context.advice, workload.name)) == "yes":
             texts.append(context.cite(context.text("why_design.write-order"), record))
     return context.sentences(texts)
 

@@ -128,11 +128,12 @@ def preferred(context: Context, decision: DecisionTaken) -> str:
     wish = stated_wish(context, decision)
     if wish is None or wish.id != decision.chosen:
         return ""
-    if not any(
-        not own.objections and len(own.merits) > len(wish.merits) for own in decision.options
-    ):
+    rivals = (own for own in decision.options if not own.objections and own.id != decision.beside)
+    best = max(rivals, key=lambda own: len(own.merits), default=wish)
+    if len(best.merits) <= len(wish.merits):
         return ""
-    return context.text("why_design.preferred", option=context.option_in(decision, wish.id))
+    option, better = (context.option_in(decision, own.id) for own in (wish, best))
+    return context.text("why_design.preferred", option=option, better=better)
 
 
 def without_effect(context: Context) -> str:

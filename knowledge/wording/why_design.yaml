@@ -152,7 +152,7 @@ rules-out.site-loss: {en: "It rules out the present second copy: {method}.", ja:
 rules-out.host-loss: {en: "It rules out the present protection within the site: {method}.", ja: "ホスト故障に備える{method}とは併用できない。"}
 instead: {en: "In its place: {method}.", ja: "代わりに{method}を使用する。"}
 other-controller: {en: "The times are those of the directory: another domain controller answers meanwhile.", ja: "表の時間は、残るドメイン コントローラーが応答するまでのものである。"}
-preferred: {en: "“{option}” follows the stated preference.", ja: "「{option}」は、提示された希望に従い採用した。"}
+preferred: {en: "As requested, “{option}” is taken, although more speaks for “{better}”.", ja: "「{better}」のほうが利点は多いが、提示された希望に従い「{option}」を採用した。"}
 column.event: {en: "Failure", ja: "事象"}
 column.remedy: {en: "What would work", ja: "対処"}
 host.one-host: {en: "All these servers run on the only host, so its failure stops them together.", ja: "すべて同じ 1 台のホストで稼働するため、ホストの故障時は同時に停止する。"}
