@@ -74,7 +74,6 @@ def test_a_decision_without_an_acceptable_option_is_in_the_way() -> None:
     assert found == (Obstacle("none", "P", "second_copy/workload:P", ""),)
 
 
-@pytest.mark.usefixtures("nothing_searched")
 @pytest.mark.parametrize("command", COMMANDS)
 @pytest.mark.parametrize("language", ["ja", "en"])
 def test_every_command_speaks_both_languages(

@@ -110,7 +110,6 @@ def test_the_order_of_sites_and_workloads_does_not_matter(path: Path, seed: int)
     assert texts("name", in_another_order(_design(text), seed)) == _told(text)
 
 
-@pytest.mark.usefixtures("nothing_searched")
 @pytest.mark.parametrize("seed", range(SHUFFLES))
 def test_nor_does_it_with_answers_unknown(seed: int) -> None:
     """What the searches find in any order is tested with the examples."""

@@ -40,8 +40,6 @@ from tests.support.large_design import (
     main,
 )
 
-pytestmark = pytest.mark.usefixtures("nothing_searched")
-
 ROOT = Path(__file__).parent.parent
 AS_OF = "2026-11-22"
 UNPROTECTED = "nothing+nothing"

@@ -17,8 +17,6 @@ from knowledge.text.catalogue import LANGUAGES
 from tests.support.drawn_designs import AS_OF, estate
 from tests.support.screen_driver import example
 
-pytestmark = pytest.mark.usefixtures("nothing_searched")
-
 NOTICE = "diagrams/png-notice.txt"
 
 

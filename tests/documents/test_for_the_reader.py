@@ -28,8 +28,6 @@ from tests.documents.test_report_topics import dangling
 from tests.support.example_advice import AS_OF, designed
 from tests.support.scenario_files import advice_for, scenarios
 
-pytestmark = pytest.mark.usefixtures("nothing_searched")
-
 MAX_HEIGHT = 409
 CLUSTER = SITE % "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}"
 TWO_SITES = """\

@@ -27,8 +27,6 @@ from tests.support.example_advice import AS_OF, advised, designed
 from tests.support.hostile_texts import HOSTILE_TEXTS
 from tests.support.random_designs import random_design
 
-pytestmark = pytest.mark.usefixtures("nothing_searched")
-
 REFERENCE, PLANNED = "reference-design-2022", "planned-networks-2022"
 
 

@@ -42,8 +42,6 @@ from knowledge.text.catalogue import LANGUAGES
 from tests.support.hostile_texts import HARMFUL, HOSTILE_TEXTS
 from tests.support.screen_driver import markdown, opened
 
-pytestmark = pytest.mark.usefixtures("nothing_searched")
-
 AS_OF = "2026-11-22"
 TITLES = ("project", "customer", "author", "version")
 NAMES = 18

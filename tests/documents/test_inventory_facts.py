@@ -11,7 +11,6 @@ from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES, phrase
 from tests.support.workbooks import workbook
 
-pytestmark = pytest.mark.usefixtures("nothing_searched")
 AS_OF = "2026-12-22"
 RANGE, W2022 = "Microsoft Windows Server 2016 or later (64-bit)", "Windows Server 2022"
 

@@ -25,7 +25,6 @@ SCRIPT = Path(__file__).parents[1] / "support" / "parse_mermaid.mjs"
 NAMES = [*HOSTILE, "end", 'a"] --> b["', "%%{init: {}}%%", "```", "direction TB", "本社 #1;"]
 
 
-@pytest.mark.usefixtures("nothing_searched")
 def test_the_block_stands_in_for_the_picture():
     advice = example("reference-design-2022")
     block = report(advice, "en").split("```")[1]

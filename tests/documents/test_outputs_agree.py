@@ -140,7 +140,6 @@ def test_member_without_quorum_is_not_drawn_as_taking_over():
 
 
 @pytest.mark.parametrize("seed", thinned(range(12), 2))
-@pytest.mark.usefixtures("nothing_searched")
 def test_outputs_agree_on_hosts_machines_and_copies(seed):
     design = random_design(seed)
     sites = tuple(

@@ -19,8 +19,6 @@ from knowledge.reasoning.advisor import advise
 from tests.support.example_advice import AS_OF
 from tests.support.hostile_texts import HOSTILE_TEXTS
 
-pytestmark = pytest.mark.usefixtures("nothing_searched")
-
 
 @cache
 def two_buildings(name="Harbour"):

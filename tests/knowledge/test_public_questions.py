@@ -10,8 +10,6 @@ What ``told`` may say, always of something in the report's summary and with whom
 
 from __future__ import annotations
 
-import pytest
-
 from documents.report import report
 from knowledge.advice import Advice
 from knowledge.reasoning.advisor import advise
@@ -90,7 +88,6 @@ def _missing(question: PublicQuestion) -> list[str]:
     return missing
 
 
-@pytest.mark.usefixtures("nothing_searched")
 def test_the_answers_stand_in_the_summary() -> None:
     missing = {one.name: found for one in public_questions() if (found := _missing(one))}
     assert len(missing) <= UNANSWERED, missing
