@@ -16,7 +16,6 @@ from knowledge.estate.assessment.assumed_changes import guessed_lines
 from knowledge.estate.capacity.replica_changes import RANGE
 from knowledge.guidance import guidance
 from knowledge.text.catalogue import first_phrase
-from knowledge.text.estate.machine_sets import own_machines
 from knowledge.text.estate.systems import kind_name, system_of
 from knowledge.text.grounds import is_proposed
 from knowledge.text.sentences import before_stop
@@ -144,7 +143,7 @@ def _sizing(context: Context) -> Iterator[_Assumed]:
     guessed = grouped(
         (kind_name([own], context.language), vm)
         for own in context.workloads
-        for vm in own_machines(own)
+        for vm in own.own_machines
         if "product" in vm.doubts
         or (own.product == "sql-server" and not system_of(blueprint, own, vm))
     )

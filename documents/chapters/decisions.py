@@ -13,7 +13,6 @@ from facts.answers import GIVEN
 from facts.left_out import STILL_RUNNING
 from facts.question_bank import by_id
 from knowledge.estate.assessment.denials import is_denied
-from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row, Status
 from knowledge.estate.assessment.of_advice import leaving
 from knowledge.estate.assessment.risks import MAX_NAMED
@@ -172,29 +171,16 @@ def _mirrors(context: Context) -> Iterator[Decision]:
     sites = frozenset(part.site for part in parts if part.kind is PartKind.REPLICATION_LICENCE)
     states = {part.state for part in parts if part.kind is PartKind.ARRAY and part.site in sites}
     if {Ownership.OWNED, Ownership.NEW} <= states:
-        advice = [context.text("front_page.second-array.advice"), *_without_mirror(context)]
-        question = context.text("front_page.second-array")
-        yield Decision(
-            question,
-            context.sentences(advice),
-            "variants",
-            condition_at=sites,
-            condition="second-array",
-        )
+        question, advice = _worded(context, "second-array")
+        if any(variant.condition == TWO_SITES for variant in variants_of(context.advice)):
+            advice = context.sentences([advice, context.text("front_page.second-array.instead")])
+        yield Decision(question, advice, "variants", condition_at=sites, condition="second-array")
     if sites:
         key = "front_page.mirror.owned" if Ownership.OWNED in states else "front_page.mirror"
         advice_text = context.text("front_page.mirror.advice")
         yield Decision(
             context.text(key), advice_text, "order", condition_at=sites, condition="mirror"
         )
-
-
-def _without_mirror(context: Context) -> Iterator[str]:
-    for variant in variants_of(context.advice):
-        if variant.condition == TWO_SITES:
-            status = context.text(f"proposals.status.{assessment_of(variant.advice).status}")
-            yield context.text("front_page.second-array.instead", status=status)
-            return
 
 
 def _provisions(context: Context) -> Iterator[Decision]:
@@ -232,12 +218,15 @@ def _site_loss(context: Context) -> Iterator[Decision]:
 
 
 def _risks(context: Context, settled: set[str]) -> Iterator[Decision]:
-    for risk in risk_texts.shown(context)[:MAX_NAMED]:
-        if (finding := risk.findings[0].id) not in settled:
-            title, whom = risk_texts.title(context, risk), risk_texts.whom(context, risk)
-            question = context.text("front_page.risk", what=title, whom=whom)
-            advice = risk_texts.texts(context, risk).remedy or context.text("front_page.risk.read")
-            yield Decision(question, advice, "risks", frozenset({finding}))
+    """The gravest; those of the same machines are one matter."""
+    gravest = risk_texts.shown(context)[:MAX_NAMED]
+    risks = (risk for risk in gravest if risk.findings[0].id not in settled)
+    for whom, alike in grouped((risk_texts.whom(context, risk), risk) for risk in risks).items():
+        what = context.series(risk_texts.title(context, risk) for risk in alike)
+        question = context.text(f"front_page.risk{'s' * bool(alike[1:])}", what=what, whom=whom)
+        remedies = dict.fromkeys(risk_texts.texts(context, risk).remedy for risk in alike)
+        advice = context.sentences(remedies) or context.text("front_page.risk.read")
+        yield Decision(question, advice, "risks", frozenset(own.findings[0].id for own in alike))
 
 
 def _move(context: Context) -> Iterator[Decision]:

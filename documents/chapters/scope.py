@@ -18,7 +18,7 @@ from knowledge.estate.blueprint.model import UNLISTED, Role, Workload
 from knowledge.estate.planning.scope import is_desktop_estate, scope_of
 from knowledge.guidance import guidance
 from knowledge.tables.windows_releases import span_of, state_on
-from knowledge.text.estate.machine_sets import own_machines, systems_text, tier_name, urgency
+from knowledge.text.estate.machine_sets import systems_text, tier_name, urgency
 from knowledge.text.estate.systems import kind_name, listed_machine, system_of
 from knowledge.text.releases import date_words
 from knowledge.text.sentences import before_stop
@@ -73,7 +73,7 @@ def section(context: Context) -> Iterator[str]:
     """The systems, the operating systems where they matter, and what stays."""
     blueprint = context.blueprint
     named = any(
-        system_of(blueprint, own, vm) for own in context.workloads for vm in own_machines(own)
+        system_of(blueprint, own, vm) for own in context.workloads for vm in own.own_machines
     )
     tiered = any(tier_name(blueprint, own) for own in context.workloads)
     listed = [vm for entity in context.advice.design.workloads for vm in entity.machines]
@@ -132,12 +132,12 @@ def _by_site(context: Context) -> str:
 
 
 def _shape(workloads: Sequence[Workload]) -> tuple[tuple[str, int], ...]:
-    return tuple(sorted((own.product, len(own_machines(own))) for own in workloads))
+    return tuple(sorted((own.product, len(own.own_machines)) for own in workloads))
 
 
 def _cells(context: Context, workloads: Sequence[Workload]) -> list[str]:
     blueprint, language = context.blueprint, context.language
-    pairs = [(own, vm) for own in workloads for vm in own_machines(own)]
+    pairs = [(own, vm) for own in workloads for vm in own.own_machines]
     few = len(pairs) <= _MAX_MACHINES
     names = [
         system_of(blueprint, own, vm) or (few and vm.name) or kind_name([own], language)
@@ -150,7 +150,7 @@ def _cells(context: Context, workloads: Sequence[Workload]) -> list[str]:
 
 def _each(context: Context, workloads: Sequence[Workload]) -> list[str]:
     """One of several like sites, by the kinds of its machines."""
-    kinds = [kind_name([own], context.language) for own in workloads for _ in own_machines(own)]
+    kinds = [kind_name([own], context.language) for own in workloads for _ in own.own_machines]
     count = context.text("scope.each", count=len(kinds))
     return [count, escape(systems_text(kinds, context.language))]
 
@@ -166,7 +166,7 @@ def _operating_systems(context: Context) -> Iterator[tuple[bool, tuple[str, Coun
     """For each system whether it needs attention, its name, its counts and its word."""
     blueprint, counts = context.blueprint, dict[str, Counter[str]]()
     for own in context.workloads:
-        for vm in own_machines(own):
+        for vm in own.own_machines:
             listed = listed_machine(blueprint, own, vm)
             counts.setdefault(_system(vm.guest_system, listed), Counter())[vm.cluster] += 1
     for entry in context.advice.design.left_out:

@@ -25,7 +25,7 @@ from knowledge.reasoning.explain.dependents import DecisionDependencies
 from knowledge.reasoning.resolved_answers import Answers, answers_of
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import reason_text, subjects_text
-from knowledge.text.estate.machine_sets import own_machines, subjects_name, vm_count
+from knowledge.text.estate.machine_sets import subjects_name, vm_count
 from knowledge.text.estate.protection import copy_option_label
 from knowledge.text.explanation import (
     answer_text,
@@ -255,7 +255,7 @@ class Context:
     def count(self, names: Iterable[str]) -> int:
         """How many machines the customer has in some workloads."""
         known = self.blueprint.workloads
-        return sum(len(own_machines(known[name])) for name in set(names) if name in known)
+        return sum(len(known[name].own_machines) for name in set(names) if name in known)
 
     def cite(self, text: str, *records: Guidance) -> str:
         """A sentence of ours with the sources of the records that it rests on."""

@@ -93,13 +93,13 @@ staying.advice: {en: "Upgrade or retire them, or keep a platform for them.", ja:
 open.advice: {en: "Have this confirmed; until then the design is not final.", ja: "発注前に確認する。確認できるまで、設計は確定しない。"}
 open.release: {en: "Have the owners state it; an old release may be out of support.", ja: "システムの所管部署に確認する。古いバージョンは、サポートが終了しているおそれがある。"}
 second-array: {en: "Buy a second storage system beside the existing one?", ja: 2 台目のストレージ装置の購入}
-second-array.advice: {en: "Yes; the copy at the other location needs it.", ja: 購入する。もう一方の設置場所に複製を置くために必要である。}
-second-array.instead: {en: "Hyper-V Replica would do without it, but fails over by hand, and that design {status}.", ja: "Hyper-V レプリカを使う案では不要だが、復旧は手動になる (判定: {status})。"}
+second-array.advice: {en: "Yes; the copy at the other location needs it.", ja: 購入する。}
+second-array.instead: {en: "Without it, recovery from a disaster is manual.", ja: 購入しない場合、被災時は手動復旧となる。}
 mirror: {en: "Can the storage systems replicate and fail over as planned?", ja: ストレージ装置の複製機能と切り替え方法}
 mirror.owned: {en: "Can the existing storage system replicate to a second one?", ja: 既設ストレージでの筐体間ミラーの可否}
-mirror.advice: {en: "Have the vendor confirm the models, the latency and the way of failover.", ja: 対応機種、許容される遅延、切り替え方法をベンダーに確認する。}
+mirror.advice: {en: "Have the vendor confirm the models and the way of failover.", ja: 対応機種と切り替え方法をベンダーに確認する。}
 third-place: {en: "Where will the quorum witness stand?", ja: クォーラム監視の設置場所}
-third-place.advice: {en: "Choose a third location that each of the other two reaches by its own line.", ja: 2 か所のどちらからも独立した回線で接続できる、第 3 の拠点を選定する。}
+third-place.advice: {en: "Choose a third location that each of the other two reaches by its own line.", ja: 両方から別々の回線で届く、第 3 の拠点を選定する。}
 exists: {en: "Does this exist already: {what}?", ja: "{what}の有無"}
 exists.advice: {en: "Confirm it, or add it to the order.", ja: 確認し、なければ調達品に加える。}
 provide: {en: "Can this be provided: {what}?", ja: "設計の前提 ({what})"}
@@ -107,6 +107,7 @@ provide.advice: {en: "Confirm it; the design rests on it.", ja: 満たせるこ�
 site-loss: {en: "Accept that losing a site stops all its VMs?", ja: サイトの被災による全停止の受容}
 site-loss.advice: {en: "If not, add a second site or an off-site copy to the design.", ja: 受容できない場合は、復旧サイトまたは遠隔地の複製を設計に加える。}
 risk: {en: "Accept this risk for {whom}: {what}?", ja: "{whom}: {what}"}
+risks: {en: "Accept these risks for {whom}: {what}?", ja: "{whom}: {what}"}
 risk.read: {en: "Weigh it before signing.", ja: 内容を確認し、受容するかを判断する。}
 move: {en: "Accept an outage of each VM for the move?", ja: 移行に伴う各仮想マシンの停止}
 move.advice: {en: "Yes; agree the outage windows with the owners.", ja: 停止できる時間帯を、システムの所管部署と合意する。}

@@ -12,7 +12,6 @@ from documents.handover.files import make_file
 from documents.handover.workbooks.filled_workbook import read_sheets
 from documents.handover.workbooks.spreadsheet import INPUT, Book, Cell
 from documents.report import appendices, report
-from documents.writing.context import Context
 from facts.question_bank import ENTITIES, questions
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.of_advice import drill
@@ -23,9 +22,10 @@ from knowledge.text.estate.assessment import span_text
 from knowledge.text.estate.failures import loss_text
 from knowledge.text.search.proposals import name_of
 from knowledge.text.sentences import capitalised
-from tests.documents.test_report import SITE, advised, chapter
+from tests.documents.test_report import SITE, advised
 from tests.documents.test_report_topics import dangling
 from tests.support.example_advice import AS_OF, designed
+from tests.support.rationale import decisions, requirements
 from tests.support.scenario_files import advice_for, scenarios
 
 MAX_HEIGHT = 409
@@ -106,20 +106,12 @@ def test_two_findings_of_one_rule_keep_their_own_fingerprints_in_either_language
     assert fingerprints(advice_for(name), "ja") == prints
 
 
-def test_a_shortened_list_stands_for_one_set_of_names():
-    line = "  - {name: W%d, site: S, product: other}\n"
-    context = Context(advised(CLUSTER + "".join(line % number for number in range(9))), "en")
-    first, second = ["W0", "W1", "W2", "W3", "W4"], ["W0", "W1", "W2", "W3", "W5"]
-    assert context.whom(first) == context.whom(first[::-1]) == "W0, W1 and 3 other workloads"
-    assert context.whom(second) == "W0, W2 and 3 other workloads"
-    assert [*context.lists.values()] == [tuple(first), tuple(second)]
-
-
 def test_servers_without_data_still_go_back_to_their_copy():
     limits = ", stateful: no, disaster: {outage: 4 h, loss: 1 h}"
     advice = advised(TWO_SITES + COPIED % ("WEB", limits))
-    rows = chapter(report(advice, "en"), "2. Required and achieved")
-    (row,) = re.findall(r"(?m)^\| WEB \| Main is lost .*", rows)
+    (row,) = (
+        own["Expected"] for own in requirements(report(advice, "en")) if "lost" in own["Event"]
+    )
     assert "no data lost" not in row
     assert "since the last copy" in row
     (lost,) = (item for item in drill(advice) if (item.id, item.site) == ("site", "Main"))
@@ -133,10 +125,10 @@ def test_the_title_of_a_variant_names_both_sites():
     assert name_of(variant, "en") == title
 
 
-def test_the_summary_says_why_a_discouraged_option_is_built():
+def test_the_summary_asks_whether_to_accept_a_discouraged_option_that_is_built():
     workload = "  - {name: DB, site: S, product: sql-server, deployment: fci}"
     advice = recommended(advised(CLUSTER + workload).design, AS_OF)
-    assert "(discouraged, but built as specified)" in chapter(report(advice, "en"), "overview")
+    assert any("Two layers" in row["Question"] for row in decisions(report(advice, "en")))
 
 
 def test_a_campus_cluster_is_not_called_stretched():

@@ -111,8 +111,9 @@ def test_no_machine_gets_a_method_that_cannot_move_it(language):
         "replaced": ("M4", "M5"),
     }
     text = report(advice, language)
-    unsupported = appendices(advice, language)["machines"].partition("\n## ")[2]
-    assert "M4" in unsupported
+    listed = appendices(advice, language)["machines"].splitlines()
+    (unsupported,) = (line for line in listed if line.startswith("| M4 "))
+    assert phrase("scope.unsupported", language) in unsupported
     for obstacle, name in {
         "vsan": "M1",
         "snapshot": "M2",

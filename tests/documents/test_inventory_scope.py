@@ -1,6 +1,7 @@
 """Purposes, the names of systems, and machines that are left out of a design."""
 
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -14,6 +15,7 @@ from facts.inventory.products import by_name, by_role, platform_reason
 from facts.inventory.scope import bring_back, leave_out
 from facts.inventory.system_names import system_names
 from knowledge.reasoning.advisor import advise
+from tests.support.rationale import rows
 
 LISTS = Path(__file__).parents[1] / "facts" / "inventories"
 FILE = Path("design.yaml")
@@ -93,8 +95,10 @@ def test_the_platforms_own_machines_are_left_out_and_named(run):
     assert [*reasons(design).values()] == ["controller", "controller", "clone", "clone"]
     assert all(name in summary for name in reasons(design))
     text = report(advise(design, "2026-12-26"), "en")
-    assert "Of 5 machines found, this design takes 1" in text
-    assert "storage controllers of a hyperconverged platform, 2 (NTNX" in text
+    assert re.findall(r"\*\*(\d+)\*\*", text)[:2] == ["5", "1"]
+    assert "storage controllers of a hyperconverged platform (2)" in text
+    left_out = [row["VM"] for row in rows(text, "VM") if row["Runs on"].startswith("Left out")]
+    assert left_out == [*reasons(design)]
 
 
 @pytest.mark.parametrize(
@@ -113,8 +117,8 @@ def test_only_a_whole_name_marks_a_machine_of_the_platform(name, reason):
 
 
 def test_a_list_may_mark_its_controllers(run):
-    rows = [{"name": n, "vcpu": 8, "memory_gb": 32, "controllerVm": n == "a"} for n in "ab"]
-    assert reasons(run(json.dumps(rows))[0]) == {"a": "controller"}
+    machines = [{"name": n, "vcpu": 8, "memory_gb": 32, "controllerVm": n == "a"} for n in "ab"]
+    assert reasons(run(json.dumps(machines))[0]) == {"a": "controller"}
 
 
 def test_a_desktop_estate_is_called_one(run):
@@ -154,7 +158,8 @@ def test_machines_are_left_out_and_brought_back_without_the_list(run):
     assert reasons(design) == {"ERP02": "chosen", "FAX": "chosen"}
     assert "2 of 4" in summary
     assert IncrementalWriter().write(design) == write(design)
-    assert "ERP02, FAX" in in_one(advise(design, "2026-12-26"), "ja").replace("、", ", ")
+    listed = rows(in_one(advise(design, "2026-12-26"), "ja"), "配置先")
+    assert [row["仮想マシン"] for row in listed if "対象外" in row["配置先"]] == ["ERP02", "FAX"]
     design, _ = run(None, "--update", str(FILE), "--include", "chosen")
     assert {own.name: own for own in design.workloads} == {
         own.name: own for own in before.workloads

@@ -151,16 +151,15 @@ def test_outputs_agree_on_hosts_machines_and_copies(seed):
     machines = Counter(row["Site"] for row in table(sheet, "Copied to"))
     hosts = Counter(row["Site"] for row in table(sheet, "Edition"))
     text = report(advice, "en")
-    drawn = model(advice)
+    drawn, added = model(advice), 0
     for cluster in data["clusters"]:
         name = cluster["site"]
         values = site_values(advice, name).values()
         shown = sum(map(len, drawn.clusters[cluster["name"]].hosts))
         assert cluster["hosts"] == len(values["Hosts"]) == hosts[name] == shown
         assert cluster["machines"] == len(values["VirtualMachines"]) == machines[name]
-        assert f"{name} ({cluster['hosts']} host" in text
-        if added := sum(vm["New"] for vm in values["VirtualMachines"]):
-            assert f"{added} × new virtual machine" in text
+        assert re.search(rf"\b{cluster['hosts']} (standalone )?hosts[^;.]* at [^;.]*{name}", text)
+        added += sum(vm["New"] for vm in values["VirtualMachines"])
         boxes = sum(it.machines for it in drawn.services if it.cluster == cluster["name"])
         copies = (it.copy for it in drawn.services if it.copy)
         boxes += sum(len(copy.members) for copy in copies if copy.cluster == cluster["name"])
@@ -170,3 +169,4 @@ def test_outputs_agree_on_hosts_machines_and_copies(seed):
             for item in data["workloads"]
             if item["cluster"] == cluster["name"] and item["copy"] and item["copy"]["certain"]
         }
+    assert (f"{added} new VM" in text) == bool(added)

@@ -18,12 +18,12 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.set_aside import set_aside
 from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.resolved_answers import answers_of
-from knowledge.search.what_if.search import SearchResult
 from knowledge.text.catalogue import phrase
-from knowledge.text.explanation import answer_text, option_label
+from knowledge.text.explanation import answer_text
 from knowledge.text.search.refusals import refusals
 from tests.support.example_advice import AS_OF
 from tests.support.random_designs import asked_places, random_design, unknown_at
+from tests.support.rationale import chapter, decisions, rows
 from tests.support.screen_driver import example as example_design
 
 LONGEST = {"ja": 25_000, "en": 36_000}
@@ -67,15 +67,6 @@ def example(name: str) -> Advice:
     return advise(example_design(name), AS_OF)
 
 
-def chapter(text: str, title: str) -> str:
-    """One chapter or section, by the end of its heading."""
-    found = re.search(rf"^(#+) [^\n]*{re.escape(title)}$", text, re.MULTILINE)
-    assert found is not None, title
-    rest = text[found.end() :]
-    end = re.search(rf"^#{{1,{len(found[1])}}} ", rest, re.MULTILINE)
-    return rest[: end.start()] if end else rest
-
-
 @pytest.mark.parametrize("language", ["ja", "en"])
 @pytest.mark.parametrize("design", ["reference", "yes", "unknown"])
 def test_two_sites_and_six_workloads_stay_readable(design: str, language: str) -> None:
@@ -91,26 +82,14 @@ def test_two_sites_and_six_workloads_stay_readable(design: str, language: str) -
 def test_the_summary_comes_first_and_stands_by_itself() -> None:
     text = report(example("fci-on-vhd-set-2019"), "en")
     assert re.findall(r"^## (.*)$", text, re.MULTILINE) == [
-        "1. Summary",
-        "2. Required and achieved",
-        "3. Design and main decisions",
-        "4. Sizing and order list",
-        "5. Risks and assumptions",
-        "6. Revision history and approval",
-        "7. Sources",
+        *("1. Summary", "2. Scope and effect of failures", "3. Why this design", "4. Settings"),
+        *("5. Sizing and order list", "6. Risks, assumptions and limits"),
+        *("Approval", "Appendix: the VMs", "Sources"),
     ]
-    summary = chapter(text, "1. Summary")
-    order = [
-        "meets the stated availability requirements",
-        "- **Main (3 hosts, Windows Server 2019)**: A cluster restarts the machines",
-        "| PRINT | restart and live migration |",
-        "| SQL | failover cluster instance in a guest cluster on VHD Set",
-        "**Outage when a host fails** – ",
-        "### To decide",
-        "Two layers of clusters complicate operation",
-    ]
-    places = [summary.index(said) for said in order]
-    assert places == sorted(places)
+    opening = chapter(text, "1. Summary").partition("**Scope")[0]
+    for fact in ("3 hosts", "Windows Server 2019", "meets the stated availability requirements"):
+        assert fact in opening
+    assert any("Two layers of clusters" in row["Question"] for row in decisions(text))
 
 
 @pytest.mark.parametrize(
@@ -162,9 +141,11 @@ def test_a_refusal_stands_first_with_its_reason_and_the_way_out(name: str) -> No
     text, said = REFUSED[name]
     advice = advised(text)
     assert assessment_of(advice).exit_status == 1
-    refused = chapter(chapter(report(advice, "en"), "1. Summary"), "What cannot be built as stated")
-    for one in (*said, "**Solution**"):
-        assert one in refused
+    text = report(advice, "en")
+    what, because, way_out = said
+    first = [row for row in decisions(text) if what in row["Question"].lower()]
+    assert way_out in first[0]["Recommendation"].lower().replace("iscsi", "iSCSI")
+    assert any(because in row["Why not"] for row in rows(text, "What", "Why not"))
 
 
 def test_a_placeholder_that_a_design_leaves_open_stops_no_report() -> None:
@@ -181,9 +162,7 @@ def test_workloads_told_alike_are_told_once() -> None:
     site = SITE % "host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}"
     advice = advised(site + "".join(lines))
     text = report(advice, "en")
-    assert "| all workloads | restart and live migration |" in text
-    assert text.count("**Restart and live migration**") == 1
-    assert "APP29" not in text
+    assert "APP29" not in text.partition("## 3. ")[2].partition("## Appendix")[0]
     answers = appendices(advice, "en")["machines"]
     assert all(one in answers for one in names)
 
@@ -247,6 +226,7 @@ def cells_by_heading(text: str) -> dict[str, set[str]]:
 
 
 SEEDS = range(8)
+STORAGE = {"iscsi": "iSCSI", "fc-san": "Fibre", "s2d": "Spaces", "smb3": "SMB", "shared-sas": "SAS"}
 
 
 @cache
@@ -255,16 +235,6 @@ def at_random(seed: int) -> Advice:
     return advise(unknown_at(design, asked_places(design)[seed::9]) if seed % 2 else design, AS_OF)
 
 
-@pytest.fixture
-def no_search(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Ways out are looked for in the tests of refusals; here they would take the time."""
-    monkeypatch.setattr(
-        "knowledge.search.what_if.analysis.Inquiries.ways_out",
-        lambda *_: SearchResult((), 2, never=False),
-    )
-
-
-@pytest.mark.usefixtures("no_search")
 @pytest.mark.parametrize("language", ["ja", "en"])
 def test_any_design_is_told_and_nothing_said_is_lost(language: str) -> None:
     wrong = []
@@ -273,8 +243,8 @@ def test_any_design_is_told_and_nothing_said_is_lost(language: str) -> None:
         text = in_one(advice, language)
         if re.search(r"\{\w+\}|[\x00-\x03]", text):
             wrong.append((seed, "placeholder"))
-        refused = phrase("report.summary.impossible", language)
-        if (f"### {refused}" in text) != (assessment_of(advice).exit_status == 1):
+        refused = phrase("rationale.section.refused", language)
+        if (f" {refused}\n" in text) != (assessment_of(advice).exit_status == 1):
             wrong.append((seed, "exit status"))
         for one in set_aside(advice.design):
             value = answer_text(one.question, one.value, language)
@@ -288,26 +258,18 @@ def test_any_design_is_told_and_nothing_said_is_lost(language: str) -> None:
     assert wrong == []
 
 
-@pytest.mark.usefixtures("no_search")
 def test_the_summary_names_nothing_that_is_not_taken() -> None:
     wrong = []
     for seed in SEEDS:
         advice = at_random(seed)
-        summary = report(advice, "en").partition("### Design overview")[2].partition("\n###")[0]
-        for site in advice.design.sites:
-            line = next(one for one in summary.splitlines() if f"{site.name} (" in one)
-            for topic in ("host_storage", "witness"):
-                clustered = advice.decision("platform", site.name).chosen == "host-cluster"
-                decision = advice.decision(topic, site.name)
-                for option in decision.options:
-                    label = option_label(topic, option.id, "en")
-                    taken = clustered and option.id in (decision.chosen, decision.provisional)
-                    if f"{label}." in line and not taken:
-                        wrong.append((seed, site.name, option.id))
+        opening = chapter(report(advice, "en"), "1. Summary").partition("**")[0]
+        clusters = assessment_of(advice).blueprint.clusters.values()
+        built = {cluster.storage.kind for cluster in clusters if cluster.clustered}
+        named = (kind for kind in STORAGE if STORAGE[kind] in opening)
+        wrong += [(seed, kind) for kind in named if kind not in built]
     assert wrong == []
 
 
-@pytest.mark.usefixtures("no_search")
 def test_every_refusal_has_a_reason() -> None:
     wrong = [
         (seed, one.what)

@@ -6,7 +6,8 @@ import pytest
 
 from documents.report import appendices, report
 from knowledge.estate.assessment.evaluate import assessment_of
-from tests.documents.test_report import advised, chapter
+from tests.documents.test_report import advised
+from tests.support.rationale import decisions, effects, requirements, rows
 
 LOADED = """
 schema: 1
@@ -24,40 +25,47 @@ workloads:
 """
 
 
-@pytest.mark.parametrize(
-    ("memory", "said"),
-    [
-        # 37 machines of 8 GB take 296 GB; three hosts are left of four
-        (128, "A host fails | memory 296 GB; processors 148 vCPU | 384 GB; 282 vCPU | met"),
-        (64, "| Main | A host fails | memory 296 GB | 192 GB | **not met**"),
-    ],
-)
-def test_the_verdict_stands_on_the_first_pages_with_the_remedy(memory: int, said: str) -> None:
+def missed(text):
+    return {
+        (row["Event"], row["Requirement"]): (row["Expected"], row["Status"])
+        for row in requirements(text)
+        if row["Status"] not in ("Met", "Not required")
+    }
+
+
+@pytest.mark.parametrize(("memory", "left", "use"), [(128, 384, 78), (64, 192, 155)])
+def test_the_verdict_stands_on_the_first_pages_with_the_remedy(memory, left, use):
+    """37 machines of 8 GB take 296 GB; three hosts are left of four."""
     text = report(advised(LOADED % (memory, 1000)), "en")
-    summary = chapter(text, "1. Summary")
-    assert said in chapter(text, "Required and achieved")
+    row = next(row for row in rows(text, "Resource") if row["Resource"] == "Memory")
+    assert [*row.values()][2:] == ["296 GB", f"{left} GB (one host down)", f"{use} %"]
+    assert (("A host fails", "Memory 296 GB") in missed(text)) == (memory == 64)
     # 13 machines on the fullest of three hosts
-    assert ("for Main to 104" in chapter(summary, "To decide")) == (memory == 64)
+    advice = " ".join(row["Recommendation"] for row in decisions(text))
+    assert ("for Main to 104" in advice) == (memory == 64)
 
 
 def test_the_second_site_is_told_to_be_too_small_for_what_fails_over_there() -> None:
     text = report(advised(LOADED % (128, 1000)), "en")
-    assert "| DR | Main is lost | memory 296 GB | 64 GB | **not met**" in text
-    lost = next(one for one in text.splitlines() if one.startswith("| Main | The shared storage"))
-    assert "memory at DR: not enough" in lost
+    expected, status = missed(text)["Main is lost", "Memory 296 GB"]
+    assert (expected[:5], status) == ("64 GB", "Not met")
+    assert "memory" in effects(text, "The shared storage")["APP"]
 
 
 def test_a_line_that_is_too_slow_is_told_with_the_one_that_would_do() -> None:
     """37 machines change 6 GB each in 8 hours, GB as Windows counts them: 66.2 Mbps."""
-    slow, fast = (report(advised(LOADED % (128, line)), "en") for line in (20, 100))
-    assert "| bandwidth 87 Mbps | 20 Mbps | **not met** |" in slow
-    assert "| bandwidth 87 Mbps | 100 Mbps | met |" in fast
+    for line in (20, 100):
+        text = report(advised(LOADED % (128, line)), "en")
+        *_, row = rows(text, "Resource")
+        assert (row["Needed"], row["Available"]) == ("87 Mbps", f"{line} Mbps")
+        assert (("Normal operation", "Bandwidth 87 Mbps") in missed(text)) == (line == 20)
 
 
 def test_without_figures_nothing_is_guessed() -> None:
     text = report(advised(LOADED.replace("memory: 8, ", "") % (128, 100)), "en")
-    table = chapter(text, "Required and achieved")
-    assert "| Main | A host fails | memory | 384 GB | **unknown** | Missing: Memory" in table
+    expected, status = missed(text)["A host fails", "Memory"]
+    assert ("Missing: Memory" in expected, status) == (True, "Unknown")
+    assert "Memory" not in {row["Resource"] for row in rows(text, "Resource")}
 
 
 def test_numbers_come_with_their_formula_and_source() -> None:

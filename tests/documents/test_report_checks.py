@@ -10,14 +10,14 @@ import pytest
 
 import advise as command_line
 from documents.report import in_one
-from documents.writing.markdown import escape
 from facts.design import Design
 from facts.design_file import load, parse
 from knowledge.advice import Advice
+from knowledge.decisions import WISHES
 from knowledge.reasoning.advisor import advise
 from knowledge.search.what_if.analysis import inquiries
-from knowledge.text.search.changes import flip_words
 from tests.support.example_advice import AS_OF, ROOT
+from tests.support.rationale import rows
 
 FCI = ROOT / "examples" / "fci-on-vhd-set-2019.yaml"
 SITE = (
@@ -45,71 +45,36 @@ def told(workloads: str, language: str = "en") -> str:
     return in_one(advised(workloads), language)
 
 
-def brief(text: str) -> str:
-    """The section of the body."""
-    return text.partition("### 5.2 Assumptions to confirm\n")[2].partition("\n## ")[0]
+def assumed(text: str) -> str:
+    return " ".join(row["We assume"] for row in rows(text, "We assume"))
 
 
-def full(text: str) -> str:
-    """The appendix."""
-    told = text.partition("\n## Assumptions that decisions depend on\n")[2]
-    return told.partition("\n## ")[0]
+def test_the_body_names_what_was_assumed_and_not_what_was_given() -> None:
+    limit, site = "no limit on the outage", "need not survive the loss of the site"
+    open_ended = assumed(told(PRINT % ("P", "")))
+    assert (limit in open_ended, site in open_ended) == (True, True)
+    stated = assumed(told(PRINT % ("P", ", tolerated: {outage: 1 h}, survive: {site: no}")))
+    assert (limit in stated, site in stated) == (False, False)
 
 
-def of_decision(text: str, title: str) -> list[str]:
-    """The answers below a decision in the appendix."""
-    found = re.search(rf"^- \*\*{re.escape(title)}\*\*\n((?:  - .*\n?)*)", full(text), re.MULTILINE)
-    assert found is not None, title
-    return [line.removeprefix("  - ") for line in found[1].splitlines()]
+def test_an_assumption_names_its_machines_unless_it_is_about_all() -> None:
+    text = assumed(told(PRINT % ("ONE", "") + PRINT % ("TWO", ", survive: {site: no}")))
+    assert "the loss of the site (ONE)." in text
+    assert "when a host fails." in text
 
 
-def test_the_body_names_what_was_assumed_and_would_change_a_choice() -> None:
-    section = brief(told(PRINT % ("P", "")))
-    rows = [line for line in section.splitlines() if line.startswith("| ")]
-    assert rows[0] == "| Applies to | Assumption | What depends on it |"
-    assert any("There is no limit on the outage when a host fails." in row for row in rows)
-    # no second copy without a loss of the site to survive
-    assert any(
-        row.startswith("| P | Service need not survive the loss of the site.") for row in rows
-    )
-    # what was given is no assumption
-    assert not any("Number of hosts" in row for row in rows)
-
-
-def test_the_appendix_tells_each_decision_what_would_turn_it_and_to_what() -> None:
-    text = told(PRINT % ("P", ""))
-    copy = of_decision(text, "Replication to another host or site: no replication")
-    assert any(one.startswith("Survives the loss of the site (P), assumed “No”: ") for one in copy)
-    assert ", answered " not in full(text)
-    assert "Format of virtual disks: " not in full(text)  # it hangs on what was given
-
-
-def test_nothing_assumed_that_turns_a_choice_is_left_out() -> None:
+def test_the_notes_have_every_assumption_that_a_search_finds_to_turn_a_choice() -> None:
     advice = advised("fci")
-    lines = re.findall(r"^  - (.*)$", full(told("fci")), re.MULTILINE)
-    expected = []
-    for one, flips in inquiries(advice).assumed_flips().items():
-        decision = next(each for each in advice.decisions if each.id == one)
-        if decision.topic not in ("guest_layer", "host_layer"):  # told together, as the pair
-            expected += [
-                escape(flip_words(flip, decision, advice, "en", instead=False)) for flip in flips
-            ]
-    assert sorted(lines) == sorted(expected)
-    assert len(lines) > 5
+    listed = {row["Item"] for row in rows(told("fci"), "Item", "Assumption")}
+    flips = (flip for own in inquiries(advice).assumed_flips().values() for flip in own)
+    turning = {flip.point.asks.label["en"] for flip in flips if flip.point.question not in WISHES}
+    assert len(turning) > 5
+    assert turning <= listed
 
 
-def test_workloads_alike_are_told_once() -> None:
-    twins = told(PRINT % ("ONE", "") + PRINT % ("TWO", ""))
-    assert "\n### ONE, TWO\n" in full(twins)
-    assert "(ONE)" in full(twins)
-    assert "(TWO)" not in full(twins)
-    assert "| ONE, TWO | Service need not survive the loss of the site." in brief(twins)
-
-
-def test_an_open_decision_hangs_on_the_open_questions_alone() -> None:
-    advice = advised(PRINT % ("P", ", survive: {host: unknown}"))
-    assert advice.decision("platform", "S").provisional
-    assert "**Host configuration: " not in full(in_one(advice, "en"))
+def test_a_report_tries_no_assumption(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delattr("knowledge.search.what_if.analysis.Inquiries.assumed_flips")
+    assert "Assumptions to confirm" in in_one(advise(designed("fci"), AS_OF), "en")
 
 
 def test_neither_order_nor_what_was_judged_before_changes_a_byte() -> None:
@@ -119,16 +84,6 @@ def test_neither_order_nor_what_was_judged_before_changes_a_byte() -> None:
     for language in ("ja", "en"):
         assert in_one(advise(turned_round, AS_OF), language) == told("fci", language)
         assert in_one(advise(design, AS_OF, before), language) == told("fci", language)
-
-
-def test_too_many_assumptions_are_not_tried_and_the_report_says_so() -> None:
-    outages = [f", tolerated: {{outage: {60 + number} min}}" for number in range(20)]
-    text = told("".join(PRINT % (f"P{number}", one) for number, one in enumerate(outages)))
-    assert "too many assumptions to test them one by one here" in full(text)
-    assert "advise.py" not in brief(text)
-    assert "| all workloads | Service need not survive the loss of the site. |" in brief(text)
-    alike = told("".join(PRINT % (f"A{number}", "") for number in range(40)))
-    assert "Service need not survive the loss of the site." in brief(alike)
 
 
 # --- the commands ---

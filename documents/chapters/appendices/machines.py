@@ -13,7 +13,7 @@ from facts.question_bank import by_id
 from facts.releases import WINDOWS_SERVER
 from knowledge.estate.assessment.model import Measure, Status
 from knowledge.estate.blueprint.model import Machine, Workload
-from knowledge.text.estate.machine_sets import own_machines, tier_name
+from knowledge.text.estate.machine_sets import tier_name
 from knowledge.text.estate.systems import kind_name, listed_machine, system_of
 
 _MAX_COLUMNS = 5
@@ -71,7 +71,7 @@ def table(context: Context, rows: Sequence[Entry]) -> Iterator[str]:
 
 def _of_workload(context: Context, workload: Workload, unsupported: set[str]) -> Iterator[Entry]:
     copies = grouped((vm.number, vm) for vm in workload.machines if vm.copied)
-    own = set(own_machines(workload))
+    own = set(workload.own_machines)
     running = (vm for vm in workload.machines if not vm.copied)
     for (*_, is_new), alike in grouped(
         ((vm.name, vm.cluster, vm.role, vm.certain, vm not in own), vm) for vm in running
@@ -92,7 +92,7 @@ def _entry(
 ) -> Entry:
     blueprint, vm = context.blueprint, alike[0]
     listed = None if is_new else listed_machine(blueprint, workload, vm)
-    system = escape(system_of(blueprint, workload, own_machines(workload)[0] if is_new else vm))
+    system = escape(system_of(blueprint, workload, workload.own_machines[0] if is_new else vm))
     name = escape(vm.name) or system or context.whom([workload.name])
     purpose = escape(listed.purpose) if listed and listed.purpose else system or ""
     purpose = purpose if vm.name else ""

@@ -21,7 +21,7 @@ from knowledge.guidance import guidance
 from knowledge.search.trials import MISSED
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.capacity import bandwidth_text, names_text
-from knowledge.text.estate.machine_sets import own_machines, subjects_name
+from knowledge.text.estate.machine_sets import subjects_name
 from knowledge.text.explanation import decision_label, duration_text, option_label
 from knowledge.text.fields import in_words
 from knowledge.text.sentences import comma_list, sentences, series, with_separators
@@ -238,7 +238,7 @@ def subjects_text(
     objected = dict.fromkeys(name for row in rows for name in row.machines)
     texts = []
     if workloads:
-        total = sum(len(own_machines(blueprint.workloads[name])) for name in workloads)
+        total = sum(len(blueprint.workloads[name].own_machines) for name in workloads)
         some = all(row.machines for row in rows if row.workload) and len(objected) < total
         names, kind = (objected, "machine") if some else (sorted(workloads), "workload")
         texts.append(subjects_name(blueprint, names, language, kind, start=start))

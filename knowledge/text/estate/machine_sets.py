@@ -13,7 +13,7 @@ from math import inf
 from facts.question_bank import by_id
 from facts.releases import WINDOWS_SERVER
 from facts.tiers import QUESTION as TIER
-from knowledge.estate.blueprint.model import Blueprint, Machine, Role, Workload
+from knowledge.estate.blueprint.model import Blueprint, Workload
 from knowledge.text.catalogue import listed, phrase
 from knowledge.text.estate.systems import kind_name, listed_machine, system_of
 from knowledge.text.releases import release_range
@@ -33,12 +33,6 @@ def enumeration(names: Iterable[str], language: str) -> str:
     """Names as a sentence lists them; empty without any."""
     names = list(names)
     return listed(names, language, "machine_sets.and") if names else ""
-
-
-def own_machines(workload: Workload) -> Sequence[Machine]:
-    """The members that the customer has or has asked for, without those that the design adds."""
-    members = workload.machines_as(Role.MEMBER)
-    return [vm for vm in members if not vm.new] or members[:1]
 
 
 def tier_name(blueprint: Blueprint, workload: Workload) -> str:
@@ -86,7 +80,7 @@ def machines_name(
     own = [chosen[name] for name in sorted(chosen)]
     others = [other for name, other in blueprint.workloads.items() if name not in chosen]
     key, name = _description(blueprint, own, others, language)
-    count = sum(len(own_machines(workload)) for workload in own)
+    count = sum(len(workload.own_machines) for workload in own)
     if key == "names":
         return name
     text = phrase(f"machine_sets.{key}", language, name=name, vms=vm_count(count, language))
@@ -150,11 +144,11 @@ def _names(
     blueprint: Blueprint, workloads: Sequence[Workload], others: Sequence[Workload]
 ) -> list[str]:
     """The shortest names that mean only these machines; none if too many have no system."""
-    pairs = [(workload, vm) for workload in workloads for vm in own_machines(workload)]
+    pairs = [(workload, vm) for workload in workloads for vm in workload.own_machines]
     systems = [system_of(blueprint, workload, vm) for workload, vm in pairs]
     if systems.count("") > _FEW:
         return []
-    rest = [(other, vm) for other in others for vm in own_machines(other)]
+    rest = [(other, vm) for other in others for vm in other.own_machines]
     taken = {system_of(blueprint, other, vm) for other, vm in rest}
     taken |= {own.purpose for other, vm in rest if (own := listed_machine(blueprint, other, vm))}
     names = []
@@ -183,9 +177,9 @@ def _shared(
         yield "product", kind_name(own, language)
     if 0 < len(sites := only_theirs(lambda workload: workload.site)) <= _FEW:
         yield "site", enumeration(sites, language)
-    homes = {vm.cluster for workload in own for vm in own_machines(workload)}
+    homes = {vm.cluster for workload in own for vm in workload.own_machines}
     if len(homes) == 1 and not any(
-        vm.cluster in homes for other in others for vm in own_machines(other)
+        vm.cluster in homes for other in others for vm in other.own_machines
     ):
         yield "cluster", blueprint.clusters[homes.pop()].label
     systems = only_theirs(lambda workload: workload.guest_system)

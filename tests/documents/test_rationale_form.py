@@ -1,0 +1,248 @@
+"""The rules of the form: what page one says, how machines are named, and what stays behind."""
+
+import re
+from dataclasses import replace
+from functools import cache
+
+import pytest
+
+from documents.report import appendices, report
+from documents.summaries.imported_inventory import imported
+from facts import tiers
+from facts.design import Entity
+from facts.design_file import parse
+from facts.inventory.scope import leave_out
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.proposals.variants import recommended
+from knowledge.tables.risk_consequences import consequences
+from knowledge.text.catalogue import LANGUAGES, catalogue
+from knowledge.text.estate.machine_sets import subjects_name
+from knowledge.text.sentences import taken_apart
+from tests.support.example_advice import AS_OF, designed
+from tests.support.random_estates import TOPOLOGIES, random_estate
+from tests.support.rationale import chapter, decisions, effects, order, requirements, rows, tables
+
+LEDGER = """Name,Purpose,OS,vCPU,Memory (GB),Disk (GB),Importance
+RES-DB,Residents DB,Windows Server 2022,8,64,1000,High
+RES-AP1,Residents AP,Windows Server 2022,4,16,200,High
+RES-AP2,Residents AP,Windows Server 2022,4,16,200,High
+TAX,Tax,Windows Server 2022,4,16,200,High
+CARE,Care,Windows Server 2022,2,8,100,High
+FAMILY,Family register,Windows Server 2022,2,8,100,High
+HEALTH,Health,Windows Server 2022,2,8,100,High
+GIS,Maps,Windows Server 2022,2,8,100,Low
+LIB,Library,Windows Server 2022,2,8,100,Low
+"""
+TWO_BUILDINGS = {
+    "host_release": "2025",
+    "shared_storage.fc-san": "yes",
+    "witness.two_places": "yes",
+    "places.round_trip": "up-to-1",
+    "existing.storage": "yes",
+    "volume_gb": 10_000,
+}
+HIGH = {"survive.site": "yes", "tolerated.outage": 900, "disaster.outage": 3600}
+OLD = ["Windows Server 2003"] * 7 + ["Windows Server 2012"] * 60 + ["Windows Server 2008 R2"] * 45
+BRANCH = "- {name: Plant %s, host_release: 2025}\n"
+AT_BRANCH = (
+    "- {name: MES %s, site: Plant %s, product: other, memory: 8, processors: 2, disk_gb: 99}\n"
+)
+
+
+def design_of(content, **options):
+    return parse(imported([("list.csv", content.encode())], "en", **options).design).design
+
+
+@cache
+def city(**site):
+    design = design_of(LEDGER)
+    design = replace(design, tiers=(Entity("High", HIGH), Entity("Low", {"survive.site": "no"})))
+    low = [own.name for own in design.workloads if own.machines[0].name in ("GIS", "LIB")]
+    design = tiers.assign(design, [own.name for own in design.workloads], design.tiers[0])
+    design = tiers.assign(design, low, design.tiers[1])
+    sites = (replace(design.sites[0], answers={**TWO_BUILDINGS, **site}),)
+    return recommended(replace(design, sites=sites), AS_OF)
+
+
+@cache
+def estate():
+    systems = [*OLD, *["Windows Server 2022"] * 8]
+    lines = (f"vm{number:03},{system},2,4,50,C1" for number, system in enumerate(systems))
+    design = design_of("\n".join(["Name,OS,vCPU,Memory (GB),Disk (GB),Cluster", *lines]))
+    unsupported = {
+        own.name: names
+        for own in design.workloads
+        if (names := [vm.name for vm in own.machines if vm.guest_system == "2003"])
+    }
+    return recommended(leave_out(design, unsupported, "unsupported"), AS_OF)
+
+
+@cache
+def branches():
+    text = "schema: 1\nsites:\n" + "".join(BRANCH % name for name in "ABCDEF")
+    text += "workloads:\n" + "".join(AT_BRANCH % (name, name) for name in "ABCDEF")
+    return recommended(parse(text).design, AS_OF)
+
+
+def test_page_one_holds_all_that_is_needed_to_decide_in_this_order():
+    summary = chapter(report(city(), "en"), "1. Summary")
+    parts = ["4 hosts", "**9**", "```mermaid", "| Requirement |", "4 servers", "| Recommendation |"]
+    places = [summary.index(part) for part in parts]
+    assert places == sorted(places)
+
+
+def test_requirements_stand_by_tier_and_one_without_any_says_so():
+    lost = [row for row in requirements(report(city(), "en")) if "location" in row["Event"]]
+    high, low = lost
+    assert ("High" in high["VMs"], "7 VMs" in high["VMs"]) == (True, True)
+    assert "1 h" in high["Requirement"]
+    assert (low["VMs"], low["Status"]) == ("Library and Maps", "Not required")
+
+
+def test_a_verdict_that_rests_on_a_purchase_and_a_vendor_says_so():
+    text = report(city(), "en")
+    (high,) = (row for row in requirements(text) if "1 h" in row["Requirement"])
+    assert high["Status"].startswith("Met with conditions")
+    assert "second storage system" in text.partition("**Scope")[0]
+    asked = " ".join(row["Question"] for row in decisions(text)[:3])
+    assert all(word in asked for word in ("second storage", "replicate", "witness"))
+    assert assessment_of(city()).status == "met"
+
+
+def test_one_that_rests_on_nothing_is_plainly_met():
+    text = report(recommended(designed("sized-small-firm-2025"), AS_OF), "en")
+    assert {row["Status"] for row in requirements(text)} <= {"Met", "Not required"}
+
+
+def test_the_systems_of_the_ledger_are_named_and_every_machine_is_listed():
+    text = report(city(), "en")
+    high, low = rows(text, "Tier", "Systems")
+    assert (high["VMs"], low["VMs"]) == ("7", "2")
+    assert "Residents (3)" in high["Systems"]
+    listed = {row["VM"]: row for row in rows(text, "VM", "Purpose")}
+    assert len(listed) == 9
+    assert [*listed["RES-DB"].values()][1:] == [
+        *("Residents DB", "High", "Windows Server 2022", "8 / 64 / 1,000")
+    ]
+
+
+def test_a_part_of_a_system_is_not_called_by_the_name_of_the_whole():
+    blueprint = blueprint_of(city())
+    machines = "name,processors,memory_gb,disk_gb,purpose,group\\n%s,2,8,50,%s,ERP"
+    line = '- {name: %s, site: S, product: other, machines: "%s"}\n'
+    text = "schema: 1\nsites: [{name: S}]\nworkloads:\n"
+    text += "".join(line % (name, machines % (name, f"ERP {name}")) for name in ("DB", "AP"))
+    split = blueprint_of(recommended(parse(text).design, AS_OF))
+    assert subjects_name(split, ["DB"], "en") == "ERP DB"
+    assert subjects_name(split, ["DB", "AP"], "en") == "ERP"
+    assert subjects_name(blueprint, blueprint.workloads, "ja") == "全 9 台"
+
+
+def test_what_stays_behind_is_counted_on_page_one_and_named_in_the_appendix():
+    text = report(estate(), "en")
+    assert re.findall(r"\*\*(\d+)\*\*", chapter(text, "1. Summary")) == ["120", "113", "7"]
+    assert any("7 VMs" in row["Question"] for row in decisions(text))
+    *_, total = rows(text, "Operating system", "Left out")
+    assert (total["In the design"], total["Left out"]) == ("113", "7")
+    assert "14 vCPUs, 28 GB of memory and 350 GB" in text
+    listed = rows(appendices(estate(), "en")["machines"], "VM")
+    staying = [row["VM"] for row in listed if row["Runs on"].startswith("Left out")]
+    assert (len(listed), staying) == (120, [f"vm{number:03}" for number in range(7)])
+    assert rows(text, "VM") == []  # too many for the one file
+
+
+def test_ended_support_is_counted_in_machines():
+    text = report(estate(), "en")
+    assert "105 VMs on Windows Server 2008 R2 to 2012" in text.partition("**Scope")[0]
+    support = {row["Operating system"]: row["Support"] for row in rows(text, "Support")}
+    assert support["Windows Server 2012"].startswith("Ended on 10 October 2023")
+    assert support["Windows Server 2022"].startswith("Supported")
+
+
+def test_identical_sites_are_described_once():
+    text = report(branches(), "en")
+    (servers,) = (row for row in order(text) if row["Item"] == "Server")
+    assert (servers["Quantity"], "2 each at all 6 sites" in servers["Specification"]) == (
+        "12",
+        True,
+    )
+    assert [row["Resource"] for row in rows(text, "Resource")] == [
+        *("Processors", "Memory", "Disk space")
+    ]
+    assert len(effects(text, "A host fails")) == 2  # alone, and during maintenance
+
+
+def test_a_stopped_service_is_restarted_only_where_it_is_watched():
+    text = report(recommended(designed("reference-design-2022"), AS_OF), "en")
+    stopped = effects(text, "A service inside")
+    assert stopped["PRINT"].startswith("Restart")
+    (unwatched,) = (effect for whom, effect in stopped.items() if "APP-MES" in whom)
+    assert unwatched.startswith("Not detected")
+
+
+def test_prices_get_columns_and_ports_then_have_lines_of_their_own():
+    plain = order(report(city(), "en"))
+    assert "2 × Fibre Channel ports" in plain[0]["Specification"]
+    server = assessment_of(city()).order[0]
+    design = replace(city().design, prices={server.code: 1000}, proposed={})
+    priced = order(report(recommended(design, AS_OF), "en"))
+    assert (priced[0]["Unit price"], priced[0]["Amount"]) == ("1,000", "4,000")
+    assert [row["Quantity"] for row in priced if row["Item"] == "HBA port"] == ["8"]
+
+
+def test_limits_that_come_with_a_tier_are_not_listed_as_unused_answers():
+    text = "schema: 1\ntiers: [{name: Low, survive: {site: no}, disaster: {outage: 3 d}}]\n"
+    text += "sites: [{name: S}]\nworkloads: [{name: A, site: S, product: other, tier: Low%s}]"
+    inherited, own = (
+        chapter(report(recommended(parse(text % more).design, AS_OF), "en"), "Not checked")
+        for more in ("", ", disaster: {outage: 2 d}")
+    )
+    assert ("not used" in inherited, "not used" in own) == (False, True)
+
+
+def samples():
+    yield from (city(), estate(), branches(), recommended(designed("reference-design-2022"), AS_OF))
+    for seed, topology in enumerate(TOPOLOGIES):
+        yield recommended(random_estate(seed, 8, topology), AS_OF)
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_every_rationale_keeps_the_form(language):
+    for advice in samples():
+        text = report(advice, language)
+        prose = re.sub(r"(?s)```.*?```|\[[^\]]*\]\(http\S+\)", "", text)
+        assert max(len(head) for head, *_ in tables(text)) <= 5
+        assert re.findall(r"(?i).{0,40}(?:workload|ワークロード|\d+ other|ほか \d+).*", prose) == []
+        generated = (own.name for own in advice.design.workloads if "(" in own.name)
+        assert [name for name in generated if name in prose] == []
+        assert re.findall(r"(?m)^#+ .*\n\n(?=#+ )(?!### )", text) == []
+        assert re.findall(r"(?m)^### .*\n\n(?=#)", text) == []
+        sections = set(re.findall(r"(?m)^#+ (\d+(?:\.\d+)?)\.? ", text))
+        cited = re.findall(r"(?:section|chapter) (\d+(?:\.\d+)?)|(\d+(?:\.\d+)?) [節章]", prose)
+        assert {"".join(numbers) for numbers in cited} <= sections
+        captions = re.findall(r"(?m)^表 (\d+-\d+)　", text)
+        assert set(re.findall(r"表 (\d+-\d+)", text)) == set(captions)
+        assert bool(captions) == (language == "ja")
+
+
+def test_no_requirement_that_is_missed_is_absent_from_page_one():
+    words = {"not-met": "Not met", "at-risk": "At risk", "unknown": "Unknown"}
+    for advice in samples():
+        expected = {words[row.status] for row in assessment_of(advice).rows if row.status in words}
+        shown = {row["Status"] for row in requirements(report(advice, "en"))}
+        assert (shown & {*words.values()}) <= expected
+        assert bool(shown & {*words.values()}) == bool(expected)
+        assert words.get(assessment_of(advice).status, "Met") in {*shown, "Met"}
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_a_remedy_leaves_a_sentence_on_what_can_happen(language):
+    lengths = {
+        key.removeprefix("remedy_length."): int(entry[language])
+        for key, entry in catalogue().items()
+        if key.startswith("remedy_length.")
+    }
+    assert lengths.keys() <= consequences().keys()
+    for finding, length in lengths.items():
+        assert length < len(taken_apart(catalogue()[f"finding.{finding}"][language], language)) + 1

@@ -1,0 +1,63 @@
+"""Reads a rationale as its reader does: by sections and tables, with the markup rendered."""
+
+from __future__ import annotations
+
+import re
+
+from markdown_it import MarkdownIt
+
+_READER = MarkdownIt("gfm-like", {"linkify": False})
+
+
+def chapter(text: str, title: str) -> str:
+    """One chapter or section, by the end of its heading."""
+    found = re.search(rf"^(#+) [^\n]*{re.escape(title)}$", text, re.MULTILINE)
+    assert found is not None, title
+    rest = text[found.end() :]
+    end = re.search(rf"^#{{1,{len(found[1])}}} ", rest, re.MULTILINE)
+    return rest[: end.start()] if end else rest
+
+
+def tables(text: str) -> list[list[list[str]]]:
+    """Each table with its head as the first row; a blank first cell repeats the one above."""
+    found: list[list[list[str]]] = []
+    inside = False
+    for token in _READER.parse(text):
+        if token.type in ("table_open", "table_close"):
+            inside = token.type == "table_open"
+            found += [[]] * inside
+        elif token.type == "tr_open":
+            found[-1].append([])
+        elif token.type == "inline" and inside:
+            cell = "".join(child.content for child in token.children or ())
+            row, above = found[-1][-1], found[-1][-2:-1]
+            row.append(cell or (above[0][0] if above and not row else ""))
+    return found
+
+
+def rows(text: str, *heads: str) -> list[dict[str, str]]:
+    """The rows of all tables that have these columns."""
+    return [
+        dict(zip(head, row, strict=True))
+        for head, *body in tables(text)
+        if set(heads) <= set(head)
+        for row in body
+    ]
+
+
+def requirements(text: str) -> list[dict[str, str]]:
+    return rows(text, "Requirement", "Expected")
+
+
+def decisions(text: str) -> list[dict[str, str]]:
+    return rows(text, "Question", "Recommendation")
+
+
+def effects(text: str, event: str) -> dict[str, str]:
+    """The effect of a failure by the machines that it hits."""
+    lines = rows(text, "Event", "Effect")
+    return {row["VMs"]: row["Effect"] for row in lines if event.lower() in row["Event"].lower()}
+
+
+def order(text: str) -> list[dict[str, str]]:
+    return rows(text, "Item", "Specification")
