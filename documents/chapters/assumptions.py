@@ -153,12 +153,12 @@ def _sizing(context: Context) -> Iterator[_Assumed]:
 
 
 def in_full(context: Context) -> Iterator[str]:
-    """For the engineer: every default that a decision depends on."""
+    """For the engineer: every default that the rules may read."""
     topics = {decision.id: decision.topic for decision in context.advice.decisions}
     alike = grouped(
         ((answer.entity, answer.question, answer.value), answer)
         for answer in context.advice.assumptions
-        if answer.decisions and answer.question not in WISHES
+        if answer.question not in WISHES
         if not is_proposed(context.advice, answer.entity, answer.name, answer.question)
     )
     rows = []
@@ -167,7 +167,7 @@ def in_full(context: Context) -> Iterator[str]:
         areas = context.areas(topic for topic in DECISIONS if topic in touched)
         question, whom = by_id(entity)[key], context.whom((own.name for own in answers), entity)
         label, answer_text = context.question(question), context.answer(question, value)
-        rows.append([whom, label, answer_text, context.join(areas)])
+        rows.append([whom, label, answer_text, context.join(areas) or "–"])
     if rows:
         yield context.text("limits.all-assumed")
         yield table(context.columns("whom", "item", "assumption", "turns"), rows)

@@ -131,7 +131,7 @@ def test_a_part_of_a_system_is_not_called_by_the_name_of_the_whole():
     blueprint = blueprint_of(city())
     machines = "name,processors,memory_gb,disk_gb,purpose,group\\n%s,2,8,50,%s,ERP"
     line = '- {name: %s, site: S, product: other, machines: "%s"}\n'
-    text = "schema: 1\nsites: [{name: S}]\nworkloads:\n"
+    text = "schema: 1\nsites: [{name: S, host_release: 2025}]\nworkloads:\n"
     text += "".join(line % (name, machines % (name, f"ERP {name}")) for name in ("DB", "AP"))
     split = blueprint_of(recommended(parse(text).design, AS_OF))
     assert subjects_name(split, ["DB"], "en") == "ERP DB"
@@ -170,7 +170,7 @@ def test_identical_sites_are_described_once():
     assert [row["Resource"] for row in rows(text, "Resource")] == [
         *("Processors", "Memory", "Disk space")
     ]
-    assert len(effects(text, "A host fails")) == 2  # alone, and during maintenance
+    assert {row["VMs"] for row in rows(text, "Effect")} == {"All 6 VMs"}
 
 
 def test_a_stopped_service_is_restarted_only_where_it_is_watched():
@@ -193,7 +193,7 @@ def test_prices_get_columns_and_ports_then_have_lines_of_their_own():
 
 def test_limits_that_come_with_a_tier_are_not_listed_as_unused_answers():
     text = "schema: 1\ntiers: [{name: Low, survive: {site: no}, disaster: {outage: 3 d}}]\n"
-    text += "sites: [{name: S}]\nworkloads: [{name: A, site: S, product: other, tier: Low%s}]"
+    text += "sites: [{name: S, host_release: 2025}]\nworkloads: [{name: A, site: S, product: other, tier: Low%s}]"
     inherited, own = (
         chapter(report(recommended(parse(text % more).design, AS_OF), "en"), "Not checked")
         for more in ("", ", disaster: {outage: 2 d}")

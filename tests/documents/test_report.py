@@ -143,8 +143,10 @@ def test_a_refusal_stands_first_with_its_reason_and_the_way_out(name: str) -> No
     assert assessment_of(advice).exit_status == 1
     text = report(advice, "en")
     what, because, way_out = said
-    first = [row for row in decisions(text) if what in row["Question"].lower()]
-    assert way_out in first[0]["Recommendation"].lower().replace("iscsi", "iSCSI")
+    refused = [row for row in decisions(text) if row["Section"] == "2.2"]
+    assert refused == decisions(text)[: len(refused)]
+    assert any(what in row["Question"].lower() for row in refused)
+    assert any(way_out.lower() in row["Recommendation"].lower() for row in refused)
     assert any(because in row["Why not"] for row in rows(text, "What", "Why not"))
 
 
@@ -181,11 +183,11 @@ def test_figures_are_numbered_and_embedded_by_their_relative_address() -> None:
     advice = example("two-workgroup-hosts-2022")
     views = {one: f"diagrams/{one}.svg" for one in ("physical", "network", "replication")}
     assert re.findall(r"!\[.*", report(advice, "ja", drawings=views)) == [
-        "![図 1: 物理構成図](diagrams/physical.svg)"
+        "![図 1-1　物理構成図](diagrams/physical.svg)"
     ]
     assert re.findall(r"!\[.*", appendices(advice, "ja", drawings=views)["drawings"]) == [
-        "![図 2: ネットワーク構成図](diagrams/network.svg)",
-        "![図 3: レプリケーション構成図](diagrams/replication.svg)",
+        "![図 G-1　ネットワーク構成図](diagrams/network.svg)",
+        "![図 G-2　レプリケーション構成図](diagrams/replication.svg)",
     ]
     assert "![" not in report(advice, "ja")
 

@@ -8,6 +8,7 @@ from dataclasses import dataclass, fields
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape, status
+from facts.inventory.guest_systems import is_unsupported
 from facts.left_out import LeftOut
 from facts.question_bank import by_id
 from facts.releases import WINDOWS_SERVER
@@ -77,7 +78,8 @@ def _of_workload(context: Context, workload: Workload, unsupported: set[str]) ->
         ((vm.name, vm.cluster, vm.role, vm.certain, vm not in own), vm) for vm in running
     ).items():
         entry = _entry(context, workload, alike, copies.get(alike[0].number, []), is_new=is_new)
-        if alike[0].name in unsupported:
+        listed = None if is_new else listed_machine(context.blueprint, workload, alike[0])
+        if alike[0].name in unsupported or (listed and is_unsupported(listed.system)):
             entry.software = context.of(entry.software, f"**{context.text('scope.unsupported')}**")
         yield entry
 
