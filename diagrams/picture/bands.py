@@ -14,8 +14,8 @@ from diagrams.picture import marks
 from diagrams.picture.effects import Effect, is_elsewhere, starts
 from diagrams.picture.headline import targets
 from diagrams.picture.model import OFF, RUNNING, Member, Service, Texts, state_of, workloads_of
-from diagrams.picture.paging import Band
 from diagrams.picture.placement import Chip, chips
+from diagrams.picture.rows import Band
 from diagrams.picture.scene import Scene
 from diagrams.picture.verdicts import MISSED, Verdict
 from knowledge.estate.blueprint.model import Event

@@ -11,7 +11,7 @@ from diagrams.picture import marks
 from diagrams.picture.bands import band_key, effect_on, look
 from diagrams.picture.effects import is_elsewhere, starts
 from diagrams.picture.model import Copy, Texts, workloads_of
-from diagrams.picture.paging import Band
+from diagrams.picture.rows import Band
 from diagrams.picture.scene import Scene
 from diagrams.picture.verdicts import Verdict
 from diagrams.picture.words import texts

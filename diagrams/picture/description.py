@@ -8,8 +8,9 @@ from itertools import product
 
 from diagrams.picture.effects import Effect, Incident
 from diagrams.picture.model import ARRAYS, Cluster, Member, Service, Site, Topology, Witness
-from diagrams.picture.paging import Band, Overview, Page
+from diagrams.picture.paging import Overview, Page
 from diagrams.picture.picture import Picture
+from diagrams.picture.rows import Band
 from diagrams.picture.words import text, texts
 from facts.visible_text import visible
 from knowledge.estate.blueprint.parts import PartKind

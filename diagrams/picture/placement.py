@@ -9,7 +9,7 @@ from itertools import cycle, zip_longest
 from diagrams.picture.effects import Incident, is_elsewhere, starts
 from diagrams.picture.layout import Column
 from diagrams.picture.model import OFF, RUNNING, Cluster, Member, Service, state_of
-from diagrams.picture.paging import Band
+from diagrams.picture.rows import Band
 from knowledge.estate.blueprint.model import CONTROLLER
 from knowledge.estate.capacity.failures import BY_HAND, DOWN, RESTARTS, UNAFFECTED
 

@@ -328,7 +328,3 @@ def test_a_site_that_is_cut_off_names_what_its_machines_need():
     drawn = Picture(assessed(design), "en")
     assert "It needs W1" in drawn.headline(0)[0]
     assert "cut off from W1" in words(after(drawn, "isolation", "S0"), "status")
-
-
-def test_slides_show_one_of_the_sites_that_are_built_alike():
-    assert Picture(assessed(branches(6, strict=5)), "en").twins == {"S3": "S1", "S4": "S2"}

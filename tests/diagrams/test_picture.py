@@ -12,6 +12,7 @@ from diagrams.picture.picture import Picture
 from diagrams.rendering import render
 from facts.design import Design, Entity
 from facts.design_file import load
+from facts.machines import Machine
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import Event
@@ -227,3 +228,26 @@ def test_the_switches_drawn_agree_with_what_their_failure_does(site, switches, f
     assert len(parts(Picture(assessment, "en").canvas(), "switch")) == switches
     (failure,) = (failure for failure in assessment.failures if failure.id == "switch")
     assert [outcome.what for outcome in failure.fates] == [fate]
+
+
+def test_iscsi_passes_the_switches_that_carry_everything_else():
+    workloads = "workloads: [{name: W, site: Main, product: other}]"
+    canvas = Picture(assessed(f"sites: [{SAN % ''}]\n{workloads}"), "en").canvas()
+    assert words(canvas, "storage-path") == ["A", "B"]
+    assert len(parts(canvas, "switch")) == 2
+
+
+def test_unnamed_machines_of_one_kind_share_a_band_whatever_their_status():
+    site = Entity("Main", {"host_release": "2025", "host_count": 3, "shared_storage.iscsi": "yes"})
+    workloads = tuple(
+        Entity(
+            "",
+            {"site": "Main", "product": "other", "guest_system": system},
+            tuple(Machine(f"{system}-{number}") for number in range(3)),
+        ).named_by_advisor(f"Machines ({system})")
+        for system in ("2003", "2022")
+    )
+    picture = Picture(assessment_of(advise(Design({}, (site,), (), workloads), AS_OF)), "en")
+    (title,) = words(picture.canvas(), "band")
+    assert title.startswith("General servers")
+    assert words(picture.canvas(), "status")[0].startswith("3 not supported")

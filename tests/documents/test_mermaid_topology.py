@@ -164,3 +164,13 @@ def test_mermaid_parses_every_block():
     broken, *errors = json.loads(result.stdout)
     assert "error" in broken.lower()
     assert errors == [None] * len(diagrams)
+
+
+def test_a_usb_device_server_and_the_nodes_of_a_file_server_are_shown():
+    design = one_site(shared_storage__smb3="yes", smb3__server="sofs").design
+    (gate,) = design.workloads
+    gate = replace(gate, answers={**gate.answers, "usb_device": "yes"})
+    block = mermaid(assessment_of(advise(replace(design, workloads=(gate,)), AS_OF)), "en")
+    assert re.search("Scale-Out File Server.*2 nodes", block)
+    assert "USB device server" in block
+    assert "c0g0 --- s0u0" in block

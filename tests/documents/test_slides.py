@@ -14,8 +14,10 @@ from diagrams.views import VIEWS
 from documents.handover.slides import deck
 from documents.handover.slides.shapes import draw
 from facts.design import Design, Entity
+from facts.design_file import parse
 from facts.visible_text import visible
 from knowledge.reasoning.advisor import advise
+from tests.support.branch_design import branches
 from tests.support.example_advice import AS_OF
 from tests.support.hostile_texts import HOSTILE_TEXTS
 
@@ -134,3 +136,15 @@ def test_a_last_slide_counts_what_is_left_out(monkeypatch):
 
 def test_a_design_without_sites_has_one_slide():
     assert len(slides_of(deck.slide_deck(advise(Design(), AS_OF), "en"))) == 1
+
+
+def test_of_sites_that_are_built_alike_the_slides_show_one():
+    design = parse(f"schema: 1\n{branches(4)}").design  # S1 and S3 have two hosts, S2 has one
+    *shown, last = slides_of(deck.slide_deck(advise(design, AS_OF), "en"))
+    titles = " ".join(slide.shapes.title.text for slide in shown)
+    assert ["If S1 is lost" in titles, "If S2 is lost" in titles, "S3" in titles] == [
+        True,
+        True,
+        False,
+    ]
+    assert texts(last)[1].startswith("Further sites that are built like S1: 1.")
