@@ -8,7 +8,7 @@ PARTS = {
     "quick": "whatever no other part takes",
     "powershell": "the build scripts against a simulation",
     "promises": "slow tests that guard a promise",
-    "browser": "browser tests that are quick or guard a promise",
+    "browser": "browser tests that are not marked slow",
     "slow-browser": "the other browser tests",
     "slow-pages": "slow tests of screens, documents, drawings and commands",
     "slow-proofs": "slow tests of files, knowledge and tools",

@@ -51,11 +51,13 @@ def test_the_whole_suite_is_collected_and_divided_among_the_parts(tmp_path):
     files = {path.relative_to(ROOT).as_posix() for path in ROOT.glob("tests/**/test_*.py")}
     assert {test.partition("::")[0] for test in parts} == files
 
-    # This part is the one that the default options and environment hide twice over.
+    # The default options and the environment both hide this part.
     selected = collect(tmp_path / "part.json", "--part", "slow-browser")
     assert selected.keys() == {test for test, part in parts.items() if part == "slow-browser"}
 
     promises = ("nothing_is_lost", "accessibility", "keyboard", "language", "other_version")
     guards = tuple(f"tests/browser/test_{name}.py" for name in promises)
-    assert {part for test, part in parts.items() if test.startswith(guards)} == {"browser"}
+    cases = {test: part for test, part in parts.items() if test.startswith(guards)}
+    in_every_run = {test.partition("[")[0] for test, part in cases.items() if part == "browser"}
+    assert in_every_run == {test.partition("[")[0] for test in cases}
     assert "browser" in parts_run_by("run")

@@ -32,7 +32,7 @@ ROOT = Path(__file__).resolve().parents[2]
 LOCALES = {"ja": "ja-JP", "en": "en-US"}
 OWN_NAMES = {"ja": "日本語", "en": "English"}
 JAPANESE_FIRST = ("ja", pytest.param("en", marks=pytest.mark.slow))
-"""Both languages, the second in the long form only: for what hardly depends on the language."""
+"""Both languages, English in `.ci/full` only: for what hardly depends on the language."""
 _QUIET_MS = 400
 _QUIET = """(long_enough) => {
   const now = performance.now(), { askedAt, answered } = window;

@@ -8,10 +8,10 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from knowledge.text.catalogue import LANGUAGES
-from tests.browser.driver import OpenPage, screens_offered, settle, tab
+from tests.browser.driver import JAPANESE_FIRST, OpenPage, screens_offered, settle, tab
 from tests.browser.tour import tour
 
-pytestmark = [pytest.mark.browser, pytest.mark.promise]
+pytestmark = pytest.mark.browser
 
 RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa"]
 SPACING = """
@@ -49,8 +49,15 @@ def violations(page: Page) -> list[tuple[str, list[str]]]:
     ]
 
 
-@pytest.mark.parametrize("theme", ["light", "dark"])
-@pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.parametrize(
+    ("language", "theme"),
+    [
+        ("ja", "light"),
+        ("en", "dark"),
+        pytest.param("ja", "dark", marks=pytest.mark.slow),
+        pytest.param("en", "light", marks=pytest.mark.slow),
+    ],
+)
 def test_no_rule_is_violated(open_page: OpenPage, language: str, theme: str) -> None:
     page = open_page(language, color_scheme=theme)
     found = {where: violations(page) for where in tour(page, language)}
@@ -58,7 +65,7 @@ def test_no_rule_is_violated(open_page: OpenPage, language: str, theme: str) -> 
     none_in(found)
 
 
-@pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.parametrize("language", JAPANESE_FIRST)
 def test_nothing_scrolls_sideways_on_a_laptop(open_page: OpenPage, language: str) -> None:
     page = open_page(language)
     none_in({where: page.evaluate(CUT_OFF) + sideways(page) for where in tour(page, language)})
@@ -92,7 +99,7 @@ def wrong_when_narrow(page: Page) -> list[str]:
     return found + sideways(page)
 
 
-@pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.parametrize("language", JAPANESE_FIRST)
 def test_nothing_is_cut_off_where_the_reader_spaces_the_text(
     open_page: OpenPage, language: str
 ) -> None:

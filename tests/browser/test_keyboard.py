@@ -13,7 +13,7 @@ from knowledge.text.catalogue import LANGUAGES, phrase
 from tests.browser.driver import OWN_NAMES, OpenPage, open_example, settle, tab
 from tests.browser.tour import EXAMPLE
 
-pytestmark = [pytest.mark.browser, pytest.mark.promise]
+pytestmark = pytest.mark.browser
 
 MAX_STOPS = 120
 HERE = """() => {

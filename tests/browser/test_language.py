@@ -22,7 +22,7 @@ from tests.browser.driver import (
 )
 from tests.browser.tour import tour
 
-pytestmark = [pytest.mark.browser, pytest.mark.promise]
+pytestmark = pytest.mark.browser
 
 SAID = """() => {
   const texts = [];

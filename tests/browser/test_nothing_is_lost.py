@@ -47,7 +47,7 @@ from tests.browser.kept_browser import (
 from tests.browser.other_version import slow_version
 from tests.support.screen_driver import example
 
-pytestmark = [pytest.mark.browser, pytest.mark.promise]
+pytestmark = pytest.mark.browser
 
 ROUNDS = 20
 DELAY_S = 0.5

@@ -16,7 +16,7 @@ from tests.browser.kept_browser import KilledServer, field_of, killed_server, ta
 from tests.browser.other_version import GONE, next_version
 from tests.support.screen_driver import example
 
-pytestmark = [pytest.mark.browser, pytest.mark.promise]
+pytestmark = pytest.mark.browser
 
 STEM = "fci-on-vhd-set-2019"
 HOSTS = by_id("site")["host_count"].title
