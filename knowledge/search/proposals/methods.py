@@ -200,7 +200,7 @@ class MethodTable:
             method = chosen_method(blueprint_of(advice).workloads[self.name], event)
             single = event is Event.HOST and _is_single_controller(advice, self.name)
             method = "application" if single else method
-            if method and self._judged(event, method).verdict is Verdict.INSUFFICIENT:
+            if method and _falls_short_by_itself(self._judged(event, method)):
                 # what runs already is not replaced by a proposal, but a cure is recommended
                 rows = (self._judged(event, other) for other in METHODS[event])
                 method = next((row.id for row in rows if row.verdict is Verdict.SUITABLE), method)
@@ -414,6 +414,12 @@ def _covers_the_host(row: Method) -> bool:
         for other in assessment_of(row.advice).rows
         if (other.workload, other.event) == (row.name, Event.HOST)
     )
+
+
+def _falls_short_by_itself(row: Method) -> bool:
+    """No other method cures a provider that stays down; trials only seem to, as they copy it."""
+    for_a_provider = row.miss is not None and row.miss.reason == "provider-is-down"
+    return row.verdict is Verdict.INSUFFICIENT and not for_a_provider
 
 
 def _is_single_controller(advice: Advice, name: str) -> bool:

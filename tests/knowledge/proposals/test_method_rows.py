@@ -265,7 +265,9 @@ def check_other_event(seed):
     for event, other in ((HOST, SITE), (SITE, HOST)):
         present = chosen_method(methods.workload, other)
         for row in methods.methods(event):
-            if row.workload and present and not row.conflict:
+            if row.remote_first:  # names the conflict in words of its own
+                assert not row.usable, (event, row.id)
+            elif row.workload and present and not row.conflict:
                 kept = chosen_method(row.workload, other)
                 adds_partners = present == "host-cluster" and is_in_guests(kept)
                 assert kept == present or adds_partners, (event, row.id)
@@ -286,6 +288,13 @@ def test_rows_keep_the_other_event(seed):
 def test_both_properties_hold_for_many_designs(seed):
     check_preferences(seed)
     check_other_event(seed)
+
+
+def test_no_other_copy_is_recommended_because_the_directory_is_not_copied():
+    methods = table(recommended(random_design(22), AS_OF), "W0")
+    replica = methods.method(SITE, "hyper-v-replica")
+    assert (replica.chosen, replica.miss.reason) == (True, "provider-is-down")
+    assert recommendation(methods, SITE) == []
 
 
 def test_an_old_product_is_told_to_upgrade_the_product_and_not_only_its_guest():
