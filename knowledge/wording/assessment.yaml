@@ -143,6 +143,7 @@ reason.takeover: {en: Another member takes over automatically., ja: 別のメン
 reason.copy-takeover: {en: The standby server takes over automatically., ja: 待機サーバーが自動的に引き継ぐ。}
 reason.restart: {en: The host cluster restarts the machines., ja: ホスト クラスターが仮想マシンを再起動する。}
 reason.switch-volumes: {en: "The volumes are replicated asynchronously, so an operator has to bring them online at the other location.", ja: ボリュームの複製が非同期のため、担当者がもう一方の拠点でオンラインにする。}
+reason.forced-hosts: {en: An operator has to start the remaining hosts by forcing quorum., ja: 残ったホストで、担当者がクラスターを強制的に起動する。}
 reason.quorum-at-second-site: {en: "If the second site is lost, the members at the first lose quorum too (votes left: {left} of {before}).", ja: "複製先のサイトが停止すると、複製元のメンバーもクォーラムを失う ({before} 票中、残り {left} 票)。"}
 reason.no-alternate-witness: {en: "After a switchover the DAG needs an alternate witness, and {name} has no Windows server outside its hosts for the share.", ja: "切り替え後の DAG には代替ミラーリング監視サーバーが必要だが、{name}には、その共有を置ける Windows サーバーがホストの外にない。"}
 reason.forced-quorum: {en: An operator has to force quorum on a remaining member., ja: 残ったメンバーで、担当者がクォーラムを強制する。}

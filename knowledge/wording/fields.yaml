@@ -9,6 +9,7 @@ host_cluster_chosen: {en: the site has a host cluster, ja: サイトにホスト
 target_host_cluster_workable: {en: a host cluster is possible at the replica site, ja: 複製先でホスト クラスターを構成できる}
 target_host_cluster_chosen: {en: the replica site has a host cluster, ja: 複製先にホスト クラスターがある}
 target_kind: {en: location of the copy, ja: 複製先}
+target_demanded: {en: a copy at another site is required, ja: 別のサイトへの複製の指定}
 target_role: {en: role of the replica site, ja: 複製先サイトの役割}
 target_host_release: {en: release of the hosts at the replica site, ja: 複製先ホストのバージョン}
 copy_trust: {en: domains of the source and target hosts, ja: 複製元と複製先のホストのドメイン構成}

@@ -28,6 +28,9 @@ no_own_copy_is_described: *none-stated
 stretched_cluster_needs_a_host_cluster:
   en: These hosts form no cluster that could be stretched.
   ja: ホストがクラスターを構成していないため、2 か所にまたがる構成にはできない。
+stretched_cluster_makes_no_copy_at_the_named_site:
+  en: A copy at another site is required, and this cluster is lost with its two locations.
+  ja: 別のサイトへの複製が必要であるが、このクラスターは 2 か所が同時に被災すると停止する。
 stretched_cluster_needs_two_places:
   en: It takes hosts and storage in two locations, and this cluster stands in one.
   ja: ホストとストレージを 2 か所に置く必要があるが、このクラスターは 1 か所にある。

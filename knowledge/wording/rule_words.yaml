@@ -215,6 +215,7 @@ clause.second_copy_third_place.no: {en: the copy is not to be replicated further
 clause.target_kind.none: {en: there is no location for a second copy, ja: 複製先がない}
 clause.target_kind.not-none: {en: there is a location for a second copy, ja: 複製先がある}
 clause.target_kind: {en: "the location for a second copy is {value}", ja: "複製先が{value}である"}
+clause.target_demanded.yes: {en: another site is named for the second copy, ja: 複製先に別のサイトが指定されている}
 clause.target_role: {en: "the role of the replica site is {value}", ja: "複製先サイトの役割が{value}である"}
 clause.target_host_release: {en: "the hosts at the other site run {value}", ja: "複製先のホストの OS が{value}である"}
 clause.target_host_edition: {en: "the edition of the hosts at the other site is {value}", ja: "複製先のホストのエディションが{value}である"}

@@ -94,6 +94,7 @@ _ROLLED_UP: Mapping[Stage, Mapping[str, tuple[Value, ...]]] = {
         "host_cluster_workable": _YES_NO,
         "target_host_cluster_workable": _YES_NO,
         "target_kind": ("other-site", "other-host", "none"),
+        "target_demanded": _YES_NO,
         "copy_connected": _YES_NO,
         "copy_round_trip": ("up-to-5", "more", NOT_APPLICABLE),
         "moves_between_hosts": _YES_NO,

@@ -150,7 +150,9 @@ def _unknown_if_figures_missing(blueprint: Blueprint, rows: list[Row]) -> Iterat
                 missing = gaps.get((link.name, Measure.BANDWIDTH), ()) if link else ()
             elif copy and rules.intersection(BY_COPY):
                 missing = gaps.get((copy.target, Measure.MEMORY), ())
-            elif "member-stops" in rules and rules & {"restart", "switch-volumes"}:
+            elif "forced-hosts" in rules or (
+                "member-stops" in rules and rules & {"restart", "switch-volumes"}
+            ):
                 missing = gaps.get((row.cluster, Measure.MEMORY), ())
         # the row of the cluster or line names them all
         if named := missing[-MAX_NAMED:]:

@@ -6,7 +6,6 @@ from dataclasses import replace
 
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.model import Blueprint, Machine, Origin, Role
-from knowledge.estate.blueprint.third_sites import without_directory
 from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
 from knowledge.reasoning.resolved_answers import answers_of
 
@@ -14,14 +13,11 @@ from knowledge.reasoning.resolved_answers import answers_of
 def with_added_controllers(blueprint: Blueprint, advice: Advice) -> Blueprint:
     """The blueprint with one for each site that asks for it, sized like the domain's smallest."""
     added: list[Machine] = []
-    # a third site may have no line to the first, whose domain it serves all the same
-    homes = {site: workload.site for site, workload in without_directory(blueprint)}
     for site in blueprint.sites:
         if answers_of(advice).sites[site][LOCAL_CONTROLLER].value != "add":
             continue
-        home = homes.get(site, site)
-        peers = blueprint.controllers_of(home)
-        if not peers or blueprint.has_controller(site, home):
+        peers = blueprint.controllers_of(site)
+        if not peers or blueprint.has_controller(site, site):
             continue
         model = min(peers, key=lambda vm: (vm.size.memory is None, vm.size.memory or 0))
         relatives = (*blueprint.workloads[model.workload].machines, *added)

@@ -107,7 +107,9 @@ def _build(advice: Advice) -> Blueprint:
         if doubts[workload.site] and runs_windows(workload):
             workloads[name] = replace(workload, unknown=(*workload.unknown, *doubts[workload.site]))
     listed, faults = resolve_dependencies([design.workload(name) for name in workloads])
-    directories = build_directories(design, workloads)
+    adding = {site for site in order if answers.sites[site][LOCAL_CONTROLLER].value == "add"}
+    sites = {cluster.name: site for site, cluster in clusters.items()}
+    directories = build_directories(design, workloads, sites, adding)
     dependencies = build_dependencies(workloads, listed, directories)
     graph = {
         name: [provider for dependency in needed for provider in dependency.providers]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence, Set
 from dataclasses import replace
 
 from facts.design import Design
@@ -13,6 +13,7 @@ from knowledge.estate.blueprint.model import (
     AnswerKey,
     Dependency,
     Origin,
+    Role,
     Workload,
 )
 
@@ -27,16 +28,20 @@ def needed_products(product: str, *, needs_database: bool) -> tuple[str, ...]:
 
 def share_a_domain(design: Design, site: str, other: str) -> bool:
     """Whether controllers at one site serve the other; a site shares its domain with itself."""
-    link = design.link(site, other).answers
-    return link.get("connected", "yes") == "yes" and link.get("trust") in (None, "same-domain")
+    connected = design.link(site, other).answers.get("connected", "yes") == "yes"
+    return connected and _may_share(design, site, other)
 
 
 def build_directories(
-    design: Design, workloads: Mapping[str, Workload]
+    design: Design, workloads: Mapping[str, Workload], sites: Mapping[str, str], adding: Set[str]
 ) -> dict[str, tuple[str, ...]]:
-    """For each site the controllers of its domain: its own, and those at sites joined to it."""
+    """For each site the controllers of its domain: its own, and those at sites joined to it.
+
+    A site that is ``adding`` a controller may join through any site where one runs.
+    ``sites`` has the site of each cluster.
+    """
     controllers = [workload for workload in workloads.values() if workload.product == CONTROLLER]
-    return {
+    directories = {
         site.name: tuple(
             controller.name
             for controller in controllers
@@ -44,6 +49,22 @@ def build_directories(
         )
         for site in design.sites
     }
+    running = (vm for own in controllers for vm in own.machines_as(Role.MEMBER, Role.STANDBY))
+    pending = sorted({sites[vm.cluster] for vm in running} | adding)
+    alone = sorted(site for site in adding if not directories[site])
+    while alone and pending:
+        partner = pending.pop(0)
+        for site in [site for site in alone if share_a_domain(design, site, partner)]:
+            homes = (workloads[name].site for name in directories[partner])
+            if directories[partner] and all(_may_share(design, site, home) for home in homes):
+                directories[site] = directories[partner]
+                alone.remove(site)
+                pending.append(site)
+    return directories
+
+
+def _may_share(design: Design, site: str, other: str) -> bool:
+    return design.link(site, other).answers.get("trust") in (None, "same-domain")
 
 
 def unknown_domains(

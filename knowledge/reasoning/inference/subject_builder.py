@@ -144,6 +144,9 @@ def _put_target(
         fact.derive("copy_round_trip", NOT_APPLICABLE, "second_copy_other_host")
         status = UNKNOWN if kind == UNKNOWN else other_host.status
         fact.put("target_kind", kind, status, "second_copy.other_host", entity)
+    # a site that is only proposed is no requirement
+    demanded = bool(target != site and not answers.workloads[name]["second_copy.site"].proposed)
+    fact.derive("target_demanded", "yes" if demanded else "no", "target_kind")
     for question_id in _TARGET_FIELDS:
         answer = answers.sites[target][question_id]
         fact.answer(f"target_{answer.question.field}", answer, f"site:{target}")

@@ -196,7 +196,7 @@ WHAT_IT_BRINGS = in_stage(
     Stage.COPIES,
     rule(
         "campus_cluster_survives_the_loss_of_a_room",
-        when(survive_site=YES, **_CAMPUS),
+        when(survive_site=YES, target_kind=unlike("other-site"), **_CAMPUS),
         then=About("second_copy", "stretched-cluster").merit(),
         cites="campus-cluster-survives-a-room",
     ),

@@ -47,6 +47,12 @@ POSSIBLE = (
             cites="stretched-cluster-survives-a-place",
         ),
         rule(
+            "stretched_cluster_makes_no_copy_at_the_named_site",
+            when(survive_site=YES, target_demanded=YES, **_STRETCHED),
+            then=_BY_STRETCHING.objection(INSUFFICIENT, "site"),
+            cites="one-place-of-two-is-survived",
+        ),
+        rule(
             "stretched_cluster_has_storage_in_one_place",
             when(**_NOT_REPLICATED),
             then=_BY_STRETCHING.objection(INSUFFICIENT, "site"),
@@ -94,7 +100,12 @@ WHAT_IT_BRINGS = in_stage(
     Stage.COPIES,
     rule(
         "stretched_cluster_survives_the_loss_of_a_place",
-        when(survive_site=YES, places_replication=one_of("array", "storage-replica"), **_STRETCHED),
+        when(
+            survive_site=YES,
+            target_kind=unlike("other-site"),
+            places_replication=one_of("array", "storage-replica"),
+            **_STRETCHED,
+        ),
         then=_BY_STRETCHING.merit(),
         cites="stretched-cluster-survives-a-place",
     ),

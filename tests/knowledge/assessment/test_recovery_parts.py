@@ -136,3 +136,60 @@ def test_a_cloud_witness_has_its_line():
     site = {"host_count": 2, "witness": {"azure": "yes"}, "wishes": {"witness": "cloud"}}
     advice = advised({"A": site}, {"App": {"survive": {"host": "yes"}}})
     assert lines(advice) == {"A-azure": "owned"}
+
+
+TWO_PLACES = {"witness": {"two_places": "yes", "azure": "yes"}, "places": {"round_trip": "up-to-1"}}
+CAMPUS = {"A": {**TWO_PLACES, "shared_storage": {"s2d": "yes"}}, "B": RECOVERY}
+GROUP = {"product": "sql-server", "deployment": "ag"}
+NO_LOSS = {"disaster": {"loss": 0, "outage": "15 min"}}
+
+
+@pytest.mark.parametrize(
+    ("workload", "status", "copied_to_b"),
+    [
+        (copied("B") | NO_LOSS, "not-met", True),
+        (NO_LOSS, "met", False),
+        (copied("B"), "met", True),
+        (copied("B") | GROUP, "met", True),
+    ],
+)
+def test_two_buildings_do_not_stand_in_for_a_stated_copy_elsewhere(workload, status, copied_to_b):
+    result = assessment_of(advised(CAMPUS, {"App": workload}))
+    assert result.status == status
+    assert bool(result.blueprint.machines_at("B")) == copied_to_b
+
+
+def test_a_database_leaves_two_buildings_with_its_dependant():
+    workloads = {"DB": GROUP, "App": {**copied("B"), "depends_on": ["DB"]}}
+    result = assessment_of(advised(CAMPUS, workloads))
+    assert {vm.workload for vm in result.blueprint.machines_at("B")} == {"DB", "App"}
+    assert result.status == "met"
+
+
+@pytest.mark.parametrize(("between", "added"), [("add", ["B-1", "C-1"]), ("listed", [])])
+def test_an_added_controller_replicates_through_the_site_between(between, added):
+    sites = {"A": {}, "B": {"local_controller": between}, "C": {"local_controller": "add"}}
+    workloads = {"AD": CONTROLLER, "Orders": {"site": "B", **copied("C")}}
+    result = assessment_of(advised(sites, workloads, [{"between": ["A", "C"], "connected": "no"}]))
+    assert [vm.cluster for vm in result.blueprint.added_controllers] == added
+    assert result.status == ("met" if added else "not-met")
+
+
+@pytest.mark.parametrize(
+    ("outage", "memory", "rto"),
+    [("4 h", 512, "met"), ("10 min", 512, "not-met"), ("4 h", 12, "not-met")],
+)
+def test_hosts_without_quorum_keep_their_data_and_are_started_by_force(outage, memory, rto):
+    site = {
+        "host_count": 4,
+        "host_memory": memory,
+        "witness": {"two_places": "yes", "azure": "no", "share": "none"},
+        "places": {"replication": "array"},
+        "shared_storage": {"iscsi": "yes"},
+    }
+    app = {"instances": 3, "disaster": {"loss": 0, "outage": outage}}
+    rows = assessment_of(advised({"A": site}, {"App": app})).rows
+    statuses = {
+        row.measure: row.status for row in rows if row.workload and row.event == "site-loss"
+    }
+    assert statuses == {"rto": rto, "rpo": "met", "quorum": "at-risk"}

@@ -154,6 +154,12 @@ WAYS = _rules(
         cites="replica-is-started-by-hand",
     ),
     _way(
+        "forced-hosts",
+        when(PLATFORM_DOWN, hosts_can_be_forced=YES, restartable=YES),
+        NEEDS_HOST,
+        cites="forced-start-after-a-disaster",
+    ),
+    _way(
         "start-in-azure",
         when(MEMBER_DOWN, azure_site_recovery=YES),
         cites="site-recovery-within-two-hours",

@@ -35,6 +35,7 @@ _FATES = {
     "forced-copy": (failures.OWN_COPY, "second_copy"),
     "manual-switch": (failures.OWN_COPY, "second_copy"),
     "switch-volumes": (failures.BY_HAND, "second_copy"),
+    "forced-hosts": (failures.BY_HAND, ""),
     "start-replica": (failures.BY_HAND, "replica_interval"),
     **dict.fromkeys(OFFSITE_WAYS, (failures.BY_HAND, "second_copy")),
 }

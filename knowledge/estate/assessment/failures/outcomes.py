@@ -113,7 +113,8 @@ class Aftermath:
         down = is_down(chain)
         time = inf if down else outage[self.worst]
         # without a copy, what was on a lost host or site is gone with it
-        gone = down and not way and workload.stateful and self.failure.id not in _KEEP_DISKS
+        kept = self.failure.id in _KEEP_DISKS or "disks-left" in facts
+        gone = down and not way and workload.stateful and not kept
         counted = (("left", votes.fewest), ("before", votes.before)) if votes else ()
         steps = tuple(
             Step(rule.name, rule.records[0], counted if rule.tag is Tag.QUORUM else ())

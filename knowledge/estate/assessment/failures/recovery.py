@@ -52,6 +52,7 @@ class Recoveries:
                 if need.event is Event.HOST:
                     yield from _quorum_rows(workload, self._trials(workload, need)[0])
                 if need.event is Event.SITE:
+                    yield from _forced_start_rows(workload, self._trials(workload, need)[0])
                     yield from _second_site_rows(self._blueprint, workload)
                     yield from _alternate_witness_rows(self._blueprint, workload)
                 if need.event is Event.ISOLATION:
@@ -249,6 +250,17 @@ def _alternate_witness_rows(blueprint: Blueprint, workload: Workload) -> Iterato
             records=("dag-switchover-needs-a-witness",),
             lost_sites=(workload.site,),
         )
+
+
+def _forced_start_rows(workload: Workload, trials: Sequence[Trial]) -> Iterator[Row]:
+    """Hosts that have to be started by force are a risk even where the time allowed is generous."""
+    for trial in trials:
+        if (outcome := trial.worst[workload.name]).way == "forced-hosts":
+            about = (workload.name, workload.cluster, Event.SITE, Measure.QUORUM, Status.AT_RISK)
+            steps = tuple(step for step in outcome.steps if not step.provider)
+            row = Row(*about, "cluster-stops", chain=steps, records=(steps[0].record,))
+            yield _with_lost_site(row, trial.failure)
+            return
 
 
 def _quorum_rows(workload: Workload, trials: Sequence[Trial]) -> Iterator[Row]:

@@ -78,6 +78,7 @@ class Estate:
             facts.add("pool-short")
         facts.update(["storage-lost"] * self._parts_left.loses_storage(workload, failure))
         total = not facts.isdisjoint(_TOTAL)
+        facts.update(self._without_quorum(workload, failure, facts & _TOTAL))
         facts.update(self._survivors(workload, failure, total))
         facts.update(self._copies_left(workload, failure, total))
         facts -= self._parts_left.denied(workload, failure)
@@ -97,6 +98,21 @@ class Estate:
         if votes:
             facts.add("votes-in-majority" if votes.survived == YES else "votes-in-minority")
         return frozenset(facts), votes
+
+    def _without_quorum(
+        self, workload: Workload, failure: Failure, causes: set[str]
+    ) -> Iterator[str]:
+        """What is left if nothing but their votes stops the hosts."""
+        if causes != {"hosts-in-minority"}:
+            return
+        cluster = self.blueprint.clusters[workload.cluster]
+        pooled = cluster.storage.kind == "s2d"
+        if failure.id in PLACES and not pooled:
+            yield "hosts-can-be-forced"
+        lags = failure.id in PLACES and cluster.storage.replication.endswith("asynchronous")
+        one_copy = failure.id == "host" or (failure.id == "place" and cluster.campus)
+        if not lags and (one_copy or not pooled):
+            yield "disks-left"
 
     def _can_run(self, workload: Workload, cluster: str) -> bool:
         """Whether its machines start on a cluster; a standby also needs room beside the others."""
@@ -211,9 +227,12 @@ class Estate:
     def _hosts_full(self, workload: Workload, failure: Failure, worst: bool) -> bool:
         if (workload.name, workload.cluster) in self.unfit:
             return True
-        if failure.room is None:
+        room, hosts = failure.room, self.blueprint.clusters[workload.cluster].hosts
+        if room is None and hosts and failure.id in PLACES:  # if they are started by force
+            room = self.capacities[workload.cluster].case(hosts - failure.hosts_left)
+        if room is None:
             return False
-        memory = failure.room.memory
+        memory = room.memory
         if memory.best == packing.NO or workload.name in memory.left_off:
             return True
         # a cluster moves nothing out of the way after a failure; before maintenance one can

@@ -74,7 +74,7 @@ def measured(
     way: str, workload: Workload, cluster: Cluster, failure: Failure, planned: Span
 ) -> int | None:
     """The outage that a test of this failure has shown, if it holds for this way to recover."""
-    if way in ("", "move", "forced-quorum"):
+    if way in ("", "move", "forced-quorum", "forced-hosts"):
         return None
     seconds = workload.measured.get(_TESTED.get(failure.id, Event.NORMAL))
     # a proposal was not what was tested, so a slower method must not pass by that figure
@@ -117,7 +117,10 @@ def loss(
         return _loss_of_copy(workload, workload.copy, line)
     if way == "other-controller":
         return _span(_SCHEDULE) if failure.id == "site" else _between_members(workload)
-    if way not in ("restart", "switch-volumes") and workload.guest_layer == "application":
+    if (
+        way not in ("restart", "switch-volumes", "forced-hosts")
+        and workload.guest_layer == "application"
+    ):
         return _between_members(workload)
     if failure.id in (*PLACES, "storage") and cluster.storage.replication.endswith("asynchronous"):
         return _span(_STREAM)
