@@ -50,7 +50,7 @@ POSSIBLE = (
             "stretched_cluster_makes_no_copy_at_the_named_site",
             when(survive_site=YES, target_demanded=YES, **_STRETCHED),
             then=_BY_STRETCHING.objection(INSUFFICIENT, "site"),
-            cites="one-place-of-two-is-survived",
+            cites="site-loss-needs-a-copy-elsewhere",
         ),
         rule(
             "stretched_cluster_has_storage_in_one_place",

@@ -52,8 +52,12 @@ a single host:
 three hosts in two locations:
   design:
     A: &stretched {host_edition: datacenter, witness: {two_places: yes, azure: yes}, places: {replication: array, round_trip: up-to-1}}
-    APP: {survive: {site: yes}}
-  rows: [APP site-loss survival not-met]
+    APP: {survive: {site: yes}, disaster: {outage: 10 min}}
+  rows: [APP site-loss rto not-met]
+  sound: {A: {host_count: 4}}
+three hosts in two locations with time to force quorum:
+  design: {A: *stretched, APP: {survive: {site: yes}}}
+  rows: [APP site-loss quorum at-risk]
   sound: {A: {host_count: 4}}
 an asynchronous stretched cluster against a loss of one second:
   design: {A: {<<: *stretched, host_count: 4, places: {replication: storage-replica-asynchronous}}, APP: {survive: {site: yes}, disaster: {loss: 1 s}}}

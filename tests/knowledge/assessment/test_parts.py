@@ -408,6 +408,7 @@ def test_every_part_is_accounted_for_and_missed_when_removed(seed):
             key = "owned" if part.state is Ownership.OWNED else "not-known"
             for language in ("en", "ja"):
                 assert part_text(part, language) in notes(result, key, part.site, language)
-        # an odd number of hosts outlasts the loss of one without a witness
-        if "witness" not in (part.kind, part.of) or result.blueprint.clusters["A-1"].hosts % 2 == 0:
+        if "witness" not in (part.kind, part.of):
             assert after.status == "not-met", part
+        elif result.blueprint.clusters["A-1"].hosts % 2 == 0:  # else it has no vote
+            assert {event for event, _ in missed(after)} == {"site-loss"}, part

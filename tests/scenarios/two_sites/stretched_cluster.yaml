@@ -421,3 +421,13 @@
   expect:
     verdicts: {stretched-cluster of second_copy of ERP: not-applicable..recommended}
     open_questions: [witness.two_places of Metro]
+- name: A cluster in two rooms does not stand in for a copy at a named site.
+  covers: [site-loss-needs-a-copy-elsewhere]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 4, shared_storage: {fc-san: yes}, witness: {two_places: yes, azure: yes}, places: {replication: array}}
+      - {name: Far, host_release: 2025, host_count: 1, role: dr}
+    workloads:
+      - {name: APP, site: Main, product: other, survive: {site: yes}, second_copy: {site: Far}}
+  expect:
+    verdicts: {stretched-cluster of second_copy of APP: insufficient}
