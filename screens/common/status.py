@@ -26,11 +26,11 @@ from knowledge.text.estate.assessment import (
     verdict_text,
 )
 from knowledge.text.estate.failures import shortage_text
+from knowledge.text.polite import polite
 from knowledge.text.sentences import first_sentence
 from screens.common.verdict_badge import badge
 from screens.streamlit_support.escape_markdown import escaped, small
 from screens.streamlit_support.language import current, ui_text
-from screens.streamlit_support.polite import polite
 
 COLOURS = {
     Status.NOT_MET: "red",

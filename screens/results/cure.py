@@ -37,9 +37,8 @@ from screens.session.design_edits import (
     places_of,
 )
 from screens.steps.fields import field, short_field
-from screens.streamlit_support.escape_markdown import escaped, small
+from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
-from screens.streamlit_support.polite import polite
 
 _UNDO = "cure-undo"
 _UNSUPPORTED_GUESTS = ("guest-too-old", "guest-not-listed")
@@ -60,7 +59,7 @@ def show(index: Index, rows: Sequence[Row]) -> None:
         return
     with st.spinner(ui_text("screens.requirements.searching")):
         cure = cure_of(index.advice, rows[0])
-    text = f"**{escaped(polite(cure_text(index.advice, rows[0], current())))}**"
+    text = f"**{prose(cure_text(index.advice, rows[0], current()))}**"
     if rows[0].workload and not (cure and all(key.entity != "workload" for key, _ in cure.changes)):
         text = f"{name_list([row.workload for row in rows])} – {text}"
     if cure and any(index.advice.design.proposed.values()):
@@ -142,7 +141,7 @@ def ask_what_is_missing(index: Index) -> None:
 
 def _offer_to_confirm(row: Row) -> None:
     with st.container(horizontal=True, vertical_alignment="center"):
-        text = escaped(polite(reason_text(row, current())))
+        text = prose(reason_text(row, current()))
         st.markdown(
             f"**{escaped(row.workload)}**: {text}" if row.workload else text, width="stretch"
         )

@@ -16,9 +16,8 @@ from knowledge.text.search.sizings import (
 )
 from screens.session import state
 from screens.streamlit_support.controlled import choice
-from screens.streamlit_support.escape_markdown import escaped
+from screens.streamlit_support.escape_markdown import escaped, prose
 from screens.streamlit_support.language import current, ui_text
-from screens.streamlit_support.polite import polite
 
 
 def show(advice: Advice) -> None:
@@ -34,8 +33,8 @@ def show(advice: Advice) -> None:
         head, rows = comparison(compared, language)
         st.markdown(table([*map(escaped, head)], [[*map(escaped, row)] for row in rows]))
     if risk := overcommitment_text(advice, language):
-        st.warning(escaped(polite(risk)))
-    st.markdown(bullets(escaped(polite(text)) for text in measured_texts(advice, language)))
+        st.warning(prose(risk))
+    st.markdown(bullets(prose(text) for text in measured_texts(advice, language)))
 
 
 def _on_choose(basis: Basis) -> None:

@@ -25,10 +25,9 @@ from screens.common.status import COLOURS
 from screens.common.verdict_badge import badge
 from screens.results import host_counts, picture_panel
 from screens.session import open_tab, state
-from screens.streamlit_support.escape_markdown import escaped, small
+from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
-from screens.streamlit_support.polite import polite
 
 _COUNTED = "warnings"
 """The row that shows only a count, because the findings have their own screen."""
@@ -48,7 +47,7 @@ def show(index: Index) -> None:
         host_counts.show(index.advice)
         more = (count.cost for count in counts_of(index.advice))
         if basis := cost_basis_text(variants, current(), more):
-            st.markdown(small(escaped(polite(basis))))
+            st.markdown(small(prose(basis)))
         if proposal.is_adopted:
             label = ui_text("screens.variants.reopen")
             st.button(label, key="variants-reopen", type="tertiary", on_click=_reopen)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 
 from facts.visible_text import visible
+from knowledge.text.polite import polite
 
 _SPECIAL = re.compile(r"([!-/:-@\[-`{-~])")
 # Streamlit replaces these only after the Markdown has been read, where a backslash is gone by
@@ -20,11 +21,16 @@ def escaped(text: str) -> str:
     return _SPECIAL.sub(r"\\\1", _LATE.sub(_JOINER, plain))
 
 
+def prose(text: str) -> str:
+    """Sentences of ours in the voice of the screens, escaped."""
+    return escaped(polite(text))
+
+
 def with_code(text: str) -> str:
-    """Like ``escaped``, but code between backticks stays code; for our own records."""
-    parts = text.split("`")
+    """Like ``prose``, but code between backticks stays code; for our own records."""
+    parts = polite(text).split("`")
     if len(parts) % 2 == 0:
-        return escaped(text)
+        return prose(text)
     shown = [
         part if position % 2 else _escaped_with_spaces(part) for position, part in enumerate(parts)
     ]

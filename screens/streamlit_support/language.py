@@ -8,7 +8,8 @@ from contextvars import ContextVar
 
 import streamlit as st
 
-from knowledge.text.catalogue import LANGUAGE_NAMES, LANGUAGES, phrase
+from knowledge.text.catalogue import LANGUAGE_NAMES, LANGUAGES, catalogue, spaced
+from knowledge.text.polite import polite
 
 _KEY = "lang"
 _LAST = "lang-last"
@@ -59,5 +60,6 @@ def _on_switch(carry_over: Callable[[str, str], None]) -> None:
 
 
 def ui_text(key: str, /, **values: object) -> str:
-    """``phrase`` in the current language; the values must be escaped already."""
-    return phrase(key, current(), **values)
+    """``phrase`` in the current language and the screens' voice; the values must be escaped already."""
+    language = current()
+    return spaced(polite(catalogue()[key][language]), language, **values)

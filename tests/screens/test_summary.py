@@ -11,7 +11,6 @@ from knowledge.search.changes import at_site, changed
 from knowledge.text.catalogue import LANGUAGES
 from screens.session import design_edits
 from screens.session.design_edits import Place
-from screens.streamlit_support.polite import polite
 from tests.knowledge.test_compare import one_site
 from tests.support.screen_driver import asking, example, look_at, markdown, opened, plain, show_tab
 
@@ -150,26 +149,6 @@ def test_the_first_recommendation_is_no_change_of_an_earlier_one() -> None:
     at = opened("en", design)
     change(at, answered(design, workload, "product", "print-server"))
     assert "Effect" not in last_change(at)
-
-
-@pytest.mark.parametrize(
-    ("plain_form", "expected"),
-    [
-        ("要件を満たす。RTO が未達である。", "要件を満たします。RTO が未達です。"),
-        ("構成できない (原因: なし)。", "構成できません (原因: なし)。"),
-        (
-            "余裕がない。メモリが足りない。一致しない。",
-            "余裕がありません。メモリが足りません。一致しません。",
-        ),
-        ("満たない。残らない。要件がある。", "達しません。残りません。要件があります。"),
-        (
-            "上限を超える。追加する。失う。運用します。",
-            "上限を超えます。追加します。失います。運用します。",
-        ),
-    ],
-)
-def test_the_status_speaks_politely_in_japanese(plain_form: str, expected: str) -> None:
-    assert polite(plain_form) == expected
 
 
 def test_what_is_open_stays_open_when_its_verdict_changes() -> None:

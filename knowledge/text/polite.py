@@ -1,0 +1,28 @@
+"""Our sentences in the voice of the screens, from the stored form of their last word."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from functools import cache
+from pathlib import Path
+
+from facts.files.own_yaml import read_own
+
+_FILE = Path(__file__).parents[1] / "tables" / "polite_forms.yaml"
+STOP = r"(?=(?: \((?:[^()]|\([^()]*\))*\))*。)"
+"""The end of a sentence, perhaps with remarks in parentheses before its full stop."""
+
+
+@cache
+def _forms() -> tuple[Mapping[str, str], re.Pattern[str]]:
+    forms: Mapping[str, str] = read_own(_FILE)
+    return forms, re.compile(f"「[^「」]*」|(?:{'|'.join(forms)}){STOP}")
+
+
+def polite(text: str) -> str:
+    """A text of ours in です・ます. What is quoted, or has no stored form, stays as it is."""
+    if "。" not in text:
+        return text
+    forms, endings = _forms()
+    return endings.sub(lambda match: forms.get(match[0], match[0]), text)

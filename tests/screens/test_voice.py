@@ -1,0 +1,55 @@
+"""Japanese screens speak です・ます throughout, and each thing has one name."""
+
+import re
+
+import pytest
+
+from knowledge.text.polite import STOP, polite
+from screens.session.open_tab import TAB_OF
+from tests.knowledge.test_wording import ALL
+from tests.support.screen_driver import example, opened, plain, show_tab
+
+PLAIN_FORM = re.compile(rf".{{0,8}}(?:[うくぐつぬぶむるだ]|(?<![まで])す|(?<!くださ)い|(?<![まで]し)た){STOP}")
+CLAUSES = ("wording/remedies.", "wording/inquiry.cure", "wording/rule_words.", "wording/refusals.")
+"""Texts that get their full stop from the sentence that they are put into."""
+
+
+def plain_forms(text):
+    return PLAIN_FORM.findall(re.sub("「[^「」]*」", "「」", text))
+
+
+def test_every_sentence_has_its_polite_form():
+    texts = (f"{ja}。" if place.startswith(CLAUSES) else ja for place, ja, _ in ALL)
+    assert [ending for text in texts for ending in plain_forms(polite(text))] == []
+
+
+@pytest.mark.parametrize(
+    ("written", "spoken"),
+    [
+        ("VHD セットを割り当てる。", "VHD セットを割り当てます。"),
+        ("容量は足りる。保守は含まない。", "容量は足ります。保守は含みません。"),
+        ("要件を満たす。RTO が未達である。", "要件を満たします。RTO が未達です。"),
+        ("構成できない (原因: なし)。", "構成できません (原因: なし)。"),
+        ("余裕がない。台数が少ない。", "余裕がありません。台数が少ないです。"),
+        ("1 時間に緩和することを合意する。", "1 時間に緩和することをお客様と合意してください。"),
+        ("理由は「予算がない。」である。", "理由は「予算がない。」です。"),
+        ("運用します。知らない語は走る。", "運用します。知らない語は走る。"),
+    ],
+)
+def test_forms_are_looked_up_and_never_guessed(written, spoken):
+    assert polite(written) == spoken
+
+
+def shown(at):
+    elements = (*at.markdown, *at.caption, *at.warning, *at.info, *at.error)
+    return [*(element.value for element in elements), *(box.label for box in at.expander)]
+
+
+@pytest.mark.parametrize("stem", ["reference-design-2022", "two-workgroup-hosts-2022"])
+def test_no_screen_mixes_forms_of_speech(stem):
+    at, mixed = opened("ja", example(stem), details=True, answers=False), {}
+    for screen in TAB_OF:
+        show_tab(at, screen)
+        if found := [ending for text in shown(at) for ending in plain_forms(plain(text))]:
+            mixed[screen] = found
+    assert mixed == {}
