@@ -12,7 +12,7 @@ from knowledge.tables.vsphere_terms import VsphereWord, matches, search_words
 from knowledge.text.catalogue import glossary
 from knowledge.text.sentences import comma_list
 from screens.common.verdict_badge import badge
-from screens.streamlit_support.escape_markdown import escaped, link, small, with_code
+from screens.streamlit_support.escape_markdown import escaped, link, prose, small, with_code
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import popover
 
@@ -48,7 +48,7 @@ def _show_content() -> None:
                 st.markdown(small(ui_text("screens.glossary.none-means")))
             st.markdown("\n\n".join(map(_entry, words)) if search else _overview(words))
         if terms:
-            rows = "\n".join(f"- **{escaped(term)}** - {escaped(text)}" for term, text in terms)
+            rows = "\n".join(f"- **{escaped(term)}** - {prose(text)}" for term, text in terms)
             st.markdown(f"## {ui_text('screens.glossary.terms')}\n\n{rows}")
 
 

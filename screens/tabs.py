@@ -20,6 +20,7 @@ from screens.streamlit_support.language import current, ui_text
 from screens.versions.tab import show_versions
 from screens.workloads.tab import show_workloads
 
+_RESULTS = ("result", "details")
 Search = Callable[[], None]
 """Slow work that a screen leaves for the end of the run, when all else is shown."""
 
@@ -44,13 +45,16 @@ def show() -> Search | None:
             return None
         with st.container(key="summary", gap="xsmall"):
             summary.show()
+        if opened in _RESULTS and current_index().ready:
+            with st.container(key="result-rationale", width="content"):
+                downloads.report_button("rationale")
         return _SCREENS[screen]()
 
 
 def _with_content(tab: str) -> Sequence[str]:
     """The screens of a tab that have something to show."""
     screens = open_tab.TABS[tab]
-    if tab not in ("result", "details"):
+    if tab not in _RESULTS:
         return screens
     index = current_index()
     if not index.ready:

@@ -67,7 +67,6 @@ measure.support: {en: a supported configuration, ja: サポート対象の構成
 measure.configuration: {en: the configuration as stated, ja: 指定どおりの構成}
 measure.figure-in-doubt: {en: confirmed data from the list, ja: 一覧の内容の確定}
 measure.partners-on-one-host: {en: partners on different hosts, ja: 冗長構成の別ホストへの配置}
-measure.switchover: {en: "RTO", ja: "サービス切替時間 (RTO)"}
 line: {en: "Line from {source} to {target}", ja: "{source}から{target}への回線"}
 at: {en: "{name} at {site}", ja: "{site}の{name}"}
 of: {en: "{what} for {name}", ja: "{name}の{what}"}

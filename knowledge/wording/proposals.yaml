@@ -128,7 +128,6 @@ builds.single: {en: "{site}: one standalone host", ja: "{site}: スタンドア�
 builds.hard-disks: {en: "{site}: data on hard disks", ja: "{site}: データは HDD に格納"}
 builds.group: {en: "{names}: {deployment}, {members} machines", ja: "{names}: {deployment}、{members} 台"}
 of: {en: "{what} ({names})", ja: "{what} ({names})"}
-count: {en: "{count} workloads", ja: "ワークロード {count} 件"}
 costs: {en: "needs in addition: {what}", ja: "追加で必要: {what}"}
 cost.hosts: {en: "{count} hosts", ja: "ホスト {count} 台"}
 cost.hosts.one: {en: one host, ja: ホスト 1 台}

@@ -13,7 +13,7 @@ from knowledge.text.explanation import primary_text, source_text, worst_first
 from knowledge.text.grounds import facts_sentence, no_guest_storage_named
 from knowledge.text.sentences import first_sentence
 from screens.common.verdict_badge import badge, verdict_badge
-from screens.streamlit_support.escape_markdown import escaped, link, small, with_code
+from screens.streamlit_support.escape_markdown import escaped, link, prose, small, with_code
 from screens.streamlit_support.language import current, ui_text
 
 
@@ -88,7 +88,7 @@ def objection_summary(advice: Advice, option: Option) -> str:
     if worst.slots["level"] == Verdict.NOT_APPLICABLE and (
         facts := facts_sentence(worst, current())
     ):
-        return escaped(facts)
+        return prose(facts)
     missed = worst.slots.get("misses")
     if missed:
         return ui_text("screens.short.misses", missed=escaped(ui_text(f"misses.{missed}")))

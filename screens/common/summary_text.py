@@ -4,10 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from knowledge.estate.assessment.model import Row
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.text.estate.assessment import reason_text
+from knowledge.text.estate.machine_sets import subjects_name, vm_count
+from knowledge.text.estate.systems import system_name
 from knowledge.text.fields import in_words
 from knowledge.text.sentences import comma_list
+from screens.session import state
 from screens.session.design_edits import Place
-from screens.streamlit_support.escape_markdown import escaped
+from screens.streamlit_support.escape_markdown import escaped, prose
 from screens.streamlit_support.language import current, ui_text
 
 MAX_NAMED = 3
@@ -22,6 +28,32 @@ def plural_text(key: str, count: int, **values: object) -> str:
 def name_list(names: Sequence[str]) -> str:
     """Plain names as a short list in a sentence, escaped for Markdown."""
     return short_list([escaped(name) for name in names[:MAX_NAMED]], len(names))
+
+
+def plain_whom(names: Sequence[str], kind: str = "workload", *, start: bool = False) -> str:
+    """Workloads or sites as the documents name them, for a text that is escaped as a whole."""
+    return subjects_name(blueprint_of(state.advice()), names, current(), kind, start=start)
+
+
+def whom(names: Sequence[str], kind: str = "workload", *, start: bool = False) -> str:
+    """``plain_whom`` as Markdown; at the ``start`` of a line it begins with a capital."""
+    return escaped(plain_whom(names, kind, start=start))
+
+
+def workload_title(name: str) -> str:
+    """The name that the user gave a workload, else its systems with the number of machines."""
+    blueprint, language = blueprint_of(state.advice()), current()
+    if name not in blueprint.workloads or not blueprint.entities[name].has_generated_name:
+        return escaped(name)
+    workload = blueprint.workloads[name]
+    systems = escaped(system_name(blueprint, [workload], language))
+    count = vm_count(len(workload.own_machines), language)
+    return ui_text("documents.join.of", what=systems, who=count)
+
+
+def reason(row: Row, *, named: bool = True) -> str:
+    """Why a requirement has its status, as Markdown; ``named`` adds its machines."""
+    return prose(reason_text(row, current(), named=named, naming=plain_whom))
 
 
 def short_list(parts: Sequence[str], count: int = 0) -> str:

@@ -21,11 +21,17 @@ from knowledge.estate.blueprint.model import DAILY_CHANGE
 from knowledge.search.cures import Cure, cure_of
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.trials import MISSED
-from knowledge.text.estate.assessment import cure_groups, reason_text
+from knowledge.text.estate.assessment import cure_groups
 from knowledge.text.estate.cures import cure_text
 from screens.common.advice_index import Index
 from screens.common.status import status_badge
-from screens.common.summary_text import name_list, place_title
+from screens.common.summary_text import (
+    place_title,
+    plain_whom,
+    reason,
+    whom,
+    workload_title,
+)
 from screens.questionnaire.widgets import Style
 from screens.results.apply_changes import apply_proposal, show_undo_notice
 from screens.session import selection, state
@@ -59,9 +65,9 @@ def show(index: Index, rows: Sequence[Row]) -> None:
         return
     with st.spinner(ui_text("screens.requirements.searching")):
         cure = cure_of(index.advice, rows[0])
-    text = f"**{prose(cure_text(index.advice, rows[0], current()))}**"
+    text = f"**{prose(cure_text(index.advice, rows[0], current(), plain_whom))}**"
     if rows[0].workload and not (cure and all(key.entity != "workload" for key, _ in cure.changes)):
-        text = f"{name_list([row.workload for row in rows])} – {text}"
+        text = f"{whom([row.workload for row in rows], start=True)} – {text}"
     if cure and any(index.advice.design.proposed.values()):
         text += " " + small(ui_text("screens.requirements.takes-variant"))
     st.markdown(text, width="stretch")
@@ -105,9 +111,8 @@ def _offer_to_leave_out(index: Index, assessment: Assessment) -> bool:
     remaining = leave_out(index.design, machines, UNSUPPORTED)
     if not rows or remaining is None or not remaining.workloads:
         return False
-    names = name_list(
-        sorted(name for owner, listed in machines.items() for name in listed or {owner})
-    )
+    listed = sorted(name for owner, own in machines.items() for name in own or {owner})
+    names = whom(listed, "machine")
     st.markdown(ui_text("screens.requirements.unsupported", names=names), width="stretch")
     st.button(
         ui_text("screens.requirements.leave-out"),
@@ -141,9 +146,9 @@ def ask_what_is_missing(index: Index) -> None:
 
 def _offer_to_confirm(row: Row) -> None:
     with st.container(horizontal=True, vertical_alignment="center"):
-        text = prose(reason_text(row, current()))
+        text = reason(row)
         st.markdown(
-            f"**{escaped(row.workload)}**: {text}" if row.workload else text, width="stretch"
+            f"**{workload_title(row.workload)}**: {text}" if row.workload else text, width="stretch"
         )
         st.button(
             ui_text("screens.requirements.confirm"),

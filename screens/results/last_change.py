@@ -11,6 +11,7 @@ from documents.writing.markdown import bullets
 from facts.design import Design
 from facts.question_bank import Value
 from knowledge.advice import Advice
+from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.planning.build import blueprint_of
@@ -20,7 +21,7 @@ from knowledge.search.comparison.names import Names
 from knowledge.text.estate.order import item_text
 from knowledge.text.explanation import answer_text, decision_label, option_label
 from screens.common.advice_index import Index
-from screens.common.summary_text import name_list, truncated
+from screens.common.summary_text import name_list, truncated, whom
 from screens.session import state
 from screens.session.design_edits import missing
 from screens.streamlit_support.escape_markdown import escaped, small
@@ -67,13 +68,19 @@ def _section(title: str, lines: Sequence[str]) -> str:
 
 
 def _edit_lines(before: Design, after: Design) -> Iterator[str]:
+    """The texts of the cover change nothing in the design, so they are left out."""
     groups = grouped(
         ((edit.kind, edit.question and edit.question.id, edit.was, edit.now), edit)
         for edit in edits(before, after)
+        if not (edit.question and edit.question.entity == "design" and edit.question.kind == "text")
     )
+    workloads = {workload.name for workload in after.workloads if workload.has_generated_name}
     for group in groups.values():
         edit = group[0]
-        names = name_list([member.name for member in group]) or ui_text("screens.whole")
+        subjects = [member.name for member in group]
+        of_workloads = edit.question and edit.question.entity == "workload"
+        generated = of_workloads and all(name in workloads for name in subjects)
+        names = whom(subjects) if generated else name_list(subjects) or ui_text("screens.whole")
         what = escaped(edit.question.label[current()]) if edit.question else ""
         was, now = _value_text(edit, edit.was), _value_text(edit, edit.now)
         yield ui_text(f"screens.changes.{edit.kind}", what=what, names=names, was=was, now=now)
@@ -132,5 +139,9 @@ def _option_changes(before: Advice, after: Advice, names: Names) -> Iterator[str
         was, now = (escaped(option_label(topic, option, language)) for option in options)
         what = escaped(decision_label(topic, language))
         yield ui_text(
-            "screens.changes.answer", what=what, names=name_list(subjects), was=was, now=now
+            "screens.changes.answer",
+            what=what,
+            names=whom(subjects, DECISIONS[topic].subject),
+            was=was,
+            now=now,
         )

@@ -29,16 +29,16 @@ from knowledge.text.search.methods import (
     monitoring_note,
     not_applicable_text,
 )
-from knowledge.text.sentences import capitalised
+from knowledge.text.sentences import capitalised, sentences
 from screens.common.advice_index import Index, current_index
 from screens.common.reasons import primary_link
-from screens.common.summary_text import name_list
+from screens.common.summary_text import whom, workload_title
 from screens.common.verdict_badge import verdict_badge
 from screens.results import picture_panel
 from screens.results.apply_changes import apply_advised, show_undo_notice
 from screens.results.details.why_tree import WhyTree
 from screens.session import state
-from screens.streamlit_support.escape_markdown import escaped, small
+from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
 
@@ -94,19 +94,21 @@ def _show_used() -> None:
     if not isinstance(used, UsedMethod):
         st.empty()
         return
-    message = ui_text("methods.screen.used", name=escaped(used.name), method=escaped(used.label))
+    message = ui_text(
+        "methods.screen.used", name=workload_title(used.name), method=escaped(used.label)
+    )
     show_undo_notice(message if used.name else ui_text("methods.screen.allowed"), _UNDO)
 
 
 def _show_workload(index: Index, name: str, names: Sequence[str]) -> None:
     table = method_table(index.advice, name, ui_text("methods.new-site"))
     with st.container(border=True, gap="xsmall"):
-        st.markdown(f"## {escaped(name)}", anchors=False)
+        st.markdown(f"## {workload_title(name)}", anchors=False)
         if others := [other for other in names if other != name]:
-            st.markdown(small(ui_text("methods.same-for", names=name_list(others))))
+            st.markdown(small(ui_text("methods.same-for", names=whom(others))))
         _show_table(index, table, Event.HOST, table.methods(Event.HOST))
         notes = [monitoring_note(table, current())[0], *caveats(table, current())]
-        st.markdown(small(escaped(" ".join(filter(None, notes)))))
+        st.markdown(small(prose(sentences(notes, current()))))
         main = table.methods(Event.SITE, MAIN_COPIES)
         _show_table(index, table, Event.SITE, main)
         with details(ui_text("methods.screen.more"), f"methods\n{name}", compact=True) as expander:
@@ -145,7 +147,7 @@ def _show_rows(index: Index, table: MethodTable, methods: Sequence[Method]) -> N
             _show_row(index, table, method)
     folded = [method for method in methods if method.cannot_apply]
     if text := not_applicable_text(folded, current()):
-        st.markdown(small(escaped(text)))
+        st.markdown(small(prose(text)))
 
 
 def _show_row(index: Index, table: MethodTable, method: Method) -> None:
@@ -186,8 +188,8 @@ def _lines(table: MethodTable, method: Method, words: MethodText) -> Iterator[st
     lines = {
         "support": _cited(words.support, [words.support_record]),
         "verdict": "" if words.support_decides else _cited(words.reason, words.records),
-        "wait": escaped(words.wait),
-        "remedy": "" if house_rule_way(method) else escaped(remedy_text(table, method, current())),
+        "wait": prose(words.wait),
+        "remedy": "" if house_rule_way(method) else prose(remedy_text(table, method, current())),
         "adds": escaped(words.adds),
     }
     for column, text in lines.items():
@@ -197,7 +199,7 @@ def _lines(table: MethodTable, method: Method, words: MethodText) -> Iterator[st
 
 def _cited(text: str, records: Iterable[Guidance | None]) -> str:
     links = dict.fromkeys(primary_link(record.id) for record in records if record)
-    return " ".join((escaped(text), *links))
+    return " ".join((prose(text), *links))
 
 
 def _show_remedy(index: Index, table: MethodTable, method: Method, key: str) -> None:
@@ -227,7 +229,7 @@ def _show_action(
         st.markdown(f":material/check: **{ui_text('methods.chosen')}**")
     elif method.usable:
         hint = ui_text(
-            "methods.screen.use-help", name=escaped(table.name), method=escaped(words.label)
+            "methods.screen.use-help", name=workload_title(table.name), method=escaped(words.label)
         )
         if method.servers > 1:
             hint += f"\n\n{ui_text('methods.divides', count=method.servers)}"
@@ -255,5 +257,5 @@ def _show_rules(index: Index, method: Method, key: str) -> None:
     for decision, option in options:
         WhyTree(judged, (decision.subject, decision.name)).option(option, f"{key}\n{decision.id}")
     if method.outage and method.outage.chain:
-        steps = (f"1. {escaped(step_text(step, current()))}" for step in method.outage.chain)
+        steps = (f"1. {prose(step_text(step, current()))}" for step in method.outage.chain)
         st.markdown(f"**{ui_text('methods.screen.recovery')}**\n\n" + "\n".join(steps))

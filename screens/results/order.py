@@ -22,7 +22,7 @@ from screens.session import state
 from screens.session.design_edits import Place
 from screens.session.selection import edit_answers
 from screens.streamlit_support.controlled import choice
-from screens.streamlit_support.escape_markdown import escaped, small
+from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
 
@@ -65,14 +65,14 @@ def _show_actions(advice: Advice, orders: list[SiteOrder]) -> None:
                 for site in state.design().sites:
                     if site.name == order.site:
                         _show_edition(site)
-            st.markdown(small(escaped(" ".join(closing_notes(language)))))
+            st.markdown(small(prose(" ".join(closing_notes(language)))))
     _show_prices(advice)
 
 
 def show_calculation(order: SiteOrder, prefix: str = "") -> None:
     """Show how the quantities of a site were worked out; ``prefix`` leads each title."""
     for title, sentences in order.explanations:
-        steps = bullets(escaped(sentence.text) for sentence in sentences)
+        steps = bullets(prose(sentence.text) for sentence in sentences)
         st.markdown(f"**{escaped(prefix + title)}**\n\n{steps}")
 
 

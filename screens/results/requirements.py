@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import secrets
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -24,17 +25,18 @@ from knowledge.text.estate.assessment import (
     required_text,
     requirement_text,
     step_text,
-    subject_text,
+    subjects_text,
     table_rows,
     unchecked_text,
 )
-from knowledge.text.estate.capacity import names_text
+from knowledge.text.polite import polite
 from screens.common.advice_index import Index
 from screens.common.reasons import sources_line
 from screens.common.status import status_badge
+from screens.common.summary_text import plain_whom, reason
 from screens.common.verdict_badge import badge
 from screens.results import cure
-from screens.streamlit_support.escape_markdown import escaped, small, with_code
+from screens.streamlit_support.escape_markdown import escaped, prose, small, with_code
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
 from screens.streamlit_support.session_cache import cached
@@ -64,15 +66,15 @@ def show(index: Index) -> None:
             with details(label, "requirements-more") as expander:
                 if expander.open:
                     st.markdown(_table(rest))
-        notes = (unchecked_text(assessment, language), ui_text("assessment.ranges"))
-        st.markdown("  \n".join(small(escaped(note)) for note in notes if note))
+        notes = (unchecked_text(assessment, language, plain_whom), ui_text("assessment.ranges"))
+        st.markdown("  \n".join(small(prose(note)) for note in notes if note))
 
 
 def _table(lines: Sequence[TableRow]) -> str:
     head = [ui_text(f"assessment.column.{column}") for column in COLUMNS]
     cells = (
         [
-            status_badge(line.status) if column == "status" else escaped(cell)
+            status_badge(line.status) if column == "status" else prose(cell)
             for column, cell in zip(COLUMNS, line.cells, strict=True)
         ]
         for line in lines
@@ -82,7 +84,7 @@ def _table(lines: Sequence[TableRow]) -> str:
 
 def _show_choice(index: Index, assessment: Assessment) -> None:
     groups = index.advice.once("requirement groups", lambda: _groups(assessment))
-    labels = [_label(assessment, group) for group in groups]
+    labels = _distinct([_label(assessment, group) for group in groups])
     # A new widget for each advice: a choice that stayed would search for a cure on every answer.
     token = cached("requirement-token", (index,), lambda: secrets.token_hex(4))
     chosen = st.selectbox(
@@ -99,6 +101,16 @@ def _show_choice(index: Index, assessment: Assessment) -> None:
             cure.show(index, groups[chosen])
 
 
+def _distinct(labels: Sequence[str]) -> list[str]:
+    """Streamlit tells options apart by their labels, so equal ones are numbered."""
+    counts, seen = Counter(labels), Counter[str]()
+    result = []
+    for label in labels:
+        seen[label] += 1
+        result.append(f"{label} ({seen[label]})" if counts[label] > 1 else label)
+    return result
+
+
 def _groups(assessment: Assessment) -> list[tuple[Row, ...]]:
     others = group_rows(row for row in assessment.rows if row.status not in MISSED)
     return [*cure_groups(assessment), *others]
@@ -113,12 +125,12 @@ def _merged(group: Sequence[Row]) -> Row:
 
 def _label(assessment: Assessment, group: Sequence[Row]) -> str:
     first, language = _merged(group), current()
-    names = [subject_text(row, assessment.blueprint, language) for row in group]
+    names = subjects_text(group, assessment.blueprint, language, start=True)
     what = requirement_text(first, language)
-    if not first.chain:  # several checks share a measure, and Streamlit needs distinct labels
-        what += f" – {reason_text(first, language)}"
+    if not first.chain:  # several checks share a measure
+        what += f" – {polite(reason_text(first, language, naming=plain_whom))}"
     status = ui_text(f"assessment.status.{first.status}")
-    return visible(f"[{status}] {names_text(names, language)}: {what}")
+    return visible(f"[{status}] {names}: {what}")
 
 
 def _chain(row: Row) -> str:
@@ -127,12 +139,10 @@ def _chain(row: Row) -> str:
     if row.required is not None or row.chain:
         figures.append(achieved_text(row, language))
     parts = [f"{status_badge(row.status)} **{escaped(' / '.join(figures))}**"]
-    steps = (
-        f"1. {escaped(step_text(step, language))} {_source(step.record)}" for step in row.chain
-    )
+    steps = (f"1. {prose(step_text(step, language))} {_source(step.record)}" for step in row.chain)
     parts.append("\n".join(steps))
     if all(step.rule != row.reason for step in row.chain):
-        parts.append(escaped(reason_text(row, language)))
+        parts.append(reason(row))
     parts += [
         f"{with_code(guidance()[name].text[language])} {_source(name)}" for name in row.records
     ]

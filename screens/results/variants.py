@@ -86,7 +86,7 @@ def _head(card: Card, number: int, proposal: Proposal) -> str:
 def _body(card: Card, variant: Variant) -> str:
     glance = {"outage": series(outages(variant, current()), current()), "cost": card.cost}
     parts = [
-        f"**{ui_text(f'proposals.row.{key}')}**: {escaped(text)}"
+        f"**{ui_text(f'proposals.row.{key}')}**: {prose(text)}"
         for key, text in glance.items()
         if text
     ]
@@ -99,7 +99,7 @@ def _body(card: Card, variant: Variant) -> str:
     }
     for key, lines in sections.items():
         if lines:
-            text = escaped(series(lines, current()))
+            text = prose(series(lines, current()))
             parts.append(f"**{ui_text(f'screens.variants.{key}')}**: {text}")
     return "\n\n".join(parts)
 
@@ -112,10 +112,10 @@ def _table(compared: Comparison) -> str:
     rows = []
     for label, cells in sorted(compared.rows, key=lambda row: row[0] != why):
         texts = [
-            _count(cell) if label == counted else escaped(series(cell, current())) for cell in cells
+            _count(cell) if label == counted else prose(series(cell, current())) for cell in cells
         ]
         rows.append([f"**{escaped(label)}**", *texts])
-    bought = escaped(always_bought_text(compared, current()))
+    bought = prose(always_bought_text(compared, current()))
     return "\n\n".join([table(["", *names], rows), *([bought] if bought else [])])
 
 

@@ -60,6 +60,6 @@ def _on_switch(carry_over: Callable[[str, str], None]) -> None:
 
 
 def ui_text(key: str, /, **values: object) -> str:
-    """``phrase`` in the current language and the screens' voice; the values must be escaped already."""
+    """``phrase`` in the language and voice of the screens; the values must be escaped already."""
     language = current()
     return spaced(polite(catalogue()[key][language]), language, **values)

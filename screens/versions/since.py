@@ -7,12 +7,10 @@ import datetime
 import streamlit as st
 
 from knowledge.advice import Advice
-from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.search.comparison import signing
-from knowledge.text.estate.assessment import verdict_text
 from knowledge.text.search.since_signed import heading_words, in_brief
 from screens.session import open_tab, state
-from screens.streamlit_support.escape_markdown import escaped
+from screens.streamlit_support.escape_markdown import escaped, prose
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.session_cache import cached, last_cached
 
@@ -38,9 +36,8 @@ def show_line() -> None:
         return
     with st.container(horizontal=True, vertical_alignment="center", key="since-signed-line"):
         # the verdict stands right above
-        verdict = verdict_text(assessment_of(changes.present), current())
-        brief = in_brief(changes, current()).removesuffix(verdict)
-        line = f"**{escaped(heading_words(changes, current()))}**: {escaped(brief)}"
+        brief = in_brief(changes, current(), with_verdict=False)
+        line = f"**{escaped(heading_words(changes, current()))}**: {prose(brief)}"
         st.markdown(line, width="stretch")
         st.button(
             ui_text("screens.versions.details"),

@@ -9,6 +9,7 @@ from functools import partial
 
 import streamlit as st
 
+from documents.summaries import comparison as written
 from documents.writing.markdown import bullets, table
 from facts.design_file import parse, within_limits
 from facts.releases import HOST_RELEASES
@@ -23,9 +24,10 @@ from knowledge.search.proposals.variants import proposal_of, recommended, with_v
 from knowledge.text.search.comparison import Table, migration_lines, remarks, tables, what_if_name
 from knowledge.text.search.proposals import names
 from knowledge.text.search.since_signed import causes, heading_words, in_brief, records
+from screens.common.file_buttons import download_button
 from screens.session import state
 from screens.session.input_problems import problem_lines
-from screens.streamlit_support.escape_markdown import escaped, link, small, with_code
+from screens.streamlit_support.escape_markdown import escaped, link, prose, small, with_code
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
 from screens.versions.since import DETAILS_KEY, since_signed
@@ -51,7 +53,7 @@ def _show_since_signed() -> None:
             st.markdown(ui_text("cli.signature-unreadable"))
         return
     title = (
-        f"**{escaped(heading_words(changes, current()))}** {escaped(in_brief(changes, current()))}"
+        f"**{escaped(heading_words(changes, current()))}** {prose(in_brief(changes, current()))}"
     )
     if not changes:
         st.markdown(title)
@@ -59,10 +61,16 @@ def _show_since_signed() -> None:
     opened = details(title, DETAILS_KEY)
     if opened.open:
         with opened:
-            _show_causes(changes)
+            _show_causes(changes, "download-changes")
 
 
-def _show_causes(changes: Since) -> None:
+def _download(key: str, write: Callable[[], str]) -> None:
+    label, ending = ui_text("screens.versions.download"), f"comparison.{current()}.md"
+    download_button(label, lambda: write().encode(), ending, "text/markdown", key, width="content")
+
+
+def _show_causes(changes: Since, key: str) -> None:
+    _download(key, partial(written.since_signed, changes, current()))
     for cause, differences in causes(changes, current()):
         st.markdown(f"## {escaped(cause)}", anchors=False)
         _show_tables(differences)
@@ -111,8 +119,8 @@ def _show_version(advice: Advice, index: int) -> None:
     if changes is None:
         st.markdown(ui_text("cli.signature-unreadable"))
         return
-    st.markdown(escaped(in_brief(changes, current())))
-    _show_causes(changes)
+    st.markdown(prose(in_brief(changes, current())))
+    _show_causes(changes, "download-comparison")
 
 
 _Outcome = Callable[[], tuple[Advice, Way | None]]
@@ -150,11 +158,15 @@ def _on_date(advice: Advice, date: str) -> tuple[Advice, Way | None]:
 
 def _show_comparison(before: Advice, after: Advice, name: str, way: Way | None = None) -> None:
     comparison, language = compared(before, after), current()
+    ends = (ui_text("comparison.as-it-is"), name)
+    _download(
+        "download-comparison", partial(written.comparison, before, after, ends, language, way)
+    )
     if not comparison:
         st.markdown(ui_text("comparison.same"))
-    _show_tables(tables(comparison, (ui_text("comparison.as-it-is"), name), language))
+    _show_tables(tables(comparison, ends, language))
     rest = remarks(comparison, language)
-    st.markdown("  \n".join(small(escaped(line)) for line in rest))
+    st.markdown("  \n".join(small(prose(line)) for line in rest))
     if way is not None:
         st.markdown(f"### {ui_text('comparison.way')}", anchors=False)
         cautions, steps = migration_lines(way, language, with_code, escaped)
@@ -164,9 +176,7 @@ def _show_comparison(before: Advice, after: Advice, name: str, way: Way | None =
 
 def _show_tables(differences: Iterable[Table]) -> None:
     for difference in differences:
-        head, *rows = (
-            [escaped(cell) for cell in row] for row in (difference.head, *difference.rows)
-        )
+        head, *rows = ([prose(cell) for cell in row] for row in (difference.head, *difference.rows))
         st.markdown(f"**{escaped(difference.title)}**\n\n{table(head, rows)}")
 
 

@@ -49,9 +49,6 @@ class TableRow:
 
     status: Status
     cells: tuple[str, ...]
-    records: tuple[str, ...]
-    subjects: tuple[str, ...] = ()
-    machines: tuple[str, ...] = ()
 
 
 def verdict_text(assessment: Assessment, language: str) -> str:
@@ -173,8 +170,10 @@ def _precedence(rows: Sequence[Row], blueprint: Blueprint) -> tuple[object, ...]
     return (*kind, -machines, *place, first.reason)
 
 
-def table_rows(assessment: Assessment, language: str, *, named: bool = True) -> list[TableRow]:
+def table_rows(assessment: Assessment, language: str) -> list[TableRow]:
     """Required against achieved, the worst first; what reads alike shares a line."""
+    blueprint = assessment.blueprint
+    naming = partial(subjects_name, blueprint, language=language)
     measures: dict[tuple[object, ...], list[Row]] = {}
     for group in group_rows(assessment.rows):
         for row in group:
@@ -188,26 +187,17 @@ def table_rows(assessment: Assessment, language: str, *, named: bool = True) -> 
             series((required_text(row, language) for row in rows), language),
             series((achieved_text(row, language) for row in rows), language),
             phrase(f"assessment.status.{rows[0].status}", language),
-            reason_text(rows[0], language, named=named),
+            reason_text(rows[0], language, naming=naming),
         )
         subject = subject_text(rows[0], assessment.blueprint, language)
         events.setdefault((subject, cells), []).extend(rows)
-    lines: dict[tuple[str, ...], tuple[list[str], list[Row]]] = {}
-    for (subject, texts), rows in events.items():
-        labels = (row_event_text(row, assessment.blueprint, language) for row in rows)
-        when = series(dict.fromkeys(labels), language)
-        subjects, merged = lines.setdefault((when, *texts), ([], []))
-        subjects.append(subject)
-        merged.extend(rows)
+    lines: dict[tuple[str, ...], list[Row]] = {}
+    for (_, texts), rows in events.items():
+        labels = (row_event_text(row, blueprint, language) for row in rows)
+        lines.setdefault((series(dict.fromkeys(labels), language), *texts), []).extend(rows)
     return [
-        TableRow(
-            rows[0].status,
-            (comma_list(sorted(subjects), language), *texts),
-            tuple(dict.fromkeys(record for row in rows for record in published(row))),
-            tuple(sorted(subjects)),
-            tuple(name for row in rows for name in row.machines),
-        )
-        for texts, (subjects, rows) in lines.items()
+        TableRow(rows[0].status, (subjects_text(rows, blueprint, language, start=True), *texts))
+        for texts, rows in lines.items()
     ]
 
 
@@ -252,8 +242,7 @@ def _measure_text(row: Row, language: str) -> str:
         return phrase(f"assessment.measure.{row.reason.partition('.')[0]}", language)
     if (row.event, row.measure) == (Event.ISOLATION, Measure.QUORUM):
         return phrase("assessment.measure.spare-vote", language)
-    within_site = row.measure is Measure.RTO and row.event is not Event.SITE
-    return phrase(f"assessment.measure.{'switchover' if within_site else row.measure}", language)
+    return phrase(f"assessment.measure.{row.measure}", language)
 
 
 def requirement_text(row: Row, language: str) -> str:

@@ -12,6 +12,7 @@ from facts.answers import ASSUMED, NOT_ASKED, Answer
 from knowledge.advice import DecisionTaken, Noted, Reason
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.order_item import Item
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.overridden import override_of
 from knowledge.reasoning.explain.working_order import in_working_order
@@ -56,16 +57,23 @@ class Table:
 
 def tables(comparison: Comparison, ends: tuple[str, str], language: str) -> Iterator[Table]:
     """A table for each kind of difference; ``ends`` are the names of the two advices."""
+
+    def merged(
+        differences: Iterable[Difference[_T]], row: Callable[[Difference[_T], str], _Row]
+    ) -> Iterator[_Row]:
+        rows = ((change.name, row(change, language)) for change in differences)
+        return merged_rows(rows, blueprint_of(comparison.after), language)
+
     for kind, rows in (
         ("entities", _entities(comparison, language)),
-        ("answers", _grouped(comparison.answers, _answer_row, language)),
-        ("proposals", _grouped(comparison.proposals, _answer_row, language)),
+        ("answers", merged(comparison.answers, _answer_row)),
+        ("proposals", merged(comparison.proposals, _answer_row)),
         ("requirements", requirement_rows(comparison, language)),
         ("machines", machine_rows(comparison, language)),
-        ("choices", _grouped(_arising(comparison), partial(_choice_row, comparison), language)),
-        ("findings", _grouped(that_matter(comparison.findings), _noted_row, language)),
+        ("choices", merged(_arising(comparison), partial(_choice_row, comparison))),
+        ("findings", merged(that_matter(comparison.findings), _noted_row)),
         ("purchases", _purchases(comparison.purchases, language)),
-        ("tasks", _grouped(comparison.tasks, partial(_noted_row, task=True), language)),
+        ("tasks", merged(comparison.tasks, partial(_noted_row, task=True))),
     ):
         body = tuple(rows)
         if body:
@@ -122,14 +130,6 @@ def remarks(comparison: Comparison, language: str) -> Iterator[str]:
 def _arising(comparison: Comparison) -> list[Difference[DecisionTaken]]:
     """The changed choices that exist in the later advice."""
     return [difference for difference in comparison.choices if difference.now is not None]
-
-
-def _grouped(
-    differences: Iterable[Difference[_T]],
-    row: Callable[[Difference[_T], str], _Row],
-    language: str,
-) -> Iterator[_Row]:
-    return merged_rows(((change.name, row(change, language)) for change in differences), language)
 
 
 def _entities(comparison: Comparison, language: str) -> Iterator[_Row]:

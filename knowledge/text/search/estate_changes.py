@@ -7,10 +7,12 @@ from collections.abc import Iterable, Iterator
 from facts.machines import COLUMNS, DETAIL_COLUMNS, cell_text
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.blueprint.model import Blueprint
 from knowledge.search.comparison.advices import Comparison
 from knowledge.search.comparison.estate import PlacedMachine
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate import assessment
+from knowledge.text.estate.machine_sets import subjects_name
 from knowledge.text.reasons import names_words
 from knowledge.text.sentences import comma_list
 
@@ -31,14 +33,17 @@ def result_text(row: Row, language: str) -> str:
 
 
 def merged_rows(
-    rows: Iterable[tuple[str, tuple[str, ...]]], language: str
+    rows: Iterable[tuple[str, tuple[str, ...]]], blueprint: Blueprint, language: str
 ) -> Iterator[tuple[str, ...]]:
     """Rows with the names of their subjects; equal rows become one that names them all."""
     alike: dict[tuple[str, ...], list[str]] = {}
     for name, row in rows:
         alike.setdefault(row, []).append(name)
     for (what, *cells), names in alike.items():
-        who = names_words(names, language) if any(names) else ""
+        if all(name in blueprint.workloads for name in names):
+            who = subjects_name(blueprint, names, language)
+        else:
+            who = names_words(names, language) if any(names) else ""
         yield phrase("comparison.who", language, what=what, names=who) if who else what, *cells
 
 
@@ -67,14 +72,14 @@ def requirement_rows(comparison: Comparison, language: str) -> Iterator[tuple[st
             row, (after if change.now else before).blueprint, language
         )
         rows.append((subject, (assessment.requirement_text(row, language), *cells)))
-    yield from merged_rows(rows, language)
+    yield from merged_rows(rows, after.blueprint, language)
 
 
 def machine_rows(comparison: Comparison, language: str) -> Iterator[tuple[str, ...]]:
     """Machines that were added, removed or changed; a long list ends with a count."""
     for change in comparison.machines[:MAX_MACHINE_ROWS]:
         vm = change.ends[-1].machine
-        name = f"{vm.name} ({change.name})" if vm.name else f"{change.name}-{vm.number}"
+        name = vm.name or f"{change.name}-{vm.number}"
         yield (
             name,
             _machine_text(change.was, change.now, language),

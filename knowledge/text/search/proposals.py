@@ -15,6 +15,7 @@ from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint
 from knowledge.estate.capacity.failures import FAILURES, FATES, UNAFFECTED, Failure
 from knowledge.estate.capacity.packing import ANY_ORDER, NO
 from knowledge.estate.capacity.site_capacity import NOT_STATED
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import guidance
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles
 from knowledge.search.proposals.ranking import CLOSE_CALLS, standing
@@ -24,7 +25,7 @@ from knowledge.tables.design_patterns import design_patterns
 from knowledge.terms import Severity
 from knowledge.text.catalogue import catalogue, phrase
 from knowledge.text.estate.assessment import requirement_text, span_text
-from knowledge.text.estate.capacity import names_text
+from knowledge.text.estate.machine_sets import subjects_name
 from knowledge.text.estate.order import items_by_site
 from knowledge.text.explanation import (
     decision_label,
@@ -239,7 +240,10 @@ def _failures(
         missing = phrase(f"proposals.{'no-storage' if what == _STORAGE else 'not-told'}", language)
         yield (
             label,
-            tuple((_fate(failure, language) if failure else missing,) for failure in failures),
+            tuple(
+                (_fate(variant, failure, language) if failure else missing,)
+                for variant, failure in zip(variants, failures, strict=True)
+            ),
         )
 
 
@@ -255,7 +259,7 @@ def _drilled(variant: Variant) -> Mapping[tuple[str, str], Failure]:
     return lost | failures
 
 
-def _fate(failure: Failure, language: str) -> str:
+def _fate(variant: Variant, failure: Failure, language: str) -> str:
     worst = next((fate for fate in failure.fates if fate.what == failure.worst), None)
     text = phrase(f"proposals.fate.{failure.worst}", language)
     if worst and worst.outage and 0 < worst.outage[0] < inf:
@@ -267,7 +271,8 @@ def _fate(failure: Failure, language: str) -> str:
         hit = [
             name for fate in failure.fates if fate.what == failure.worst for name in fate.workloads
         ]
-        text = phrase("proposals.of", language, what=text, names=names_text(sorted(hit), language))
+        names = subjects_name(blueprint_of(variant.advice), hit, language)
+        text = phrase("proposals.of", language, what=text, names=names)
     room = _room(failure)
     return phrase(f"proposals.room.{room}", language, fate=text) if room else text
 

@@ -10,6 +10,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.guidance import guidance
 from knowledge.search.comparison.estate import OVERALL, recorded_item
+from knowledge.search.comparison.revisions import since_signature
 from knowledge.search.comparison.signing import KnowledgeChange, Since
 from knowledge.terms import Severity
 from knowledge.text.catalogue import catalogue, phrase
@@ -22,10 +23,11 @@ from knowledge.text.explanation import (
 )
 from knowledge.text.reasons import names_words
 from knowledge.text.releases import date_words
-from knowledge.text.search.comparison import Table, choice_text, tables, that_matter
+from knowledge.text.search.comparison import Table, choice_text, tables
 from knowledge.text.search.estate_changes import NOTHING
 from knowledge.text.search.order_changes import item_name
-from knowledge.text.sentences import capitalised, comma_list, first_sentence, sentences
+from knowledge.text.search.revisions import Changes
+from knowledge.text.sentences import comma_list, first_sentence, sentences
 
 _MAX_RECORDS = 3
 """Records cited for one changed judgement: the most recently checked."""
@@ -48,9 +50,9 @@ def heading_words(since: Since, language: str) -> str:
     return phrase("since_signed.title", language, name=signed.name, date=date)
 
 
-def in_brief(since: Since, language: str) -> str:
-    """A summary: counts, new critical findings, and what the signature did not record."""
-    parts = [_counts(since, language)]
+def in_brief(since: Since, language: str, *, with_verdict: bool = True) -> str:
+    """The summary of the revision table, new critical findings, and what was not recorded."""
+    parts = [_summary(since, language)]
     critical = dict.fromkeys(
         noted_name(change.now, language)
         for change in (*since.answers.findings, *since.calendar.findings)
@@ -64,42 +66,20 @@ def in_brief(since: Since, language: str) -> str:
         parts.append(phrase("since_signed.not-recorded", language))
     assessment = assessment_of(since.present)
     reassessed = since.answers.requirements or since.calendar.requirements or since.reassessed
-    if (reassessed or not since.signature.assessed) and assessment.status is not Status.MET:
+    is_news = reassessed or not since.signature.assessed
+    if with_verdict and is_news and assessment.status is not Status.MET:
         parts.append(verdict_text(assessment, language))
     return sentences(parts, language)
 
 
-def draft_name(since: Since, language: str) -> str:
-    """What a design is called that was changed after signing; empty if it was not."""
-    if not since.answers:
-        return ""
-    return phrase("since_signed.draft", language, name=since.signature.name)
-
-
-def _counts(since: Since, language: str) -> str:
-    edits, dated = since.answers, that_matter(since.calendar.findings)
-    counts = {
-        "entities": len(edits.added) + len(edits.removed) + len(edits.renamed),
-        "answers": len(edits.answers),
-        "proposals": len(edits.proposals),
-        "choices": sum(difference.now is not None for difference in edits.choices),
-        "machines": len(edits.machines),
-        "requirements": len(edits.requirements) + len(since.calendar.requirements),
-        "calendar": len({end.id for change in dated for end in change.ends}),
-        "knowledge": len(since.knowledge) + len(since.reassessed) + len(since.reordered),
-    }
-    texts = [
-        phrase(f"since_signed.count.{cause}", language, count=count)
-        for cause, count in counts.items()
-        if count
-    ]
-    if not texts:
-        unchanged = "nothing" if since.signature.assessed else "nothing-recorded"
-        return phrase(
-            f"since_signed.{'other' if any(causes(since, language)) else unchanged}", language
-        )
-    text = comma_list(texts, language)
-    return phrase("since_signed.brief", language, counts=capitalised(text))
+def _summary(since: Since, language: str) -> str:
+    changes = Changes(since_signature(since), language)
+    if changes.causes:
+        return changes.summary()
+    unchanged = "nothing" if since.signature.assessed else "nothing-recorded"
+    return phrase(
+        f"since_signed.{'other' if any(causes(since, language)) else unchanged}", language
+    )
 
 
 def causes(since: Since, language: str) -> Iterator[tuple[str, tuple[Table, ...]]]:

@@ -28,13 +28,11 @@ from knowledge.text.estate.assessment import (
     achieved_text,
     event_key,
     requirement_text,
-    subject_text,
+    subjects_text,
 )
+from knowledge.text.estate.machine_sets import subjects_name
 from knowledge.text.estate.one_cluster import cluster_needs
 from knowledge.text.explanation import answer_text
-from knowledge.text.sentences import series
-
-MAX_NAMES = 3
 
 
 def architecture(variant: Variant, language: str) -> Iterator[str]:
@@ -58,7 +56,7 @@ def architecture(variant: Variant, language: str) -> Iterator[str]:
         yield phrase(
             "proposals.builds.group",
             language,
-            names=_names(names, language),
+            names=subjects_name(blueprint_of(variant.advice), names, language),
             deployment=answer_text(by_id("workload")["deployment"], deployment, language),
             members=members,
         )
@@ -243,15 +241,9 @@ def _misses(variant: Variant) -> list[Row]:
 
 
 def _requirements(variant: Variant, rows: Iterable[Row], language: str) -> Iterator[str]:
-    subjects: dict[str, set[str]] = {}
+    alike: dict[str, list[Row]] = {}
     for row in rows:
-        name = subject_text(row, blueprint_of(variant.advice), language)
-        subjects.setdefault(requirement_text(row, language), set()).add(name)
-    for what, names in subjects.items():
-        yield phrase("proposals.of", language, what=what, names=_names(names, language))
-
-
-def _names(names: Collection[str], language: str) -> str:
-    if len(names) > MAX_NAMES:
-        return phrase("proposals.count", language, count=len(names))
-    return series(sorted(names), language)
+        alike.setdefault(requirement_text(row, language), []).append(row)
+    for what, own in alike.items():
+        names = subjects_text(own, blueprint_of(variant.advice), language)
+        yield phrase("proposals.of", language, what=what, names=names)

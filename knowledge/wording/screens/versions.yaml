@@ -3,6 +3,7 @@ tab.versions: {en: Compare and sign, ja: 比較と署名}
 versions.compare: {en: Compare, ja: 条件を変えた場合との比較}
 versions.what-if: {en: Compare the design with, ja: 比較する条件}
 versions.other-file: {en: Or with another design file, ja: または別の設計ファイルと比較}
+versions.download: {en: Download the comparison (Markdown), ja: 比較結果をダウンロード (Markdown)}
 versions.sign: {en: Sign this version, ja: この版に署名}
 versions.sign-explained:
   en: "The version is stored in the design file with its answers, machines and assessment. When you open it later, the overview shows what has changed."

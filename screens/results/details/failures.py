@@ -25,11 +25,11 @@ from knowledge.text.estate.failures import (
 )
 from screens.common.advice_index import Index, current_index
 from screens.common.status import coloured_fates
-from screens.common.summary_text import name_list
+from screens.common.summary_text import whom
 from screens.common.verdict_badge import badge
 from screens.results import picture_panel
 from screens.streamlit_support.controlled import keep_choice
-from screens.streamlit_support.escape_markdown import escaped, small
+from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
 
 _SITE, _FAILURE = "failure-site", "failure-what"
@@ -64,11 +64,11 @@ def _paragraphs(advice: Advice, failure: Failure) -> Iterator[str]:
         mark = badge(fate_text(fate, current()), colour) + status
         alike.setdefault((mark, *times), []).append(name)
     for (mark, outage, loss), names in alike.items():
-        lines = [f"{mark} {name_list(names)}"]
+        lines = [f"{mark} {whom(names, start=True)}"]
         lines += [small(ui_text("screens.failures.outage", time=escaped(outage)))] if outage else []
         lines += [small(ui_text("screens.failures.loss", loss=escaped(loss)))] if loss else []
         yield "  \n".join(lines)
-    yield bullets(small(escaped(note)) for note in _notes(failure) if note)
+    yield bullets(small(prose(note)) for note in _notes(failure) if note)
 
 
 def _select_failure(failures: list[Failure]) -> Failure:

@@ -18,7 +18,7 @@ from knowledge.text.sentences import comma_list
 from knowledge.verdicts import FIRM, OPEN
 from screens.common.advice_index import Index, current_index
 from screens.common.reasons import record_list
-from screens.common.summary_text import MAX_NAMED, name_list, plural_text, short_list
+from screens.common.summary_text import MAX_NAMED, name_list, plural_text, short_list, whom
 from screens.common.verdict_badge import badge, severity_badge
 from screens.questionnaire import goto_question
 from screens.questionnaire.goto_question import leave_fragment_for_jump
@@ -99,7 +99,7 @@ def _title(group: Group) -> str:
     for status, mark in ((FIRM, ""), (OPEN, badge(ui_text("status.open"), "violet"))):
         names = [note.whom for note in group if note.status == status]
         if names:
-            parts += [*([mark] if mark else []), f"({name_list(names)})"]
+            parts += [*([mark] if mark else []), f"({whom(names, group[0].subject)})"]
     return " ".join(parts)
 
 
@@ -135,8 +135,8 @@ def _texts(index: Index, group: Group) -> Iterator[str]:
     """The text of a finding or task; with names if its figures differ between subjects."""
     texts = noted_texts(group, current(), index.advice.reasons)
     for text, concerned in texts.items():
-        names = f"**{name_list([note.whom for note in concerned])}** - " if len(texts) > 1 else ""
-        yield names + with_code(text)
+        names = whom([note.whom for note in concerned], group[0].subject, start=True)
+        yield f"**{names}** - {with_code(text)}" if len(texts) > 1 else with_code(text)
 
 
 def _record_ids(index: Index, group: Group) -> list[str]:

@@ -17,11 +17,11 @@ from knowledge.text.search.changes import point_words, turn_words
 from knowledge.text.values import value_words
 from screens.common.advice_index import Index, current_index
 from screens.common.search_progress import showing_progress
-from screens.common.summary_text import name_list
+from screens.common.summary_text import whom
 from screens.questionnaire.goto_question import jump_to
 from screens.results.details.option_row import LAYERS
 from screens.session.design_edits import Place
-from screens.streamlit_support.escape_markdown import escaped, small
+from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import slow_details
 
@@ -98,10 +98,10 @@ def _effects_text(index: Index, point: Point, effects: Sequence[DecisionFlip]) -
     lines = [_answer_text(index, point), ""]
     for decision, flip in effects[:_MAX_DECISIONS]:
         what = escaped(decision_label(decision.topic, current()))
-        turns = escaped(turn_words(flip, decision, index.advice, current()))
+        turns = prose(turn_words(flip, decision, index.advice, current()))
         names = index.advice.alike(decision.subject, decision.name)
         key = "screens.inquiry.turns" if names == (point.label,) else "screens.inquiry.turns-of"
-        line = ui_text(key, decision=what, names=name_list(names), turns=turns)
+        line = ui_text(key, decision=what, names=whom(names, decision.subject), turns=turns)
         lines.append(f"- {small(line)}")
     if effects[_MAX_DECISIONS:]:
         more = ui_text("screens.changes.more", count=len(effects) - _MAX_DECISIONS)

@@ -20,7 +20,7 @@ from knowledge.verdicts import VERDICTS
 from screens.common.advice_index import Index
 from screens.common.search_progress import showing_progress
 from screens.results.apply_changes import apply, key_of_changes
-from screens.streamlit_support.escape_markdown import escaped, small
+from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import slow_details
 
@@ -45,7 +45,7 @@ def show_changes(index: Index, decision: DecisionTaken, option: Option) -> None:
             with slow_details(index.built, label, f"{key}\nmore", compact=True) as rest:
                 if rest.open:
                     ways.show(more)
-        st.markdown(small(escaped(answered_words(answer, current()))))
+        st.markdown(small(prose(answered_words(answer, current()))))
 
 
 def _search(index: Index, decision: DecisionTaken, option: str) -> SearchResult:
@@ -56,7 +56,7 @@ def _search(index: Index, decision: DecisionTaken, option: str) -> SearchResult:
     def show_interim(answer: SearchResult) -> None:
         nonlocal shown
         if not answer.lifts:
-            note.markdown(small(escaped(answered_words(answer, current()))))
+            note.markdown(small(prose(answered_words(answer, current()))))
         for lift in answer.lifts[shown:_MAX_SHOWN]:
             note.empty()
             with slots[shown]:

@@ -33,7 +33,7 @@ from screens.common.verdict_badge import badge, outcome_badge, verdict_badge
 from screens.questionnaire.goto_question import jump_to
 from screens.results.details.option_row import option_line, ordered_options
 from screens.session.design_edits import named_place
-from screens.streamlit_support.escape_markdown import escaped, small
+from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
 
@@ -195,7 +195,7 @@ class WhyTree:
 
     def _show_absence(self, nothing: Nothing, key: str) -> None:
         """Show a conclusion that no rule drew; it expands to the facts that prevented it."""
-        text = escaped(capitalised(self._absence_text(nothing)))
+        text = prose(capitalised(self._absence_text(nothing)))
         subject, name = nothing.subject, nothing.names[0]
         expandable = any(
             fact.question or self.index.behind.of(subject, name, fact) for fact in nothing.facts

@@ -19,21 +19,26 @@ from knowledge.estate.assessment.order_item import Item, summed
 from knowledge.estate.assessment.utilisation import RESOURCES, utilisation
 from knowledge.estate.blueprint.listed import lacks_sizes
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Event, Role, Workload
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.tables.storage_space import TB
-from knowledge.text.estate.assessment import achieved_text, reason_text, required_text, subject_text
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate.assessment import achieved_text, required_text, subject_text
+from knowledge.text.estate.machine_sets import vm_count
 from knowledge.text.estate.order import quantity, summary
 from knowledge.text.estate.outline import hosts_text, storage_text
+from knowledge.text.estate.systems import system_names
 from knowledge.text.explanation import duration_text, option_label
 from knowledge.text.sentences import comma_list
 from screens.common.status import status_badge
-from screens.common.summary_text import name_list, plural_text
+from screens.common.summary_text import plain_whom, plural_text, reason
+from screens.session import state
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current, ui_text
 
 ROWS = ("storage", "cluster", "databases", "host", "site", "load", "order")
 EVENTS = {"host": Event.HOST, "site": Event.SITE}
 MAX_LINES = 2
-_NAME_WIDTH = 30
+_NAME_WIDTH = 36
 _MAX_MODELS = 2
 _LICENCES = {Kind.WINDOWS_LICENCE: "Windows Server", Kind.SQL_LICENCE: "SQL Server"}
 DATABASES = ("sql-server", "oracle-database", "exchange")
@@ -95,20 +100,24 @@ def cluster_name(assessment: Assessment, cluster: Cluster) -> str:
     return cluster.name if assessment.blueprint.clusters_at(cluster.site)[1:] else cluster.site
 
 
-def _lines_by_text(texts: Iterable[tuple[str, str]]) -> list[str]:
+def _lines_by_text(texts: Iterable[tuple[str, str]], kind: str = "site") -> list[str]:
     names = grouped((text, name) for name, text in texts)
-    return [f"**{_short_names(group)}**: {text}" for text, group in names.items()]
+    return [f"**{_short_names(group, kind)}**: {text}" for text, group in names.items()]
 
 
-def _short_names(names: Sequence[str], typical: Sequence[str] = ()) -> str:
-    """Names, short enough to leave most of the line to the answer; a typical one comes first."""
-    if columns("".join(names[:3])) <= _NAME_WIDTH:
-        return name_list(names)
-    name = min(typical or names, key=columns)
-    if columns(name) > _NAME_WIDTH:
-        name = name.partition(" (")[0] or name
-    first = escaped(shortened(name, _NAME_WIDTH))
-    return ui_text("screens.names.more", names=first, count=len(names) - 1) if names[1:] else first
+def _short_names(names: Sequence[str], kind: str = "workload") -> str:
+    """As the documents name them, unless that would leave little of the line to the answer."""
+    text = plain_whom(names, kind, start=True)
+    if columns(text) > _NAME_WIDTH and kind == "workload":
+        blueprint = blueprint_of(state.advice())
+        workloads = [blueprint.workloads[name] for name in names]
+        count = vm_count(sum(len(workload.own_machines) for workload in workloads), current())
+        forms = (
+            phrase("documents.join.of", current(), what=form, who=count)
+            for form in system_names(blueprint, workloads, current())
+        )
+        text = next((form for form in forms if columns(form) <= _NAME_WIDTH), count)
+    return escaped(shortened(text, _NAME_WIDTH))
 
 
 def _joined(parts: Iterable[str]) -> str:
@@ -185,7 +194,7 @@ def _databases(assessment: Assessment) -> list[str]:
         (database.name, _protection(assessment.blueprint, database))
         for database in databases(assessment)
     )
-    return _lines_by_text(texts) or [ui_text("screens.row.no-database")]
+    return _lines_by_text(texts, "workload") or [ui_text("screens.row.no-database")]
 
 
 def _protection(blueprint: Blueprint, workload: Workload) -> str:
@@ -235,7 +244,7 @@ def _recovery(design: Design, assessment: Assessment, event: Event) -> list[str]
         subject = (
             escaped(str(tier_name))
             if whole
-            else _short_names(list(dict.fromkeys(row.workload for row in rows)), _slowest(rows))
+            else _short_names(list(dict.fromkeys(row.workload for row in rows)))
         )
         status = worst(row.status for row in rows)
         rto = min((row.required or 0 for row in rows if row.measure is Measure.RTO), default=inf)
@@ -248,8 +257,8 @@ def _recovery(design: Design, assessment: Assessment, event: Event) -> list[str]
         )
     for row in shared:
         subject = escaped(subject_text(row, assessment.blueprint, current()))
-        reason = escaped(reason_text(row, current()))
-        ranked.append((row.status.rank, inf, f"{status_badge(row.status)} **{subject}**: {reason}"))
+        line = f"{status_badge(row.status)} **{subject}**: {reason(row)}"
+        ranked.append((row.status.rank, inf, line))
     result = [line for *_, line in sorted(ranked)]
     if others := [name for name in assessment.blueprint.workloads if name not in by_workload]:
         result.append(f"**{_short_names(others)}**: {ui_text('screens.row.not-required')}")
@@ -266,22 +275,11 @@ def _isolation(assessment: Assessment) -> list[str]:
     return [f"{status_badge(status)} **{ui_text('assessment.event.isolation')}**: {names}"]
 
 
-def _slowest(rows: Sequence[Row]) -> list[str]:
-    """The workloads with the longest outage, which is the one that their line shows."""
-    outages = {
-        row.workload: row.achieved[1]
-        for row in rows
-        if row.achieved and row.measure in (Measure.RTO, Measure.SURVIVAL)
-    }
-    longest = max(outages.values(), default=0)
-    return [name for name, outage in outages.items() if outage == longest]
-
-
 def _outcome(rows: Sequence[Row]) -> str:
     """Outage and data loss; if a requirement is missed, only that, so that it fits the line."""
     rows = [row for row in rows if row.status is not Status.MET] or rows
     if all(row.measure in (Measure.QUORUM, Measure.CONFIGURATION) for row in rows):
-        return escaped(reason_text(rows[0], current(), named=False))
+        return reason(rows[0], named=False)
     parts = []
     for measures in ((Measure.RTO, Measure.SURVIVAL), (Measure.RPO,)):
         if measured := [row for row in rows if row.measure in measures]:

@@ -17,7 +17,7 @@ from knowledge.text.estate.risks import risk_title
 from knowledge.text.search.trade_offs import conditions
 from screens.common.advice_index import Index, current_index
 from screens.questionnaire.goto_question import focus_widget
-from screens.results import cure, downloads, picture_panel
+from screens.results import cure, picture_panel
 from screens.results.overview import answer_rows, refusal, row_details
 from screens.session import open_tab
 from screens.streamlit_support.escape_markdown import escaped
@@ -39,8 +39,6 @@ def show() -> Callable[[], None] | None:
         )
         return None
     with st.container(key="result", gap="xsmall"):
-        with st.container(key="result-rationale", width="content"):
-            downloads.report_button("rationale")
         with st.container(key="result-cure", gap="xsmall"):
             since.show_line()
             cure.show_applied(assessment_of(index.advice))

@@ -20,10 +20,10 @@ from knowledge.text.search.refusals import (
     why_refused,
 )
 from screens.common.search_progress import progress_callback
-from screens.common.summary_text import name_list
+from screens.common.summary_text import whom
 from screens.common.verdict_badge import verdict_badge
 from screens.results.apply_changes import apply
-from screens.streamlit_support.escape_markdown import escaped, small, with_code
+from screens.streamlit_support.escape_markdown import escaped, prose, small, with_code
 from screens.streamlit_support.language import current, ui_text
 
 
@@ -47,7 +47,7 @@ def show(advice: Advice) -> Callable[[], None] | None:
         sought, title = first.option, option_label(topic, first.option, current())
         mark = verdict_badge(decision.option(sought).verdict)
     why = with_code(why_refused(advice, decision, sought, current()))
-    st.markdown(f"{mark} **{escaped(title)}** ({name_list(names)}) {why}")
+    st.markdown(f"{mark} **{escaped(title)}** ({whom(names, decision.subject)}) {why}")
     return partial(_show_way_out, advice, decision, sought, st.empty())
 
 
@@ -56,7 +56,7 @@ def _show_way_out(
 ) -> None:
     """Show the smallest change that lifts the refusal, with a button that applies it."""
     option, answer = search_way_out(advice, decision, sought, progress_callback(where))
-    text = escaped(way_out_text(advice, decision, option, answer, current()))
+    text = prose(way_out_text(advice, decision, option, answer, current()))
     if not text:
         where.empty()
         return

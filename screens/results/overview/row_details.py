@@ -20,12 +20,12 @@ from knowledge.text.estate.assessment import (
     required_text,
     row_event_text,
     step_text,
-    subject_text,
+    subjects_text,
 )
 from knowledge.text.estate.order import site_orders
 from screens.common.advice_index import Index
 from screens.common.status import status_badge
-from screens.common.summary_text import name_list, truncated
+from screens.common.summary_text import plain_whom, truncated, workload_title
 from screens.questionnaire.questionnaire import choose_place
 from screens.results.details.decision import show_decision
 from screens.results.order import show_calculation
@@ -34,7 +34,7 @@ from screens.session import open_tab
 from screens.session.design_edits import Place
 from screens.steps import fixed, needs
 from screens.steps.fields import grid
-from screens.streamlit_support.escape_markdown import escaped
+from screens.streamlit_support.escape_markdown import escaped, prose
 from screens.streamlit_support.language import current, ui_text
 
 MAX_REASONS = 8
@@ -119,8 +119,8 @@ def _show_recovery(index: Index, event: Event) -> None:
     _show_reasons(assessment, (row for row in rows if row.status is not Status.MET))
     if chained := [row for row in rows if row.chain]:
         row = min(chained, key=_urgency)
-        steps = (f"1. {escaped(step_text(step, current()))}" for step in row.chain)
-        title = ui_text("screens.row.chain", name=escaped(row.workload))
+        steps = (f"1. {prose(step_text(step, current()))}" for step in row.chain)
+        title = ui_text("screens.row.chain", name=workload_title(row.workload))
         st.markdown("\n".join((f"**{title}**", *steps)))
     st.markdown(row_reasons.of_event(index.advice, event))
 
@@ -167,15 +167,13 @@ def _show_reasons(assessment: Assessment, rows: Iterable[Row]) -> None:
     reasons: dict[str, None] = {}
     for group in group_rows(rows):
         row = group[0]
-        subject = name_list(
-            [subject_text(member, assessment.blueprint, language) for member in group]
-        )
-        reason = reason_text(row, language)
+        subject = escaped(subjects_text(group, assessment.blueprint, language, start=True))
+        reason = reason_text(row, language, naming=plain_whom)
         if row.measure in RESOURCES:
             subject = row_event_text(row, assessment.blueprint, language)
             figures = f"{required_text(row, language)} / {achieved_text(row, language)}"
             reason = figures if row.reason == "fits" else f"{figures} – {reason}"
-        reasons[f"{status_badge(row.status)} **{subject}**: {escaped(reason)}"] = None
+        reasons[f"{status_badge(row.status)} **{subject}**: {prose(reason)}"] = None
     if reasons:
         st.markdown("  \n".join(truncated(reasons, MAX_REASONS, "screens.row.more")))
 

@@ -11,7 +11,7 @@ from documents.writing.plain_text import plain
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.model import Event
 from knowledge.guidance import sources
-from screens.streamlit_support.escape_markdown import escaped, link, small
+from screens.streamlit_support.escape_markdown import escaped, link, prose, small
 from screens.streamlit_support.language import current
 
 MAX_PARAGRAPHS = 6
@@ -50,7 +50,7 @@ def of_event(advice: Advice, event: Event) -> str:
 def _with_sources(context: Context, paragraphs: Iterable[tuple[str, str]]) -> str:
     """Titles and texts, escaped again: Streamlit gives meaning to more characters than Markdown."""
     texts = [
-        (f"**{escaped(plain(title))}**  \n" if title else "") + escaped(plain(text))
+        (f"**{escaped(plain(title))}**  \n" if title else "") + prose(plain(text))
         for title, text in islice(paragraphs, MAX_PARAGRAPHS)
     ]
     return "\n\n".join((*texts, "  \n".join(_footnotes(context))))
