@@ -5,7 +5,7 @@
   title: {en: "Project", ja: "プロジェクト名"}
   help:
     en: "It is also used at the beginning of file names."
-    ja: "設計書の表題と、ダウンロードするファイルの名前に使用します。"
+    ja: "基本設計書の表題と、ダウンロードするファイルの名前に使用します。"
 - id: customer
   kind: text
   label: {en: "Customer", ja: "顧客名"}

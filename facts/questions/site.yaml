@@ -31,7 +31,7 @@
   kind: word
   words: &yes_no {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
   default: "no"
-  label: {en: "Existing site", ja: "既存のサイト"}
+  label: {en: "Existing site", ja: "稼働中のサイト"}
   title: {en: "Is this site already in operation?", ja: "このサイトはすでに稼働していますか"}
   help:
     en: "For a planned site, a release whose support has ended is not recommended. For an existing site, the upgrade path to a later release is shown."
@@ -218,10 +218,11 @@
   change: purchase
   words:
     none: {en: Not replicated (or one S2D pool), ja: レプリケーションなし (または 1 つの S2D プール)}
-    array: {en: "By the storage system, synchronously", ja: ストレージ装置による同期レプリケーション}
-    array-asynchronous: {en: "By the storage system, asynchronously", ja: ストレージ装置による非同期レプリケーション}
+    array: {en: "By the storage system, synchronously", ja: 筐体間ミラー (同期)}
+    array-asynchronous: {en: "By the storage system, asynchronously", ja: 筐体間ミラー (非同期)}
     storage-replica: {en: "By Storage Replica, synchronously", ja: 記憶域レプリカによる同期レプリケーション}
     storage-replica-asynchronous: {en: "By Storage Replica, asynchronously", ja: 記憶域レプリカによる非同期レプリケーション}
+  formerly: {array: [ストレージ装置による同期レプリケーション], array-asynchronous: [ストレージ装置による非同期レプリケーション]}
   default: none
   ask_when: &places {witness.two_places: ["yes"]}
   label: {en: "Storage replication between the locations", ja: "2 か所の間のストレージ レプリケーション"}

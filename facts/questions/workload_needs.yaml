@@ -114,7 +114,7 @@
   kind: duration
   change: requirement
   default: any
-  label: {en: "Tolerated data loss (RPO)", ja: "許容データ損失 (RPO)"}
+  label: {en: "Tolerated data loss (RPO)", ja: "目標復旧時点 (RPO)"}
   title: {en: "How much data may be lost when a host fails?", ja: "ホストの障害時に、どれだけのデータ損失を許容できますか"}
   help:
     en: "The recovery point objective (RPO): how much of the latest data may be missing after a recovery, here within the site. For example 0, 30 s, 5 min, 4 h, 1 d, or any (no limit)."
@@ -123,8 +123,8 @@
   kind: duration
   change: requirement
   default: any
-  label: {en: "Tolerated outage (RTO)", ja: "許容停止時間 (RTO)"}
-  title: {en: "How long may the workload be down after a failure at the site?", ja: "サイト内の障害時に、どれだけの停止時間 (サービス切替時間) を許容できますか"}
+  label: {en: "Tolerated outage (RTO)", ja: "目標復旧時間 (RTO)"}
+  title: {en: "How long may the workload be down after a failure at the site?", ja: "サイト内の障害時に、どれだけの停止時間を許容できますか"}
   help:
     en: "The recovery time objective (RTO): how long the service may be down, here after a failure within the site. For example 0, 30 s, 5 min, 4 h, 1 d, or any (no limit)."
     ja: "目標復旧時間 (RTO) です。サイト内の障害でサービスが停止してから、再開するまでの許容時間を入力します。入力例: 0、30 s、5 min、4 h、1 d、any (制限なし)。"
@@ -133,7 +133,7 @@
   change: requirement
   default: any
   ask_when: {survive.site: ["yes"]}
-  label: {en: "Tolerated data loss in a disaster (RPO)", ja: "災害時の許容データ損失 (RPO)"}
+  label: {en: "Tolerated data loss in a disaster (RPO)", ja: "災害時の目標復旧時点 (RPO)"}
   title: {en: "How much data may be lost when the site is lost?", ja: "サイト全体の停止時に、どれだけのデータ損失を許容できますか"}
   help:
     en: "The recovery point objective (RPO): how much of the latest data may be missing after a recovery, here at another site. For example 0, 30 s, 5 min, 4 h, 1 d, or any (no limit)."
@@ -143,7 +143,7 @@
   change: requirement
   default: any
   ask_when: {survive.site: ["yes"]}
-  label: {en: "Tolerated outage in a disaster (RTO)", ja: "災害時の許容停止時間 (RTO)"}
+  label: {en: "Tolerated outage in a disaster (RTO)", ja: "災害時の目標復旧時間 (RTO)"}
   title: {en: "How long may the workload be down after the site is lost?", ja: "サイト全体の停止時に、どれだけの停止時間を許容できますか"}
   help:
     en: "The recovery time objective (RTO): how long the service may be down, here until it runs at another site. For example 0, 30 s, 5 min, 4 h, 1 d, or any (no limit)."

@@ -10,7 +10,7 @@
     load-balancer: {en: "Load balancer outside the guests", ja: ゲスト外のロード バランサー}
     application: {en: "High availability of the application", ja: アプリケーション独自の機能}
     nothing: {en: "No protection inside the guests", ja: ゲスト レベルの保護なし}
-  formerly: {application: ["The application's own"], nothing: [Nothing inside the guests]}
+  formerly: {application: ["The application's own"], array-replication: [ストレージ装置間のレプリケーション], nothing: [Nothing inside the guests]}
   default: none
   label: {en: "Preferred protection inside the guests", ja: "希望するゲスト レベルの保護"}
   title: {en: "Preference: protection inside the guests", ja: "希望: ゲスト レベルの保護"}
@@ -44,12 +44,12 @@
     log-shipping: {en: "Log shipping of SQL Server", ja: SQL Server のログ配布}
     dfs-replication: {en: "DFS Replication", ja: DFS レプリケーション}
     storage-replica: {en: "Storage Replica", ja: 記憶域レプリカ}
-    array-replication: {en: "Replication by the storage arrays", ja: ストレージ装置間のレプリケーション}
+    array-replication: {en: "Replication by the storage arrays", ja: 筐体間ミラー}
     azure-site-recovery: {en: "Azure Site Recovery", ja: Azure Site Recovery による複製}
     backup-restore: {en: "Restore from an off-site backup", ja: 遠隔地バックアップからの復元}
     stretched-cluster: {en: "Stretched cluster", ja: ストレッチ クラスター}
     nothing: {en: "No replication", ja: 複製なし}
-  formerly: {application: ["The application's own"], nothing: [No second copy]}
+  formerly: {application: ["The application's own"], array-replication: [ストレージ装置間のレプリケーション], nothing: [No second copy]}
   default: none
   label: {en: "Preferred replication", ja: "希望する複製方法"}
   title: {en: "Preference: replication to another host or site", ja: "希望: 別ホストや別サイトへの複製方法"}

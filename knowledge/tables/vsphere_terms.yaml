@@ -252,10 +252,10 @@
 - id: stretched-cluster
   words: [vSphere Metro Storage Cluster, vMSC, stretched cluster, metro storage, ストレッチ クラスタ, 拡張クラスタ]
   fits: same
-  counterpart: {en: "Stretched cluster with Storage Replica (2016 or later) or replication by the storage arrays", ja: ストレッチ クラスター (2016 以降の記憶域レプリカ、またはストレージ装置のレプリケーション)}
+  counterpart: {en: "Stretched cluster with Storage Replica (2016 or later) or replication by the storage arrays", ja: ストレッチ クラスター (2016 以降の記憶域レプリカ、または筐体間ミラー)}
   catch:
     en: "Put the witness at a third location. Stretching S2D with Storage Replica is not supported; from 2025 on, a campus cluster can spread one S2D pool over two rooms. Ask the vendor whether the replication of a storage array is supported."
-    ja: クォーラム監視 (ウィットネス) は、2 か所とは別の場所に置く。記憶域レプリカによる S2D のストレッチ クラスターはサポートされないが、2025 以降のキャンパス クラスターでは、1 つの S2D プールを 2 つの部屋に分けて配置できる。ストレージ装置のレプリケーションを使用できるかどうかは、ベンダーに確認する。
+    ja: クォーラム監視 (ウィットネス) は、2 か所とは別の場所に置く。記憶域レプリカによる S2D のストレッチ クラスターはサポートされないが、2025 以降のキャンパス クラスターでは、1 つの S2D プールを 2 つの部屋に分けて配置できる。筐体間ミラーを使用できるかどうかは、ベンダーに確認する。
   records: [stretched-cluster-survives-a-place, storage-replica-from-2016, witness-at-a-third-place, s2d-not-in-a-stretched-cluster, campus-cluster-from-2025, array-replication-is-the-vendors]
   asked: [site/places.replication]
 - id: vcls

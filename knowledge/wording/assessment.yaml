@@ -177,7 +177,7 @@ reason.too-slow: {en: That can take longer than the RTO allows., ja: この所�
 reason.too-late: {en: The wait can be longer than the RTO allows., ja: この待ち時間は RTO を超えることがある。}
 reason.loses-too-much: {en: More data can be lost than the RPO allows., ja: データ損失は RPO を超えることがある。}
 reason.unaffected: {en: It is not affected., ja: 影響を受けない。}
-reason.stateless: {en: "The servers keep no data, so the limit does not concern them.", ja: サーバーはデータを保持しないため、許容データ損失の対象にならない。}
+reason.stateless: {en: "The servers keep no data, so the limit does not concern them.", ja: サーバーはデータを保持しないため、RPO の対象にならない。}
 reason.nothing-lost: {en: Everything that was written is still there., ja: 書き込み済みのデータはすべて残る。}
 reason.copy-lags: {en: The copy can be behind the original., ja: 複製には、元のデータからの遅れがある。}
 reason.changes-arrive-later: {en: "Changes that were not yet replicated arrive once the failed machine has restarted. Of two conflicting changes, the later one wins.", ja: "未複製の変更は、停止した仮想マシンの再起動後に反映される。変更が競合した場合は、後の変更が優先される。"}

@@ -95,7 +95,7 @@ open.release: {en: "Have the owners state it; an old release may be out of suppo
 second-array: {en: "Buy a second storage system beside the existing one?", ja: 2 台目のストレージ装置の購入}
 second-array.advice: {en: "Yes; the copy at the other location needs it.", ja: 購入する。}
 second-array.instead: {en: "Without it, recovery from a disaster is manual.", ja: 購入しない場合、被災時は手動復旧となる。}
-mirror: {en: "Can the storage systems replicate and fail over as planned?", ja: ストレージ装置の複製機能と切り替え方法}
+mirror: {en: "Can the storage systems replicate and fail over as planned?", ja: 筐体間ミラー機能と切り替え方法}
 mirror.owned: {en: "Can the existing storage system replicate to a second one?", ja: 既設ストレージでの筐体間ミラーの可否}
 mirror.advice: {en: "Have the vendor confirm the models and the way of failover.", ja: 対応機種と切り替え方法をベンダーに確認する。}
 third-place: {en: "Where will the quorum witness stand?", ja: クォーラム監視の設置場所}

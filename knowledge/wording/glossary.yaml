@@ -44,13 +44,13 @@ cluster-aware:
   en: The application has its own role or resource for failover clusters.
   ja: アプリケーションに、フェールオーバー クラスター用の役割またはリソースが用意されていること。
 rpo:
-  name: {en: tolerated data loss (RPO), ja: 許容データ損失 (RPO)}
+  name: {en: tolerated data loss (RPO), ja: 目標復旧時点 (RPO)}
   en: How much of the latest data may be missing after a recovery; the recovery point objective.
-  ja: 復旧時に、どれだけ前の時点のデータに戻ることを許容するか。目標復旧時点 (非機能要求グレードでは目標復旧地点)。
+  ja: 復旧時に、どれだけ前の時点のデータに戻ることを許容するか。非機能要求グレードでは「目標復旧地点」と呼ぶ。
 rto:
-  name: {en: tolerated outage (RTO), ja: 許容停止時間 (RTO)}
+  name: {en: tolerated outage (RTO), ja: 目標復旧時間 (RTO)}
   en: How long the service may be down; the recovery time objective.
-  ja: サービスの停止から再開までに許容する時間。目標復旧時間。
+  ja: サービスの停止から再開までに許容する時間。
 fci:
   name: {en: failover cluster instance (FCI), ja: フェールオーバー クラスター インスタンス (FCI)}
   en: A SQL Server instance on a failover cluster with shared storage. It runs on one node at a time.

@@ -76,7 +76,7 @@ option.second_copy.dfs-replication: {en: DFS Replication, ja: DFS レプリケ�
 option.second_copy.storage-replica: {en: Storage Replica between the sites, ja: サイト間の記憶域レプリカ}
 option.second_copy.azure-site-recovery: {en: Azure Site Recovery, ja: Azure Site Recovery による複製}
 option.second_copy.backup-restore: {en: restore from an off-site backup, ja: 遠隔地バックアップからの復元}
-option.second_copy.array-replication: {en: replication by the storage arrays, ja: ストレージ装置間のレプリケーション}
+option.second_copy.array-replication: {en: replication by the storage arrays, ja: 筐体間ミラー}
 option.second_copy.stretched-cluster: {en: stretched cluster, ja: ストレッチ クラスター}
 option.second_copy.nothing: {en: no replication, ja: 複製なし}
 option.replica_interval.30-seconds: {en: every 30 seconds, ja: 30 秒}
@@ -137,10 +137,10 @@ misses.service: {en: failure of the service, ja: サービスの障害}
 misses.host: {en: failure of a host, ja: ホストの障害}
 misses.maintenance: {en: planned maintenance, ja: 計画停止}
 misses.site: {en: loss of the site, ja: サイト全体の停止}
-misses.tolerated-outage: {en: tolerated outage (RTO), ja: 許容停止時間 (RTO)}
-misses.tolerated-loss: {en: tolerated data loss (RPO), ja: 許容データ損失 (RPO)}
-misses.disaster-outage: {en: tolerated outage in a disaster (RTO), ja: 災害時の許容停止時間 (RTO)}
-misses.disaster-loss: {en: tolerated data loss in a disaster (RPO), ja: 災害時の許容データ損失 (RPO)}
+misses.tolerated-outage: {en: tolerated outage (RTO), ja: 目標復旧時間 (RTO)}
+misses.tolerated-loss: {en: tolerated data loss (RPO), ja: 目標復旧時点 (RPO)}
+misses.disaster-outage: {en: tolerated outage in a disaster (RTO), ja: 災害時の目標復旧時間 (RTO)}
+misses.disaster-loss: {en: tolerated data loss in a disaster (RPO), ja: 災害時の目標復旧時点 (RPO)}
 misses.replication-encryption: {en: encryption of replication, ja: レプリケーション通信の暗号化}
 misses.data-outside: {en: replication of data outside virtual disks, ja: 仮想ハード ディスク以外に置いたデータの複製}
 misses.recovery-points: {en: recovery to earlier points in time, ja: 過去の時点への復元}

@@ -40,11 +40,11 @@ log_shipping_comes_after_copies_of_the_deployment: &copies-itself
 dfs_replication_comes_after_copies_of_the_deployment: *copies-itself
 azure_site_recovery_takes_longer_than_tolerated: &too-slow
   en: Even at best it takes longer than the outage that is tolerated.
-  ja: 最短の場合でも、許容できる停止時間を超える。
+  ja: 最短の場合でも、RTO を超える。
 backup_restore_takes_longer_than_tolerated: *too-slow
 azure_site_recovery_loses_more_than_tolerated: &too-old
   en: Even at best it loses more data than is tolerated.
-  ja: 最良の場合でも、許容できるデータ損失を超える。
+  ja: 最良の場合でも、RPO を超える。
 backup_restore_loses_more_than_tolerated: *too-old
 azure_site_recovery_is_not_available: {en: This site may not use Azure., ja: このサイトでは Azure を利用できない。}
 backup_restore_is_not_available: {en: This site has no off-site backup., ja: このサイトには遠隔地バックアップがない。}

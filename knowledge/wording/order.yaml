@@ -37,7 +37,7 @@ item.host-capacity: {en: "Usable capacity in the hosts together", ja: "ホスト
 item.storage-system: {en: "Storage system", ja: "ストレージ装置"}
 item.file-server: {en: "File server for the SMB 3 shares", ja: "SMB 3 共有用のファイル サーバー"}
 item.array-capacity: {en: "Usable array capacity", ja: "ストレージ装置の実効容量"}
-item.replication-licence: {en: "Replication licence for a storage system", ja: "ストレージ装置のレプリケーション ライセンス"}
+item.replication-licence: {en: "Replication licence for a storage system", ja: "筐体間ミラーのライセンス"}
 item.host-port: {en: "Network adapter port", ja: "NIC のポート"}
 item.hba-port: {en: "HBA port", ja: "HBA のポート"}
 item.switch: {en: "Switch", ja: "スイッチ"}

@@ -298,7 +298,7 @@ copy.web-server: {en: Same content, ja: 同一コンテンツ}
 copy.log-shipping: {en: Log shipping, ja: ログ配布}
 copy.dfs-replication: {en: DFS Replication, ja: DFS の複製}
 copy.storage-replica: {en: Storage Replica, ja: 記憶域レプリカ}
-copy.array-replication: {en: Array replication, ja: 筐体間の複製}
+copy.array-replication: {en: Array replication, ja: 筐体間ミラー}
 copy.array-replication.2: {en: Arrays, ja: 筐体間}
 copy.backup-restore: {en: Backup, ja: バックアップ}
 copy.azure-site-recovery: {en: "Site Recovery", ja: "Site Recovery"}

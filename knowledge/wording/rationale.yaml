@@ -163,7 +163,7 @@ assumed.growth_percent.no-limit: {en: "The load will not grow.", ja: "負荷は�
 assumed.host_roles.none: {en: "The hosts run no role besides Hyper-V.", ja: "ホストには、Hyper-V 以外の役割を持たせない。"}
 assumed.s2d: {en: "The hosts suit S2D: identical solid-state drives, attached directly, and links of at least 10 Gbps.", ja: "ホストは S2D の条件 (同一構成の SSD を直接接続、ホスト間は 10 Gbps 以上) を満たす。"}
 assumed.host_edition.datacenter: {en: "The hosts run the Datacenter edition.", ja: "ホストには Datacenter エディションを使用する。"}
-assumed.places.replication.none: {en: "No storage system replicates between the two locations.", ja: "2 か所の間で、ストレージ装置による複製は行わない。"}
+assumed.places.replication.none: {en: "No storage system replicates between the two locations.", ja: "2 か所の間で、筐体間ミラーは行わない。"}
 assumed.persistent_reservation.yes: {en: "The storage supports the persistent reservations that a cluster needs.", ja: "ストレージは、クラスターに必要な永続的予約に対応している。"}
 assumed.gpu.none: {en: "No virtual machine uses a GPU.", ja: "仮想マシンは GPU を使用しない。"}
 assumed.second_copy.other_host.yes: {en: "Another host of the site may hold a copy.", ja: "同じサイトの別のホストに複製を置いてもよい。"}

@@ -186,10 +186,10 @@ clause.survive_isolation.yes: {en: the system must keep running while its site i
 clause.survive_isolation.no: {en: the system may stop while its site is cut off, ja: サイトの孤立中に稼働を継続する必要がない}
 clause.survive.yes: {en: "the system must survive {failure}", ja: "{failure}に耐える必要がある"}
 clause.survive.no: {en: "the system does not have to survive {failure}", ja: "{failure}に耐える必要がない"}
-clause.tolerated_outage: {en: "the tolerated outage (RTO) within the site is {value}", ja: "サイト内の許容停止時間 (RTO) が{value}"}
-clause.tolerated_loss: {en: "the tolerated data loss (RPO) within the site is {value}", ja: "サイト内の許容データ損失 (RPO) が{value}"}
-clause.disaster_outage: {en: "the tolerated outage in a disaster (RTO) is {value}", ja: "災害時の許容停止時間 (RTO) が{value}"}
-clause.disaster_loss: {en: "the tolerated data loss in a disaster (RPO) is {value}", ja: "災害時の許容データ損失 (RPO) が{value}"}
+clause.tolerated_outage: {en: "the tolerated outage (RTO) within the site is {value}", ja: "サイト内の目標復旧時間 (RTO) が{value}"}
+clause.tolerated_loss: {en: "the tolerated data loss (RPO) within the site is {value}", ja: "サイト内の目標復旧時点 (RPO) が{value}"}
+clause.disaster_outage: {en: "the tolerated outage in a disaster (RTO) is {value}", ja: "災害時の目標復旧時間 (RTO) が{value}"}
+clause.disaster_loss: {en: "the tolerated data loss in a disaster (RPO) is {value}", ja: "災害時の目標復旧時点 (RPO) が{value}"}
 clause.monitoring_trust: {en: "the trust between guest and host is {value}", ja: "ゲスト OS とホストの信頼関係が{value}である"}
 clause.monitoring_firewall.yes: {en: the firewall of the guest can be opened for monitoring, ja: ゲスト OS のファイアウォールで監視用の通信を許可できる}
 clause.monitoring_firewall.no: {en: the firewall of the guest cannot be opened for monitoring, ja: ゲスト OS のファイアウォールで監視用の通信を許可できない}

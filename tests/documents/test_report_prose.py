@@ -133,7 +133,7 @@ def test_the_verdict_names_the_widest_miss_and_counts_the_rest(language, rest):
 
 def test_japanese_names_the_switchover_time_within_the_site_only():
     table = chapter(report(example("reference-design-2022"), "ja"), "2. 要件の充足状況")
-    assert "| ホスト障害 | サービス切替時間 (RTO) 15 分" in table
+    assert "| ホスト障害 | 目標復旧時間 (RTO) 15 分" in table
     assert "| Yokohama の被災 | RTO 4 時間" in table
 
 

@@ -62,7 +62,7 @@ from tools.verify_rules.field_values import CALCULATED
             "tolerated_outage",
             Below(300),
             "the tolerated outage (RTO) within the site is less than 5 min",
-            "サイト内の許容停止時間 (RTO) が 5 分未満である",
+            "サイト内の目標復旧時間 (RTO) が 5 分未満である",
         ),
         (
             "host_release",

@@ -80,7 +80,7 @@ def fact(field: str, value: str | int, question: str, origin: str = "given") -> 
         (
             fact("tolerated_outage", 60, "tolerated.outage", "assumed"),
             "the tolerated outage (RTO) within the site is 1 min (assumed)",
-            "サイト内の許容停止時間 (RTO) が 1 分である (仮定)",
+            "サイト内の目標復旧時間 (RTO) が 1 分である (仮定)",
         ),
         (
             fact("survive_host", "unknown", "survive.host", "unknown"),

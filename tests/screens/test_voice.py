@@ -53,3 +53,17 @@ def test_no_screen_mixes_forms_of_speech(stem):
         if found := [ending for text in shown(at) for ending in plain_forms(plain(text))]:
             mixed[screen] = found
     assert mixed == {}
+
+
+@pytest.mark.parametrize(
+    "other_names",
+    [
+        "許容停止時間|サービス切替時間|許容できる停止時間|復旧時間目標",
+        "許容データ損失|許容できるデータ損失|目標復旧ポイント",
+        "設計根拠|(?<!基本)設計書|レポート(の表題|のプレビュー|とファイル|に記載| \\()",
+        "ストレージ装置(間の|の|による)(非?同期)?(レプリケーション|複製)|筐体間の複製",
+    ],
+    ids=["RTO", "RPO", "the document", "array mirroring"],
+)
+def test_each_thing_has_one_japanese_name(other_names):
+    assert [place for place, ja, _ in ALL if re.search(other_names, ja)] == []

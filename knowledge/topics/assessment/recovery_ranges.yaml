@@ -228,5 +228,5 @@
     en: >-
       Microsoft states this for Storage Replica on Azure Stack HCI. It is applied to Windows Server and to arrays too,
       because somebody has to accept the loss of data.
-    ja: Microsoft は Azure Stack HCI の記憶域レプリカについてこう説明している。データ損失を受け入れる判断が必要になるため、Windows Server やストレージ装置による複製にも当てはめる。
+    ja: Microsoft は Azure Stack HCI の記憶域レプリカについてこう説明している。データ損失を受け入れる判断が必要になるため、Windows Server や筐体間ミラーにも当てはめる。
   checked: 2026-12-25

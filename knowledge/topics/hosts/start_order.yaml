@@ -47,7 +47,7 @@
   en: >-
     When a host fails, its virtual machines are restarted one after another, as the load on the other hosts allows. Set
     the priority High for those that must be back in less than 15 minutes.
-  ja: ホストに障害が発生すると、仮想マシンは、ほかのホストの負荷に応じて順番に再起動する。許容停止時間が 15 分未満の仮想マシンには、優先度「高」を設定することを推奨する。
+  ja: ホストに障害が発生すると、仮想マシンは、ほかのホストの負荷に応じて順番に再起動する。RTO が 15 分未満の仮想マシンには、優先度「高」を設定することを推奨する。
   sources:
     - {id: drained-virtual-machines-blog, section: Introducing some concepts}
   reasoning:

@@ -148,7 +148,7 @@
   en: >-
     If less than 5 minutes of data loss can be tolerated, replicate every 30 seconds. Even if this does not meet the
     requirement, it comes closest to it.
-  ja: 許容データ損失 (RPO) が 5 分未満の場合は、30 秒間隔でレプリケートする。要件を満たせない場合でも、30 秒間隔が最も要件に近い。
+  ja: 目標復旧時点 (RPO) が 5 分未満の場合は、30 秒間隔でレプリケートする。要件を満たせない場合でも、30 秒間隔が最も要件に近い。
   sources:
     - {id: replication-overview, section: Hyper-V Replica overview}
   strength: recommended

@@ -94,7 +94,7 @@
   certainty: judgement
   reasoning:
     en: Microsoft describes replication between arrays for a single cluster in two locations and refers to the vendor for details. The same replication is commonly used between two clusters, where failover is manual.
-    ja: Microsoft の文書は、2 か所にまたがる 1 つのクラスターについてストレージ装置間のレプリケーションを説明し、詳細はベンダーに確認するよう求めている。同じ機能は 2 つのクラスターの間でも一般に使用されており、その場合の切り替えは手動である。
+    ja: Microsoft の文書は、2 か所にまたがる 1 つのクラスターについて筐体間ミラーを説明し、詳細はベンダーに確認するよう求めている。同じ機能は 2 つのクラスターの間でも一般に使用されており、その場合の切り替えは手動である。
   checked: 2026-12-19
 
 - id: replicated-storage-loses-nothing-nearby
@@ -115,7 +115,7 @@
   en: >-
     Log shipping and Storage Replica between clusters or servers do not fail over automatically, nor do file copies or
     replication between arrays. The outage is therefore never zero; at least 1 second is assumed.
-  ja: ログ配布と、クラスター間またはサーバー間の記憶域レプリカは、自動ではフェールオーバーしない。ファイルの複製とストレージ装置間のレプリケーションも同様である。停止時間はゼロにならないため、1 秒以上とみなす。
+  ja: ログ配布と、クラスター間またはサーバー間の記憶域レプリカは、自動ではフェールオーバーしない。ファイルの複製と筐体間ミラーも同様である。停止時間はゼロにならないため、1 秒以上とみなす。
   sources:
     - {id: about-log-shipping, section: Log Shipping Overview}
     - {id: storage-replica-overview, section: Supported configurations}
@@ -128,7 +128,7 @@
   en: >-
     Log shipping, DFS Replication, Storage Replica between clusters and replication between arrays are all switched over
     by hand. Allow 15 minutes or more for detection, decision and switchover.
-  ja: ログ配布、DFS レプリケーション、クラスター間の記憶域レプリカ、ストレージ装置間のレプリケーションは、いずれも手動で切り替える。障害の検知、判断、切り替え操作に 15 分以上を見込む。
+  ja: ログ配布、DFS レプリケーション、クラスター間の記憶域レプリカ、筐体間ミラーは、いずれも手動で切り替える。障害の検知、判断、切り替え操作に 15 分以上を見込む。
   sources:
     - {id: about-log-shipping, section: Log Shipping Overview}
     - {id: storage-replica-overview, section: Supported configurations}
@@ -225,7 +225,7 @@
   en: >-
     Storage Replica has its own switch for encryption (`New-SRPartnership -EnableEncryption`). Do not assume that it,
     log shipping or replication by the storage system is encrypted: turn encryption on for each, or encrypt the line.
-  ja: 記憶域レプリカの暗号化は、専用のパラメーター (`New-SRPartnership -EnableEncryption`) で指定する。記憶域レプリカ、ログ配布、ストレージ装置のレプリケーションは、暗号化されているとは限らない。それぞれで有効にするか、回線を暗号化する。
+  ja: 記憶域レプリカの暗号化は、専用のパラメーター (`New-SRPartnership -EnableEncryption`) で指定する。記憶域レプリカ、ログ配布、筐体間ミラーは、暗号化されているとは限らない。それぞれで有効にするか、回線を暗号化する。
   sources:
     - {id: new-srpartnership, section: Syntax}
   strength: recommended

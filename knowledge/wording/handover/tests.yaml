@@ -5,7 +5,7 @@ column.number: {en: No., ja: 番号}
 column.trial: {en: Test, ja: 試験項目}
 column.procedure: {en: Procedure, ja: 手順}
 column.expected: {en: Expected result, ja: 期待される結果}
-column.allowed: {en: Outage allowed, ja: 許容停止時間}
+column.allowed: {en: Outage allowed, ja: 目標復旧時間 (RTO)}
 column.actual: {en: Actual result and time, ja: 試験結果と所要時間}
 column.passed: {en: Passed, ja: 合否}
 column.tested-on: {en: Date, ja: 試験日}
@@ -96,7 +96,7 @@ trial.power-cycle.how:
 trial.power-cycle.expected:
   en: All systems run again with only the steps of the runbook.
   ja: 手順書の操作だけで、全システムが稼働を再開
-column.allowed-loss: {en: Data loss allowed, ja: 許容データ損失}
+column.allowed-loss: {en: Data loss allowed, ja: 目標復旧時点 (RPO)}
 trial.assessed: {en: "{limit} (assessed as {status})", ja: "{limit} (設計上の判定: {status})"}
 trial.guest-failure: {en: A guest OS fails, ja: ゲスト OS 障害}
 trial.guest-failure.how: {en: Make the operating system of the active machine stop responding., ja: 稼働系の仮想マシンの OS を応答しない状態にする。}

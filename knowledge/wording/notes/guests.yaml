@@ -118,7 +118,7 @@ task.loosen-guest-heartbeat:
 finding.heartbeat-against-live-migration:
   name: {en: Live migration may cause a failover, ja: ライブ マイグレーションによる不要なフェールオーバー}
   en: In guests before Windows Server 2016 a node is considered down after 5 seconds. The tolerated outage is too short to raise this to 20 seconds, so move the clustered roles to another node before live-migrating a node.
-  ja: Windows Server 2016 より前のゲスト OS では、ハートビートが 5 秒間途絶えるとノードの停止とみなされる。許容停止時間が短く、このしきい値を 20 秒に引き上げることはできない。ノードをライブ マイグレーションする前に、クラスターの役割を別のノードへ移動する。
+  ja: Windows Server 2016 より前のゲスト OS では、ハートビートが 5 秒間途絶えるとノードの停止とみなされる。RTO が短く、このしきい値を 20 秒に引き上げることはできない。ノードをライブ マイグレーションする前に、クラスターの役割を別のノードへ移動する。
 finding.nodes-may-be-live-migrated:
   name: {en: Live migration of nodes with SQL Server, ja: SQL Server のノードのライブ マイグレーション}
   en: Microsoft supports live migration of virtual machines with SQL Server. The host cluster can move the nodes of the instance while they are running.

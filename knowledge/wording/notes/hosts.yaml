@@ -234,7 +234,7 @@ task.confirm-iscsi-adapters:
 finding.isolation-delays-failover:
   name: {en: Failover delayed by the resiliency period, ja: 回復性の期間によるフェールオーバーの遅れ}
   en: A host that loses contact is isolated first, and by default its virtual machines wait up to 240 seconds before they fail over. This is longer than the tolerated outage, so shorten the period. The start of the guest OS takes additional time.
-  ja: 通信が途絶えたホストはまず「分離」の状態になり、仮想マシンは既定で最大 240 秒待ってからフェールオーバーする。許容停止時間を超えるため、この期間を短縮する。これとは別に、ゲスト OS の起動時間がかかる。
+  ja: 通信が途絶えたホストはまず「分離」の状態になり、仮想マシンは既定で最大 240 秒待ってからフェールオーバーする。RTO を超えるため、この期間を短縮する。これとは別に、ゲスト OS の起動時間がかかる。
 finding.isolated-machine-pauses:
   name: {en: Virtual machines on an isolated host are paused, ja: 分離されたホスト上の仮想マシンの一時停止}
   en: This virtual machine is on block storage. It is paused while its host is isolated, so the service is not available during this time.
@@ -246,11 +246,11 @@ finding.isolated-machine-runs-on:
 finding.lost-storage-holds-the-machine:
   name: {en: Virtual machine waits for lost storage, ja: ストレージ切断時の仮想マシンの待機}
   en: If a host loses access to the storage of the virtual machine, the virtual machine is paused and by default waits 30 minutes before it is powered off. This is longer than the tolerated outage.
-  ja: ホストがストレージに接続できなくなると、仮想マシンは一時停止し、既定では 30 分待ってから電源がオフになる。これは許容停止時間より長い。
+  ja: ホストがストレージに接続できなくなると、仮想マシンは一時停止し、既定では 30 分待ってから電源がオフになる。これは RTO より長い。
 task.shorten-resiliency-period:
   name: {en: Shorten the resiliency period, ja: 回復性の期間の短縮}
   en: Set `(Get-ClusterGroup).ResiliencyPeriod` of the virtual machine, or `(Get-Cluster).ResiliencyDefaultPeriod` for all, to less than the tolerated outage minus the start time of the guest, in seconds. With a short period, brief network faults can also cause failovers.
-  ja: 仮想マシンの `(Get-ClusterGroup).ResiliencyPeriod`、またはクラスター全体の `(Get-Cluster).ResiliencyDefaultPeriod` を、許容停止時間からゲスト OS の起動時間を引いた秒数より短く設定する。短くすると、一時的なネットワーク障害でもフェールオーバーすることがある。
+  ja: 仮想マシンの `(Get-ClusterGroup).ResiliencyPeriod`、またはクラスター全体の `(Get-Cluster).ResiliencyDefaultPeriod` を、RTO からゲスト OS の起動時間を引いた秒数より短く設定する。短くすると、一時的なネットワーク障害でもフェールオーバーすることがある。
 task.check-resiliency-level:
   name: {en: Check the resiliency level, ja: 回復性レベルの確認}
   en: Check `(Get-Cluster).ResiliencyLevel` (default to be confirmed). In a failure drill, switch off a host and measure the time until the failover.
@@ -258,7 +258,7 @@ task.check-resiliency-level:
 task.set-storage-timeout:
   name: {en: Set how long a virtual machine waits for its storage, ja: ストレージの復旧を待つ時間の設定}
   en: With `Set-VM`, set `-AutomaticCriticalErrorActionTimeout` to a number of minutes that fits the tolerated outage.
-  ja: '`Set-VM` の `-AutomaticCriticalErrorActionTimeout` に、許容停止時間に応じた分数を設定する。'
+  ja: '`Set-VM` の `-AutomaticCriticalErrorActionTimeout` に、RTO に応じた分数を設定する。'
 task.watch-for-quarantined-nodes:
   name: {en: Monitor for quarantined nodes, ja: 検疫されたノードの監視}
   en: Monitor the System log for event 1672 of FailoverClustering, which reports a quarantined node. After fixing the cause, bring the node back with `Start-ClusterNode -ClearQuarantine`.

@@ -76,9 +76,9 @@ finding.planned-failover-is-an-outage:
   en: For planned maintenance, Hyper-V Replica moves the virtual machine without data loss, but it is down from its shutdown until it has started at the other side.
   ja: 計画的な保守では、Hyper-V レプリカによりデータを失わずに切り替えられる。ただし、シャットダウンしてから相手側で起動するまで、仮想マシンは停止する。
 finding.normal-health-allows-delay:
-  name: {en: Normal health does not guarantee the tolerated loss, ja: 「正常」では保証されない許容データ損失}
+  name: {en: Normal health does not guarantee the tolerated loss, ja: 「正常」では保証されない RPO}
   en: Replication health stays Normal with up to 20 % of the cycles missed and the last one up to 60 minutes old. This may exceed the tolerated data loss, so also monitor the time of the last synchronization.
-  ja: レプリケーションの正常性は、失敗した転送が 20 % 以下で、最後の同期から 60 分未満であれば「正常」のままである。この場合でも、許容データ損失を超えていることがあるため、最終同期時刻も監視する。
+  ja: レプリケーションの正常性は、失敗した転送が 20 % 以下で、最後の同期から 60 分未満であれば「正常」のままである。この場合でも、RPO を超えていることがあるため、最終同期時刻も監視する。
 finding.resynchronization-in-off-peak-hours:
   name: {en: Resynchronization in off-peak hours, ja: 利用の少ない時間帯の再同期}
   en: Resynchronization is scheduled for off-peak hours by default.
@@ -92,9 +92,9 @@ finding.no-address-injection:
   en: Hyper-V Replica cannot set a different IP address for this guest, so it starts at the other site with its old one. Use DHCP, a script, or a subnet that both sites share.
   ja: この仮想マシンには、Hyper-V レプリカで別の IP アドレスを設定できない。元の IP アドレスのまま、もう一方のサイトで起動する。DHCP、スクリプト、両サイトで共有するサブネットのいずれかで対応する。
 finding.loss-without-margin:
-  name: {en: No margin in the tolerated data loss, ja: 余裕のない許容データ損失}
+  name: {en: No margin in the tolerated data loss, ja: 余裕のない RPO}
   en: The replication interval is within the tolerated data loss, but twice the interval is not. As a rule of thumb, up to two intervals can be lost. Choose a shorter interval, or agree on the risk.
-  ja: レプリケーション間隔は許容データ損失以下であるが、間隔 2 回分では許容データ損失を超える。経験値では、最大で間隔 2 回分の損失を見込む。より短い間隔を選択するか、リスクについて合意する。
+  ja: レプリケーション間隔は RPO 以下であるが、間隔 2 回分では RPO を超える。経験値では、最大で間隔 2 回分の損失を見込む。より短い間隔を選択するか、リスクについて合意する。
 task.rehearse-test-failover:
   name: {en: Rehearse the test failover, ja: テスト フェールオーバーの訓練}
   en: Once a month, run `Start-VMFailover -AsTest` on the replica, test the copy in an isolated network, and finish with `Stop-VMFailover`. Set the network beforehand with `Set-VMNetworkAdapter -TestReplicaSwitchName`.
@@ -222,7 +222,7 @@ finding.third-place-before-reversal:
 finding.third-place-loses-more:
   name: {en: Data loss at the third site above the tolerated value, ja: 許容値を超える 3 つ目の拠点のデータ損失}
   en: The tolerated data loss in a disaster is met only at the replica site. Replication to the third site runs every 5 minutes at most. Agree on a separate objective for the loss of both other sites.
-  ja: 災害時の許容データ損失を満たせるのは、レプリカ サイトだけである。3 つ目の拠点へのレプリケーション間隔は、最短でも 5 分である。ほかの 2 拠点を同時に失う場合の目標値を、別に合意しておく。
+  ja: 災害時の RPO を満たせるのは、レプリカ サイトだけである。3 つ目の拠点へのレプリケーション間隔は、最短でも 5 分である。ほかの 2 拠点を同時に失う場合の目標値を、別に合意しておく。
 task.keep-machine-version:
   name: {en: Keep a configuration version that both sides support, ja: 両側のホストが対応する構成バージョンの維持}
   en: Run `Get-VMHostSupportedVersion` at both sides and create virtual machines with `New-VM -Version` in a version that both support. Do not raise it with `Update-VMVersion` while one side has the older release.
@@ -262,7 +262,7 @@ task.run-replica-capacity-planner:
 task.watch-replication-health:
   name: {en: Monitor the replication, ja: レプリケーションの監視}
   en: Monitor the replication health and the time of the last synchronization; `Measure-VMReplication` shows both. Set alerts for when the health is not Normal, and when the last synchronization is older than the tolerated data loss.
-  ja: レプリケーションの正常性と最終同期時刻を監視する。どちらも `Measure-VMReplication` で確認できる。正常性が「正常」でなくなったときと、最終同期からの経過時間が許容データ損失を超えたときに、担当者へ通知するように設定する。
+  ja: レプリケーションの正常性と最終同期時刻を監視する。どちらも `Measure-VMReplication` で確認できる。正常性が「正常」でなくなったときと、最終同期からの経過時間が RPO を超えたときに、担当者へ通知するように設定する。
 task.repeat-settings-on-the-replica:
   name: {en: Apply setting changes to the replica, ja: レプリカへの設定変更の反映}
   en: Whenever the memory, processors or network adapters of the virtual machine are changed, change them on the replica too. These settings are not replicated.

@@ -6,11 +6,11 @@ finding.storage-in-one-place:
 finding.storage-replica-missing:
   name: {en: No Storage Replica on this release, ja: 記憶域レプリカに対応しないバージョン}
   en: Storage Replica is planned between the two locations, but it is available only from Windows Server 2016 on. On this release the storage array has to replicate.
-  ja: 2 か所の間で記憶域レプリカを使用する計画であるが、記憶域レプリカは Windows Server 2016 以降の機能である。このバージョンでは、ストレージ装置によるレプリケーションが必要である。
+  ja: 2 か所の間で記憶域レプリカを使用する計画であるが、記憶域レプリカは Windows Server 2016 以降の機能である。このバージョンでは、筐体間ミラーが必要である。
 finding.storage-replica-needs-datacenter:
   name: {en: No Storage Replica in this edition, ja: 記憶域レプリカを使用できないエディション}
   en: On Windows Server 2016, Storage Replica needs the Datacenter edition on every host. These hosts have the Standard edition. Change to Datacenter, or replicate with the storage array.
-  ja: Windows Server 2016 の記憶域レプリカには、全ホストで Datacenter エディションが必要である。このサイトのホストは Standard エディションである。Datacenter に変更するか、ストレージ装置のレプリケーションを使用する。
+  ja: Windows Server 2016 の記憶域レプリカには、全ホストで Datacenter エディションが必要である。このサイトのホストは Standard エディションである。Datacenter に変更するか、筐体間ミラーを使用する。
 finding.storage-replica-too-small:
   name: {en: Too much data for Storage Replica in the Standard edition, ja: Standard エディションの記憶域レプリカの上限超過}
   en: The Standard edition can replicate one volume of up to 2 TB. Use the Datacenter edition or replication by the storage array.
@@ -128,9 +128,9 @@ task.copy-by-storage-replica:
   en: Provide a partner volume and a log volume at the other site for each replicated volume, and check which edition is needed. Rehearse starting the virtual machines there.
   ja: レプリケートするボリュームごとに、もう一方のサイトにレプリケーション先とログ用のボリュームを用意する。必要なエディションも確認する。もう一方のサイトで仮想マシンを起動する訓練を行う。
 task.copy-by-array-replication:
-  name: {en: Set up replication between the arrays, ja: ストレージ装置間のレプリケーションの構成}
+  name: {en: Set up replication between the arrays, ja: 筐体間ミラーの構成}
   en: Ask the vendor for the requirements of replication between the arrays. Document how the volumes are brought online and the virtual machines started at the other site.
-  ja: ストレージ装置間のレプリケーションの要件をベンダーに確認する。もう一方のサイトでボリュームをオンラインにし、仮想マシンを起動する手順を文書化しておく。
+  ja: 筐体間ミラーの要件をベンダーに確認する。もう一方のサイトでボリュームをオンラインにし、仮想マシンを起動する手順を文書化しておく。
 finding.lost-place-is-noticed-later:
   name: {en: Time until the cluster detects the loss of a location, ja: 一方の場所の停止を検出するまでの時間}
   en: Between subnets or sites, a node counts as down after {seconds} seconds without a heartbeat (to be confirmed). If the link between the locations has short interruptions, raise `CrossSubnetThreshold` and `CrossSiteThreshold`. Failover then starts later.

@@ -1,5 +1,5 @@
 # Report and files. What is filled in ({...}) is escaped before.
-download.report: {en: "Report (Markdown)", ja: "レポート (Markdown)"}
+download.report: {en: "Report (Markdown)", ja: "基本設計書 (Markdown)"}
 download.bundle: {en: "Everything in one archive (ZIP)", ja: "すべてのファイル (ZIP)"}
 download.design: {en: "Design file (YAML)", ja: "設計ファイル (YAML)"}
 download.json: {en: "Advice as data (JSON)", ja: "判定結果のデータ (JSON)"}
@@ -16,6 +16,6 @@ parameters-file: {en: "Filled parameter sheet (XLSX)", ja: "記入済みのパ�
 parameters-taken:
   en: "Values imported from {file}: {count}. The build plan will use them."
   ja: "{file} から {count} 件の値を取り込みました。構築手順書に反映されます。"
-report-preview: {en: Preview of the report, ja: レポートのプレビュー}
+report-preview: {en: Preview of the report, ja: 基本設計書のプレビュー}
 file-stem: {en: design, ja: design}
 being-written: {en: "Creating the file. This can take a while.", ja: "ファイルを作成しています。しばらくお待ちください。"}

@@ -8,7 +8,7 @@ choose.workload: {en: Answer for workload, ja: 回答するワークロード}
 choose.link: {en: Answer for connection, ja: 回答するサイト間接続}
 all-of.workload: {en: Workloads, ja: ワークロード}
 whole: {en: Whole design, ja: 設計全体}
-title-block: {en: Title block of the report, ja: レポートの表題欄}
+title-block: {en: Title block of the report, ja: 基本設計書の表紙}
 environment: {en: Environment and house rules, ja: 環境と社内基準}
 name-of.site: {en: Name of the site, ja: サイト名}
 name-of.workload: {en: Name of the workload, ja: ワークロード名}
@@ -26,7 +26,7 @@ answered: {en: "{given} of {count} answered", ja: "{count} 問中 {given} 問に
 group.shared_storage: {en: Shared storage, ja: 共有ストレージ}
 group.persistent_reservation: {en: Persistent reservations, ja: 永続的な予約}
 group.survive: {en: Failures to survive, ja: 備える障害}
-group.tolerated: {en: RPO and RTO within the site, ja: サイト内の障害時の RPO とサービス切替時間 (RTO)}
+group.tolerated: {en: RPO and RTO within the site, ja: サイト内の障害時の RPO と RTO}
 group.disaster: {en: RPO and RTO in a disaster, ja: 災害時の RPO と RTO}
 group.second_copy: {en: Replication to another host or site, ja: 別ホストや別サイトへの複製}
 group.guest_storage: {en: Storage of a guest cluster, ja: ゲスト クラスターのストレージ}

@@ -34,4 +34,4 @@ load.processors: {en: Processors, ja: プロセッサ}
 load.disk: {en: Disk, ja: ディスク}
 load.planned-free: {en: "+ {n} % planned free", ja: "+ 予備 {n} %"}
 load.unknown: {en: No figures to compare, ja: 比較する数値なし}
-download.rationale: {en: Download the rationale (Markdown), ja: 設計根拠をダウンロード (Markdown)}
+download.rationale: {en: Download the rationale (Markdown), ja: 基本設計書をダウンロード (Markdown)}

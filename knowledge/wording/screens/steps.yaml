@@ -112,10 +112,10 @@ tier.low: {en: Low priority, ja: 低優先}
 tier.label: {en: Name of the tier, ja: 重要度区分の名前}
 tier.isolation: {en: "**Must keep running with the WAN line down**", ja: "**WAN 回線の障害中も稼働を続ける**"}
 tier.site: {en: "**Must survive the loss of a building or site**", ja: "**建物やサイトの被災にも備える**"}
-tier.tolerated.loss: {en: Data loss (RPO), ja: データ損失 (RPO)}
-tier.tolerated.outage: {en: Downtime (RTO), ja: サービス切替時間 (RTO)}
-tier.disaster.loss: {en: Disaster RPO, ja: 目標復旧時点 (RPO)}
-tier.disaster.outage: {en: Disaster RTO, ja: 目標復旧時間 (RTO)}
+tier.tolerated.loss: {en: Data loss (RPO), ja: 目標復旧時点 (RPO)}
+tier.tolerated.outage: {en: Downtime (RTO), ja: 目標復旧時間 (RTO)}
+tier.disaster.loss: {en: Disaster RPO, ja: 災害時の目標復旧時点 (RPO)}
+tier.disaster.outage: {en: Disaster RTO, ja: 災害時の目標復旧時間 (RTO)}
 tier.count: {en: "Machines: {count}", ja: "{count} 台"}
 tier.choose: {en: Move machines to another tier, ja: 仮想マシンの区分を変更}
 tier.search: {en: Choose machines or type part of a name, ja: 仮想マシンを選択、または名前の一部を入力}

@@ -15,7 +15,7 @@ versions.details: {en: Show details, ja: 内容を表示}
 override.take: {en: Approve an exception, ja: 例外承認により採用}
 override.explained:
   en: "The design will use this option. The objections stay in the report, together with your reason."
-  ja: "この選択肢を設計に採用します。懸念点は、承認の理由とともにレポートに記載します。"
+  ja: "この選択肢を設計に採用します。懸念点は、承認の理由とともに基本設計書に記載します。"
 override.reason: {en: Reason, ja: 理由}
 override.decided_by: {en: Approved by, ja: 承認者}
 override.until: {en: "Valid until (YYYY-MM-DD, optional)", ja: "期限 (YYYY-MM-DD、省略可)"}

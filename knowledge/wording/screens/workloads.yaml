@@ -19,6 +19,10 @@ workloads.also.column.survive.host: {en: "survives host failure", ja: "ホスト
 workloads.also.column.survive.site: {en: "site loss|disaster|dr", ja: "災害|災害対策"}
 # --- what columns were called in tables that earlier versions saved
 workloads.also.column.memory: {en: "memory of each machine (gb)", ja: ""}
+workloads.also.column.tolerated.loss: {en: "", ja: "許容データ損失 (rpo)"}
+workloads.also.column.tolerated.outage: {en: "", ja: "許容停止時間 (rto)"}
+workloads.also.column.disaster.loss: {en: "", ja: "災害時の許容データ損失 (rpo)"}
+workloads.also.column.disaster.outage: {en: "", ja: "災害時の許容停止時間 (rto)"}
 workloads.also.column.processors: {en: "processors of each machine", ja: ""}
 workloads.also.column.disk_gb: {en: "disks of each machine (gb)", ja: ""}
 workloads.also.column.second_copy.data: {en: "disks of the machine", ja: ""}
