@@ -12,12 +12,14 @@ from facts.files.own_yaml import read_own
 _FILE = Path(__file__).parents[1] / "tables" / "polite_forms.yaml"
 STOP = r"(?=(?: \((?:[^()]|\([^()]*\))*\))*。)"
 """The end of a sentence, perhaps with remarks in parentheses before its full stop."""
+_BUT = "(?=が、)"
+"""The end of a clause that takes the form of its sentence."""
 
 
 @cache
 def _forms() -> tuple[Mapping[str, str], re.Pattern[str]]:
     forms: Mapping[str, str] = read_own(_FILE)
-    return forms, re.compile(f"「[^「」]*」|(?:{'|'.join(forms)}){STOP}")
+    return forms, re.compile(f"「[^「」]*」|(?:{'|'.join(forms)})(?:{STOP}|{_BUT})")
 
 
 def polite(text: str) -> str:

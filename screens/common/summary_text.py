@@ -47,6 +47,8 @@ def workload_title(name: str) -> str:
         return escaped(name)
     workload = blueprint.workloads[name]
     systems = escaped(system_name(blueprint, [workload], language))
+    if len(workload.own_machines) == 1:
+        return systems
     count = vm_count(len(workload.own_machines), language)
     return ui_text("documents.join.of", what=systems, who=count)
 

@@ -9,7 +9,7 @@ from knowledge.advice import Advice
 from knowledge.search.host_counts import HostCount, host_counts, with_host_count
 from knowledge.text.search.costs import host_count_table, host_count_title
 from screens.session import state
-from screens.streamlit_support.escape_markdown import escaped
+from screens.streamlit_support.escape_markdown import escaped, prose
 from screens.streamlit_support.language import current, ui_text
 
 
@@ -21,7 +21,7 @@ def show(advice: Advice) -> None:
         return
     head, rows = host_count_table(counts, current())
     st.markdown(f"## {escaped(host_count_title(counts, current()))}", anchors=False)
-    st.markdown(table([*map(escaped, head)], [[*map(escaped, row)] for row in rows]))
+    st.markdown(table([*map(escaped, head)], [[*map(prose, row)] for row in rows]))
     with st.container(horizontal=True):
         for count in (count for count in counts if count.answers):
             hosts = count.cluster.hosts

@@ -69,11 +69,13 @@ def test_hosts_that_are_now_proposed_differently_are_reported():
     assert "Answers" not in text
 
 
-def test_an_edit_is_counted_apart_from_the_proposals():
+def test_an_edit_is_listed_apart_from_the_proposals():
     (site,) = RELEASED.sites
     edited = replace(site, answers={**site.answers, "growth_percent": 10})
     text = changes(replace(RELEASED, sites=(edited,)))
-    assert "Answers: 1, proposed values: " in text
+    answers, proposals = text.partition("### Answers")[2].split("### ")[:2]
+    assert "Growth" in answers
+    assert "Physical cores" in proposals
     assert "## Changes to the design" in text
 
 

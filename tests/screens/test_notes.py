@@ -10,6 +10,7 @@ from streamlit.testing.v1 import AppTest
 from facts.question_bank import Value, by_id
 from knowledge.search.changes import edited
 from knowledge.text.catalogue import LANGUAGES, phrase
+from knowledge.text.polite import polite
 from screens.session.design_edits import Place
 from tests.knowledge.test_compare import one_site
 from tests.support.screen_driver import example, markdown, opened, plain
@@ -35,7 +36,7 @@ def test_findings_tasks_and_assumptions_are_listed(language: str) -> None:
     warning = f"[{phrase('severity.warning', language)}]"
     combined = phrase("finding.combined-clustering.name", language)
     assert any(warning in label and combined in label and "SQL" in label for label in labels(at))
-    assert plain(phrase("finding.combined-clustering", language)) in shown
+    assert polite(phrase("finding.combined-clustering", language)) in shown
     assert phrase("task.set-anti-affinity.name", language) in shown
     label = by_id("site")["shared_storage.iscsi"].label[language]
     assert f"Main - {label}: **{phrase('value.no', language).capitalize()}**" in shown
@@ -74,7 +75,7 @@ def test_a_finding_about_many_is_told_once() -> None:
     at = opened("en", one_site(**{name: dict(single) for name in names}), "notes", details=True)
     about = [label for label in labels(at) if "A cluster failure also stops the directory" in label]
     assert len(about) == 1
-    assert "(AD-0, AD-1 and 10 more)" in about[0]
+    assert "12 VMs" in about[0]
     assert f"Applies to: {', '.join(sorted(names))}" in plain(markdown(at))
 
 

@@ -190,7 +190,7 @@ def test_an_assumed_daily_change_that_decides_is_asked_first():
     assert "974" not in markdown(at)
 
 
-def test_a_line_for_several_workloads_names_one_whose_outage_it_shows():
+def test_a_line_for_several_workloads_counts_their_machines_and_has_no_generated_name():
     design = parse("""\
 schema: 1
 sites: [{name: A, host_release: 2025}]
@@ -198,6 +198,8 @@ workloads:
 - {name: DC, site: A, product: ad-domain-controller, instances: 2}
 - {name: "Microsoft SQL Server (Windows Server 2019, Leeds)", site: A, product: sql-server}
 """).design
-    shown = plain(markdown(result(design)))
-    assert "Microsoft SQL Server and 1 more" in shown
-    assert "DC and 1 more" not in shown
+    controllers, database = design.workloads
+    design = replace(design, workloads=(controllers, database.named_by_advisor(database.name)))
+    shown = plain("\n".join(block.value for block in result(design).main.markdown))
+    assert "3 VMs" in shown
+    assert "Leeds" not in shown

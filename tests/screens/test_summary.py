@@ -190,3 +190,10 @@ def test_what_is_closed_is_not_worked_out(monkeypatch: pytest.MonkeyPatch) -> No
     monkeypatch.setattr("screens.results.details.decision.show_option", never)
     at = opened("en", example("reference-design-2022"))
     look_at(at, Place("site", ("Yokohama",)))
+
+
+def test_a_name_for_the_cover_is_no_change_of_the_design() -> None:
+    design = example("two-workgroup-hosts-2022")
+    at = opened("en", design, "overview")
+    change(at, answered(design, design_edits.WHOLE, "customer", "A City"))
+    assert not [box for box in at.main.expander if box.label.startswith("Last")]

@@ -9,10 +9,12 @@ import pytest
 
 from facts.design_file import parse, write
 from facts.overrides import Override
+from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.signing import signed
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.session.design_edits import Place
+from screens.versions import tab
 from tests.support.example_advice import changed
 from tests.support.screen_driver import (
     design_of,
@@ -45,7 +47,7 @@ def test_a_version_is_signed_and_the_overview_tells_later_what_is_different() ->
     at.session_state["design"] = changed(design, site="Main", answers={"host_count": 4})
     show_tab(at, "overview")
     assert "Changes since “1.0, K. Abe” was signed" in plain(markdown(at))
-    assert "Answers: 1" in plain(markdown(at))
+    assert "Number of hosts: from “3” to “4”" in plain(markdown(at))
     at.button(key="since-signed-details").click().run()
     assert "| Number of hosts (Main) | 3 | 4 |" in plain(markdown(at))
 
@@ -103,3 +105,16 @@ def test_signed_versions_and_overrides_outlive_an_answer() -> None:
     design = signed(recommended(replace(FCI, sites=(site,)), TODAY), "1.0", TODAY)
     at = opened("en", design, "overview")
     assert design_of(at) == design
+
+
+def test_what_is_compared_can_be_downloaded(monkeypatch: pytest.MonkeyPatch) -> None:
+    files = {}
+    monkeypatch.setattr(
+        tab, "download_button", lambda _, make, *rest, **__: files.update({rest[-1]: make})
+    )
+    design = signed(advise(FCI, TODAY), "1.0", TODAY)
+    at = opened("en", changed(design, site="Main", answers={"host_count": 4}), "overview")
+    at.button(key="since-signed-details").click().run()
+    assert "| Number of hosts (Main) | 3 | 4 |" in files["download-changes"]().decode()
+    at.selectbox(key="compare-with-en").select_index(1).run()
+    assert "Windows Server 2025" in files["download-comparison"]().decode()

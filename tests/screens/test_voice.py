@@ -9,7 +9,9 @@ from screens.session.open_tab import TAB_OF
 from tests.knowledge.test_wording import ALL
 from tests.support.screen_driver import example, opened, plain, show_tab
 
-PLAIN_FORM = re.compile(rf".{{0,8}}(?:[うくぐつぬぶむるだ]|(?<![まで])す|(?<!くださ)い|(?<![まで]し)た){STOP}")
+PLAIN_FORM = re.compile(
+    rf".{{0,8}}(?:[うくぐつぬぶむるだ]|(?<![まで])す|(?<!くださ)い|(?<![まで]し)た){STOP}"
+)
 CLAUSES = ("wording/remedies.", "wording/inquiry.cure", "wording/rule_words.", "wording/refusals.")
 """Texts that get their full stop from the sentence that they are put into."""
 
@@ -30,6 +32,7 @@ def test_every_sentence_has_its_polite_form():
         ("容量は足りる。保守は含まない。", "容量は足ります。保守は含みません。"),
         ("要件を満たす。RTO が未達である。", "要件を満たします。RTO が未達です。"),
         ("構成できない (原因: なし)。", "構成できません (原因: なし)。"),
+        ("必要であるが、構築できない。", "必要ですが、構築できません。"),
         ("余裕がない。台数が少ない。", "余裕がありません。台数が少ないです。"),
         ("1 時間に緩和することを合意する。", "1 時間に緩和することをお客様と合意してください。"),
         ("理由は「予算がない。」である。", "理由は「予算がない。」です。"),
@@ -45,11 +48,16 @@ def shown(at):
     return [*(element.value for element in elements), *(box.label for box in at.expander)]
 
 
-@pytest.mark.parametrize("stem", ["reference-design-2022", "two-workgroup-hosts-2022"])
-def test_no_screen_mixes_forms_of_speech(stem):
+@pytest.mark.parametrize(
+    "stem",
+    [pytest.param("reference-design-2022", marks=pytest.mark.slow), "two-workgroup-hosts-2022"],
+)
+def test_no_screen_mixes_forms_of_speech_and_each_result_offers_the_download(stem):
     at, mixed = opened("ja", example(stem), details=True, answers=False), {}
     for screen in TAB_OF:
         show_tab(at, screen)
+        offered = any(button.key == "download-rationale" for button in at.get("download_button"))
+        assert offered == (TAB_OF[screen] in ("result", "details")), screen
         if found := [ending for text in shown(at) for ending in plain_forms(plain(text))]:
             mixed[screen] = found
     assert mixed == {}

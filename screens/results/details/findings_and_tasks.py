@@ -18,7 +18,13 @@ from knowledge.text.sentences import comma_list
 from knowledge.verdicts import FIRM, OPEN
 from screens.common.advice_index import Index, current_index
 from screens.common.reasons import record_list
-from screens.common.summary_text import MAX_NAMED, name_list, plural_text, short_list, whom
+from screens.common.summary_text import (
+    MAX_NAMED,
+    plural_text,
+    short_list,
+    whom,
+    workload_title,
+)
 from screens.common.verdict_badge import badge, severity_badge
 from screens.questionnaire import goto_question
 from screens.questionnaire.goto_question import leave_fragment_for_jump
@@ -107,7 +113,7 @@ def _show_finding(index: Index, group: Group) -> None:
     """Show the text of a finding, all its subjects if the label omits some, and its reasons."""
     parts = [*_texts(index, group)]
     if len(group) > MAX_NAMED:
-        listed = comma_list((escaped(note.whom) for note in group), current())
+        listed = comma_list((workload_title(note.whom) for note in group), current())
         parts.append(small(ui_text("screens.concerns", names=listed)))
     st.markdown("\n\n".join([*parts, record_list(_record_ids(index, group))]))
     _show_reasons(index, group, "finding")
@@ -231,7 +237,7 @@ def _assumption_lines(index: Index, assumed: Iterable[Assumption]) -> Iterator[s
 def _subject_prefix(points: Sequence[OpenPoint | Assumption]) -> str:
     if not points[0].name:
         return f"{escaped(ui_text(f'entity.{points[0].entity}'))} - "
-    return f"{name_list([point.name for point in points])} - "
+    return f"{whom([point.name for point in points], points[0].entity, start=True)} - "
 
 
 def _affected_areas(index: Index, points: Iterable[OpenPoint | Assumption]) -> str:

@@ -28,7 +28,7 @@ from knowledge.text.reasons import (
 from knowledge.text.sentences import capitalised
 from screens.common.advice_index import Index, Subject
 from screens.common.reasons import reason_marks, reason_summary, reasons_of, record_list
-from screens.common.summary_text import name_list
+from screens.common.summary_text import name_list, whom, workload_title
 from screens.common.verdict_badge import badge, outcome_badge, verdict_badge
 from screens.questionnaire.goto_question import jump_to
 from screens.results.details.option_row import option_line, ordered_options
@@ -168,7 +168,7 @@ class WhyTree:
             yield f"({self._names(reason)})"
 
     def _names(self, reason: Reason) -> str:
-        return name_list(self.index.advice.alike(reason.subject, reason.name))
+        return whom(self.index.advice.alike(reason.subject, reason.name), reason.subject)
 
     def _show_decision(
         self, decision: DecisionTaken, key: str, wording: str = "screens.inquiry.earlier"
@@ -180,7 +180,7 @@ class WhyTree:
         title = ui_text(
             wording,
             decision=escaped(decision_label(decision.topic, current())),
-            name=escaped(name),
+            name=workload_title(name),
             option=escaped(option_label(decision.topic, taken, current())),
         )
         key = f"{key}\n{decision.id}"

@@ -11,6 +11,7 @@ from streamlit.delta_generator import DeltaGenerator
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.search.what_if.analysis import inquiries
 from knowledge.search.what_if.search import ANY_OPTION
+from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import decision_label, option_label
 from knowledge.text.search.refusals import (
     distinct_obstacles,
@@ -56,12 +57,13 @@ def _show_way_out(
 ) -> None:
     """Show the smallest change that lifts the refusal, with a button that applies it."""
     option, answer = search_way_out(advice, decision, sought, progress_callback(where))
-    text = prose(way_out_text(advice, decision, option, answer, current()))
+    text = way_out_text(advice, decision, option, answer, current())
     if not text:
         where.empty()
         return
     with where.container(horizontal=True, vertical_alignment="center", gap="xsmall"):
-        st.markdown(small(ui_text("screens.settle.way-out", changes=text)), width="content")
+        line = phrase("screens.settle.way-out", current(), changes=text)
+        st.markdown(small(prose(line)), width="content")
         if answer.lifts and not (answer.lifts[0].gives_up and decision.outcome != "none"):
             changes = answer.lifts[0].changes
             after = (
