@@ -7,7 +7,7 @@ from streamlit.testing.v1 import AppTest
 
 from knowledge.tables.vsphere_terms import vsphere_words
 from knowledge.text.catalogue import LANGUAGES, glossary, phrase
-from screens.streamlit_support.escape_markdown import escaped, with_code
+from screens.streamlit_support.escape_markdown import escaped, prose, with_code
 from tests.support.screen_driver import markdown, opened
 
 
@@ -37,7 +37,7 @@ def test_all_words_are_listed_with_their_counterparts(language: str) -> None:
         if word.counterpart:
             assert with_code(word.counterpart[language]) in shown
     for term, meaning in glossary(language):
-        assert f"**{escaped(term)}** - {escaped(meaning)}" in shown
+        assert f"**{escaped(term)}** - {prose(meaning)}" in shown
 
 
 @pytest.mark.parametrize("language", LANGUAGES)

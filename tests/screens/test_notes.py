@@ -118,7 +118,7 @@ def test_a_question_open_for_many_is_asked_once() -> None:
     at = opened("ja", one_site(**{f"APP-{number}": unknown for number in range(8)}), "notes")
     about = [button.key for button in at.main.button if button.key and "survive.site" in button.key]
     assert about == ["open\nworkload\nsurvive.site"]
-    assert "APP-0、APP-1、ほか 6 件" in plain(markdown(at))
+    assert "全 8 台 - " in plain(markdown(at))
 
 
 def test_nothing_is_noted_about_what_has_no_recommendation_yet() -> None:
