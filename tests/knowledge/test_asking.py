@@ -76,7 +76,7 @@ def test_what_is_far_is_found_through_the_stages_between() -> None:
 @each("asked", all_questions(), ids=lambda one: f"{one.entity}-{one.id}")
 def test_no_question_lacks_a_reason(asked: Question, language: str) -> None:
     said = reason(asked.entity, asked.id, language)
-    titled = {"en": "title block", "ja": "表題欄"}[language]
+    titled = {"en": "title block", "ja": "表紙"}[language]
     free_text = asked.entity == "design" and asked.kind in ("text", "date")
     assert (titled in said) == (free_text and asked.id not in CALCULATED)
     assert titled in said or bearings(asked) or asked.id in CALCULATED
