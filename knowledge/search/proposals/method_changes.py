@@ -245,8 +245,6 @@ def _keeping_the_copy(workload: Workload, method: str) -> Edits:
 
 def _site_edits(design: Design, entity: Entity, workload: Workload, method: str) -> Edits:
     edits: Edits = {_COPY_WISH: method}
-    if method == STRETCHED:
-        edits[TARGET] = None
     local = workload.copy is not None and not workload.copy.remote
     if method != HYPER_V_REPLICA and not (method == BACKUP_RESTORE and local):
         edits |= dict.fromkeys(_OF_A_REPLICA)
