@@ -57,7 +57,7 @@ when.isolation: {en: "{what} while the site is cut off", ja: "サイト孤立時
 measure.survival: {en: continued service, ja: 業務継続}
 measure.rto: {en: RTO, ja: RTO}
 measure.rpo: {en: RPO, ja: RPO}
-measure.quorum: {en: quorum of the guests, ja: ゲストのクォーラム}
+measure.quorum: {en: quorum, ja: クォーラム}
 measure.spare-vote: {en: quorum after a host failure, ja: ホスト障害後のクォーラム維持}
 measure.memory: {en: memory, ja: メモリ}
 measure.processors: {en: processors, ja: プロセッサ}
