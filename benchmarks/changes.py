@@ -8,6 +8,7 @@ Both are typed under "All answers", beside the overview. *Use this* takes the fi
 offered, and *Use this variant* the second variant; each is undone before the next round. A figure
 is the median of the rounds. *Complete* includes what follows the picture: the tables of methods,
 the search for a cure, and the next question. The bare page has as many widgets and a picture.
+The processor times of server and page are for the complete page; on a busy machine, go by them.
 """
 
 from __future__ import annotations
@@ -20,11 +21,10 @@ from dataclasses import replace
 from itertools import count
 from pathlib import Path
 
-from playwright.sync_api import Browser, Locator, Page
+from playwright.sync_api import Locator, Page
 
 from benchmarks import clicked_designs, clicks, pages, servers
 from benchmarks.figures import Figure
-from benchmarks.pages import Click
 from facts.design import Design, Entity
 from facts.design_file import load
 from knowledge.text.catalogue import phrase
@@ -36,8 +36,8 @@ EXAMPLE = servers.ROOT / "examples" / "sized-vmware-exit-2025.yaml"
 _ORDINARY, _LARGE = 300, 795
 _TARGET_MS, _LARGE_TARGET_MS = 1000, 3000
 _ROUNDS = 5
-_Change = Callable[[int], Click]
-"""Makes the change of a round."""
+_Change = Callable[[int], tuple[Locator, str]]
+"""Prepares the change of a round: where to click, or the key to press there."""
 
 
 def figures() -> Iterator[Figure]:
@@ -70,49 +70,55 @@ def measured(design: Design) -> Iterator[Figure]:
             driver.upload(page, file)
             change = prepare(page, design)
             with servers.bare(folder, pages.widgets(page), picture, picture_follows=True) as bare:
-                ours, plain = _in_turn(browser, bare, change)
+                beside = pages.opened(browser, bare.address)
+                pages.first_content(beside)
+                rounds = [_round(turn, change, page, beside, server) for turn in range(_ROUNDS)]
+                beside.context.close()
             page.context.close()
             what = f"{kind}, {machines:,} machines"
-            shown = statistics.median(click.picture for click in ours)
+            shown, complete, plain, *spent = map(statistics.median, zip(*rounds, strict=True))
             yield Figure(f"{what}, to the status and the picture", shown, " ms", target)
-            yield Figure(f"{what}, the slowest round", max(c.picture for c in ours), " ms")
-            yield Figure(f"{what}, complete", clicks.Series(ours).median, " ms", listed=True)
-            yield Figure(f"{what}, a bare page", clicks.Series(plain).median, " ms", listed=True)
+            yield Figure(f"{what}, the slowest round", max(rounds)[0], " ms")
+            yield Figure(f"{what}, complete", complete, " ms", listed=True)
+            yield Figure(f"{what}, a bare page", plain, " ms", listed=True)
+            for whose, time in zip(("server", "page"), spent, strict=True):
+                yield Figure(f"{what}, processor time of the {whose}", time, " ms")
 
 
-def _in_turn(
-    browser: Browser, bare: servers.Server, change: _Change
-) -> tuple[list[Click], list[Click]]:
-    beside = pages.opened(browser, bare.address)
-    pages.first_content(beside)
-    ours, plain = [], []
-    for turn in range(_ROUNDS):
-        plain.append(pages.clicked(beside, pages.bare_answer(beside, turn)))
-        ours.append(change(turn))
-    beside.context.close()
-    if not all(click.changed for click in ours):
+def _round(
+    turn: int, change: _Change, page: Page, beside: Page, server: servers.Server
+) -> tuple[float, ...]:
+    """Milliseconds to the picture, the complete page and the bare one; then processor times."""
+    plain = pages.clicked(beside, pages.bare_answer(beside, turn))
+    where, key = change(turn)
+    clocks = (server.processor_seconds, pages.processor_clock(page))
+    started = [(clock, clock()) for clock in clocks]
+    click = pages.clicked(page, where, key=key)
+    if not click.changed:
         raise RuntimeError("a click left the page as it was")
-    return ours, plain
+    spent = (1000 * (clock() - before) for clock, before in started)
+    return click.picture, click.whole, plain.whole, *spent
 
 
 def _size(page: Page, design: Design) -> _Change:
     field = _field(page, "site", design.sites[0], "growth_percent")
-    return lambda turn: _typed(page, field, str(35 + 15 * turn))
+    return lambda turn: _typed(field, str(35 + 15 * turn))
 
 
 def _tier(page: Page, design: Design) -> _Change:
     workload = design.workloads[0]
     field = _field(page, "workload", workload, "tier")
     others = [tier.name for tier in design.tiers if tier.name != workload.answers.get("tier")]
-    return lambda turn: _typed(page, field, others[turn % len(others)])
+    return lambda turn: _typed(field, others[turn % len(others)])
 
 
 def _method(page: Page, _design: Design) -> _Change:
-    return lambda _: _used(page, "methods", "methods.screen.use", 0)
+    driver.tab(page, "methods", "en")
+    return lambda turn: _button(page, "methods", "methods.screen.use", 0, undo=turn > 0)
 
 
 def _variant(page: Page, _design: Design) -> _Change:
-    return lambda _: _used(page, "variants", "screens.variants.take", 1)
+    return lambda turn: _button(page, "variants", "screens.variants.take", 1, undo=turn > 0)
 
 
 _KINDS: Mapping[str, Callable[[Page, Design], _Change]] = {
@@ -129,18 +135,20 @@ def _field(page: Page, kind: str, entity: Entity, question: str) -> Locator:
     return pages.widget(page, kind, entity.name, question, "en").locator("input")
 
 
-def _typed(page: Page, field: Locator, text: str) -> Click:
+def _typed(field: Locator, text: str) -> tuple[Locator, str]:
     field.fill(text)
-    return pages.clicked(page, field, key="Enter")
+    return field, "Enter"
 
 
-def _used(page: Page, screen: str, label: str, position: int) -> Click:
+def _button(
+    page: Page, screen: str, label: str, position: int, *, undo: bool
+) -> tuple[Locator, str]:
+    if undo:
+        pages.clicked(page, driver.widget(page, "undo-button").get_by_role("button").first)
+        page.keyboard.press("Escape")  # its tooltip would cover the choice of screens
+        page.mouse.move(0, 0)
     driver.tab(page, screen, "en")
-    buttons = page.get_by_role("button", name=phrase(label, "en"), exact=True)
-    click = pages.clicked(page, buttons.nth(position))
-    pages.clicked(page, driver.widget(page, "undo-button").get_by_role("button").first)
-    page.mouse.move(0, 0)  # its tooltip would cover the screens
-    return click
+    return page.get_by_role("button", name=phrase(label, "en"), exact=True).nth(position), ""
 
 
 def _loaded(file: Path) -> Design:

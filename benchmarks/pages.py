@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import shutil
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -84,6 +84,18 @@ def clicked(page: Page, where: Locator, *, key: str = "") -> Click:
         where.click()
     found: dict[str, Any] = page.evaluate(f"watched.answered({_PATIENCE_MS})")
     return Click(**found, changed=page.evaluate("watched.text()") != before)
+
+
+def processor_clock(page: Page) -> Callable[[], float]:
+    """A clock of the seconds that the page's own thread has worked."""
+    session = page.context.new_cdp_session(page)
+    session.send("Performance.enable", {"timeDomain": "threadTicks"})
+
+    def seconds() -> float:
+        metrics = session.send("Performance.getMetrics")["metrics"]
+        return next(float(entry["value"]) for entry in metrics if entry["name"] == "TaskDuration")
+
+    return seconds
 
 
 def widget(page: Page, *key: str) -> Locator:

@@ -40,6 +40,14 @@ class Server:
                 return int(line.split()[1]) / 1024
         return None
 
+    def processor_seconds(self) -> float:
+        """Processor time of the process so far; 0 where the system does not say."""
+        stat = Path(f"/proc/{self.process.pid}/stat")
+        if sys.platform == "win32" or not stat.is_file():
+            return 0
+        fields = stat.read_text(encoding="utf-8").rpartition(")")[2].split()
+        return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
 
 @contextmanager
 def running(script: str, *arguments: str, log: IO[bytes] | None = None) -> Iterator[Server]:
