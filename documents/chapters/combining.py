@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 
 from documents.chapters import options, protection
@@ -68,11 +69,10 @@ def _cause(context: Context, workload: Workload) -> str:
 
 
 def _storage(context: Context, hosted: list[Workload]) -> Iterator[list[str]]:
-    """The kinds that these hosts could offer; virtual Fibre Channel only where there is a SAN."""
-    clusters = [context.blueprint.clusters[workload.cluster] for workload in hosted]
-    releases = dict.fromkeys(cluster.host.release for cluster in clusters)
-    kinds = dict.fromkeys(kind for release in releases for kind in shared_disks_on(release))
-    has_san = any(cluster.storage.kind == "fc-san" for cluster in clusters)
+    """The kinds that the busiest cluster could offer; virtual Fibre Channel needs a SAN."""
+    ((name, _),) = Counter(workload.cluster for workload in hosted).most_common(1)
+    cluster = context.blueprint.clusters[name]
+    kinds, has_san = shared_disks_on(cluster.host.release), cluster.storage.kind == "fc-san"
     for kind in kinds:
         if kind != "s2d" and (has_san or kind != "virtual-fibre-channel"):
             record = "vhd-set-in-older-guests" if kind == "vhd-set" else f"guest-storage-{kind}"

@@ -58,7 +58,6 @@ DETAILS = {
         ("decide-when-failover-is-final", "replica-loses-up-to-an-interval"),
         ("plan-reverse-replication", "replica-reverses-after-unplanned"),
     ),
-    "drills": (("rehearse-test-failover", "replica-drills-are-regular"),),
 }
 """By setting: a task or finding, and the record whose ``settings.value.RECORD`` or
 ``settings.why.RECORD`` it calls for. Only what the rules conclude is printed.

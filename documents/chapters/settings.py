@@ -29,7 +29,7 @@ def _replica(context: Context) -> Iterator[str]:
         for topic in ("replica_interval", "replica_authentication", "replica_broker")
         for row in setting_rows.of_decision(context, topic, everyone=names)
     ]
-    for setting in ("planned", "unplanned", "drills"):
+    for setting in ("planned", "unplanned"):
         describe = partial(_failover, setting, frozenset(names))
         rows += setting_rows.of_workloads(context, setting, describe, names)
     yield from setting_rows.table(context, context.text("settings.title.replica"), rows)

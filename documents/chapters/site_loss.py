@@ -44,12 +44,17 @@ def section(context: Context) -> Iterator[str]:
     if sites := [blueprint.clusters[vm.cluster].site for vm in added]:
         texts.append(context.text("why_design.controllers", sites=context.whom(sites, "site")))
     yield context.sentences(texts)
-    decisions = (context.advice.decision("second_copy", workload.name) for workload in workloads)
-    remarks = {
-        own.name: [*options.departures(context, own), options.preferred(context, own)]
-        for own in decisions
-    }
-    yield from options.remarks(context, remarks)
+    yield from options.remarks(context, {own.name: _remarks(context, own) for own in workloads})
+
+
+def _remarks(context: Context, workload: Workload) -> Iterator[str]:
+    decision = context.advice.decision("second_copy", workload.name)
+    required = any(need.event is Event.SITE for need in workload.requirements)
+    if decision.fallback == "nothing" and not required:
+        yield options.displaced(context, decision)  # what it misses is the failure of a host
+    else:
+        yield from options.departures(context, decision)
+        yield options.preferred(context, decision)
 
 
 def _kinds(context: Context, workload: Workload) -> Iterator[str]:

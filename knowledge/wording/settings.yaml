@@ -35,7 +35,6 @@ name.replica_authentication: {en: Authentication, ja: 認証}
 name.replica_broker: {en: Replica Broker, ja: レプリカ ブローカー}
 name.planned: {en: Planned failover, ja: 計画フェールオーバー}
 name.unplanned: {en: Unplanned failover, ja: 計画外フェールオーバー}
-name.drills: {en: Rehearsal, ja: 切り替え訓練}
 
 # Options whose label in labels.yaml does not suit a cell.
 option.replica_broker.broker: {en: one on each cluster, ja: 各クラスターに配置}
@@ -80,13 +79,12 @@ space: {en: "{percent} %", ja: "{percent} %"}
 space.not-saved: {en: "VMs are not saved when a host stops, so memory files need no room.", ja: ホストの停止時に状態は保存しないため、メモリ ファイルの容量は見込まない。}
 apart: {en: on different hosts, ja: 別々のホストに配置}
 apart.why: {en: One host failure must not stop them all., ja: 1 台のホストの故障で、すべてが同時に停止することを防ぐ。}
-members: {en: "{votes} members, and as witness {witness}", ja: "メンバー {votes} 台、クォーラム監視は{witness}"}
-members.two-sites: {en: "{votes} members here, {remote} at the other site, and as witness {witness}", ja: "メンバーは自サイトに {votes} 台と他サイトに {remote} 台、クォーラム監視は{witness}"}
+members: {en: "{votes} members (witness: {witness})", ja: "メンバー {votes} 台、クォーラム監視は{witness}"}
+members.two-sites: {en: "{votes} members here, {remote} at the other site (witness: {witness})", ja: "メンバーは自サイトに {votes} 台と他サイトに {remote} 台、クォーラム監視は{witness}"}
 members.why: {en: Failover is automatic only while more than half of the votes remain., ja: 自動で切り替わるのは、過半数の票が残る場合に限られる。}
 services-would-need: {en: "Watching services would also need domain trust and settings in each guest.", ja: サービスの監視には、ドメインの信頼関係と、ゲストごとの設定も必要になる。}
 planned: {en: by an operator, ja: 担当者が実行}
 unplanned: {en: "by an operator, who then reverses the replication", ja: 担当者が実行し、その後に複製の向きを反転}
-drills: {en: "test failover monthly, planned failover every six months", ja: テスト フェールオーバーは毎月、計画フェールオーバーは 6 か月ごと}
 
 network.guest-service: {en: VMs, ja: 仮想マシン}
 network.management: {en: management, ja: 管理}
@@ -133,7 +131,6 @@ value.replica-broker-needs-name-and-address: {en: "with a name, an IP address an
 why.replica-planned-swaps-roles: {en: "The VM is shut down and its last changes are sent, so no data is lost; the two sides can then swap roles.", ja: 仮想マシンを停止して残りの変更を転送するため、データは失われない。その後、プライマリとレプリカの役割を入れ替えられる。}
 why.replica-loses-up-to-an-interval: {en: Changes since the last completed transfer are lost., ja: 最後に完了した転送より後の更新は失われる。}
 why.replica-reverses-after-unplanned: {en: "Until the reversal, the VM has no replica.", ja: 反転するまでは、複製のない状態が続く。}
-why.replica-drills-are-regular: {en: Microsoft advises these intervals., ja: Microsoft が推奨する頻度である。}
 then: {en: "{one}, {other}", ja: "{one}。{other}"}
 set: {en: "SET", ja: "SET"}
 lead: {en: "{title} are shown {table}.", ja: "{title}を表 {table} に示す。"}

@@ -14,6 +14,8 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
 from knowledge.text.explanation import option_label
 from tests.support.long_proofs import thinned
+from knowledge.text.catalogue import phrase
+from tests.support.rationale import chapter
 from tests.support.random_designs import random_design, unknown_at, unknown_places
 from tests.support.sized_designs import sized_design
 from tests.support.workbook_cells import cells_of
@@ -33,21 +35,20 @@ def test_the_closest_option_is_named_everywhere():
     built = json.loads(assessment_json(advice, "en"))["workloads"][0]["built"]
     assert built["host_layer"] == {"option": "restart-and-live-migration", "firmness": "closest"}
     closest = f"{option_label('host_layer', 'restart-and-live-migration', 'en')} (closest option)"
-    assert closest.lower() in report(advice, "en").lower()
+    assert "No option meets every requirement" in chapter(report(advice, "en"), "VMs are protected")
     assert closest in sheet_rows(advice, "WEB")
     drawn = VIEWS["physical"].alternative_text(advice, "en")
     assert re.search("^WEB: .*; restart on another host", drawn, re.MULTILINE)
 
 
 @pytest.mark.parametrize("seed", thinned(range(16), 3))
-@pytest.mark.usefixtures("nothing_searched")
 def test_all_outputs_name_the_option_built(seed):
     design = random_design(seed)
     if seed % 2:
         design = unknown_at(design, unknown_places(design, seed, 16))
     advice = advise(design, DATE)
     blueprint, drawing = blueprint_of(advice), picture_of(advice, "en").topology
-    data, text = json.loads(assessment_json(advice, "en")), report(advice, "en").lower()
+    data, text = json.loads(assessment_json(advice, "en")), report(advice, "en")
     for cluster in data["clusters"]:
         platform = blueprint.choice("platform", cluster["site"]).option
         assert cluster["clustered"] == (platform == "host-cluster")
@@ -64,4 +65,4 @@ def test_all_outputs_name_the_option_built(seed):
             label = option_label(topic, option, "en")
             assert label in rows
             if topic == "host_layer" and option != "nothing":
-                assert label.lower() in text
+                assert phrase(f"why_design.host.{option}", "en").removesuffix(".") in text

@@ -1,23 +1,227 @@
-"""The report, the JSON and the assessed blueprint name the same method."""
+"""The chapter "Why this design": designs, methods, combining clusters, and the loss of a site."""
 
 import json
+import re
+from dataclasses import replace
 
-from documents.report import report
+import pytest
+
+from documents.chapters import methods
+from documents.report import appendices, in_one, report
+from documents.summaries.imported_inventory import imported
 from documents.summaries.methods import methods_json
+from facts.design_file import parse
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.search.proposals.variants import recommended
+from knowledge.guidance import guidance
+from knowledge.search.proposals.variants import recommended, variants_of
+from knowledge.text.catalogue import phrase
+from knowledge.text.search.proposals import name_of
+from tests.documents.test_report import SITE, advised, example
 from tests.knowledge.proposals.test_methods import AS_OF, random_design
+from tests.support.design_chapters import LOCAL, cited, comparisons, protection
 from tests.support.each import each
+from tests.support.example_advice import designed
+from tests.support.rationale import chapter, rows
+
+CLUSTER = SITE % "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}"
+SQL = "  - {name: DB, site: S, product: sql-server%s}\n"
+
+
+def section(text, key):
+    return chapter(text, phrase(f"rationale.section.{key}", "en"))
+
+
+def source(record):
+    return guidance()[record].primary.source
+
+
+def verdicts(table):
+    return {method: re.split("[:.]", row["verdict"])[0] for method, row in table.items()}
 
 
 @each("seed", range(3))
 def test_all_outputs_name_the_same_method(seed):
-    advice = recommended(random_design(seed), AS_OF)
-    text, workloads = report(advice, "en"), assessment_of(advice).blueprint.workloads
-    for table in json.loads(methods_json(advice, [("W0",)], "en"))["workloads"]:
-        built = workloads[table["names"][0]]
-        chosen = {row["event"]: row for row in table["methods"] if row["chosen"]}
-        restart = "hyper-v-replica" if built.host_layer == "nothing" else "host-cluster"
-        in_guests = built.guest_layer != "nothing" and built.group.members > 1
-        assert chosen["host-loss"]["method"] == (built.guest_layer if in_guests else restart)
-        assert all(f"| **{row['label']}** (chosen) |" in text for row in chosen.values())
+    design = random_design(seed)
+    advice = recommended(replace(design, workloads=design.workloads[:1]), AS_OF)
+    (table,) = json.loads(methods_json(advice, [("W0",)], "en"))["workloads"]
+    built = assessment_of(advice).blueprint.workloads["W0"]
+    chosen = {row["event"]: row for row in table["methods"] if row["chosen"]}
+    restart = "hyper-v-replica" if built.host_layer == "nothing" else "host-cluster"
+    in_guests = built.guest_layer != "nothing" and built.group.members > 1
+    assert chosen["host-loss"]["method"] == (built.guest_layer if in_guests else restart)
+    printed = [
+        method
+        for table in comparisons(in_one(advice, "en"))
+        for method, row in table.items()
+        if row["verdict"].startswith("Chosen")
+    ]
+    required = {need.event for need in built.requirements} | {"host-loss"}
+    assert printed == [row["label"] for event, row in chosen.items() if event in required]
+
+
+def test_the_designs_compared_have_their_quantities_and_one_is_chosen():
+    sized = "  - {name: A, site: S, product: exchange, memory: 32, processors: 4, disk_gb: 200}"
+    advice = recommended(advised(SITE % "host_release: 2025" + sized).design, AS_OF)
+    table, variants = rows(report(advice, "en"), "Design", "Verdict"), variants_of(advice)
+    assert [row["Design"] for row in table] == [name_of(variant, "en") for variant in variants]
+    for row, variant in zip(table, variants, strict=True):
+        (cluster,) = assessment_of(variant.advice).blueprint.clusters.values()
+        assert int(row["Hosts"]) == cluster.hosts
+        assert row["Verdict"].startswith("Chosen") == (variant is variants[0])
+        # Exchange may not be replicated, so nothing brings it back on standalone hosts
+        assert row["Verdict"].startswith("Not enough") == (not cluster.clustered)
+    assert all("Cost" in row["Verdict"] for row in table[1:])
+
+
+@pytest.mark.parametrize("site", ["host_count: 3, shared_storage: {iscsi: yes}", "host_memory: 512"])
+def test_no_design_is_called_chosen_that_the_document_does_not_describe(site):
+    advice = advised(SITE % f"host_release: 2025, {site}" + SQL % ", memory: 8, processors: 2")
+    assert rows(report(advice, "en"), "Design", "Verdict") == []
+
+
+def test_each_system_has_one_row_with_its_protection_and_its_copy():
+    table = protection(report(example("reference-design-2022"), "en"))
+    expected = {
+        "AD": ("domain controllers", "Okayama"),
+        "MAIL": ("DAG", "Okayama"),
+        "SQL-ERP": ("Availability group", "asynchronous, at Okayama"),
+        "WEB-PORTAL": ("NLB", "None"),
+        "APP-MES": ("Host cluster", "Hyper-V Replica every 5 min, at Okayama"),
+        "BACKUP": ("Host cluster", "None"),
+        "PRINT": ("Host cluster", "None"),
+    }
+    for name, (local, copy) in expected.items():
+        (row,) = (row for row in table if name in row["VMs"])
+        assert (local in row[LOCAL], copy in row["Second copy"]) == (True, True), name
+    assert len(table) == len(expected) - 1
+
+
+def test_a_sentence_with_its_source_stands_for_a_table_of_one_row():
+    text = report(advised(CLUSTER + SQL % "" + "  - {name: A, site: S, product: other}"), "en")
+    assert protection(text) == []
+    assert source("host-cluster-restarts-machines") in cited(text, section(text, "methods"))
+
+
+def test_a_partner_is_explained_by_the_limit_that_a_restart_would_miss():
+    text = report(advised(CLUSTER + SQL % ", deployment: ag, tolerated: {outage: 5 min}"), "en")
+    assert phrase("why_design.partners.needed", "en", whom="DB") in text
+    assert "within 5 min" in section(text, "methods")
+    (table,) = comparisons(text)
+    assert table["Host cluster"]["outage"].endswith("6 min")
+    assert (verdicts(table)["Host cluster"], verdicts(table)["Availability group"]) == (
+        "At risk",
+        "Chosen",
+    )
+    assert cited(text, protection(text)[0][LOCAL]) == {source("sql-availability-group")}
+
+
+def test_each_method_has_the_vendors_statement_with_its_source():
+    text = report(example("reference-design-2022"), "en")
+    sql, exchange = comparisons(text)
+    assert verdicts(exchange)["Hyper-V Replica"] == "Not supported"
+    assert "availability groups" in sql["Hyper-V Replica every 5 min"]["support"]
+    assert verdicts(sql)["Guest cluster (FCI)"] == "Discouraged"
+    for row in (*sql.values(), *exchange.values()):
+        assert "upported" in row["support"]
+        assert cited(text, row["support"])
+
+
+def test_the_machines_of_one_product_are_compared_once_and_a_release_is_excluded_by_count():
+    systems = ["2012"] * 7 + ["2008 R2"] * 5
+    lines = (f"sql{n:02},Windows Server {system},4,16,100" for n, system in enumerate(systems))
+    content = "\n".join(["Name,OS,vCPU,Memory (GB),Disk (GB)", *lines, "app,Windows Server 2022,2,8,50"])
+    design = parse(imported([("list.csv", content.encode())], "en").design).design
+    text = report(recommended(design, AS_OF), "en")
+    (table,) = comparisons(text)
+    assert "12 VMs" in section(text, "methods")
+    assert "5 VMs" in table["Availability group"]["support"]
+    assert "7 VMs" in table["Availability group"]["verdict"]
+    assert [own.name for own in design.workloads if own.has_generated_name and own.name in text] == []
+
+
+def test_a_large_design_gets_one_table_and_no_search_for_remedies(monkeypatch):
+    advice = advised(CLUSTER + SQL % "" + "  - {name: MAIL, site: S, product: exchange}")
+    assert len(comparisons(report(advice, "en"))) == 2
+    assert rows(appendices(advice, "en")["options"], "What would work")
+    monkeypatch.setattr(methods, "MANY_WORKLOADS", 1)
+    assert len(comparisons(report(advice, "en"))) == 1
+    assert rows(appendices(advice, "en")["options"], "What would work") == []
+
+
+def test_what_is_merely_unanswered_is_not_called_unsupported():
+    for product, refused in (("other", False), ("print-server, guest_system: 2022", True)):
+        advice = advised(CLUSTER + f"  - {{name: A, site: S, product: {product}}}")
+        (table,) = comparisons(report(advice, "en"))
+        assert (verdicts(table)["Guest cluster"] == "Not supported") is refused
+
+
+@pytest.mark.parametrize(
+    ("site", "kinds"),
+    [
+        ("2008R2, shared_storage: {fc-san: yes}", ["iSCSI"]),
+        ("2012R2, shared_storage: {iscsi: yes}", ["iSCSI", "SMB 3", "VHDX"]),
+        ("2025, shared_storage: {fc-san: yes}", ["iSCSI", "Fibre Channel", "SMB 3", "VHD Set"]),
+    ],
+)
+def test_only_storage_that_these_hosts_can_give_is_offered_for_a_guest_cluster(site, kinds):
+    workload = "  - {name: A, site: S, product: other}"
+    text = report(advised(SITE % f"host_count: 3, host_release: {site}" + workload), "en")
+    table = rows(text, "Shared storage", "Condition")
+    assert all(kind in row["Shared storage"] for kind, row in zip(kinds, table, strict=True))
+    assert all(cited(text, row["Condition"]) for row in table)
+
+
+def test_a_guest_cluster_that_is_built_says_why_and_the_views_stand_once():
+    text = report(example("fci-on-vhd-set-2019"), "en")
+    assert phrase("why_design.combining.used.specified", "en", whom="SQL") in text
+    assert rows(text, "Shared storage", "Condition") == []
+    assert chapter(text, "Why this design").count("design guide of 2012") == 1
+
+
+@pytest.mark.parametrize(
+    "product", ["ad-domain-controller, deployment: multi-master", "sql-server, deployment: ag"]
+)
+def test_copies_within_one_site_are_not_said_to_be_elsewhere(product):
+    workload = f"  - {{name: A, site: S, product: {product}, wishes: {{second_copy: application}}}}"
+    text = section(report(advised(CLUSTER + workload), "en"), "site-loss")
+    assert text.strip() == phrase("why_design.copy.same-site", "en", whom="A")
+
+
+def test_replica_is_not_held_out_where_the_hosts_or_the_product_rule_it_out():
+    def site_loss(text):
+        return section(report(advised(text), "en"), "site-loss")
+
+    mail = "  - {name: MAIL, site: S, product: exchange}\n"
+    assert "Replica" in site_loss(CLUSTER + SQL % "")
+    assert "MAIL" in site_loss(CLUSTER + SQL % "" + mail)
+    assert "Replica" not in site_loss(CLUSTER + mail)
+    assert "Replica" not in site_loss(CLUSTER.replace("2025", "2008R2") + SQL % "")
+
+
+def test_a_cluster_in_two_locations_holds_also_the_machines_that_need_not_survive():
+    design = designed("sized-campus-2025")
+    relaxed = [
+        replace(own, answers={**own.answers, "survive.site": "no"}) if own.name == "Files" else own
+        for own in design.workloads
+    ]
+    text = report(recommended(replace(design, workloads=tuple(relaxed)), AS_OF), "en")
+    (row,) = (row for row in protection(text) if "Files" in row["VMs"])
+    assert row["Second copy"] == "Campus cluster"
+
+
+@pytest.mark.parametrize(("edition", "expected"), [("standard", True), ("enterprise", False)])
+def test_a_cluster_instance_with_a_standby_says_why_it_is_no_availability_group(edition, expected):
+    hosts = "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}"
+    advice = advised(
+        f"schema: 1\nsites: [{{name: S, {hosts}}}, {{name: DR, role: dr, {hosts}}}]\nworkloads:\n"
+        f"  - {{name: A, site: S, product: sql-server, deployment: fci, sql_edition: {edition},"
+        " guest_storage: {vhd-set: yes}, survive: {site: yes}, second_copy: {site: DR},"
+        " wishes: {second_copy: application}}"
+    )
+    assert (phrase("why_design.saves-enterprise", "en") in report(advice, "en")) is expected
+
+
+def test_a_wish_that_is_not_followed_is_named_with_its_reason():
+    text = report(example("guest-cluster-wish-2008r2"), "en")
+    (line,) = (line for line in section(text, "methods").splitlines() if "“guest cluster”" in line)
+    assert source("guest-cluster-needs-shared-storage") in cited(text, line)

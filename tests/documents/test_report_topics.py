@@ -4,75 +4,141 @@ import re
 
 import pytest
 
-from documents.chapters.settings import DETAILS
+from documents.chapters.setting_rows import DETAILS
 from documents.report import in_one, report
+from facts.design_file import parse
 from knowledge.guidance import guidance
 from knowledge.reasoning.rule_base import all_rules
-from knowledge.text.catalogue import LANGUAGES, phrase
+from knowledge.search.proposals.variants import recommended
+from knowledge.text.catalogue import LANGUAGES, first_phrase, phrase
 from tests.conftest import FULL
-from tests.documents.test_report import SITE, advised, chapter, example
-from tests.support.example_advice import ROOT
+from tests.documents.test_report import SITE, advised, example
+from tests.support.branch_design import branches
+from tests.support.design_chapters import cited, protection, settings
+from tests.support.example_advice import AS_OF, ROOT
+from tests.support.rationale import chapter, rows, tables
 from tests.support.scenario_files import dated_advice, scenarios
 
 REFERENCE, FCI, OLD = "reference-design-2022", "fci-on-vhd-set-2019", "guest-cluster-wish-2008r2"
+WORKLOAD = "  - {name: A, site: S, product: ad-domain-controller, instances: 2}"
 TOPICS = [
+    (REFERENCE, "machine_storage", "CSV", ["one-csv-for-one-lun"]),
+    (REFERENCE, "disk_format", "VHDX", []),
+    (REFERENCE, "space", "20 %", ["free-space-is-watched"]),
+    (REFERENCE, "host_storage", "Okayama.*MPIO", ["fibre-channel-and-sas-use-mpio"]),
+    (OLD, "space", r"\(\.BIN\)", ["memory-image-takes-disk-space"]),
+    (FCI, "guest_storage", "SQL.*VHD", ["guest-storage-vhd-set"]),
+    (FCI, "apart", "SQL", ["anti-affinity-class-names"]),
     (
         REFERENCE,
-        r"\| Guest service \|.*\(SET\).*\| virtual switch for the guests only",
-        r"\| ゲスト サービス用 \|.*\(SET\).*\| ゲスト専用の仮想スイッチ",
+        "monitoring",
+        "^PRINT:",
+        [
+            "heartbeat-monitoring-is-a-setting",
+            "service-monitoring-needs-trust",
+            "service-monitoring-needs-recovery-options",
+        ],
     ),
-    (REFERENCE, r"\| Management \|.*\| role 3", r"\| 管理用 \|.*\| 役割 3"),
-    (REFERENCE, r"\| Host iSCSI \|.*MPIO.*\| role 0", r"\|.*iSCSI.*MPIO.*\| 役割 0"),
-    (REFERENCE, r"one CSV for each host.*LUN \\\[", r"CSV はホスト 1 台につき.*LUN.*\\\["),
-    (REFERENCE, r"virtual disks: VHDX.*\\\[", r"形式: VHDX.*\\\["),
-    (REFERENCE, "no room is set aside for memory files", "メモリ ファイルの容量は見込まない"),
-    (FCI, "leave room for the memory files", "メモリ ファイルの容量を確保"),
-    (OLD, r"\(\.BIN\).*\\\[", r"\(\.BIN\).*\\\["),
-    (OLD, "lowest metric", "メトリックを最小"),
-    (FCI, r"guest cluster: VHD Set.*\\\[", r"ストレージ: VHD セット.*\\\["),
-    (FCI, r"apart\*\* \(SQL\).*anti-affinity", r"分散配置\*\* \(対象: SQL\).*アンチアフィニティ"),
-    (
-        REFERENCE,
-        r"\(PRINT\).*Heartbeat.*domain.*firewall.*recovery options",
-        r"PRINT\).*ハートビート.*ドメイン.*ファイアウォール.*回復オプション",
-    ),
-    (REFERENCE, r"Replica Broker.*\(Yokohama, Okayama\)", r"ブローカー.*Yokohama、Okayama\)"),
-    (REFERENCE, "authentication: certificates", "認証: 証明書"),
-    (
-        REFERENCE,
-        r"\(APP-MES\).*A planned failover.*no data is lost.*An unplanned failover loses",
-        r"APP-MES\).*計画フェールオーバーでは.*失われず.*計画外フェールオーバーでは.*失われる",
-    ),
+    (REFERENCE, "replica_authentication", "HTTPS", ["replica-certificate-requirements"]),
+    (REFERENCE, "replica_broker", "IP", ["replica-broker-per-clustered-site"]),
+    (REFERENCE, "planned", "", ["replica-planned-swaps-roles"]),
+    (REFERENCE, "unplanned", "", ["replica-loses-up-to-an-interval"]),
 ]
+"""Example, setting, what its value shows, and the records that its row cites."""
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_each_topic_of_the_guidance_stands_in_the_main_text(language):
+def test_each_topic_of_the_guidance_stands_in_the_main_text_with_its_source(language):
     texts = {name: report(example(name), language) for name in (REFERENCE, FCI, OLD)}
-    wanted = [(name, en if language == "en" else ja) for name, en, ja in TOPICS]
-    assert [pattern for name, pattern in wanted if not re.search(pattern, texts[name])] == []
+    lines = {name: [row for table in tables(text) for row in table] for name, text in texts.items()}
+    for name, setting, value, records in TOPICS:
+        title = phrase(f"settings.name.{setting}", language)
+        (row,) = (row for row in lines[name] if row[0] == title and re.search(value, row[1]))
+        sources = cited(texts[name], " ".join(row))
+        assert sources, setting
+        assert {guidance()[record].primary.source for record in records} <= sources, setting
 
 
-@pytest.mark.usefixtures("nothing_searched")
+def test_each_network_has_its_redundancy_switch_and_role():
+    table = rows(report(example(REFERENCE), "en"), "Network", "Redundancy")
+    for pattern in (
+        r"VMs\|2 ×.*SET.*\|Guests only.*\|Not a cluster",
+        r"Management\|.*\|3",
+        r"iSCSI of the hosts \(Yokohama\)\|.*MPIO.*\|0",
+    ):
+        assert any(re.match(pattern, "|".join(row.values())) for row in table), pattern
+    assert "lowest metric" in chapter(report(example(OLD), "en"), "Networks")
+
+
+def test_ports_that_networks_share_are_counted_once():
+    text = report(example(FCI), "en")
+    counts = (re.match(r"(\d+) ×", row["Ports"]) for row in rows(text, "Network", "Ports"))
+    assert sum(int(count[1]) for count in counts if count) == 2
+
+
+def test_memory_files_take_room_only_where_machines_are_saved():
+    (saved,), (shut_down,) = (settings(report(example(n), "en"), "space") for n in (FCI, REFERENCE))
+    assert ("memory file" in saved["Value"], "memory file" in shut_down["Value"]) == (True, False)
+    assert shut_down["Why"].endswith(phrase("settings.space.not-saved", "en"))
+
+
+def test_plans_for_networks_that_are_not_followed_or_have_a_drawback_are_named():
+    text = chapter(report(example("planned-networks-2022"), "en"), "Networks")
+    assert "**has only 8**" in text
+    assert "“NIC teaming (LBFO)”" in text
+    assert "single point of failure" in text
+
+
+def test_what_is_found_at_a_site_in_operation_stands_with_what_is_recommended():
+    site = "host_release: 2022, host_count: 4, shared_storage: {iscsi: yes}, standing: yes"
+    text = report(advised(SITE % f"{site}, wishes: {{witness: nothing}}" + WORKLOAD), "en")
+    (row,) = settings(text, "witness")
+    assert row["Value"] == "No witness"
+    assert re.search("in operation.*disk witness", row["Why"])
+    (row,) = settings(report(advised(SITE % site + WORKLOAD), "en"), "witness")
+    assert phrase("assessment.recommended.witness", "en") in row["Why"]
+
+
+def test_an_exception_names_who_approved_it_and_an_open_setting_what_it_depends_on():
+    site = "host_release: 2022, host_count: 4, shared_storage: {iscsi: yes}"
+    exception = "{decision: csv_file_system, option: refs, reason: Policy, by: K. Abe}"
+    text = report(advised(SITE % f"{site}, overrides: [{exception}]" + WORKLOAD), "en")
+    (row,) = settings(text, "csv_file_system")
+    assert row["Value"] == "ReFS"
+    assert re.search("Policy.*K. Abe.*drawback", row["Why"])
+    text = report(advised(SITE % site.replace("2022", "unknown") + WORKLOAD), "en")
+    (row,) = settings(text, "disk_format")
+    assert "not final" in row["Value"]
+    assert "Depends on" in row["Why"]
+
+
+def test_more_branches_of_the_same_kinds_add_no_row():
+    def sizes(count):
+        text = report(recommended(parse("schema: 1\n" + branches(count)).design, AS_OF), "en")
+        return len(protection(text)), [len(table) for table in tables(chapter(text, "Settings"))]
+
+    assert sizes(5) == sizes(9)
+
+
 @pytest.mark.parametrize(
     ("site", "absent"),
     [
         (
             "host_release: 2008R2, host_count: 3, shared_storage: {iscsi: yes}",
-            ["VHDX", "Replica", "failover loses", "SET", "watch services", "no room is set aside"],
+            ["VHDX", "Replica", "failover", "SET", "Watching services", "need no room"],
         ),
-        ("host_release: 2025, host_count: 1", ["CSV", "MPIO", "Heartbeat", "kept apart", "Broker"]),
-        ("host_release: 2022, host_count: 3, shared_storage: {smb3: yes}", ["one CSV", "MPIO"]),
+        (
+            "host_release: 2025, host_count: 1",
+            ["CSV", "MPIO", "Heartbeat", "different hosts", "Broker", "Cluster role"],
+        ),
+        ("host_release: 2022, host_count: 3, shared_storage: {smb3: yes}", ["(CSV)", "MPIO"]),
         ("host_release: 2022, host_count: 3, shared_storage: {s2d: yes}", ["LUN", ".BIN", "NTFS"]),
     ],
 )
 def test_what_does_not_apply_is_left_out(site, absent):
-    workload = "  - {name: A, site: S, product: ad-domain-controller, instances: 2}"
-    text = report(advised(SITE % f"{site}, stop_action: shut-down" + workload), "en")
-    titles = re.findall(r"(?m)^### 3\.\d+ ((?:Networks|Volumes|Shared disks|Hyper-V).*)", text)
-    settings = "".join(chapter(text, title) for title in titles)
-    assert "Format of virtual disks" in settings
-    assert [word for word in absent if word in settings] == []
+    text = report(advised(SITE % f"{site}, stop_action: shut-down" + WORKLOAD), "en")
+    assert settings(text, "disk_format")
+    assert [word for word in absent if word in chapter(text, "Settings")] == []
 
 
 def test_only_a_clustered_site_gets_a_broker():
@@ -83,10 +149,22 @@ def test_only_a_clustered_site_gets_a_broker():
         "workloads:\n  - {name: A, site: Main, product: other, survive: {site: yes},"
         " second_copy: {site: DR}, wishes: {second_copy: hyper-v-replica}}"
     )
-    text = chapter(report(advice, "en"), " Hyper-V Replica")
-    assert re.findall(r"Broker.*?\*\* \((.*?)\)", text) == ["Main"]
-    assert "Kerberos" in text
-    assert "port 80" in text
+    text = report(advice, "en")
+    (broker,), (authentication,) = (
+        settings(text, topic) for topic in ("replica_broker", "replica_authentication")
+    )
+    assert "each cluster" in broker["Value"]
+    assert "DR" not in broker["Value"]
+    assert "Kerberos" in authentication["Value"]
+    assert "port 80" in authentication["Why"]
+
+
+def test_an_upgrade_has_its_path_and_cited_conditions():
+    text = report(example(OLD), "en")
+    path, *conditions = filter(None, chapter(text, "Upgrade of the hosts").splitlines())
+    assert re.search("2008 R2.*2025", path)
+    assert conditions
+    assert all(cited(text, condition) for condition in conditions)
 
 
 def test_each_detail_follows_from_a_rule_and_is_worded():
@@ -99,7 +177,8 @@ def test_each_detail_follows_from_a_rule_and_is_worded():
     for note, record in (pair for pairs in DETAILS.values() for pair in pairs):
         assert note in concluded
         for language in LANGUAGES:
-            assert phrase(f"rationale.detail.{record}", language, **guidance()[record].values)
+            keys = (f"settings.{cell}.{record}" for cell in ("value", "why"))
+            assert first_phrase(keys, language, **guidance()[record].values)
 
 
 def dangling(text):
@@ -115,7 +194,6 @@ def dangling(text):
     ]
 
 
-@pytest.mark.usefixtures("nothing_searched")
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_report_refers_to_nothing_that_it_does_not_contain(language):
     assert dangling("See Appendix C and list 2.") == ["2", "C"]

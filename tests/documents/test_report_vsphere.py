@@ -1,38 +1,55 @@
 """The chapter on the move from VMware vSphere."""
 
-from __future__ import annotations
+import re
 
 import pytest
 
-from documents.report import report
-from facts.design_file import parse
-from knowledge.reasoning.advisor import advise
+from documents.report import appendices, report
+from knowledge.estate.assessment.of_advice import leaving
 from knowledge.text.catalogue import LANGUAGES, phrase
+from knowledge.text.estate.machine_sets import vm_count
+from tests.documents.test_report import advised
+from tests.support.rationale import chapter, rows, tables
 
-pytestmark = pytest.mark.usefixtures("nothing_searched")
-
-
-@pytest.mark.parametrize("language", LANGUAGES)
-def test_the_move_from_vsphere_is_planned_only_where_there_is_one(language: str) -> None:
-    text = """schema: 1
+DESIGN = """schema: 1
 sites:
-- {name: Main, host_release: 2025, host_count: 4, host_memory: 512MORE}
+- {name: Main, host_release: 2025, host_count: 4, host_memory: 512%s}
 workloads:
-- {name: DC, site: Main, product: ad-domain-controller, deployment: multi-master, memory: 8}
+- {name: DC, site: Main, product: ad-domain-controller, deployment: multi-master, memory: 8,
+   instances: 2}
 - {name: ERP, site: Main, product: sql-server, deployment: fci, memory: 64, instances: 2}
 - {name: Web, site: Main, product: other, guest_system: linux, memory: 8, instances: 40}
 - {name: Old, site: Main, product: other, guest_system: 2008R2, memory: 8}
 """
+LEAVING = DESIGN % ", vsphere: {leaving: yes, hosts: 5, host_memory: 384}"
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_the_move_is_planned_only_where_there_is_one_and_counts_machines(language):
     title = phrase("report.chapter.vsphere", language)
-    told = {}
-    for more in ("", ", vsphere: {leaving: yes, hosts: 5, host_memory: 384}"):
-        design = parse(text.replace("MORE", more)).design
-        assert design is not None
-        told[more] = report(advise(design, "2026-12-22"), language)
-    without, planned = told.values()
-    assert title not in without
-    chapter = planned[planned.index(f"## 6. {title}") :]
-    # who moves how: each workload stands beside its own way
-    ways = {"Web": "converted", "Old": "switched-off", "DC": "extended", "ERP": "rebuilt"}
-    for name, way in ways.items():
-        assert f"| {phrase(f'leaving.way.{way}', language)} | {name} |" in chapter
+    assert title not in report(advised(DESIGN % ""), language)
+    text = chapter(report(advised(LEAVING), language), title)
+    ((_, *others),) = tables(text)
+    assert [row[:2] for row in others] == [
+        [name, phrase(f"leaving.way.{way}", language)]
+        for name, way in (("DC", "extended"), ("ERP", "rebuilt"))
+    ]
+    # Web and Old are converted, and only Web could be while it runs
+    assert phrase("leaving.convert", language, vms=vm_count(41, language)) in text
+    assert phrase("leaving.running", language, vms=vm_count(40, language))[:-1] in text
+    assert re.findall(r"(?m)^(\d)\. ", text) == ["1", "2", "3", "4"]
+
+
+def test_the_chapter_counts_the_waves_and_an_appendix_lists_them():
+    advice = advised(LEAVING)
+    ((site),) = leaving(advice)
+    waves = rows(appendices(advice, "en")["details"], "Wave", "What moves")
+    assert sum(int(n) for row in waves for n in re.findall(r"(\d+) VM", row["What moves"])) == 45
+    assert len(waves) == len(site.plan.waves)
+    text = chapter(report(advice, "en"), phrase("report.chapter.vsphere", "en"))
+    assert phrase("leaving.waves", "en", vms="45 VMs", hosts=5, waves=len(waves)) in text
+
+
+def test_hosts_that_cannot_carry_the_move_are_not_passed_over():
+    text = report(advised(LEAVING.replace("host_memory: 512", "host_memory: 64")), "en")
+    assert phrase("leaving.no-plan", "en") in text

@@ -10,7 +10,9 @@ from knowledge.decisions import DECISIONS
 from knowledge.guidance import guidance
 from knowledge.reasoning.rule_base import all_rules, rules_by_name
 from knowledge.text.catalogue import catalogue
-from tests.documents.test_report import SITE, advised, chapter
+from tests.documents.test_report import SITE, advised
+from tests.support.design_chapters import cited, settings
+from tests.support.rationale import chapter, rows
 
 WRITTEN = {
     tuple(key.split(".")[1:]): entry["en"]
@@ -39,21 +41,23 @@ def test_each_missed_requirement_has_a_sentence():
     assert missed - {""} <= {name for kind, name, *_ in WRITTEN if kind == "misses"}
 
 
-def test_a_further_decision_gives_the_fact_its_source_and_the_runner_up():
+def test_a_setting_has_its_source_and_the_appendix_says_why_its_rival_lost():
     advice = advised(
         SITE % "host_release: 2022, host_count: 5, shared_storage: {s2d: yes}" + WORKLOAD
     )
-    text = chapter(report(advice, "en"), "Volumes and virtual disks")
-    (why,) = (line for line in text.splitlines() if ": three-way mirror" in line)
-    assert "5 hosts" in why
-    assert "\\[" in why
-    (runner_up,) = re.findall(r".*\| two-way mirror \|.*", appendices(advice, "en")["options"])
-    assert "It would survive only one failure" in runner_up
+    text = report(advice, "en")
+    (row,) = settings(text, "pool_resiliency")
+    assert row["Value"] == "Three-way mirror"
+    assert cited(text, row["Why"])
+    rivals = rows(appendices(advice, "en")["options"], "Option", "Why not")
+    (rival,) = (row for row in rivals if row["Option"] == "two-way mirror")
+    assert "only one failure" in rival["Why not"]
 
 
 def test_a_lone_host_gets_no_decision_about_a_broker():
     advice = advised(SITE % "host_release: 2025, host_count: 1" + WORKLOAD)
-    assert "Broker" not in report(advice, "en") + appendices(advice, "en")["options"]
+    assert settings(report(advice, "en"), "replica_broker") == []
+    assert "Broker" not in appendices(advice, "en")["options"]
 
 
 def test_a_missing_answer_and_our_own_arithmetic_carry_no_footnote():
@@ -85,28 +89,3 @@ def test_a_row_on_two_releases_cites_both():
     text = report(advised(site + "".join(line % (x, x) for x in ("2008R2", "2012"))), "en")
     assert "lifecycle/products/windows-server-2008-r2)" in text
     assert "lifecycle/products/windows-server-2012)" in text
-
-
-@pytest.mark.parametrize(
-    "product",
-    ["ad-domain-controller, deployment: multi-master", "sql-server, deployment: ag"],
-)
-def test_copies_within_one_site_are_not_said_to_be_elsewhere(product):
-    site = SITE % "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}"
-    workload = f"  - {{name: A, site: S, product: {product}, wishes: {{second_copy: application}}}}"
-    text = chapter(report(advised(site + workload), "en"), "Copies and the loss of a site")
-    assert "do not protect against its loss" in text
-    assert "second place" not in text
-    assert "Server there" not in text
-
-
-@pytest.mark.parametrize(("edition", "expected"), [("standard", True), ("enterprise", False)])
-def test_a_cluster_instance_with_a_standby_says_why_it_is_no_availability_group(edition, expected):
-    hosts = "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}"
-    advice = advised(
-        f"schema: 1\nsites: [{{name: S, {hosts}}}, {{name: DR, role: dr, {hosts}}}]\nworkloads:\n"
-        f"  - {{name: A, site: S, product: sql-server, deployment: fci, sql_edition: {edition},"
-        " guest_storage: {vhd-set: yes}, survive: {site: yes}, second_copy: {site: DR},"
-        " wishes: {second_copy: application}}"
-    )
-    assert ("would need the Enterprise edition" in report(advice, "en")) is expected

@@ -18,6 +18,7 @@ from knowledge.reasoning.explain.rejected_options import lost
 from knowledge.search.comparison.signing import signed
 from knowledge.text.explanation import noted_text
 from tests.support.example_advice import changed, designed
+from tests.support.rationale import chapter
 
 AS_OF = "2026-12-01"
 REFERENCE = designed("reference-design-2022")
@@ -162,8 +163,8 @@ def test_the_drawing_follows_it() -> None:
 def test_the_report_says_who_took_it_and_what_speaks_against_it() -> None:
     """The summary names it among what is refused, with the whole reason."""
     told = report(advise(taken(FCI, "PRINT", "guest_layer", "guest-cluster"), AS_OF), "en")
-    refused, _, rest = told.partition("### Design overview")
-    assert "It is there (approved by K. Abe" in refused
+    summary, rest = chapter(told, "1. Summary"), chapter(told, "Why this design")
+    assert "It is there (approved by K. Abe" in summary
     assert "Approved exception: It is there" in rest
     assert "the print spooler can no longer be a clustered resource" in rest
 

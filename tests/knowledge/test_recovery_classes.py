@@ -11,6 +11,8 @@ from knowledge.decisions import DECISIONS
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import advise
 from knowledge.tables.recovery_classes import RecoveryClass, classes, classes_of
+from tests.support.rationale import requirements
+from tests.support.design_chapters import protection
 
 EACH = pytest.mark.parametrize("row", classes(), ids=lambda row: f"{row.option}-{row.records[0]}")
 FACTS = {
@@ -61,8 +63,8 @@ def test_the_report_sets_what_is_reached_beside_what_was_asked() -> None:
     design = parse(TEXT).design
     assert design is not None
     text = report(advise(design, "2026-11-22"), "en")
-    (copy,) = [line for line in text.splitlines() if line.startswith("**Hyper-V Replica every")]
-    assert "every 30 s" in copy
-    assert "back within 4 h, losing at most 5 min of data" in copy
-    (row,) = [line for line in text.splitlines() if "| RTO 4 h; RPO 5 min |" in line]
-    assert "loses 30 s to 1 min" in row  # up to two intervals
+    (copy,) = protection(text)
+    assert "every 30 s" in copy["Second copy"]
+    (row,) = (row for row in requirements(text) if "4 h" in row["Requirement"])
+    assert "5 min" in row["Requirement"]
+    assert "30 s to 1 min" in row["Expected"]

@@ -16,6 +16,7 @@ from knowledge.search.proposals.variants import recommended
 from knowledge.text.estate.cures import cure_text
 from knowledge.text.estate.order import part_text, site_orders
 from tests.support.sized_designs import AS_OF, sized_design
+from tests.support.design_chapters import LOCAL, protection
 
 SITE_LOSS = {"survive": {"site": True}}
 BUILDINGS = {
@@ -265,7 +266,8 @@ def test_gpus_are_listed_and_named_as_not_sized(site, gpu, count):
 def test_a_single_host_is_not_said_to_restart_its_machines(hosts, restarts):
     advice = advised({"A": {"host_count": hosts}, "APP": {}, "EDGE": {"cluster": "DMZ"}})
     text = report(advice, "en")
-    assert ("| APP, EDGE | restart and live migration" in text) == restarts
+    unprotected = [row["VMs"] for row in protection(text) if "cluster" not in row[LOCAL]]
+    assert unprotected == ([] if restarts else ["EDGE"])
     assert ("EDGE<br/>restart on another host" in text) == restarts
     assert "1 hosts" not in text
 

@@ -31,6 +31,11 @@ from tests.knowledge.proposals.test_methods import (
     verdicts,
 )
 from tests.support.each import each
+from knowledge.text.catalogue import phrase
+from knowledge.guidance import guidance
+from knowledge.text.search.method_reasons import COMBINING
+from tests.support.rationale import chapter
+from tests.support.design_chapters import cited
 
 NO_STORAGE = "shared_storage: {fc-san: no, iscsi: no, shared-sas: no, smb3: no, s2d: no}"
 
@@ -203,8 +208,10 @@ def test_both_views_on_combining_clusters_stand_whatever_the_house_rule():
     assert allowed.method(HOST, "host-cluster").chosen
     for shown in (methods, allowed):
         text = report(shown.advice, "en")
-        assert "Microsoft recommends running a guest cluster on a host cluster" in text
-        assert "advises against it" in text
+        views = chapter(text, phrase("rationale.section.combining", "en"))
+        assert {guidance()[key].primary.source for key in COMBINING} <= cited(text, views)
+        rule = "allow" if shown is allowed else "discourage"
+        assert phrase(f"why_design.combining.{rule}", "en") in views
 
 
 def test_only_what_is_not_meant_for_the_product_is_folded():

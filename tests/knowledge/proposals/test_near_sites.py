@@ -13,6 +13,8 @@ from knowledge.search.trials import advice_after
 from knowledge.text.estate.cures import cure_text
 from knowledge.text.search.method_remedies import remedy_text
 from tests.support.stated_designs import AS_OF, advice_on
+from knowledge.text.catalogue import phrase
+from tests.support.rationale import rows
 
 STRETCH = "Form one stretched cluster over Plant and Annex."
 TWO_TO_SIX_MINUTES = (120, 360)
@@ -91,7 +93,8 @@ def test_two_buildings_are_offered_replica_where_it_is_fast_enough():
     blueprint = reopened(adopted(variants_of(advice)[-1].design)).blueprint
     assert blueprint.workloads["MES"].copy.kind == "hyper-v-replica"
     assert [cluster.hosts for cluster in blueprint.clusters.values()] == [3, 3]
-    assert "Hyper-V Replica to the second building" in report(advice, "en")
+    offer = rows(report(advice, "en"), "Design", "Verdict")[-1]
+    assert phrase("proposals.takes.replica-building", "en") in offer["Verdict"]
 
 
 @pytest.mark.parametrize(("limit", "concedes"), [("3 min", True), ("10 min", False)])

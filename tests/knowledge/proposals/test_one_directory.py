@@ -15,6 +15,8 @@ from facts.machines import Machine
 from hyperv_ha_advisor import assess, load, report
 from knowledge.search.changes import Point, changed, edited
 from tests.support.sized_designs import AS_OF
+from knowledge.text.catalogue import phrase
+from tests.support.design_chapters import protection, settings
 
 DC = "ad-domain-controller"
 PLANTS = ("Plant A", "Plant B", "Plant C")
@@ -51,10 +53,12 @@ def test_plants_with_their_own_controllers_get_none_added_and_keep_their_witness
         (cluster,) = result.assessment.blueprint.clusters_at(plant)
         assert (cluster.hosts, cluster.witness.location) == (2, "site")
     text = report(result, "en")
-    assert "has to stand at the site itself" in text
-    about_controllers = [line for line in text.splitlines() if "HQ-DC01" in line]
-    assert any("No copy is needed" in line for line in about_controllers)
-    assert not any("do not protect" in line for line in about_controllers)
+    witnesses = settings(text, "witness")
+    (at_plants,) = (row for row in witnesses if PLANTS[0] in row["Value"])
+    assert phrase("settings.witness.at-the-site", "en") in at_plants["Why"]
+    (copy,) = (row["Second copy"] for row in protection(text) if "HQ-DC01" in row["VMs"])
+    assert copy.lower() == phrase("why_design.copy.peers.label", "en")
+    assert "do not protect" not in text
 
 
 def test_only_the_plant_without_a_controller_gets_one():

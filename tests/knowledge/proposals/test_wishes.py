@@ -7,6 +7,7 @@ from knowledge.guidance import guidance
 from knowledge.text.estate.assessment import verdict_text
 from knowledge.text.explanation import noted_text
 from tests.support.sized_designs import AS_OF, sized_design
+from tests.support.rationale import chapter
 
 SQL = {"product": "sql-server"}
 FAST = {"tolerated": {"outage": "1 min"}}
@@ -97,7 +98,7 @@ def test_a_suitable_wish_is_built_and_the_better_option_named():
     }
     result = assessed({"B": {}, "APP": app})
     assert (built(result, "second_copy", "APP"), result.status) == ("array-replication", "met")
-    assert "“Hyper-V Replica”" in report(result)
+    assert "“Hyper-V Replica”" in chapter(report(result), "Loss of the site")
     assert "although discouraged" not in report(result)
 
 
