@@ -12,11 +12,11 @@ from documents.schemas.assessment_json import assessment_json
 from knowledge.estate.blueprint.choices import Firmness
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
+from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import option_label
 from tests.support.long_proofs import thinned
-from knowledge.text.catalogue import phrase
-from tests.support.rationale import chapter
 from tests.support.random_designs import random_design, unknown_at, unknown_places
+from tests.support.rationale import chapter
 from tests.support.sized_designs import sized_design
 from tests.support.workbook_cells import cells_of
 

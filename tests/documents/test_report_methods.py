@@ -73,7 +73,9 @@ def test_the_designs_compared_have_their_quantities_and_one_is_chosen():
     assert all("Cost" in row["Verdict"] for row in table[1:])
 
 
-@pytest.mark.parametrize("site", ["host_count: 3, shared_storage: {iscsi: yes}", "host_memory: 512"])
+@pytest.mark.parametrize(
+    "site", ["host_count: 3, shared_storage: {iscsi: yes}", "host_memory: 512"]
+)
 def test_no_design_is_called_chosen_that_the_document_does_not_describe(site):
     advice = advised(SITE % f"host_release: 2025, {site}" + SQL % ", memory: 8, processors: 2")
     assert rows(report(advice, "en"), "Design", "Verdict") == []
@@ -129,14 +131,18 @@ def test_each_method_has_the_vendors_statement_with_its_source():
 def test_the_machines_of_one_product_are_compared_once_and_a_release_is_excluded_by_count():
     systems = ["2012"] * 7 + ["2008 R2"] * 5
     lines = (f"sql{n:02},Windows Server {system},4,16,100" for n, system in enumerate(systems))
-    content = "\n".join(["Name,OS,vCPU,Memory (GB),Disk (GB)", *lines, "app,Windows Server 2022,2,8,50"])
+    content = "\n".join(
+        ["Name,OS,vCPU,Memory (GB),Disk (GB)", *lines, "app,Windows Server 2022,2,8,50"]
+    )
     design = parse(imported([("list.csv", content.encode())], "en").design).design
     text = report(recommended(design, AS_OF), "en")
     (table,) = comparisons(text)
     assert "12 VMs" in section(text, "methods")
     assert "5 VMs" in table["Availability group"]["support"]
     assert "7 VMs" in table["Availability group"]["verdict"]
-    assert [own.name for own in design.workloads if own.has_generated_name and own.name in text] == []
+    assert [
+        own.name for own in design.workloads if own.has_generated_name and own.name in text
+    ] == []
 
 
 def test_a_large_design_gets_one_table_and_no_search_for_remedies(monkeypatch):

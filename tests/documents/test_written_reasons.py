@@ -3,8 +3,6 @@
 import re
 from string import Formatter
 
-import pytest
-
 from documents.report import appendices, report
 from knowledge.decisions import DECISIONS
 from knowledge.guidance import guidance

@@ -11,8 +11,8 @@ from knowledge.decisions import DECISIONS
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import advise
 from knowledge.tables.recovery_classes import RecoveryClass, classes, classes_of
-from tests.support.rationale import requirements
 from tests.support.design_chapters import protection
+from tests.support.rationale import requirements
 
 EACH = pytest.mark.parametrize("row", classes(), ids=lambda row: f"{row.option}-{row.records[0]}")
 FACTS = {

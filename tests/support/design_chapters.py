@@ -36,5 +36,7 @@ def cited(text: str, part: str) -> set[str]:
     marks = re.findall(r"\[([\d, ]+)\\?\]", part)
     numbers = {number for mark in marks for number in mark.split(", ")}
     listed = re.findall(r"(?m)^\W*(\d+)\W+\[.*\]\((http\S+)\)", text)
-    addresses = {address.replace("%28", "(").replace("%29", ")") for n, address in listed if n in numbers}
+    addresses = {
+        address.replace("%28", "(").replace("%29", ")") for n, address in listed if n in numbers
+    }
     return {name for name, source in sources().items() if source.url in addresses}

@@ -15,8 +15,8 @@ from knowledge.search.proposals.regrouping import joined
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.estate.cures import cure_text
 from knowledge.text.estate.order import part_text, site_orders
-from tests.support.sized_designs import AS_OF, sized_design
 from tests.support.design_chapters import LOCAL, protection
+from tests.support.sized_designs import AS_OF, sized_design
 
 SITE_LOSS = {"survive": {"site": True}}
 BUILDINGS = {

@@ -10,12 +10,15 @@ from facts.design_file import parse, write
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import Point, changed
 from knowledge.search.proposals.method_changes import is_in_guests
 from knowledge.search.proposals.method_remedies import advice_after_way, remedy_of
 from knowledge.search.proposals.methods import METHODS, chosen_method
 from knowledge.search.proposals.variants import recommended
+from knowledge.text.catalogue import phrase
+from knowledge.text.search.method_reasons import COMBINING
 from knowledge.text.search.method_remedies import remedy_text
 from knowledge.text.search.methods import method_text
 from knowledge.text.search.refusals import refusals
@@ -30,12 +33,9 @@ from tests.knowledge.proposals.test_methods import (
     use,
     verdicts,
 )
-from tests.support.each import each
-from knowledge.text.catalogue import phrase
-from knowledge.guidance import guidance
-from knowledge.text.search.method_reasons import COMBINING
-from tests.support.rationale import chapter
 from tests.support.design_chapters import cited
+from tests.support.each import each
+from tests.support.rationale import chapter
 
 NO_STORAGE = "shared_storage: {fc-san: no, iscsi: no, shared-sas: no, smb3: no, s2d: no}"
 

@@ -10,11 +10,11 @@ from knowledge.search.cures import cure_of
 from knowledge.search.proposals.methods import MethodTable
 from knowledge.search.proposals.variants import adopted, recommended, variants_of
 from knowledge.search.trials import advice_after
+from knowledge.text.catalogue import phrase
 from knowledge.text.estate.cures import cure_text
 from knowledge.text.search.method_remedies import remedy_text
-from tests.support.stated_designs import AS_OF, advice_on
-from knowledge.text.catalogue import phrase
 from tests.support.rationale import rows
+from tests.support.stated_designs import AS_OF, advice_on
 
 STRETCH = "Form one stretched cluster over Plant and Annex."
 TWO_TO_SIX_MINUTES = (120, 360)

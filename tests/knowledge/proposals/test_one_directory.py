@@ -14,9 +14,9 @@ from facts.design import Design, Entity
 from facts.machines import Machine
 from hyperv_ha_advisor import assess, load, report
 from knowledge.search.changes import Point, changed, edited
-from tests.support.sized_designs import AS_OF
 from knowledge.text.catalogue import phrase
 from tests.support.design_chapters import protection, settings
+from tests.support.sized_designs import AS_OF
 
 DC = "ad-domain-controller"
 PLANTS = ("Plant A", "Plant B", "Plant C")

@@ -6,8 +6,8 @@ from hyperv_ha_advisor import assess, report
 from knowledge.guidance import guidance
 from knowledge.text.estate.assessment import verdict_text
 from knowledge.text.explanation import noted_text
-from tests.support.sized_designs import AS_OF, sized_design
 from tests.support.rationale import chapter
+from tests.support.sized_designs import AS_OF, sized_design
 
 SQL = {"product": "sql-server"}
 FAST = {"tolerated": {"outage": "1 min"}}
