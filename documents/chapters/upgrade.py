@@ -1,4 +1,4 @@
-"""A stated upgrade of the hosts: its path and its conditions."""
+"""An upgrade of the hosts: its path and its conditions."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from facts.releases import is_release
 from knowledge.advice import Noted
 from knowledge.guidance import guidance
 from knowledge.text.explanation import noted_text
+from knowledge.text.grounds import is_proposed
 
 _FIELDS = ("upgrade_to", "upgrade_step", "in_place_path")
 """What the rules on an upgrade read."""
@@ -24,16 +25,15 @@ def sites(context: Context) -> list[str]:
 
 def section(context: Context) -> Iterator[str]:
     """The path and its conditions, once for the sites that go the same way."""
-    for (start, end, *texts), names in grouped(
+    for (key, start, end, *texts), names in grouped(
         (_path(context, site), site) for site in sites(context)
     ).items():
-        whom = context.whom(names, "site")
-        yield context.text("settings.upgrade", whom=whom, start=start, end=end)
+        yield context.text(key, whom=context.whom(names, "site"), start=start, end=end)
         yield bullets(texts)
 
 
 def _path(context: Context, site: str) -> tuple[str, ...]:
-    """The two releases, then the findings on the way between them."""
+    """The key of the sentence, the two releases, then the findings on the way between them."""
     answers = (context.answers.sites[site][key] for key in ("host_release", "upgrade_to"))
     start, end = (context.answer(answer.question, answer.value) for answer in answers)
     findings = [
@@ -43,7 +43,9 @@ def _path(context: Context, site: str) -> tuple[str, ...]:
     ]
     # the way first: only its rules read the target
     findings.sort(key=lambda finding: not _read(context, finding) & {"upgrade_to", "in_place_path"})
-    return start, end, *dict.fromkeys(_cited(context, finding) for finding in findings)
+    proposed = is_proposed(context.advice, "site", site, "upgrade_to")
+    key = "settings.upgrade.proposed" if proposed else "settings.upgrade"
+    return key, start, end, *dict.fromkeys(_cited(context, finding) for finding in findings)
 
 
 def _read(context: Context, finding: Noted) -> set[str]:

@@ -12,6 +12,7 @@ from facts.prices import Kind
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row, Status
 from knowledge.estate.blueprint.model import Event
+from knowledge.search.proposals.open_points import leaves_architecture_open
 from knowledge.search.proposals.ranking import CLOSE_CALLS, manual_workloads, standing
 from knowledge.search.proposals.variants import Variant, variants_of
 from knowledge.text.estate.assessment import event_key, requirement_text, span_text
@@ -26,8 +27,11 @@ _IN_OTHER_COLUMNS = ("hosts", "cores", "price")
 
 def compared(context: Context) -> Sequence[Variant]:
     """The design of the document, then its rivals; none if it has none."""
+    design = context.advice.design
+    if not design.proposed and leaves_architecture_open(design):
+        return ()  # it is judged as it stands, and is none of the proposals
     found = variants_of(context.advice)
-    if len(found) < 2 or found[0].design != context.advice.design:
+    if len(found) < 2 or found[0].design != design:
         return ()
     return sorted(found, key=lambda variant: bool(variant.condition))
 

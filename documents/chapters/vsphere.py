@@ -73,7 +73,7 @@ def _conversion(
 def _way(context: Context, sites: Sequence[Leaving], way: str) -> list[str]:
     names = [name for site in sites for name in site.ways.get(way, ())]
     count = sum(site.counts.get(way, 0) for site in sites)
-    if context.blueprint.workloads.keys() >= set(names) and context.count(names) == count:
+    if context.blueprint.workloads.keys() >= set(names) and context.count(names) <= count:
         whom = context.whom(names, start=True)
     else:
         whom = context.whom(names, "machine") if len(names) == count else context.vms(count)

@@ -15,6 +15,7 @@ for: {en: "{whom}: {value}", ja: "{whom}: {value}"}
 remark: {en: "**{whom}**: {text}", ja: "**{whom}**: {text}"}
 about: {en: "{what}. {text}", ja: "{what}: {text}"}
 upgrade: {en: "The hosts of {whom} go from {start} to {end}.", ja: "{whom}のホストは、{start}から{end}に移行する。"}
+upgrade.proposed: {en: "We propose to take the hosts of {whom} from {start} to {end}.", ja: "{whom}のホストは、{start}から{end}への移行を提案する。"}
 
 name.platform: {en: Hosts, ja: ホストの構成}
 name.witness: {en: Quorum witness, ja: クォーラム監視}

@@ -140,9 +140,7 @@ def test_the_machines_of_one_product_are_compared_once_and_a_release_is_excluded
     assert "12 VMs" in section(text, "methods")
     assert "5 VMs" in table["Availability group"]["support"]
     assert "7 VMs" in table["Availability group"]["verdict"]
-    assert [
-        own.name for own in design.workloads if own.has_generated_name and own.name in text
-    ] == []
+    assert [own.name for own in design.workloads if own.machines[1:] and own.name in text] == []
 
 
 def test_a_large_design_gets_one_table_and_no_search_for_remedies(monkeypatch):

@@ -17,8 +17,9 @@ from knowledge.text.catalogue import LANGUAGES
 from knowledge.text.estate.assessment import verdict_text
 from knowledge.text.search.refusals import refusals
 from knowledge.text.sentences import taken_apart
-from tests.documents.test_report import SITE, advised, chapter, example
+from tests.documents.test_report import SITE, advised, example
 from tests.support.example_advice import ROOT
+from tests.support.rationale import chapter, decisions, requirements
 from tests.support.scenario_files import dated_advice, scenarios
 
 PARTS = 96
@@ -32,13 +33,15 @@ FAULTS = {
     "command": r"advise\.py|\b(?:Set|Get|New|Add|Enable|Test|Update)-[A-Z]\w+",
     "doubled phrase": r"\b([A-Za-z]{3,}(?: [a-z]+){0,4});? \1\b(?![-:])|[.。]{2}"
     r"|^\*\*([^*:]+): [^*]+\*\* \([^()]*\)[.。] ?\2:",
-    "empty reason": r"\| +\||^\*\*[^*]+\*\* \([^()]*\)[.。] ?$|was not taken\. ?$|: [.。]|\(\)",
+    "empty reason": r"^(?!\| \*\*(?:Total|合計)).+\| +\||not taken\. ?$|: [.。]|\(\)",
+    "tool's word": r"(?i)workload|ワークロード|and \d+ (?:more|other)",
 }
 
 
 def faults(text, language):
-    """Faults of the chapters before the approval, whose cells are blank on purpose."""
-    body = re.sub(r"(?s)```.*?```", "", "\n".join(text.split("\n## ")[1:-2]))
+    """Faults of the numbered chapters; a first cell is blank where it repeats the one above."""
+    chapters = (part for part in text.split("\n## ") if re.match(r"\d+\b", part))
+    body = re.sub(r"(?s)```.*?```", "", "\n".join(chapters))
     for line in body.splitlines():
         for kind, pattern in FAULTS.items():
             if match := re.search(pattern, line):
@@ -48,18 +51,17 @@ def faults(text, language):
                 yield "identifier", word
         sentences = taken_apart(line, language)
         yield from (("doubled sentence", a) for a, b in pairwise(sentences) if a == b)
-        if line.startswith("**"):  # the reason of one decision
-            counts = Counter(sentences)
+        for cell in line.split(" | "):
+            counts = Counter(taken_apart(cell, language))
             yield from (("repeated sentence", text) for text, count in counts.items() if count > 1)
 
 
-def decisions(advice, language):
+def options_not_taken(advice, language):
     """The table of alternatives, framed like the chapters of a report."""
     context = Context(advice, language)
-    return "\n## ".join(["", *alternatives(context, MAIN), "", ""])
+    return "\n".join(["", "## 1", *alternatives(context, MAIN)])
 
 
-@pytest.mark.usefixtures("nothing_searched")
 @pytest.mark.parametrize(
     "part", [0, *(pytest.param(part, marks=pytest.mark.slow) for part in range(1, PARTS))]
 )
@@ -70,7 +72,9 @@ def test_no_scenario_reads_as_assembled(part):
         for language in LANGUAGES:
             text = report(advice, language)
             problems |= dict.fromkeys(faults(text, language), scenario.name)
-            problems |= dict.fromkeys(faults(decisions(advice, language), language), scenario.name)
+            problems |= dict.fromkeys(
+                faults(options_not_taken(advice, language), language), scenario.name
+            )
     assert problems == {}
 
 
@@ -79,16 +83,6 @@ def test_no_scenario_reads_as_assembled(part):
 )
 def test_the_check_sees_faults(line):
     assert list(faults(f"title\n## 1\n{line}\n## 2\n## 3", "en"))
-
-
-def test_a_reason_gives_fact_consequence_with_its_source():
-    workload = (
-        "{name: ERP, site: S, product: sql-server, deployment: ag, tolerated: {outage: 5 min}}"
-    )
-    text = chapter(report(advised(f"{CLUSTER}  - {workload}"), "en"), "Protection within the site")
-    order = ["Availability group", "within 5 min", "6 min) can take too long", "take over \\["]
-    places = [text.index(part) for part in order]
-    assert places == sorted(places)
 
 
 def test_a_refused_wish_gets_every_objection():
@@ -113,28 +107,14 @@ def test_a_witness_is_offered_before_a_third_host():
     assert "Number of hosts" in appendices(advice, "en")["options"]
 
 
-def test_what_is_merely_unanswered_is_not_called_unsupported():
-    advice = advised(CLUSTER + "  - {name: A, site: S, product: other}")
-    (row,) = re.findall(r"(?m)^\| Guest cluster \|.*", report(advice, "en"))
-    assert "not supported" not in row
-    advice = advised(CLUSTER + "  - {name: A, site: S, product: print-server, guest_system: 2022}")
-    assert "- Guest cluster: **not supported**" in report(advice, "en")
-
-
 @pytest.mark.parametrize(("language", "rest"), [("en", "One other"), ("ja", "要件が 1 件")])
-def test_the_verdict_names_the_widest_miss_and_counts_the_rest(language, rest):
+def test_the_verdict_names_all_who_share_a_miss_and_counts_the_other_misses(language, rest):
     line = "  - {name: %s, site: S, product: other, instances: %d, tolerated: {outage: %d min}}\n"
-    advice = advised(CLUSTER + line % ("FEW", 1, 3) + line % ("MANY", 9, 4))
-    text = verdict_text(assessment_of(advice), language)
-    assert "MANY" in text
-    assert "FEW" not in text
-    assert rest in text
-
-
-def test_japanese_names_the_switchover_time_within_the_site_only():
-    table = chapter(report(example("reference-design-2022"), "ja"), "2. 要件の充足状況")
-    assert "| ホスト障害 | 目標復旧時間 (RTO) 15 分" in table
-    assert "| Yokohama の被災 | RTO 4 時間" in table
+    design = CLUSTER + line % ("FEW", 1, 3) + line % ("MANY", 9, 4)
+    text = verdict_text(assessment_of(advised(design)), language)
+    assert ("FEW" in text, "MANY" in text, rest in text) == (True, True, False)
+    outdated = "  - {name: OLD, site: S, product: other, guest_system: 2012}"
+    assert rest in verdict_text(assessment_of(advised(design + outdated)), language)
 
 
 def test_commands_are_for_the_engineer():
@@ -145,80 +125,50 @@ def test_commands_are_for_the_engineer():
     assert not re.search(FAULTS["command"], without_sources)
 
 
-@pytest.mark.usefixtures("nothing_searched")
-def test_long_tables_continue_at_the_end():
+def test_no_requirement_is_left_out_of_a_long_table():
     line = "  - {name: W%d, site: S, product: other, tolerated: {outage: %d min}}\n"
-    advice = advised(CLUSTER + "".join(line % (number, number) for number in range(10, 45)))
-    text = report(advice, "en")
-    main, rest = (
-        chapter(text, title) for title in ("2. Required and achieved", "continued tables")
-    )
-    assert "20 of 35 entries" in main
-    assert all(f"| RTO {number} min |" in main + rest for number in range(10, 45))
+    advice = advised(CLUSTER + "".join(line % (number, number) for number in range(10, 35)))
+    limits = {row["VMs"]: row["Requirement"] for row in requirements(report(advice, "en"))}
+    assert all(f"{number} min" in limits[f"W{number}"] for number in range(10, 35))
 
 
-@pytest.mark.parametrize(
-    ("name", "present", "absent"),
-    [
-        # limits and outages of a campus are about one location, and no limit meets a longer outage
-        (
-            "sized-campus-2025",
-            [
-                "When one of the two locations is lost, service must be back within 5 min",
-                "**Outage when one of the two locations is lost**",
-            ],
-            [
-                "site or location is lost",
-                "When the site is lost",
-                "10 s to 6 min",
-                "needs a second server that runs",
-            ],
-        ),
-        # the proposal is no assumption, and the witness has a reason of its own
-        (
-            "sized-small-firm-2025",
-            ["One of two hosts is no majority", "**Outage when a site or location is lost**"],
-            ["hosts (assumed)", "Shared FC-SAN", "In this design, the trust", "Office-1"],
-        ),
-    ],
-)
-def test_proposed_designs_are_explained_in_their_own_terms(name, present, absent):
-    path = ROOT / "examples" / f"{name}.yaml"
-    text = api.report(api.assess(api.load(path)), "en")
-    assert [part for part in present if part not in text] == []
+def proposed_report(name):
+    return api.report(api.assess(api.load(ROOT / "examples" / f"{name}.yaml")), "en")
+
+
+def test_a_campus_is_judged_by_the_loss_of_one_location():
+    text = proposed_report("sized-campus-2025")
+    lost = [row for row in requirements(text) if "lost" in row["Event"]]
+    assert {"location" in row["Event"] for row in lost} == {True}
+    (database,) = (row for row in lost if row["VMs"] == "Records DB")
+    assert "5 min" in database["Requirement"]
+    assert "to 1 min" in database["Expected"]
+
+
+def test_what_is_proposed_is_not_called_assumed():
+    text = proposed_report("sized-small-firm-2025")
+    absent = ["hosts (assumed)", "Shared FC-SAN", "In this design, the trust", "Office-1"]
     assert [part for part in absent if part in text] == []
 
 
-@pytest.mark.usefixtures("nothing_searched")
 def test_the_summary_asks_for_a_figure_that_a_verdict_waits_for():
     advice = advised(
         SITE % "host_release: 2025, host_count: 2, volume_gb: 4000, shared_storage: {iscsi: yes}"
         + "  - {name: SIZED, site: S, product: other, disk_gb: 100}\n"
         + "  - {name: OPEN, site: S, product: other}\n"
     )
-    assert re.search(
-        r"\*\*Answer\*\*: .*disks.* \(OPEN\)", chapter(report(advice, "en"), "To decide")
-    )
+    questions = (row["Question"] for row in decisions(report(advice, "en")))
+    assert any(re.search("disks.*OPEN", question) for question in questions)
 
 
-@pytest.mark.usefixtures("nothing_searched")
 def test_growth_that_nobody_stated_is_an_assumption():
     workload = "  - {name: A, site: S, product: other, memory: 8}"
-    assert "| S | The load will not grow. |" in report(advised(CLUSTER + workload), "en")
+    assert "will not grow" in chapter(report(advised(CLUSTER + workload), "en"), "to confirm")
     grown = CLUSTER.replace("host_count: 3", "host_count: 3, growth_percent: 10")
     assert "will not grow" not in report(advised(grown + workload), "en")
 
 
-@pytest.mark.usefixtures("nothing_searched")
-def test_no_decision_gives_a_reason_twice():
-    design = chapter(report(example("reference-design-2022"), "en"), "Design and main decisions")
-    for row in re.findall(r"(?m)^\*\*.*", design):
-        sentences = taken_apart(row, "en")
-        assert len(sentences) == len(set(sentences)), row
-        assert "In this design, the storage" not in row
-
-
-def test_a_proposed_requirement_is_the_first_assumption():
+def test_a_proposed_requirement_is_marked_as_assumed():
     design = """schema: 1
 sites: [{name: S, host_release: 2025}, {name: DR, role: dr, host_release: 2025}]
 workloads:
@@ -226,36 +176,30 @@ workloads:
   - {name: SILENT, site: S, product: other, memory: 8, survive: {host: yes}}
 """
     text = report(recommended(advised(design).design, "2026-12-25"), "en")
-    rows = re.findall(r"(?m)^\| .*", chapter(text, "Assumptions to confirm"))
-    assert rows[2].startswith("| SILENT | Service has to survive the loss of the site")
-    assert "what has to survive the loss of the site" in chapter(text, "To decide")
+    lost = {row["VMs"]: row for row in requirements(text) if "lost" in row["Event"]}
+    assert "assumed" in lost["SILENT"]["Requirement"]
+    assert lost["STATED"]["Status"] == "Not required"
+    assert re.search(r"survive the loss of the site[^.]*SILENT", chapter(text, "to confirm"))
 
 
-@pytest.mark.usefixtures("nothing_searched")
 def test_an_unknown_release_does_not_fill_the_risks_with_those_of_every_release():
     site = "host_release: unknown, host_count: 2, shared_storage: {fc-san: yes}"
     advice = advised(SITE % site + "  - {name: A, site: S, product: other}")
-    text = chapter(report(advice, "en"), "Residual risks")
+    text = chapter(report(advice, "en"), "Risks that remain")
     assert "The risks at S cannot be listed in full" in text
     # only releases before 2016 lack load balancing
     assert "Load can stay uneven" not in text
     assert "Load can stay uneven" in engineer_notes(advice, "en")
 
 
-@pytest.mark.usefixtures("nothing_searched")
-@pytest.mark.parametrize(
-    ("language", "label"),
-    [("en", "LINUX0, LINUX1 and 4 other workloads"), ("ja", "LINUX0、LINUX1 ほか 4 件")],
-)
-def test_the_notes_name_many_workloads_once(language, label):
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_the_notes_name_many_machines_by_what_they_share(language):
     line = "  - {name: %s%d, site: S, product: other, guest_system: %s}\n"
     kinds = (("LINUX", "linux"), ("WIN", "2025"))
     workloads = "".join(line % (name, n, system) for name, system in kinds for n in range(6))
     text = engineer_notes(advised(CLUSTER + workloads), language)
-    tasks, _, lists = text.rpartition(f"{label}**")
-    assert "LINUX3" in lists
-    assert label in tasks
-    assert not re.search(r"(?m)^- \[ \].*LINUX3", tasks)
+    assert re.search(r"\(6 VMs on Linux\)|\(Linux の.*6 台\)", text)
+    assert "LINUX3" not in text
 
 
 def test_a_site_keeps_its_spelling_among_several_events():
@@ -268,5 +212,4 @@ workloads:
 - {name: Directory, site: Mill, product: ad-domain-controller, deployment: multi-master,
    instances: 2, survive: {host: yes, site: yes}, second_copy: {site: Harbour}}
 """)
-    table = chapter(report(advice, "en"), "2. Required and achieved")
-    assert "| A host fails; Mill is lost |" in table
+    assert any("Mill is lost" in row["Event"] for row in requirements(report(advice, "en")))

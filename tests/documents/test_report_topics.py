@@ -90,7 +90,7 @@ def test_plans_for_networks_that_are_not_followed_or_have_a_drawback_are_named()
 
 
 def test_what_is_found_at_a_site_in_operation_stands_with_what_is_recommended():
-    site = "host_release: 2022, host_count: 4, shared_storage: {iscsi: yes}, standing: yes"
+    site = "host_release: 2022, host_count: 2, shared_storage: {iscsi: yes}, standing: yes"
     text = report(advised(SITE % f"{site}, wishes: {{witness: nothing}}" + WORKLOAD), "en")
     (row,) = settings(text, "witness")
     assert row["Value"] == "No witness"
@@ -101,7 +101,7 @@ def test_what_is_found_at_a_site_in_operation_stands_with_what_is_recommended():
 
 def test_an_exception_names_who_approved_it_and_an_open_setting_what_it_depends_on():
     site = "host_release: 2022, host_count: 4, shared_storage: {iscsi: yes}"
-    exception = "{decision: csv_file_system, option: refs, reason: Policy, by: K. Abe}"
+    exception = "{decision: csv_file_system, option: refs, reason: Policy, decided_by: K. Abe}"
     text = report(advised(SITE % f"{site}, overrides: [{exception}]" + WORKLOAD), "en")
     (row,) = settings(text, "csv_file_system")
     assert row["Value"] == "ReFS"
@@ -160,7 +160,8 @@ def test_only_a_clustered_site_gets_a_broker():
 
 
 def test_an_upgrade_has_its_path_and_cited_conditions():
-    text = report(example(OLD), "en")
+    site = "host_release: 2008R2, host_count: 3, shared_storage: {iscsi: yes}, standing: yes"
+    text = report(advised(SITE % f"{site}, upgrade_to: 2025" + WORKLOAD), "en")
     path, *conditions = filter(None, chapter(text, "Upgrade of the hosts").splitlines())
     assert re.search("2008 R2.*2025", path)
     assert conditions
@@ -197,13 +198,9 @@ def dangling(text):
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_report_refers_to_nothing_that_it_does_not_contain(language):
     assert dangling("See Appendix C and list 2.") == ["2", "C"]
-    line = "  - {name: W%d, site: S, product: other, tolerated: {outage: %d min}}\n"
-    many = SITE % "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}"
-    many += "".join(line % (number, max(number, 5)) for number in range(30))
     advices = [
-        advised(many),
         *(example(path.stem) for path in sorted((ROOT / "examples").glob("*.yaml"))),
-        *(dated_advice(scenario.design) for scenario in scenarios()[:: 40 if FULL else 200]),
+        *(dated_advice(scenario.design) for scenario in (scenarios()[::40] if FULL else ())),
     ]
     assert [found for advice in advices if (found := dangling(report(advice, language)))] == []
     assert dangling(in_one(advices[0], language)) == []

@@ -10,7 +10,7 @@ from knowledge.reasoning.rule_base import all_rules, rules_by_name
 from knowledge.text.catalogue import catalogue
 from tests.documents.test_report import SITE, advised
 from tests.support.design_chapters import cited, settings
-from tests.support.rationale import chapter, rows
+from tests.support.rationale import requirements, rows
 
 WRITTEN = {
     tuple(key.split(".")[1:]): entry["en"]
@@ -64,11 +64,11 @@ def test_a_missing_answer_and_our_own_arithmetic_carry_no_footnote():
         + "  - {name: DB, site: S, product: sql-server, guest_system: 2012, memory: 8}\n"
         + "  - {name: BIG, site: S, product: other, instances: 3, memory: 32}\n"
     )
-    rows = chapter(report(advice, "en"), "2. Required and achieved").splitlines()
-    own = [row for row in rows if "Missing:" in row or "Not enough memory" in row]
+    cells = [row["Expected"] for row in requirements(report(advice, "en"))]
+    own = [cell for cell in cells if "Missing:" in cell or "Not enough memory" in cell]
     assert len(own) >= 2
-    assert [row for row in own if "\\[" in row] == []
-    assert any("Support for the guest OS has ended \\[" in row for row in rows)
+    assert [cell for cell in own if "[" in cell] == []
+    assert any("Support for the guest OS has ended [" in cell for cell in cells)
 
 
 def test_the_end_of_support_of_a_guest_cites_the_lifecycle_of_its_release():

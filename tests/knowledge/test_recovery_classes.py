@@ -63,7 +63,7 @@ def test_the_report_sets_what_is_reached_beside_what_was_asked() -> None:
     design = parse(TEXT).design
     assert design is not None
     text = report(advise(design, "2026-11-22"), "en")
-    (copy,) = protection(text)
+    (copy,) = (row for row in protection(text) if row["VMs"] == "A")
     assert "every 30 s" in copy["Second copy"]
     (row,) = (row for row in requirements(text) if "4 h" in row["Requirement"])
     assert "5 min" in row["Requirement"]
