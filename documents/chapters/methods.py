@@ -98,7 +98,11 @@ def remedies(context: Context) -> Iterator[str]:
         for event in METHODS
         for case, *_ in _compared(context, event)
         for method in _shown(case.table, event)
-        if (text := remedy_text(case.table, method, context.language, brief=True))
+        if (
+            text := remedy_text(
+                case.table, method, context.language, brief=True, naming=context.plain_names
+            )
+        )
     ]
     if rows:
         head = context.columns("vms", "event", "method", "remedy", area="why_design")

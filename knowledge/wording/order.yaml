@@ -172,7 +172,7 @@ note.typical: {en: "{names}: the sizes equal the typical starting values. Confir
 note.bulk: {en: "Most of the space holds files or other bulk data, so it is ordered as hard disks with a flash cache. Have the supplier confirm that the busy machines get enough flash.", ja: "容量の大半はファイルなどの大容量データであるため、フラッシュ キャッシュ付きの HDD を調達する。負荷の高い仮想マシンに十分なフラッシュがあることは、販売元に確認する。"}
 note.reserve: {en: "No growth is stated, so {percent} % of the capacity is left in reserve.", ja: "増加率の指定がないため、容量の {percent} % を予備とする。"}
 note.space: {en: "Virtual disks take {disks} TB with any planned growth, and {needed} TB with checkpoints, logs and free space.", ja: "仮想ディスク (増加の計画があれば加算) は {disks} TB、チェックポイント、ログ、空き領域を加えると {needed} TB である。"}
-note.unsized: {en: "The capacity cannot be quoted until these have a disk size: {names}.", ja: "次のワークロードはディスク容量が未記入のため、必要な容量を確定できない: {names}。"}
+note.unsized: {en: "The capacity cannot be quoted until these have a disk size: {names}.", ja: "次の仮想マシンはディスク容量が未記入のため、必要な容量を確定できない: {names}。"}
 note.no-memory: {en: "No hosts, storage or licences are listed, because the list of machines states no memory or no processors.", ja: "仮想マシンの一覧にメモリまたはプロセッサ数の記載がないため、ホスト、ストレージ、ライセンスは算出していない。"}
 note.overcommitted: {en: "The disks are counted by the space in use. At their full size they would take {excess} TB more.", ja: "仮想ディスクは使用量で算定している。すべてが上限まで拡張すると、さらに {excess} TB が必要になる。"}
 note.iops: {en: "The supplier is to confirm that the storage delivers {iops} IOPS: the sum measured for {count} of {all} virtual machines ({kinds}), without growth. The drives are not sized by it.", ja: "ストレージが {iops} IOPS を処理できることを、販売元に確認する。この値は仮想マシン {all} 台中 {count} 台の実測値 ({kinds}) の合計で、増加分を含まない。ドライブの構成は IOPS からは算定していない。"}

@@ -135,7 +135,7 @@ def test_the_machines_of_one_product_are_compared_once_and_a_release_is_excluded
         ["Name,OS,vCPU,Memory (GB),Disk (GB)", *lines, "app,Windows Server 2022,2,8,50"]
     )
     design = parse(imported([("list.csv", content.encode())], "en").design).design
-    text = report(recommended(design, AS_OF), "en")
+    text = in_one(recommended(design, AS_OF), "en")
     (table,) = comparisons(text)
     assert "12 VMs" in section(text, "methods")
     assert "5 VMs" in table["Availability group"]["support"]

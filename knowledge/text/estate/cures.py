@@ -98,7 +98,9 @@ def change_actions(
     actions: list[str] = []
     settings: list[Change] = []
     for (question, value, away), points in alike.items():
-        who = listed([_label(point, naming) for point in points], language, "rule_words.list.and")
+        who = listed(
+            [point_label(point, naming) for point in points], language, "rule_words.list.and"
+        )
         text = answer_text(points[0].asks, value, language)
         if action := remedy_words(question, "third-place" if away else value, who, text, language):
             actions.append(action)
@@ -110,7 +112,8 @@ def change_actions(
     return actions
 
 
-def _label(point: Point, naming: Naming | None) -> str:
+def point_label(point: Point, naming: Naming | None) -> str:
+    """Whom an answer is about; ``naming`` gives the customer's name for a workload."""
     return naming([point.label]) if naming and point.entity == "workload" else point.label
 
 
@@ -121,7 +124,7 @@ def _settings(
     for point, value in changes:
         label = phrase("assessment.cure.item", language, what=point.asks.label[language])
         if (point.entity, point.label) != ("workload", workload):
-            label = phrase("assessment.of", language, what=label, name=_label(point, naming))
+            label = phrase("assessment.of", language, what=label, name=point_label(point, naming))
         text = answer_text(point.asks, value, language)
         texts.append(phrase("assessment.cure.change", language, what=label, value=text))
     return listed(texts, language, "inquiry.changes.and")

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from knowledge.search.changes import Point
 from knowledge.search.proposals.method_remedies import HOUSE_RULE, Way, house_rule_way, remedy_of
 from knowledge.search.proposals.method_rows import Method
 from knowledge.search.proposals.methods import MethodTable
 from knowledge.terms import Verdict
 from knowledge.text.catalogue import first_phrase, phrase
-from knowledge.text.estate.cures import change_actions
+from knowledge.text.estate.assessment import Naming
+from knowledge.text.estate.cures import change_actions, point_label
 from knowledge.text.estate.one_cluster import joining_action, joining_conditions
 from knowledge.text.explanation import answer_text, duration_text, option_label
 from knowledge.text.remedies import joined_actions, remedy_words
@@ -17,7 +17,14 @@ from knowledge.text.search.method_reasons import drawback_text
 from knowledge.text.sentences import capitalised, comma_list, sentences
 
 
-def remedy_text(table: MethodTable, row: Method, language: str, *, brief: bool = False) -> str:
+def remedy_text(
+    table: MethodTable,
+    row: Method,
+    language: str,
+    *,
+    brief: bool = False,
+    naming: Naming | None = None,
+) -> str:
     """What would make a method possible, else what works in its place; empty if nothing does.
 
     ``brief`` does not point from a method that is merely too weak to the chosen one above it.
@@ -28,7 +35,9 @@ def remedy_text(table: MethodTable, row: Method, language: str, *, brief: bool =
         texts = [phrase("assessment.cure", language, actions=action)]
         return sentences([*texts, joining_conditions(remedy.one_cluster, language)], language)
     if ways := remedy.ways:
-        actions = joined_actions((way_words(way, language) for way in ways), "or", language)
+        actions = joined_actions(
+            (way_words(way, language, naming=naming) for way in ways), "or", language
+        )
         texts = [phrase("assessment.cure", language, actions=capitalised(actions))]
         if not house_rule_way(row) and ways[0].row.verdict is Verdict.DISCOURAGED:
             reason = drawback_text(ways[0].row, language)
@@ -56,7 +65,7 @@ def remedy_text(table: MethodTable, row: Method, language: str, *, brief: bool =
     return sentences(texts, language)
 
 
-def way_words(way: Way, language: str, *, exact: bool = False) -> str:
+def way_words(way: Way, language: str, *, exact: bool = False, naming: Naming | None = None) -> str:
     """A way as an instruction without a full stop; ``exact`` names the release that is taken."""
     point, value = way.changes[0]
     if point == HOUSE_RULE:
@@ -64,17 +73,14 @@ def way_words(way: Way, language: str, *, exact: bool = False) -> str:
     if provide := first_phrase([f"methods.remedy.{point.question}"], language):
         return provide
     if not way.since:
-        return joined_actions(change_actions(way.changes, way.row.name, language), "and", language)
+        actions = change_actions(way.changes, way.row.name, language, naming=naming)
+        return joined_actions(actions, "and", language)
     release = answer_text(point.asks, value if exact else way.since, language)
     if way.since != value and not exact:
         release = phrase("remedies.or-later", language, value=release)
-    action = _release_words([point for point, _ in way.changes], release, language)
+    who = comma_list((point_label(own, naming) for own, _ in way.changes), language)
+    action = remedy_words(point.question, "", who, release, language)
     if way.disks and not exact:
         kind = option_label("guest_storage", way.disks, language)
         return phrase("methods.remedy.for-disks", language, action=action, kind=kind)
     return action
-
-
-def _release_words(points: list[Point], release: str, language: str) -> str:
-    who = comma_list((point.label for point in points), language)
-    return remedy_words(points[0].question, "", who, release, language)

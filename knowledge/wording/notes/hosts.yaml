@@ -21,8 +21,8 @@ task.set-dynamic-optimization:
   ja: VMM のホスト グループのプロパティで、動的最適化の自動移行を有効にする。積極性は、移動による負荷を考慮して設定する。
 task.set-load-balancing:
   name: {en: Set the load balancing of the cluster, ja: クラスターの負荷分散の設定}
-  en: "Check `(Get-Cluster).AutoBalancerMode` and set it explicitly: 2 balances every 30 minutes, 1 only when a node joins. Microsoft's page is inconsistent about the default. Test first how the moves affect workloads that use much memory."
-  ja: "`(Get-Cluster).AutoBalancerMode` の値を確認し、明示的に設定する。2 は 30 分ごとに、1 はノードの参加時だけに負荷を分散する。既定値について、Microsoft の文書の記述は一貫していない。メモリを多く使用するワークロードへの影響を、事前に検証する。"
+  en: "Check `(Get-Cluster).AutoBalancerMode` and set it explicitly: 2 balances every 30 minutes, 1 only when a node joins. Microsoft's page is inconsistent about the default. Test first how the moves affect systems that use much memory."
+  ja: "`(Get-Cluster).AutoBalancerMode` の値を確認し、明示的に設定する。2 は 30 分ごとに、1 はノードの参加時だけに負荷を分散する。既定値について、Microsoft の文書の記述は一貫していない。メモリを多く使用するシステムへの影響を、事前に検証する。"
 task.balance-by-hand:
   name: {en: Balance the virtual machines by hand, ja: 仮想マシンの手動での再配置}
   en: After maintenance and failovers, move virtual machines to hosts with free capacity with `Move-ClusterVirtualMachineRole`, and document who checks the load.
@@ -69,16 +69,16 @@ finding.replicas-without-room:
   ja: このサイトでレプリカを起動すると、このサイトの仮想マシンと合わせて{needed} GB 以上のメモリが必要になる。全ホストで使用できるメモリは{limit} GB であり、どのように配置しても収まらない。このサイトにメモリかホストを追加するか、災害時に起動する仮想マシンを減らす。
 finding.machine-larger-than-a-host:
   name: {en: Virtual machine too large for a host, ja: ホストに収まらない仮想マシン}
-  en: A virtual machine of this workload needs {needed} GB of memory, but a host has only {limit} GB. It cannot run on any host. Use hosts with more memory, or make the machine smaller.
-  ja: このワークロードの仮想マシン 1 台には{needed} GB のメモリが必要であるが、ホスト 1 台で使用できるのは{limit} GB である。この仮想マシンは、どのホストでも稼働できない。ホストのメモリを増やすか、仮想マシンを小さくする。
+  en: A virtual machine of this system needs {needed} GB of memory, but a host has only {limit} GB. It cannot run on any host. Use hosts with more memory, or make the machine smaller.
+  ja: このシステムの仮想マシン 1 台には{needed} GB のメモリが必要であるが、ホスト 1 台で使用できるのは{limit} GB である。この仮想マシンは、どのホストでも稼働できない。ホストのメモリを増やすか、仮想マシンを小さくする。
 finding.machine-beyond-the-release:
   name: {en: More memory than the release allows, ja: バージョンの上限を超える仮想マシンのメモリ}
-  en: A virtual machine of this workload needs {needed} GB of memory, more than a virtual machine can have on this release of the hosts. Choose a later release, or distribute the workload over smaller virtual machines.
-  ja: このワークロードの仮想マシン 1 台には{needed} GB のメモリが必要であるが、このバージョンのホストで割り当てられる上限を超えている。より新しいバージョンを選択するか、ワークロードを複数の仮想マシンに分ける。
+  en: A virtual machine of this system needs {needed} GB of memory, more than a virtual machine can have on this release of the hosts. Choose a later release, or distribute the system over smaller virtual machines.
+  ja: このシステムの仮想マシン 1 台には{needed} GB のメモリが必要であるが、このバージョンのホストで割り当てられる上限を超えている。より新しいバージョンを選択するか、システムを複数の仮想マシンに分ける。
 finding.machine-of-generation-2:
   name: {en: Too much memory for generation 1, ja: 第 1 世代の上限を超えるメモリ}
-  en: A virtual machine of this workload needs {needed} GB of memory. Create it as generation 2; generation 1 supports up to 1 TB.
-  ja: このワークロードの仮想マシン 1 台には{needed} GB のメモリが必要である。第 1 世代の上限は 1 TB であるため、第 2 世代の仮想マシンとして作成する。
+  en: A virtual machine of this system needs {needed} GB of memory. Create it as generation 2; generation 1 supports up to 1 TB.
+  ja: このシステムの仮想マシン 1 台には{needed} GB のメモリが必要である。第 1 世代の上限は 1 TB であるため、第 2 世代の仮想マシンとして作成する。
 task.add-reserve:
   name: {en: Provide a reserve for failed hosts, ja: ホスト障害に備える予備の確保}
   en: Add a host or memory. Or decide which virtual machines may stay off while a host is down.
@@ -101,8 +101,8 @@ finding.live-migration-between-domains:
   ja: 異なるドメインに参加したホスト間のライブ マイグレーションは、サポートされないという情報がある (要確認)。メンテナンスに使用する前に検証するか、ホストを同じドメインに参加させる。
 finding.hosts-outside-a-domain:
   name: {en: Hosts outside a domain, ja: ドメインに参加していないホスト}
-  en: The hosts are in a workgroup, so accounts, security and auditing cannot be managed centrally. Microsoft recommends joining hosts to a domain after checking the security implications for their workloads.
-  ja: ホストがワークグループに属しているため、アカウント、セキュリティ、監査を一元管理できない。Microsoft は、ワークロードへのセキュリティ上の影響を確認したうえで、ホストをドメインに参加させることを推奨している。
+  en: The hosts are in a workgroup, so accounts, security and auditing cannot be managed centrally. Microsoft recommends joining hosts to a domain after checking the security implications for their systems.
+  ja: ホストがワークグループに属しているため、アカウント、セキュリティ、監査を一元管理できない。Microsoft は、システムへのセキュリティ上の影響を確認したうえで、ホストをドメインに参加させることを推奨している。
 finding.workgroup-cluster-roles:
   name: {en: Some roles are unsupported in a workgroup cluster, ja: ワークグループ クラスターでサポートされない役割}
   en: This cluster cannot use Kerberos. Use it for virtual machines; file servers and SQL Server failover cluster instances are not supported as its roles.

@@ -1,8 +1,8 @@
 # Findings and tasks on products and roles inside virtual machines.
 finding.exchange-listed-for-replica:
   name: {en: Site Recovery lists Exchange without a DAG, ja: Site Recovery の対象となる単体の Exchange}
-  en: Azure Site Recovery lists a standalone Exchange server among its tested workloads. This is no statement on Hyper-V Replica on its own. For the disaster recovery of an enterprise, Microsoft recommends a DAG.
-  ja: Azure Site Recovery は、テスト済みのワークロードに単体の Exchange サーバーを挙げている。ただし、Hyper-V レプリカ単体のサポートを示すものではない。企業のディザスター リカバリーには、DAG が推奨されている。
+  en: Azure Site Recovery lists a standalone Exchange server among its tested applications. This is no statement on Hyper-V Replica on its own. For the disaster recovery of an enterprise, Microsoft recommends a DAG.
+  ja: Azure Site Recovery は、テスト済みのアプリケーションに単体の Exchange サーバーを挙げている。ただし、Hyper-V レプリカ単体のサポートを示すものではない。企業のディザスター リカバリーには、DAG が推奨されている。
 finding.pool-too-small:
   name: {en: Too few servers in the Front End pool, ja: フロント エンド プールのサーバー数の不足}
   en: Skype for Business Server 2019 supports an Enterprise Edition Front End pool only with {machines} or more servers. Add servers, or use the Standard Edition.
@@ -104,9 +104,9 @@ task.give-static-memory:
   en: Turn off dynamic memory for these virtual machines (`Set-VMMemory -DynamicMemoryEnabled $false`).
   ja: これらの仮想マシンでは、動的メモリを無効にする (`Set-VMMemory -DynamicMemoryEnabled $false`)。
 task.plan-the-database:
-  name: {en: Enter the database as a workload, ja: ワークロードとしてのデータベースの入力}
-  en: The product stores its data in SQL Server. Enter that SQL Server as a separate workload; the product is only as available as its database.
-  ja: この製品のデータは、SQL Server に保存される。製品の可用性はデータベースの可用性に左右されるため、その SQL Server を独立したワークロードとして入力する。
+  name: {en: Enter the database as a system, ja: システムとしてのデータベースの入力}
+  en: The product stores its data in SQL Server. Enter that SQL Server as a separate system; the product is only as available as its database.
+  ja: この製品のデータは、SQL Server に保存される。製品の可用性はデータベースの可用性に左右されるため、その SQL Server を独立したシステムとして入力する。
 task.confirm-replica-support:
   name: {en: Confirm support for Hyper-V Replica, ja: Hyper-V レプリカのサポート確認}
   en: Ask product support to confirm in writing whether the product is supported with Hyper-V Replica, and what has to be done after a failover.
@@ -309,8 +309,8 @@ task.keep-web-servers-alike:
   ja: 構成とコンテンツを全サーバーで同じにする方法を決める。ファイル共有に置く場合は、ファイル共有にもファームと同等の可用性が必要である。
 task.protect-broker-database:
   name: {en: Protect the database of the brokers, ja: 接続ブローカーのデータベースの保護}
-  en: Make the SQL Server database of the RD Connection Brokers highly available, and enter it as a separate workload.
-  ja: RD 接続ブローカーの SQL Server データベースを高可用化する。独立したワークロードとして入力する。
+  en: Make the SQL Server database of the RD Connection Brokers highly available, and enter it as a separate system.
+  ja: RD 接続ブローカーの SQL Server データベースを高可用化する。独立したシステムとして入力する。
 finding.sessions-end-with-their-host:
   name: {en: Sessions end when their server fails, ja: サーバーの障害によるセッションの切断}
   en: When a session host fails, its sessions end and users have to sign in again. Keep their profiles and files on a highly available file server.

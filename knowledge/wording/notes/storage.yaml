@@ -145,7 +145,7 @@ task.set-csv-cache-2012:
   ja: クラスターの `SharedVolumeBlockCacheSizeInMB` (一般的な初期値は 512 MB、上限はメモリの 20 %) と、各 CSV の `CsvEnableBlockCache` を設定する。キャッシュの容量は、各ホストに必要なメモリに加える。設定後、ノードを 1 台ずつ再起動する。
 task.set-csv-cache:
   name: {en: Assign memory to the CSV cache, ja: CSV キャッシュへのメモリの割り当て}
-  en: Set the size of the CSV cache with `(Get-Cluster).BlockCacheSize` (512 MB is a common start), and include it in the memory planned for every host. Leave it off for write-intensive workloads.
+  en: Set the size of the CSV cache with `(Get-Cluster).BlockCacheSize` (512 MB is a common start), and include it in the memory planned for every host. Leave it off for write-intensive systems.
   ja: '`(Get-Cluster).BlockCacheSize` で CSV キャッシュのサイズを設定する (一般的な初期値は 512 MB)。キャッシュの容量は、各ホストに必要なメモリに加える。書き込みが中心の場合は、無効のままにする。'
 finding.csv-cache-takes-memory:
   name: {en: The CSV cache uses memory, ja: CSV キャッシュが使用するメモリ}
@@ -317,8 +317,8 @@ finding.backup-stops-replication:
   ja: これらのホストでレプリカをバックアップしている間は変更が届かないため、災害時に失うデータが増える。終了後に再同期が必要になることもある。レプリカは、バックアップの対象から除く。
 finding.iscsi-disks-not-copied:
   name: {en: iSCSI disks of the guests are not replicated, ja: ゲスト OS の iSCSI ディスクが複製されない}
-  en: Guests at this site connect to iSCSI storage, but no workload says that it does. The copy holds only virtual hard disks, so after a disaster a machine with such disks would start without their data. State which machines hold them.
-  ja: このサイトではゲスト OS から iSCSI ストレージに接続するが、どのワークロードが該当するかは回答されていない。複製されるのは仮想ハード ディスクだけであり、該当する仮想マシンは、被災後にそのデータがない状態で起動する。どの仮想マシンが該当するかを確認する。
+  en: Guests at this site connect to iSCSI storage, but no system says that it does. The copy holds only virtual hard disks, so after a disaster a machine with such disks would start without their data. State which machines hold them.
+  ja: このサイトではゲスト OS から iSCSI ストレージに接続するが、どのシステムが該当するかは回答されていない。複製されるのは仮想ハード ディスクだけであり、該当する仮想マシンは、被災後にそのデータがない状態で起動する。どの仮想マシンが該当するかを確認する。
 finding.iscsi-disks-not-in-host-backup:
   name: {en: iSCSI disks of the guests are not backed up, ja: ゲスト OS の iSCSI ディスクがバックアップされない}
   en: A backup from the hosts leaves out disks that a guest attaches by iSCSI. Find out which machines hold such disks, and back them up inside the guests.

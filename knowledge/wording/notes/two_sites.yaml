@@ -165,8 +165,8 @@ task.plan-access-between-clusters:
   ja: 2 つのクラスターは、相互にフル アクセスを許可する必要がある。レプリケーションを構成する前に、両方のクラスターで `Grant-SRAccess` を実行する。
 task.confirm-latency-with-s2d-cache:
   name: {en: Check the latency of Storage Replica with cache drives, ja: キャッシュ使用時の記憶域レプリカの遅延の確認}
-  en: If the pools have cache drives, Storage Replica slows I/O more than expected, and Microsoft does not recommend the combination. Check before ordering that the workloads tolerate this, or use flash drives only, with the logs on the faster ones.
-  ja: プールにキャッシュ ドライブがある場合は、記憶域レプリカによる I/O の遅延が想定以上に増えるため、Microsoft はこの組み合わせを推奨していない。ワークロードが遅延を許容できることを発注前に確認するか、フラッシュ ドライブだけで構成し、高速な側にログを置く。
+  en: If the pools have cache drives, Storage Replica slows I/O more than expected, and Microsoft does not recommend the combination. Check before ordering that the systems tolerate this, or use flash drives only, with the logs on the faster ones.
+  ja: プールにキャッシュ ドライブがある場合は、記憶域レプリカによる I/O の遅延が想定以上に増えるため、Microsoft はこの組み合わせを推奨していない。システムが遅延を許容できることを発注前に確認するか、フラッシュ ドライブだけで構成し、高速な側にログを置く。
 finding.copy-may-be-in-the-clear:
   name: {en: The copy to the other site may travel unencrypted, ja: サイト間の複製が暗号化されないおそれ}
   en: This design does not encrypt the data on its way to the other site. Turn on encryption in the replication, unless the line itself is encrypted.
