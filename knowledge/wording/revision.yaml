@@ -69,6 +69,7 @@ left-out: {en: "{whom} left out", ja: "{whom}を対象外に変更"}
 planned: {en: VMs in the design, ja: 対象の仮想マシン}
 staying: {en: VMs left out, ja: 対象外の仮想マシン}
 described: {en: "Inventory data of {whom}", ja: "{whom}の台帳の記載"}
+not-stated: {en: not stated, ja: 記入なし}
 updated: {en: updated, ja: 更新}
 sites: {en: Sites, ja: サイト}
 site-count: {en: "{count} sites", ja: "{count} サイト"}

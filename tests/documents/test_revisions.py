@@ -156,6 +156,14 @@ def test_hundreds_of_resized_machines_take_one_row():
     assert sum(map(len, areas.values())) < 15
 
 
+def test_a_size_that_is_withdrawn_is_not_called_zero():
+    ledger, group = design().workloads
+    answers = {key: value for key, value in ledger.answers.items() if key != "disk_gb"}
+    later = replace(design(), workloads=(replace(ledger, answers=answers), group))
+    _, areas = section(context_of(revised(later)))
+    assert areas["Scope"] == [["Size of Ledger", "100 GB of disk", "not stated"]]
+
+
 def test_machines_that_are_only_grouped_otherwise_are_no_change():
     ledger, group = design().workloads
     halves = (

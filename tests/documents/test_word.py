@@ -229,7 +229,7 @@ def test_the_picture_shrinks_for_the_summary_to_fit_its_page_but_stays_legible(r
     made.add(["# Next"])
     result = opened(made.content())
     assert widths[0] < result.inline_shapes[0].width.cm < widths[1]
-    assert bool(result.paragraphs[-1].paragraph_format.page_break_before) == fits
+    assert bool(result.paragraphs[-1].paragraph_format.page_break_before) == (rows == 5)
     assert isinstance(next(result.iter_inner_content()), docx.table.Table) != fits
 
 

@@ -28,6 +28,10 @@ _MIN_PICTURE_SCALE = 0.72
 """How far a picture may shrink to leave room on its page, and stay legible."""
 _SPARE = 10
 """Points kept free on a page whose content is only estimated."""
+_WIDER_FONT = 1.14
+"""By how much the font that stands in for Arial on Linux is wider."""
+_FULL = 60
+"""Free points that are too few for the next chapter to begin."""
 _BULLETS = ("List Bullet", "List Bullet 2")
 _TASK = "[ ] "
 _MAX_PROPERTY = 255
@@ -89,10 +93,10 @@ class WordDocument:
     # --- around the text ---
 
     def line(self, style: str, *markdown: str, gap: float = 0) -> None:
-        """A paragraph of some lines, ``gap`` points further down."""
+        """A paragraph of some lines, ``gap`` points further down on a cover of our own."""
         paragraph = self._paragraph(style)
         paragraph.paragraph_format.keep_with_next = style == styles.COVER_HEADING or None
-        if gap:
+        if gap and not self._has_template:
             paragraph.paragraph_format.space_before = Pt(gap)
         for number, text in enumerate(markdown):
             inline.write(paragraph, (Span("\n"),) * bool(number) + spans_of(text))
@@ -146,7 +150,7 @@ class WordDocument:
             below_picture = isinstance(block, Figure)
 
     def add_on_one_page(self, blocks: Sequence[str], down: int = 0) -> None:
-        """Add blocks with their picture shrunk to leave room for the rest, then begin a new page.
+        """Add blocks with their picture shrunk to leave room for the rest, on a page of their own.
 
         A picture that would become illegible follows the rest instead.
         """
@@ -155,26 +159,29 @@ class WordDocument:
             self.add(blocks, down)
             return
         place, figure = figures[0]
-        room = self._height.pt - _SPARE - sum(self._estimate(block, down) for block in blocks)
-        if room >= self._size(self._pictures[figure.address])[1] * _MIN_PICTURE_SCALE:
-            self.add(blocks, down, room)
-            self.page_break()
+        room, safe_room = (
+            self._height.pt - _SPARE - sum(self._estimate(block, down, width) for block in blocks)
+            for width in (self._width.pt, self._width.pt / _WIDER_FONT)
+        )
+        height = self._size(self._pictures[figure.address])[1]
+        if room >= (least := height * _MIN_PICTURE_SCALE):
+            self.add(blocks, down, max(safe_room, least))
+            # A full page needs no break, which would leave the next one empty in a wider font.
+            self._new_page = safe_room >= least and room - min(safe_room, height) > _FULL
             return
         end = place + 1 + any(isinstance(block, Caption) for block in blocks[place + 1 : place + 2])
         self.add([*blocks[:place], *blocks[end:], *blocks[place:end]], down)
 
-    def _estimate(self, block: str, down: int) -> float:
+    def _estimate(self, block: str, down: int, width: float) -> float:
         """The height of a block in points, without its picture."""
         if isinstance(block, Table):
-            return float(tables.from_block(block).height(self._width.pt) + _TABLE_GAP.pt)
+            return float(tables.from_block(block).height(width) + _TABLE_GAP.pt)
         style = "Caption" if isinstance(block, Caption) else "Normal"
         look = styles.LOOKS[
             _heading_style(block.level + down) if isinstance(block, Heading) else style
         ]
         text = "\n".join(text_of(spans_of(line)) for line in block.split("\n"))
-        lines = (
-            0 if isinstance(block, Figure) else layout.line_count(text, look.size, self._width.pt)
-        )
+        lines = 0 if isinstance(block, Figure) else layout.line_count(text, look.size, width)
         return lines * look.line + look.before + look.after
 
     def _markdown(self, tokens: Iterator[Token], down: int) -> None:
@@ -274,6 +281,7 @@ class WordDocument:
         paragraph.paragraph_format.line_spacing = 1.0
         width = Pt(self._size(picture, height)[0])
         shape = paragraph.add_run().add_picture(io.BytesIO(picture.content), width)
+        shape._inline.attrib.update(dict.fromkeys(("distT", "distB", "distL", "distR"), "0"))
         shape._inline.docPr.set("descr", picture.description)
 
     def _caption(self, caption: str, *, below_picture: bool) -> None:

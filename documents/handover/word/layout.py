@@ -15,8 +15,8 @@ SHARES = 5000
 _WIDTHS = {" .,:;'!/[]()-|fijlrtI": 0.3, "mwMW%": 0.88, "ABCDEFGHKNOPQRSUVXYZ": 0.7}
 _USUAL = 0.55
 """Widths of characters in Arial, as a part of the font size; a Japanese one has 1."""
-_RESERVE = 1.12
-"""A word must not be divided even in bold."""
+_RESERVE = 1.33
+"""A word must not be divided even in bold, or in a wider font that stands in for ours."""
 _TERM = 6
 """Width up to which a Japanese term stays on one line, in font sizes."""
 _PADDING = 10
@@ -70,8 +70,8 @@ def column_shares(rows: Sequence[Sequence[str]], size: float, width: float) -> l
     for cells, most in zip(by_column, longest, strict=True):
         word = text_width(max(_WORD.findall(" ".join(cells)), key=len, default=""), size)
         # a column left empty is filled in by hand
-        least = max(word, min(most, _TERM * size) if any(cells[1:]) else 2 * _TERM * size)
-        widths.append(min(least * _RESERVE + _PADDING, width / len(by_column)))
+        term = min(most, _TERM * size) * _RAGGED if any(cells[1:]) else 2 * _TERM * size
+        widths.append(min(max(word * _RESERVE, term) + _PADDING, width / len(by_column)))
     floors = list(widths)
     while sum(widths) + _STEP < width:
         wrapping = [n for n, now in enumerate(widths) if longest[n] * _RAGGED + _PADDING > now]

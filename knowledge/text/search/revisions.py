@@ -186,7 +186,11 @@ class Changes:
         return system_of(blueprint, blueprint.workloads[vm.workload], vm) if vm else ""
 
     def _resized(self, pairs: Sequence[tuple[Machine, Machine]]) -> Iterator[Change]:
-        for own in [[pair] for pair in pairs] if len(pairs) < _FEW else [list(pairs)]:
+        """A row for each of a few machines, or of workloads that list none; else one for all."""
+        groups: dict[tuple[str, str], list[tuple[Machine, Machine]]] = {}
+        for was, now in pairs:
+            groups.setdefault((now.workload, now.name), []).append((was, now))
+        for own in groups.values() if len(groups) < _FEW else [list(pairs)]:
             were, are = zip(*own, strict=True)
             whom = self._whom_of(are)
             brief = self._text("brief.resized", whom=whom)
@@ -198,9 +202,14 @@ class Changes:
         differing = [n for n in range(len(_FIGURES)) if was[n] != now[n]] or range(len(_FIGURES))
         before, after = (
             comma_list(
-                (self._text(f"figure.{_FIGURES[n]}", value=f"{end[n]:,.12g}") for n in differing),
+                (
+                    self._text(f"figure.{_FIGURES[n]}", value=f"{end[n]:,.12g}")
+                    for n in differing
+                    if end[n]
+                ),
                 self.language,
             )
+            or self._text("not-stated")
             for end in (was, now)
         )
         return before, after
@@ -220,7 +229,10 @@ class Changes:
             _size(filter(None, (pair[n] for pair in self.revision.machines))) for n in (0, 1)
         )
         for figure, *ends in zip(_FIGURES, was, now, strict=True):
-            before, after = (self._text(f"total.{figure}", value=f"{end:,.0f}") for end in ends)
+            before, after = (
+                self._text(f"total.{figure}" if end else "not-stated", value=f"{end:,.0f}")
+                for end in ends
+            )
             if before != after:
                 yield Change(self._text(f"demand.{figure}"), before, after)
 
