@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 
 import streamlit as st
 
+from facts.adoption import adopted_answers
 from knowledge.estate.planning.measurements import measurements_of
 from knowledge.search.host_counts import varied_cluster
 from knowledge.search.proposals.variants import proposal_of
@@ -61,9 +62,12 @@ def _with_content(tab: str) -> Sequence[str]:
         return [name for name in screens if name in (open_tab.FIRST, "advice", "workloads")]
     if tab == "details":
         return screens
-    proposal = proposal_of(index.advice)
+    advice = index.advice
     contents = {
-        "variants": proposal.variants[1:] or proposal.is_adopted or varied_cluster(index.advice),
+        # the last test may have to search for variants
+        "variants": varied_cluster(advice)
+        or adopted_answers(advice.design)
+        or proposal_of(advice).variants[1:],
         "sizing": measurements_of(index.design),
     }
     return [name for name in screens if contents.get(name, True)]

@@ -88,10 +88,23 @@ class OneCluster:
         return adopted(self.variant.design)
 
 
-def searched(design: Design, pool: AdvicePool) -> tuple[Variant, ...]:
-    """The variants of a design, the recommended one first; a single one if nothing is open."""
+@dataclass(frozen=True)
+class Ranking:
+    """The variants without a condition, the best one first, and the sites' own patterns."""
+
+    variants: Sequence[Variant]
+    own: OwnPatterns
+
+
+def ranking_of(design: Design, pool: AdvicePool) -> Ranking:
+    """What can be built by the answers as they are; a single variant if nothing is open."""
     own = own_patterns(design, pool)
-    possible = _search(candidates(design, pool.as_of, own), Completer(pool), own)
+    return Ranking(_search(candidates(design, pool.as_of, own), Completer(pool), own), own)
+
+
+def with_offers(design: Design, ranking: Ranking, pool: AdvicePool) -> tuple[Variant, ...]:
+    """The variants that are shown, those with a condition too; the recommended one first."""
+    possible, own = ranking.variants, ranking.own
     best = possible[0]
     offered = sorted(
         islice(chain(_joined(design, best), _offered(design, best, own, pool)), MAX_SHOWN - 1),

@@ -9,9 +9,16 @@ from facts.adoption import adopted_answers, reopened
 from facts.design import Design
 from knowledge.advice import Advice
 from knowledge.search.proposals.advice_pool import AdvicePool
+from knowledge.search.proposals.candidates import OwnPatterns
 from knowledge.search.proposals.open_points import Proposed, with_proposed
 from knowledge.search.proposals.taking import adopted, architecture_of, taken
-from knowledge.search.proposals.variant_search import MAX_SHOWN, Variant, searched
+from knowledge.search.proposals.variant_search import (
+    MAX_SHOWN,
+    Ranking,
+    Variant,
+    ranking_of,
+    with_offers,
+)
 
 __all__ = [
     "MAX_SHOWN",
@@ -23,11 +30,21 @@ __all__ = [
     "propose",
     "recommended",
     "taken",
+    "variant_of",
     "variants",
     "variants_of",
     "with_variant",
 ]
-_PROPOSAL, _TRIED = "proposal", "advices of the search"
+_PROPOSAL, _RANKING, _TRIED = "proposal", "ranking", "advices of the search"
+
+
+@dataclass(frozen=True)
+class _Ranked:
+    """The ranking that an advice leads, without the advice: a cycle would keep it alive."""
+
+    pattern: str
+    others: Sequence[Variant]
+    own: OwnPatterns
 
 
 @dataclass(frozen=True)
@@ -70,7 +87,11 @@ class Proposal:
 def propose(design: Design, as_of: str, before: Advice | None = None) -> Proposal:
     """The variants of a design; ``before``, an advice on an earlier state, only saves work."""
     design, pool = replace(design, proposed={}), AdvicePool(as_of, _tried_for(before))
-    found = list(searched(reopened(design), pool))
+    return _proposal(design, ranking_of(reopened(design), pool), pool)
+
+
+def _proposal(design: Design, ranking: Ranking, pool: AdvicePool) -> Proposal:
+    found = list(with_offers(reopened(design), ranking, pool))
     fixed = adopted_answers(design)
     chosen = default_number(found)
     if fixed:
@@ -85,8 +106,13 @@ def propose(design: Design, as_of: str, before: Advice | None = None) -> Proposa
     others = [other for other in found if other is not variant]
     pattern = variant.pattern
     variant.advice.once(_PROPOSAL, lambda: (chosen, pattern, others))
-    variant.advice.once(_TRIED, lambda: [old for old in pool.used if old is not variant.advice])
+    _keep_trials(variant.advice, pool)
     return Proposal(design, tuple(found), chosen)
+
+
+def _keep_trials(advice: Advice, pool: AdvicePool) -> None:
+    kept: list[Advice] = advice.once(_TRIED, list)
+    kept += [new for new in pool.used if not any(new is old for old in (advice, *kept))]
 
 
 def default_number(found: Sequence[Variant]) -> int:
@@ -108,8 +134,7 @@ def _agreeing(found: Sequence[Variant], fixed: Proposed) -> int:
 
 def _around(design: Design, fixed: Proposed, pool: AdvicePool) -> Variant:
     """The best design around adopted answers that none of the variants has."""
-    found = searched(taken(design), pool)
-    best = found[default_number(found) - 1]
+    best = ranking_of(taken(design), pool).variants[0]
     complete = with_proposed(replace(design, proposed=best.design.proposed), fixed)
     return Variant(best.pattern, pool.advise(complete))
 
@@ -121,11 +146,15 @@ def _tried_for(advice: Advice | None) -> list[Advice]:
 
 def proposal_of(advice: Advice) -> Proposal:
     """The proposal for the design of an advice, as ``propose`` gives it."""
+    design = replace(advice.design, proposed={})
     if (kept := advice.worked_out(_PROPOSAL)) is None:
-        return advice.once("proposed anew", lambda: propose(advice.design, advice.as_of, advice))
+        if (rest := advice.worked_out(_RANKING)) is None:
+            return advice.once("proposed anew", lambda: propose(design, advice.as_of, advice))
+        ranking = Ranking((variant_of(advice), *rest.others), rest.own)
+        return _proposal(design, ranking, AdvicePool(advice.as_of, _tried_for(advice)))
     chosen, pattern, others = kept
     every = (*others[: chosen - 1], Variant(pattern, advice), *others[chosen - 1 :])
-    return Proposal(replace(advice.design, proposed={}), every, chosen)
+    return Proposal(design, every, chosen)
 
 
 def variants(design: Design, as_of: str, before: Advice | None = None) -> tuple[Variant, ...]:
@@ -135,8 +164,25 @@ def variants(design: Design, as_of: str, before: Advice | None = None) -> tuple[
 
 
 def recommended(design: Design, as_of: str, before: Advice | None = None) -> Advice:
-    """The advice on the chosen variant of a design; the design itself where nothing is open."""
-    return propose(design, as_of, before).advice
+    """The advice on the chosen variant of a design; the design itself where nothing is open.
+
+    Variants with a condition are not searched for until ``proposal_of`` asks for them, unless the
+    design has adopted one of the variants.
+    """
+    design, pool = replace(design, proposed={}), AdvicePool(as_of, _tried_for(before))
+    ranking = ranking_of(reopened(design), pool)
+    best, *others = ranking.variants
+    if replace(best.design, proposed={}) != design:
+        return _proposal(design, ranking, pool).advice
+    best.advice.once(_RANKING, lambda: _Ranked(best.pattern, others, ranking.own))
+    _keep_trials(best.advice, pool)
+    return best.advice
+
+
+def variant_of(advice: Advice) -> Variant:
+    """The chosen variant of an advice's design."""
+    ranked: _Ranked | None = advice.worked_out(_RANKING)
+    return Variant(ranked.pattern, advice) if ranked else proposal_of(advice).variant
 
 
 def variants_of(advice: Advice) -> tuple[Variant, ...]:

@@ -12,7 +12,7 @@ import streamlit as st
 
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.risks import MAX_NAMED, risks_of
-from knowledge.search.proposals.variants import variants_of
+from knowledge.search.proposals.variants import variant_of
 from knowledge.text.estate.risks import risk_title
 from knowledge.text.search.trade_offs import conditions
 from screens.common.advice_index import Index, current_index
@@ -54,7 +54,7 @@ def show() -> Callable[[], None] | None:
                         row_details.show(index, name)
                 else:
                     st.empty()  # the rows below keep their places, and the focus
-            if needed := " / ".join(conditions(variants_of(index.advice)[0], current())):
+            if needed := " / ".join(conditions(variant_of(index.advice), current())):
                 st.container(key="result-requires").markdown(
                     f"**{ui_text('screens.variants.takes')}**: {escaped(needed)}"
                 )

@@ -14,7 +14,8 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import Point, at_site, changed
 from knowledge.search.proposals.methods import method_table
-from knowledge.search.proposals.variants import propose
+from knowledge.search.proposals.variant_search import with_offers
+from knowledge.search.proposals.variants import proposal_of, propose, recommended
 from tests.support.long_proofs import groups
 from tests.support.random_estates import TOPOLOGIES, random_estate
 
@@ -72,7 +73,7 @@ def test_a_proposal_after_each_change_equals_a_fresh_one(seed):
     proposal = propose(random_estate(seed, 3 + 9 * seed, TOPOLOGIES[(seed + 3) % 4]), AS_OF)
     for change in source.sample(CHANGES, len(CHANGES)):
         design = change(proposal, source)
-        proposal = propose(design, AS_OF, proposal.advice)
+        proposal = proposal_of(recommended(design, AS_OF, proposal.advice))
         assert result(proposal) == result(propose(design, AS_OF)), change.__name__
 
 
@@ -92,6 +93,23 @@ def test_choosing_a_variant_advises_only_the_adopted_design(monkeypatch):
     monkeypatch.setattr("knowledge.search.proposals.advice_pool.advise", counted)
     chosen = proposal.choose(2)
     assert advised == [chosen.advice.design]
+
+
+def test_variants_with_a_condition_are_searched_for_when_they_are_looked_at(monkeypatch):
+    design, searches = random_estate(0, 2, "two-rooms"), []
+
+    def counted(*arguments):
+        searches.append(arguments)
+        return with_offers(*arguments)
+
+    monkeypatch.setattr("knowledge.search.proposals.variants.with_offers", counted)
+    advice = recommended(design, AS_OF)
+    assert not searches
+    proposal = proposal_of(advice)
+    assert proposal.advice is advice
+    assert proposal_of(advice).variants == proposal.variants
+    assert len(searches) == 1
+    assert result(proposal) == result(propose(design, AS_OF))
 
 
 def test_a_proposal_does_not_keep_the_one_before_alive():
