@@ -9,6 +9,7 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator
 
+from benchmarks import commands
 from benchmarks.figures import Figure
 from knowledge.search.proposals.methods import METHODS, MethodTable, alike
 from knowledge.search.proposals.variants import recommended
@@ -18,7 +19,7 @@ _MACHINES = 300
 
 
 def figures() -> Iterator[Figure]:
-    """The time of one table."""
+    """The time of one table, and of the command with all tables and their remedies."""
     advice = recommended(random_estate(1, _MACHINES, "far-site"), "2026-12-26")
     start = time.process_time()
     table = MethodTable(advice, alike(advice)[0][0], "Recovery site")
@@ -26,3 +27,5 @@ def figures() -> Iterator[Figure]:
         table.methods(event)
     spent = time.process_time() - start
     yield Figure(f"methods of one workload among {_MACHINES} machines", spent, " s", 1)
+    whole = commands.seconds("methods", commands.REFERENCE)
+    yield Figure("`methods`, reference design", whole, " s", listed=True)

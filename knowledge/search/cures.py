@@ -187,7 +187,8 @@ def _tried(advice: Advice, changes: Changes) -> Advice:
         return advice_after(advice, changes.items())
     recent: dict[Hashable, Advice] = advice.once("trials of cures", dict)
     key = frozenset(changes.items())
-    trial = recent[key] = recent.pop(key, None) or advice_after(advice, changes.items())
+    trial = recent.pop(key, None)
+    recent[key] = trial = trial or advice_after(advice, changes.items())
     for old in [*recent][:-_MAX_KEPT]:
         recent.pop(old, None)
     return trial
