@@ -193,7 +193,8 @@ def test_prices_get_columns_and_ports_then_have_lines_of_their_own():
 
 def test_limits_that_come_with_a_tier_are_not_listed_as_unused_answers():
     text = "schema: 1\ntiers: [{name: Low, survive: {site: no}, disaster: {outage: 3 d}}]\n"
-    text += "sites: [{name: S, host_release: 2025}]\nworkloads: [{name: A, site: S, product: other, tier: Low%s}]"
+    text += "sites: [{name: S, host_release: 2025}]\n"
+    text += "workloads: [{name: A, site: S, product: other, tier: Low%s}]"
     inherited, own = (
         chapter(report(recommended(parse(text % more).design, AS_OF), "en"), "Not checked")
         for more in ("", ", disaster: {outage: 2 d}")
