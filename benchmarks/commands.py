@@ -44,10 +44,16 @@ def figures() -> Iterator[Figure]:
         file = Path(folder) / "design.yaml"
         for what, design, most in (
             ("38 workloads", few, 2.0),
-            ("200 distinct workloads", estates.distinct(200), None),
+            ("200 distinct workloads", estates.distinct(200), 5.0),
         ):
             file.write_text(write(design), encoding="utf-8", newline="\n")
             yield Figure(f"`report`, {what}", seconds("report", file), " s", most, listed=True)
+        inventory = _ROOT / "examples" / "vmware-inventory.csv"
+        text = imported([(inventory.name, inventory.read_bytes())], "en").design
+        file.write_text(text, encoding="utf-8", newline="\n")
+        ratio = seconds("report", file) / seconds("assess", file)
+        what = "`report`, imported example, of the time of `assess`"
+        yield Figure(what, ratio, " times", 2.5, listed=True)
         released = released_code(Path(folder))
         # drawn by the released code, which knows fewer questions
         subprocess.run([sys.executable, "-c", _WRITE_200, str(file)], cwd=released, check=True)

@@ -14,6 +14,7 @@ from knowledge.estate.planning.set_aside import SetAside, set_aside
 from knowledge.text.sentences import capitalised
 from knowledge.text.set_aside import lines_of
 
+_MAX_IGNORED = 10
 _CAPACITIES = (Kind.ARRAY_CAPACITY, Kind.HOST_CAPACITY)
 
 
@@ -22,10 +23,11 @@ def section(context: Context) -> Iterator[str]:
     skipped = (own for own in context.assessment.unchecked if not _is_ordered(context, own))
     checks = grouped((own.check, own.subject) for own in skipped)
     lines = [_line(context, check, subjects) for check, subjects in checks.items()]
-    ignored = [
-        own for own in set_aside(context.advice.design, context.answers) if _is_own(context, own)
-    ]
-    lines += map(escape, lines_of(ignored, context.language, context.plain_names))
+    ignored = entered_and_ignored(context)
+    if len(ignored) > _MAX_IGNORED:
+        lines.append(context.text("limits.ignored", count=f"{len(ignored):,}"))
+    else:
+        lines += map(escape, lines_of(ignored, context.language, context.plain_names))
     manual = any(fate.needs_operator for own in context.assessment.failures for fate in own.fates)
     keys = ("times", *["operator"] * manual, "licences", "others")
     yield bullets([*lines, *(context.text(f"limits.{key}") for key in keys)])
@@ -46,10 +48,14 @@ def _is_ordered(context: Context, skipped: Unchecked) -> bool:
     )
 
 
-def _is_own(context: Context, ignored: SetAside) -> bool:
-    """Whether somebody entered it for these machines, and it did not come with their tier."""
+def entered_and_ignored(context: Context) -> list[SetAside]:
+    """The answers without effect that somebody entered, unlike those that came with a tier."""
     design = context.advice.design
-    if ignored.entity != "workload":
-        return True
-    tiers = (tier_of(design, design.workload(name)) for name in ignored.names)
-    return any(not tier or tier.answers.get(ignored.question.id) != ignored.value for tier in tiers)
+
+    def is_entered(answer: SetAside) -> bool:
+        tiers = (tier_of(design, design.workload(name)) for name in answer.names)
+        key, value = answer.question.id, answer.value
+        return any(not tier or tier.answers.get(key) != value for tier in tiers)
+
+    ignored = set_aside(design, context.answers)
+    return [answer for answer in ignored if answer.entity != "workload" or is_entered(answer)]

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from documents.chapters.unchecked import entered_and_ignored
 from documents.writing.context import Context
-from documents.writing.markdown import escape, grid, heading, table
+from documents.writing.markdown import bullets, escape, grid, heading, table
 from facts.answers import Answer
 from facts.question_bank import by_id, questions
 from knowledge.text.explanation import network_asked
+from knowledge.text.set_aside import lines_of
 
 _NOWHERE = "—"
 _DESCRIPTIVE = ("site", "product", "guest_system", "processors", "memory", "disk_gb")
@@ -32,6 +34,10 @@ def answers(context: Context) -> Iterator[str]:
             yield from tables
             yield from _network_plans(context) if entity == "site" else ()
     yield from _workloads(context)
+    ignored = entered_and_ignored(context)
+    if lines := lines_of(ignored, context.language, context.plain_names):
+        yield heading(2, context.text("report.answers.set-aside"))
+        yield bullets(map(escape, lines))
 
 
 def _workloads(context: Context) -> Iterator[str]:

@@ -98,7 +98,8 @@ def _description(
         return "all", ""
     if shared := next(_shared(blueprint, own, others, language), None):
         return shared
-    if 0 < len(exceptions := _names(blueprint, others, own)) <= _MAX_EXCEPTIONS:
+    exceptions = [] if others[_SEVERAL:] else _names(blueprint, others, own)
+    if 0 < len(exceptions) <= _MAX_EXCEPTIONS:
         return "except", enumeration(exceptions, language)
     if names and len(names) <= _SEVERAL:
         return "names", enumeration(names, language)
@@ -148,7 +149,10 @@ def _names(
     systems = [system_of(blueprint, workload, vm) for workload, vm in pairs]
     if systems.count("") > _FEW:
         return []
-    rest = [(other, vm) for other in others for vm in other.own_machines]
+    # the name of a workload is unique, unlike what a list says of a machine
+    typed = all(name in ("", own.name) for (own, _), name in zip(pairs, systems, strict=True))
+    typed &= not any(blueprint.entities[own.name].has_generated_name for own in workloads)
+    rest = [] if typed else [(other, vm) for other in others for vm in other.own_machines]
     taken = {system_of(blueprint, other, vm) for other, vm in rest}
     taken |= {own.purpose for other, vm in rest if (own := listed_machine(blueprint, other, vm))}
     names = []
