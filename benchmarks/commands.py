@@ -18,6 +18,7 @@ from pathlib import Path
 
 from benchmarks import estates
 from benchmarks.figures import Figure
+from documents.summaries.imported_inventory import imported
 from facts.design_file import write
 from start import child_environment
 from tests.support.large_design import large_design

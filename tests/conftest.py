@@ -102,15 +102,6 @@ def full() -> bool:
 
 
 @pytest.fixture
-def nothing_searched() -> Iterator[None]:
-    """Reports as of designs too large for searches, which take most of the time of the others."""
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("knowledge.search.what_if.analysis._MAX_JUDGED", 0)
-        patch.setattr("documents.explanations.still_open.BUDGET", 0)
-        yield
-
-
-@pytest.fixture
 def nothing_weighed() -> Iterator[None]:
     """On the page, open questions sorted by the decisions on them, as beyond its budget.
 

@@ -9,7 +9,7 @@ from itertools import groupby
 from typing import TypeVar
 
 from documents.writing.grouping import grouped
-from documents.writing.markdown import Caption, Status, Tone, escape, heading, prose, status, table
+from documents.writing.markdown import Caption, Status, Tone, escape, prose, status, table
 from facts.answers import Answer, resolve
 from facts.question_bank import Question, Value, by_id
 from knowledge.advice import Advice, DecisionTaken, Option, Reason
@@ -46,14 +46,11 @@ from knowledge.text.sentences import (
 )
 from knowledge.verdicts import FIRM
 
-_T = TypeVar("_T")
 _H = TypeVar("_H", bound=Hashable)
 _LAYERS = ("pair", "guest_layer", "host_layer")
 _CAPTIONED = ("ja",)
 _BOTH_LAYERS = "documents.decision.both-layers"
 _MAX_NAMES = 4
-_SLACK = 1.5
-"""By how much a limit may be passed before shortening is worth the reader's detour."""
 
 
 @dataclass
@@ -104,14 +101,6 @@ class Context:
     numbering: Numbering = field(default_factory=Numbering)
     drawings: Mapping[str, str] = field(default_factory=dict)
     """The addresses of the pictures, by the names of their views."""
-    labels: dict[tuple[str, ...], str] = field(default_factory=dict)
-    """The short label of each long list of names."""
-    lists: dict[str, tuple[str, ...]] = field(default_factory=dict)
-    """The shortened lists that the current part has yet to print in full, by their labels."""
-    overflow: list[str] = field(default_factory=list)
-    """Blocks for which the main text has no room."""
-    full_names: bool = False
-    """Whether the document has no place for lists."""
 
     def __post_init__(self) -> None:
         """Have the citations marked in the language of the document."""
@@ -163,26 +152,6 @@ class Context:
     def vms(self, count: int) -> str:
         """A number of virtual machines."""
         return vm_count(count, self.language)
-
-    def shortened(
-        self, title: str, entries: Sequence[_T], limit: int, render: Callable[[Sequence[_T]], str]
-    ) -> Iterator[str]:
-        """The first items; the others continue at the end of the report, unless they are few."""
-        if len(entries) <= limit * _SLACK:
-            limit = len(entries)
-        yield render(entries[:limit])
-        if rest := entries[limit:]:
-            self.overflow += [
-                heading(3, self.text("rationale.continuation", title=title)),
-                render(rest),
-            ]
-            yield self.text("rationale.continued", shown=limit, count=len(entries))
-
-    def short_table(
-        self, title: str, head: Sequence[str], rows: Sequence[Sequence[str]], limit: int
-    ) -> Iterator[str]:
-        """A table that continues at the end of the report after ``limit`` rows."""
-        return self.shortened(title, rows, limit, lambda part: table(head, part))
 
     @cached_property
     def blueprint(self) -> Blueprint:
@@ -240,17 +209,6 @@ class Context:
     def has_captions(self) -> bool:
         """Whether tables are numbered and have titles, so that they need no heading."""
         return self.language in _CAPTIONED
-
-    def for_each(self, alike: Mapping[str, Sequence[str]]) -> list[str]:
-        """Each text after its workloads; the largest of several groups comes last, as the rest."""
-        sizes = {text: self.count(names) for text, names in alike.items()}
-        rest = max(sizes, key=sizes.__getitem__, default="")
-        if len(alike) < 2 or sizes[rest] <= _MAX_NAMES:
-            rest = ""
-        named = {text: self.whom(sorted(names)) for text, names in alike.items() if text != rest}
-        if rest:
-            named[rest] = self.text("rationale.whom.rest", count=f"{sizes[rest]:,}")
-        return [self.text("rationale.each", whom=whom, what=text) for text, whom in named.items()]
 
     def count(self, names: Iterable[str]) -> int:
         """How many machines the customer has in some workloads."""
@@ -376,10 +334,6 @@ class Context:
     def topic(self, topic: str) -> str:
         """What is decided, as a noun phrase."""
         return prose(decision_label(topic, self.language))
-
-    def layers_or_topic(self, topic: str) -> str:
-        """Like ``topic``, but the two layers, which are judged together, have one name."""
-        return self.text(_BOTH_LAYERS) if topic in _LAYERS else self.topic(topic)
 
     def areas(self, topics: Iterable[str]) -> list[str]:
         """The areas that some topics belong to; the decisions on one network share one."""

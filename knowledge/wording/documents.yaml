@@ -5,18 +5,10 @@ join.parts: {en: "; ", ja: " / "}
 join.of: {en: "{what} ({who})", ja: "{what} ({who})"}
 join.assumed: {en: "{what} (assumed)", ja: "{what} (仮定)"}
 
-
 decision.both-layers: {en: Protection within the site, ja: サイト内の保護}
 verdict.between: {en: "{undetermined}: {low} at worst, {high} at best", ja: "{undetermined} (回答により「{low}」から「{high}」まで変わる)"}
 
 checks.none-assumed: {en: No single assumed answer would change a decision., ja: 仮定した回答に、単独で決定を左右するものはない。}
-checks.answer: {en: "{what}: {value}", ja: "{what}: {value}"}
-checks.too-many:
-  en: This design has too many assumptions to test them one by one here. For a single decision, `advise.py hangs-on` and the screen show which answers would change it.
-  ja: 本設計は仮定した回答が多く、決定への影響を個別には確認していない。決定を左右する回答は、決定ごとに `advise.py hangs-on` または画面の判定結果で確認できる。
-checks.about-all:
-  en: "This is what would be chosen if one of these answers is different. Of workloads with the same answers, only the first is listed."
-  ja: 次の回答が実際と異なる場合に採用する選択肢を示す。同じ内容のワークロードは、最初の 1 件だけを示す。
 checks.title: {en: "{what}: {option}", ja: "{what}: {option}"}
 hangs-on.assumed: {en: Assumed answers that would change the decision, ja: 決定を左右する回答 (仮定した回答)}
 hangs-on.others: {en: Other answers that would change the decision, ja: 決定を左右する回答 (その他の回答)}
@@ -27,7 +19,6 @@ what-if.now: {en: "Verdict at present: {verdict}.", ja: "現在の判定: {verdi
 what-if.good: {en: No change is needed., ja: 変更は不要である。}
 what-if.all-good: {en: Every option is already suitable., ja: すべての選択肢が適合している。}
 what-if.found: {en: "{said}.", ja: "{said}。"}
-checks.decision: {en: "**{what}: {option}**", ja: "**{what}: {option}**"}
 
 chain.number: {en: "R{n}", ja: "R{n}"}
 chain.option: {en: "{option}: {verdict}{mark}. {parts}", ja: "{option}: {verdict}{mark}。{parts}"}

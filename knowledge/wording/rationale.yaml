@@ -1,5 +1,4 @@
 # The reasoning of the report. What stands in braces is filled in, as Markdown.
-section.topology: {en: Topology, ja: 全体構成}
 section.platform: {en: "Cluster and storage", ja: "クラスターとストレージ"}
 section.networks: {en: "Networks", ja: "ネットワーク"}
 section.replica: {en: Hyper-V Replica, ja: Hyper-V レプリカ}
@@ -26,33 +25,11 @@ section.assumptions: {en: Assumptions to confirm, ja: 前提条件}
 section.arithmetic: {en: "How the capacity is calculated", ja: "容量の算定根拠"}
 engineer: {en: Notes for the engineer, ja: 構築担当者向けの補足資料}
 
-whom.rest: {en: "the other {count} VMs", ja: "その他の {count} 台"}
-lists: {en: Names in full, ja: 省略した名前の一覧}
-lists.where: {en: "Shortened lists of names stand in full under “Lists and continued tables”.", ja: "省略した名前は、「一覧と表の続き」の章にすべて示す。"}
-list: {en: "**{label}**: {names}", ja: "**{label}**: {names}"}
-unsupported: {en: Machines whose support is missing or unconfirmed, ja: サポート対象外またはサポート状況が未確認の仮想マシン}
-continued: {en: "These are {shown} of {count} entries; the others follow under “Lists and continued tables”.", ja: "全 {count} 件のうち {shown} 件を示した。残りは「一覧と表の続き」の章に示す。"}
-continuation: {en: "{title} (continued)", ja: "{title} (続き)"}
-role.member: {en: in service, ja: 稼働系}
-role.standby: {en: running standby, ja: 待機系 (常時起動)}
-role.witness: {en: witness, ja: クォーラム監視用}
-role.new: {en: "{role}, new", ja: "{role}、新規"}
 
-stretched: {en: The hosts stand in two locations., ja: ホストは 2 か所に分けて設置する。}
 campus: {en: campus cluster, ja: キャンパス クラスター}
-decide.answer: {en: "**Answer**: {what}", ja: "**要回答**: {what}"}
-decide.proposed: {en: "**Confirm what is proposed** where nothing was specified: {what} (chapters 3 and 4).", ja: "**提案内容の確認**: {what}は、指定がないため本書で提案した (3 章、4 章)。"}
-decide.provide: {en: "**Provide or confirm**: {what}.", ja: "**前提条件の確認**: {what}。"}
-decide.replica-building: {en: "**Consider** Hyper-V Replica to the second building instead. It needs no mirrored storage and is failed over by hand; that design {status}.", ja: "**代替案の検討**: 2 つ目の建物に Hyper-V レプリカを置く案もある (判定: {status})。ストレージの同期は不要だが、切り替えは手動になる。"}
-decide.risks: {en: "**Accept or remove the {count} risks** of chapter 5, beginning with {what}.", ja: "**リスクの受容または対策**: {what}など {count} 件 (5 章)。"}
-decide.approve: {en: "**Approve** the order list (chapter 4) and the assumptions (chapter 5).", ja: "**承認**: 調達品 (4 章) と仮定 (5 章)。"}
-decide.risk: {en: "**Accept or remove the risk** {what} (chapter 5).", ja: "**リスクの受容または対策**: {what}(5 章)。"}
-decide.few-risks: {en: "**Accept or remove the {count} risks** of chapter 5: {what}.", ja: "**リスクの受容または対策**: {what}の {count} 件 (5 章)。"}
-section.stated: {en: Further stated answers, ja: そのほかの指定条件}
 section.upgrade: {en: Upgrade of the hosts, ja: ホストのアップグレード}
 no-sizes: {en: "No sizes of machines are given, so the capacity is not calculated.", ja: 仮想マシンのサイズが提示されていないため、容量は算定していない。}
 no-rows: {en: No requirement is stated that could be checked., ja: 判定の対象となる要件は提示されていない。}
-all-failures: {en: "The table includes failures that no requirement covers.", ja: 要件の対象としていない障害も含めて示す。}
 
 decided: {en: "{what}: {option}", ja: "{what}: {option}"}
 source.basis: {en: "(based on {marks})", ja: "(根拠: {marks})"}
@@ -74,7 +51,6 @@ no-option.closest: {en: "No option meets the requirements, so this is only the c
 closest: {en: "{option} (closest option)", ja: "{option} (次善の案)"}
 unanswered: {en: not possible as assumed, ja: 仮定した条件では採用不可}
 
-
 application.ag: {en: availability group, ja: 可用性グループ}
 application.ag-asynchronous: {en: availability group with asynchronous commit, ja: 非同期コミットの可用性グループ}
 application.ag-read-scale: {en: read-scale availability group, ja: 読み取りスケール可用性グループ}
@@ -93,44 +69,22 @@ copy.interval: {en: "{what} every {time}", ja: "{what} ({time}間隔)"}
 copy.synchronous: {en: "{what}, synchronous", ja: "{what} (同期)"}
 copy.asynchronous: {en: "{what}, asynchronous", ja: "{what} (非同期)"}
 
-
 risk.none: {en: No risk was found beyond the effects of failures., ja: 障害時の影響のほかに、特記するリスクはない。}
 risk.waiting: {en: "The risks at {sites} cannot be listed in full until the release and number of the hosts are known.", ja: "{sites}のリスクは、ホストのバージョンと台数が決まるまで確定できない。"}
 risk.unconfirmed: {en: "{what} (to be confirmed)", ja: "{what} (要確認)"}
 risk.possible: {en: "to be checked for {whom}", ja: "{whom}は該当するか要確認"}
 risk.for: {en: "For {names} – {said}", ja: "{names}: {said}"}
-risk.cases: {en: "The details for each follow under “Lists and continued tables”.", ja: "対象ごとの詳細は「一覧と表の続き」の章に示す。"}
-concerns: {en: "This concerns {whom}.", ja: "該当するのは{whom}である。"}
 not-required: {en: "{what} (not required)", ja: "{what} (要件外の参考値)"}
-licences: {en: "Have the reseller confirm the licence terms before ordering.", ja: "ライセンス条件は、発注前に販売店に確認する。"}
-to-order: {en: "**To order** – {what}", ja: "**調達品** – {what}"}
 each: {en: "{whom}: {what}", ja: "{whom}: {what}"}
-presumed: {en: "These effects presume the following: {what}.", ja: "上表の前提条件: {what}。"}
-outage.host-loss: {en: "**Outage when a host fails** – {what}", ja: "**ホスト障害時の停止時間** – {what}"}
-outage.location-loss: {en: "**Outage when one of the two locations is lost** – {what}", ja: "**2 か所のうち一方が被災したときの停止時間** – {what}"}
-outage.site-loss: {en: "**Outage when a site or location is lost** – {what}", ja: "**サイト被災時の停止時間** – {what}"}
-outage.isolation: {en: "**Outage while the site is cut off** – {what}", ja: "**回線障害 (サイトの孤立) 時の停止時間** – {what}"}
-outage.unknown: {en: "not known yet", ja: "未確定"}
-outage.unbounded: {en: "no known limit", ja: "上限は不明"}
-outage.not-required: {en: "no requirement", ja: "要件なし"}
 proposed.instances: {en: "Virtual machines at this site", ja: "このサイトの仮想マシンの台数"}
-proposed.hosts: {en: "the hosts", ja: "ホストの構成"}
-proposed.storage: {en: "the storage", ja: "ストレージ"}
-proposed.witness: {en: "the witness", ja: "クォーラム監視"}
-proposed.redundancy: {en: "redundant servers", ja: "サーバーの冗長化"}
-proposed.needs: {en: "what has to survive the loss of the site", ja: "災害対策の対象"}
-proposed.copies: {en: "where copies go", ja: "複製先"}
-proposed.other: {en: "further settings", ja: "その他の設定"}
 load.case: {en: "Memory ({case}): {fit}.", ja: "{case}の場合のメモリ: {fit}。"}
 load.left-out: {en: "No memory is stated for {whom}, so the real use is higher.", ja: "{whom}はメモリの記入がないため、実際の使用率はこれより高くなる。"}
-load.basis: {en: "The use includes any planned growth and, for disk space, the reserves below. Chapter 2 compares demand and supply.", ja: "使用率には、算定条件の増加率と、ディスクの予備領域を含む。必要量と供給量の比較は 2 章に示す。"}
 load.no-hosts: {en: "The size of the hosts is not stated, so their use is not calculated.", ja: "ホストのサイズが提示されていないため、使用率は算定していない。"}
 space.size: {en: "{gb} GB ({tb} TB)", ja: "{gb} GB ({tb} TB)"}
 space.at-least: {en: "at least {size}", ja: "{size}以上"}
 space.drives: {en: "{count} drives, {raw} TB raw, {resiliency}", ja: "{count} 台、物理容量 {raw} TB、{resiliency}"}
 space.left-out: {en: "No disk size is stated for {whom}.", ja: "{whom}は、ディスク容量の記入がないため含まない。"}
 space.units: {en: "The figures include any planned growth. GB are counted as Windows does, TB as drive manufacturers do.", ja: "増加の計画がある場合は、その分を含む。GB は Windows の表示 (2 進)、TB はドライブの製造元の表記 (10 進) による。"}
-assumed.about: {en: "Nobody has stated the following, so it is assumed. Please confirm it before ordering.", ja: "次の事項は提示がないため仮定した。発注前に確認が必要である。"}
 assumed.survive.host.yes: {en: "Service has to be restored automatically when a host fails.", ja: "ホストの障害時には、自動で復旧する必要がある。"}
 assumed.survive.site.no: {en: "Service need not survive the loss of the site.", ja: "サイトの被災時の業務継続は求めない。"}
 assumed.survive.site.yes: {en: "Service has to survive the loss of the site, because the design has a second place for it.", ja: "複製先にできる拠点があるため、災害対策の対象に含める。"}

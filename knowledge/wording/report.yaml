@@ -80,22 +80,7 @@ appendix.drawings: {en: Further drawings, ja: その他の構成図}
 appendix.machines: {en: "Virtual machines", ja: "仮想マシンの一覧"}
 appendix.details: {en: "Details of the design", ja: "設計の詳細"}
 
-summary.impossible:
-  en: "What cannot be built as stated"
-  ja: "指定どおりに構成できない項目と理由"
-refusal: {en: "**{names}**: {what}.", ja: "**{names}**: {what}。"}
-refusal.way-out: {en: "**Solution**: {said}.", ja: "**対応案**: {said}。"}
-summary.built: {en: Design overview, ja: 構成の概要}
 summary.line: {en: "**{name}**: {said}", ja: "**{name}**: {said}"}
-summary.site: {en: "{name} ({count} hosts, {release})", ja: "{name} (ホスト {count} 台、{release})"}
-summary.site.single: {en: "{name} (1 host, {release})", ja: "{name} (ホスト 1 台、{release})"}
-summary.host-cluster: {en: "A cluster restarts the machines of a failed host on the others. Shared storage: {storage}.", ja: "ホスト クラスターを構成し、障害時は残るホストで仮想マシンを再起動する。共有ストレージには{storage}を使用する。"}
-summary.witness: {en: "Quorum witness: {option}.", ja: "クォーラム監視は{option}とする。"}
-summary.standalone: {en: "No cluster, so the machines of a failed host do not restart by themselves.", ja: "クラスターは構成せず、スタンドアロンで運用する。"}
-summary.survives: {en: Effect of failures, ja: 障害時の影響}
-summary.provided: {en: "{name} (provided that {said})", ja: "{name} (条件: {said})"}
-summary.to-do: {en: "To decide", ja: "判断が必要な事項"}
-summary.risks: {en: Residual risks, ja: 残存リスク}
 buy.adapters: {en: "{site}: each host has {there} network ports and needs {adapters}.", ja: "{site}: 各ホストに NIC が {adapters} ポート必要であるが、{there} ポートしかない。"}
 range: {en: "{least} to {most}", ja: "{least}～{most}"}
 figure: {en: "Figure {n}: {name}", ja: "図 {n}　{name}"}
@@ -106,7 +91,6 @@ figure.omitted: {en: "{name}: the file for draw.io has the remaining pages ({n})
 figure.failure: {en: "{what} ({site})", ja: "{what} ({site})"}
 figure.replication: {en: Replication, ja: レプリケーション構成図}
 
-load.hosts: {en: "Hosts", ja: "ホスト"}
 load.volumes: {en: Disk space, ja: ボリュームの容量}
 load.copies: {en: Copies between sites, ja: サイト間の複製}
 load.failures: {en: State and action for each failure, ja: 障害ごとの状態と対応}
@@ -159,6 +143,4 @@ conflict.open: {en: "No reason to prefer one of these: {said}", ja: "どちら�
 conflict.by.house-rule: {en: "the setting on combined clustering decides, which advises against it unless changed", ja: "クラスターの併用に関する設定 (既定では推奨しない) による"}
 conflict.by.certainty: {en: it is stated more clearly, ja: 出典の記述がより明確なため}
 conflict.by.edition: {en: it is newer, ja: 版が新しいため}
-summary.limits: {en: "Not covered: the choice of backup products, security and access rights, performance tuning.", ja: "バックアップ製品の選定、セキュリティとアクセス権、性能調整は、本書の対象外とする。"}
-summary.assumptions: {en: Assumptions to confirm, ja: 確認が必要な仮定}
 answers.assumed: {en: Assumptions that decisions depend on, ja: 決定を左右する仮定}

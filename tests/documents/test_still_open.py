@@ -92,7 +92,6 @@ def test_a_design_without_sites_and_workloads_has_nothing_to_choose() -> None:
     assert "環境" in told
 
 
-@pytest.mark.usefixtures("nothing_searched")
 @pytest.mark.parametrize("example", ["guest-cluster-wish-2008r2", "fci-on-vhd-set-2019"])
 def test_asking_is_no_judgement(example: str, capsys: pytest.CaptureFixture[str]) -> None:
     """Also where a wish cannot be met, which the report ends with 1 for."""
