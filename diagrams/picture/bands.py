@@ -98,8 +98,12 @@ def _own_verdict(scene: Scene, band: Band, effect: Effect | None) -> Verdict | N
         for row in scene.verdicts.rows(names)
         if row.status in MISSED and not (band.sends and row.event is Event.SITE)
     ]
-    verdicts = (scene.verdicts.of_all(names, it) for it in (Event.SITE, Event.HOST)[band.sends :])
-    return scene.verdicts.of(missed, with_event=True) or next(filter(None, verdicts), None)
+    if missed:
+        return scene.verdicts.of(missed, with_event=True)
+    if not band.sends and (verdict := scene.verdicts.of_all(names, Event.SITE)):
+        # among the times for a host, one for the site must keep its event
+        return replace(verdict, achieved=verdict.achieved[:-1]) if scene.page.right else verdict
+    return scene.verdicts.of_all(names, Event.HOST)
 
 
 def _own(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip], effect: Effect | None) -> None:
@@ -120,7 +124,8 @@ def _own(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip], effect: Effe
             verdict = replace(verdict, achieved=forms)
         name = width_of(title[0], SIZE, bold=True) + 12
         method = width_of(fitting(note, room * 0.4), SIZE) + 12
-        wanted = max(room - name - method, min(room - name, 270), min(room * 0.4, 270))
+        short = width_of(fitting(note, 60), SIZE) + 14 * bool(fitting(note, 60))  # such as DAG
+        wanted = max(room - name - method, min(room - name - short, 270), min(room * 0.4, 270))
         if effect:
             least = width_of(verdict.achieved[-1], SIZE, bold=True) + 46
             wanted = max(room - name, min(room * 0.5, 330), min(least, room))
@@ -255,6 +260,9 @@ def _machines(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip]) -> None
             icons.vote(canvas, rect.right - 4, y, 26)
     if band.named and service.is_group and own[1:] and not any(it.members[1:] for it in own):
         scene.shown.add("apart")
+    hosts = sum(map(len, scene.topology.clusters[band.cluster].hosts))
+    if any(it.is_group and len(it.members) > hosts for it in band.services):
+        scene.shown.add("together")
 
 
 def _link(

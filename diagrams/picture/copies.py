@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from itertools import pairwise
+from itertools import chain, pairwise
 
 from diagrams import icons
 from diagrams.canvas import BLUE, CLEAR, INK, MUTED, Rect
@@ -13,12 +13,14 @@ from diagrams.picture.effects import is_elsewhere, starts
 from diagrams.picture.model import Copy, Texts, workloads_of
 from diagrams.picture.rows import Band
 from diagrams.picture.scene import Scene
-from diagrams.picture.verdicts import Verdict
+from diagrams.picture.verdicts import Verdict, longest
 from diagrams.picture.words import texts
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
-from knowledge.estate.capacity.failures import SWITCHES
+from knowledge.estate.capacity.failures import OWN_COPY, SWITCHES
 from knowledge.text.estate.systems import system_names
+
+_TAKEOVERS = {SWITCHES: "copy.takes-over", OWN_COPY: "copy.switched"}
 
 
 def draw_copies(scene: Scene, corridor: Rect) -> None:
@@ -53,7 +55,7 @@ def _between_controllers(scene: Scene, corridor: Rect, peers: Sequence[Band]) ->
     for (left, first), (right, second) in pairwise(rects):
         sites = [scene.topology.site_of(band.cluster).name for band in (first, second)]
         if sites[0] != sites[1] and scene.topology.share_directory(*sites):
-            broken = _is_interrupted(scene)
+            broken = _is_interrupted(scene, first, second)
             detail = scene.texts("copy.interrupted" if broken else "copy.asynchronous")
             way = (left.right, left.centre[1]), (right.left, left.centre[1])
             ends, ink = (band_key(first), band_key(second)), MUTED if broken else BLUE[0]
@@ -65,8 +67,15 @@ def _between_controllers(scene: Scene, corridor: Rect, peers: Sequence[Band]) ->
                 )
 
 
-def _is_interrupted(scene: Scene) -> bool:
-    return scene.incident is not None and scene.incident.id in ("isolation", "site")
+def _is_interrupted(scene: Scene, *ends: Band) -> bool:
+    """Whether the line is down, or no host is left at one end."""
+    if (incident := scene.incident) is None:
+        return False
+    clusters = [scene.topology.cluster(band.cluster) for band in ends]
+    return incident.id in ("isolation", "site") or any(
+        (stopped := incident.stopped_hosts(it)) and stopped.issuperset(chain(*it.hosts))
+        for it in clusters
+    )
 
 
 def _has_broker(scene: Scene, band: Band) -> bool:
@@ -92,10 +101,10 @@ def _arrow(scene: Scene, corridor: Rect, senders: list[Band], receivers: list[Ba
     meaning = "sync" if solid else "copy"
     if effect and is_elsewhere(effect.fate) and starts(effect.fate):
         ink, solid, mutual, meaning = INK, True, False, "takeover"
-        detail = scene.texts("copy.takes-over" if effect.fate.what == SWITCHES else "copy.by-hand")
-        if effect.fate.what != SWITCHES and (step := _step(scene, receiver)):
-            detail = scene.texts("copy.step", number=step)
-    elif _is_interrupted(scene):
+        detail = scene.texts(_TAKEOVERS.get(effect.fate.what, "copy.by-hand"))
+        if effect.fate.what != SWITCHES:
+            detail = _steps(scene, receiver) or detail
+    elif _is_interrupted(scene, sender, receiver):
         ink, detail = MUTED, scene.texts("copy.interrupted")
     scene.shown.add(meaning)
     with canvas.part("copy", sender.cluster, sum(len(copy.members) for copy in copies)):
@@ -111,22 +120,25 @@ def _arrow(scene: Scene, corridor: Rect, senders: list[Band], receivers: list[Ba
                 icons.broker(canvas, x, y)
 
 
-def _step(scene: Scene, band: Band) -> int:
-    """When a band is started among those that are started by hand; 0 if no order is needed."""
+def _steps(scene: Scene, band: Band) -> Texts:
+    """When a band is started among those that are started by hand; empty if no order is needed."""
     blueprint, depths = scene.topology.blueprint, dict[str, int]()
     for name in blueprint.workloads:  # providers come first
         providers = (it for need in blueprint.dependencies[name] for it in need.providers)
         depths[name] = 1 + max((depths.get(it, 0) for it in providers), default=0)
     steps = {
-        other.row: max(depths[name] for name in workloads_of(other.services))
+        other.row: {depths[name] for name in workloads_of(other.services)}
         for other in scene.page.bands
         if other.received
         and (effect := effect_on(scene, other))
         and is_elsewhere(effect.fate)
         and effect.fate.what != SWITCHES
     }
-    order = sorted({*steps.values()})
-    return order.index(steps[band.row]) + 1 if order[1:] else 0
+    order = sorted({depth for own in steps.values() for depth in own})
+    first, last = (order.index(end(steps[band.row])) + 1 for end in (min, max))
+    if first < last:
+        return scene.texts("copy.steps", first=first, last=last)
+    return scene.texts("copy.step", number=first) if order[1:] else ()
 
 
 def _data_lost(scene: Scene, corridor: Rect) -> None:
@@ -143,8 +155,10 @@ def _data_lost(scene: Scene, corridor: Rect) -> None:
     heading, limits = scene.texts("data-lost"), [it for it in rows if it.measure is Measure.RPO]
     alike = len({(it.required, it.status) for it in limits}) == 1
     is_common = alike and {it.workload for it in limits} >= required
-    if limits and not is_common:  # the missed or strictest limit, under the name of its system
-        first = min(limits, key=lambda row: (row.status.rank, row.required or 0))
+    if (
+        limits and not is_common
+    ):  # the missed limit or the greatest loss, under the name of its system
+        first = min(limits, key=lambda row: (row.status.rank, -longest(row)))
         limits = [it for it in limits if (it.status, it.required) == (first.status, first.required)]
         blueprint = scene.topology.blueprint
         workloads = (blueprint.workloads[row.workload] for row in limits)

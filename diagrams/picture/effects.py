@@ -16,6 +16,7 @@ from diagrams.picture.verdicts import (
     TIMED,
     Verdict,
     Verdicts,
+    cause_of,
     deciding,
     is_agreed,
     is_in_doubt,
@@ -23,7 +24,7 @@ from diagrams.picture.verdicts import (
 )
 from diagrams.picture.words import text, texts
 from knowledge.estate.assessment.evaluate import Assessment
-from knowledge.estate.assessment.model import Row, Status, worst
+from knowledge.estate.assessment.model import Measure, Row, Status, worst
 from knowledge.estate.assessment.required_failures import is_about
 from knowledge.estate.blueprint.model import CONTROLLER
 from knowledge.estate.capacity.failures import (
@@ -34,12 +35,15 @@ from knowledge.estate.capacity.failures import (
     OPEN,
     OWN_COPY,
     SITE_LOSSES,
+    SWITCHES,
     UNAFFECTED,
     Failure,
     Fate,
 )
 from knowledge.text.estate.assessment import span_text
 from knowledge.text.estate.failures import acts_text, failure_text
+from knowledge.text.estate.places import building_names
+from knowledge.text.estate.systems import system_name
 
 _LOST_LOCATION = {"place": 0, "larger-place": 0, "place-and-host": 0, "smaller-place": 1}
 _WHOLE_SITE = ("site", "storage", "switch", "line", "isolation", *_LOST_LOCATION)
@@ -158,7 +162,7 @@ class Incident:
         if (fate := self.fate(cluster, [row.workload] if row else names)) is None:
             return None
         words, verdicts = self._fate_words(fate), self._verdicts
-        words = (*(verdicts.cause(row) if row else ()), *words)
+        words = (*(cause_of(row, self._language) if row else ()), *words)
         # the requirement shown is that of the workloads whose time is shown
         own = [it for it in rows if it.workload in fate.workloads and it.measure in TIMED]
         has_cause = row and (row.measure not in TIMED or is_in_doubt(row))
@@ -192,6 +196,13 @@ class Incident:
             return texts("verdict.unbounded" if is_elsewhere(fate) else "fate.uncertain", language)
         key = "from-backup" if fate.from_image == "restore-backup" else fate.what
         times = span_text(fate.outage, language), time_text(fate.outage[1], language)
+        if fate.waits_for and fate.what == SWITCHES:
+            blueprint = self._assessment.blueprint
+            name = system_name(
+                blueprint, map(blueprint.workloads.__getitem__, fate.waits_for), language
+            )
+            waits = (texts("fate.waits", language, name=name, time=time) for time in times)
+            return (*(form for forms in zip(*waits, strict=True) for form in forms), times[1])
         return (*(text(f"fate.{key}", language, time=time) for time in times), times[1])
 
     def votes(self, cluster: str) -> Texts:
@@ -225,13 +236,17 @@ class Incident:
         what = [failure_text(failure, language)]
         if self.id == "site":
             what = [text("if.named-site", language, site=failure.site), text("if.site", language)]
+        elif self.id in SITE_LOSSES:
+            names = building_names(self._assessment.blueprint.sites[failure.site], language)
+            what.insert(0, text("if.named-site", language, site=names[_LOST_LOCATION[self.id]]))
         elif len(self._assessment.blueprint.clusters) > 1:
             place = failure.site if self.id in _WHOLE_SITE else failure.label
             what.insert(0, text("failure.at", language, what=what[0], place=place))
         effects = self.summary()
-        status = worst(row.status for row in self._rows(name for _, name in self._fates))
-        if status in MISSED:
+        rows = self._rows(name for _, name in self._fates)
+        if (status := worst(row.status for row in rows)) in MISSED:
             key = "effect.missed" if status is Status.NOT_MET else "effect.at-risk"
+            key += ".rpo" * all(it.measure is Measure.RPO for it in rows if it.status in MISSED)
             effects = tuple(text(key, language, effect=effect) for effect in effects)
         titles = (
             text("failure", language, what=cause, effect=effect)

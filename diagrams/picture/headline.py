@@ -9,12 +9,14 @@ from diagrams.picture.model import Texts
 from diagrams.picture.verdicts import (
     MISSED,
     TIMED,
+    cause_of,
     deciding,
     event_key,
     is_agreed,
     is_in_doubt,
     longest,
     machines_of,
+    recovers_alike,
     time_text,
 )
 from diagrams.picture.words import text, texts
@@ -93,7 +95,14 @@ def _met(
     blueprint, event = assessment.blueprint, rows[0].event
     # the loss of a whole site is the stronger promise
     rows = [row for row in rows if not row.one_location] or rows
-    names = {row.workload for row in rows}
+    names, homes = (
+        {row.workload for row in rows},
+        {blueprint.workloads[it.workload].site for it in rows},
+    )
+    # what returns without a requirement is counted too
+    here = [it for it in own if event is Event.HOST or (event is Event.SITE and it.site in homes)]
+    unasked = {workload.name for workload in here}.difference(names, unsettled)
+    names.update(name for name in unasked if recovers_alike(assessment, name, rows))
     covered = [workload for workload in own if workload.name in names]
     sites, count = sorted({workload.site for workload in covered}), _machines(covered)
     if event is Event.ISOLATION:
@@ -126,19 +135,34 @@ def _met(
         the_site = text("headline.main-site", language)
     plain = [claim(site, target) for target in places for site in (sites[0], the_site)]
     full = claim(sites[0], places[0], _loss(assessment, covered, event, language))
-    if not others:
-        return (full, *plain)
-    if waiting := [workload for workload in others if workload.name in unsettled]:
-        others, keys = waiting, ["exception.open"]
-    elif its == "machines" and len({workload.site for workload in others}) == 1:
+    waiting = [workload for workload in others if workload.name in unsettled]
+    down = [
+        workload
+        for workload in others
+        if workload.name not in unsettled and not _returns(assessment, workload, rows[0])
+    ]
+    claims = [full, *plain]
+    if waiting:
+        name = _named(blueprint, waiting, language)[0]
+        claims = [text("exception.open", language, claim=it, name=name) for it in claims]
+    if not down:
+        return (*claims, *plain[-1:] * bool(waiting))
+    if its == "machines" and len({workload.site for workload in down}) == 1:
         keys = ["exception.site"]
     else:
-        agreed = event is Event.SITE and is_agreed(blueprint, (it.name for it in others))
+        agreed = event is Event.SITE and is_agreed(blueprint, (it.name for it in down))
         keys = ["exception.agreed", "exception"][not agreed :]
-    forms = [(keys[0], full), *((key, form) for form in plain for key in keys)]
+    forms = [(keys[0], claims[0]), *((key, form) for form in claims[1:] for key in keys)]
     forms += [("exception.short", form) for form in plain if not (waiting or sites[1:])]
-    rest = {"count": _machines(others), "site": others[0].site}
-    return (*(text(key, language, claim=form, **rest) for key, form in forms), *plain)
+    rest = {"count": _machines(down), "site": down[0].site}
+    return (*(text(key, language, claim=form, **rest) for key, form in forms), plain[-1])
+
+
+def _returns(assessment: Assessment, workload: Workload, like: Row) -> bool:
+    """Whether a workload comes back at all after the event of a row."""
+    own = assessment.recovery(workload.name, like.event, Measure.RTO)
+    is_same_loss = like.one_location or not own.one_location
+    return own.achieved is not None and own.achieved[0] < inf and is_same_loss
 
 
 def _loss(assessment: Assessment, covered: Sequence[Workload], event: Event, language: str) -> str:
@@ -217,11 +241,13 @@ def _missed(blueprint: Blueprint, missed: Sequence[Row], language: str) -> Texts
     figures["event"] = text(f"when.{event_key(row)}", language, site=site)
     figures["measure"] = measure = phrase(f"assessment.measure.{row.measure}", language)
     whats = [text(f"headline.missed.{key}", language, name=it, **figures) for it in names if it]
-    reason = first_sentence(reason_text(row, language, named=False), language).rstrip(".。")
+    cause = next(iter(cause_of(row, language)), "")
     if key in ("doubt", "other") and names[0]:
-        whats.insert(0, text("headline.missed.reason", language, name=names[0], reason=reason))
-    elif key in ("survival", "data", "uncertain", "platform") and whats:
-        whats.insert(0, text("headline.missed.because", language, what=whats[0], reason=reason))
+        reason = first_sentence(reason_text(row, language, named=False), language).rstrip(".。")
+        reasoned = text("headline.missed.reason", language, name=names[0], reason=cause or reason)
+        whats.insert(0, reasoned)
+    elif cause and whats:
+        whats.insert(0, text("headline.missed.because", language, what=whats[0], reason=cause))
     forms = [
         text(f"headline.missed.{row.status}", language, what=what) for what in whats or [measure]
     ]

@@ -175,8 +175,8 @@ def copy_arrow(
             1.4,
             ends=(RAIL, ends[0]),
         )
-    canvas.text((middle, y - 19), room, words[0], ink, bold=True, align="centre", on=key)
-    canvas.text((middle, y + 19), room, words[1], ink, align="centre", on=key)
+    canvas.text((middle, y - 17), room, words[0], ink, bold=True, align="centre", on=key)
+    canvas.text((middle, y + 16), room, words[1], ink, align="centre", on=key)
 
 
 def two_lines(canvas: Canvas, at: Point, room: float, name: Texts, note: Texts) -> None:

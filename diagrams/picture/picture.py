@@ -66,6 +66,12 @@ class Picture:
     def headline(self, index: int) -> Texts:
         """Of three or more sites, a page with clusters speaks of the site on its left."""
         page = self.pages[index] if self.pages else None
+        if isinstance(page, Page) and index and page.right and page.right[0].name == "/off-site":
+            restored = [it for band in page.bands if band.received for it in band.services]
+            return tuple(
+                text("headline.restore", self.language, site=page.left[0].site, name=name)
+                for name in self.topology.names(restored)
+            )
         if isinstance(page, Page) and len(self.topology.sites) > 2:
             own = [it for band in page.bands if band.sends for it in band.services]
             if own and all(service.kind == "replica" for service in own):
@@ -126,7 +132,11 @@ class Picture:
             if places.aside:
                 self._aside(scene, places.aside)
             shown = scene.shown
-            note = texts("legend.apart", self.language) if "apart" in shown else ()
+            note = (
+                texts("legend.apart", self.language)
+                if "apart" in shown and "together" not in shown
+                else ()
+            )
             if incident:
                 shown, note = shown - {"paths", "via"} | {LOST}, incident.acts()
             draw_legend(canvas, self.language, shown, note, note_first=bool(incident))
@@ -146,9 +156,11 @@ class Picture:
             taken = canvas.text((WIDTH - MARGIN, 36), 560, stamp, colour, align="right")
             title = incident.title() if incident else self.headline(index)
             room = WIDTH - 2 * MARGIN - taken - 24
-            # a cause or an exception matters more than a large headline
-            wanted = title[: 1 if self.topology.missed else 3]
-            sizes = (it for it in (26, 24) if fitting(wanted, room, it, bold=True))
+            # the last form drops the exceptions, which matter more than a large headline
+            wanted = title[: 2 if self.topology.missed and not incident else -1] or title
+            sizes = (
+                it for form in wanted for it in (26, 24) if fitting([form], room, it, bold=True)
+            )
             size = 30 if fitting(title[:1], room, 30, bold=True) else next(sizes, 0)
             pairs = (in_two_lines(form, room, 24) for form in title[:3] * (not size))
             if lines := next(filter(None, pairs), []):

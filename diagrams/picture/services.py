@@ -94,7 +94,7 @@ def _service(blueprint: Blueprint, workload: Workload, language: str) -> Service
     return Service(
         kind,
         title,
-        _method(workload, kind, len(here), language),
+        _method(blueprint, workload, kind, len(here), language),
         (workload.name,),
         workload.cluster,
         tuple(_members(workload, kind, here, language)),
@@ -117,10 +117,13 @@ def _kind(workload: Workload) -> str:
     return "restart" if managed and workload.host_layer in RESTARTING else "unprotected"
 
 
-def _method(workload: Workload, kind: str, members: int, language: str) -> Texts:
+def _method(
+    blueprint: Blueprint, workload: Workload, kind: str, members: int, language: str
+) -> Texts:
     """How it is protected on its own cluster; the mode of a remote replica belongs to its copy."""
     if workload.deployment == "ag" and workload.guest_layer == "application" and members > 1:
-        return texts("method.ag-synchronous", language)
+        stretched = blueprint.clusters[workload.cluster].stretched
+        return texts("method.ag-stretched" if stretched else "method.ag-synchronous", language)
     if members == 1 and workload.copy and workload.copy.kind == "log-shipping":
         return texts("method.log-shipping", language)
     if members == 1 and kind == "servers":  # its partner is at another site

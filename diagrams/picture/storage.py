@@ -283,6 +283,9 @@ def _outside(scene: Scene, strip: Rect) -> None:
                 scene.canvas.line(
                     _way_down(frame, rect, beside=count == 1), STEEL, ends=(frame.key, key)
                 )
+        for frame in filter(scene.is_lost, users[place] * (count == 1)):
+            if frame.site.stretched:
+                marks.cross(scene.canvas, *_way_down(frame, rect, beside=True)[1], 11)
         with scene.canvas.part("witness", place, len(witnesses), key=key):
             scene.canvas.box(rect, GROUND, STEEL)
             item = witness_item(witnesses, witnesses[0].kind, topology.language)

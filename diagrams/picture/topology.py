@@ -8,11 +8,12 @@ from math import ceil
 from diagrams.picture.headline import headline
 from diagrams.picture.model import Cluster, Line, Site, Texts, Topology
 from diagrams.picture.services import services, witness_of
-from diagrams.picture.verdicts import MISSED, event_key
+from diagrams.picture.verdicts import MISSED, TIMED, event_key
 from diagrams.picture.words import text, texts
+from facts.cluster_plan import GENERAL
 from facts.question_bank import by_id
 from knowledge.estate.assessment.evaluate import Assessment
-from knowledge.estate.assessment.model import Measure, worst
+from knowledge.estate.assessment.model import Measure, Row, Status, worst
 from knowledge.estate.blueprint import model
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.parts import AZURE, PartKind
@@ -42,7 +43,7 @@ def topology(assessment: Assessment, language: str) -> Topology:
     return Topology(
         language,
         headline(assessment, language),
-        text(f"stamp.{assessment.status}", language),
+        _stamp(assessment, language),
         assessment.status in MISSED,
         sites,
         clusters,
@@ -53,6 +54,23 @@ def topology(assessment: Assessment, language: str) -> Topology:
     )
 
 
+def _stamp(assessment: Assessment, language: str) -> str:
+    """The status of the design; if that is open, what is open."""
+    rows = (row for row in assessment.rows if row.status is Status.UNKNOWN)
+    first, *others = dict.fromkeys(_open_point(row, language) for row in rows) or [""]
+    what = text("comma", language).join((first, *others[:1])) + "…" * bool(others[1:])
+    what = what or text("stamp.recovery", language)
+    return text(f"stamp.{assessment.status}", language, what=what)
+
+
+def _open_point(row: Row, language: str) -> str:
+    key = "recovery" if row.measure in (*TIMED, Measure.RPO) else row.measure
+    return (
+        *texts(f"stamp.{key}", language),
+        phrase(f"assessment.measure.{row.measure}", language),
+    )[0]
+
+
 def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> Cluster:
     blueprint, host, storage = assessment.blueprint, cluster.host, cluster.storage
     counts = hosts_by_location(cluster)
@@ -61,8 +79,7 @@ def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> C
     count = " + ".join(map(str, counts))
     kind = "stretched" if cluster.stretched else "failover" if cluster.clustered else "standalone"
     kind = "named" if len(cluster.plan) > 1 else kind
-    # a name is cut at its end, but it is the end that tells the clusters of a site apart
-    name = {"name": cluster.name, "end": cluster.name.removeprefix(cluster.site)}
+    name = {"name": cluster.name, "end": _short_name(cluster, language)}
     title = texts(f"cluster.{kind}", language, count=1 if count == "1" else count, **name)
     if not cluster.hosts:
         title = texts("cluster.uncounted" + "-standalone" * (not cluster.clustered), language)
@@ -97,6 +114,15 @@ def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> C
     )
 
 
+def _short_name(cluster: model.Cluster, language: str) -> str:
+    """Its name without that of its site: its purpose, and its number among those that have it."""
+    groups = [planned.group for planned in cluster.plan]
+    number = groups[: cluster.position].count(cluster.purpose) + 1
+    if cluster.purpose == GENERAL:
+        return text("cluster.number", language, number=number)
+    return cluster.purpose + f"-{number}" * (groups.count(cluster.purpose) > 1)
+
+
 def _owned_hosts(blueprint: Blueprint, cluster: model.Cluster) -> int:
     terms, hosts = blueprint.terms.at(cluster.site), cluster.hosts or 0
     if "servers" in terms.owned:
@@ -118,9 +144,9 @@ def _shortage(assessment: Assessment, cluster: str, language: str) -> Texts:
     if len(names) == 1 and rows[0].measure is Measure.MEMORY and rows[0].achieved:
         needed, offered = rows[0].required or 0, int(rows[0].achieved[0])
         if needed > offered:
-            figures = text("short.memory", language, needed=needed, offered=offered)
-            after = texts(f"verdict.{event_key(rows[0])}", language, time=figures)
-            return (*(after or [figures]), *marked)
+            figures = texts("short.memory", language, needed=needed, offered=offered)
+            key = f"verdict.{event_key(rows[0])}"
+            return (*((*texts(key, language, time=it), it)[0] for it in figures), *marked)
     return marked
 
 

@@ -63,17 +63,24 @@ class Verdicts:
                 *texts(key, self._language, count=count, what=self._figure(row)[0]),
                 *achieved,
             )
-        if with_event and row.measure in TIMED and row.status is not Status.UNKNOWN:
+        if with_event and row.measure in TIMED:
             key = f"verdict.{event_key(row)}"
-            told = dict.fromkeys((*self.cause(row), achieved[0]))
-            achieved = (*(text(key, self._language, time=form) for form in told), *achieved)
-        return Verdict(row.status, achieved, self.required(row))
+            told = dict.fromkeys((*cause_of(row, self._language), achieved[0]))
+            achieved = (
+                *(it for form in told for it in texts(key, self._language, time=form)),
+                *achieved,
+            )
+        return Verdict(
+            row.status, achieved, () if cause_of(row, self._language) else self.required(row)
+        )
 
     def of_all(self, workloads: Sequence[str], event: Event) -> Verdict | None:
-        """The verdict on an event, unless it would speak for workloads that do not require it."""
+        """The verdict on an event, unless it would speak for workloads that do not achieve it."""
         rows = self.rows(workloads, event)
-        covers = {row.workload for row in rows}.issuperset(workloads)
-        return self.of(rows, with_event=True) if covers else None
+        others = {*workloads} - {row.workload for row in rows}
+        if not rows or not all(recovers_alike(self.assessment, name, rows) for name in others):
+            return None
+        return self.of(rows, with_event=True)
 
     def loss(self, rows: Sequence[Row]) -> Verdict | None:
         """The greatest loss of data to which a limit is set."""
@@ -99,16 +106,11 @@ class Verdicts:
         key = "verdict.allowed" if row.measure is Measure.RPO else "verdict.required"
         return texts(key, self._language, time=duration_text(row.required, self._language))
 
-    def cause(self, row: Row) -> Texts:
-        """Why a row is missed, where that says more than its figure; else empty."""
-        if row.status not in MISSED or longest(row) < inf:
-            return ()
-        steps = ((row.reason, row.values), *((step.rule, step.values) for step in row.chain))
-        causes = (texts(f"cause.{key}", self._language, **dict(values)) for key, values in steps)
-        return next(filter(None, causes), ())
-
     def _achieved(self, row: Row) -> Texts:
-        return (*self.cause(row), *self._figure(row))
+        causes = cause_of(row, self._language)
+        if causes and row.measure is Measure.RPO:
+            causes = texts("verdict.loss-by", self._language, cause=causes[-1])
+        return (*causes, *self._figure(row))
 
     def _figure(self, row: Row) -> Texts:
         language, most = self._language, longest(row)
@@ -126,6 +128,22 @@ class Verdicts:
         if most == inf:
             return texts("verdict.unbounded" if row.achieved else "verdict.down", language)
         return (time_text(most, language),) if most else texts("verdict.no-outage", language)
+
+
+def recovers_alike(assessment: Assessment, workload: str, rows: Sequence[Row]) -> bool:
+    """Whether a workload without a requirement returns as fast as those of some rows."""
+    slowest = max((longest(row) for row in rows if row.measure in TIMED), default=inf)
+    own = assessment.recovery(workload, rows[0].event, Measure.RTO)
+    return longest(own) <= slowest < inf and own.one_location == rows[0].one_location
+
+
+def cause_of(row: Row, language: str) -> Texts:
+    """Why a row is missed, where that says more than its figure; else empty."""
+    if row.status not in MISSED or longest(row) < inf:
+        return ()
+    steps = ((row.reason, row.values), *((step.rule, step.values) for step in row.chain))
+    causes = (texts(f"cause.{key}", language, **dict(values)) for key, values in steps)
+    return next(filter(None, causes), ())
 
 
 def deciding(rows: Iterable[Row]) -> Row:

@@ -23,6 +23,7 @@ headline.the-site: {en: "the site", ja: "サイト"}
 headline.main-site: {en: "the main site", ja: "メイン サイト"}
 headline.relay: {en: "{source} sends its replicas on to {target}, for a third copy", ja: "{source}のレプリカを{target}へ拡張複製"}
 headline.relay.2: {en: "The replicas are sent on to a third site", ja: "レプリカを第 3 のサイトへ拡張複製"}
+headline.restore: {en: "If {site} is lost, {name} is restored from the off-site backup", ja: "{site}の被災時、{name}は遠隔地のバックアップから復元"}
 headline.no-loss: {en: ", no data lost", ja: "、データ損失なし"}
 headline.loss: {en: ", losing up to {time} of data", ja: "、データ損失は最大{time}"}
 headline.missed.not-met: {en: "Not met: {what}", ja: "要件未達: {what}"}
@@ -30,7 +31,7 @@ headline.missed.at-risk: {en: "At risk: {what}", ja: "要件未達のおそれ: 
 headline.missed.rto: {en: "{event}, {name} takes up to {achieved} (required {required})", ja: "{event}、{name}の復旧は最大{achieved} (要件は{required})"}
 headline.missed.rpo: {en: "{event}, {name} loses up to {achieved} of data (allowed {required})", ja: "{event}、{name}のデータ損失は最大{achieved} (許容は{required})"}
 headline.missed.uncertain: {en: "{event}, the recovery of {name} is not certain", ja: "{event}、{name}の復旧が確実でない"}
-headline.missed.data: {en: "{event}, {name} may lose more data than allowed", ja: "{event}、{name}のデータ損失が許容を超える"}
+headline.missed.data: {en: "{event}, {name} may lose more data than allowed", ja: "{event}、{name}のデータ損失が許容を超えうる"}
 headline.missed.survival: {en: "{event}, {name} may stay down", ja: "{event}、{name}が停止したままになるおそれ"}
 headline.missed.support: {en: "{count} machines are not supported as planned ({name})", ja: "仮想マシン {count} 台がサポート対象外の構成 ({name})"}
 headline.missed.support.one: {en: "1 machine is not supported as planned ({name})", ja: "仮想マシン 1 台がサポート対象外の構成 ({name})"}
@@ -38,10 +39,10 @@ headline.missed.platform: {en: "{name} is not supported as planned", ja: "{name}
 headline.missed.doubt: {en: "support is in doubt for {name}", ja: "{name}のサポートは要確認"}
 headline.missed.short: {en: "{name} is short of {measure}", ja: "{name}の{measure}が不足"}
 headline.missed.other: {en: "{measure} ({name})", ja: "{measure} ({name})"}
-headline.missed.reason: {en: "{name}: {reason}", ja: "{name}: {reason}"}
-headline.missed.because: {en: "{what}. {reason}", ja: "{what}。{reason}"}
-headline.missed.more: {en: "{claim}; {count} more findings", ja: "{claim}。ほか {count} 件"}
-headline.missed.more.one: {en: "{claim}; 1 more finding", ja: "{claim}。ほか 1 件"}
+headline.missed.reason: {en: "{name} – {reason}", ja: "{name} ― {reason}"}
+headline.missed.because: {en: "{what} ({reason})", ja: "{what} ({reason})"}
+headline.missed.more: {en: "{claim}; {count} more findings", ja: "{claim}。ほかに指摘 {count} 件"}
+headline.missed.more.one: {en: "{claim}; 1 more finding", ja: "{claim}。ほかに指摘 1 件"}
 when.host-loss: {en: "if a host fails", ja: "ホスト障害時"}
 when.site-loss: {en: "if {site} is lost", ja: "{site}の被災時"}
 when.building: {en: "if a building is lost", ja: "建物の被災時"}
@@ -62,8 +63,7 @@ target.elsewhere: {en: "elsewhere", ja: "別の場所で"}
 exception: {en: "{claim}; {count} are not protected", ja: "{claim}。{count} 台は対象外"}
 exception.one: {en: "{claim}; 1 is not protected", ja: "{claim}。1 台は対象外"}
 exception.site: {en: "{claim}; {site} is not protected", ja: "{claim}。{site}は対象外"}
-exception.open: {en: "{claim}; {count} are still open", ja: "{claim}。{count} 台は未確定"}
-exception.open.one: {en: "{claim}; 1 is still open", ja: "{claim}。1 台は未確定"}
+exception.open: {en: "{claim}; {name} is not yet assessed", ja: "{claim}。{name}は未評価"}
 exception.short: {en: "{claim}; {count} do not", ja: "{claim} (対象外 {count} 台)"}
 exception.short.one: {en: "{claim}; 1 does not", ja: "{claim} (対象外 1 台)"}
 exception.agreed: {en: "{claim}; {count} are not protected, as agreed", ja: "{claim}。{count} 台は対象外 (合意済み)"}
@@ -72,7 +72,9 @@ exception.down: {en: "{claim}; {count} stay down", ja: "{claim}。{count} 台は
 exception.down.one: {en: "{claim}; 1 stays down", ja: "{claim}。1 台は停止"}
 stamp.met: {en: Example placement, ja: 配置は例示}
 stamp.worst-case: {en: Worst-case placement, ja: 配置は最悪の場合}
-stamp.unknown: {en: Some points still open, ja: 一部は未確定}
+stamp.unknown: {en: "To confirm: {what}", ja: "未確認: {what}"}
+stamp.recovery: {en: some recoveries, ja: 一部の復旧}
+stamp.support: {en: support, ja: サポート}
 stamp.at-risk: {en: Requirements at risk, ja: 要件未達のおそれ}
 stamp.not-met: {en: Requirements not met, ja: 要件未達}
 page: {en: "{number} of {count}", ja: "{number} / {count}"}
@@ -94,8 +96,8 @@ tag.owned: {en: "Already owned", ja: "既存"}
 tag.owned.2: {en: "Owned", ja: "既存"}
 tag.new: {en: "New: to order", ja: "新規調達"}
 tag.new.2: {en: "New", ja: "新規"}
-tag.unknown: {en: "To confirm", ja: "要確認"}
-tag.unknown.2: {en: Check, ja: 確認}
+tag.unknown: {en: "Owned? To confirm", ja: "既存か要確認"}
+tag.unknown.2: {en: "Owned?", ja: "既存?"}
 tag.partly: {en: "{count} owned", ja: "既存 {count} 台"}
 gpus: {en: "{count} GPUs", ja: "GPU {count} 基"}
 gpus.one: {en: "1 GPU", ja: "GPU 1 基"}
@@ -131,10 +133,11 @@ cluster.stretched: {en: "One failover cluster, {count} hosts", ja: "2 棟で 1 �
 cluster.stretched.2: {en: "One cluster, {count} hosts", ja: "{count} ノード クラスター"}
 cluster.named: {en: "{name} cluster, {count} hosts", ja: "{name}クラスター、{count} 台"}
 cluster.named.2: {en: "{name}, {count} hosts", ja: "{name}、{count} 台"}
-cluster.named.3: {en: "…{end}, {count} hosts", ja: "…{end}、{count} 台"}
+cluster.named.3: {en: "{end}, {count} hosts", ja: "{end}、{count} 台"}
 cluster.named.one: {en: "{name}, 1 host", ja: "{name}、1 台"}
 cluster.named.2.one: {en: "{name}, 1 host", ja: "{name}、1 台"}
-cluster.named.3.one: {en: "…{end}, 1 host", ja: "…{end}、1 台"}
+cluster.named.3.one: {en: "{end}, 1 host", ja: "{end}、1 台"}
+cluster.number: {en: "Cluster {number}", ja: "クラスター {number}"}
 cluster.standalone: {en: "{count} standalone hosts", ja: "スタンドアロン {count} 台"}
 cluster.standalone.one: {en: Standalone host, ja: スタンドアロン}
 cluster.open: {en: "{title} (still open)", ja: "{title} (未確定)"}
@@ -220,6 +223,8 @@ method.directory.2.one: {en: 1 DC, ja: DC 1 台}
 method.added-controller: {en: "added for this site", ja: "このサイトに追加"}
 method.ag: {en: availability group, ja: 可用性グループ}
 method.ag.2: {en: AG, ja: AG}
+method.ag-stretched: {en: "availability group, synchronous", ja: "可用性グループ (同期)"}
+method.ag-stretched.2: {en: "AG", ja: "AG"}
 method.ag-synchronous: {en: "availability group, locally synchronous", ja: 可用性グループ (サイト内は同期)}
 method.ag-synchronous.2: {en: "AG, local sync", ja: AG (サイト内同期)}
 method.ag-synchronous.3: {en: AG, ja: AG}
@@ -304,7 +309,10 @@ copy.backup-restore: {en: Backup, ja: バックアップ}
 copy.azure-site-recovery: {en: "Site Recovery", ja: "Site Recovery"}
 copy.extended: {en: "Extended replica", ja: "拡張レプリカ"}
 copy.by-hand: {en: "started by hand", ja: "手動で起動"}
-copy.step: {en: "step {number}, by hand", ja: "手順 {number}: 手動起動"}
+copy.switched: {en: "switched by hand", ja: "手動で切り替え"}
+copy.step: {en: "step {number}, by hand", ja: "手順 {number} (手動)"}
+copy.steps: {en: "steps {first}–{last}, by hand", ja: "手順 {first}～{last} (手動)"}
+copy.steps.2: {en: "steps {first}–{last}", ja: "手順 {first}～{last}"}
 copy.takes-over: {en: "takes over", ja: "自動で切り替え"}
 copy.several: {en: Copies, ja: 複製}
 copy.ways: {en: "in {count} ways", ja: "{count} 方式"}
@@ -347,7 +355,9 @@ verdict.required.2: {en: "max {time}", ja: "/ {time}"}
 verdict.allowed: {en: "allowed {time}", ja: "許容 {time}"}
 verdict.allowed.2: {en: "max {time}", ja: "/ {time}"}
 verdict.host-loss: {en: "host lost: {time}", ja: "ホスト障害 {time}"}
+verdict.host-loss.2: {en: "host: {time}", ja: "ホスト {time}"}
 verdict.site-loss: {en: "site lost: {time}", ja: "被災時 {time}"}
+verdict.site-loss.2: {en: "site: {time}", ja: "被災 {time}"}
 verdict.building: {en: "building lost: {time}", ja: "建物被災 {time}"}
 verdict.isolation: {en: "line down: {time}", ja: "回線断 {time}"}
 verdict.guest-failure: {en: "guest fails: {time}", ja: "OS 障害 {time}"}
@@ -361,8 +371,10 @@ verdict.down: {en: "stays down", ja: "復旧しない"}
 verdict.loss: {en: "loses {time} of data", ja: "データ損失 {time}"}
 verdict.loss.2: {en: "loss {time}", ja: "損失 {time}"}
 verdict.no-loss: {en: "no data lost", ja: "データ損失なし"}
+verdict.loss-by: {en: "data loss: {cause}", ja: "データ損失: {cause}"}
+verdict.loss-by.2: {en: "loss: {cause}", ja: "損失: {cause}"}
 verdict.any-loss: {en: "data may be lost", ja: "データ損失のおそれ"}
-verdict.any-loss.2: {en: "no limit", ja: "上限なし"}
+verdict.any-loss.2: {en: "unbounded", ja: "増え続ける"}
 verdict.support: {en: "not supported", ja: "サポート対象外"}
 verdict.some: {en: "{count} {what}", ja: "{count} 台が{what}"}
 verdict.some.at-risk: {en: "{what} for {count}", ja: "{count} 台が{what}"}
@@ -372,8 +384,7 @@ cause.no-room: {en: "no room to restart", ja: "再起動の空きなし"}
 cause.no-room.2: {en: "no room", ja: "空きなし"}
 cause.no-room-at-target: {en: "no room for the copies", ja: "切り替え先の空きなし"}
 cause.no-room-at-target.2: {en: "no room", ja: "空きなし"}
-cause.copy-falls-behind: {en: "line too slow, copy falls behind", ja: "回線不足で遅れが拡大"}
-cause.copy-falls-behind.2: {en: "line too slow", ja: "回線不足"}
+cause.copy-falls-behind: {en: "line too slow", ja: "回線不足"}
 cause.provider-is-cut-off: {en: "cut off from {provider}", ja: "{provider}に接続できず停止"}
 cause.provider-is-cut-off.2: {en: "needs {provider}", ja: "{provider}に依存"}
 cause.provider-is-down: {en: "stays down with {provider}", ja: "{provider}とともに停止"}
@@ -427,7 +438,9 @@ effect.some-run.one: {en: "1 machine keeps running", ja: "1 台は稼働を継�
 effect.untimed: {en: "{machines} {target}, in a time that is not known", ja: "{machines}は{target}復旧 (所要時間は不明)"}
 effect.untimed.2: {en: "{machines} {target}", ja: "{machines}は{target}復旧"}
 effect.missed: {en: "{effect}; a requirement is missed", ja: "{effect} (要件未達)"}
+effect.missed.rpo: {en: "{effect}; more data is lost than allowed", ja: "{effect}。データ損失は要件未達"}
 effect.at-risk: {en: "{effect}; a requirement is at risk", ja: "{effect} (未達のおそれ)"}
+effect.at-risk.rpo: {en: "{effect}; more data may be lost than allowed", ja: "{effect}。データ損失は許容を超えるおそれ"}
 if.host: {en: If a host fails, ja: ホスト障害時}
 if.switch: {en: If a switch fails, ja: スイッチ障害時}
 if.storage: {en: If the storage fails, ja: ストレージ障害時}
@@ -451,6 +464,8 @@ fate.unaffected: {en: keeps running, ja: 影響なし}
 fate.unaffected.2: {en: runs on, ja: 継続}
 fate.switches: {en: "takes over in {time}", ja: "{time}で引き継ぎ"}
 fate.restarts: {en: "restarts in {time}", ja: "{time}で再起動"}
+fate.waits: {en: "waits for {name}, {time}", ja: "{name}の復旧待ち {time}"}
+fate.waits.2: {en: "waits, {time}", ja: "復旧待ち {time}"}
 fate.own-copy: {en: "manual failover, {time}", ja: "手動切り替え {time}"}
 fate.by-hand: {en: "started by hand, {time}", ja: "手動起動 {time}"}
 fate.open: {en: still open, ja: 未確定}

@@ -256,7 +256,7 @@ def test_the_headline_keeps_the_recovery_that_is_met_beside_one_that_is_open():
     )
     headline = Picture(assessed(design), "en").headline(0)[0]
     assert headline.startswith("If Chicago is lost, 4 machines return in Azure within 2 h")
-    assert headline.endswith("1 is still open")
+    assert headline.endswith("Archive is not yet assessed; 6 are not protected, as agreed")
 
 
 def test_no_two_hosts_share_a_name():
@@ -326,5 +326,29 @@ def test_a_site_that_is_cut_off_names_what_its_machines_need():
         "survive: {site: yes,", "depends_on: W1, survive: {isolation: yes, site: yes,", 1
     )
     drawn = Picture(assessed(design), "en")
-    assert "It needs W1" in drawn.headline(0)[0]
+    assert "cut off from W1" in drawn.headline(0)[0]
     assert "cut off from W1" in words(after(drawn, "isolation", "S0"), "status")
+
+
+def test_a_failure_says_that_it_is_the_data_and_not_the_time_that_is_missed():
+    design = DESIGNS["azure"].replace("azure_mbps: 200", "azure_mbps: 1")
+    title = " ".join(words(after(Picture(assessed(design), "en"), "site"), "title")[1:])
+    assert "within 2 h" in title
+    assert title.endswith("than allowed")
+
+
+def test_a_standby_is_switched_and_a_lost_building_is_named():
+    sites = DESIGNS["chain"].partition("workloads:")[0]
+    workloads = (
+        f"workloads: [{{name: DB, site: Tokyo, product: sql-server, deployment: ag, {SIZE},"
+        " survive: {site: yes}, second_copy: {site: Osaka}}]"
+    )
+    canvas = after(Picture(assessed(sites + workloads), "en"), "site", "Tokyo")
+    assert "switched by hand" in words(canvas, "copy")
+    assert words(after(picture("buildings"), "place"), "title")[1].startswith("If Building 1 is")
+
+
+def test_nothing_is_copied_from_the_only_host_once_it_has_failed():
+    canvas = after(Picture(assessed(copying(2, [(1, 0), (0, 1)])), "en"), "host", "S0")
+    assert "interrupted" in words(canvas, "copy")
+    assert "every 5 min" not in words(canvas, "copy")

@@ -251,3 +251,35 @@ def test_unnamed_machines_of_one_kind_share_a_band_whatever_their_status():
     (title,) = words(picture.canvas(), "band")
     assert title.startswith("General servers")
     assert words(picture.canvas(), "status")[0].startswith("3 not supported")
+
+
+def test_a_machine_that_restarts_without_a_requirement_is_not_called_unprotected():
+    workloads = (
+        "workloads: [{name: Apps, site: Main, product: other, instances: 2},"
+        " {name: Licence, site: Main, product: other, survive: {host: no}}]"
+    )
+    headline = Picture(assessed(f"sites: [{SAN % ''}]\n{workloads}"), "en").headline(0)[0]
+    assert headline.startswith("Any one host may fail: every service is back within 6 min")
+    assert "not protected" not in headline
+
+
+@pytest.mark.parametrize(("members", "apart"), [(3, True), (4, False)])
+def test_members_are_said_to_stay_apart_only_if_every_group_can(members, apart):
+    workloads = (
+        "workloads: [{name: Post, site: Main, product: exchange, deployment: dag},"
+        f" {{name: Mail, site: Main, product: exchange, deployment: dag, instances: {members}}}]"
+    )
+    canvas = Picture(assessed(f"sites: [{SAN % ''}]\n{workloads}"), "en").canvas()
+    assert any(text.startswith("Members") for text in words(canvas, "legend")) == apart
+
+
+def test_a_farm_that_waits_for_the_only_controller_says_so():
+    assessment = assessed(
+        f"sites: [{SAN % ''}]\nworkloads:\n"
+        "- {name: DC, site: Main, product: ad-domain-controller, instances: 1}\n"
+        "- {name: Web, site: Main, product: web-server, instances: 2, stateful: no,"
+        " deployment: farm, wishes: {guest_layer: guest-nlb}}"
+    )
+    failure = next(failure for failure in assessment.failures if failure.id == "host")
+    canvas = Picture(assessment, "en").after(failure)
+    assert "waits for DC, 2 min to 6 min" in words(canvas, "status")

@@ -62,7 +62,7 @@ def test_the_design_comes_first_then_each_required_failure_then_the_network():
         slide.shapes.title.text for slide in slides_of(written("en"))
     )
     assert design
-    assert "location" in building or "building" in building
+    assert building.startswith("If Building 1 is lost")
     assert "host" in host
     assert "ports per host" in network
 
