@@ -134,6 +134,8 @@ def _met(
     if [it.name for it in blueprint.sites.values() if it.role == "main"] == sites:
         the_site = text("headline.main-site", language)
     plain = [claim(site, target) for target in places for site in (sites[0], the_site)]
+    brief = key == "sites" and its == "machines"
+    plain[1:1] = texts("headline.sites.brief", language, target=places[0], **figures) * brief
     full = claim(sites[0], places[0], _loss(assessment, covered, event, language))
     waiting = [workload for workload in others if workload.name in unsettled]
     down = [

@@ -14,6 +14,7 @@ headline.building.untimed: {en: "Either building can be lost", ja: "どちらの
 headline.site: {en: "If {site} is lost, {machines} {target} within {time}{loss}", ja: "{site}が被災しても{machines}は{target} {time}以内に復旧{loss}"}
 headline.site.untimed: {en: "If {site} is lost, {machines} {target}", ja: "{site}が被災しても{machines}は{target}復旧"}
 headline.sites: {en: "Any one of {sites} can be lost: {machines} {target} within {time}{loss}", ja: "{sites}のどれが被災しても{machines}は{target} {time}以内に復旧{loss}"}
+headline.sites.brief: {en: "Any one of {sites} can be lost: back {target} within {time}", ja: "{sites}のどれが被災しても{target} {time}以内に復旧"}
 headline.sites.untimed: {en: "Any one of {sites} can be lost: {machines} {target}", ja: "{sites}のどれが被災しても{machines}は{target}復旧"}
 headline.isolation: {en: "If its line is down, {site} keeps {count} machines running", ja: "回線が切れても{site}の仮想マシン {count} 台は稼働を継続"}
 headline.isolation.one: {en: "If its line is down, {site} keeps 1 machine running", ja: "回線が切れても{site}の仮想マシン 1 台は稼働を継続"}
@@ -63,7 +64,7 @@ target.elsewhere: {en: "elsewhere", ja: "別の場所で"}
 exception: {en: "{claim}; {count} are not protected", ja: "{claim}。{count} 台は対象外"}
 exception.one: {en: "{claim}; 1 is not protected", ja: "{claim}。1 台は対象外"}
 exception.site: {en: "{claim}; {site} is not protected", ja: "{claim}。{site}は対象外"}
-exception.open: {en: "{claim}; {name} is not yet assessed", ja: "{claim}。{name}は未評価"}
+exception.open: {en: "{claim}; {name} is still open", ja: "{claim}。{name}は未確定"}
 exception.short: {en: "{claim}; {count} do not", ja: "{claim} (対象外 {count} 台)"}
 exception.short.one: {en: "{claim}; 1 does not", ja: "{claim} (対象外 1 台)"}
 exception.agreed: {en: "{claim}; {count} are not protected, as agreed", ja: "{claim}。{count} 台は対象外 (合意済み)"}

@@ -256,7 +256,7 @@ def test_the_headline_keeps_the_recovery_that_is_met_beside_one_that_is_open():
     )
     headline = Picture(assessed(design), "en").headline(0)[0]
     assert headline.startswith("If Chicago is lost, 4 machines return in Azure within 2 h")
-    assert headline.endswith("Archive is not yet assessed; 6 are not protected, as agreed")
+    assert headline.endswith("Archive is still open; 6 are not protected, as agreed")
 
 
 def test_no_two_hosts_share_a_name():
