@@ -25,6 +25,12 @@ def test_every_sentence_has_its_polite_form():
     assert [ending for text in texts for ending in plain_forms(polite(text))] == []
 
 
+def test_what_is_polite_already_stays_as_it_is():
+    spoken = [polite(ja) for _, ja, _ in ALL]
+    assert [text for text in spoken if polite(text) != text] == []
+    assert polite("反映しました。開けませんでした。") == "反映しました。開けませんでした。"
+
+
 @pytest.mark.parametrize(
     ("written", "spoken"),
     [
