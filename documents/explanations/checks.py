@@ -24,10 +24,9 @@ class Sensitivity(NamedTuple):
     flips: tuple[Flip, ...]
 
 
-def sensitivities(context: Context, *, assumed_only: bool) -> Iterator[Sensitivity]:
+def sensitivities(context: Context) -> Iterator[Sensitivity]:
     """Every settled decision in the order of the report; equal workloads count once."""
-    search = inquiries(context.advice)
-    flips = search.assumed_flips() if assumed_only else search.flips_of_all()
+    flips = inquiries(context.advice).flips_of_all()
     for decision, names in context.decided:
         if decision.topic in _LAYERS or decision.provisional:
             continue

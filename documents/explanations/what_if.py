@@ -65,7 +65,7 @@ def hangs_on(advice: Advice, language: str, only: str = "") -> str:
         choices = [Sensitivity(asked, (asked.name,), inquiries(advice).flips(asked))]
         decided = [(asked, choices[0].names)]
     else:
-        decided, choices = [*context.decided], [*sensitivities(context, assumed_only=False)]
+        decided, choices = [*context.decided], [*sensitivities(context)]
     lines = []
     for key, assumed in (
         ("documents.hangs-on.assumed", True),
