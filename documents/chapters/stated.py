@@ -8,7 +8,11 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from facts.answers import GIVEN, Answer
 from knowledge.decisions import DECISIONS
+from knowledge.estate.assessment.model import Measure
+from knowledge.estate.assessment.of_advice import leaving
 from knowledge.estate.blueprint.model import Event
+from knowledge.estate.blueprint.parts import Ownership
+from knowledge.estate.planning.measurements import measurements_of
 
 _DESCRIPTIVE = (
     *("site", "role", "tier", "guest_system", "instances"),
@@ -17,10 +21,11 @@ _DESCRIPTIVE = (
 _ALWAYS_SHOWN = (
     *("processors", "memory", "disk_gb", "survive"),
     *("host_release", "host_count", "host_memory", "volume_gb", "adapters"),
-    *("host_cores", "growth_percent", "replica_mbps", "existing", "vsphere", "witness.two_places"),
-    *("second_copy.changed_gb", "daily_change_percent", "software_assurance", "old_hosts"),
 )
 """Questions, or families of them, that have their place in other chapters."""
+_SIZING = {"host_cores": Measure.PROCESSORS, "growth_percent": Measure.MEMORY}
+_COPYING = ("replica_mbps", "second_copy.changed_gb")
+"""Figures that show in the table of capacity, if it has such a row."""
 _TOPICS = {decision.wish: topic for topic, decision in DECISIONS.items()}
 
 
@@ -59,6 +64,17 @@ def _is_shown(context: Context, name: str, answer: Answer) -> bool:
     if family in ("tolerated", "disaster"):
         rows = (row for event in Event for row in context.rows.get((name, event), ()))
         return any(row.required == answer.value for row in rows)
+    if key in _SIZING or key in _COPYING:
+        measure = Measure.BANDWIDTH if key in _COPYING else _SIZING[key]
+        return any(row.measure is measure and row.achieved for row in context.assessment.rows)
+    if key == "witness.two_places":
+        return any(cluster.stretched for cluster in blueprint.clusters_at(name))
+    if key == "vsphere.leaving":
+        return any(site.site == name for site in leaving(context.advice))
+    if family == "old_hosts":
+        return any(old.site == name for old in measurements_of(context.advice.design).old_hosts)
+    if family == "existing" and member == "storage":
+        return any(part.state is Ownership.OWNED for part in blueprint.parts_of(name))
     if family == "shared_storage":
         return any(cluster.storage.kind == member for cluster in blueprint.clusters_at(name))
     if key == "second_copy.site":

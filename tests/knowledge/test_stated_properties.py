@@ -88,6 +88,8 @@ def is_named(advice, text, point, value):
     if point.question == "second_copy.site":
         copy = blueprint.workloads[point.label].copy
         return copy and blueprint.clusters[copy.target].site == value
+    if point.question == "vsphere.leaving":
+        return "The move from vSphere" in text
     if point.question == "adapters":
         return f"has {value}" in text
     return any((row.workload, row.required) == (point.label, value) for row in assessment.rows)

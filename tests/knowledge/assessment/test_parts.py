@@ -259,7 +259,7 @@ def test_a_third_copy_without_room_is_not_met(third, reason):
 def test_gpus_are_listed_and_named_as_not_sized(site, gpu, count):
     advice = advised({"A": site, "RENDER": {"instances": 10, "gpu": gpu}})
     assert ordered(assessment_of(advice), "gpu") == count
-    assert ("GPUs, which are not sized (RENDER)" in report(advice, "en")) == bool(gpu)
+    assert ("GPUs, which are not sized: RENDER" in report(advice, "en")) == bool(gpu)
 
 
 @pytest.mark.parametrize(("hosts", "restarts"), [(3, False), (4, True)])

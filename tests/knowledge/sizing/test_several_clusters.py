@@ -155,4 +155,4 @@ def test_drawings_and_cables_follow(replicated):
 def test_the_report_has_a_row_for_each_cluster(replicated, language):
     rows = report(replicated, language, appendices=True).splitlines()
     for name in placed(replicated):
-        assert any(row.startswith(f"| {name} |") and "vCPU" in row for row in rows)
+        assert any(name in row.partition(" | ")[0] and "vCPU" in row for row in rows)
