@@ -49,7 +49,7 @@ from knowledge.text.search.support import support_conditions, support_text
 from knowledge.text.sentences import capitalised
 
 MAX_TABLES, MAX_CASES = 3, 2
-MANY_WORKLOADS = 100
+MANY_WORKLOADS, MANY_SITES = 100, 10
 """Each case of a table costs an assessment for each row, so a larger design gets only one."""
 _DATABASES = ("sql-server", "exchange", "oracle-database")
 _NAMED_BY_THE_LABEL = ("sql-availability-group", "sql-failover-cluster-instance", "exchange-dag")
@@ -86,7 +86,7 @@ def for_the_site(context: Context) -> Iterator[str]:
 
 def remedies(context: Context) -> Iterator[str]:
     """What would make each refused method of the tables possible."""
-    if context.workloads[MANY_WORKLOADS:]:
+    if _is_large(context):
         return
     rows = [
         [
@@ -109,6 +109,10 @@ def remedies(context: Context) -> Iterator[str]:
         yield from context.table(context.text("rationale.section.remedies"), head, rows)
 
 
+def _is_large(context: Context) -> bool:
+    return len(context.workloads) > MANY_WORKLOADS or len(context.sites) > MANY_SITES
+
+
 def _need(workload: Workload, event: Event) -> Requirement | None:
     return next((need for need in workload.requirements if need.event is event), None)
 
@@ -122,12 +126,14 @@ def _compared(context: Context, event: Event) -> list[list[_Case]]:
         if event is Event.HOST or _need(workload, event)
     )
     # no vendor has said anything of an unnamed application
-    named = [product for product in products if product != "other"] or [*products]
+    named = [product for product in products if product != "other"]
+    if not named and not _is_large(context):
+        named = [*products]
     databases = [product for product in named if product in _DATABASES]
     others = [product for product in named if product not in databases][:1]
     if databases and others and not _is_telling(context, products[others[0]][0], event):
         others = []
-    tables, cases = (1, 1) if context.workloads[MANY_WORKLOADS:] else (MAX_TABLES, MAX_CASES)
+    tables, cases = (1, 1) if _is_large(context) else (MAX_TABLES, MAX_CASES)
     leading = [*databases, *others][:tables]
     return [_cases(context, products[product], event, cases) for product in leading]
 
@@ -168,7 +174,7 @@ def _table(context: Context, cases: Sequence[_Case], event: Event) -> Iterator[s
     title = whom = context.whom(names)
     if first.workload.product != "other" and product not in whom:
         title = context.of(whom, product)
-    limits = _limits(context, first.workload, event)
+    limits = limits_text(context, first.workload, event)
     yield context.introduce(f"why_design.methods.{event}", whom=title, limits=limits)
     tried = [
         sorted(((case.table.method(event, row.id), case) for case in cases), key=_standing)
@@ -205,7 +211,8 @@ def _standing(entry: tuple[Method, _Case]) -> tuple[bool, bool, float]:
     return not method.chosen, method.workload is None, -rank(method.verdict)
 
 
-def _limits(context: Context, workload: Workload, event: Event) -> str:
+def limits_text(context: Context, workload: Workload, event: Event) -> str:
+    """The outage and the loss that are allowed, as a phrase."""
     need = _need(workload, event)
     limits = [
         context.text(

@@ -89,7 +89,9 @@ def unsettled(context: Context, decision: DecisionTaken) -> str:
     """That a decision is open, or that no option is acceptable; else empty."""
     if decision.provisional:
         built = context.built(decision).option
-        rivals = (context.option(decision.topic, own) for own in decision.racing if own != built)
+        # the pairs of layers are too many to name
+        racing = () if decision.topic == "pair" else decision.racing
+        rivals = (context.option(decision.topic, own) for own in racing if own != built)
         if named := [context.text("rationale.quoted", text=rival) for rival in rivals]:
             state = context.text(
                 "rationale.open.between", rivals=in_words(named, context.language, "or")

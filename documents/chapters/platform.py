@@ -96,8 +96,8 @@ def _witness(context: Context, decision: DecisionTaken) -> Cells:
     for key in _witness_reasons(context, cluster, cluster.witness):
         records = [guidance()[_WITNESS_RECORDS[key]]] if key in _WITNESS_RECORDS else []
         why.append(context.cite(context.text(f"settings.witness.{key}"), *records))
-    share = f"settings.witness.share.{cluster.witness.location}"
-    return Cells(context.text(share) if kind == "file-share" else "", context.sentences(why))
+    place = f"settings.witness.share.{cluster.witness.location}"
+    return Cells(context.text(place) if kind == "file-share" else "", context.sentences(why))
 
 
 def _witness_reasons(context: Context, cluster: Cluster, witness: Witness) -> Iterator[str]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from documents.chapters import options
 from documents.writing.context import Context
@@ -14,10 +14,15 @@ from knowledge.estate.blueprint.model import CONTROLLER, Event, Role, Workload
 from knowledge.guidance import Guidance, guidance
 from knowledge.reasoning.decisive import decisive
 from knowledge.search.proposals.method_changes import STRETCHED, chosen_method, is_in_guests
+from knowledge.search.proposals.methods import METHODS
+from knowledge.text.catalogue import first_phrase
 from knowledge.text.estate.protection import copy_label, copy_option_label, guest_label
 from knowledge.text.sentences import capitalised
 from knowledge.verdicts import FIRM
 
+MAX_ROWS = 15
+_TOPICS = {Event.HOST: ("platform", "guest_layer", "second_copy"), Event.SITE: ("second_copy",)}
+"""The decisions whose options name the methods against an event."""
 _LIVE = "restart-and-live-migration"
 _RESTART, _MOVES = "host-cluster-restarts-machines", "live-migration-moves-without-outage"
 
@@ -29,20 +34,45 @@ def section(context: Context) -> Iterator[str]:
         for workload in context.workloads
     )
     copied = any(has_copy(own) or spans_locations(context, own) for own in context.workloads)
-    if len(alike) > 1 or copied or _has_partners(context.workloads[0]):
-        rows = [
+    if len(alike) > MAX_ROWS:
+        yield from _table(context, ("event", "method", "vms"), _by_method(context))
+    elif len(alike) > 1 or copied or _has_partners(context.workloads[0]):
+        rows = (
             [
                 context.whom((workload.name for workload in group), start=True),
                 context.cite(local, *stated_source(context, group, "guest_layer")),
                 remote_label(context, group),
             ][: 2 + copied]
             for (local, _), group in sorted(alike.items(), key=lambda entry: _urgency(entry[1]))
-        ]
-        head = context.columns("vms", "local", "remote", area="why_design")[: 2 + copied]
-        if context.has_captions:
-            yield context.introduce("why_design.protection.lead")
-        yield from context.table(context.text("why_design.protection"), head, rows)
+        )
+        yield from _table(context, ("vms", "local", "remote")[: 2 + copied], rows)
     yield from reasons(context)
+
+
+def _table(context: Context, head: Sequence[str], rows: Iterable[list[str]]) -> Iterator[str]:
+    if context.has_captions:
+        yield context.introduce("why_design.protection.lead")
+    columns = context.columns(*head, area="why_design")
+    yield from context.table(context.text("why_design.protection"), columns, rows)
+
+
+def _by_method(context: Context) -> Iterator[list[str]]:
+    """A row for each method, where a row for each combination would be too many."""
+    for event, methods in METHODS.items():
+        alike = grouped(
+            (
+                STRETCHED
+                if event is Event.SITE and spans_locations(context, own)
+                else chosen_method(own, event),
+                own.name,
+            )
+            for own in context.workloads
+        )
+        for method in (method for method in (*methods, "") if method in alike):
+            keys = (f"option.{topic}.{method}" for topic in _TOPICS[event])
+            label = first_phrase((*keys, "methods.none"), context.language)
+            whom = context.whom(alike[method], start=True)
+            yield [context.text(f"methods.event.{event}"), capitalised(label), whom]
 
 
 def _urgency(group: Sequence[Workload]) -> tuple[bool, bool]:

@@ -7,6 +7,7 @@ from math import inf
 
 from documents.chapters.options import verdict_cell
 from documents.writing.context import Context
+from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
 from facts.prices import Kind
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -31,9 +32,14 @@ def compared(context: Context) -> Sequence[Variant]:
     if not design.proposed and leaves_architecture_open(design):
         return ()  # it is judged as it stands, and is none of the proposals
     found = variants_of(context.advice)
-    if len(found) < 2 or found[0].design != design:
+    if found[0].design != design:
         return ()
-    return sorted(found, key=lambda variant: bool(variant.condition))
+    # a rival that would read like an earlier one gets no row
+    alike = grouped(
+        ((name_of(variant, context.language), *_quantities(variant)), variant)
+        for variant in sorted(found, key=lambda variant: bool(variant.condition))
+    )
+    return [first for first, *_ in alike.values()] if len(alike) > 1 else ()
 
 
 def section(context: Context) -> Iterator[str]:

@@ -10,8 +10,8 @@ from pathlib import Path
 from facts.files.own_yaml import read_own
 
 _FILE = Path(__file__).parents[1] / "tables" / "polite_forms.yaml"
-STOP = r"(?=(?: \((?:[^()]|\([^()]*\))*\))*。)"
-"""The end of a sentence, perhaps with remarks in parentheses before its full stop."""
+STOP = r"(?=(?: \((?:[^()]|\([^()]*\))*\)| \[[\d, ]+\])*。)"
+"""The end of a sentence, perhaps with remarks in parentheses or footnotes before its full stop."""
 _BUT = "(?=が、)"
 """The end of a clause that takes the form of its sentence."""
 

@@ -64,6 +64,7 @@ saves-enterprise:
 
 methods.host-loss: {en: "Methods for **{whom}** when a host fails ({limits}) are compared {table}.", ja: "{whom}について、ホスト故障時の保護方式を表 {table} で比較する (要件: {limits})。"}
 methods.site-loss: {en: "Methods for **{whom}** when the site is lost ({limits}) are compared {table}.", ja: "{whom}について、サイト被災時の保護方式を表 {table} で比較する (要件: {limits})。"}
+required: {en: "Requirement: {limits}.", ja: "要件: {limits}。"}
 limit.rto: {en: "back within {time}", ja: "{time}以内に復旧"}
 limit.rto.none: {en: no outage, ja: 無停止}
 limit.rpo: {en: "at most {time} of data lost", ja: "データ損失{time}以内"}

@@ -18,6 +18,7 @@ from knowledge.text.catalogue import phrase
 from knowledge.text.search.proposals import name_of
 from tests.documents.test_report import SITE, advised, example
 from tests.knowledge.proposals.test_methods import AS_OF, random_design
+from tests.support.branch_design import branches
 from tests.support.design_chapters import LOCAL, cited, comparisons, protection
 from tests.support.each import each
 from tests.support.example_advice import designed
@@ -81,6 +82,13 @@ def test_no_design_is_called_chosen_that_the_document_does_not_describe(site):
     assert rows(report(advice, "en"), "Design", "Verdict") == []
 
 
+def test_designs_that_would_read_alike_are_not_listed_twice():
+    advice = recommended(parse("schema: 1\n" + branches(4)).design, AS_OF)
+    table = rows(report(advice, "en"), "Design", "Verdict")
+    assert len(variants_of(advice)) > len(table)
+    assert len({(row["Design"], row["Hosts"]) for row in table}) == len(table)
+
+
 def test_each_system_has_one_row_with_its_protection_and_its_copy():
     table = protection(report(example("reference-design-2022"), "en"))
     expected = {
@@ -96,6 +104,16 @@ def test_each_system_has_one_row_with_its_protection_and_its_copy():
         (row,) = (row for row in table if name in row["VMs"])
         assert (local in row[LOCAL], copy in row["Second copy"]) == (True, True), name
     assert len(table) == len(expected) - 1
+
+
+def test_many_combinations_are_listed_by_method(monkeypatch):
+    monkeypatch.setattr("documents.chapters.protection.MAX_ROWS", 3)
+    table = rows(report(example("reference-design-2022"), "en"), "Failure", "Method", "VMs")
+    for name, methods_used in {
+        "WEB-PORTAL": ["Guest NLB", "None"],
+        "APP-MES": ["Host cluster", "Hyper-V Replica"],
+    }.items():
+        assert [row["Method"] for row in table if name in row["VMs"]] == methods_used
 
 
 def test_a_sentence_with_its_source_stands_for_a_table_of_one_row():

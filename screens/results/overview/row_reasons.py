@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 
-from documents.chapters import platform, protection, site_loss
+from documents.chapters import methods, platform, protection, site_loss
 from documents.writing.context import Context
 from documents.writing.plain_text import plain
 from knowledge.advice import Advice
@@ -29,10 +29,18 @@ def of_workload(advice: Advice, name: str) -> str:
     """The reasons for the protection of one workload."""
     context = Context(advice, current())
     context.workloads = (workload,) = (context.blueprint.workloads[name],)
-    labels = protection.local_label(context, workload), protection.remote_label(context, [workload])
-    titles = context.columns("local", "remote", area="why_design")
-    reasons = map(context.sentences, (protection.reasons(context), site_loss.section(context)))
-    paragraphs = zip(map("{}: {}".format, titles, labels), reasons, strict=True)
+    parts = (
+        ("local", Event.HOST, protection.local_label(context, workload), protection.reasons),
+        ("remote", Event.SITE, protection.remote_label(context, [workload]), site_loss.section),
+    )
+    paragraphs = []
+    for column, event, label, reasons in parts:
+        texts = [*reasons(context)]
+        if any(need.event is event for need in workload.requirements):
+            limits = methods.limits_text(context, workload, event)
+            texts.insert(0, context.text("why_design.required", limits=limits))
+        title = context.text(f"why_design.column.{column}")
+        paragraphs.append((f"{title}: {label}", context.sentences(texts)))
     return _with_sources(context, paragraphs)
 
 
