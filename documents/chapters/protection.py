@@ -16,6 +16,7 @@ from knowledge.reasoning.decisive import decisive
 from knowledge.search.proposals.method_changes import STRETCHED, chosen_method, is_in_guests
 from knowledge.search.proposals.methods import METHODS
 from knowledge.text.catalogue import first_phrase
+from knowledge.text.estate.assessment import span_text
 from knowledge.text.estate.protection import copy_label, copy_option_label, guest_label
 from knowledge.text.sentences import capitalised
 from knowledge.verdicts import FIRM
@@ -161,9 +162,14 @@ def reasons(context: Context) -> Iterator[str]:
         records = guidance()[_RESTART], guidance()[_MOVES]
         texts.append(context.cite(context.text(f"why_design.host.{_LIVE}"), *records))
     redundant = [workload for workload in workloads if _has_partners(workload)]
-    for slow, names in grouped((restart_is_slow(own), own.name) for own in redundant).items():
-        key = "why_design.partners.needed" if slow else "why_design.partners"
-        texts.append(context.text(key, whom=context.whom(names)))
+    alike = grouped((restart_is_slow(workload), workload) for workload in redundant)
+    if others := [workload.name for workload in alike.get(False, ())]:
+        texts.append(context.text("why_design.partners", whom=context.whom(others)))
+    if slow := alike.get(True):
+        lows, highs = zip(*(restart_outage(own, host_down=True)[0] for own in slow), strict=True)
+        span = span_text((min(lows), max(highs)), context.language)
+        whom = context.whom(workload.name for workload in slow)
+        texts.append(context.text("why_design.partners.needed", whom=whom, span=span))
     if added := sum(vm.new for own in redundant for vm in own.machines_as(Role.MEMBER)):
         texts.append(context.text("why_design.partners.added", vms=context.vms(added)))
     yield context.sentences(texts)

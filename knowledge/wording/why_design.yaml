@@ -54,9 +54,7 @@ host.copy: {en: "No cluster restarts the VMs, so a host failure is covered only 
 host.nothing: {en: "No cluster restarts the VMs: they stay down until their host is repaired.", ja: クラスターによる再起動がないため、ホストが復旧するまで仮想マシンは停止する。}
 host.one-maker: {en: Running VMs can move only between hosts with processors of one vendor., ja: 稼働させたまま移動できるのは、プロセッサのメーカーが同じホストの間に限られる。}
 partners: {en: "For {whom}, another server is already running and can take over.", ja: "{whom}は、複数のサーバーを稼働させ、残るサーバーが引き継ぐ。"}
-partners.needed:
-  en: "For {whom}, a restart can take too long, so another server is already running and takes over."
-  ja: "{whom}は、再起動では間に合わないおそれがあるため、複数のサーバーを稼働させ、残るサーバーが引き継ぐ。"
+partners.needed: {en: "For {whom}, a restart ({span}) can take too long, so another server is already running and takes over.", ja: "{whom}は、再起動 ({span}) では間に合わないおそれがあるため、複数のサーバーを稼働させ、残るサーバーが引き継ぐ。"}
 partners.added: {en: "The design adds {vms} for this.", ja: "このために仮想マシンを{vms}追加する。"}
 saves-enterprise:
   en: An availability group of all these servers would need the Enterprise edition, because Standard allows only two replicas.
@@ -149,8 +147,8 @@ rto.not-met: {en: "too slow", ja: "復旧が間に合わない"}
 rto.at-risk: {en: "may be too slow", ja: "復旧が間に合わないおそれ"}
 rpo.not-met: {en: "loses more data than allowed", ja: "データ損失が要件を超える"}
 rpo.at-risk: {en: "may lose more data than allowed", ja: "データ損失が要件を超えるおそれ"}
-rules-out.site-loss: {en: "It rules out the present second copy: {method}.", ja: "現在の複製方式である{method}とは併用できない。"}
-rules-out.host-loss: {en: "It rules out the present protection within the site: {method}.", ja: "ホスト故障に備える{method}とは併用できない。"}
+rules-out.site-loss: {en: "It rules out the present second copy: {method}.", ja: "現在の複製方式「{method}」とは併用できない。"}
+rules-out.host-loss: {en: "It rules out the present protection within the site: {method}.", ja: "ホスト故障に備える「{method}」とは併用できない。"}
 instead: {en: "In its place: {method}.", ja: "代わりに{method}を使用する。"}
 other-controller: {en: "The times are those of the directory: another domain controller answers meanwhile.", ja: "表の時間は、残るドメイン コントローラーが応答するまでのものである。"}
 preferred: {en: "As requested, “{option}” is taken, although more speaks for “{better}”.", ja: "「{better}」のほうが利点は多いが、提示された希望に従い「{option}」を採用した。"}

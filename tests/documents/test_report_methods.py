@@ -124,10 +124,11 @@ def test_a_sentence_with_its_source_stands_for_a_table_of_one_row():
 
 def test_a_partner_is_explained_by_the_limit_that_a_restart_would_miss():
     text = report(advised(CLUSTER + SQL % ", deployment: ag, tolerated: {outage: 5 min}"), "en")
-    assert phrase("why_design.partners.needed", "en", whom="DB") in text
-    assert "within 5 min" in section(text, "methods")
     (table,) = comparisons(text)
-    assert table["Host cluster"]["outage"].endswith("6 min")
+    restart = table["Host cluster"]["outage"]
+    assert restart.endswith("6 min")
+    assert phrase("why_design.partners.needed", "en", whom="DB", span=restart) in text
+    assert "within 5 min" in section(text, "methods")
     assert (verdicts(table)["Host cluster"], verdicts(table)["Availability group"]) == (
         "At risk",
         "Chosen",
