@@ -4,6 +4,7 @@ count.one: {en: "1 VM", ja: "1 台"}
 all: {en: "all {vms}", ja: "全{vms}"}
 some: {en: "{vms}", ja: "仮想マシン{vms}"}
 tier: {en: "{name} ({vms})", ja: "{name}の{vms}"}
+tier-except: {en: "{name} except {but}", ja: "{name} ({but}を除く)"}
 in-tier: {en: "{vms} of the {name}", ja: "{name}のうち{vms}"}
 tier-word: {en: tier, ja: 重要度}
 tier-name.one: {en: "{name} tier", ja: "重要度{name}"}

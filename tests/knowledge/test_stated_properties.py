@@ -22,6 +22,12 @@ from tests.support.random_estates import TOPOLOGIES, random_estate
 from tests.support.stated_designs import AS_OF
 
 DESCRIPTIVE = ("site", "product", "role", "tier", "guest_system", "instances", "product_release")
+SHOWN_AS = {
+    "adapters": "has {}",
+    "old_hosts.cores": "{:,} in the old hosts",
+    "vsphere.leaving": "The move from vSphere",
+    "witness.two_places": "across two locations",
+}
 TOPICS = {decision.wish: topic for topic, decision in DECISIONS.items()}
 
 
@@ -88,10 +94,8 @@ def is_named(advice, text, point, value):
     if point.question == "second_copy.site":
         copy = blueprint.workloads[point.label].copy
         return copy and blueprint.clusters[copy.target].site == value
-    if point.question == "vsphere.leaving":
-        return "The move from vSphere" in text
-    if point.question == "adapters":
-        return f"has {value}" in text
+    if point.question in SHOWN_AS:
+        return SHOWN_AS[point.question].format(value) in text
     return any((row.workload, row.required) == (point.label, value) for row in assessment.rows)
 
 

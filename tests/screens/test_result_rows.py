@@ -110,7 +110,7 @@ def test_the_order_names_the_size_of_the_servers():
     small = "{name: APP, site: A, product: other, processors: 2, memory: 8, disk_gb: 100}"
     design = parse(f"schema: 1\nsites: [{site}]\nworkloads: [{small}]\n").design
     lines = plain(markdown(result(design))).splitlines()
-    assert any(line.startswith("2 × server (1 × ") and line.endswith(" GB)") for line in lines)
+    assert any(line.startswith("2 servers (1 × ") and line.endswith(" GB)") for line in lines)
     assert any(line.startswith("Core licences: Windows Server ") for line in lines)
 
 

@@ -21,7 +21,7 @@ from knowledge.guidance import guidance
 from knowledge.search.trials import MISSED
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.capacity import bandwidth_text, names_text
-from knowledge.text.estate.machine_sets import subjects_name
+from knowledge.text.estate.machine_sets import machines_name, subjects_name
 from knowledge.text.explanation import decision_label, duration_text, option_label
 from knowledge.text.fields import in_words
 from knowledge.text.sentences import comma_list, sentences, series, with_separators
@@ -114,7 +114,8 @@ def status_text(assessment: Assessment, language: str) -> str:
     elif is_self_explaining(first):
         naming = partial(subjects_name, blueprint, language=language)
         parts.append(_filled(first.reason, first.values, language, naming))
-        parts.append(phrase("assessment.verdict.concerns", language, subject=subject))
+        counted = subjects_text(group, blueprint, language, counted=True)
+        parts.append(phrase("assessment.verdict.concerns", language, subject=counted))
     else:
         what = requirement_text(first, language)
         parts.append(phrase(f"{verdict}.what", language, subject=subject, what=what))
@@ -221,17 +222,26 @@ def subject_text(row: Row, blueprint: Blueprint, language: str) -> str:
 
 
 def subjects_text(
-    rows: Sequence[Row], blueprint: Blueprint, language: str, *, start: bool = False
+    rows: Sequence[Row],
+    blueprint: Blueprint,
+    language: str,
+    *,
+    start: bool = False,
+    counted: bool = False,
 ) -> str:
-    """The machines, clusters and lines that some rows are about."""
+    """The machines, clusters and lines that some rows are about; see ``machines_name``."""
     workloads = {row.workload for row in rows} - {""}
     objected = dict.fromkeys(name for row in rows for name in row.machines)
     texts = []
     if workloads:
         total = sum(len(blueprint.workloads[name].own_machines) for name in workloads)
         some = all(row.machines for row in rows if row.workload) and len(objected) < total
-        names, kind = (objected, "machine") if some else (sorted(workloads), "workload")
-        texts.append(subjects_name(blueprint, names, language, kind, start=start))
+        own = (blueprint.workloads[name] for name in workloads)
+        texts.append(
+            subjects_name(blueprint, objected, language, "machine")
+            if some
+            else machines_name(blueprint, own, language, start=start, counted=counted)
+        )
     if places := [subject_text(row, blueprint, language) for row in rows if not row.workload]:
         texts.append(subjects_name(blueprint, places, language, "site", start=start and not texts))
     return comma_list(texts, language)

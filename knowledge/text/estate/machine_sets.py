@@ -70,11 +70,17 @@ def subjects_name(
 
 
 def machines_name(
-    blueprint: Blueprint, workloads: Iterable[Workload], language: str, *, start: bool = False
+    blueprint: Blueprint,
+    workloads: Iterable[Workload],
+    language: str,
+    *,
+    start: bool = False,
+    counted: bool = False,
 ) -> str:
     """A few systems by name; else what only these machines share; else their number.
 
-    At the ``start`` of a cell or sentence, words of ours get a capital.
+    At the ``start`` of a cell or sentence, words of ours get a capital. Names that stand for
+    more than one machine each may be ``counted`` too.
     """
     chosen = {workload.name: workload for workload in workloads}
     own = [chosen[name] for name in sorted(chosen)]
@@ -82,7 +88,9 @@ def machines_name(
     key, name = _description(blueprint, own, others, language)
     count = sum(len(workload.own_machines) for workload in own)
     if key == "names":
-        return name
+        vms = vm_count(count, language)
+        several = counted and count > len(_names(blueprint, own, others))
+        return phrase("documents.join.of", language, what=name, who=vms) if several else name
     text = phrase(f"machine_sets.{key}", language, name=name, vms=vm_count(count, language))
     return capitalised(text) if start and key in _OUR_WORDS_FIRST else text
 
@@ -103,12 +111,29 @@ def _description(
         return "except", enumeration(exceptions, language)
     if names and len(names) <= _SEVERAL:
         return "names", enumeration(names, language)
-    tiers = {tier_name(blueprint, workload) for workload in own}
-    if len(tiers) == 1 and (tier := tiers.pop()):
-        return "in-tier", _tiers_text([tier], language)
+    if in_tiers := _in_tiers(blueprint, own, others, language):
+        return in_tiers
     if len({workload.product for workload in own}) == 1 and own[0].product != "other":
         return "product", kind_name(own, language)
     return "some", ""
+
+
+def _in_tiers(
+    blueprint: Blueprint, own: Sequence[Workload], others: Sequence[Workload], language: str
+) -> tuple[str, str] | None:
+    """Whole tiers but for a system or two; else a part of one tier."""
+    ranked = sorted(own, key=partial(urgency, blueprint))
+    tiers = list(dict.fromkeys(tier_name(blueprint, workload) for workload in ranked))
+    if "" in tiers:
+        return None
+    name = _tiers_text(tiers, language)
+    rest = [other for other in others if tier_name(blueprint, other) in tiers]
+    outside = [*own, *(other for other in others if tier_name(blueprint, other) not in tiers)]
+    exceptions = [] if rest[_SEVERAL:] else _names(blueprint, rest, outside)
+    if 0 < len(exceptions) <= _FEW:
+        but = enumeration(exceptions, language)
+        return "tier", phrase("machine_sets.tier-except", language, name=name, but=but)
+    return None if tiers[1:] else ("in-tier", name)
 
 
 def _tiers_text(tiers: Sequence[str], language: str) -> str:
