@@ -32,7 +32,7 @@ def figures() -> Iterator[Figure]:
     """An ordinary and a very large estate."""
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, "design.yaml")
-        for machines, target in ((_ORDINARY, 2), (15_000, None)):
+        for machines, target in ((_ORDINARY, 2), (15_000, 15)):
             file.write_text(write(random_estate(1, machines, "far-site")), encoding="utf-8")
             seconds, peak, progress = min(_run("propose", file) for _ in range(2))
             what = f"`propose`, {machines:,} machines"

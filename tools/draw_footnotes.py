@@ -15,7 +15,7 @@ from knowledge.text.sentences import taken_apart
 
 EXAMPLES = Path(__file__).parents[1] / "examples"
 FROM_MAIN_TEXT, FROM_THE_REST = 20, 10
-_SOURCE = re.compile(r"^- \[(\d+)\] \[.+\]\((\S+)\)", re.MULTILINE)
+_SOURCE = re.compile(r"^(\d+)\. \[.+\]\((\S+)\)", re.MULTILINE)
 _MARK = re.compile(r"\\\[([\d, ]+)\\\]")
 _PARTICULARS = re.compile(r"[\d,.]+|\([^()]*\)")
 """Figures and names, in which two copies of a statement may differ."""

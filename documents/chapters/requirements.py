@@ -34,6 +34,7 @@ _MAIN = (Event.HOST, Event.SITE, Event.ISOLATION)
 _EVENTS = (Event.HOST, Event.GUEST, Event.SERVICE, Event.MAINTENANCE, Event.SITE, Event.ISOLATION)
 _TONES: Mapping[Status, Tone] = {Status.MET: "good", Status.NOT_MET: "bad"}
 _WORDED: Mapping[Span | None, str] = {(0, 0): "none", (0, inf): "open"}
+_AREAS = ("front_page", "assessment")
 _EVIDENT = ("copy-lags", "no-copy")
 _COLUMNS = ("event", "whom", "required", "expected", "status")
 
@@ -181,7 +182,8 @@ def envelope(spans: Sequence[Span | None]) -> Span | None:
 def _range(context: Context, what: str, spans: Sequence[Span | None]) -> str:
     span = envelope(spans)
     if span is None or span[0] == inf or span in _WORDED:
-        return context.text(f"assessment.{what}.{_WORDED.get(span, 'unbounded')}")
+        keys = (f"{area}.{what}.{_WORDED.get(span, 'unbounded')}" for area in _AREAS)
+        return first_phrase(keys, context.language)
     key = f"front_page.{what}" if span[0] and span[1] < inf else f"assessment.{what}"
     return context.text(key, span=span_text(span, context.language))
 

@@ -37,8 +37,9 @@ def paragraph(context: Context) -> Iterator[str]:
         for answer in context.answers_of(entity, name).values()
         if _is_in_force(answer) and not _is_shown(context, name, answer)
     )
+    general = ("design",) if context.sites[1:] else ("design", "site")
     texts = [
-        text if entity == "design" else context.of(text, context.whom(names, entity))
+        text if entity in general else context.of(text, context.whom(names, entity))
         for (entity, text), names in subjects.items()
     ]
     if texts:

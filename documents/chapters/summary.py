@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
+from functools import partial
 
 from documents.chapters import purchase, requirements, scope
 from documents.chapters.decisions import decisions_of, numbers_text
@@ -14,12 +16,15 @@ from documents.writing.markdown import escape, heading
 from facts.question_bank import UNKNOWN
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.assessment.of_advice import leaving
-from knowledge.estate.blueprint.model import Cluster, Event
+from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Event
 from knowledge.estate.capacity.failures import BY_HAND, OWN_COPY, RESTARTS, SWITCHES, UNAFFECTED
 from knowledge.text.catalogue import listed
 from knowledge.text.estate.assessment import event_key, status_text, wishes_text
-from knowledge.text.estate.machine_sets import enumeration
+from knowledge.text.estate.machine_sets import enumeration, tier_name, urgency
+from knowledge.text.estate.systems import system_of
 
+_MAX_LISTED = 12
+"""Up to so many systems may be named in full anyway."""
 _RECOVERY = {
     **dict.fromkeys((UNAFFECTED, SWITCHES, RESTARTS), "automatic"),
     **dict.fromkeys((OWN_COPY, BY_HAND), "manual"),
@@ -123,7 +128,7 @@ def _recovery(context: Context, event: Event) -> str:
     parts = [
         context.text(
             f"front_page.recovery.{way}{'' if way == order[-1] else '.more'}",
-            whom=context.whom(ways[way]),
+            whom=_with_examples(context, ways[way], event),
         )
         for way in order
     ]
@@ -132,6 +137,28 @@ def _recovery(context: Context, event: Event) -> str:
         f"front_page.when.{when}",
         what=listed(parts, context.language, *["front_page.recovery.and"] * 2),
     )
+
+
+def _with_examples(context: Context, names: Sequence[str], event: Event) -> str:
+    """Many machines with their foremost systems, in the last sentence that is about them."""
+    blueprint, whom = context.blueprint, context.whom(names)
+    if event is Event.HOST and any(other is Event.SITE for _, other in context.rows):
+        return whom
+    workloads = sorted(
+        (blueprint.workloads[name] for name in names), key=partial(urgency, blueprint)
+    )
+    counts = Counter(
+        (tier_name(blueprint, own), system_of(blueprint, own, vm))
+        for own in workloads
+        for vm in own.own_machines
+        if own.product != CONTROLLER
+    )
+    first = tier_name(blueprint, workloads[0])
+    foremost = [system for (tier, system), _ in counts.most_common() if system and tier == first]
+    if len(counts) <= _MAX_LISTED or not first or not foremost:
+        return whom
+    systems = escape(enumeration(foremost[:2], context.language))
+    return context.text("front_page.such-as", whom=whom, systems=systems)
 
 
 def _verdict(context: Context) -> str:

@@ -23,6 +23,7 @@ storage.smb3: {en: SMB 3 storage, ja: SMB 3 ストレージ}
 when.host-loss: {en: "If a host fails, {what}.", ja: "ホストが故障した場合、{what}。"}
 when.site-loss: {en: "If a site is lost, {what}.", ja: "サイトが被災した場合、{what}。"}
 when.location-loss: {en: "If one of the two locations is lost, {what}.", ja: "2 か所の一方が被災した場合、{what}。"}
+such-as: {en: "{whom}, such as {systems}", ja: "{systems}など{whom}"}
 recovery.and: {en: "{one}; {other}", ja: "{one}、{other}"}
 recovery.automatic: {en: "service resumes automatically for {whom}", ja: "{whom}は自動で復旧する"}
 recovery.automatic.more: {en: "service resumes automatically for {whom}", ja: "{whom}は自動で復旧し"}
@@ -56,9 +57,10 @@ survive.isolation: {en: keep running, ja: 稼働を継続}
 rto: {en: "back within {time}", ja: "{time}以内に復旧"}
 rto.none: {en: no outage, ja: 無停止}
 rpo: {en: "lose at most {time}", ja: "損失{time}以内"}
-rpo.none: {en: lose no data, ja: データ損失なし}
+rpo.none: {en: lose no data, ja: 損失なし}
 outage: {en: "back in {span}", ja: "{span}で復旧"}
-loss: {en: "loses {span}", ja: "データ損失{span}"}
+loss: {en: "loses {span}", ja: "損失{span}"}
+loss.none: {en: no data lost, ja: 損失なし}
 by-hand: {en: "{what} (manual)", ja: "{what} (手動)"}
 because: {en: "{what}. {why}", ja: "{what}。{why}"}
 available: {en: "{what} available", ja: "使用可能量は{what}"}

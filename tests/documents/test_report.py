@@ -171,7 +171,7 @@ def test_workloads_told_alike_are_told_once() -> None:
 
 def test_every_source_cited_is_listed_once() -> None:
     text = in_one(advised(ESTATE % "yes"), "en")
-    listed = re.findall(r"^- \[(\d+)\] \[.+\]\(https?://", text, re.MULTILINE)
+    listed = re.findall(r"^(\d+)\. \[.+\]\(https?://", text, re.MULTILINE)
     assert listed == [str(number) for number in range(1, len(listed) + 1)]
     cited = {
         number for group in re.findall(r"\\\[([\d, ]+)\\\]", text) for number in group.split(", ")

@@ -121,7 +121,7 @@ def test_commands_are_for_the_engineer():
     advice = example("reference-design-2022")
     assert "`AntiAffinityClassNames" in engineer_notes(advice, "en")
     customer = "".join([report(advice, "en"), *appendices(advice, "en").values()])
-    without_sources = re.sub(r"(?m)^- \[\d+\] .*", "", customer)  # some pages are named after one
+    without_sources = re.sub(r"(?m)^\d+\. \[.*", "", customer)  # some pages are named after one
     assert not re.search(FAULTS["command"], without_sources)
 
 

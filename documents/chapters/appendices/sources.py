@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from documents.writing.context import Context
-from documents.writing.markdown import bullets, escape, link
+from documents.writing.markdown import escape, link
 from knowledge.guidance import sources
+from knowledge.text.releases import date_words
 
 
 def source_list(context: Context) -> Iterator[str]:
@@ -17,8 +18,9 @@ def source_list(context: Context) -> Iterator[str]:
     if not new:
         yield context.text("report.source.none")
         return
-    yield context.text("report.source.about", day=max(sources()[key].read_on for key in new))
-    yield bullets(
+    day = date_words(max(sources()[key].read_on for key in new), context.language)
+    yield context.text("report.source.about", day=day)
+    yield "\n".join(
         context.text(
             "report.source.line",
             number=number,
