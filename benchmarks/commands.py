@@ -51,7 +51,7 @@ def figures() -> Iterator[Figure]:
             yield Figure(f"`report`, {what}", seconds("report", file), " s", most, listed=True)
         inventory = _ROOT / "examples" / "vmware-inventory.csv"
         text = imported([(inventory.name, inventory.read_bytes())], "en").design
-        file.write_text(text, encoding="utf-8", newline="\n")
+        file.write_text(text or "", encoding="utf-8", newline="\n")
         ratio = seconds("report", file) / seconds("assess", file)
         what = "`report`, imported example, of the time of `assess`"
         yield Figure(what, ratio, " times", 2.5, listed=True)

@@ -25,7 +25,7 @@ REASONS = (
     *("template", "placeholder", "platform", "controller", "clone"),
 )
 """Why a machine is left out: by the architect's decision, or for what it is."""
-STILL_RUNNING = (CHOSEN, UNSUPPORTED)
+STILL_RUNNING = (CHOSEN, UNSUPPORTED, "out-of-scope")
 """The reasons of servers that the customer goes on using, so that they need another home."""
 OWN_COLUMNS = ("reason", "site", "workload", "product", "tier")
 

@@ -12,6 +12,7 @@ from documents.writing.markdown import escape, prose
 from facts.answers import GIVEN
 from facts.left_out import STILL_RUNNING
 from facts.question_bank import by_id
+from facts.releases import WINDOWS_SERVER
 from knowledge.estate.assessment.denials import is_denied
 from knowledge.estate.assessment.model import Row, Status
 from knowledge.estate.assessment.of_advice import leaving
@@ -22,8 +23,10 @@ from knowledge.search.cures import cure_of, waits_for_refusal
 from knowledge.search.proposals.regrouping import TWO_SITES
 from knowledge.search.proposals.variants import variants_of
 from knowledge.search.trials import MISSED
+from knowledge.tables.windows_releases import span_of, state_on
 from knowledge.text.catalogue import first_phrase
 from knowledge.text.estate.assessment import (
+    TIMES,
     cure_groups,
     is_self_explaining,
     requirement_text,
@@ -31,14 +34,15 @@ from knowledge.text.estate.assessment import (
 from knowledge.text.estate.cures import cure_text
 from knowledge.text.estate.machine_sets import enumeration
 from knowledge.text.estate.order import part_text
+from knowledge.text.releases import date_words, release_words
 from knowledge.text.search.refusals import refusals
-from knowledge.text.search.trade_offs import conditions
+from knowledge.text.search.trade_offs import condition_keys, conditions
 from knowledge.text.sentences import capitalised, taken_apart
 
 _FINDINGS = {"guest-support-ended": "guest-out-of-support"}
 """The finding that reports the same as a row's reason, where their names differ."""
 _CLOSEST = "best-reachable"
-_SAME_AS_CONDITION = "witness"
+_BASIC_GROUP = "basic-group"
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +80,7 @@ def _decisions(context: Context) -> list[Decision]:
     steps = (_refused, _missed, _staying, _unanswered, _mirrors, _provisions, _site_loss)
     decisions = [decision for step in steps for decision in step(context)]
     settled = {finding for decision in decisions for finding in decision.findings}
-    return [*decisions, *_risks(context, settled), *_move(context)]
+    return [*decisions, *_risks(context, settled), *_support_ending(context), *_move(context)]
 
 
 def _refused(context: Context) -> Iterator[Decision]:
@@ -95,7 +99,7 @@ def _refused(context: Context) -> Iterator[Decision]:
 
 
 def _missed(context: Context) -> Iterator[Decision]:
-    """One for the requirements that share a cure."""
+    """One for the requirements that share a cure, and for the machines that share a miss."""
     advice, assessment = context.advice, context.assessment
     groups = [
         group
@@ -109,13 +113,39 @@ def _missed(context: Context) -> Iterator[Decision]:
             cure = cure_of(advice, group[0]) if group[0].status in MISSED else None
             shared = cure and all(point.entity != "workload" for point, _ in cure.changes)
             cured.setdefault(cure.changes if cure and shared else text, []).append((text, group))
-    for alike in cured.values():
-        rows = [row for _, group in alike for row in group]
+    cures = [
+        (max((text for text, _ in alike), key=len), [row for _, group in alike for row in group])
+        for alike in cured.values()
+    ]
+    for alike in grouped((_matter(rows), (text, rows)) for text, rows in cures).values():
+        rows = [row for _, own in alike for row in own]
         findings = frozenset(_FINDINGS.get(row.reason, row.reason) for row in rows)
         is_risk = any(risk.findings[0].id in findings for risk in risk_texts.shown(context))
         section = "risks" if is_risk else "failures" if rows[0].workload else "capacity"
-        fullest = max((text for text, _ in alike), key=len)
-        yield Decision(_miss(context, rows), escape(fullest), section, findings)
+        # while some cannot reach a limit, curing the others does not meet it
+        told = [(text, own) for text, own in alike if _is_out_of_reach(context, own[0])] or alike
+        texts = (
+            context.text(
+                "rationale.each", whom=context.subjects(own, start=True), what=escape(text)
+            )
+            if alike[1:]
+            else escape(text)
+            for text, own in told
+        )
+        yield Decision(_miss(context, rows), context.sentences(texts), section, findings)
+
+
+def _is_out_of_reach(context: Context, row: Row) -> bool:
+    cure = cure_of(context.advice, row) if row.status in MISSED else None
+    return cure is not None and cure.concedes
+
+
+def _matter(rows: Sequence[Row]) -> frozenset[object]:
+    """Equal for the machines that miss the same limits, whatever cures each of them."""
+    return frozenset(
+        (row.event, row.measure, row.required, row.status) if row.measure in TIMES else row
+        for row in rows
+    )
 
 
 def _miss(context: Context, rows: Sequence[Row]) -> str:
@@ -203,9 +233,25 @@ def _provisions(context: Context) -> Iterator[Decision]:
         question = context.text("front_page.exists", what=what)
         yield Decision(question, context.text("front_page.exists.advice"), "order")
     for variant in variants_of(context.advice)[:1]:
-        if what := context.series(conditions(variant, language, (_SAME_AS_CONDITION,))):
+        if _BASIC_GROUP in condition_keys(variant):
+            yield Decision(*_worded(context, _BASIC_GROUP), "methods")
+        if what := context.series(conditions(variant, language, ("witness", _BASIC_GROUP))):
             question = context.text("front_page.provide", what=escape(what))
             yield Decision(question, context.text("front_page.provide.advice"), "variants")
+
+
+def _support_ending(context: Context) -> Iterator[Decision]:
+    """Guests whose support ends before a new platform is long in use."""
+    systems = grouped((own.guest_system, own.name) for own in context.workloads)
+    for system in (system for system in WINDOWS_SERVER if system in systems):
+        if state_on(span := span_of(system), context.advice.as_of) == "ending":
+            question = context.text(
+                "front_page.ending",
+                whom=context.whom(systems[system]),
+                system=release_words(system, context.language),
+                date=date_words(span.extended, context.language),
+            )
+            yield Decision(question, context.text("front_page.ending.advice"), "scope")
 
 
 def _site_loss(context: Context) -> Iterator[Decision]:
@@ -221,7 +267,17 @@ def _risks(context: Context, settled: set[str]) -> Iterator[Decision]:
     """The gravest; those of the same machines are one matter."""
     gravest = risk_texts.shown(context)[:MAX_NAMED]
     risks = (risk for risk in gravest if risk.findings[0].id not in settled)
-    for whom, alike in grouped((risk_texts.whom(context, risk), risk) for risk in risks).items():
+    matters = grouped(
+        (
+            (
+                risk_texts.whom(context, risk),
+                risk.findings[0].subject == "workload" or risk.findings[0].id,
+            ),
+            risk,
+        )
+        for risk in risks
+    )
+    for (whom, _), alike in matters.items():
         what = context.series(risk_texts.title(context, risk) for risk in alike)
         question = context.text(f"front_page.risk{'s' * bool(alike[1:])}", what=what, whom=whom)
         remedies = dict.fromkeys(risk_texts.texts(context, risk).remedy for risk in alike)

@@ -119,7 +119,7 @@ def _of_platform(context: Context) -> dict[str, _Outcomes]:
             effect = _effect(context, failure, fate)
             for name in fate.workloads:
                 at_home = workloads[name].site == failure.site
-                if at_home or not harmless:
+                if at_home or not (harmless or fate.what == SWITCHES):
                     where = label if at_home else context.of(label, escape(failure.site))
                     own = events.setdefault(where, {})
                     earlier = own.get(name, (effect, fate.outage))

@@ -30,11 +30,11 @@ _RESTART, _MOVES = "host-cluster-restarts-machines", "live-migration-moves-witho
 
 def section(context: Context) -> Iterator[str]:
     """The table of protection, unless a sentence says it all, and what it rests on."""
+    copied = any(has_copy(own) or spans_locations(context, own) for own in context.workloads)
     alike = grouped(
-        ((local_label(context, workload), copy_kind(context, workload)), workload)
+        ((local_label(context, workload), copied and copy_kind(context, workload)), workload)
         for workload in context.workloads
     )
-    copied = any(has_copy(own) or spans_locations(context, own) for own in context.workloads)
     if len(alike) > MAX_ROWS:
         yield from _table(context, ("event", "method", "vms"), _by_method(context))
     elif len(alike) > 1 or copied or _has_partners(context.workloads[0]):

@@ -41,6 +41,8 @@ def paragraph(context: Context) -> str:
     what = escape(summary(order, language))
     texts = [context.see(context.text("front_page.buy.items", what=what), "order")]
     texts.append(escape(total_text(order, context.advice.design.prices, language)))
+    if typical := context.blueprint.terms.typical:
+        texts.append(context.text("front_page.buy.typical", whom=context.whom(typical)))
     for site in context.sites:
         answers = context.answers.sites[site]
         there, (least, most) = answers["adapters"].value, context.blueprint.sites[site].adapters

@@ -57,7 +57,8 @@ def _added(context: Context) -> int:
 
 def _left_out(context: Context) -> dict[bool, list[LeftOut]]:
     """The servers that go on running elsewhere first, then what is no server to plan for."""
-    entries = sorted(context.advice.design.left_out, key=lambda own: REASONS.index(own.reason))
+    order = [*STILL_RUNNING, *REASONS]
+    entries = sorted(context.advice.design.left_out, key=lambda own: order.index(own.reason))
     return grouped((entry.reason in STILL_RUNNING, entry) for entry in entries)
 
 
@@ -237,8 +238,12 @@ def _support(context: Context, system: str) -> str:
 def _staying(context: Context) -> str:
     if not (left_out := _left_out(context)):
         return ""
-    texts = [context.text("scope.unsized")]
+    texts = []
     machines = [entry.machine for entry in left_out.get(True, ())]
+    systems = [vm.group or vm.purpose or vm.name for vm in machines]
+    if 0 < len(set(systems)) <= _MAX_MACHINES:
+        names = escape(systems_text(systems, context.language))
+        texts.append(context.text("scope.staying.names", names=names))
     if machines and all(vm.processors and vm.memory_gb and vm.disk_gb for vm in machines):
         sums = {
             figure: f"{sum(getattr(vm, figure) for vm in machines):,.0f}"
@@ -247,4 +252,6 @@ def _staying(context: Context) -> str:
         texts.append(context.text("scope.staying.size", vms=context.vms(len(machines)), **sums))
     if sources := sorted({vm.cluster for vm in machines} - {""}):
         texts.append(context.text("scope.staying.where", names=context.names(sources)))
-    return context.sentences(texts)
+    elif machines:
+        texts.append(context.text("scope.staying.platform"))
+    return context.sentences([*texts, context.text("scope.unsized")])

@@ -72,7 +72,11 @@ def planning_basis(
     machines = blueprint.machines_on(cluster.name)
     if cluster.clustered and blueprint.workloads_on(cluster.name):
         yield f"N+{cluster.spare_hosts}"
-    homes = {blueprint.workloads[vm.workload].cluster for vm in machines}
+    homes = {
+        blueprint.workloads[vm.workload].cluster
+        for vm in machines
+        if vm not in blueprint.added_controllers
+    }
     growth = (blueprint.clusters[name].growth_percent for name in (cluster.name, *homes))
     yield phrase("sizing.growth", language, n=max(growth))
     reserve = reserve_of(blueprint, cluster, machines)

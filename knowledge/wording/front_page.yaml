@@ -71,6 +71,7 @@ not-required: {en: Not required, ja: 対象外}
 met-if: {en: Met with conditions, ja: 条件付き達成}
 
 buy: {en: "**To buy.** {text}", ja: "**調達品**　{text}"}
+buy.typical: {en: "This rests on typical sizes for {whom}; confirm them before ordering.", ja: "{whom}のサイズは目安であり、発注前に確定する。"}
 buy.items: {en: "{what}.", ja: "{what}。"}
 
 decisions: {en: Decisions before ordering, ja: 発注前に判断を要する事項}
@@ -106,6 +107,10 @@ exists: {en: "Does this exist already: {what}?", ja: "{what}の有無"}
 exists.advice: {en: "Confirm it, or add it to the order.", ja: 確認し、なければ調達品に加える。}
 provide: {en: "Can this be provided: {what}?", ja: "設計の前提 ({what})"}
 provide.advice: {en: "Confirm it; the design rests on it.", ja: 満たせることを発注前に確認する。}
+basic-group: {en: "May the databases of one SQL Server fail over one by one?", ja: SQL Server のデータベースを個別に切り替えることの可否}
+basic-group.advice: {en: "Standard allows one database in each availability group. If several must fail over together, license Enterprise.", ja: Standard では、可用性グループ 1 つにつきデータベースは 1 つに限られる。複数をまとめて切り替える場合は、Enterprise にする。}
+ending: {en: "What becomes of {whom} when support for {system} ends on {date}?", ja: "{date}にサポートが終了する{system} ({whom}) の扱い"}
+ending.advice: {en: "Upgrade before then, or buy Extended Security Updates.", ja: それまでに更改するか、有償のセキュリティ更新プログラム (ESU) を購入する。}
 site-loss: {en: "Accept that losing a site stops all its VMs?", ja: サイトの被災による全停止の受容}
 site-loss.advice: {en: "If not, add a second site or an off-site copy to the design.", ja: 受容できない場合は、復旧サイトまたは遠隔地の複製を設計に加える。}
 risk: {en: "Accept this risk for {whom}: {what}?", ja: "{whom}: {what}"}

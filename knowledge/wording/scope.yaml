@@ -9,7 +9,7 @@ listed: {en: "The design takes all **{n}** virtual machines (VMs) of the invento
 listed.one: &one {en: "The design is for **one** virtual machine (VM).", ja: "対象の仮想マシンは **1 台**である。"}
 stated: {en: "The design is for **{n}** virtual machines (VMs).", ja: "対象の仮想マシンは **{n} 台**である。"}
 stated.one: *one
-added: {en: "It adds {vms} for redundancy.", ja: "冗長化のため、{vms}を追加する。"}
+added: {en: "The design adds {vms} for redundancy.", ja: "冗長化のため、{vms}を追加する。"}
 desktops: {en: "This is a desktop estate: {count} VMs run a client release of Windows. They are sized like servers; the broker, its pools and images, and the licences for desktops are not designed here.", ja: "{count} 台がクライアント版の Windows であり、仮想デスクトップ (VDI) が中心の環境である。サイジングはサーバーと同じ方法で行っており、接続ブローカー、プール、マスター イメージ、デスクトップのライセンスは本設計に含まない。"}
 about.systems: {en: "In the table {table}, a number in parentheses counts the VMs of a system. The appendix lists each VM.", ja: "対象システムを表 {table} に示す。括弧内は台数であり、記載のないものは 1 台である。仮想マシンごとの内訳は付録に示す。"}
 about.kinds: {en: "The inventory gives no purpose for the VMs, so the table {table} tells them by name or kind. The appendix lists each one.", ja: "台帳に用途の記載がないため、名前または種類で表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
@@ -34,8 +34,10 @@ ended: {en: Ended, ja: 終了}
 ended.rest: {en: "on {date}", ja: "{date}"}
 switched-off: {en: "The sizing includes {vms} now switched off.", ja: "停止中の{vms}も、サイジングに含めている。"}
 unsized: {en: "Nothing is sized or ordered for what is left out.", ja: 対象外のものは、サイジングと調達に含めない。}
-staying.size: {en: "What stays ({vms}) needs {processors} vCPUs, {memory_gb} GB of memory and {disk_gb} GB of disk.", ja: "現行環境に残す{vms}には、{processors} vCPU、メモリ {memory_gb} GB、ディスク {disk_gb} GB が必要である。"}
-staying.where: {en: "{names} cannot be shut down while it runs there.", ja: "これらが稼働している間は、{names}を停止できない。"}
+staying.size: {en: "What stays is {vms} with {processors} vCPUs, {memory_gb} GB of memory and {disk_gb} GB of disk.", ja: "現行環境に残す{vms}には、{processors} vCPU、メモリ {memory_gb} GB、ディスク {disk_gb} GB が必要である。"}
+staying.names: {en: "These stay: {names}.", ja: "現行環境に残すのは、{names}である。"}
+staying.platform: {en: "The present platform has to be kept for them.", ja: これらのために、現行の基盤を維持する必要がある。}
+staying.where: {en: "{names} cannot be shut down while they run there.", ja: "これらが稼働している間は、{names}を停止できない。"}
 
 appendix: {en: "Appendix: the VMs", ja: 付録　仮想マシン一覧}
 listed-elsewhere: {en: "The Word edition of this document lists all {count} VMs.", ja: "全 {count} 台の一覧は、本書の Word 版に収めている。"}

@@ -212,6 +212,56 @@ def test_limits_that_come_with_a_tier_are_not_listed_as_unused_answers():
     assert ("not used" in inherited, "not used" in own) == (False, True)
 
 
+def from_text(sites, *workloads):
+    lines = "".join(f"- {{{workload}}}\n" for workload in workloads)
+    return recommended(parse(f"schema: 1\nsites: [{sites}]\nworkloads:\n{lines}").design, AS_OF)
+
+
+def test_machines_that_the_list_keeps_out_of_scope_stay_and_are_named():
+    lines = [f"{line},{'No' if ',Low' in line else 'Yes'}" for line in LEDGER.splitlines()[1:]]
+    design = design_of("\n".join([LEDGER.splitlines()[0] + ",In scope", *lines]))
+    text = report(recommended(design, AS_OF), "en")
+    assert any("2 VMs" in row["Question"] for row in decisions(text))
+    assert "Maps, Library" in chapter(text, "What the design covers")
+
+
+def test_machines_that_miss_one_limit_get_one_decision_with_each_cure():
+    limit = "site: S, tolerated: {outage: 1 min}, product: "
+    advice = from_text(
+        "{name: S, host_release: 2025, host_count: 3, standing: yes, shared_storage: {iscsi: yes}}",
+        f"name: DB, {limit} sql-server, product_release: 2022, deployment: standalone",
+        f"name: DC, {limit} ad-domain-controller, deployment: standalone",
+    )
+    (missed,) = (row for row in decisions(report(advice, "en")) if "RTO" in row["Question"])
+    assert re.findall(r"\b(DB|DC): ", missed["Recommendation"]) in (["DB", "DC"], ["DC", "DB"])
+
+
+def test_support_that_ends_within_a_year_is_a_decision():
+    """Windows Server 2016 is supported until 12 January 2027, and 2019 two years longer."""
+    site, lab = "{name: S, host_release: 2025}", "name: Lab, site: S, product: other, guest_system:"
+    soon, later = (report(from_text(site, f"{lab} {year}"), "en") for year in (2016, 2019))
+    assert any("Lab" in row["Question"] and "2027" in row["Question"] for row in decisions(soon))
+    assert not any("Lab" in row["Question"] for row in decisions(later))
+
+
+def test_a_site_does_not_take_the_growth_of_a_controller_that_is_added_there():
+    size = "memory: 8, processors: 2, disk_gb: 80"
+    advice = from_text(
+        "{name: HQ, host_release: 2025, growth_percent: 20}, {name: Depot, host_release: 2025}",
+        f"name: DC, site: HQ, product: ad-domain-controller, {size}",
+        f"name: Scan, site: Depot, product: other, survive: {{isolation: yes}}, {size}",
+    )
+    assert blueprint_of(advice).added_controllers
+    notes = re.findall(r"(?m)^- (\w+): .* (\d+) % growth", report(advice, "en"))
+    assert dict(notes) == {"HQ": "20", "Depot": "0"}
+
+
+def test_page_one_says_that_sizes_are_only_typical():
+    assert "typical sizes for APP-MES and PRINT" in chapter(
+        report(recommended(designed("reference-design-2022"), AS_OF), "en"), "1. Summary"
+    )
+
+
 def samples():
     yield from (city(), estate(), branches(), recommended(designed("reference-design-2022"), AS_OF))
     for seed, topology in enumerate(TOPOLOGIES):

@@ -20,6 +20,8 @@ from knowledge.text.releases import release_range
 from knowledge.text.sentences import capitalised, comma_list
 
 _OUR_WORDS_FIRST = ("all", "except", "site", "cluster")
+_MAX_TEXT = 90
+"""Characters of names that still read well in a sentence or a cell."""
 _FEW, _SEVERAL, _MAX_EXCEPTIONS = 4, 12, 2
 
 
@@ -100,22 +102,26 @@ def _description(
 ) -> tuple[str, str]:
     """The key of the wording, and the name in it."""
     names = _names(blueprint, own, others)
-    if names and len(names) <= (_FEW if others else _MAX_EXCEPTIONS):
+    brief = bool(names) and sum(map(len, names)) <= _MAX_TEXT
+    if len(names) == 1 or (brief and len(names) <= _MAX_EXCEPTIONS):
         return "names", enumeration(names, language)
     if not others:
         return "all", ""
-    if shared := next(_shared(blueprint, own, others, language), None):
+    shared = next(_shared(blueprint, own, others, language), None)
+    if brief and len(names) <= _FEW and not (shared and shared[0] == "tier"):
+        return "names", enumeration(names, language)
+    if shared:
         return shared
     exceptions = [] if others[_SEVERAL:] else _names(blueprint, others, own)
     if 0 < len(exceptions) <= _MAX_EXCEPTIONS:
         return "except", enumeration(exceptions, language)
-    if names and len(names) <= _SEVERAL:
+    in_tiers = _in_tiers(blueprint, own, others, language)
+    product = len({workload.product for workload in own}) == 1 and own[0].product != "other"
+    if 0 < len(names) <= _SEVERAL and (brief or not (in_tiers or product)):
         return "names", enumeration(names, language)
-    if in_tiers := _in_tiers(blueprint, own, others, language):
+    if in_tiers and (in_tiers[0] == "tier" or not product):
         return in_tiers
-    if len({workload.product for workload in own}) == 1 and own[0].product != "other":
-        return "product", kind_name(own, language)
-    return "some", ""
+    return ("product", kind_name(own, language)) if product else ("some", "")
 
 
 def _in_tiers(
@@ -175,8 +181,8 @@ def _names(
     if systems.count("") > _FEW:
         return []
     # the name of a workload is unique, unlike what a list says of a machine
-    typed = all(name in ("", own.name) for (own, _), name in zip(pairs, systems, strict=True))
-    typed &= not any(blueprint.entities[own.name].has_generated_name for own in workloads)
+    entries = (listed_machine(blueprint, workload, vm) for workload, vm in pairs)
+    typed = not any(entry and (entry.group or entry.purpose) for entry in entries)
     rest = [] if typed else [(other, vm) for other in others for vm in other.own_machines]
     taken = {system_of(blueprint, other, vm) for other, vm in rest}
     taken |= {own.purpose for other, vm in rest if (own := listed_machine(blueprint, other, vm))}

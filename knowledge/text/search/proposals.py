@@ -189,8 +189,7 @@ def name_of(variant: Variant, language: str) -> str:
     receiving = {target for _, target in remote} - {source for source, _ in remote}
     busy = {workload.site for workload in workloads} or set(blueprint.sites)
     main, recovery = (
-        " + ".join(dict.fromkeys(_platforms(blueprint, sites, language)))
-        for sites in (busy - receiving, receiving)
+        _platforms_text(blueprint, sites, language) for sites in (busy - receiving, receiving)
     )
     if recovery:
         main = phrase("proposals.with.recovery", language, name=main, recovery=recovery)
@@ -201,7 +200,21 @@ def name_of(variant: Variant, language: str) -> str:
     return capitalised(main) if main else phrase("proposals.as-stated", language)
 
 
-def _platforms(blueprint: Blueprint, sites: set[str], language: str) -> Iterator[str]:
+def _platforms_text(blueprint: Blueprint, sites: set[str], language: str) -> str:
+    """Each kind of platform once; with its sites, if they differ."""
+    alike: dict[str, list[str]] = {}
+    for site, platform in _platforms(blueprint, sites, language):
+        alike.setdefault(platform, []).append(site)
+    if len(alike) < 2 or len(sites) < 2:
+        return " + ".join(alike)
+    where = (subjects_name(blueprint, names, language, "site") for names in alike.values())
+    return " + ".join(
+        phrase("documents.join.of", language, what=platform, who=names)
+        for platform, names in zip(alike, where, strict=True)
+    )
+
+
+def _platforms(blueprint: Blueprint, sites: set[str], language: str) -> Iterator[tuple[str, str]]:
     for cluster in (cluster for cluster in blueprint.clusters.values() if cluster.site in sites):
         kind = "clusters" if blueprint.clusters_at(cluster.site)[1:] else "cluster"
         storage = cluster.storage
@@ -212,7 +225,7 @@ def _platforms(blueprint: Blueprint, sites: set[str], language: str) -> Iterator
             kind = "campus" if cluster.campus else "stretched-replica" if by_hosts else "stretched"
         key = f"proposals.storage.{storage.kind}"
         name = phrase(key if key in catalogue() else "proposals.storage.open", language)
-        yield phrase(f"proposals.platform.{kind}", language, storage=name)
+        yield cluster.site, phrase(f"proposals.platform.{kind}", language, storage=name)
 
 
 def _failures(

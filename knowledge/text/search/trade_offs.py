@@ -97,6 +97,13 @@ def longest_outages(variant: Variant) -> dict[Event, Row]:
 
 def conditions(variant: Variant, language: str, told: Collection[str] = ()) -> Iterator[str]:
     """What the user has to provide or confirm, besides what is ``told`` elsewhere."""
+    keys = (key for key in condition_keys(variant) if key not in told)
+    yield from (phrase(f"proposals.takes.{key}", language) for key in keys)
+    yield from _details_of_offer(variant, language)
+
+
+def condition_keys(variant: Variant) -> list[str]:
+    """The keys of those conditions."""
     blueprint = blueprint_of(variant.advice)
     keys = [variant.condition] if variant.condition else []
     if any(key.question == "witness.two_places" for key in blueprint.unknown):
@@ -117,9 +124,7 @@ def conditions(variant: Variant, language: str, told: Collection[str] = ()) -> I
             replicas = len(workload.group_machines)
             basic = replicas <= figure("sql-standard-has-two-members", "members")
             keys.append("basic-group" if basic else "enterprise")
-    keys = [key for key in dict.fromkeys(keys) if key not in told]
-    yield from (phrase(f"proposals.takes.{key}", language) for key in keys)
-    yield from _details_of_offer(variant, language)
+    return list(dict.fromkeys(keys))
 
 
 def _details_of_offer(variant: Variant, language: str) -> Iterator[str]:
