@@ -110,6 +110,7 @@ def test_the_questions_can_be_taken_to_the_customer_first(
     open_page: OpenPage, language: str
 ) -> None:
     page = open_page(language)
+    page.get_by_text(phrase("screens.start-collect", language)).click()
     name = phrase("handover.file.hearing", language)
     with page.expect_download() as waiting:
         page.get_by_role("button", name=name[:1].upper() + name[1:]).click()
