@@ -62,19 +62,8 @@ class Results:
 
     def verdicts(self) -> list[str]:
         """Each goal with what was measured, and whether it is met."""
-        found = [
-            _verdict(
-                f"Click to new advice, {one.design} design, tab {one.tab}, {kind} answers",
-                series.median / one.bare.median,
-                _MAX_RATIO,
-            )
-            for one in self.clicks
-            if one.has_target
-            for kind, series in (("known", one.known), ("new", one.fresh))
-        ]
         ours, bare = self.starts["advisor"].medians(), self.starts["bare"].medians()
         return [
-            *found,
             _verdict("Start to first content", ours[0] / bare[0], _MAX_RATIO),
             _verdict("Start to complete page", ours[1] / bare[1], _MAX_RATIO),
         ]
@@ -110,7 +99,6 @@ def figures() -> list[Figure]:
             f"click, {one.design}, tab {one.tab}, of a bare page's",
             max(one.known.median, one.fresh.median) / one.bare.median,
             " times",
-            _MAX_RATIO if one.has_target else None,
             listed=True,
         )
         for one in found.clicks

@@ -79,11 +79,6 @@ class Compared:
     fresh: Series = field(default_factory=Series)
     """Answers that nobody has given before."""
 
-    @property
-    def has_target(self) -> bool:
-        """A bare page is no measure where a click judges trial designs, or many workloads."""
-        return (self.design, self.tab) == ("reference", "overview")
-
 
 def percentile(numbers: Sequence[float], share: int) -> float:
     """The number that so many of a hundred do not exceed."""

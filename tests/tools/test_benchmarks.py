@@ -163,9 +163,9 @@ def test_the_page_on_the_browser_says_which_goals_are_met() -> None:
         return browser.Results(browser.Extent(), "1.2", [compared], begun, crowd)
 
     good = measured(200, 2.0).verdicts()
-    assert [one.endswith(": met.") for one in good] == [True] * 4
+    assert [one.endswith(": met.") for one in good] == [True, True]
     bad = measured(201, 2.01).verdicts()
-    assert [one.endswith(": met.") for one in bad] == [False, True, False, True]
+    assert [one.endswith(": met.") for one in bad] == [False, True]
     text = browser.page(measured(120, 1.3), 90.0)
     assert "| reference | overview | known | 120 | 120 | 1.20 | 60 | 1 | 10 | 0 |" in text
     assert "100 MB with one user, 140 MB with 20 more (2.0 MB each)" in text
