@@ -17,7 +17,6 @@ section.counting: {en: "How the order list is counted", ja: "調達数量の算�
 section.scope: {en: What the design covers, ja: 対象システム}
 section.refused: {en: What cannot be built as stated, ja: 指定どおりに構成できない項目}
 section.unchecked: {en: Not checked, ja: 未確認の事項}
-section.changes: {en: What changed since the signed version, ja: 承認済みの版からの変更点}
 section.failures: {en: What each failure does, ja: 障害時の動作}
 section.capacity: {en: Capacity, ja: サイジング}
 section.risks: {en: Risks that remain, ja: 残存リスク}

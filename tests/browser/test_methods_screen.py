@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from facts.design_file import parse
 from knowledge.text.catalogue import phrase
+from knowledge.text.polite import polite
 from tests.browser.draft_of import file_of
 from tests.browser.driver import widget
 from tests.browser.test_accessibility import violations
@@ -46,16 +47,15 @@ def test_three_questions_are_answered_within_7_clicks(open_page, language, relea
     conditions = phrase("support.sql-write-order-flag", language)
     cluster = row(user, sql, "host-loss", "guest-cluster")
     for answer in (*shared, views):
-        expect(cluster).to_contain_text(answer)
+        expect(cluster).to_contain_text(polite(answer))
     for event in ("host-loss", "site-loss"):
-        expect(row(user, sql, event, "hyper-v-replica")).to_contain_text(conditions)
+        expect(row(user, sql, event, "hyper-v-replica")).to_contain_text(polite(conditions))
     assert not violations(user.page)
     if release == "2025":  # on 2012 the guests use iSCSI, and the hosts need no cluster
         expect(cluster).to_contain_text(phrase("verdict.discouraged", language))
         user.press(f"method-remedy\n{sql}\nhost-loss\nguest-cluster")
     expect(cluster).to_contain_text(phrase("verdict.suitable", language))
-    expect(cluster).to_contain_text(views)
-    user.click(user.page.get_by_text(user.text("tab.overview"), exact=True))
+    expect(cluster).to_contain_text(polite(views))
     with user.page.expect_download() as download:
         user.press("download-rationale")
     rationale = Path(download.value.path()).read_text(encoding="utf-8")
