@@ -25,7 +25,7 @@ _MOVING_MS = 200
 """After a key that closes a cell: the grid moves on a frame later, and loses another such key."""
 
 
-def said(key: str, language: str, **values: object) -> str:
+def wording(key: str, language: str, **values: object) -> str:
     return phrase(f"screens.workloads.{key}", language, **values)
 
 
@@ -58,12 +58,12 @@ def paste(page: Page, text: str) -> None:
 
 
 def area(page: Page, language: str) -> Locator:
-    return page.get_by_role("textbox", name=said("paste-area", language), exact=True)
+    return page.get_by_role("textbox", name=wording("paste-area", language), exact=True)
 
 
 def paste_into_area(page: Page, language: str, text: str) -> None:
     if not area(page, language).is_visible():
-        page.get_by_text(said("paste", language), exact=True).click()
+        page.get_by_text(wording("paste", language), exact=True).click()
     area(page, language).click()
     paste(page, text)
     page.keyboard.press("Control+Enter")
@@ -77,7 +77,7 @@ def press(page: Page, label: str) -> None:
 
 def count(page: Page, language: str) -> Locator:
     """How many workloads the line above the table speaks of."""
-    beginning = said("count", language, count="|").partition("|")[0].strip()
+    beginning = wording("count", language, count="|").partition("|")[0].strip()
     return page.get_by_test_id("stMain").locator("p", has_text=beginning).first
 
 
@@ -111,7 +111,7 @@ def test_fifty_workloads_are_pasted_and_taken_back_in_one_step(
 ) -> None:
     page = on_screen(language)
     paste_into_area(page, language, fifty())
-    press(page, said("do.add-all", language, count=50))
+    press(page, wording("do.add-all", language, count=50))
     expect(count(page, language)).to_contain_text(str(BEFORE + 50))
     expect(area(page, language)).to_have_value("")
     kept = design_of(page, language)
@@ -125,7 +125,7 @@ def test_of_fifty_lines_three_are_wrong_and_none_is_lost(on_screen: OpenPage) ->
     page = on_screen("en")
     text = fifty(wrong=(3, 17, 49))
     paste_into_area(page, "en", text)
-    told = page.get_by_test_id("stAlert").filter(has_text=said("lines-left", "en"))
+    told = page.get_by_test_id("stAlert").filter(has_text=wording("lines-left", "en"))
     for line in ("Line 4, FS-03", "Line 18, FS-17", "Line 50, FS-49"):
         expect(told).to_contain_text(line)
     press(page, "Add 47, leave 3 out")
@@ -145,8 +145,8 @@ def test_fifty_rows_are_pasted_into_the_table_itself(on_screen: OpenPage, langua
     page = on_screen(language)
     cell(page, BEFORE)
     paste(page, fifty(wrong=(3, 17, 49)))
-    expect(count(page, language)).to_contain_text(said("cells-left", language, count=3))
-    told = page.get_by_test_id("stAlert").filter(has_text=said("left", language))
+    expect(count(page, language)).to_contain_text(wording("cells-left", language, count=3))
+    told = page.get_by_test_id("stAlert").filter(has_text=wording("left", language))
     for name in ("FS-03", "FS-17", "FS-49"):
         expect(told).to_contain_text(name)
     kept = design_of(page, language)
@@ -155,7 +155,7 @@ def test_fifty_rows_are_pasted_into_the_table_itself(on_screen: OpenPage, langua
     tab(page, "workloads", language)
     expect(told).to_contain_text("Sequel")
     press(page, phrase("screens.undo", language))
-    expect(count(page, language)).to_contain_text(said("count", language, count=BEFORE))
+    expect(count(page, language)).to_contain_text(wording("count", language, count=BEFORE))
 
 
 def test_typing_keeps_its_place_while_the_design_follows(on_screen: OpenPage) -> None:
@@ -184,28 +184,32 @@ def test_what_does_not_fit_into_the_table_goes_to_the_field(on_screen: OpenPage,
         page.wait_for_timeout(300)
     paste(page, text)
     expect(area(page, "en")).to_have_value(text)
-    expect(page.get_by_test_id("stAlert").first).to_contain_text(said("does-not-fit", "en"))
+    expect(page.get_by_test_id("stAlert").first).to_contain_text(wording("does-not-fit", "en"))
     assert page.locator(".gdg-input").count() == 0, "the cell is closed"
+
+
+def tab_to(page: Page, target: Locator, max_stops: int) -> None:
+    passed = []
+    for _ in range(max_stops):
+        page.keyboard.press("Tab")
+        if target.evaluate("element => element === document.activeElement"):
+            return
+        passed.append(page.evaluate("document.activeElement.innerText.slice(0, 40)"))
+    pytest.fail(f"not reached by Tab, only {passed}")
 
 
 def test_the_keyboard_suffices(on_screen: OpenPage) -> None:
     page = on_screen("en")
     page.get_by_role("radio", name=phrase("screens.tab.workloads", "en")).focus()
-    page.keyboard.press("Tab")
-    page.keyboard.press("Enter")  # opens the field
+    opener = page.locator("summary").filter(has_text=wording("paste", "en"))
+    tab_to(page, opener, 3)
+    page.keyboard.press("Enter")
     settle(page)
-    for _ in range(6):
-        page.keyboard.press("Tab")
-        if area(page, "en").evaluate("one => one === document.activeElement"):
-            break
+    tab_to(page, area(page, "en"), 6)
     paste(page, fifty())
     page.keyboard.press("Control+Enter")
     settle(page)
-    button = page.get_by_role("button", name="Add 50 workloads")
-    for _ in range(12):
-        page.keyboard.press("Tab")
-        if button.evaluate("one => one === document.activeElement"):
-            break
+    tab_to(page, page.get_by_role("button", name="Add 50 workloads"), 12)
     page.keyboard.press("Enter")
     settle(page)
     expect(count(page, "en")).to_contain_text(str(BEFORE + 50))
@@ -225,7 +229,7 @@ def test_a_design_begins_with_a_list(open_page: OpenPage) -> None:
     page = open_page("ja")
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     paste_into_area(page, "ja", "基幹システム\nファイル サーバー")
-    press(page, said("do.add-all", "ja", count=2))
+    press(page, wording("do.add-all", "ja", count=2))
     assert names(design_of(page, "ja")) == ["基幹システム", "ファイル サーバー"]
 
 
@@ -235,7 +239,7 @@ def test_the_screen_is_accessible_with_everything_open(on_screen: OpenPage, lang
 
     page = on_screen(language)
     paste_into_area(page, language, fifty(wrong=(3,)))
-    page.get_by_text(said("several", language), exact=True).click()
+    page.get_by_text(wording("several", language), exact=True).click()
     settle(page)
     assert Axe().run(page, options=WCAG).response["violations"] == []
     cell(page, 1)
