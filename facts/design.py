@@ -28,6 +28,7 @@ class Entity:
     ``machines`` are a workload's machines from an inventory. ``overrides`` are options chosen
     regardless of their verdict. ``adopted`` are proposals that the user took (``facts.adoption``).
     ``generated_name`` is the name that the advisor made up; any other is the user's.
+    ``named_after`` is the site whose name was added to those of a copied workload and its machines.
     """
 
     name: str
@@ -36,6 +37,7 @@ class Entity:
     overrides: tuple[Override, ...] = ()
     adopted: Mapping[str, Value] = field(default_factory=dict)
     generated_name: str = field(default="", compare=False)
+    named_after: str = field(default="", compare=False)
 
     @property
     def has_generated_name(self) -> bool:

@@ -9,7 +9,7 @@ from typing import TypeVar
 
 import yaml
 
-from facts import adoption, dependencies, generated_names, host_catalogue, tiers
+from facts import adoption, dependencies, generated_names, host_catalogue, tiers, twin_names
 from facts.answer_text import read_scalar
 from facts.design import SCHEMA, Design, Entity, Link, same_name
 from facts.files.strict_yaml import Node, StrictReader, written_as
@@ -36,7 +36,14 @@ OTHER_KEYS = {
     "design": ("schema", "prices", "left_out", *LISTS),
     "link": ("between",),
     "site": ("name", "overrides", adoption.KEY),
-    "workload": ("name", "overrides", "machines", adoption.KEY, generated_names.KEY),
+    "workload": (
+        "name",
+        "overrides",
+        "machines",
+        adoption.KEY,
+        generated_names.KEY,
+        twin_names.KEY,
+    ),
 }
 """The keys of each entity that are not question ids; the default is ``name`` alone."""
 _Row = TypeVar("_Row")
@@ -147,11 +154,13 @@ class Builder:
                 copy = fields.get("second_copy", node)
                 adopted = self._adopted("workload", fields)
                 stored = fields.pop(generated_names.KEY, None)
+                site = fields.pop(twin_names.KEY, None)
+                named_after = "" if site is None else self.reader.text(site) or ""
                 answers = self._answers("workload", fields, node)
                 if "site" in answers and answers["site"] == answers.get("second_copy.site"):
                     self.reader.problem("copy-at-own-site", copy, found=str(answers["site"]))
                 yield generated_names.with_stored(
-                    Entity(name, answers, machines, overrides, adopted),
+                    Entity(name, answers, machines, overrides, adopted, named_after=named_after),
                     None if stored is None else self.reader.text(stored),
                 )
 

@@ -15,7 +15,7 @@ from typing import Any
 
 import yaml
 
-from facts import adoption, generated_names, host_catalogue
+from facts import adoption, generated_names, host_catalogue, twin_names
 from facts.answer_text import write_scalar
 from facts.design import SCHEMA, Design, Entity, Link
 from facts.design_builder import Builder
@@ -208,6 +208,7 @@ def _entity(kind: str, entity: Entity) -> dict[str, object]:
     return {
         "name": text_node(entity.name),
         generated_names.KEY: generated_names.to_store(entity),
+        twin_names.KEY: entity.named_after and text_node(entity.named_after),
         **_fields(kind, entity.answers),
         adoption.KEY: _fields(kind, entity.adopted),
         "overrides": [asdict(override) for override in entity.overrides],

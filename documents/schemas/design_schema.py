@@ -6,7 +6,7 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from facts import adoption, generated_names
+from facts import adoption, generated_names, twin_names
 from facts.design import SCHEMA
 from facts.design_builder import LISTS
 from facts.left_out import OWN_COLUMNS, REASONS
@@ -65,6 +65,10 @@ _GENERATED_NAME = {
     "description": "The name that an import made up. Pictures show any other name as it is typed.",
     "type": ["string", "number"],
 }
+_NAMED_AFTER = {
+    "description": "The site in the name of a copied workload. The name follows its renaming.",
+    "type": ["string", "number"],
+}
 _LEFT_OUT = {
     "title": "Machines that are left out",
     "description": (
@@ -118,6 +122,7 @@ def design_schema() -> dict[str, Any]:
                     **_adopted("workload"),
                     "machines": _MACHINES,
                     generated_names.KEY: _GENERATED_NAME,
+                    twin_names.KEY: _NAMED_AFTER,
                 },
                 "workload",
                 ["name"],

@@ -9,11 +9,12 @@ from facts.design import Design, Entity, Link, same_name
 from facts.design_builder import MAX_SITES, MAX_WORKLOADS
 from facts.machines import MAX_MACHINES
 from facts.question_bank import UNKNOWN
-from facts.scalars import MAX_NAME_LENGTH
+from facts.twin_names import name_at, plain_name
 from knowledge.search.changes import edited
 from knowledge.text.catalogue import phrase
 from screens.session.dependency_edits import dependency_text, rename_workloads, with_dependencies
 from screens.session.design_edits import Place, numbered_names, unused_name, without
+from screens.session.twin_edits import claim_name_at
 
 
 def with_branch(design: Design, language: str) -> Design:
@@ -66,30 +67,26 @@ def _twin_workloads(design: Design, model: Entity, site: str) -> list[Entity]:
     """The workloads of a site at another; they depend on each other as the originals do."""
     own = design.workloads_at(model.name)
     taken = {same_name(workload.name) for workload in design.workloads}
-    names: dict[str, str] = {}
-    for workload in own:
-        name = _name_at(workload.name, model.name, site)
-        names[workload.name] = (
-            numbered_names(name, 1, taken)[0] if same_name(name) in taken else name
-        )
-        taken.add(same_name(names[workload.name]))
+    names = {
+        it.name: claim_name_at(plain_name(it.name, it.named_after or model.name), site, taken)
+        for it in own
+    }
     providers = resolve_dependencies(design.workloads)[0]
     twins = []
     for workload in own:
+        before = workload.named_after or model.name
         machines = tuple(
-            replace(vm, name=_name_at(vm.name, model.name, site), host="")
+            replace(vm, name=name_at(plain_name(vm.name, before), site), host="")
             for vm in workload.machines
         )
         twin = replace(
-            edited(workload, {"site": site}), name=names[workload.name], machines=machines
+            edited(workload, {"site": site}),
+            name=names[workload.name],
+            machines=machines,
+            named_after=site,
         )
         if workload.has_generated_name:
             twin = twin.named_by_advisor(twin.name)
         needed = [names.get(name, name) for name in providers.get(workload.name, ())]
         twins.append(with_dependencies(twin, dependency_text(needed, taken)))
     return twins
-
-
-def _name_at(name: str, model: str, site: str) -> str:
-    suffix = f" ({site[-MAX_NAME_LENGTH // 2 :]})"
-    return name.removesuffix(f" ({model})")[: MAX_NAME_LENGTH - len(suffix)] + suffix

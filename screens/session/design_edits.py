@@ -15,6 +15,7 @@ from facts.scalars import MAX_NAME_LENGTH, ScalarProblem, check_name
 from knowledge.search.changes import Point, changed, edited
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.session.dependency_edits import rename_workloads
+from screens.session.twin_edits import following_site
 
 
 @dataclass(frozen=True)
@@ -176,7 +177,8 @@ def renamed(design: Design, place: Place, name: str) -> Design:
     if place.entity == "workload":
         return rename_workloads(design, {old: name})
     sites = tuple(replace(site, name=name) if site.name == old else site for site in design.sites)
-    return _replace_site_references(replace(design, sites=sites), old, name)
+    design = _replace_site_references(replace(design, sites=sites), old, name)
+    return following_site(design, old, name)
 
 
 def _replace_site_references(design: Design, old: str, new: str | None) -> Design:

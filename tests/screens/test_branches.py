@@ -8,6 +8,7 @@ from facts.question_bank import by_id
 from facts.visible_text import folded
 from screens.questionnaire.questionnaire import _mentions
 from screens.session.branch_edits import room_for_twins, with_branch, with_twins, without_branch
+from screens.session.design_edits import Place, renamed
 
 DESIGN = parse(
     """
@@ -41,6 +42,23 @@ def test_twins_have_their_own_machines_lines_and_dependencies():
         "site": "Plant 3",
         "depends_on": "DB (Plant 3), ERP",
     }
+
+
+def test_the_names_of_a_saved_twin_follow_its_site():
+    design = with_twins(DESIGN, "Plant 1", 1)
+    for old, new in (("Plant 2", "Hull"), ("Hull", "2024")):
+        design = renamed(parse(write(design)).design, Place("site", (old,)), new)
+    assert [it.name for it in design.workloads_at("2024")] == ["DB (2024)", "MES (2024)"]
+    assert design.workload("DB (2024)").machines[0].name == "MESSQL (2024)"
+    assert design.workload("MES (2024)").answers["depends_on"] == "DB (2024), ERP"
+
+
+def test_typed_names_stay_when_a_site_is_renamed():
+    design = with_twins(DESIGN, "Plant 1", 1)
+    for old, new in (("ERP", "ERP (Plant 2)"), ("MES (Plant 2)", "DB (Hull)")):
+        design = renamed(design, Place("workload", (old,)), new)
+    names = [it.name for it in renamed(design, Place("site", ("Plant 2",)), "Hull").workloads]
+    assert names == ["ERP (Plant 2)", "DB", "MES", "2 DB (Hull)", "DB (Hull)"]
 
 
 def test_twins_stop_at_the_limit_of_sites():

@@ -1,0 +1,22 @@
+"""The names of copied workloads and machines, which carry the name of their site."""
+
+from __future__ import annotations
+
+from facts.scalars import MAX_NAME_LENGTH
+
+KEY = "named_after"
+
+
+def name_at(name: str, site: str) -> str:
+    """A name with that of a site added."""
+    suffix = _suffix(site)
+    return name[: MAX_NAME_LENGTH - len(suffix)] + suffix
+
+
+def plain_name(name: str, named_after: str) -> str:
+    """A name without what was added for a site; one that was retyped since stays whole."""
+    return name.removesuffix(_suffix(named_after)) if named_after else name
+
+
+def _suffix(site: str) -> str:
+    return f" ({site[-MAX_NAME_LENGTH // 2 :]})"
