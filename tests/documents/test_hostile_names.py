@@ -2,8 +2,8 @@
 still says each name.
 
 The twin is the same design with names such as ``n03``, given so that they sort alike; it is one
-for all. What others make of our files is asked of their parsers: CommonMark with GitHub's tables
-and bare addresses, XML, DOT, JSON, ZIP.
+for all but the drawings. What others make of our files is asked of their parsers: CommonMark with
+GitHub's tables and bare addresses, XML, DOT, JSON, ZIP.
 """
 
 from __future__ import annotations
@@ -23,6 +23,8 @@ import pytest
 from markdown_it import MarkdownIt
 from markdown_it.token import Token
 
+from diagrams.canvas import SIZE
+from diagrams.measure import width_of
 from diagrams.rendering import render
 from diagrams.views import VIEWS
 from documents.bundle import bundle
@@ -94,6 +96,26 @@ def both(start: int) -> tuple[Advice, Advice]:
     rotated = [*HOSTILE_TEXTS[start:], *HOSTILE_TEXTS[:start]]
     texts, titles = sorted(rotated[:NAMES]), rotated[: len(TITLES)]
     return advise(design_of(texts, titles), AS_OF), twin_of_all()
+
+
+def as_wide_as(name: str, start: str) -> str:
+    """Plain letters after a start, with the width and about the spaces of a name."""
+    shown = visible(name).strip()
+    text = start + re.sub(r"[^\w ]", "x", shown[len(start) :])
+    room = width_of(shown, SIZE, bold=True)
+    while text != start and width_of(text, SIZE, bold=True) > room:
+        text = text[:-1].rstrip()
+    while width_of(text + "i", SIZE, bold=True) <= room:
+        text += "i"
+    return text
+
+
+@cache
+def drawn_pair(start: int) -> tuple[Advice, Advice]:
+    """For drawings a twin's names are as wide as the others, since long ones take two lines."""
+    hostile, _ = both(start)
+    texts = [as_wide_as(name, f"n{place:02}") for place, name in enumerate(names_of(hostile))]
+    return hostile, advise(design_of(texts, ["t"] * len(TITLES)), AS_OF)
 
 
 def names_of(advice: Advice) -> list[str]:
@@ -193,7 +215,7 @@ def test_drawings_have_the_boxes_and_lines_of_their_twins(
     start: int, view: str, language: str
 ) -> None:
     pygraphviz = pytest.importorskip("pygraphviz")
-    hostile, harmless = both(start)
+    hostile, harmless = drawn_pair(start)
     drawn, twin = (VIEWS[view].dot(one, language) for one in (hostile, harmless))
     found = []
     for dot in (drawn, twin):
@@ -207,7 +229,7 @@ def test_drawings_have_the_boxes_and_lines_of_their_twins(
 @pytest.mark.parametrize("view", VIEWS)
 @pytest.mark.parametrize("start", BATCHES)
 def test_pictures_hold_nothing_but_shapes_and_words(start: int, view: str) -> None:
-    hostile, harmless = both(start)
+    hostile, harmless = drawn_pair(start)
     drawn, twin = (render(VIEWS[view].dot(one, "en"), "svg") for one in (hostile, harmless))
     if drawn is None or twin is None:
         pytest.skip("nothing here draws")
