@@ -102,7 +102,7 @@ def _own_verdict(scene: Scene, band: Band, effect: Effect | None) -> Verdict | N
         return scene.verdicts.of(missed, with_event=True)
     if not band.sends and (verdict := scene.verdicts.of_all(names, Event.SITE)):
         # among the times for a host, one for the site must keep its event
-        return replace(verdict, achieved=verdict.achieved[:-1]) if scene.page.right else verdict
+        return verdict.naming_event() if scene.page.right else verdict
     return scene.verdicts.of_all(names, Event.HOST)
 
 
@@ -322,14 +322,25 @@ def _received(scene: Scene, band: Band, rect: Rect, effect: Effect | None) -> No
         label = scene.texts("received.copies", count=len(members))
     onward = {it.relay.copy.cluster for it in band.services if it.relay and it.relay.copy}
     note = scene.texts("sent-on", site=topology.site_of(min(onward)).name) if onward else ()
-    canvas.text((rect.left + 44, top), rect.width - 56, title, bold=True, tail=note)
-    state = RUNNING if started else state_of(members)
-    room = rect.width - 24
+    state, room = RUNNING if started else state_of(members), rect.width - 24
+    is_narrow = False
+    if verdict and verdict.bare:  # among the times for a host, one for the site keeps its event
+        named = verdict.naming_event()
+        is_narrow = marks.pill_width(named, room - 130) <= marks.MARK_WIDTH
+        verdict = named if marks.pill_width(named, room) > marks.MARK_WIDTH else verdict
     needed = marks.pill_width(verdict, room - 130) if verdict else 0
     width = min(
         max(width_of(fitting(label, room - needed - 36), SIZE) + 36, 120), room - needed - 8
     )
-    box = Rect(rect.left + 12, y - _chip_height(rect) / 2, width, _chip_height(rect))
+    height = _chip_height(rect)
+    box = Rect(rect.left + 12, y - height / 2, width, height)
+    if is_narrow:  # the count moves up beside the name
+        label = (f"× {len(members)}",)
+        width = width_of(label[0], SIZE) + 14
+        box = Rect(rect.right - 8 - width, top - height / 2, width, height)
+    canvas.text(
+        (rect.left + 44, top), rect.width - 56 - width * is_narrow, title, bold=True, tail=note
+    )
     lost = _is_lost(scene, band)
     with canvas.part("chip", "lost" if lost else "took-over" if started else state, band.machines):
         marks.chip(canvas, box, label, look(band)[0][0], state, lost=lost)
@@ -337,7 +348,7 @@ def _received(scene: Scene, band: Band, rect: Rect, effect: Effect | None) -> No
     if verdict:
         scene.shown.add(verdict.mark)
         what = effect.fate.what if effect else ""
-        marks.pill(canvas, verdict, (rect.right - 8, y), room - width - 4, what)
+        marks.pill(canvas, verdict, (rect.right - 8, y), room - (width + 4) * (not is_narrow), what)
     elif state == OFF and not lost:
         room -= width + 12
         canvas.text((box.right + 12, y), room, fitting(scene.texts("received.off"), room), MUTED)

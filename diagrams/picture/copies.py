@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from itertools import chain, pairwise
 
 from diagrams import icons
-from diagrams.canvas import BLUE, CLEAR, INK, MUTED, Rect
+from diagrams.canvas import BLUE, CLEAR, INK, MUTED, PINK, Key, Rect
 from diagrams.picture import marks
 from diagrams.picture.bands import band_key, effect_on, look
 from diagrams.picture.effects import is_elsewhere, starts
@@ -15,22 +15,32 @@ from diagrams.picture.rows import Band
 from diagrams.picture.scene import Scene
 from diagrams.picture.verdicts import Verdict, longest
 from diagrams.picture.words import texts
-from knowledge.estate.assessment.model import Measure
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.estate.assessment.model import Measure, Row
+from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Blueprint, Event
 from knowledge.estate.capacity.failures import OWN_COPY, SWITCHES
 from knowledge.text.estate.systems import system_names
 
 _TAKEOVERS = {SWITCHES: "copy.takes-over", OWN_COPY: "copy.switched"}
 
 
-def draw_copies(scene: Scene, corridor: Rect) -> None:
-    """One arrow for each row that is copied."""
+def draw_copies(scene: Scene, corridor: Rect, stores: Sequence[tuple[Rect, Key]]) -> None:
+    """One arrow for each row that is copied, or between the arrays if they make the copy."""
+    left_to_arrays = 0
     for row in range(scene.page.rows):
         bands = [band for band in scene.page.bands if band.row == row]
         if senders := [band for band in bands if band.sends]:
-            _arrow(scene, corridor, senders, [band for band in bands if band.received])
+            receivers = [band for band in bands if band.received]
+            if _is_left_to_arrays(scene, receivers):
+                left_to_arrays += sum(band.machines for band in receivers)
+                at = corridor.centre[0], scene.layout.row(senders[0].cluster, row).centre[1]
+                words = scene.texts("copy.by-arrays")
+                scene.canvas.text(at, corridor.width - 14, words, PINK[0], align="centre")
+            else:
+                _arrow(scene, corridor, senders, receivers)
         elif len(peers := [band for band in bands if _is_directory(band)]) > 1:
             _between_controllers(scene, corridor, peers)
+    if scene.layout.joins_arrays:
+        _between_arrays(scene, corridor, stores, left_to_arrays)
     _data_lost(scene, corridor)
 
 
@@ -40,6 +50,37 @@ def copy_words(copies: Sequence[Copy], language: str) -> tuple[Texts, Texts]:
     if len(labels) > 1:
         return texts("copy.several", language), texts("copy.ways", language, count=len(labels))
     return copies[0].label, copies[0].detail if len(details) == 1 else texts("copy.mixed", language)
+
+
+def _is_left_to_arrays(scene: Scene, receivers: Sequence[Band]) -> bool:
+    """Not so once the copies are started: that happens on the hosts."""
+    effect = effect_on(scene, receivers[0])
+    if not scene.layout.joins_arrays or (effect and is_elsewhere(effect.fate)):
+        return False
+    return all(copy.by_arrays for band in receivers for copy in band.copies)
+
+
+def _between_arrays(
+    scene: Scene, corridor: Rect, stores: Sequence[tuple[Rect, Key]], count: int
+) -> None:
+    received = (copy for band in scene.page.bands if band.received for copy in band.copies)
+    copies = [copy for copy in received if copy.by_arrays]
+    rightwards = {copy.cluster in scene.layout.frames[1].columns for copy in copies}
+    (left, start), (right, end) = stores
+    y = left.bottom - 23
+    way, ends = ((left.right, y), (right.left, y)), (start, end)
+    if True not in rightwards:
+        way, ends = (way[1], way[0]), (end, start)
+    (label, detail), ink = copy_words(copies, scene.topology.language), PINK[0]
+    kinds = ("site", "isolation", "storage")
+    if any(scene.fails(kind, frame) for kind in kinds for frame in scene.layout.frames):
+        ink, detail = MUTED, scene.texts("copy.interrupted")
+    solid, mutual = all(copy.synchronous for copy in copies), len(rightwards) > 1
+    scene.shown.add("sync" if solid else "copy")
+    with scene.canvas.part("copy", scene.page.left[0].name, count):
+        marks.copy_arrow(
+            scene.canvas, way, ends, (label, detail), ink, solid=solid, mutual=mutual, lane=corridor
+        )
 
 
 def _is_directory(band: Band) -> bool:
@@ -141,6 +182,17 @@ def _steps(scene: Scene, band: Band) -> Texts:
     return scene.texts("copy.step", number=first) if order[1:] else ()
 
 
+def _telling_limits(blueprint: Blueprint, limits: Sequence[Row]) -> list[Row]:
+    """The missed limit, or the greatest loss of business data, and the rows with its figures."""
+
+    def rank(row: Row) -> tuple[int, bool, float, float]:
+        is_directory = blueprint.workloads[row.workload].product == CONTROLLER
+        return row.status.rank, is_directory, -longest(row), row.required or 0
+
+    first = min(limits, key=rank)
+    return [row for row in limits if rank(row) == rank(first)]
+
+
 def _data_lost(scene: Scene, corridor: Rect) -> None:
     """Below the arrows: the loss of data against its limit, where one is set."""
     if scene.incident and scene.incident.id != "site":
@@ -155,18 +207,17 @@ def _data_lost(scene: Scene, corridor: Rect) -> None:
     heading, limits = scene.texts("data-lost"), [it for it in rows if it.measure is Measure.RPO]
     alike = len({(it.required, it.status) for it in limits}) == 1
     is_common = alike and {it.workload for it in limits} >= required
-    if (
-        limits and not is_common
-    ):  # the missed limit or the greatest loss, under the name of its system
-        first = min(limits, key=lambda row: (row.status.rank, -longest(row)))
-        limits = [it for it in limits if (it.status, it.required) == (first.status, first.required)]
+    if limits and not is_common:
         blueprint = scene.topology.blueprint
+        limits = _telling_limits(blueprint, limits)
         workloads = (blueprint.workloads[row.workload] for row in limits)
         heading = system_names(blueprint, workloads, scene.topology.language)
     if (verdict := scene.verdicts.loss(limits)) is None:
         return
     canvas, x, room = scene.canvas, corridor.centre[0], corridor.width - 12
     y = (scene.layout.floor + corridor.bottom) / 2
+    if scene.layout.joins_arrays:  # above their arrow
+        y = scene.layout.floor + 38
     scene.shown.add(verdict.mark)
     note = canvas.shape((x, y + 1), (room, 84), CLEAR)
     canvas.text((x, y - 29), room, heading, bold=True, align="centre", on=note)

@@ -10,6 +10,7 @@ from diagrams.canvas import WIDTH, Rect
 from diagrams.picture.floor import floor_items
 from diagrams.picture.model import ARRAYS, Cluster, Site, Topology
 from diagrams.picture.paging import MAX_ROWS, Page
+from knowledge.estate.blueprint.parts import PartKind
 
 MARGIN, PAD = 16, 16
 TOP, UPLINK, SWITCHES, RAILS, HOSTS, BAR, ROWS = 66, 124, 152, 178, 202, 276, 338
@@ -45,13 +46,17 @@ class Column:
 
 @dataclass(frozen=True)
 class Frame:
-    """A site, or one of its two locations, with the columns of each of its clusters."""
+    """A site, or one of its two locations, with the columns of each of its clusters.
+
+    Its array ``faces`` the one that it mirrors: 1 to the right, -1 to the left, else 0.
+    """
 
     site: Site
     location: int
     rect: Rect
     columns: dict[str, list[Column]]
     clusters: tuple[Cluster, ...]
+    faces: int = 0
 
     @property
     def key(self) -> tuple[object, ...]:
@@ -76,6 +81,11 @@ class Layout:
     corridor: Rect | None
     aside: Rect | None
     outside: Rect | None
+
+    @property
+    def joins_arrays(self) -> bool:
+        """Whether the arrays of two sites face each other across the corridor."""
+        return all(frame.faces and not frame.site.stretched for frame in self.frames)
 
     def columns(self, cluster: str) -> list[Column]:
         """The columns of a cluster, in both locations."""
@@ -131,11 +141,14 @@ def layout(topology: Topology, page: Page) -> Layout:
     bottom, left, frames = floor + _STORAGE, float(MARGIN), []
     if all(_has_drives_only(topology, place[2], place[1]) for place in places):
         floor = bottom - _DRIVES
-    for (site, location, clusters, _), stack, wide, gap in zip(
+    joined = _joins_arrays(page, [site for site, _ in sides])
+    for (site, location, clusters, side), stack, wide, gap in zip(
         places, stacks, widths, [*gaps, 0], strict=True
     ):
         rect = Rect(left, TOP, wide, bottom - TOP)
-        frames.append(Frame(site, location, rect, _columns(rect, stack, location), clusters))
+        faces = 1 - 2 * location if site.stretched else (1 - 2 * side) * joined
+        columns = _columns(rect, stack, location)
+        frames.append(Frame(site, location, rect, columns, clusters, faces))
         left += wide + gap
     used = max((band.row + 1 for band in page.bands), default=1)
     return Layout(
@@ -149,6 +162,17 @@ def layout(topology: Topology, page: Page) -> Layout:
         Rect(MARGIN, bottom + 14, WIDTH - 2 * MARGIN, _OUTSIDE - 4)
         if page.rows < MAX_ROWS
         else None,
+    )
+
+
+def _joins_arrays(page: Page, sites: Sequence[Site]) -> bool:
+    """Whether the arrays of two sites replicate, and nothing else stands between them."""
+    copies = (copy for band in page.bands if band.received for copy in band.copies)
+    return (
+        any(copy.by_arrays for copy in copies)
+        and all(side[0].storage in ARRAYS for side in (page.left, page.right))
+        and not any(site.stretched for site in sites)
+        and all(any(it.clusters for it in site.parts(PartKind.ARRAY)) for site in sites)
     )
 
 

@@ -47,6 +47,11 @@ class Copy:
     mutual: bool = False
 
     @property
+    def by_arrays(self) -> bool:
+        """Whether the storage systems make it, and not the hosts or guests."""
+        return self.kind == "array-replication"
+
+    @property
     def target(self) -> str:
         """The cluster that receives it, or what stands for its place in ``Topology.places``."""
         return self.cluster or f"/{self.place}"

@@ -49,6 +49,7 @@ from diagrams.picture.overview_layout import (
 )
 from diagrams.picture.overview_notes import HEADING_LINE, PILL_LINE, Note, notes_of
 from diagrams.picture.overview_plan import AMONG, DIRECTORY, OWN, RECEIVED, Cell, Overview
+from diagrams.picture.overview_stacks import band_title, shortage_of
 from diagrams.picture.verdicts import EXEMPT, MISSED, Verdict, Verdicts
 from diagrams.picture.words import texts
 from knowledge.estate.blueprint.model import Event
@@ -145,7 +146,8 @@ class _Drawing:
             self.canvas.box(Rect(gap.left + 6, top, GAP - 12, height), CORRIDOR_FILL)
             if not (known := [line for line in lines if line]):
                 return
-            line = self._common_line(known) if known[1:] else known[0]
+            sites = max(len(card.sites), len(hub.sites))
+            line = self._common_line(known, sites) if sites > 1 else known[0]
             ends = self.key(card), self.key(hub)
             if not self.compact:
                 draw_line(self.canvas, line, gap, top, ends)
@@ -154,8 +156,11 @@ class _Drawing:
             at, ink = (gap.centre[0], top - 18), RED if line.short else INK
             self.canvas.text(at, GAP - 24, line.speed, ink, bold=True, align="centre", on=key)
 
-    def _common_line(self, lines: Sequence[Line]) -> Line:
+    def _common_line(self, lines: Sequence[Line], sites: int) -> Line:
         short = any(line.short for line in lines)
+        if len(lines) < sites:
+            name = self.texts("lines", count=len(lines))[0]
+            return Line(name, self.texts("lines.some"), short=short)
         if len({line.speed for line in lines}) == 1:
             return replace(lines[0], note=self.texts("each-line"), short=short)
         name = self.texts("lines", count=len(lines))[0]
@@ -259,7 +264,7 @@ class _Drawing:
             title = self.texts("hosts", count=_span(hosts))
         if not card.sites[1:] and site.clusters[1:]:
             title = self.texts("clusters", clusters=len(clusters), count=hosts[0])
-        shortage = next((cluster.shortage for cluster in clusters if cluster.shortage), ())
+        shortage = shortage_of(card.sites, self.language)
         fill, ink = (NAVY, WHITE) if any(it.clustered for it in clusters) else (WHITE, INK)
         fill, ink = (RED, WHITE) if shortage else (fill, ink)
         sizes = {cluster.size for cluster in clusters}
@@ -278,6 +283,8 @@ class _Drawing:
         kinds = dict.fromkeys(cluster.storage_title for cluster in clusters)
         comma = self.texts("comma")[0]
         title = (*(comma.join(kind[form] for kind in kinds) for form in (0, -1)),)
+        if len({frozenset(it.storage_title for it in own.clusters) for own in card.sites}) > 1:
+            title = self.texts("storage.mixed")
         sizes = {own.array or own.clusters[0].storage_note[1:] for own in card.sites}
         size = sizes.pop() if len(sizes) == 1 and (site.array or not site.clusters[1:]) else ()
         if size and not fitting([f"{title[0]}  {size[-1]}"], room - 48, bold=True):
@@ -311,7 +318,8 @@ class _Drawing:
             note = () if count else self.texts("as-above")
         else:
             colours, glyph = marks.look(cell.services, copied=cell.sends or cell.kind != OWN)
-            title = self.topology.names(cell.services)
+            sites = cell.card.sites if cell.kind == OWN else ()
+            title = band_title(self.topology, sites, cell.services)
             label, state, count = self._machines(cell)
             homes = {self.topology.clusters[service.cluster].site for service in cell.services}
             if cell.kind == RECEIVED and len(homes) > 1:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
 
@@ -70,9 +70,10 @@ def stacks(topology: Topology, stacking: Stacking) -> list[list[Site]]:
             if target is not topology.site_of(service.cluster):
                 targets[id(target)] = target
     alike: dict[object, list[Site]] = {}
+    head = _head_office(topology, own) if stacking is not Stacking.STATUS else ""
     for name, site in topology.sites.items():
         key = _likeness(topology, site, own[name], stacking, receives=id(site) in targets)
-        alike.setdefault(key, []).append(site)
+        alike.setdefault((key, name == head), []).append(site)
     places = ([site] for site in targets.values() if site.place)
     return [*(sorted(sites, key=_by_name) for sites in alike.values()), *places]
 
@@ -138,6 +139,15 @@ def _services_by_site(topology: Topology) -> dict[str, list[Service]]:
     return own
 
 
+def _head_office(topology: Topology, own: Mapping[str, Sequence[Service]]) -> str:
+    """The one site with most lines, or else with most machines; empty if none stands out."""
+    lines = Counter(name for ends in topology.lines for name in ends)
+    weights = {name: (lines[name], sum(it.machines for it in own[name])) for name in own}
+    most = max(weights.values(), default=None)
+    heaviest = [name for name, weight in weights.items() if weight == most]
+    return heaviest[0] if len(heaviest) == 1 else ""
+
+
 def _replicates_itself(service: Service) -> bool:
     copy = service.outward
     return service.kind == "directory" and (copy is None or copy.kind == "application")
@@ -175,7 +185,8 @@ def _likeness(
         return key
     lines = frozenset(topology.line(site, topology.site_of(copy.target)) for copy in copies)
     clusters = tuple(
-        (tuple(map(len, it.hosts)), it.storage, it.witness and it.witness.place)
+        (tuple(map(len, it.hosts)), it.size, it.storage, it.witness and it.witness.place)
         for it in site.clusters
     )
-    return key, clusters, frozenset(line and line.speed for line in lines)
+    products = frozenset(part.product for service in services for part in service.parts)
+    return key, clusters, products, frozenset(line and line.speed for line in lines)

@@ -144,11 +144,18 @@ class _Planner:
         """Blocks until every card and every route is shown, even beyond the last row."""
         received, blocks = Counter(target for _, target in self.flows), list[Block]()
         while waiting := [it for it in self.cards if self.pending[it] or it not in self.shown]:
-            hub = max(waiting, key=lambda it: (len(self.pending[it]), received[it], it.machines))
+            hub = max(
+                waiting,
+                key=lambda it: (len(self.pending[it]), received[it], self._lines(it), it.machines),
+            )
             alone = [card for card in waiting if not self.pending[card] and card is not hub]
             first = blocks[-1].end + self.grid.between if blocks else 0
             blocks.append(self._block(Block(hub, first), alone))
         return Overview(tuple(blocks), self.grid)
+
+    def _lines(self, card: Card) -> int:
+        """The lines of its best connected site; only those of a hub are drawn."""
+        return max(sum(site.name in ends for ends in self.topology.lines) for site in card.sites)
 
     def _block(self, block: Block, alone: Sequence[Card]) -> Block:
         hub = block.hub

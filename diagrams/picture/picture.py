@@ -33,6 +33,7 @@ from diagrams.picture.storage import draw_storage
 from diagrams.picture.topology import topology
 from diagrams.picture.verdicts import LOST, MISSED, Verdict, Verdicts
 from diagrams.picture.words import text, texts
+from facts.visible_text import visible
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.required_failures import is_about
@@ -125,10 +126,10 @@ class Picture:
             places = layout(self.topology, page)
             scene = Scene(canvas, self.topology, self._verdicts, page, places, incident)
             draw_infrastructure(scene)
-            draw_storage(scene)
+            stores = draw_storage(scene)
             draw_bands(scene)
             if places.corridor:
-                draw_copies(scene, places.corridor)
+                draw_copies(scene, places.corridor, stores)
             if places.aside:
                 self._aside(scene, places.aside)
             shown = scene.shown
@@ -154,7 +155,8 @@ class Picture:
         with canvas.part("title"):
             colour = RED if self.topology.missed else MUTED
             taken = canvas.text((WIDTH - MARGIN, 36), 560, stamp, colour, align="right")
-            title = incident.title() if incident else self.headline(index)
+            # measured as it is shown, with hidden characters spelt out
+            title = tuple(map(visible, incident.title() if incident else self.headline(index)))
             room = WIDTH - 2 * MARGIN - taken - 24
             # the last form drops the exceptions, which matter more than a large headline
             wanted = title[: 2 if self.topology.missed and not incident else -1] or title

@@ -39,8 +39,8 @@ _MAX_ITEM, _MAX_CARD, _BACKUP_ARROW, _PATHS_WIDTH = 470, 520, 200, 76
 _SINGLE, _OVER_ETHERNET = "single", ("iscsi", "smb3")
 
 
-def draw_storage(scene: Scene) -> None:
-    """Everything below the bands."""
+def draw_storage(scene: Scene) -> list[tuple[Rect, Key]]:
+    """Everything below the bands; returns the storage of the frames, from left to right."""
     stores = {frame.key: _floor(scene, frame) for frame in scene.layout.frames}
     for first, second in pairwise(scene.layout.frames):
         left, right = stores[first.key], stores[second.key]
@@ -48,6 +48,7 @@ def draw_storage(scene: Scene) -> None:
             _mirror(scene, first, left, right)
     if scene.layout.outside:
         _outside(scene, scene.layout.outside)
+    return [*filter(None, stores.values())]
 
 
 def _floor(scene: Scene, frame: Frame) -> tuple[Rect, Key] | None:
@@ -69,10 +70,10 @@ def _floor(scene: Scene, frame: Frame) -> tuple[Rect, Key] | None:
     spare = room - least - WITNESS_WIDTH * len(items)
     taken = WITNESS_WIDTH * len(items) + (spare / 2 if spare < 0 else max(0, spare - 110))
     taken = max(0, min(taken, 1.4 * WITNESS_WIDTH * len(items)))
-    # the arrays of two buildings face each other
-    items_first = frame.site.stretched and not frame.location
+    # the arrays of a mirror face each other
+    items_first = frame.faces > 0
     area = Rect(left + taken * items_first, floor + 40, room - taken, 100)
-    if not frame.site.stretched:
+    if not frame.faces:
         area = Rect(left, area.top, min(area.width, _MAX_CARD + least - ARRAY_WIDTH), area.height)
         taken = room - area.width
     _items(scene, frame, items, left if items_first else area.right + 4, taken, area.centre[1])
@@ -84,7 +85,7 @@ def _array(scene: Scene, frame: Frame, area: Rect) -> tuple[Rect, Key] | None:
     canvas, site, cluster = scene.canvas, frame.site, frame.clusters[0]
     arrays = [part for part in site.parts(PartKind.ARRAY, frame.location) if part.clusters]
     fabrics = [it for it in site.parts(PartKind.STORAGE_SWITCH, frame.location) if it.clusters]
-    way, outer = (-1, area.right) if frame.location else (1, area.left)
+    way, outer = (-1, area.right) if frame.faces < 0 else (1, area.left)
     inset, y = FABRIC_WIDTH if fabrics else _PATHS_WIDTH, area.centre[1]
     card = Rect(area.left + inset * (way > 0), area.top, area.width - inset, area.height)
     key, icon = ("array", frame.key), outer + way * (inset + 44)
@@ -137,7 +138,7 @@ def _paths(
 ) -> None:
     """Each path reaches both controllers, over a fabric or the Ethernet switch of its letter."""
     canvas, y, floor = scene.canvas, area.centre[1], scene.layout.floor
-    way, outer = (-1, area.right) if frame.location else (1, area.left)
+    way, outer = (-1, area.right) if frame.faces < 0 else (1, area.left)
     has_array = any(part.clusters for part in frame.site.parts(PartKind.ARRAY, frame.location))
     x, port = (
         outer + way * step for step in ((54, FABRIC_WIDTH) if fabrics else (24, _PATHS_WIDTH))

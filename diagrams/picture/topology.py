@@ -214,6 +214,9 @@ def _lines(assessment: Assessment, language: str) -> Iterator[tuple[frozenset[st
     for part in assessment.blueprint.infrastructure:
         if part.to and part.to.site not in ("", part.site):  # a link tells more, and replaces it
             yield frozenset((part.site, part.to.site)), Line(text("line", language), (), False)
+    for ends, mbps in assessment.blueprint.line_speeds.items():
+        if mbps and ends not in assessment.blueprint.unconnected:
+            yield ends, Line(_speed(mbps), ())
     for ends, link in assessment.blueprint.links.items():
         ways = [line for line in assessment.lines if {line.source, line.target} == ends]
         needed = max((line.line_needed for line in ways), default=0)

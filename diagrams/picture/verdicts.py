@@ -28,6 +28,12 @@ class Verdict:
     mark: str
     achieved: Texts
     required: Texts = ()
+    bare: int = 0
+    """How many of the last forms of ``achieved`` leave out the event."""
+
+    def naming_event(self) -> Verdict:
+        """Without the forms that leave out the event."""
+        return Verdict(self.mark, self.achieved[: -self.bare or None], self.required)
 
 
 class Verdicts:
@@ -63,16 +69,16 @@ class Verdicts:
                 *texts(key, self._language, count=count, what=self._figure(row)[0]),
                 *achieved,
             )
-        if with_event and row.measure in TIMED:
+        bare = len(achieved) * (with_event and row.measure in TIMED)
+        if bare:
             key = f"verdict.{event_key(row)}"
             told = dict.fromkeys((*cause_of(row, self._language), achieved[0]))
             achieved = (
                 *(it for form in told for it in texts(key, self._language, time=form)),
                 *achieved,
             )
-        return Verdict(
-            row.status, achieved, () if cause_of(row, self._language) else self.required(row)
-        )
+        required = () if cause_of(row, self._language) else self.required(row)
+        return Verdict(row.status, achieved, required, bare)
 
     def of_all(self, workloads: Sequence[str], event: Event) -> Verdict | None:
         """The verdict on an event, unless it would speak for workloads that do not achieve it."""

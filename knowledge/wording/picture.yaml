@@ -306,6 +306,7 @@ copy.dfs-replication: {en: DFS Replication, ja: DFS の複製}
 copy.storage-replica: {en: Storage Replica, ja: 記憶域レプリカ}
 copy.array-replication: {en: Array replication, ja: 筐体間ミラー}
 copy.array-replication.2: {en: Arrays, ja: 筐体間}
+copy.by-arrays: {en: "via the arrays", ja: 筐体間で複製}
 copy.backup-restore: {en: Backup, ja: バックアップ}
 copy.azure-site-recovery: {en: "Site Recovery", ja: "Site Recovery"}
 copy.extended: {en: "Extended replica", ja: "拡張レプリカ"}
@@ -424,6 +425,11 @@ no-machines: {en: No machines, ja: 仮想マシンなし}
 no-other-machines: {en: No other machines, ja: ほかの仮想マシンなし}
 each-site: {en: "figures for each", ja: "数値は各サイト"}
 lines: {en: "{count} lines", ja: "{count} 回線"}
+lines.one: {en: "1 line", ja: "1 回線"}
+lines.some: {en: "not at every site", ja: "一部のサイトのみ"}
+only-at: {en: "{site} only: {what}", ja: "{site}のみ: {what}"}
+at-site: {en: "{site}: {what}", ja: "{site}: {what}"}
+at-some: {en: "At {count} of them: {what}", ja: "うち {count} サイト: {what}"}
 lines.differ: {en: "of different speeds", ja: "帯域は各種"}
 as-above: {en: "as above", ja: "同上"}
 back-at: {en: "{target} in {time}", ja: "{target} {time}"}

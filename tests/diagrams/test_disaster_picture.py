@@ -1,13 +1,19 @@
 """The picture shows how a design survives a disaster: places, arrows, headlines and marks."""
 
+from dataclasses import replace
 from functools import cache
 
 import pytest
 
-from diagrams.canvas import Line
+from diagrams.canvas import Canvas, Line, Text
+from diagrams.picture.bands import draw_bands
+from diagrams.picture.layout import layout
+from diagrams.picture.overview_stacks import band_title
 from diagrams.picture.paging import Overview
 from diagrams.picture.picture import Picture
-from diagrams.picture.verdicts import Verdicts
+from diagrams.picture.scene import Scene
+from diagrams.picture.verdicts import Verdicts, longest, time_text
+from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.required_failures import shown_failures
 from knowledge.estate.blueprint.model import Event
 from tests.support.branch_design import branches
@@ -24,6 +30,7 @@ from tests.support.site_graphs import copying, random_copying
 
 SIZE = "memory: 8, processors: 2, disk_gb: 100"
 REPLICA = "survive: {site: yes}, wishes: {second_copy: hyper-v-replica}"
+SITE_LOSS = (Event.SITE, Measure.RPO)
 DESIGNS = {
     "azure": f"""
 sites:
@@ -352,3 +359,97 @@ def test_nothing_is_copied_from_the_only_host_once_it_has_failed():
     canvas = after(Picture(assessed(copying(2, [(1, 0), (0, 1)])), "en"), "host", "S0")
     assert "interrupted" in words(canvas, "copy")
     assert "every 5 min" not in words(canvas, "copy")
+
+
+def depots(*workloads):
+    sites = ("Bristol", "Exeter", "Cardiff")
+    return "\n".join(
+        (
+            "sites:",
+            *(f"- {{name: {name}, host_release: 2025, host_count: 2}}" for name in sites),
+            "links:",
+            *(f"- {{between: [Bristol, {name}], replica_mbps: 50}}" for name in sites[1:]),
+            "workloads:",
+            *(f"- {{{it}, product: other, {SIZE}}}" for it in workloads),
+        )
+    )
+
+
+@pytest.mark.parametrize(
+    ("at_cardiff", "title"),
+    [
+        ("name: Scanning (Cardiff), named_after: Cardiff", "Scanning"),
+        ("name: Payroll", "General servers"),
+    ],
+)
+def test_the_head_office_stands_apart_and_a_stack_names_only_what_all_have(at_cardiff, title):
+    own = "name: Finance, site: Bristol", "name: Scanning, site: Exeter"
+    drawn = Picture(assessed(depots(*own, f"{at_cardiff}, site: Cardiff")), "en")
+    canvas = drawn.canvas(0)
+    check_geometry(canvas)
+    assert sorted(card.name for card in parts(canvas, "site")) == ["2 sites", "Bristol"]
+    assert words(canvas, "line") == ["50 Mbps", "for each site"]
+    (band,) = (it for it in parts(canvas, "band") if it.name == "2 sites")
+    assert next(it.text for it in band.elements if isinstance(it, Text)) == title
+    model = drawn.topology
+    lone = band_title(model, [*model.sites.values()], model.services_at("Bristol"))
+    assert lone[0] == "Bristol only: Finance"
+
+
+TWO_ARRAYS = """
+sites:
+- {name: A, host_release: 2025, host_count: 3, shared_storage: {fc-san: yes}}
+- {name: B, role: dr, host_release: 2025, host_count: 2, shared_storage: {fc-san: yes}}
+links:
+- {between: [A, B], replica_mbps: 1000}
+workloads:
+"""
+
+
+def test_the_loss_of_data_is_that_of_the_system_which_it_names():
+    limit = "survive: {site: yes}, second_copy: {site: B}, disaster: {loss: 1 h}"
+    design = TWO_ARRAYS + (
+        f"- {{name: Claims, site: A, product: other, instances: 3, {SIZE}, {limit},"
+        " wishes: {second_copy: hyper-v-replica}}\n"
+        f"- {{name: Logon, site: A, product: ad-domain-controller, instances: 2, {SIZE},"
+        f" {limit}}}\n"
+        f"- {{name: Wiki, site: A, product: other, {SIZE}, {REPLICA}, second_copy: {{site: B}}}}"
+    )
+    drawn = Picture(assessed(design), "en")
+    rows = drawn.assessment.rows
+    losses = {it.workload: longest(it) for it in rows if (it.event, it.measure) == SITE_LOSS}
+    assert losses["Claims"] != losses["Logon"]
+    canvas = drawn.canvas(0)
+    assert words(canvas, "")[-2] == "Claims"
+    assert time_text(losses["Claims"], "en") in words(canvas, "status")[-1]
+
+
+def test_array_replication_joins_the_arrays():
+    design = TWO_ARRAYS + (
+        f"- {{name: ERP, site: A, product: other, instances: 3, {SIZE}, survive: {{site: yes}},"
+        " second_copy: {site: B}, disaster: {loss: 1 h}, wishes: {second_copy: array-replication}}"
+    )
+    drawn = Picture(assessed(design), "en")
+    check(drawn.assessment, failures=2)
+    canvas = drawn.canvas(0)
+    (arrow,) = (it for it in parts(canvas, "copy") if "Array replication" in words_of(it))
+    line = next(it for it in arrow.elements if isinstance(it, Line))
+    source, target = map(outline, parts(canvas, "storage"))
+    assert [x for x, _ in line.points] == [source.right, target.left]
+    assert source.top < line.points[0][1] < source.bottom
+
+
+@pytest.mark.parametrize("language", ["en", "ja"])
+def test_a_narrow_receiver_names_the_event_of_its_time(language):
+    drawn = Picture(assessed(copying(2, [(0, 1)])), language)
+    (page,) = drawn.pages
+    places = layout(drawn.topology, page)
+    frame, cluster = places.frames[1], page.right[0].name
+    column = replace(frame.columns[cluster][0], width=212)
+    places = replace(places, frames=(places.frames[0], replace(frame, columns={cluster: [column]})))
+    canvas, verdicts = Canvas(), Verdicts(drawn.assessment, language)
+    page = replace(page, bands=tuple(band for band in page.bands if band.received))
+    draw_bands(Scene(canvas, drawn.topology, verdicts, page, places, None))
+    (pill,) = words(canvas, "status")
+    assert pill.startswith({"en": "site", "ja": "被災"}[language])
+    assert "1" in words(canvas, "chip")[0]

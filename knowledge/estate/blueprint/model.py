@@ -261,6 +261,7 @@ class Blueprint:
     ``plan_faults`` are answers that contradict the clusters, as (site, workload, fault, text).
     ``guests_out_of_support`` names workloads.
     ``unconnected`` are the pairs of sites between which the design states that there is no line.
+    ``line_speeds`` are the stated Mbps between sites, also where no copy needs a ``Link``.
     """
 
     sites: Mapping[str, Site]
@@ -286,6 +287,7 @@ class Blueprint:
     """Everything that it relies on besides hosts and machines."""
     entities: Mapping[str, Entity] = field(default_factory=dict, compare=False, repr=False)
     """Each workload as the design states it, for its names and what it waives."""
+    line_speeds: Mapping[frozenset[str], int] = field(default_factory=dict, compare=False)
 
     def parts_of(self, site: str) -> tuple[Part, ...]:
         """The parts that a site uses and pays for, wherever they stand."""

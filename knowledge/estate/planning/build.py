@@ -143,6 +143,12 @@ def _build(advice: Advice) -> Blueprint:
             for pair in combinations(order, 2)
             if design.link(*pair).answers.get("connected") == "no"
         ),
+        line_speeds={
+            frozenset(link.between): mbps
+            for link in design.links
+            if isinstance(mbps := link.answers.get("replica_mbps"), int)
+            and {*link.between} <= {*order}
+        },
         guests_out_of_support=_guests_out_of_support(advice),
     )
 
