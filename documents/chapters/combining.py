@@ -69,12 +69,16 @@ def _cause(context: Context, workload: Workload) -> str:
 
 
 def _storage(context: Context, hosted: list[Workload]) -> Iterator[list[str]]:
-    """The kinds that the busiest cluster could offer; virtual Fibre Channel needs a SAN."""
+    """The kinds that the busiest cluster could offer.
+
+    Virtual Fibre Channel needs a SAN, which nobody buys for it where virtual disks can be shared.
+    """
     ((name, _),) = Counter(workload.cluster for workload in hosted).most_common(1)
     cluster = context.blueprint.clusters[name]
-    kinds, has_san = shared_disks_on(cluster.host.release), cluster.storage.kind == "fc-san"
+    kinds = shared_disks_on(cluster.host.release)
+    by_san = cluster.storage.kind == "fc-san" or {"shared-vhdx", "vhd-set"}.isdisjoint(kinds)
     for kind in kinds:
-        if kind != "s2d" and (has_san or kind != "virtual-fibre-channel"):
+        if kind != "s2d" and (by_san or kind != "virtual-fibre-channel"):
             record = "vhd-set-in-older-guests" if kind == "vhd-set" else f"guest-storage-{kind}"
             condition = context.cite(context.text(f"why_design.disks.{kind}"), guidance()[record])
             yield [capitalised(escape(context.text(f"option.guest_storage.{kind}"))), condition]

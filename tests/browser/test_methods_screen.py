@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from facts.design_file import parse
 from knowledge.text.catalogue import phrase
 from knowledge.text.polite import polite
+from knowledge.text.search.method_reasons import COMBINING
 from tests.browser.draft_of import file_of
 from tests.browser.driver import widget
 from tests.browser.test_accessibility import violations
@@ -59,7 +60,9 @@ def test_three_questions_are_answered_within_7_clicks(open_page, language, relea
     with user.page.expect_download() as download:
         user.press("download-rationale")
     rationale = Path(download.value.path()).read_text(encoding="utf-8")
-    assert all(answer.rstrip(".。") in rationale for answer in (*shared, views, conditions))
+    keys = [*COMBINING, *(f"disks.{kind}" for kind in DISKS[release])]
+    answers = [conditions, *(phrase(f"why_design.{key}", language) for key in keys)]
+    assert [answer for answer in answers if answer.rstrip(".。") not in rationale] == []
 
 
 def test_exchange_is_refused_a_replica_and_a_row_opens_its_rules(open_page):
