@@ -41,6 +41,17 @@ def test_the_readme_has_commands():
     assert "import" in {example[0] for example in examples_in(ROOT / "README.md")}
 
 
+def test_the_readme_quotes_the_rationale_of_its_example(tmp_path, monkeypatch):
+    shutil.copytree(ROOT / "examples", tmp_path / "examples")
+    monkeypatch.chdir(tmp_path)
+    for example in examples_in(ROOT / "README.md"):
+        if example[0] in ("import", "report"):
+            main(example)
+    lines = (ROOT / "README.md").read_text(encoding="utf-8").splitlines()
+    (quotation,) = (line.removeprefix("> ") for line in lines if line.startswith("> "))
+    assert quotation in Path("rationale.md").read_text(encoding="utf-8")
+
+
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.name)
 def test_the_examples_of_a_page_run_in_order(page, tmp_path, monkeypatch, capsys):
     shutil.copytree(ROOT / "examples", tmp_path / "examples")
