@@ -178,3 +178,17 @@ def test_no_statement_contradicts_the_rules(host, guest):
 @pytest.mark.parametrize(("host", "guest"), EVERY_PLATFORM)
 def test_no_statement_contradicts_the_rules_on_any_release(host, guest):
     assert list(contradictions(host, guest)) == []
+
+
+@pytest.mark.parametrize(
+    ("product", "method", "remote", "record"),
+    [
+        ("dns-server", "azure-site-recovery", True, "site-recovery-lists-the-product"),
+        ("exchange", "azure-site-recovery", True, "exchange-listed-for-replica"),
+        ("oracle-database", "host-cluster", False, "oracle-certifies-hyper-v"),
+    ],
+)
+def test_a_vendor_that_names_the_product_is_cited(product, method, remote, record):
+    support = support_of(facts(product), method, remote=remote)
+    assert support.level in ("supported", "conditional")
+    assert support.record == record

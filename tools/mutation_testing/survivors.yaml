@@ -21,3 +21,11 @@
   "The record that it conflicts with is about other releases, so the two are never weighed."
 "certainty changed: dc-replica-under-verification: unconfirmed to judgement":
   "Both records that it conflicts with are stated and outrank it either way; the certainty changes the wording alone."
+"table changed: oracle-database any host-cluster supported by oracle-certifies-hyper-v: on hyper-v-replica":
+  "No rule reads the row; it is the vendor's statement in the methods table, which tests/knowledge/test_method_support.py checks."
+"table changed: dns-server any site-recovery supported by site-recovery-lists-the-product: lost":
+  "No rule reads the row; it is the vendor's statement in the methods table, which tests/knowledge/test_method_support.py checks."
+"table changed: exchange standalone site-recovery supported by exchange-listed-for-replica: lost":
+  "No rule reads the row; it is the vendor's statement in the methods table, which tests/knowledge/test_method_support.py checks."
+"range shifted: vendor-pair-may-move-a-mac-address: deployment lost":
+  "The only rule that cites the record asks for that deployment itself."
