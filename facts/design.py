@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from functools import cached_property, lru_cache
+from functools import cached_property
 
 from facts.left_out import LeftOut
 from facts.machines import Machine
@@ -145,7 +145,6 @@ class Design:
         return {frozenset(map(same_name, link.between)): link for link in reversed(self.links)}
 
 
-@lru_cache(maxsize=4096)
 def same_name(name: str) -> str:
     """The key by which names are compared, so that look-alikes collide."""
     return folded(name)

@@ -279,10 +279,11 @@ def _risks(context: Context, settled: set[str]) -> Iterator[Decision]:
     )
     for (whom, _), alike in matters.items():
         what = context.series(risk_texts.title(context, risk) for risk in alike)
-        question = context.text(f"front_page.risk{'s' * bool(alike[1:])}", what=what, whom=whom)
+        own = ["front_page.risks"] if alike[1:] else [f"front_page.risk.{alike[0].findings[0].id}"]
+        question = first_phrase([*own, "front_page.risk"], context.language, what=what, whom=whom)
         remedies = dict.fromkeys(risk_texts.texts(context, risk).remedy for risk in alike)
         advice = context.sentences(remedies) or context.text("front_page.risk.read")
-        yield Decision(question, advice, "risks", frozenset(own.findings[0].id for own in alike))
+        yield Decision(question, advice, "risks", frozenset(risk.findings[0].id for risk in alike))
 
 
 def _move(context: Context) -> Iterator[Decision]:

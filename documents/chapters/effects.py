@@ -11,7 +11,7 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import Tone, escape, prose
 from knowledge.estate.assessment.model import Measure, Row, Status
-from knowledge.estate.blueprint.model import Event, Workload
+from knowledge.estate.blueprint.model import CONTROLLER, Event, Workload
 from knowledge.estate.capacity.failures import (
     DOWN,
     FAILURES,
@@ -186,7 +186,10 @@ def _watched(context: Context, workload: Workload, event: Event) -> _Outcome:
     if row and row.status is Status.UNKNOWN:
         return _Effect(OPEN, OPEN), None
     if not row or row.achieved:
-        if event in workload.guests_cover:
+        peers = (
+            workload.product == CONTROLLER and context.blueprint.controllers_of(workload.site)[1:]
+        )
+        if event in workload.guests_cover or peers:
             return _Effect(SWITCHES, SWITCHES), row.achieved if row else None
         watched = context.blueprint.choice("monitoring", workload.name).option == _WITH_SERVICES
         if event in workload.hosts_cover and (row or event is Event.GUEST or watched):

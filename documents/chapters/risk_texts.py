@@ -10,6 +10,7 @@ from documents.writing.context import Context
 from documents.writing.markdown import escape, prose
 from knowledge.estate.assessment.of_advice import leaving
 from knowledge.estate.assessment.risks import Risk, risks_of
+from knowledge.estate.planning.leaving_vsphere import CONVERTED
 from knowledge.text.catalogue import first_phrase
 from knowledge.text.estate.risks import is_certain, risk_title
 from knowledge.text.explanation import noted_texts
@@ -35,7 +36,8 @@ class Texts(NamedTuple):
 
 def shown(context: Context) -> Sequence[Risk]:
     """The ranked risks, without those that the chapter on the move tells."""
-    told = _OF_THE_MOVE if leaving(context.advice) else ()
+    converted = any(site.ways.get(CONVERTED) for site in leaving(context.advice))
+    told = _OF_THE_MOVE if converted else _OF_THE_MOVE[: bool(leaving(context.advice))]
     return [risk for risk in risks_of(context.advice) if risk.findings[0].id not in told]
 
 

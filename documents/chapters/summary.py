@@ -12,7 +12,7 @@ from documents.chapters.figures import figure
 from documents.chapters.topology import mermaid
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
-from documents.writing.markdown import escape, heading
+from documents.writing.markdown import escape, heading, prose
 from facts.question_bank import UNKNOWN
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.assessment.of_advice import leaving
@@ -21,6 +21,7 @@ from knowledge.estate.capacity.failures import BY_HAND, OWN_COPY, RESTARTS, SWIT
 from knowledge.text.catalogue import listed
 from knowledge.text.estate.assessment import event_key, status_text, wishes_text
 from knowledge.text.estate.machine_sets import enumeration, tier_name, urgency
+from knowledge.text.estate.protection import guest_label
 from knowledge.text.estate.systems import system_of
 
 _MAX_LISTED = 12
@@ -45,7 +46,9 @@ def summary(context: Context) -> Iterator[str]:
     """What somebody who reads nothing else has to know."""
     outcomes = (_recovery(context, event) for event in (Event.HOST, Event.SITE))
     wishes = escape(wishes_text(context.blueprint, context.language))
-    yield context.sentences([_proposal(context), *outcomes, _verdict(context), wishes])
+    yield context.sentences(
+        [_proposal(context), _in_guests(context), *outcomes, _verdict(context), wishes]
+    )
     yield scope.paragraph(context)
     if "physical" in context.drawings:
         yield from figure(context, context.drawings, "physical")
@@ -115,6 +118,19 @@ def _hosts(context: Context, clusters: Sequence[Cluster]) -> str:
         storage = context.text(f"front_page.storage.{first.storage.kind}")
     text = context.text(f"front_page.{key}", hosts=hosts, count=len(clusters), storage=storage)
     return context.text("report.foremost", option=text) if "platform" in first.undecided else text
+
+
+def _in_guests(context: Context) -> str:
+    """The one method inside the guests, if there is just one; chapter 3 tells several."""
+    methods = grouped(
+        (guest_label(own, context.language), own.name)
+        for own in context.workloads
+        if own.guest_layer not in ("", "nothing") and own.product != CONTROLLER
+    )
+    if len(methods) != 1:
+        return ""
+    ((method, names),) = methods.items()
+    return context.text("front_page.in-guests", whom=context.whom(names), method=prose(method))
 
 
 def _recovery(context: Context, event: Event) -> str:

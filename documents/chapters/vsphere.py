@@ -67,6 +67,7 @@ def _conversion(
     if counts[CONVERTED]:
         running = context.text("leaving.running", vms=context.vms(counts[CONVERTED]))
         yield context.cite(running, records[BEHIND[CONVERTED]])
+        yield context.cite(context.text("leaving.preview"), records["vm-conversion-has-limits"])
         yield context.cite(context.text("leaving.no-kit"), records["vm-conversion-lacks-its-kit"])
 
 

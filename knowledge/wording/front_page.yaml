@@ -24,6 +24,7 @@ when.host-loss: {en: "If a host fails, {what}.", ja: "ホストが故障した�
 when.site-loss: {en: "If a site is lost, {what}.", ja: "サイトが被災した場合、{what}。"}
 when.location-loss: {en: "If one of the two locations is lost, {what}.", ja: "2 か所の一方が被災した場合、{what}。"}
 such-as: {en: "{whom}, such as {systems}", ja: "{systems}など{whom}"}
+in-guests: {en: "For {whom}, the design uses protection inside the VMs: {method}.", ja: "{whom}は、{method}で保護する。"}
 recovery.and: {en: "{one}; {other}", ja: "{one}、{other}"}
 recovery.automatic: {en: "service resumes automatically for {whom}", ja: "{whom}は自動で復旧する"}
 recovery.automatic.more: {en: "service resumes automatically for {whom}", ja: "{whom}は自動で復旧し"}
@@ -91,8 +92,8 @@ fault: {en: "{why} What is to be done for {whom}?", ja: "{whom}への対応。{w
 question.guest-support-ended: {en: "Accept {whom} without security updates?", ja: "サポートが終了したゲスト OS ({whom}) の扱い"}
 question.guest-too-old: &unsupported {en: "What becomes of {whom}? The hosts do not support this guest OS.", ja: "ホストがサポートしないゲスト OS ({whom}) の扱い"}
 question.guest-not-listed: *unsupported
-staying: {en: "What becomes of the {vms} left on the present platform?", ja: "現行環境に残す{vms}の扱い"}
-staying.advice: {en: "Upgrade or retire them, or keep a platform for them.", ja: "更改または廃止する。残す場合は、そのための基盤を維持する。"}
+staying: {en: "What becomes of the {vms} left out of the move?", ja: "移行しない{vms}の扱い"}
+staying.advice: {en: "Keep a platform for them until they are upgraded or retired.", ja: 更改または廃止するまで、そのための基盤を維持する。}
 open.advice: {en: "Have this confirmed; until then the design is not final.", ja: "発注前に確認する。確認できるまで、設計は確定しない。"}
 open.release: {en: "Have the owners state it; an old release may be out of support.", ja: "システムの所管部署に確認する。古いバージョンは、サポートが終了しているおそれがある。"}
 second-array: {en: "Buy a second storage system beside the existing one?", ja: 2 台目のストレージ装置の購入}
@@ -113,8 +114,16 @@ ending: {en: "What becomes of {whom} when support for {system} ends on {date}?",
 ending.advice: {en: "Upgrade before then, or buy Extended Security Updates.", ja: それまでに更改するか、有償のセキュリティ更新プログラム (ESU) を購入する。}
 site-loss: {en: "Accept that losing a site stops all its VMs?", ja: サイトの被災による全停止の受容}
 site-loss.advice: {en: "If not, add a second site or an off-site copy to the design.", ja: 受容できない場合は、復旧サイトまたは遠隔地の複製を設計に加える。}
-risk: {en: "Accept this risk for {whom}: {what}?", ja: "{whom}: {what}"}
-risks: {en: "Accept these risks for {whom}: {what}?", ja: "{whom}: {what}"}
+risk: {en: "{what} ({whom}). Remove this risk?", ja: "{whom}: {what}"}
+risks: {en: "{what} ({whom}). Remove these risks?", ja: "{whom}: {what}"}
+risk.small-pool: {en: "Buy a fourth host for {whom}?", ja: "{whom}への 4 台目のホストの追加"}
+risk.no-host-to-spare: {en: "Buy a further host, so that {whom} can restart a lost node?", ja: "{whom}のノードを再起動するための、ホストの追加"}
+risk.recovery-site-of-one-host: {en: "Is one host enough to run {whom} after a disaster?", ja: "被災後に{whom}をホスト 1 台で稼働させることの可否"}
+risk.device-must-sign: {en: "Does the witness share for {whom} support SMB signing?", ja: "{whom}のクォーラム監視用の共有の、SMB 署名への対応"}
+risk.two-nodes-shut-down: {en: "Is the update for two-node clusters planned for {whom}?", ja: "{whom}への、2 ノード クラスター向け更新プログラムの適用"}
+risk.all-controllers-inside: {en: "May every domain controller ({whom}) run on the cluster?", ja: "すべてのドメイン コントローラー ({whom}) をクラスター上に置くことの可否"}
+risk.replication-in-the-clear: {en: "May the copies of {whom} cross the line unencrypted?", ja: "{whom}の複製を暗号化せずに送ることの可否"}
+risk.replica-like-asynchronous-mirroring: {en: "May {whom} lose committed transactions in a failover?", ja: "{whom}で、切り替え時にコミット済みのトランザクションを失うことの可否"}
 risk.read: {en: "Weigh it before signing.", ja: 内容を確認し、受容するかを判断する。}
 move: {en: "Accept an outage of each VM for the move?", ja: 移行に伴う各仮想マシンの停止}
 move.advice: {en: "Yes; agree the outage windows with the owners.", ja: 停止できる時間帯を、システムの所管部署と合意する。}

@@ -49,7 +49,8 @@ convert: {en: "Convert {vms} with Virtual Machine Manager.", ja: "{vms}は、Vir
 convert.all: {en: "Convert the VMs with Virtual Machine Manager.", ja: "仮想マシンは、Virtual Machine Manager (VMM) で変換する。"}
 convert.off: {en: "**Each VM is off for as long as its disks are copied**.", ja: "各仮想マシンは、**ディスクをコピーする間、停止する**。"}
 running: {en: "The VM Conversion extension of Windows Admin Center could copy {vms} while running.", ja: "Windows Admin Center の VM Conversion 拡張機能を使えば、{vms}は稼働させたままコピーできる。"}
-no-kit: {en: "But it needs VMware's kit VDDK, and in September 2026 Microsoft advised against evaluating it until further notice.", ja: "ただし VMware の VDDK が必要であり、Microsoft は 2026 年 9 月に、この拡張機能の評価を当面見合わせるよう案内している。"}
+preview: {en: "But it is a preview without guaranteed support.", ja: "ただし、サポートの保証がないプレビュー版である。"}
+no-kit: {en: "It also needs VMware's kit VDDK, and in September 2026 Microsoft advised against evaluating it until further notice.", ja: "また、VMware の VDDK が必要であり、Microsoft は 2026 年 9 月に、この拡張機能の評価を当面見合わせるよう案内している。"}
 not-converted: {en: "A conversion does not suit {vms}:", ja: "次の{vms}は、変換せずに移行する。"}
 obstacles: {en: "These obstacles have to be dealt with first:", ja: "移行の前に、次の阻害要因に対処する。"}
 step.prepare: {en: "**Prepare.** Check each VM for obstacles that the inventory does not show. Note the VLAN of each port group, carry all VLANs to every host, and give the virtual switch the same name on each.", ja: "**準備**　インベントリに現れない阻害要因がないか、仮想マシンごとに確認する。各ポート グループの VLAN を記録し、すべての VLAN を全ホストに通す。仮想スイッチの名前は全ホストで統一する。"}

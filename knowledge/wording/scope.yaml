@@ -1,8 +1,8 @@
 # What a design covers of the machines that were found, and the table of all machines.
 lead: {en: "**Scope.** {text}", ja: "**対象範囲**　{text}"}
 partly: {en: "The inventory lists **{found}** virtual machines (VMs), of which the design takes **{n}**.", ja: "台帳の仮想マシン **{found} 台**のうち、**{n} 台**を対象とする。"}
-stay: {en: "**{n}** stay where they are: {reasons}.", ja: "**{n} 台**は現行環境に残す ({reasons})。"}
-stay.one: {en: "**One** stays where it is: {reasons}.", ja: "**1 台**は現行環境に残す ({reasons})。"}
+stay: {en: "**{n}** are not moved: {reasons}.", ja: "**{n} 台**は移行しない ({reasons})。"}
+stay.one: {en: "**One** is not moved: {reasons}.", ja: "**1 台**は移行しない ({reasons})。"}
 ignored: {en: "{n} entries are left out: {reasons}.", ja: "{reasons}の計 {n} 台は、対象外とする。"}
 ignored.one: {en: "One entry is left out: {reasons}.", ja: "{reasons}の 1 台は、対象外とする。"}
 listed: {en: "The design takes all **{n}** virtual machines (VMs) of the inventory.", ja: "台帳の仮想マシン **{n} 台**をすべて対象とする。"}
@@ -34,9 +34,9 @@ ended: {en: Ended, ja: 終了}
 ended.rest: {en: "on {date}", ja: "{date}"}
 switched-off: {en: "The sizing includes {vms} now switched off.", ja: "停止中の{vms}も、サイジングに含めている。"}
 unsized: {en: "Nothing is sized or ordered for what is left out.", ja: 対象外のものは、サイジングと調達に含めない。}
-staying.size: {en: "What stays is {vms} with {processors} vCPUs, {memory_gb} GB of memory and {disk_gb} GB of disk.", ja: "現行環境に残す{vms}には、{processors} vCPU、メモリ {memory_gb} GB、ディスク {disk_gb} GB が必要である。"}
-staying.names: {en: "These stay: {names}.", ja: "現行環境に残すのは、{names}である。"}
-staying.platform: {en: "The present platform has to be kept for them.", ja: これらのために、現行の基盤を維持する必要がある。}
+staying.size: {en: "What is not moved is {vms} with {processors} vCPUs, {memory_gb} GB of memory and {disk_gb} GB of disk.", ja: "移行しない{vms}の合計は、{processors} vCPU、メモリ {memory_gb} GB、ディスク {disk_gb} GB である。"}
+staying.names: {en: "Not moved: {names}.", ja: "移行しないのは、{names}である。"}
+staying.platform: {en: "The present platform is needed for as long as any of them runs.", ja: これらが稼働している間は、現行の基盤を維持する必要がある。}
 staying.where: {en: "{names} cannot be shut down while they run there.", ja: "これらが稼働している間は、{names}を停止できない。"}
 
 appendix: {en: "Appendix: the VMs", ja: 付録　仮想マシン一覧}

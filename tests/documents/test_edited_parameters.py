@@ -46,7 +46,9 @@ def test_an_unedited_sheet_draws_no_message(written_in):
 @pytest.mark.parametrize(("written_in", "sheet"), [("en", "Hosts"), ("ja", "ホスト")])
 def test_a_released_sheet_loads(written_in, sheet):
     book, _ = filled((RELEASED / f"parameters.{written_in}.xlsx").read_bytes(), sheet)
-    assert read(book)[0] == ("alpha", "beta")
+    values, problems = read(book)
+    assert values == ("alpha", "beta")
+    assert "!B" not in problems  # the labels of the hosts, which now differ from site to site
 
 
 @pytest.mark.parametrize("seed", range(5))

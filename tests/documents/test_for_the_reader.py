@@ -134,7 +134,7 @@ def test_the_summary_asks_whether_to_accept_a_discouraged_option_that_is_built()
 def test_a_campus_cluster_is_not_called_stretched():
     advice = recommended(designed("sized-campus-2025"), AS_OF)
     text = report(advice, "en") + appendices(advice, "en")["options"]
-    assert "**Campus cluster, synchronous**" in text
+    assert "| Campus cluster" in text
     assert "stretched cluster" not in text.lower()
 
 

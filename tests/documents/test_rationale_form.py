@@ -262,6 +262,22 @@ def test_page_one_says_that_sizes_are_only_typical():
     )
 
 
+def test_several_domain_controllers_stand_in_for_each_other_whatever_fails():
+    controller = "site: S, product: ad-domain-controller, instances: 1"
+    advice = from_text("{name: S, host_release: 2025}", *(f"name: {n}, {controller}" for n in "AB"))
+    assert effects(report(advice, "en"), "A service inside")["A and B"].startswith("Takeover")
+
+
+def test_the_proposal_names_the_one_method_inside_the_guests():
+    database = "name: DB, site: S, product: sql-server, tolerated: {outage: 1 min}"
+    text = report(from_text("{name: S, host_release: 2025}", database), "en")
+    assert "availability group" in text.partition("**Scope")[0]
+
+
+def test_the_appendix_of_answers_gives_no_size_for_machines_that_differ():
+    assert "Memory of each" not in appendices(city(), "en")["answers"]
+
+
 def samples():
     yield from (city(), estate(), branches(), recommended(designed("reference-design-2022"), AS_OF))
     for seed, topology in enumerate(TOPOLOGIES):

@@ -110,7 +110,8 @@ def test_many_combinations_are_listed_by_method(monkeypatch):
     monkeypatch.setattr("documents.chapters.protection.MAX_ROWS", 3)
     table = rows(report(example("reference-design-2022"), "en"), "Failure", "Method", "VMs")
     for name, methods_used in {
-        "WEB-PORTAL": ["Guest NLB", "None"],
+        "WEB-PORTAL": ["Guest NLB"],
+        "Local tier": ["None"],  # that of WEB-PORTAL
         "APP-MES": ["Host cluster", "Hyper-V Replica"],
     }.items():
         assert [row["Method"] for row in table if name in row["VMs"]] == methods_used

@@ -4,10 +4,10 @@ from tools.draw_footnotes import Footnote, draw, footnotes
 
 REPORT = r"""
 It has 3 hosts. Mirrors are fast \[1\]. Disks are not \[1, 2\].
-- [1] [One](https://example.org/1), 2025
+1. [One](https://example.org/1), 2025
 # Appendix A
 | x | A share will do \[2\]. |
-- [2] [Two](https://example.org/2), 2025
+2. [Two](https://example.org/2), 2025
 """
 
 

@@ -13,7 +13,9 @@ from knowledge.text.explanation import network_asked
 from knowledge.text.set_aside import lines_of
 
 _NOWHERE = "—"
-_DESCRIPTIVE = ("site", "product", "guest_system", "processors", "memory", "disk_gb")
+_DESCRIPTIVE = ("site", "product", "guest_system")
+_SIZES = ("processors", "memory", "disk_gb")
+"""They stand in the table of machines, where those of one workload may differ."""
 _PLAN_COLUMNS = ("plan", "redundancy", "role")
 
 
@@ -67,6 +69,7 @@ def _given(context: Context, entity: str, name: str) -> dict[str, str]:
         context.question(answer.question): context.answer(answer.question, answer.value)
         for answer in _counting(context, entity, name)
         if answer.question.kind not in ("text", "date") and not network_asked(answer.question)
+        if answer.question.id not in _SIZES
     }
 
 

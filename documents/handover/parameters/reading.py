@@ -7,6 +7,7 @@ sorted, columns moved, and rows of volumes copied.
 from __future__ import annotations
 
 import ipaddress
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -31,6 +32,8 @@ from facts.visible_text import excerpt
 from knowledge.advice import Advice
 from knowledge.text.catalogue import LANGUAGES, phrase
 
+_RELEASED_HOST = re.compile(r"(HV|DR)-\d\d+")
+"""Sheets up to release 1.3 label the hosts of every site like this."""
 _WITH_DEFAULT = (
     "volume",
     "dns-",
@@ -226,6 +229,7 @@ class _Reader:
                 for position in changed_cells(table, originals)
                 if (sheet.name, position) not in self.visited
                 and sheet.text(*position).strip() not in self.placeholders
+                and not _RELEASED_HOST.fullmatch(sheet.text(*position))
                 and dated.isdisjoint(sheet.rows[position[0]].values())
             ]
             if positions:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import lru_cache
 from typing import NamedTuple
 
 from docx.oxml.ns import qn
@@ -38,7 +37,6 @@ def spans(inline: Token) -> Iterator[Span]:
             yield Span(text, bold, token.type == "code_inline", address)
 
 
-@lru_cache(maxsize=256)
 def spans_of(markdown: str) -> tuple[Span, ...]:
     """The parts of a line; the cells of a long table repeat."""
     return tuple(spans(parsed_line(markdown.strip(" "))))

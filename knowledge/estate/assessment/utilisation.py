@@ -57,8 +57,13 @@ class Utilisation:
 
     @property
     def limited_by_packing(self) -> bool:
-        """Whether the packing of memory sets the size: no resource is short outright."""
-        return self.packing_bound and (self.headroom_percent or 0) >= 0
+        """Whether the packing of memory sets the size: all else would fit on a host less."""
+        needs_every_host = any(
+            usage.needed * usage.hosts_left > usage.offered * (usage.hosts_left - 1)
+            for usage in self.usages
+            if usage.resource is Measure.PROCESSORS
+        )
+        return self.packing_bound and (self.headroom_percent or 0) >= 0 and not needs_every_host
 
     @property
     def limiting(self) -> Usage | None:

@@ -189,7 +189,8 @@ def _names(
     names = []
     for (workload, vm), system in zip(pairs, systems, strict=True):
         entry = listed_machine(blueprint, workload, vm)
-        forms = (system, entry.purpose if entry else "")
+        purpose = entry.purpose if entry else ""
+        forms = (purpose, system) if len(pairs) == 1 else (system, purpose)
         name = next((form for form in forms if form and form not in taken), "")
         names.append(name or vm.name or workload.name)
     return list(dict.fromkeys(names))
