@@ -82,7 +82,7 @@ def _show_screen_choice(tab: str, offered: Sequence[str], screen: str) -> None:
         labels,
         key,
         screen,
-        open_tab.go_to,
+        frame.jump_to,
         required=True,
         label_visibility="collapsed",
     )

@@ -175,7 +175,7 @@ def finish() -> None:
     elif result is not None:
         discard()
         open_tab.go_to("locations")
-        state.start(result.design, result.slot)
+        state.start(result.design, result.slot, new=True)
 
 
 def discard() -> None:

@@ -80,16 +80,16 @@ def forget_last_change() -> None:
     st.session_state[_BEFORE] = None
 
 
-def start(opened: Design, slot: str = "") -> None:
-    """Open another design; this too can be undone.
+def start(opened: Design, slot: str = "", *, new: bool = False) -> None:
+    """Open another design, or a ``new`` one that counts as edited; this too can be undone.
 
     Its drafts go to ``slot`` or a new one. The previous design keeps its own slot, unless it was an
     unchanged example or file.
     """
-    changed = bool(st.session_state.get(_CHANGED))
+    changed = is_edited()
     _replace_design(opened)
     st.session_state[_BEFORE] = st.session_state[_JUDGED] = None
-    st.session_state[_CHANGED] = False
+    st.session_state[_CHANGED] = new
     if slot or changed:
         use_slot(slot)
 
@@ -99,6 +99,11 @@ def restore(kept: Design, slot: str = "") -> None:
     st.session_state[_DESIGN] = kept
     st.session_state[_CHANGED] = True
     use_slot(slot)
+
+
+def is_edited() -> bool:
+    """Whether the design has been worked on, and not merely opened."""
+    return bool(st.session_state.get(_CHANGED))
 
 
 def forget() -> None:

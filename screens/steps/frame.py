@@ -46,6 +46,14 @@ def show(step: str) -> None:
             st.empty()
 
 
+def jump_to(screen: str) -> None:
+    """Callback: open a screen as Next would, but leave a design that was merely opened as it is."""
+    if screen == "needs" and state.is_edited() and not is_blank(state.design()):
+        _advance(screen)
+    else:
+        open_tab.go_to(screen)
+
+
 def _advance(step: str) -> None:
     if step == "needs":
         state.commit(with_initial_tiers(state.design(), current()))

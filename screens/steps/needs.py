@@ -125,7 +125,8 @@ def _show_card(design: Design, position: int) -> None:
         name for member in members for name in [vm.name for vm in member.machines] or [member.name]
     ]
     count = ui_text("screens.tier.count", count=f"{machine_count(members):,}")
-    st.markdown(f":blue-badge[{count}] {small(name_list(names)) if names else ''}")
+    color, note = ("blue", name_list(names)) if names else ("orange", ui_text("screens.tier.empty"))
+    st.markdown(f":{color}-badge[{count}] {small(note)}")
     if exceptions := [
         member.name for member in members if tiers.objectives(member) != tier.answers
     ]:

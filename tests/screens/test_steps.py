@@ -65,6 +65,24 @@ def test_machines_start_in_the_middle_tier_unless_they_state_needs():
     assert design.workload("ERP") == LISTED.workload("ERP")
 
 
+def click_needs(at):
+    at.button_group(key="screens-questions-en").set_value("needs").run()
+    assert not at.exception
+    return at
+
+
+def test_clicking_the_step_gives_the_tiers_of_next_unless_the_design_was_merely_opened():
+    at = click_needs(opened("en", LISTED, "locations", answers=False))
+    assert design_of(at) == LISTED
+    assert markdown(at).count("These limits apply to no machine.") == 3
+    clicked, walked = (
+        press(opened("en", LISTED, "locations", answers=False), "add-distant-site") for _ in "ab"
+    )
+    assert design_of(click_needs(clicked)) == design_of(press(walked, "step-next"))
+    assert design_of(clicked).workload("DB1 + DB2").answers["tier"] == "Standard"
+    assert markdown(clicked).count("These limits apply to no machine.") == 2
+
+
 def test_a_single_machine_moves_and_is_still_depended_on():
     at = at_needs()
     at.multiselect(key="tier-machines").set_value(["DB1"]).run()

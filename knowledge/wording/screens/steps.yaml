@@ -117,6 +117,7 @@ tier.tolerated.outage: {en: Downtime (RTO), ja: 目標復旧時間 (RTO)}
 tier.disaster.loss: {en: Disaster RPO, ja: 災害時の目標復旧時点 (RPO)}
 tier.disaster.outage: {en: Disaster RTO, ja: 災害時の目標復旧時間 (RTO)}
 tier.count: {en: "Machines: {count}", ja: "{count} 台"}
+tier.empty: {en: These limits apply to no machine., ja: この設定が適用される仮想マシンはありません。}
 tier.choose: {en: Move machines to another tier, ja: 仮想マシンの区分を変更}
 tier.search: {en: Choose machines or type part of a name, ja: 仮想マシンを選択、または名前の一部を入力}
 tier.move: {en: "To {tier}", ja: "「{tier}」へ"}
