@@ -18,7 +18,7 @@ from diagrams.picture.verdicts import (
     Verdicts,
     cause_of,
     deciding,
-    is_agreed,
+    is_exempt,
     is_in_doubt,
     time_text,
 )
@@ -176,7 +176,7 @@ class Incident:
             if len(down) < len(names):
                 count = sum(self._machines[cluster, name] for name in down)
                 words = texts("fate.some-down", self._language, count=count)
-            return Effect(fate, verdicts.exempt(down, words))
+            return Effect(fate, verdicts.exempt(words))
         is_unbounded = recovers(fate) and not is_elsewhere(fate) and inf in (fate.outage or ())
         is_bad = fate.what in (DOWN, CUT_OFF) or is_unbounded
         return Effect(fate, Verdict(LOST if is_bad else PLAIN, words))
@@ -273,8 +273,8 @@ class Incident:
         if down and others:
             names, keys = [name for _, name in down], ["exception.down"]
             if self.id in SITE_LOSSES and not self._rows(names):
-                agreed = is_agreed(self._assessment.blueprint, names)
-                keys = ["exception.agreed", "exception"][not agreed :]
+                exempt = is_exempt(self._assessment.blueprint, names)
+                keys = ["exception.exempt", "exception"][not exempt :]
             effects = tuple(
                 text(key, language, claim=effect, count=count) for key in keys for effect in effects
             )

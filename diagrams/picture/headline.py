@@ -12,7 +12,7 @@ from diagrams.picture.verdicts import (
     cause_of,
     deciding,
     event_key,
-    is_agreed,
+    is_exempt,
     is_in_doubt,
     longest,
     machines_of,
@@ -152,8 +152,8 @@ def _met(
     if its == "machines" and len({workload.site for workload in down}) == 1:
         keys = ["exception.site"]
     else:
-        agreed = event is Event.SITE and is_agreed(blueprint, (it.name for it in down))
-        keys = ["exception.agreed", "exception"][not agreed :]
+        exempt = event is Event.SITE and is_exempt(blueprint, (it.name for it in down))
+        keys = ["exception.exempt", "exception"][not exempt :]
     forms = [(keys[0], claims[0]), *((key, form) for form in claims[1:] for key in keys)]
     forms += [("exception.short", form) for form in plain if not (waiting or sites[1:])]
     rest = {"count": _machines(down), "site": down[0].site}

@@ -14,7 +14,6 @@ from diagrams.picture.model import Texts, Topology
 from diagrams.picture.overview_cards import Card, Flow
 from diagrams.picture.overview_plan import Overview
 from diagrams.picture.verdicts import (
-    EXEMPT,
     MISSED,
     PLAIN,
     TIMED,
@@ -115,9 +114,7 @@ def _not_required(
     if not (count := max(down.values(), default=0)):
         return ()
     words = texts("verdict.stay-down", topology.language, count=count)
-    if what == "site":
-        return (verdicts.exempt((workload.name for workload in own), words),)
-    return (Verdict(EXEMPT, words, texts("verdict.not-required", topology.language)),)
+    return (verdicts.exempt(words),)
 
 
 def _is_copied(workload: Workload) -> bool:

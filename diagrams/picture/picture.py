@@ -208,10 +208,8 @@ class Picture:
         names = [name for fate in failure.fates for name in fate.workloads]
         rows = [row for row in self._verdicts.rows(names) if is_about(row, failure)]
         if not rows and failure.id == "site":
-            verdict = self._verdicts.exempt(names, texts("verdict.not-required", self.language))
-            return [
-                replace(verdict, required=verdict.required * (verdict.required != verdict.achieved))
-            ]
+            verdict = self._verdicts.exempt(texts("verdict.not-required", self.language))
+            return [replace(verdict, required=())]
         if missed := [row for row in rows if row.status in MISSED]:
             return [*filter(None, [self._verdicts.of(missed)])]
         limited = {row.workload for row in rows if row.measure is Measure.RPO}

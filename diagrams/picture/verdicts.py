@@ -100,10 +100,9 @@ class Verdicts:
             achieved += (time_text(longest(row), self._language) if longest(row) else none,)
         return Verdict(row.status, achieved, self.required(row))
 
-    def exempt(self, workloads: Iterable[str], achieved: Texts) -> Verdict:
-        """For workloads that need not survive the loss of their site."""
-        key = "agreed" if is_agreed(self._blueprint, workloads) else "not-required"
-        return Verdict(EXEMPT, achieved, texts(f"verdict.{key}", self._language))
+    def exempt(self, achieved: Texts) -> Verdict:
+        """For workloads that need not survive a failure."""
+        return Verdict(EXEMPT, achieved, texts("verdict.not-required", self._language))
 
     def required(self, row: Row) -> Texts:
         """The limit of a row on time or data; empty without one."""
@@ -196,6 +195,6 @@ def event_key(row: Row) -> str:
     return "building" if row.one_location else row.event
 
 
-def is_agreed(blueprint: Blueprint, workloads: Iterable[str]) -> bool:
+def is_exempt(blueprint: Blueprint, workloads: Iterable[str]) -> bool:
     """Whether the design says of each workload that it need not survive the loss of its site."""
     return all(blueprint.entities[name].answers.get(SURVIVE_SITE) == "no" for name in workloads)

@@ -67,8 +67,8 @@ exception.site: {en: "{claim}; {site} is not protected", ja: "{claim}。{site}�
 exception.open: {en: "{claim}; {name} is still open", ja: "{claim}。{name}は未確定"}
 exception.short: {en: "{claim}; {count} do not", ja: "{claim} (対象外 {count} 台)"}
 exception.short.one: {en: "{claim}; 1 does not", ja: "{claim} (対象外 1 台)"}
-exception.agreed: {en: "{claim}; {count} are not protected, as agreed", ja: "{claim}。{count} 台は対象外 (合意済み)"}
-exception.agreed.one: {en: "{claim}; 1 is not protected, as agreed", ja: "{claim}。1 台は対象外 (合意済み)"}
+exception.exempt: {en: "{claim}; {count} are not protected (not required)", ja: "{claim}。{count} 台は要件外"}
+exception.exempt.one: {en: "{claim}; 1 is not protected (not required)", ja: "{claim}。1 台は要件外"}
 exception.down: {en: "{claim}; {count} stay down", ja: "{claim}。{count} 台は停止"}
 exception.down.one: {en: "{claim}; 1 stays down", ja: "{claim}。1 台は停止"}
 stamp.met: {en: Example placement, ja: 配置は例示}
@@ -339,7 +339,7 @@ legend.met: {en: "requirement met", ja: "要件を満たす"}
 legend.met.2: {en: "met", ja: "達成"}
 legend.not-met: {en: "missed or at risk", ja: "未達またはそのおそれ"}
 legend.not-met.2: {en: "missed", ja: "未達"}
-legend.exempt: {en: "not required", ja: "対象外"}
+legend.exempt: {en: "not required", ja: "要件外"}
 legend.licence: {en: "replication licence", ja: "複製ライセンス"}
 legend.licence.2: {en: "licence", ja: "ライセンス"}
 legend.stack: {en: "sites alike", ja: "同じ構成のサイト"}
@@ -402,8 +402,7 @@ verdict.stay-down: {en: "{count} machines stay down", ja: "仮想マシン {coun
 verdict.stay-down.one: {en: "1 machine stays down", ja: "仮想マシン 1 台は停止"}
 verdict.stay-down.2: {en: "{count} stay down", ja: "{count} 台は停止"}
 verdict.stay-down.2.one: {en: "1 stays down", ja: "1 台は停止"}
-verdict.agreed: {en: "as agreed", ja: "合意済み"}
-verdict.not-required: {en: "not required", ja: "対象外"}
+verdict.not-required: {en: "not required", ja: "要件外"}
 data-lost: {en: "Data lost", ja: "データ損失"}
 data-lost.none: {en: "none", ja: "なし"}
 if.named-site: {en: "If {site} is lost", ja: "{site}の被災時"}

@@ -120,7 +120,7 @@ def test_azure_is_a_place_with_an_arrow_and_the_headline_tells_the_recovery():
     assert any(text.startswith("Desk UK (+44)") for text in words(canvas, "band"))
     for drawn in (canvas, after(picture("azure"), "site")):
         assert "4 machines return in Azure within 2 h" in words(drawn, "title")[-1]
-        assert words(drawn, "title")[-1].endswith("6 are not protected, as agreed")
+        assert words(drawn, "title")[-1].endswith("6 are not protected (not required)")
 
 
 def test_two_buildings_mirror_their_arrays_and_have_a_balancer_each():
@@ -263,7 +263,7 @@ def test_the_headline_keeps_the_recovery_that_is_met_beside_one_that_is_open():
     )
     headline = Picture(assessed(design), "en").headline(0)[0]
     assert headline.startswith("If Chicago is lost, 4 machines return in Azure within 2 h")
-    assert headline.endswith("Archive is still open; 6 are not protected, as agreed")
+    assert headline.endswith("Archive is still open; 6 are not protected (not required)")
 
 
 def test_no_two_hosts_share_a_name():
