@@ -80,7 +80,7 @@ def revisions(context: Context, *, always: bool = False) -> Iterator[str]:
     if state != "approved":
         summary = unreadable if signed else summaries[0]
         if changes := _changes(context):
-            summary = context.see(escape(changes.summary()), SECTION.key)
+            summary = context.see(escape(changes.headline()), SECTION.key)
         status = capitalised(context.text(f"revision.state.{state}"))
         rows.append(
             [

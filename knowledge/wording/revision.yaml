@@ -23,16 +23,17 @@ caption: {en: Changes, ja: 変更点}
 lead: {en: "{version} was approved on {date}.", ja: "{version}は{date}に承認された。"}
 table: {en: "The table {table} shows what differs from it.", ja: "その後の変更点を表 {table} に示す。"}
 same: {en: "Unchanged: {kinds}.", ja: "{kinds}に変更はない。"}
+changed: {en: "Changes to {kinds}.", ja: "{kinds}を変更。"}
 same.scope: {en: the scope, ja: 対象}
 same.answers: {en: the stated conditions, ja: 設計条件}
-same.demand: {en: the demand, ja: 必要量}
+same.demand: {en: the total size of the VMs, ja: 仮想マシンの割り当ての合計}
 same.choices: {en: the methods and settings, ja: 方式と設定}
 same.verdicts: {en: the verdicts, ja: 要件の判定}
 same.risks: {en: the warnings, ja: 指摘事項}
 same.order: {en: the order list, ja: 調達品}
 kind.scope: {en: Scope, ja: 対象}
 kind.answers: {en: Conditions, ja: 設計条件}
-kind.demand: {en: Demand, ja: 必要量}
+kind.demand: {en: VM sizes, ja: 割り当て}
 kind.choices: {en: Methods, ja: 方式}
 kind.verdicts: {en: Verdicts, ja: 判定}
 kind.risks: {en: Warnings, ja: 指摘事項}

@@ -107,7 +107,7 @@ def test_added_machines_are_named_by_their_system_with_demand_and_order():
     lead, areas = section(context)
     assert areas["Scope"] == [["Desktops", "9 VMs", "15 VMs (6 VMs added)"]]
     # 4 + 9 × 8 vCPUs and 16 + 9 × 48 GB, then six machines more
-    assert [row[1:] for row in areas["Demand"][:2]] == [
+    assert [row[1:] for row in areas["VM sizes"][:2]] == [
         ["76 vCPUs", "124 vCPUs"],
         ["448 GB", "736 GB"],
     ]
@@ -128,7 +128,17 @@ def test_every_version_has_a_summary(language):
     assert "Desktops" in rows[1][2]
     assert "Desktops" not in rows[2][2]
     assert "1.1" in rows[2][0]
-    assert "4" in rows[2][2]
+    assert {"en": "the order list", "ja": "調達品"}[language] in rows[2][2]
+
+
+def test_changed_conditions_take_one_sentence_and_leave_only_the_sizes_unchanged():
+    context = context_of(revised(design(hosts=4)))
+    summary = cells(changes.revisions(context))[-1][2]
+    assert summary.startswith("Changes to the stated conditions and the order list")
+    assert "“" not in summary
+    unchanged = section(context)[0].partition("Unchanged")[2]
+    assert "the total size of the VMs" in unchanged
+    assert "demand" not in unchanged
 
 
 def test_a_changed_answer_shows_its_verdicts_and_order_lines():

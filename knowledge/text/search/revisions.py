@@ -17,7 +17,7 @@ from knowledge.search.comparison.estate import OVERALL
 from knowledge.search.comparison.revisions import EDIT, NOBODY, Match, Revision, State, Traced
 from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.estate.assessment import event_key
-from knowledge.text.estate.machine_sets import machines_name, vm_count
+from knowledge.text.estate.machine_sets import enumeration, machines_name, vm_count
 from knowledge.text.estate.systems import listed_machine, system_of
 from knowledge.text.explanation import decision_label
 from knowledge.text.search.comparison import choice_text, stated_text
@@ -35,6 +35,7 @@ MAX_ROWS = {
     "order": 10,
 }
 """The kinds of change in their order, and the rows of each; further ones are counted."""
+_IN_HEADLINE = ("scope", "answers", "verdicts", "order")
 _FEW = 4
 _FIGURES = ("processors", "memory", "disk")
 _LEADING = ("platform", "host_storage", "pair", "second_copy", "witness", "guest_storage")
@@ -86,6 +87,20 @@ class Changes:
         """What made any of the changes."""
         found = {cause for own in self.by_kind.values() for row in own for cause in row.causes}
         return [cause for cause in self.revision.causes if cause in found]
+
+    def headline(self) -> str:
+        """One sentence, for where the table of changes can be referred to."""
+        kinds = {kind: rows for kind, rows in self.by_kind.items() if rows}
+        if not kinds:
+            return self.summary()
+        if self.causes and EDIT not in self.causes:
+            return self._text(f"because.{self.causes[0]}")
+        scope = kinds.get("scope", [])
+        if len(scope) == 1 and scope[0].brief and "answers" not in kinds:
+            return scope[0].brief
+        names = [self._text(f"same.{kind}") for kind in kinds if kind in _IN_HEADLINE]
+        names = names or [self._text(f"same.{kind}") for kind in kinds]
+        return self._text("changed", kinds=enumeration(names, self.language))
 
     def summary(self) -> str:
         """What was changed and what follows from it, in a few sentences."""
