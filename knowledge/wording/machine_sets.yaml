@@ -16,6 +16,9 @@ site: {en: "the {vms} at {name}", ja: "{name}の{vms}"}
 cluster: {en: "the {vms} on {name}", ja: "{name}の{vms}"}
 except: {en: "the {vms} other than {name}", ja: "{name}を除く{vms}"}
 product: {en: "{vms} with {name}", ja: "{name}の{vms}"}
+role: {en: "{name} ({vms})", ja: "{name} ({vms})"}
+role.everywhere: {en: "{name} at every site", ja: "各拠点の{name}"}
+role.at: {en: "{name} at {sites}", ja: "{sites}の{name}"}
 system: {en: "{vms} on {name}", ja: "{name}の{vms}"}
 sites: {en: "all {count} sites", ja: "全 {count} サイト"}
 sites-except: {en: "the {count} sites other than {name}", ja: "{name}を除く {count} サイト"}

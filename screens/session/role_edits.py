@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 
 from facts import tiers
 from facts.design import Design, Entity
 from facts.question_bank import Value, by_id
 from knowledge.tables.typical_sizes import QUESTIONS, TYPICAL
-from knowledge.text.catalogue import LANGUAGES, phrase
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate.systems import is_role_name
 from screens.session.design_edits import (
     Place,
     blank,
@@ -53,9 +53,7 @@ def with_product(design: Design, name: str, product: str, language: str) -> tupl
     sizes = zip(QUESTIONS, TYPICAL[old], TYPICAL[product], strict=True)
     untouched = {key: new for key, typical, new in sizes if workload.answers.get(key) == typical}
     design = with_answers(design, Place("workload", (name,)), untouched)
-    if re.sub(r" \d+$", "", name) not in (
-        phrase(f"screens.role.{old}", code) for code in LANGUAGES
-    ):
+    if not is_role_name(name, old):
         return design, name
     new_name = unused_name(phrase(f"screens.role.{product}", language), design.workloads)
     return renamed(design, Place("workload", (name,)), new_name), new_name

@@ -13,9 +13,10 @@ from math import inf
 from facts.question_bank import by_id
 from facts.releases import WINDOWS_SERVER
 from facts.tiers import QUESTION as TIER
+from facts.twin_names import plain_name
 from knowledge.estate.blueprint.model import Blueprint, Workload
 from knowledge.text.catalogue import listed, phrase
-from knowledge.text.estate.systems import kind_name, listed_machine, system_of
+from knowledge.text.estate.systems import is_role_name, kind_name, listed_machine, system_of
 from knowledge.text.releases import release_range
 from knowledge.text.sentences import capitalised, comma_list
 
@@ -101,6 +102,8 @@ def _description(
     blueprint: Blueprint, own: Sequence[Workload], others: Sequence[Workload], language: str
 ) -> tuple[str, str]:
     """The key of the wording, and the name in it."""
+    if others and (role := _role_at_sites(blueprint, own, others, language)):
+        return "role", role
     names = _names(blueprint, own, others)
     brief = bool(names) and sum(map(len, names)) <= _MAX_TEXT
     if len(names) == 1 or (brief and len(names) <= _MAX_EXCEPTIONS):
@@ -122,6 +125,30 @@ def _description(
     if in_tiers and (in_tiers[0] == "tier" or not product):
         return in_tiers
     return ("product", kind_name(own, language)) if product else ("some", "")
+
+
+def _role_at_sites(
+    blueprint: Blueprint, own: Sequence[Workload], others: Sequence[Workload], language: str
+) -> str:
+    """All machines of one product at several sites, if nobody has named any; else empty."""
+    sites = {workload.site for workload in own}
+    if len(sites) == 1 or len({workload.product for workload in own}) != 1:
+        return ""
+    product = own[0].product
+    entities = (blueprint.entities[workload.name] for workload in own)
+    if any(other.product == product and other.site in sites for other in others) or not all(
+        not entity.machines and is_role_name(plain_name(entity.name, entity.named_after), product)
+        for entity in entities
+    ):
+        return ""
+    name = (
+        phrase("screens.role.other", language) if product == "other" else kind_name(own, language)
+    )
+    if len(sites) == len(blueprint.sites):
+        return phrase("machine_sets.role.everywhere", language, name=name)
+    ordered = [site for site in blueprint.sites if site in sites]
+    where = subjects_name(blueprint, ordered, language, "site")
+    return phrase("machine_sets.role.at", language, name=name, sites=where)
 
 
 def _in_tiers(
