@@ -132,7 +132,8 @@ def _missed(context: Context) -> Iterator[Decision]:
             else escape(text)
             for text, own in told
         )
-        yield Decision(_miss(context, rows), context.sentences(texts), section, findings)
+        once = dict.fromkeys(part for text in texts for part in taken_apart(text, context.language))
+        yield Decision(_miss(context, rows), context.sentences(once), section, findings)
 
 
 def _is_out_of_reach(context: Context, row: Row) -> bool:

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from documents.writing.context import Context
+from documents.writing.grouping import grouped
 from documents.writing.markdown import escape, prose
 from knowledge.estate.assessment.of_advice import leaving
 from knowledge.estate.assessment.risks import Risk, risks_of
@@ -32,6 +33,11 @@ class Texts(NamedTuple):
 
     effect: str
     remedy: str
+
+
+def without_commands(text: str) -> str:
+    """The text of a finding without the commands in its parentheses, which are for engineers."""
+    return _COMMAND.sub("", text)
 
 
 def shown(context: Context) -> Sequence[Risk]:
@@ -63,17 +69,22 @@ def texts(context: Context, risk: Risk) -> Texts:
     cases = noted_texts(risk.findings, language, context.advice.reasons)
     if first.override:  # the architect's own words stay whole
         return Texts(context.sentences(map(escape, cases)), "")
-    split = [taken_apart(_COMMAND.sub("", text), language) for text in cases]
+    split = [taken_apart(without_commands(text), language) for text in cases]
     common = [sentence for sentence in split[0] if all(sentence in other for other in split)]
     closing = int(first_phrase([f"remedy_length.{first.id}"], language) or 1)
     remedy = split[0][len(split[0]) - closing :] if closing < len(split[0]) else []
     remedy = remedy if set(remedy) <= set(common) else []
     parts = [prose(sentence) for sentence in common if sentence not in remedy]
-    for sentences, findings in zip(split, cases.values(), strict=True):
-        own = context.sentences(prose(text) for text in sentences if text not in common)
-        if own and first.id in _DATED:
-            parts.append(own)
-        elif own and first.id not in _DATED_IN_SCOPE:
-            names = context.whom((finding.whom for finding in findings), first.subject)
-            parts.append(context.text("rationale.risk.for", names=names, said=own))
+    holders = grouped(
+        (sentence, finding.whom)
+        for sentences, findings in zip(split, cases.values(), strict=True)
+        for sentence in sentences
+        for finding in findings
+        if sentence not in common and first.id not in _DATED_IN_SCOPE
+    )
+    for names, own in grouped((tuple(names), text) for text, names in holders.items()).items():
+        text, who = context.sentences(map(prose, own)), context.whom(names, first.subject)
+        parts.append(
+            text if first.id in _DATED else context.text("rationale.risk.for", names=who, said=text)
+        )
     return Texts(context.sentences(parts), context.sentences(map(prose, remedy)))

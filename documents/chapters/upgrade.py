@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from documents.chapters.risk_texts import without_commands
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import bullets, prose
@@ -59,4 +60,5 @@ def _is_on_upgrade(context: Context, finding: Noted) -> bool:
 def _cited(context: Context, finding: Noted) -> str:
     reasons = context.advice.reasons
     records = (guidance()[name] for key in finding.reasons for name in reasons[key].guidance[-1:])
-    return context.cite(prose(noted_text(finding, context.language, reasons)), *records)
+    text = without_commands(noted_text(finding, context.language, reasons))
+    return context.cite(prose(text), *records)

@@ -53,7 +53,7 @@
   words: *not_stated
   default: not-stated
   label: {en: "Measured outage, host failure (seconds)", ja: "ホスト障害時の停止時間の実測値 (秒)"}
-  title: {en: "In a test, how many seconds was the workload down after a host failed?", ja: "ホスト障害の試験で、サービスは何秒停止しましたか"}
+  title: {en: "In a test, how many seconds was the system down after a host failed?", ja: "ホスト障害の試験で、サービスは何秒停止しましたか"}
   help:
     en: "From switching the host off until users can work again, with this protection and under load. It replaces the planning range. The workloads that it depends on keep their own times. Clear it when the protection changes."
     ja: "現在の保護方式で負荷をかけた状態で、ホストの電源断から業務の再開までを測定します。計画用の目安に代えて、この値で判定します。依存先のワークロードには、それぞれの時間を使用します。保護方式を変更したら、空欄に戻してください。"
@@ -66,7 +66,7 @@
   default: not-stated
   ask_when: *copied
   label: {en: "Measured outage, disaster (minutes)", ja: "災害時の停止時間の実測値 (分)"}
-  title: {en: "In a drill, how many minutes was the workload down after the site was lost?", ja: "災害対策訓練で、サイトの停止からサービスの再開まで何分かかりましたか"}
+  title: {en: "In a drill, how many minutes was the system down after the site was lost?", ja: "災害対策訓練で、サイトの停止からサービスの再開まで何分かかりましたか"}
   help:
     en: "From the loss of the site until users can work again, including the time to decide. It replaces the planning range. The workloads that it depends on keep their own times. Clear it when the kind of copy changes."
     ja: "切り替えの判断に要する時間を含めて、サイトの停止から業務の再開までを測定します。計画用の目安に代えて、この値で判定します。依存先のワークロードには、それぞれの時間を使用します。複製方式を変更したら、空欄に戻してください。"

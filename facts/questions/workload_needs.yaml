@@ -5,7 +5,7 @@
   words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
   default: "no"
   label: {en: "Survives a guest OS failure", ja: "ゲスト OS の障害への備え"}
-  title: {en: "Must the workload survive a failure of the guest OS?", ja: "ゲスト OS の障害に備える必要がありますか"}
+  title: {en: "Must the system survive a failure of the guest OS?", ja: "ゲスト OS の障害に備える必要がありますか"}
   help: {en: "The operating system inside the virtual machine hangs or crashes.", ja: "仮想マシン内の OS が停止する、または応答しなくなる障害です。"}
 - id: survive.service
   kind: word
@@ -13,7 +13,7 @@
   words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
   default: "no"
   label: {en: "Survives a service failure", ja: "サービスの障害への備え"}
-  title: {en: "Must the workload survive a failure of the service inside the guest?", ja: "ゲスト内サービスの障害に備える必要がありますか"}
+  title: {en: "Must the system survive a failure of the service inside the guest?", ja: "ゲスト内サービスの障害に備える必要がありますか"}
   help: {en: "The application stops although the operating system is running.", ja: "OS は稼働していても、アプリケーションが停止する障害です。"}
 - id: survive.host
   kind: word
@@ -21,7 +21,7 @@
   words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
   default: "yes"
   label: {en: "Survives a host failure", ja: "ホストの障害への備え"}
-  title: {en: "Must the workload survive the failure of a host?", ja: "ホストの障害に備える必要がありますか"}
+  title: {en: "Must the system survive the failure of a host?", ja: "ホストの障害に備える必要がありますか"}
   help: {en: "A physical server fails together with all virtual machines on it.", ja: "物理サーバーが停止し、その上の仮想マシンもすべて停止する障害です。"}
 - id: survive.site
   kind: word
@@ -30,7 +30,7 @@
   words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
   default: "no"
   label: {en: "Survives the loss of the site", ja: "サイト全体の停止への備え"}
-  title: {en: "Must the workload survive the loss of the site?", ja: "災害などによるサイト全体の停止に備える必要がありますか"}
+  title: {en: "Must the system survive the loss of the site?", ja: "災害などによるサイト全体の停止に備える必要がありますか"}
   help: {en: "A fire, flood or power cut puts the whole site out of service.", ja: "火災、水害、停電などにより、サイト全体が使用できなくなる事態です。"}
 - id: survive.isolation
   kind: word
@@ -38,7 +38,7 @@
   words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
   default: "no"
   label: {en: "Runs on when the site is cut off", ja: "回線障害 (サイトの孤立) への備え"}
-  title: {en: "Must the workload keep running while the WAN line of its site is down?", ja: "サイトの WAN 回線が切れている間も、稼働を継続する必要がありますか"}
+  title: {en: "Must the system keep running while the WAN line of its site is down?", ja: "サイトの WAN 回線が切れている間も、稼働を継続する必要がありますか"}
   help:
     en: "The site is isolated: it is offline from all other sites and from the internet, as a branch or plant can be. Its users go on working there, so the domain controller, the witness and all that the workload depends on have to be at the site."
     ja: "回線断により、支店や工場などの拠点が他のサイトとインターネットから孤立し、オフラインになる事態です。その拠点で業務を続けるには、ドメイン コントローラー、クォーラム監視、依存先のシステムが拠点内に必要です。"
@@ -48,7 +48,7 @@
   words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
   default: "no"
   label: {en: "Survives planned maintenance", ja: "計画停止への備え"}
-  title: {en: "Must the workload stay available during planned maintenance of a host?", ja: "ホストの計画停止中も、稼働を継続する必要がありますか"}
+  title: {en: "Must the system stay available during planned maintenance of a host?", ja: "ホストの計画停止中も、稼働を継続する必要がありますか"}
   help:
     en: "A host is taken out of service for updates or repairs at a planned time, as with maintenance mode in vSphere."
     ja: "更新プログラムの適用や修理のために、あらかじめ決めた日時にホストを停止する場合です。vSphere のメンテナンス モードにあたります。"
@@ -124,7 +124,7 @@
   change: requirement
   default: any
   label: {en: "Tolerated outage (RTO)", ja: "目標復旧時間 (RTO)"}
-  title: {en: "How long may the workload be down after a failure at the site?", ja: "サイト内の障害時に、どれだけの停止時間を許容できますか"}
+  title: {en: "How long may the system be down after a failure at the site?", ja: "サイト内の障害時に、どれだけの停止時間を許容できますか"}
   help:
     en: "The recovery time objective (RTO): how long the service may be down, here after a failure within the site. For example 0, 30 s, 5 min, 4 h, 1 d, or any (no limit)."
     ja: "目標復旧時間 (RTO) です。サイト内の障害でサービスが停止してから、再開するまでの許容時間を入力します。入力例: 0、30 s、5 min、4 h、1 d、any (制限なし)。"
@@ -144,7 +144,7 @@
   default: any
   ask_when: {survive.site: ["yes"]}
   label: {en: "Tolerated outage in a disaster (RTO)", ja: "災害時の目標復旧時間 (RTO)"}
-  title: {en: "How long may the workload be down after the site is lost?", ja: "サイト全体の停止時に、どれだけの停止時間を許容できますか"}
+  title: {en: "How long may the system be down after the site is lost?", ja: "サイト全体の停止時に、どれだけの停止時間を許容できますか"}
   help:
     en: "The recovery time objective (RTO): how long the service may be down, here until it runs at another site. For example 0, 30 s, 5 min, 4 h, 1 d, or any (no limit)."
     ja: "目標復旧時間 (RTO) です。災害でサービスが停止してから、別のサイトで再開するまでの許容時間を入力します。入力例: 0、30 s、5 min、4 h、1 d、any (制限なし)。"

@@ -209,7 +209,7 @@ reason.too-much-memory: {en: "A machine has {needed} GB; this release of Hyper-V
 reason.gpu-needs-release: {en: The release of these hosts cannot share a GPU., ja: このバージョンのホストでは GPU を共有できない。}
 reason.gpu-needs-datacenter: {en: A shared GPU in a cluster needs the Datacenter edition., ja: クラスターで GPU を共有するには、Datacenter エディションが必要である。}
 reason.too-many-members: {en: "The group has {needed} members; {limit} are supported.", ja: "メンバー {needed} 台は、上限 ({limit} 台) を超える。"}
-reason.too-many-partners: {en: "DHCP failover joins {limit} servers for a scope, not {needed}. Keep one partner at each site, or enter each pair as a workload of its own.", ja: "DHCP フェールオーバーで 1 つのスコープを共有できるのは {limit} 台までで、{needed} 台では構成できない。各サイトに 1 台ずつ置くか、ペアごとに別のワークロードとして入力する。"}
+reason.too-many-partners: {en: "DHCP failover joins {limit} servers for a scope, not {needed}. Keep one partner at each site, or enter each pair as a system of its own.", ja: "DHCP フェールオーバーで 1 つのスコープを共有できるのは {limit} 台までで、{needed} 台では構成できない。各サイトに 1 台ずつ置くか、ペアごとに別のシステムとして入力する。"}
 reason.edition-too-small: {en: "The group has {needed} members; this edition of SQL Server allows {limit}.", ja: "メンバー {needed} 台は、この SQL Server エディションの上限 ({limit} 台) を超える。"}
 reason.witness-unsupported: {en: These guests cannot use this kind of witness., ja: このゲストでは、指定した種類のクォーラム監視を使用できない。}
 reason.witness-unavailable: {en: "The answers about the site leave no place for this witness: no connection to Azure, or no shared disk.", ja: Azure への接続または共有ディスクがないため、指定した種類のクォーラム監視を配置できない。}
@@ -263,7 +263,7 @@ reason.part-replicated: {en: "The disks take {needed} GB, but the replicated vol
 reason.no-such-cluster: {en: "It is to run on the cluster {names}, which its site does not have.", ja: "配置先に指定したクラスター ({names}) が、サイトにない。"}
 reason.hosts-do-not-add-up: {en: "The clusters have {names} hosts, which is not the stated number of hosts.", ja: "各クラスターのホスト数の合計 ({names} 台) が、指定したホスト数と一致しない。"}
 reason.refused: {en: "Not everything can be built as stated ({what}).", ja: "指定どおりに構成できない項目がある ({what})。"}
-reason.no-such-workload: {en: "It depends on {names}, which is no workload of this design.", ja: "依存先の{names}が、本設計のワークロードにない。"}
+reason.no-such-workload: {en: "It depends on {names}, which is no system of this design.", ja: "依存先の{names}が、本設計にない。"}
 reason.dependency-cycle: {en: "The dependencies form a cycle: {names}.", ja: "依存関係が循環している ({names})。"}
 reason.provider-unreachable: {en: "It depends on {provider}, and no line joins the sites where they would run.", ja: "依存先の{provider}が稼働するサイトとの間に、回線がない。"}
 reason.no-third-site: {en: "A copy at a third site is required, and the design has no third site that the replica site can reach.", ja: 3 つ目の拠点への複製が必要であるが、レプリカ サイトから接続できる 3 つ目のサイトが設計にない。}
@@ -292,8 +292,8 @@ hint.database-too-old: {en: Upgrade its SQL Server., ja: SQL Server をアップ
 hint.database-too-new: {en: "Upgrade the product, or give it a SQL Server that it supports.", ja: 製品をアップグレードするか、サポートされるバージョンの SQL Server を用意する。}
 hint.standby-farm-not-fed: {en: Copy its databases by log shipping or an availability group., ja: データベースをログ配布または可用性グループで複製する。}
 hint.no-controller-at-site: {en: Add a domain controller at that site., ja: そのサイトにドメイン コントローラーを追加する。}
-hint.needs-one-domain: {en: "Extend the domain to the second site, or protect the workload in another way.", ja: 同じドメインを複製先のサイトに拡張するか、別の方式で保護する。}
-hint.needs-one-forest: {en: "Put both file servers in one forest, or protect the workload in another way.", ja: 両方のファイル サーバーを同じフォレストに参加させるか、別の方式で保護する。}
+hint.needs-one-domain: {en: "Extend the domain to the second site, or protect the system in another way.", ja: 同じドメインを複製先のサイトに拡張するか、別の方式で保護する。}
+hint.needs-one-forest: {en: "Put both file servers in one forest, or protect the system in another way.", ja: 両方のファイル サーバーを同じフォレストに参加させるか、別の方式で保護する。}
 hint.needs-domain-independent-group: {en: "Extend the domain to the second site, or build a domain-independent group with certificates and a cloud witness.", ja: 同じドメインを複製先のサイトに拡張するか、証明書とクラウド監視を使用して、ドメインに依存しない可用性グループを構成する。}
 hint.domain-unconfirmed: {en: Confirm that the guests at both sites can join the same domain., ja: 両サイトのゲストが同じドメインに参加できることを確認する。}
 hint.guest-support-ended: {en: "Upgrade or retire these machines.", ja: 該当する仮想マシンを更改または廃止する。}
@@ -327,7 +327,7 @@ hint.part-replicated: {en: "Replicate volumes that hold all these disks.", ja: "
 hint.no-such-cluster: {en: "Add that cluster to the site, or name another.", ja: サイトにそのクラスターを追加するか、配置先を変更する。}
 hint.hosts-do-not-add-up: {en: "Correct the number of hosts, or leave it empty.", ja: ホスト数を修正するか、空欄にする。}
 hint.support: {en: "Bring the machines within that limit, or use hosts that support them.", ja: 仮想マシンを制限の範囲内に収めるか、対応するホストを使用する。}
-hint.configuration: {en: Correct the list of dependencies., ja: 依存するワークロードの指定を修正する。}
+hint.configuration: {en: Correct the list of dependencies., ja: 依存先の指定を修正する。}
 hint.partners-on-one-host: {en: "Move them to different hosts and keep them apart with anti-affinity, then import the list again.", ja: 別々のホストに移動してアンチアフィニティを設定し、一覧を取り込み直す。}
 hint.figure-in-doubt: {en: "Check this against the list, then correct or confirm it.", ja: 元の一覧と照合し、修正するか現在の内容で確定する。}
 hint.goes-unnoticed: {en: "Have the guest OS restart the service, or run it on several machines behind a load balancer.", ja: ゲスト OS 側でサービスを再起動するように設定するか、複数の仮想マシンとロード バランサーで冗長化する。}
@@ -341,8 +341,7 @@ hint.quorum-is-cut-off: &own-majority {en: "Keep the witness, or a majority of t
 hint.host-witness-is-cut-off: *own-majority
 hint.guest-votes-are-cut-off: *own-majority
 hint.isolation: {en: "Keep all that it needs at the site, also what its providers need.", ja: 依存先が必要とするものも含め、必要なものをすべてサイト内に置く。}
-hint.site-loss: {en: "Provide a second site with room for a copy of the workload and of all that it depends on.", ja: 別のサイトを用意し、このワークロードと依存先の複製を置ける容量を確保する。}
+hint.site-loss: {en: "Provide a second site with room for a copy of the system and of all that it depends on.", ja: 別のサイトを用意し、このシステムと依存先の複製を置ける容量を確保する。}
 hint.other: {en: "Provide redundancy and capacity for this case, or drop the requirement.", ja: この事象に備えた冗長構成と容量を用意するか、要件を見直す。}
-workloads: {en: "{count} workloads", ja: "ワークロード {count} 件"}
 others: {en: "{count} other requirements are also missed or in doubt.", ja: "このほかに、未達または要確認の要件が {count} 件ある。"}
 others.one: {en: "One other requirement is also missed or in doubt.", ja: "このほかに、未達または要確認の要件が 1 件ある。"}
