@@ -49,7 +49,7 @@ backup_restore_loses_more_than_tolerated: *too-old
 azure_site_recovery_is_not_available: {en: This site may not use Azure., ja: このサイトでは Azure を利用できない。}
 backup_restore_is_not_available: {en: This site has no off-site backup., ja: このサイトには遠隔地バックアップがない。}
 nlb_needs_two_machines: &one-machine
-  en: It takes two servers, and this workload is limited to one.
+  en: It takes two servers, and this system is limited to one.
   ja: サーバーが 2 台以上必要だが、このシステムは 1 台に限られている。
 load_balancer_does_not_serve_one_machine: *one-machine
 guest_cluster_needs_two_machines: *one-machine

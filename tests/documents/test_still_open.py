@@ -48,7 +48,7 @@ workloads: [{name: W, site: S, product: print-server}]
     assert re.search(
         r"An answer settles [\d.]+ of \d+ decisions and rules out [\d.]+ options on average\.", line
     )
-    survive = "**Must the workload survive the failure of a host?** (W) At present: Yes (assumed)."
+    survive = "**Must the system survive the failure of a host?** (W) At present: Yes (assumed)."
     assert survive in told
     # the bare number stands before each line, so that "the third" can be spoken of
     assert [one.partition(".")[0] for one in told.strip().splitlines()[2:5]] == ["1", "2", "3"]
@@ -58,7 +58,7 @@ def test_what_no_answer_would_change_is_named_with_its_reason() -> None:
     """Two workgroup hosts can be no cluster; their machines are placed by no VMM."""
     advice = advise(designed("two-workgroup-hosts-2022"), AS_OF)
     told = sections(still_open(advice, "en"))
-    question = "**Must the workload survive the loss of the site?** (LOGISTICS) At present: No "
+    question = "**Must the system survive the loss of the site?** (LOGISTICS) At present: No "
     assert question in told["Questions to answer"]
     needless = told["Questions that need no answer"]
     assert counted(advice, "en").partition(",")[0] in needless
@@ -67,7 +67,7 @@ def test_what_no_answer_would_change_is_named_with_its_reason() -> None:
     assert "Placement of the virtual machines" in line
     later = told["Questions that depend on other answers"]
     assert (
-        "- **How long may the workload be down after the site is lost?** (LOGISTICS) "
+        "- **How long may the system be down after the site is lost?** (LOGISTICS) "
         "Because “Survives the loss of the site” is assumed to be “No”." in later
     )
     excluded = told["Questions ruled out by other answers"]
