@@ -123,14 +123,14 @@ def _missed(context: Context) -> Iterator[Decision]:
         is_risk = any(risk.findings[0].id in findings for risk in risk_texts.shown(context))
         section = "risks" if is_risk else "failures" if rows[0].workload else "capacity"
         # while some cannot reach a limit, curing the others does not meet it
-        told = [(text, own) for text, own in alike if _is_out_of_reach(context, own[0])] or alike
+        shown = [(text, own) for text, own in alike if _is_out_of_reach(context, own[0])] or alike
         texts = (
             context.text(
                 "rationale.each", whom=context.subjects(own, start=True), what=escape(text)
             )
             if alike[1:]
             else escape(text)
-            for text, own in told
+            for text, own in shown
         )
         once = dict.fromkeys(part for text in texts for part in taken_apart(text, context.language))
         yield Decision(_miss(context, rows), context.sentences(once), section, findings)

@@ -172,8 +172,8 @@ def _table(context: Context, cases: Sequence[_Case], event: Event) -> Iterator[s
     first, names = cases[0].table, [name for case in cases for name in case.names]
     product = escape(kind_name([first.workload], context.language))
     title = whom = context.whom(names)
-    told = product.split()[0] in whom  # "ERP DB (Oracle 19c)"
-    if first.workload.product != "other" and not told:
+    is_named = product.split()[0] in whom  # "ERP DB (Oracle 19c)"
+    if first.workload.product != "other" and not is_named:
         title = context.of(whom, product)
     limits = limits_text(context, first.workload, event)
     yield context.introduce(f"why_design.methods.{event}", whom=title, limits=limits)

@@ -259,7 +259,9 @@ def _status(context: Context, rows: Sequence[Row]) -> str:
         numbered = enumerate(decisions_of(context), 1)
         if numbers := [number for number, decision in numbered if decision.condition_at & sites]:
             word = context.text("front_page.met-if")
-            told = context.assessment.status is Status.MET  # by the verdict above
-            return status("caution", word, "" if told else f" ({numbers_text(context, numbers)})")
+            in_verdict = context.assessment.status is Status.MET  # by the verdict above
+            return status(
+                "caution", word, "" if in_verdict else f" ({numbers_text(context, numbers)})"
+            )
     word = capitalised(context.text(f"assessment.status.{verdict}"))
     return status(_TONES.get(verdict, "caution"), word)

@@ -43,8 +43,8 @@ def without_commands(text: str) -> str:
 def shown(context: Context) -> Sequence[Risk]:
     """The ranked risks, without those that the chapter on the move tells."""
     converted = any(site.ways.get(CONVERTED) for site in leaving(context.advice))
-    told = _OF_THE_MOVE if converted else _OF_THE_MOVE[: bool(leaving(context.advice))]
-    return [risk for risk in risks_of(context.advice) if risk.findings[0].id not in told]
+    omitted = _OF_THE_MOVE if converted else _OF_THE_MOVE[: bool(leaving(context.advice))]
+    return [risk for risk in risks_of(context.advice) if risk.findings[0].id not in omitted]
 
 
 def title(context: Context, risk: Risk) -> str:

@@ -47,7 +47,7 @@ def _row(context: Context, risk: Risk) -> list[str]:
     deciding = {number: own for number, own in numbered if risk.findings[0].id in own.findings}
     if deciding:
         reference = numbers_text(context, [*deciding])
-        told = not remedy or any(remedy in own.advice for own in deciding.values())
+        is_repeated = not remedy or any(remedy in own.advice for own in deciding.values())
         see = context.text("limits.see-decision", decisions=reference)
-        remedy = see if told else before_stop(remedy, f"({reference})")
+        remedy = see if is_repeated else before_stop(remedy, f"({reference})")
     return [name, effect, remedy or "–"]

@@ -129,8 +129,8 @@ def status_text(assessment: Assessment, language: str) -> str:
 
 def _kind_of_miss(row: Row) -> tuple[object, ...]:
     """Rows that a reader counts as one requirement, whichever machines they are about."""
-    told = (row.reason, row.values) if row.reason == "refused" or is_self_explaining(row) else ()
-    return row.status, row.event, row.measure, row.lost_sites, told
+    cause = (row.reason, row.values) if row.reason == "refused" or is_self_explaining(row) else ()
+    return row.status, row.event, row.measure, row.lost_sites, cause
 
 
 def _is_available(assessment: Assessment) -> bool:

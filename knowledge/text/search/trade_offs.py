@@ -95,9 +95,9 @@ def longest_outages(variant: Variant) -> dict[Event, Row]:
     return longest
 
 
-def conditions(variant: Variant, language: str, told: Collection[str] = ()) -> Iterator[str]:
-    """What the user has to provide or confirm, besides what is ``told`` elsewhere."""
-    keys = (key for key in condition_keys(variant) if key not in told)
+def conditions(variant: Variant, language: str, omitted: Collection[str] = ()) -> Iterator[str]:
+    """What the user has to provide or confirm, without the ``omitted`` conditions."""
+    keys = (key for key in condition_keys(variant) if key not in omitted)
     yield from (phrase(f"proposals.takes.{key}", language) for key in keys)
     yield from _details_of_offer(variant, language)
 
