@@ -182,7 +182,10 @@ def _site(
     speed = f"{gigabits} GbE" if gigabits else ""
     release = by_id("site")["host_release"].words.get(first.host.release, {}).get(language, "")
     has_recovery_site = any(site.role == "dr" for site in blueprint.sites.values())
-    roles = texts(f"role.{role}", language) if has_recovery_site else ()
+    # beside a site that is copied, one that is not is a branch
+    senders = blueprint.sending_sites
+    is_branch = role == "main" and bool(senders) and name not in senders
+    roles = texts(f"role.{role}", language) if has_recovery_site and not is_branch else ()
     roles = tuple(label for label in roles if label.casefold() != name.casefold())
     spaces = [assessment.capacities[cluster.name].space for cluster in own]
     mirror = "s2d" if first.campus else first.storage.replication or "none"

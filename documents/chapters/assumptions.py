@@ -130,11 +130,11 @@ def _sizing(context: Context) -> Iterator[_Assumed]:
         homes = {own.site for own in context.workloads}
         unstated = {
             site
-            for site in context.sites
+            for site in homes
             if context.answers.sites[site]["growth_percent"].status == ASSUMED
         }
-        if homes & unstated:
-            yield from (_Assumed("sizes", statement, "site", site) for site in sorted(unstated))
+        sites = context.sites if unstated == homes else sorted(unstated)
+        yield from (_Assumed("sizes", statement, "site", site) for site in sites)
     statement = context.text("assessment.assumed-change.statement", **guidance()[RANGE].values)
     for line in guessed_lines(blueprint, context.assessment.lines):
         yield _Assumed("sizes", statement, "site", line.source)

@@ -13,6 +13,7 @@ from knowledge.estate.assessment.load import required_cases
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.assessment.utilisation import Usage, Utilisation, utilisation
 from knowledge.estate.blueprint.model import Cluster, Event
+from knowledge.estate.blueprint.parts import Ownership, PartKind
 from knowledge.estate.capacity.failures import Span
 from knowledge.estate.capacity.packing import ANY_ORDER
 from knowledge.estate.capacity.site_capacity import NOT_STATED
@@ -89,7 +90,11 @@ def _rows(context: Context, cluster: Cluster, use: Utilisation) -> Iterator[tupl
     space = context.assessment.capacities[cluster.name].space
     if Measure.DISK not in usages and space.needed.disks:
         needed = _at_least(context, f"{space.needed.most / TB:,.1f} TB", not space.left_out)
-        supply = context.text("load.not-stated" if cluster.existing else "load.ordered")
+        owned = any(
+            (part.kind, part.state) == (PartKind.ARRAY, Ownership.OWNED)
+            for part in context.blueprint.parts_of(cluster.site)
+        )
+        supply = context.text("load.not-stated" if cluster.existing or owned else "load.ordered")
         yield context.text("sizing.resource.disk"), needed, supply, "–"
 
 

@@ -23,6 +23,7 @@ from knowledge.search.cures import cure_of, waits_for_refusal
 from knowledge.search.proposals.regrouping import TWO_SITES
 from knowledge.search.proposals.variants import variants_of
 from knowledge.search.trials import MISSED
+from knowledge.tables.risk_consequences import Consequence
 from knowledge.tables.windows_releases import span_of, state_on
 from knowledge.text.catalogue import first_phrase
 from knowledge.text.estate.assessment import (
@@ -41,6 +42,7 @@ from knowledge.text.sentences import capitalised, taken_apart
 
 _FINDINGS = {"guest-support-ended": "guest-out-of-support"}
 """The finding that reports the same as a row's reason, where their names differ."""
+_OF_VENDORS = (Consequence.COST, Consequence.SUPPORT)
 _CLOSEST = "best-reachable"
 _BASIC_GROUP = "basic-group"
 
@@ -265,14 +267,14 @@ def _site_loss(context: Context) -> Iterator[Decision]:
 
 
 def _risks(context: Context, settled: set[str]) -> Iterator[Decision]:
-    """The gravest; those of the same machines are one matter."""
+    """The gravest; licences and support of the same machines are one matter."""
     gravest = risk_texts.shown(context)[:MAX_NAMED]
     risks = (risk for risk in gravest if risk.findings[0].id not in settled)
     matters = grouped(
         (
             (
                 risk_texts.whom(context, risk),
-                risk.findings[0].subject == "workload" or risk.findings[0].id,
+                risk.consequence in _OF_VENDORS or risk.findings[0].id,
             ),
             risk,
         )

@@ -74,6 +74,7 @@ def _proposal(context: Context) -> str:
         return ""
     releases = {site: _release(context, site) for site in context.sites}
     common = set(releases.values()) if len(set(releases.values())) == 1 else set()
+    machines = Counter(own.site for own in context.workloads for _ in own.own_machines)
     alike = grouped(
         (
             context.of(
@@ -81,7 +82,7 @@ def _proposal(context: Context) -> str:
             ),
             site,
         )
-        for site in context.sites
+        for site in sorted(context.sites, key=lambda site: -machines[site])
     )
     places = [
         context.text(

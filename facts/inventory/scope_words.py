@@ -16,9 +16,11 @@ _OUT = re.compile(
     r"outofscope|notinscope|descoped|(donot|dont|not?|willnot|wont)(tobe|be)?migrat(ed?|ion|ing)"
     r"|移行(の?対象外|しない|せず|不要|なし|無し)|(スコープ|更改対象)外"
 )
+_TO_RETIRE = re.compile(r"retire|tobe(retired|decommissioned)|(廃止|廃棄|撤去|削除)(予定|する)")
 _STAYS = re.compile(
-    r"retire|(tobe)(retired|decommissioned)|retain|exclude[d]?|skip|out|stay|remain|stays?(asis|put)?|(keep|leave)asis|(not|nolonger)(needed|required)\w*"
-    r"|対象外|非対象|除外|残置|現状維持|据え?置き?|(廃止|廃棄|撤去|削除)(予定|する)"
+    r"retain|exclude[d]?|skip|out|(stay|remain|keep)s?on(vmware|vsphere|esxi?)|stay|remain"
+    r"|stays?(asis|put)?|(keep|leave)asis|(not|nolonger)(needed|required)\w*"
+    r"|対象外|非対象|除外|((vmware|vsphere)に)?残置|現状維持|据え?置き?"
 )
 _MOVES = re.compile(
     r"in(scope)?|included?|migrate|move|rehost|replatform|lift(and)?shift|[pv]2v|convert|rebuild"
@@ -57,6 +59,8 @@ def scope_of_cell(heading: str, cell: str, *, ticks_only: bool) -> str:
     if reason := stated_reason(cell):
         return reason
     if _GONE.search(folded(cell)) and not _NOT_YET.search(folded(cell)):
+        return RETIRED
+    if _TO_RETIRE.fullmatch(text):
         return RETIRED
     if _STAYS.fullmatch(text):
         return OUT_OF_SCOPE

@@ -72,7 +72,7 @@ not-required: {en: Not required, ja: 対象外}
 met-if: {en: Met with conditions, ja: 条件付き達成}
 
 buy: {en: "**To buy.** {text}", ja: "**調達品**　{text}"}
-buy.typical: {en: "This rests on typical sizes for {whom}; confirm them before ordering.", ja: "{whom}のサイズは目安であり、発注前に確定する。"}
+buy.typical: {en: "The sizes of {whom} equal the typical starting values; confirm them before ordering.", ja: "{whom}のサイズは目安の初期値と同じであり、発注前に確認する。"}
 buy.items: {en: "{what}.", ja: "{what}。"}
 
 decisions: {en: Decisions before ordering, ja: 発注前に判断を要する事項}
@@ -121,7 +121,7 @@ risk.no-host-to-spare: {en: "Buy a further host, so that {whom} can restart a lo
 risk.recovery-site-of-one-host: {en: "Is one host enough to run {whom} after a disaster?", ja: "被災後に{whom}をホスト 1 台で稼働させることの可否"}
 risk.device-must-sign: {en: "Does the witness share for {whom} support SMB signing?", ja: "{whom}のクォーラム監視用の共有の、SMB 署名への対応"}
 risk.two-nodes-shut-down: {en: "Is the update for two-node clusters planned for {whom}?", ja: "{whom}への、2 ノード クラスター向け更新プログラムの適用"}
-risk.all-controllers-inside: {en: "May every domain controller ({whom}) run on the cluster?", ja: "すべてのドメイン コントローラー ({whom}) をクラスター上に置くことの可否"}
+risk.all-controllers-inside: {en: "May every domain controller run on the cluster?", ja: すべてのドメイン コントローラーをクラスター上に置くことの可否}
 risk.replication-in-the-clear: {en: "May the copies of {whom} cross the line unencrypted?", ja: "{whom}の複製を暗号化せずに送ることの可否"}
 risk.replica-like-asynchronous-mirroring: {en: "May {whom} lose committed transactions in a failover?", ja: "{whom}で、切り替え時にコミット済みのトランザクションを失うことの可否"}
 risk.read: {en: "Weigh it before signing.", ja: 内容を確認し、受容するかを判断する。}

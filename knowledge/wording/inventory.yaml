@@ -34,7 +34,7 @@ reason.placeholder: {en: placeholders of Site Recovery Manager, ja: Site Recover
 reason.platform: {en: virtual machines of the old platform itself, ja: 移行元基盤の管理用仮想マシン}
 reason.controller: {en: storage controllers of a hyperconverged platform, ja: HCI のストレージ コントローラー}
 reason.clone: {en: internal clones of a desktop broker, ja: VDI 製品が内部で使うクローン}
-reason.retired: {en: marked as retired in the list, ja: 一覧で廃止とされているマシン}
+reason.retired: {en: marked for retirement in the list, ja: 一覧で廃止とされているマシン}
 reason.out-of-scope: {en: marked as out of scope in the list, ja: 一覧で移行対象外とされているマシン}
 reason.unsupported: {en: guest OS not supported on the new hosts, ja: 移行先でサポートされないゲスト OS}
 reason.chosen: {en: by the architect's decision, ja: 設計者の判断による除外}

@@ -12,7 +12,7 @@ case.hosts: {en: "{count} hosts down", ja: "ホスト {count} 台停止時"}
 case.location: {en: one location lost, ja: 一方の被災時}
 case.copies: {en: with the replicas started, ja: 複製の起動時}
 ordered: {en: To be ordered, ja: 新規に調達}
-not-stated: {en: Not stated, ja: 提示なし}
+not-stated: {en: "Existing; size not stated", ja: 既設 (容量は未提示)}
 bandwidth: {en: Bandwidth, ja: 帯域幅}
 hosts: {en: "{count} hosts, each with {size}. Planned for {basis}.", ja: "ホストは {count} 台 (各{size})、算定条件は{basis}である。"}
 hosts.one: {en: "One host with {size}. Planned for {basis}.", ja: "ホストは 1 台 ({size})、算定条件は{basis}である。"}

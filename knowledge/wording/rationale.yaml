@@ -84,7 +84,7 @@ space.at-least: {en: "at least {size}", ja: "{size}以上"}
 space.drives: {en: "{count} drives, {raw} TB raw, {resiliency}", ja: "{count} 台、物理容量 {raw} TB、{resiliency}"}
 space.left-out: {en: "No disk size is stated for {whom}.", ja: "{whom}は、ディスク容量の記入がないため含まない。"}
 space.units: {en: "The figures include any planned growth. GB are counted as Windows does, TB as drive manufacturers do.", ja: "増加の計画がある場合は、その分を含む。GB は Windows の表示 (2 進)、TB はドライブの製造元の表記 (10 進) による。"}
-assumed.survive.host.yes: {en: "Service has to be restored automatically when a host fails.", ja: "ホストの障害時には、自動で復旧する必要がある。"}
+assumed.survive.host.yes: {en: "Service has to be restored on another host when a host fails.", ja: "ホストの障害時には、別のホストで復旧する必要がある。"}
 assumed.survive.site.no: {en: "Service need not survive the loss of the site.", ja: "サイトの被災時の業務継続は求めない。"}
 assumed.survive.site.yes: {en: "Service has to survive the loss of the site, because the design has a second place for it.", ja: "複製先にできる拠点があるため、災害対策の対象に含める。"}
 assumed.survive.no: {en: "Failures inside a guest, or maintenance, need no protection beyond the stated requirements.", ja: "ゲスト内の障害や保守に対しては、提示された要件以上の対策を求めない。"}

@@ -46,7 +46,7 @@ sql-replica-standalone-only: {en: "Not with availability groups, FCI, mirroring,
 sql-failover-cluster-instance: {en: "As a failover cluster instance.", ja: フェールオーバー クラスター インスタンス (FCI) として構成する。}
 sql-availability-group: {en: "As an availability group.", ja: 可用性グループとして構成する。}
 sql-availability-group-not-before-2012: {en: "Availability groups need SQL Server 2012 or later.", ja: 可用性グループには SQL Server 2012 以降が必要。}
-sql-standard-has-basic-groups: {en: "Enterprise, or Standard with two replicas and one database per group.", ja: Enterprise が必要。Standard では、レプリカ 2 つ、グループごとにデータベース 1 つに限る。}
+sql-standard-has-basic-groups: {en: "Enterprise, or Standard with two replicas and one database per group.", ja: Enterprise または Standard を使用する。Standard では、レプリカ 2 つ、グループごとにデータベース 1 つに限る。}
 sql-basic-groups-not-before-2016: {en: "Before SQL Server 2016 it needs the Enterprise edition.", ja: SQL Server 2016 より前は Enterprise エディションが必要。}
 sql-own-copies: {en: "By an availability group (from SQL Server 2012), log shipping or mirroring.", ja: 可用性グループ (SQL Server 2012 以降)、ログ配布、またはミラーリングで複製する。}
 sql-fci-not-before-2008: {en: "In guests it needs SQL Server 2008 or later.", ja: ゲスト内では SQL Server 2008 以降が必要。}

@@ -205,3 +205,13 @@ def test_refusals_at_limits_name_their_cause(run, capsys):
     for name, cause in (("v101", "at most 100 signatures"), ("v" * 101, "at most 100 characters")):
         assert main(["sign", str(FILE), "--name", name, "--lang", "en"]) == 2
         assert cause in capsys.readouterr().err
+
+
+def test_what_retires_is_told_from_what_stays(run):
+    plans = ("Migrate", "Retire", "Retain", "Stay on VMware", "廃止予定")
+    lines = (f"M{number},2,8,{plan}" for number, plan in enumerate(plans))
+    design, _ = run("\n".join(["Name,vCPU,Memory (GB),Disposition", *lines]))
+    assert reasons(design) == {
+        **dict.fromkeys(("M1", "M4"), "retired"),
+        **dict.fromkeys(("M2", "M3"), "out-of-scope"),
+    }

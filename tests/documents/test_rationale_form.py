@@ -257,7 +257,7 @@ def test_a_site_does_not_take_the_growth_of_a_controller_that_is_added_there():
 
 
 def test_page_one_says_that_sizes_are_only_typical():
-    assert "typical sizes for APP-MES and PRINT" in chapter(
+    assert "APP-MES and PRINT equal the typical" in chapter(
         report(recommended(designed("reference-design-2022"), AS_OF), "en"), "1. Summary"
     )
 

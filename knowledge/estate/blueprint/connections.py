@@ -39,6 +39,22 @@ def connections(blueprint: Blueprint) -> Iterator[Connection]:
             yield needed
 
 
+def _along_stated_lines(blueprint: Blueprint) -> list[str]:
+    """The sites, each after one to which it has a stated line, if it has any."""
+    neighbours: dict[str, list[str]] = {site: [] for site in blueprint.sites}
+    for first, second in sorted(map(sorted, blueprint.line_speeds)):
+        neighbours[first].append(second)
+        neighbours[second].append(first)
+    reached: dict[str, None] = {}
+    for start in sorted(neighbours, key=lambda site: -len(neighbours[site])):
+        waiting = [start]
+        for site in waiting:
+            if site not in reached:
+                reached[site] = None
+                waiting += neighbours[site]
+    return list(reached)
+
+
 class _Providers:
     """Where workloads and their providers run, normally and after the loss of a site."""
 
@@ -58,7 +74,7 @@ class _Providers:
         blueprint = self._blueprint
         earlier: set[Place] = set()
         hosting = {site: name for name, sites in self._running.items() for site in sites}
-        for site in filter(hosting.__contains__, blueprint.sites):
+        for site in filter(hosting.__contains__, _along_stated_lines(blueprint)):
             domain = Dependency("directory", blueprint.directories[site], Origin.ASSUMED)
             peers = self._directory(domain.providers, "") & earlier
             if blueprint.unconnected:

@@ -361,6 +361,11 @@ class Blueprint:
             for workload in self.workloads.values()
         )
 
+    @cached_property
+    def sending_sites(self) -> frozenset[str]:
+        """The sites that send copies to another one."""
+        return frozenset(source for own in self.workloads.values() for source, _ in self.hops(own))
+
     @property
     def is_campus(self) -> bool:
         """Whether "site loss" is that of one location: nothing here survives the loss of both."""

@@ -198,8 +198,25 @@ def branches(design: Design) -> frozenset[str]:
         # small sites that copy to each other are one estate; otherwise the variants need a subject
         if any(copied_to(design, workload) for workload in design.workloads):
             return frozenset()
-        small.remove(max(small, key=lambda site: (len(_machines_at(design, site)), site.name)))
+        subject = max(small, key=lambda site: (len(_machines_at(design, site)), site.name))
+        small = [site for site in small if not are_twins(design, site.name, subject.name)]
     return frozenset(site.name for site in small)
+
+
+def are_twins(design: Design, first: str, second: str) -> bool:
+    """Whether two sites and their workloads differ in names alone."""
+
+    def description(name: str) -> tuple[object, ...]:
+        workloads = Counter(
+            (
+                frozenset(item for item in workload.answers.items() if item[0] != "site"),
+                tuple((vm.processors, vm.memory_gb, vm.disk_gb) for vm in workload.machines),
+            )
+            for workload in design.workloads_at(name)
+        )
+        return design.site(name).answers, workloads
+
+    return description(first) == description(second)
 
 
 def copied_to(design: Design, workload: Entity) -> Value | None:

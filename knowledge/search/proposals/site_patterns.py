@@ -14,6 +14,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.candidates import (
     OwnPatterns,
+    are_twins,
     holds_copies_only,
     independent_sites,
     main_sites,
@@ -30,6 +31,7 @@ def own_patterns(design: Design, pool: AdvicePool) -> OwnPatterns:
     """The best pattern of each site that need not have the same storage as the first."""
     design = prepared(design, pool.as_of)
     sites = independent_sites(design)
+    sites[1:] = [site for site in sites[1:] if not are_twins(design, site, sites[0])]
     if not sites[1:]:
         return {}
     search, tried = Completer(pool), []

@@ -144,7 +144,9 @@ def _main_items(order: Iterable[Item], language: str) -> list[str]:
 
 def _brief(item: Item, language: str) -> str:
     keys = [f"order.brief.{item.kind}.one"] * (item.count == 1) + [f"order.brief.{item.kind}"]
-    return first_phrase(keys, language, n=quantity(item, language), edition=item.of.title())
+    count = quantity(replace(item, at_least=False), language)
+    text = first_phrase(keys, language, n=count, edition=item.of.title())
+    return phrase("order.at-least", language, quantity=text) if item.at_least else text
 
 
 def items_by_site(order: Sequence[Item], language: str) -> tuple[str, ...]:
