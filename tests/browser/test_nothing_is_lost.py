@@ -97,7 +97,11 @@ def test_a_server_killed_after_an_answer_loses_nothing(contexts: NewContext) -> 
             answer_quickly(page, HOSTS["en"], count)
             half_a_second_after(page, count)
             server.kill()
+            expect(field_of(page, HOSTS["en"])).to_be_disabled()
             server.start()
+            # until it has reconnected and restored its draft, the page shows what it showed before
+            expect(field_of(page, HOSTS["en"]).last).to_be_enabled(timeout=30_000)
+            settle(page)
             if shows(page, HOSTS["en"], count):
                 there.append(count)
         assert there == counts()

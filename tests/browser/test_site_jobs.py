@@ -12,6 +12,7 @@ from tests.browser.draft_of import file_of
 from tests.browser.driver import at_rest, tab, widget
 from tests.browser.test_accessibility import violations
 from tests.browser.user import User
+from tests.support.rationale import requirements
 
 pytestmark = pytest.mark.browser
 
@@ -69,9 +70,11 @@ def test_a_head_office_with_three_plants_takes_at_most_16_clicks(open_page):
     rationale = user.rationale()
     assert user.clicks <= 16
     expect(widget(user.page, "status-met")).to_be_visible()
-    assert "Outage while the site is cut off" in rationale
+    assert {row["Status"] for row in requirements(rationale) if "cut off" in row["Event"]} == {
+        "Met"
+    }
     expect(widget(user.page, "answer-site")).to_contain_text("The site is cut off")
-    assert "has to stand at the site itself" in rationale
+    assert phrase("settings.witness.at-the-site", "en") in rationale
     design = parse(file_of(user.page)).design
     alone = [item for item in design.workloads if item.answers.get("survive.isolation") == "yes"]
     assert sum(len(item.machines) for item in alone) == 12
@@ -98,7 +101,7 @@ def test_three_like_branches_are_entered_by_hand_in_at_most_22_clicks(open_page)
     rationale = user.rationale()
     assert user.clicks <= 22
     expect(widget(user.page, "status-met")).to_be_visible()
-    assert phrase("rationale.controllers-added", "ja", sites="拠点 1、拠点 2、拠点 3") in rationale
+    assert phrase("why_design.controllers", "ja", sites="拠点 1、拠点 2、拠点 3") in rationale
     for step in ("machines", "locations", "needs"):
         tab(user.page, step, "ja")
         at_rest(user.page)

@@ -90,7 +90,7 @@ def test_three_hundred_workloads_alike_leave_the_page_usable(open_page, tmp_path
     file, page = tmp_path / "alike.yaml", open_page("en")
     file.write_bytes(write(alike(300, 1)).encode())
     driver.upload(page, file)
-    expect(driver.widget(page, "recommendation")).to_contain_text("300 workloads")
+    expect(driver.widget(page, "recommendation")).to_contain_text("1,200 VMs")
     following = driver.widget(page, "next-open")
     following.get_by_role("button").click()
     driver.settle(page)
