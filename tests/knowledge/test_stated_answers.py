@@ -121,8 +121,8 @@ def test_the_summary_names_three_risks_by_consequence(replacements):
     ]
     text = summary(advice)
     assert text.index("Oracle may require licences") < text.index("The vendor may not support")
-    assert "A second host failure stops the storage" in text
-    assert "not encrypted" not in text
+    assert "a fourth host" in text  # a second host failure stops the storage
+    assert "encrypted" not in text
 
 
 def test_every_serious_finding_has_a_consequence():

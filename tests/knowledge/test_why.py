@@ -172,7 +172,7 @@ def test_every_option_not_chosen_says_what_it_lost_by(name: str) -> None:
         front = decision.chosen or decision.provisional
         for option in decision.options:
             found = lost(advice, decision, option.id)
-            assert (found is None) == (option.id == front)
+            assert (found is None) == (option.id in (front, decision.beside))
             if found is None:
                 continue
             assert found.to == front

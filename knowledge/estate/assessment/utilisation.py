@@ -35,6 +35,11 @@ class Usage:
         return -(-100 * self.needed // self.offered)
 
     @property
+    def needs_every_host(self) -> bool:
+        """Whether one host less would be too few for the sum."""
+        return self.needed * self.hosts_left > self.offered * (self.hosts_left - 1)
+
+    @property
     def used_percent(self) -> int:
         """The share that the machines themselves take."""
         return -(-100 * (self.needed - self.planned_free) // self.offered)
@@ -57,13 +62,8 @@ class Utilisation:
 
     @property
     def limited_by_packing(self) -> bool:
-        """Whether the packing of memory sets the size: all else would fit on a host less."""
-        needs_every_host = any(
-            usage.needed * usage.hosts_left > usage.offered * (usage.hosts_left - 1)
-            for usage in self.usages
-            if usage.resource is Measure.PROCESSORS
-        )
-        return self.packing_bound and (self.headroom_percent or 0) >= 0 and not needs_every_host
+        """Whether the packing of memory sets the size: no resource is short outright."""
+        return self.packing_bound and (self.headroom_percent or 0) >= 0
 
     @property
     def limiting(self) -> Usage | None:

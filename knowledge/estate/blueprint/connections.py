@@ -43,8 +43,9 @@ def _along_stated_lines(blueprint: Blueprint) -> list[str]:
     """The sites, each after one to which it has a stated line, if it has any."""
     neighbours: dict[str, list[str]] = {site: [] for site in blueprint.sites}
     for first, second in sorted(map(sorted, blueprint.line_speeds)):
-        neighbours[first].append(second)
-        neighbours[second].append(first)
+        if first in neighbours and second in neighbours:
+            neighbours[first].append(second)
+            neighbours[second].append(first)
     reached: dict[str, None] = {}
     for start in sorted(neighbours, key=lambda site: -len(neighbours[site])):
         waiting = [start]
