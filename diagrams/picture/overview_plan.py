@@ -146,7 +146,7 @@ class _Planner:
         while waiting := [it for it in self.cards if self.pending[it] or it not in self.shown]:
             hub = max(
                 waiting,
-                key=lambda it: (len(self.pending[it]), received[it], self._lines(it), it.machines),
+                key=lambda it: (len(self.pending[it]), self._lines(it), received[it], it.machines),
             )
             alone = [card for card in waiting if not self.pending[card] and card is not hub]
             first = blocks[-1].end + self.grid.between if blocks else 0

@@ -13,7 +13,7 @@ SIZE = "memory: 8, processors: 2, disk_gb: 150"
 
 
 @cache
-def blueprint():
+def advice():
     lines = [
         "schema: 1\nsites:",
         "- {name: Leeds, host_release: 2025, shared_storage: {iscsi: yes}}",
@@ -30,16 +30,16 @@ def blueprint():
             for depot in DEPOTS
         ),
     ]
-    return blueprint_of(recommended(parse("\n".join(lines)).design, AS_OF))
+    return recommended(parse("\n".join(lines)).design, AS_OF)
 
 
 def test_identical_branches_are_built_alike():
-    clusters = [blueprint().clusters_at(depot)[0] for depot in DEPOTS]
+    clusters = [blueprint_of(advice()).clusters_at(depot)[0] for depot in DEPOTS]
     assert len({(own.clustered, own.hosts, own.storage.kind) for own in clusters}) == 1
 
 
 def test_their_controllers_replicate_over_the_stated_lines():
-    lines = [part for part in blueprint().infrastructure if part.kind is PartKind.LINE]
+    lines = [part for part in blueprint_of(advice()).infrastructure if part.kind is PartKind.LINE]
     ends = {frozenset((line.place.site, line.to.site)) for line in lines}
     assert ends == {frozenset(("Leeds", site)) for site in ("Bristol", *DEPOTS)}
     assert Ownership.UNKNOWN not in {line.state for line in lines}
