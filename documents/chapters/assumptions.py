@@ -82,7 +82,7 @@ def _recorded(context: Context) -> Iterator[_Assumed]:
     for entity, owners in (("workload", context.groups), ("site", [*zip(context.sites)])):
         for names in owners:
             for key, answer in context.answers_of(entity, names[0]).items():
-                if key == "witness.share" and not _has_share(context, names[0]):
+                if key == "witness.share" and not context.has_witness_share(names[0]):
                     continue
                 proposed = is_proposed(context.advice, entity, names[0], key)
                 if key in _OBJECTIVES:
@@ -96,10 +96,6 @@ def _recorded(context: Context) -> Iterator[_Assumed]:
         if entity in ("link", "design"):
             value = context.answers_of(entity, name)[key].value
             yield from _stated_as(context, entity, (name,), key, value)
-
-
-def _has_share(context: Context, site: str) -> bool:
-    return any(part.of in ("file-share", "usb-share") for part in context.blueprint.parts_of(site))
 
 
 def _read_by_reasons(context: Context) -> set[tuple[str, str]]:

@@ -86,7 +86,7 @@ def _rows(context: Context, cluster: Cluster, use: Utilisation) -> Iterator[tupl
             needed = _at_least(context, _amount(usage, usage.needed), usage.complete)
             percent = _at_least(context, f"{usage.percent} %", usage.complete)
             available = context.of(_amount(usage, usage.offered), _case(context, cluster, usage))
-            yield name, needed, available, f"**{percent}**" if usage is _limiting(use) else percent
+            yield name, needed, available, f"**{percent}**" if usage is use.limiting else percent
     space = context.assessment.capacities[cluster.name].space
     if Measure.DISK not in usages and space.needed.disks:
         needed = _at_least(context, f"{space.needed.most / TB:,.1f} TB", not space.left_out)
@@ -96,13 +96,6 @@ def _rows(context: Context, cluster: Cluster, use: Utilisation) -> Iterator[tupl
         )
         supply = context.text("load.not-stated" if cluster.existing or owned else "load.ordered")
         yield context.text("sizing.resource.disk"), needed, supply, "–"
-
-
-def _limiting(use: Utilisation) -> Usage | None:
-    """Where both packing and processors need every host, the plainer reason is given."""
-    fullest = use.fullest
-    plain = fullest and fullest.resource is Measure.PROCESSORS and fullest.needs_every_host
-    return fullest if plain else use.limiting
 
 
 def _amount(usage: Usage, amount: int) -> str:
@@ -158,7 +151,7 @@ def _note(context: Context, cluster: Cluster, use: Utilisation) -> str:
         basis = context.join(planning_basis(blueprint, cluster, use, language))
         key = "load.hosts" if cluster.hosts != 1 else "load.hosts.one"
         texts.append(escape(context.text(key, count=cluster.hosts, size=size, basis=basis)))
-    if use.limited_by_packing and _limiting(use) is use.limiting:
+    if use.limited_by_packing:
         texts.append(context.text("load.packing"))
     for _, case, _ in required_cases(blueprint, cluster, capacity):
         if case.memory.needed[1] and case.memory.worst not in (ANY_ORDER, NOT_STATED):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from documents.chapters import risk_texts
 from documents.writing.context import Context
@@ -22,7 +23,6 @@ from knowledge.estate.blueprint.parts import Area, Ownership, PartKind
 from knowledge.search.cures import cure_of, waits_for_refusal
 from knowledge.search.proposals.regrouping import TWO_SITES
 from knowledge.search.proposals.variants import variants_of
-from knowledge.search.trials import MISSED
 from knowledge.tables.risk_consequences import Consequence
 from knowledge.tables.windows_releases import span_of, state_on
 from knowledge.text.catalogue import first_phrase
@@ -51,16 +51,16 @@ _BASIC_GROUP = "basic-group"
 class Decision:
     """A question and its recommendation as Markdown, with the key of the section that tells more.
 
-    It deals with the ``findings``. Surviving a disaster at the sites ``condition_at`` rests on it,
-    and ``condition`` is the key of the words for that.
+    It deals with the ``findings``. Surviving a disaster at the ``sites`` rests on it, and
+    ``condition`` is the key of the words for that.
     """
 
     question: str
     advice: str
     section: str = ""
     findings: frozenset[str] = frozenset()
-    condition_at: frozenset[str] = frozenset()
     condition: str = ""
+    sites: frozenset[str] = frozenset()
 
 
 def decisions_of(context: Context) -> Sequence[Decision]:
@@ -100,8 +100,24 @@ def _refused(context: Context) -> Iterator[Decision]:
         yield Decision(question, advice, "refused", frozenset((*alike[0].about, _CLOSEST)))
 
 
+class _Miss(NamedTuple):
+    """Rows that one cure deals with, and the words for it."""
+
+    cure: str
+    rows: Sequence[Row]
+
+
 def _missed(context: Context) -> Iterator[Decision]:
     """One for the requirements that share a cure, and for the machines that share a miss."""
+    risks = {risk.findings[0].id for risk in risk_texts.shown(context)}
+    for misses in grouped((_matter(miss.rows), miss) for miss in _by_cure(context)).values():
+        rows = [row for miss in misses for row in miss.rows]
+        findings = frozenset(_FINDINGS.get(row.reason, row.reason) for row in rows)
+        section = "risks" if findings & risks else "failures" if rows[0].workload else "capacity"
+        yield Decision(_miss(context, rows), _cures(context, misses), section, findings)
+
+
+def _by_cure(context: Context) -> Iterator[_Miss]:
     advice, assessment = context.advice, context.assessment
     groups = [
         group
@@ -109,38 +125,35 @@ def _missed(context: Context) -> Iterator[Decision]:
         if group[0].reason != "refused" and not waits_for_refusal(advice, group[0])
     ]
     groups += ((row,) for row in assessment.rows if row.status is Status.UNKNOWN)
-    cured: dict[object, list[tuple[str, Sequence[Row]]]] = {}
-    for group in groups:
-        if text := cure_text(advice, group[0], context.language, context.plain_names):
-            cure = cure_of(advice, group[0]) if group[0].status in MISSED else None
-            shared = cure and all(point.entity != "workload" for point, _ in cure.changes)
-            cured.setdefault(cure.changes if cure and shared else text, []).append((text, group))
-    cures = [
-        (max((text for text, _ in alike), key=len), [row for _, group in alike for row in group])
-        for alike in cured.values()
-    ]
-    for alike in grouped((_matter(rows), (text, rows)) for text, rows in cures).values():
-        rows = [row for _, own in alike for row in own]
-        findings = frozenset(_FINDINGS.get(row.reason, row.reason) for row in rows)
-        is_risk = any(risk.findings[0].id in findings for risk in risk_texts.shown(context))
-        section = "risks" if is_risk else "failures" if rows[0].workload else "capacity"
-        # while some cannot reach a limit, curing the others does not meet it
-        shown = [(text, own) for text, own in alike if _is_out_of_reach(context, own[0])] or alike
-        texts = (
-            context.text(
-                "rationale.each", whom=context.subjects(own, start=True), what=escape(text)
-            )
-            if alike[1:]
-            else escape(text)
-            for text, own in shown
-        )
-        once = dict.fromkeys(part for text in texts for part in taken_apart(text, context.language))
-        yield Decision(_miss(context, rows), context.sentences(once), section, findings)
+    misses = (
+        _Miss(text, group)
+        for group in groups
+        if (text := cure_text(advice, group[0], context.language, context.plain_names))
+    )
+    for alike in grouped((_cure_key(context, miss), miss) for miss in misses).values():
+        fullest = max((miss.cure for miss in alike), key=len)
+        yield _Miss(fullest, [row for miss in alike for row in miss.rows])
 
 
-def _is_out_of_reach(context: Context, row: Row) -> bool:
-    cure = cure_of(context.advice, row) if row.status in MISSED else None
-    return cure is not None and cure.concedes
+def _cure_key(context: Context, miss: _Miss) -> object:
+    """A change to sites and lines is one cure, whatever its text adds for each requirement."""
+    cure = cure_of(context.advice, miss.rows[0])
+    is_shared = cure and all(point.entity != "workload" for point, _ in cure.changes)
+    return cure.changes if cure and is_shared else miss.cure
+
+
+def _cures(context: Context, misses: Sequence[_Miss]) -> str:
+    """Each sentence once; while some cannot reach a limit, curing the others does not meet it."""
+    cures = ((miss, cure_of(context.advice, miss.rows[0])) for miss in misses)
+    shown = [miss for miss, cure in cures if cure and cure.concedes] or misses
+    texts = (
+        context.text("rationale.each", whom=context.subjects(rows, start=True), what=escape(cure))
+        if misses[1:]
+        else escape(cure)
+        for cure, rows in shown
+    )
+    parts = (part for text in texts for part in taken_apart(text, context.language))
+    return context.sentences(dict.fromkeys(parts))
 
 
 def _matter(rows: Sequence[Row]) -> frozenset[object]:
@@ -207,13 +220,11 @@ def _mirrors(context: Context) -> Iterator[Decision]:
         question, advice = _worded(context, "second-array")
         if any(variant.condition == TWO_SITES for variant in variants_of(context.advice)):
             advice = context.sentences([advice, context.text("front_page.second-array.instead")])
-        yield Decision(question, advice, "variants", condition_at=sites, condition="second-array")
+        yield Decision(question, advice, "variants", condition="second-array", sites=sites)
     if sites:
         key = "front_page.mirror.owned" if Ownership.OWNED in states else "front_page.mirror"
         advice_text = context.text("front_page.mirror.advice")
-        yield Decision(
-            context.text(key), advice_text, "order", condition_at=sites, condition="mirror"
-        )
+        yield Decision(context.text(key), advice_text, "order", condition="mirror", sites=sites)
 
 
 def _provisions(context: Context) -> Iterator[Decision]:
@@ -222,10 +233,7 @@ def _provisions(context: Context) -> Iterator[Decision]:
     witnesses = (part for part in parts if part.kind is PartKind.WITNESS)
     if sites := frozenset(part.site for part in witnesses if part.place.area is Area.THIRD):
         yield Decision(
-            *_worded(context, "third-place"),
-            "platform",
-            condition_at=sites,
-            condition="third-place",
+            *_worded(context, "third-place"), "platform", condition="third-place", sites=sites
         )
     doubtful = (
         part

@@ -257,7 +257,7 @@ def _status(context: Context, rows: Sequence[Row]) -> str:
     if verdict is Status.MET and rows[0].event is Event.SITE:
         sites = {context.blueprint.workloads[row.workload].site for row in rows}
         numbered = enumerate(decisions_of(context), 1)
-        if numbers := [number for number, decision in numbered if decision.condition_at & sites]:
+        if numbers := [number for number, decision in numbered if decision.sites & sites]:
             word = context.text("front_page.met-if")
             in_verdict = context.assessment.status is Status.MET  # by the verdict above
             return status(

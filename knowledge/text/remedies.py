@@ -5,13 +5,22 @@ from __future__ import annotations
 from collections.abc import Iterable
 from functools import reduce
 
-from facts.question_bank import Value
+from facts.question_bank import NO_LIMIT, UNKNOWN, Value
 from knowledge.text.catalogue import first_phrase, phrase
 
 
 def remedy_words(question: str, value: Value, who: str, value_text: str, language: str) -> str:
     """The action that gives a question this answer; empty where it is a mere setting."""
     keys = (f"remedies.{question}.{value}", f"remedies.{question}")
+    return first_phrase(keys, language, who=who, value=value_text)
+
+
+def exact_remedy_words(
+    question: str, value: Value, who: str, value_text: str, language: str
+) -> str:
+    """Like ``remedy_words``, for actions that name just this value; a figure must be a figure."""
+    is_word = value == NO_LIMIT or value in ("none", UNKNOWN)
+    keys = [f"remedies.exact.{question}.{value}", *[f"remedies.exact.{question}"] * (not is_word)]
     return first_phrase(keys, language, who=who, value=value_text)
 
 

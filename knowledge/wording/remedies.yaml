@@ -40,3 +40,42 @@ guest_storage.smb3.yes: {en: "keep the shared data of {who} on an SMB 3 share", 
 guest_storage.shared-vhdx.yes: {en: "give the guests of {who} a shared VHDX", ja: "{who}のゲストに共有 VHDX を割り当てる"}
 guest_storage.vhd-set.yes: {en: "give the guests of {who} a VHD Set", ja: "{who}のゲストに VHD セットを割り当てる"}
 guest_storage.s2d.yes: {en: "run Storage Spaces Direct inside the guests of {who}", ja: "{who}のゲスト内で記憶域スペース ダイレクトを構成する"}
+# These name one value, so they do not serve where several would do.
+itself: {en: the system, ja: 対象システム}
+exact.host_count: {en: "bring the number of hosts at {who} to {value}", ja: "{who}のホストを{value}台にする"}
+exact.host_memory: {en: "give each host at {who} {value} GB of memory for virtual machines", ja: "{who}の各ホストの仮想マシン用メモリを{value} GB にする"}
+exact.host_cores: {en: "give each host at {who} {value} cores", ja: "{who}の各ホストを{value}コアにする"}
+exact.volume_gb: {en: "provide {value} GB of disk space at {who}", ja: "{who}に{value} GB のディスク容量を用意する"}
+exact.s2d.drives: {en: "give each host at {who} {value} capacity drives", ja: "{who}の各ホストの容量ドライブを{value}台にする"}
+exact.s2d.drive_gb: {en: "use capacity drives of {value} GB at {who}", ja: "{who}の容量ドライブを{value} GB のものにする"}
+exact.replica_mbps: {en: "provide {value} Mbps for replication ({who})", ja: "サイト間 ({who}) の複製用に{value} Mbps を確保する"}
+exact.places.round_trip.up-to-1: {en: "connect the two locations of {who} with a round trip of 1 ms at most", ja: "{who}の 2 か所の間に、往復遅延が 1 ms 以下の回線を用意する"}
+exact.places.round_trip.up-to-5: {en: "connect the two locations of {who} with a round trip of 5 ms at most", ja: "{who}の 2 か所の間に、往復遅延が 5 ms 以下の回線を用意する"}
+exact.places.replication.array: {en: "mirror the storage systems of {who} synchronously", ja: "{who}のストレージを筐体間ミラー (同期) にする"}
+exact.places.replication.storage-replica: {en: "run Storage Replica synchronously between the locations of {who}", ja: "{who}の 2 か所の間を、記憶域レプリカによる同期複製にする"}
+exact.wishes.witness.disk: {en: "use a disk witness at {who}", ja: "{who}のクォーラム監視をディスク監視にする"}
+exact.wishes.witness.file-share: {en: "use a file share witness at {who}", ja: "{who}のクォーラム監視をファイル共有監視にする"}
+exact.wishes.witness.none: {en: "drop the preference for a kind of witness at {who}", ja: "{who}のクォーラム監視の種類の指定をなしにする"}
+exact.wishes.platform.none: {en: "drop the preference for a host configuration at {who}", ja: "{who}のホスト構成の指定をなしにする"}
+exact.wishes.host_layer.none: {en: "drop the preference for how the hosts protect {who}", ja: "{who}のホスト レベルの保護方式の指定をなしにする"}
+exact.wishes.second_copy.hyper-v-replica: {en: "copy {who} with Hyper-V Replica", ja: "{who}の複製方式を Hyper-V レプリカにする"}
+exact.wishes.second_copy.storage-replica: {en: "copy {who} with Storage Replica", ja: "{who}の複製方式を記憶域レプリカにする"}
+exact.wishes.second_copy.log-shipping: {en: "copy {who} by log shipping", ja: "{who}の複製方式をログ配布にする"}
+exact.wishes.replica_interval.30-seconds: {en: "replicate {who} every 30 seconds", ja: "{who}の複製間隔を 30 秒にする"}
+exact.sql_edition.enterprise: {en: "license SQL Server Enterprise for {who}", ja: "{who}の SQL Server を Enterprise エディションにする"}
+exact.sql_edition.standard: {en: "license SQL Server Standard for {who}", ja: "{who}の SQL Server を Standard エディションにする"}
+exact.instances: {en: "bring the number of VMs of {who} to {value}", ja: "{who}の仮想マシンを{value}台にする"}
+exact.second_copy.instances: {en: "run {value} of the VMs of {who} at the other site", ja: "{who}の複製先サイトの仮想マシンを{value}台にする"}
+exact.second_copy.site: {en: "keep the copy of {who} at {value}", ja: "{who}の複製先を{value}にする"}
+exact.survive.host.yes: {en: "protect {who} against a host failure", ja: "{who}をホスト障害対策の対象にする"}
+exact.survive.site.yes: {en: "protect {who} against the loss of its site", ja: "{who}を災害対策の対象にする"}
+exact.survive.maintenance.yes: {en: "keep {who} running during host maintenance", ja: "{who}をホストの保守中も稼働できるようにする"}
+exact.guest_witness.file-share: {en: "give {who} a witness share at its site, outside the hosts", ja: "{who}のクォーラム監視用の共有を、同じサイトのホスト以外の場所に用意する"}
+exact.guest_witness.third-place: {en: "give {who} a witness share at a third location", ja: "{who}のクォーラム監視用の共有を、第 3 の拠点に用意する"}
+exact.deployment.ag: {en: "run {who} as an availability group", ja: "{who}を可用性グループの構成にする"}
+exact.deployment.dag: {en: "run {who} as a database availability group (DAG)", ja: "{who}をデータベース可用性グループ (DAG) の構成にする"}
+exact.deployment.dhcp-failover: {en: "run {who} as a DHCP failover pair", ja: "{who}を DHCP フェールオーバーの構成にする"}
+exact.deployment.farm: {en: "run {who} on several servers behind a load balancer", ja: "{who}を、ロード バランサー配下の複数台構成にする"}
+exact.deployment.pool: {en: "run {who} on several servers that share the work", ja: "{who}を、処理を分担する複数台構成にする"}
+exact.deployment.clustered: {en: "run {who} as a guest cluster", ja: "{who}をゲスト クラスターの構成にする"}
+exact.deployment.multi-master: {en: "run {who} on several servers that replicate to each other", ja: "{who}を、相互に複製する複数台構成にする"}

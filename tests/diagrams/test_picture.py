@@ -282,4 +282,4 @@ def test_a_farm_that_waits_for_the_only_controller_says_so():
     )
     failure = next(failure for failure in assessment.failures if failure.id == "host")
     canvas = Picture(assessment, "en").after(failure)
-    assert "waits for DC, 2 min to 6 min" in words(canvas, "status")
+    assert "waits for DC, 2 to 6 min" in words(canvas, "status")

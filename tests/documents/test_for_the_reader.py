@@ -91,6 +91,8 @@ def test_the_knowledge_base_is_traceable_in_an_appendix():
     [
         ((115_200, 115_200), "32 h"),
         ((112_000, 115_000), "32 h"),
+        ((120, 360), "2 to 6 min"),
+        ((900, 3600), "15 min to 1 h"),
         ((0, 300), "up to 5 min"),
         ((0, float("inf")), "no known limit"),
     ],

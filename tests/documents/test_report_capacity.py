@@ -42,7 +42,7 @@ def test_the_verdict_stands_on_the_first_pages_with_the_remedy(memory, left, use
     assert (("A host fails", "Memory 296 GB") in missed(text)) == (memory == 64)
     # 13 machines on the fullest of three hosts
     advice = " ".join(row["Recommendation"] for row in decisions(text))
-    assert ("for Main to 104" in advice) == (memory == 64)
+    assert ("at Main 104 GB" in advice) == (memory == 64)
 
 
 def test_the_second_site_is_told_to_be_too_small_for_what_fails_over_there() -> None:

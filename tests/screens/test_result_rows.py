@@ -84,7 +84,7 @@ def test_a_campus_is_not_said_to_survive_the_loss_of_its_site(design, title, lan
 def test_the_reason_for_a_second_database_server_is_its_requirement():
     text = plain(markdown(result(CAMPUS, row="databases")))
     assert "5 min allowed" in text
-    assert "2 min to 6 min" in text, "what a restart would take"
+    assert "2 to 6 min" in text, "what a restart would take"
     assert "](https://learn.microsoft.com" in text
 
 

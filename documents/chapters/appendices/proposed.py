@@ -16,7 +16,7 @@ def proposed(context: Context) -> Iterator[str]:
     for entity, answers in sorted(context.advice.design.proposed.items()):
         kind, _, name = entity.partition(":")
         for key, value in answers.items():
-            if value == "no" or (key == "witness.share" and not _has_share(context, name)):
+            if value == "no" or (key == "witness.share" and not context.has_witness_share(name)):
                 continue
             question = by_id(kind)[key]
             label = context.question(question)
@@ -25,10 +25,6 @@ def proposed(context: Context) -> Iterator[str]:
             alike.setdefault((kind, label, context.answer(question, value)), []).append(name)
     if rows := [[context.whom(names, kind), *cells] for (kind, *cells), names in alike.items()]:
         yield table(context.columns("whom", "item", "proposed"), rows)
-
-
-def _has_share(context: Context, site: str) -> bool:
-    return context.blueprint.choice("witness", site).option in ("file-share", "usb-share")
 
 
 def other_solutions(context: Context) -> Iterator[str]:

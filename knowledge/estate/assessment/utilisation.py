@@ -62,7 +62,13 @@ class Utilisation:
 
     @property
     def limited_by_packing(self) -> bool:
-        """Whether the packing of memory sets the size: no resource is short outright."""
+        """Whether the packing of memory sets the size.
+
+        It does not where a resource is short outright, or the processors need every host too.
+        """
+        fullest = self.fullest
+        if fullest and fullest.resource is Measure.PROCESSORS and fullest.needs_every_host:
+            return False
         return self.packing_bound and (self.headroom_percent or 0) >= 0
 
     @property

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from functools import partial
 from math import ceil, inf
 
+from facts.answer_text import format_duration
 from facts.question_bank import by_id
 from knowledge.estate.assessment.as_found import IN_DOUBT, ON_ONE_HOST
 from knowledge.estate.assessment.denials import is_denied
@@ -303,7 +304,7 @@ def reverts_without_data(row: Row) -> bool:
 
 
 def span_text(span: Span, language: str) -> str:
-    """A range of seconds."""
+    """A range of seconds; a unit that both ends have stands once."""
     low, high = span
     if low == inf or not high:
         return phrase("assessment.span.unbounded" if high else "assessment.span.none", language)
@@ -315,12 +316,18 @@ def span_text(span: Span, language: str) -> str:
     shortest, longest = _time(low, language), _time(high, language)
     if shortest == longest:
         return longest
-    return phrase("assessment.span", language, low=shortest, high=longest)
+    (amount, unit), (_, high_unit) = (format_duration(_rounded(end)).split() for end in span)
+    first = amount if unit == high_unit else shortest
+    return phrase("assessment.span", language, low=first, high=longest)
+
+
+def _rounded(seconds: float) -> int:
+    step = 1 if seconds <= 2 * _MINUTE else _MINUTE if seconds <= 3 * _HOUR else _HOUR
+    return ceil(seconds / step) * step
 
 
 def _time(seconds: float, language: str) -> str:
-    step = 1 if seconds <= 2 * _MINUTE else _MINUTE if seconds <= 3 * _HOUR else _HOUR
-    return duration_text(ceil(seconds / step) * step, language)
+    return duration_text(_rounded(seconds), language)
 
 
 def reason_text(

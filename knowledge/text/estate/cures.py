@@ -17,7 +17,7 @@ from knowledge.text.catalogue import first_phrase, listed, phrase
 from knowledge.text.estate.assessment import TIMES, Naming, span_text
 from knowledge.text.estate.one_cluster import joining_action, joining_conditions
 from knowledge.text.explanation import answer_text, noted_name
-from knowledge.text.remedies import joined_actions, remedy_words
+from knowledge.text.remedies import exact_remedy_words, joined_actions, remedy_words
 from knowledge.text.sentences import capitalised, sentences, series
 
 
@@ -43,7 +43,7 @@ def _remedy_text(advice: Advice, row: Row, language: str, naming: Naming | None)
     if cure is None:
         keys = (f"assessment.hint.{key}" for key in (row.reason, row.measure, row.event, "other"))
         return first_phrase(keys, language)
-    limit = _settings(cure.changes[-1:], row.workload, language, naming) if cure.concedes else ""
+    limit = _limit(cure.changes[-1], language) if cure.concedes else ""
     if cure.concedes and not cure.reaches:
         concede = phrase("assessment.cure.concede", language, changes=limit)
         return sentences([concede, *_drawbacks(cure, language)], language)
@@ -60,6 +60,12 @@ def _remedy_text(advice: Advice, row: Row, language: str, naming: Naming | None)
     if cure.concedes:
         texts.append(phrase("assessment.cure.relax", language, changes=limit))
     return sentences([*texts, *_drawbacks(cure, language)], language)
+
+
+def _limit(change: Change, language: str) -> str:
+    point, value = change
+    time = answer_text(point.asks, value, language)
+    return phrase(f"assessment.cure.limit.{point.question}", language, time=time)
 
 
 def _drawbacks(cure: Cure, language: str) -> list[str]:
@@ -87,7 +93,7 @@ def change_actions(
     stretched: Collection[str] = (),
     naming: Naming | None = None,
 ) -> list[str]:
-    """Changed answers as instructions; mere settings come last, and do not name ``workload``.
+    """Changed answers as instructions; mere settings come last. Most do not name ``workload``.
 
     The witness share of a ``stretched`` site belongs in neither of its buildings.
     """
@@ -102,7 +108,12 @@ def change_actions(
             [point_label(point, naming) for point in points], language, "rule_words.list.and"
         )
         text = answer_text(points[0].asks, value, language)
-        if action := remedy_words(question, "third-place" if away else value, who, text, language):
+        # without the name, the machines that need the same change share one text
+        is_own = [(point.entity, point.label) for point in points] == [("workload", workload)]
+        subject = phrase("remedies.itself", language) if is_own else who
+        if action := remedy_words(
+            question, "third-place" if away else value, who, text, language
+        ) or exact_remedy_words(question, value, subject, text, language):
             actions.append(action)
         else:
             settings += ((point, value) for point in points)

@@ -15,8 +15,8 @@ from knowledge.search.changes import Change, Point, answer_at, fitting_words
 from knowledge.search.what_if.search import Lift, SearchResult
 from knowledge.search.what_if.sensitivity import Flip
 from knowledge.text.catalogue import listed, phrase
-from knowledge.text.explanation import option_label
-from knowledge.text.remedies import joined_actions, remedy_words
+from knowledge.text.explanation import answer_text, option_label
+from knowledge.text.remedies import exact_remedy_words, joined_actions, remedy_words
 from knowledge.text.values import some_words, value_words
 
 
@@ -88,7 +88,11 @@ def cure_words(lift: Lift, advice: Advice, language: str) -> str:
             name = phrase("remedies.or-later", language, value=name)
         labels = [point.label for point in points]
         who = listed(labels, language, "rule_words.list.and")
-        if action := remedy_words(question, value, who, name, language):
+        action = remedy_words(question, value, who, name, language)
+        if not (action or values[1:]):
+            text = answer_text(points[0].asks, value, language)
+            action = exact_remedy_words(question, value, who, text, language)
+        if action:
             actions.append(action)
         else:
             settings += [

@@ -21,7 +21,6 @@ from knowledge.rules import (
 from knowledge.terms import CRITICAL, NOT_SUPPORTED, WARNING
 
 _FROM_HOST = one_of("from-host", "server-backup")
-_BACKED_UP = one_of("from-host", "server-backup", "in-guests")
 _RESTORE = About("second_copy", BACKUP_RESTORE)
 _BY_FILES = About("second_copy", "dfs-replication")
 _BY_VOLUMES = About("second_copy", "storage-replica")

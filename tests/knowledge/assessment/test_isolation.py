@@ -126,8 +126,8 @@ def test_verdict_and_reason(changes, expected):
         ("controller at the head office", "Add a domain controller at C"),
         ("two hosts, cloud witness", "witness"),
         ("share at the head office", "witness"),
-        ("group with a cloud witness", "A share at this site"),
-        ("group that the other site wins", "A share at this site"),
+        ("group with a cloud witness", "a witness share at its site"),
+        ("group that the other site wins", "a witness share at its site"),
     ],
 )
 def test_the_cure_names_what_is_missing_and_meets_the_requirement(case, words):

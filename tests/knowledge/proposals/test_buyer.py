@@ -29,7 +29,7 @@ def proposal_for(*workloads, site=""):
 
 
 @pytest.mark.parametrize(
-    ("other", "time"), [(APP, "2 min to 6 min"), (f"{APP}, survive: {{host: no}}", "10 s to 1 min")]
+    ("other", "time"), [(APP, "2 to 6 min"), (f"{APP}, survive: {{host: no}}", "10 s to 1 min")]
 )
 def test_the_longest_outage_covers_all_that_has_to_survive(other, time):
     (text,) = outages(proposal_for(DATABASE, other).variant, "en")

@@ -125,7 +125,7 @@ def test_a_row_shows_its_own_time_and_names_the_slower_provider():
     )
     group = table(advice).method(HOST, "application")
     assert (group.figures[0], group.wait.provider) == ((10, 60), "DC")
-    assert "2 min to 6 min" in method_text(group, "en").wait
+    assert "2 to 6 min" in method_text(group, "en").wait
     controller = table(advice, "DC")
     assert controller.method(HOST, "host-cluster").chosen
     assert verdicts(controller, HOST)["application"] == "recommended"

@@ -103,7 +103,7 @@ def test_a_limit_out_of_reach_gets_the_nearest_change(limit, concedes):
     cure, text = cure_of(advice, missed(advice)), cure_text(advice, missed(advice), "en")
     assert cure.concedes is concedes
     assert "Storage Spaces Direct" in text
-    assert ("2 min to 6 min" in text) is concedes
+    assert ("2 to 6 min" in text) is concedes
     assert assessment_of(advice_after(advice, cure.changes)).status == "met"
 
 

@@ -8,6 +8,8 @@ from itertools import product
 import pytest
 
 from cli.main import main
+from documents.chapters.sizing_table import sizing_table
+from documents.report import report
 from facts.cluster_plan import plan_of, write_plan
 from facts.design_file import parse, write
 from facts.host_catalogue import parse_catalogue, with_catalogue
@@ -78,14 +80,18 @@ def test_headroom_is_counted_without_the_spare_hosts(spare, status, headroom):
 
 
 @pytest.mark.parametrize(
-    ("count", "memory", "resource"), [(4, 300, "memory"), (40, 30, "processors")]
+    ("count", "processors", "memory", "resource"),
+    [(4, 30, 300, "memory"), (40, 3, 30, "processors"), (4, 40, 300, "processors")],
 )
-def test_memory_sets_the_size_where_whole_machines_do(count, memory, resource):
-    # 1,200 GB and 160 processors either way; no host holds two machines of 300 GB
+def test_memory_sets_the_size_where_only_whole_machines_do(count, processors, memory, resource):
+    # no host holds two machines of 300 GB; three hosts carry 120 processors, but not 160
     site = SAN | {"host_count": 5, "host_memory": 512, "host_cores": 24, "vcpu_per_core": 2}
-    result = proposed(estate(site, APP=machines(count, 160 // count, memory)))
+    result = proposed(estate(site, APP=machines(count, processors, memory)))
     assert result.status == "met"
     assert utilisation(result.assessment)["A-1"].limiting.resource == resource
+    on_screen = "".join(sizing_table(result.assessment, "en")).rsplit("|", 2)[1]
+    (bold,) = (line for line in report(result.advice, "en").splitlines() if " %** |" in line)
+    assert (resource in on_screen.lower(), resource in bold.lower()) == (True, True)
 
 
 def test_own_models_are_used_and_travel_with_the_design(tmp_path):
