@@ -29,6 +29,7 @@ class Entity:
     regardless of their verdict. ``adopted`` are proposals that the user took (``facts.adoption``).
     ``generated_name`` is the name that the advisor made up; any other is the user's.
     ``named_after`` is the site whose name was added to those of a copied workload and its machines.
+    ``role_name`` is the name that a workload got from its role, such as "File server 2".
     """
 
     name: str
@@ -38,11 +39,17 @@ class Entity:
     adopted: Mapping[str, Value] = field(default_factory=dict)
     generated_name: str = field(default="", compare=False)
     named_after: str = field(default="", compare=False)
+    role_name: str = field(default="", compare=False)
 
     @property
     def has_generated_name(self) -> bool:
         """Whether its name only describes its machines, and means nothing to the customer."""
         return bool(self.name) and self.name == self.generated_name
+
+    @property
+    def has_role_name(self) -> bool:
+        """Whether it still has the name of the role as which it was added."""
+        return bool(self.name) and self.name == self.role_name
 
     def named_by_advisor(self, name: str) -> Entity:
         """A copy under a name that the advisor made up."""

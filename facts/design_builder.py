@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator
+from dataclasses import replace
 from functools import partial
 from typing import TypeVar
 
@@ -42,6 +43,7 @@ OTHER_KEYS = {
         "machines",
         adoption.KEY,
         generated_names.KEY,
+        generated_names.ROLE_KEY,
         twin_names.KEY,
     ),
 }
@@ -154,13 +156,16 @@ class Builder:
                 copy = fields.get("second_copy", node)
                 adopted = self._adopted("workload", fields)
                 stored = fields.pop(generated_names.KEY, None)
-                site = fields.pop(twin_names.KEY, None)
-                named_after = "" if site is None else self.reader.text(site) or ""
+                named_after, role_name = (
+                    (key in fields and self.reader.text(fields.pop(key))) or ""
+                    for key in (twin_names.KEY, generated_names.ROLE_KEY)
+                )
                 answers = self._answers("workload", fields, node)
                 if "site" in answers and answers["site"] == answers.get("second_copy.site"):
                     self.reader.problem("copy-at-own-site", copy, found=str(answers["site"]))
+                workload = Entity(name, answers, machines, overrides, adopted)
                 yield generated_names.with_stored(
-                    Entity(name, answers, machines, overrides, adopted, named_after=named_after),
+                    replace(workload, named_after=named_after, role_name=role_name),
                     None if stored is None else self.reader.text(stored),
                 )
 

@@ -208,6 +208,7 @@ def _entity(kind: str, entity: Entity) -> dict[str, object]:
     return {
         "name": text_node(entity.name),
         generated_names.KEY: generated_names.to_store(entity),
+        generated_names.ROLE_KEY: text_node(entity.name) if entity.has_role_name else "",
         twin_names.KEY: entity.named_after and text_node(entity.named_after),
         **_fields(kind, entity.answers),
         adoption.KEY: _fields(kind, entity.adopted),

@@ -11,7 +11,7 @@ from dataclasses import replace
 from facts.design import Entity
 from facts.question_bank import by_id
 
-KEY = "generated_name"
+KEY, ROLE_KEY = "generated_name", "role_name"
 UNNAMED = {"en": "Machines", "ja": "仮想マシン"}
 _NONE = "none"
 

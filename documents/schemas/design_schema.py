@@ -65,6 +65,10 @@ _GENERATED_NAME = {
     "description": "The name that an import made up. Pictures show any other name as it is typed.",
     "type": ["string", "number"],
 }
+_ROLE_NAME = {
+    "description": "The name that came with a role. It follows a change of the product.",
+    "type": ["string", "number"],
+}
 _NAMED_AFTER = {
     "description": "The site in the name of a copied workload. The name follows its renaming.",
     "type": ["string", "number"],
@@ -122,6 +126,7 @@ def design_schema() -> dict[str, Any]:
                     **_adopted("workload"),
                     "machines": _MACHINES,
                     generated_names.KEY: _GENERATED_NAME,
+                    generated_names.ROLE_KEY: _ROLE_NAME,
                     twin_names.KEY: _NAMED_AFTER,
                 },
                 "workload",

@@ -84,6 +84,7 @@ def _twin_workloads(design: Design, model: Entity, site: str) -> list[Entity]:
             name=names[workload.name],
             machines=machines,
             named_after=site,
+            role_name=names[workload.name] if workload.has_role_name else "",
         )
         if workload.has_generated_name:
             twin = twin.named_by_advisor(twin.name)

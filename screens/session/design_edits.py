@@ -133,7 +133,10 @@ def with_copies(design: Design, like: str, count: int) -> Design:
     first = design.workload(like)
     fitting = max(0, min(count, MAX_WORKLOADS - len(design.workloads)))
     taken = {same_name(workload.name) for workload in design.workloads}
-    copies = tuple(Entity(name, first.answers) for name in numbered_names(like, fitting, taken))
+    copies = tuple(
+        Entity(name, first.answers, role_name=name if first.has_role_name else "")
+        for name in numbered_names(like, fitting, taken)
+    )
     place = design.workloads.index(first) + 1
     workloads = (*design.workloads[:place], *copies, *design.workloads[place:])
     return replace(design, workloads=workloads)

@@ -9,7 +9,6 @@ from facts.design import Design, Entity
 from facts.question_bank import Value, by_id
 from knowledge.tables.typical_sizes import QUESTIONS, TYPICAL
 from knowledge.text.catalogue import phrase
-from knowledge.text.estate.systems import is_role_name
 from screens.session.design_edits import (
     Place,
     blank,
@@ -34,9 +33,8 @@ def with_role(design: Design, product: str, language: str) -> Design:
         answers[tiers.QUESTION] = tier.name
     for placeholder in filter(is_placeholder, design.workloads):
         design = without(design, Place("workload", (placeholder.name,)))
-    added = Entity(
-        unused_name(phrase(f"screens.role.{product}", language), design.workloads), answers
-    )
+    name = unused_name(phrase(f"screens.role.{product}", language), design.workloads)
+    added = Entity(name, answers, role_name=name)
     return replace(design, sites=sites, workloads=(*design.workloads, added))
 
 
@@ -53,9 +51,13 @@ def with_product(design: Design, name: str, product: str, language: str) -> tupl
     sizes = zip(QUESTIONS, TYPICAL[old], TYPICAL[product], strict=True)
     untouched = {key: new for key, typical, new in sizes if workload.answers.get(key) == typical}
     design = with_answers(design, Place("workload", (name,)), untouched)
-    if not is_role_name(name, old):
+    if not workload.has_role_name:
         return design, name
     new_name = unused_name(phrase(f"screens.role.{product}", language), design.workloads)
+    workloads = (
+        replace(it, role_name=new_name) if it.name == name else it for it in design.workloads
+    )
+    design = replace(design, workloads=tuple(workloads))
     return renamed(design, Place("workload", (name,)), new_name), new_name
 
 

@@ -44,5 +44,10 @@ def _following(workload: Entity, site: str, name: str) -> Entity:
         else replace(vm, name=name_at(plain, site))
         for vm in workload.machines
     )
-    generated = name if workload.has_generated_name else ""
-    return replace(workload, machines=machines, named_after=site, generated_name=generated)
+    return replace(
+        workload,
+        machines=machines,
+        named_after=site,
+        generated_name=name if workload.has_generated_name else "",
+        role_name=name if workload.has_role_name else "",
+    )

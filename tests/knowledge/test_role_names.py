@@ -11,9 +11,10 @@ def test_file_servers_of_copied_branches_are_named_together():
 schema: 1
 sites: [{name: A, host_release: 2025}, {name: B, host_release: 2025}, {name: C, host_release: 2025}]
 workloads:
-- {name: File server, site: A, product: file-server}
-- {name: File server 2, site: B, product: file-server}
-- {name: File server 2 (C), named_after: C, site: C, product: file-server}
+- {name: File server, role_name: File server, site: A, product: file-server}
+- {name: File server 2, role_name: File server 2, site: B, product: file-server}
+- {name: File server 2 (C), role_name: File server 2 (C), named_after: C, site: C,
+   product: file-server}
 - {name: Till, site: B, product: other}
 - {name: Till (C), named_after: C, site: C, product: other}
 """).design

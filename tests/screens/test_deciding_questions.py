@@ -54,6 +54,15 @@ def test_name_and_size_follow_the_role_in_either_language():
     assert design.workload(name).answers == design.workload("Exchange Server").answers
 
 
+def test_a_file_keeps_whether_a_name_came_with_the_role_or_was_typed():
+    design = with_roles("other", "other")
+    design = renamed(design, Place("workload", ("Application server 2",)), "Application server 7")
+    design = parse(write(design)).design
+    assert with_product(design, "Application server 7", "exchange", "en")[1].endswith("server 7")
+    design, name = with_product(design, "Application server", "exchange", "en")
+    assert with_product(parse(write(design)).design, name, "sql-server", "en")[1] == "SQL Server"
+
+
 def test_what_the_user_typed_outlives_a_change_of_role():
     design = stating(with_roles("other"), "Application server", memory=48)
     design = renamed(design, Place("workload", ("Application server",)), "MAIL")

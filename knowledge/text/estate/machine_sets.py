@@ -13,10 +13,9 @@ from math import inf
 from facts.question_bank import by_id
 from facts.releases import WINDOWS_SERVER
 from facts.tiers import QUESTION as TIER
-from facts.twin_names import plain_name
 from knowledge.estate.blueprint.model import Blueprint, Workload
 from knowledge.text.catalogue import listed, phrase
-from knowledge.text.estate.systems import is_role_name, kind_name, listed_machine, system_of
+from knowledge.text.estate.systems import kind_name, listed_machine, system_of
 from knowledge.text.releases import release_range
 from knowledge.text.sentences import capitalised, comma_list
 
@@ -137,8 +136,7 @@ def _role_at_sites(
     product = own[0].product
     entities = (blueprint.entities[workload.name] for workload in own)
     if any(other.product == product and other.site in sites for other in others) or not all(
-        not entity.machines and is_role_name(plain_name(entity.name, entity.named_after), product)
-        for entity in entities
+        entity.has_role_name and not entity.machines for entity in entities
     ):
         return ""
     name = (

@@ -5,7 +5,6 @@ Names are put in as they were typed: whoever shows them escapes them.
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
@@ -13,7 +12,7 @@ from facts.machines import Machine as Listed
 from facts.question_bank import by_id
 from facts.tiers import QUESTION as TIER
 from knowledge.estate.blueprint.model import Blueprint, Machine, Role, Workload
-from knowledge.text.catalogue import LANGUAGES, catalogue, phrase
+from knowledge.text.catalogue import catalogue, phrase
 from knowledge.text.sentences import comma_list
 
 _MAX_LISTED, _MAX_MACHINES = 4, 2
@@ -52,13 +51,6 @@ def system_names(
 def is_named(blueprint: Blueprint, workload: Workload) -> bool:
     """Whether the customer or the architect has named any of its machines' systems."""
     return any(_systems(blueprint, workload))
-
-
-def is_role_name(name: str, product: str) -> bool:
-    """Whether it is the name, numbered or not, with which a workload of a product is added."""
-    key = f"screens.role.{product}"
-    plain = re.sub(r" \d+$", "", name)
-    return key in catalogue() and any(plain == phrase(key, code) for code in LANGUAGES)
 
 
 def listed_machine(blueprint: Blueprint, workload: Workload, vm: Machine) -> Listed | None:
