@@ -18,11 +18,10 @@ from diagrams.picture.placement import Chip, chips
 from diagrams.picture.rows import Band
 from diagrams.picture.scene import Scene
 from diagrams.picture.verdicts import MISSED, Verdict
+from diagrams.picture.words import without_remote_copy
 from knowledge.estate.blueprint.model import Event
 
 _MAX_CHIP_WIDTH, _MAX_CHIP_HEIGHT = 210, 36
-_SHARING_LOAD = ("farm", "pool")
-_SENDS_TO_PEERS = ("database", "mail", "directory", "servers")
 
 
 def draw_bands(scene: Scene) -> None:
@@ -161,7 +160,7 @@ def _note(scene: Scene, band: Band) -> Texts:
     elif (
         not copied and scene.page.right and first.parts and not local and first.kind != "directory"
     ):
-        parts.insert(0, scene.texts("not-copied"))
+        parts.insert(0, without_remote_copy(scene.topology, services))
     if band.kept:
         parts.insert(0, scene.texts("rest.also-held", count=len(band.kept_copies)))
     comma = scene.texts("comma")[0]
@@ -287,7 +286,7 @@ def _link(
         canvas.line(way, ink, 1.5, ends=ends)  # a restart copies nothing
         canvas.disc(middle, 26, look(band)[0][1])
         icons.glyph(canvas, *middle, "restart", look(band)[0])
-    elif RUNNING in states and (OFF in states or (is_group and _replicates(service))):
+    elif RUNNING in states and (OFF in states or (is_group and service.replicates)):
         solid = _is_synchronous(service)
         scene.shown.add("sync" if solid else "copy")
         if states[0] != RUNNING:
@@ -295,12 +294,6 @@ def _link(
         canvas.line(way, ink, 3, 1, 0 if solid else 7, ends=ends)
         if states[0] == states[1]:
             canvas.line([(way[0][0] + 15, way[0][1]), way[0]], ink, 3, 1)
-
-
-def _replicates(service: Service) -> bool:
-    """Members of a farm or pool only share the load."""
-    shares_load = any(part.deployment in _SHARING_LOAD for part in service.parts)
-    return service.kind in _SENDS_TO_PEERS and not shares_load
 
 
 def _is_synchronous(service: Service) -> bool:

@@ -65,15 +65,19 @@ def _between_arrays(
 ) -> None:
     received = (copy for band in scene.page.bands if band.received for copy in band.copies)
     copies = [copy for copy in received if copy.by_arrays]
-    rightwards = {copy.cluster in scene.layout.frames[1].columns for copy in copies}
-    (left, start), (right, end) = stores
-    y = left.bottom - 23
+    rightwards = {copy.cluster in {it.name for it in scene.page.right} for copy in copies}
+    left, start = [store for store in stores if store[0].left < corridor.left][-1]
+    right, end = next(store for store in stores if store[0].left > corridor.left)
+    # the arrays of two buildings face each other, so the arrow passes below their paths
+    y = left.bottom - (7 if scene.layout.frames[2:] else 23)
     way, ends = ((left.right, y), (right.left, y)), (start, end)
     if True not in rightwards:
         way, ends = (way[1], way[0]), (end, start)
     (label, detail), ink = copy_words(copies, scene.topology.language), PINK[0]
-    kinds = ("site", "isolation", "storage")
-    if any(scene.fails(kind, frame) for kind in kinds for frame in scene.layout.frames):
+    ends_at = (it for it in scene.layout.frames if ("array", it.key) in ends)
+    if any(scene.is_lost(frame) or scene.fails("storage", frame) for frame in ends_at) or any(
+        scene.fails("isolation", frame) for frame in scene.layout.frames
+    ):
         ink, detail = MUTED, scene.texts("copy.interrupted")
     solid, mutual = all(copy.synchronous for copy in copies), len(rightwards) > 1
     scene.shown.add("sync" if solid else "copy")

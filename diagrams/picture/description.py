@@ -8,6 +8,7 @@ from itertools import product
 
 from diagrams.picture.effects import Effect, Incident
 from diagrams.picture.model import ARRAYS, Cluster, Member, Service, Site, Topology, Witness
+from diagrams.picture.overview_plan import RECEIVED
 from diagrams.picture.paging import Overview, Page
 from diagrams.picture.picture import Picture
 from diagrams.picture.rows import Band
@@ -146,8 +147,8 @@ def _overview(words: Describer, page: Overview) -> Iterator[str]:
             for target, count in topology.copies_from(site.name).items()
         ]
         yield words.line(words.aside(site.name, site.role[:1]), details)
-    for flow in (flow for block in page.blocks for flow in block.flows):
-        for service in flow.services:
+    for cell in (it for block in page.blocks for it in block.cells if it.kind == RECEIVED):
+        for service in cell.services:
             if service.kind == "replica" or service.place:
                 yield words.line(
                     service.title[0], [words.copy(replace(service, copy=service.outward))]

@@ -81,11 +81,8 @@ class Layout:
     corridor: Rect | None
     aside: Rect | None
     outside: Rect | None
-
-    @property
-    def joins_arrays(self) -> bool:
-        """Whether the arrays of two sites face each other across the corridor."""
-        return all(frame.faces and not frame.site.stretched for frame in self.frames)
+    joins_arrays: bool = False
+    """Whether the arrays of the two sites replicate across the corridor."""
 
     def columns(self, cluster: str) -> list[Column]:
         """The columns of a cluster, in both locations."""
@@ -141,7 +138,9 @@ def layout(topology: Topology, page: Page) -> Layout:
     bottom, left, frames = floor + _STORAGE, float(MARGIN), []
     if all(_has_drives_only(topology, place[2], place[1]) for place in places):
         floor = bottom - _DRIVES
-    joined = _joins_arrays(page, [site for site, _ in sides])
+    joined = any(
+        topology.joins_arrays(it) for band in page.bands if band.received for it in band.services
+    ) and all(any(it.clusters for it in site.parts(PartKind.ARRAY)) for site, _ in sides)
     for (site, location, clusters, side), stack, wide, gap in zip(
         places, stacks, widths, [*gaps, 0], strict=True
     ):
@@ -162,17 +161,7 @@ def layout(topology: Topology, page: Page) -> Layout:
         Rect(MARGIN, bottom + 14, WIDTH - 2 * MARGIN, _OUTSIDE - 4)
         if page.rows < MAX_ROWS
         else None,
-    )
-
-
-def _joins_arrays(page: Page, sites: Sequence[Site]) -> bool:
-    """Whether the arrays of two sites replicate, and nothing else stands between them."""
-    copies = (copy for band in page.bands if band.received for copy in band.copies)
-    return (
-        any(copy.by_arrays for copy in copies)
-        and all(side[0].storage in ARRAYS for side in (page.left, page.right))
-        and not any(site.stretched for site in sites)
-        and all(any(it.clusters for it in site.parts(PartKind.ARRAY)) for site in sites)
+        joined,
     )
 
 

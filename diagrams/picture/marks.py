@@ -93,6 +93,11 @@ def pill_width(verdict: Verdict, room: float) -> float:
     return _pill_words(verdict, room)[2]
 
 
+def least_pill_width(verdict: Verdict) -> float:
+    """The room in which a pill still has words."""
+    return 45 + min(width_of(form, SIZE, bold=True) for form in verdict.achieved)
+
+
 def pill(canvas: Canvas, verdict: Verdict, right: Point, room: float, name: str = "") -> float:
     """Achieved against required, ending at a point; returns its width."""
     achieved, required, width = _pill_words(verdict, room)

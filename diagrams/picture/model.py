@@ -114,6 +114,12 @@ class Service:
         return self.kind in GROUPS
 
     @property
+    def replicates(self) -> bool:
+        """Whether its members send each other their data; a farm or pool only shares the load."""
+        shares_load = any(part.deployment in ("farm", "pool") for part in self.parts)
+        return self.kind in ("database", "mail", "directory", "servers") and not shares_load
+
+    @property
     def machines(self) -> int:
         """The machines that it runs on its own cluster."""
         return len(self.members) + (self.witness is not None and self.witness.place == "hosts")
@@ -147,6 +153,8 @@ class Cluster:
     file_server: str = ""
     one_way: bool = False
     """Whether its second location only gets an asynchronous copy of the first one's volumes."""
+    mirrored: bool = False
+    """Whether both its locations have its volumes."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -242,6 +250,20 @@ class Topology:
             site, place = (second, first) if first.place else (first, second)
             return site.azure_line if place.place == "azure" else None
         return self.lines.get(frozenset((first.name, second.name)))
+
+    def is_copied_on_site(self, service: Service) -> bool:
+        """Whether another host, member or building of its site has a copy of a service."""
+        is_mirrored = self.clusters[service.cluster].mirrored
+        among_members = service.replicates and service.members[1:]
+        return bool(service.local_copies or among_members or is_mirrored)
+
+    def joins_arrays(self, service: Service) -> bool:
+        """Whether its copy goes from the array of its site to that of another."""
+        copy = service.outward
+        if copy is None or not copy.by_arrays:
+            return False
+        ends = (self.clusters[name] for name in (service.cluster, copy.cluster))
+        return all(cluster.storage in ARRAYS for cluster in ends)
 
     def recovers_by_copy(self, service: Service) -> bool:
         """Not so the replica of a controller: one that runs at another site takes over first."""

@@ -16,6 +16,7 @@ from diagrams.canvas import (
     MUTED,
     NAVY,
     PALE,
+    PINK,
     RED,
     SIZE,
     STEEL,
@@ -39,7 +40,7 @@ from diagrams.picture.model import (
     state_of,
     workloads_of,
 )
-from diagrams.picture.overview_cards import Card
+from diagrams.picture.overview_cards import Card, Flow
 from diagrams.picture.overview_layout import (
     GAP,
     NOTE_INDENT,
@@ -51,11 +52,11 @@ from diagrams.picture.overview_notes import HEADING_LINE, PILL_LINE, Note, notes
 from diagrams.picture.overview_plan import AMONG, DIRECTORY, OWN, RECEIVED, Cell, Overview
 from diagrams.picture.overview_stacks import band_title, shortage_of
 from diagrams.picture.verdicts import EXEMPT, MISSED, Verdict, Verdicts
-from diagrams.picture.words import texts
+from diagrams.picture.words import texts, without_remote_copy
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.blueprint.parts import PartKind
 
-_MAX_HOSTS, _TWO_LINES = 4, 104
+_MAX_HOSTS, _TWO_LINES, _ARRAY = 4, 104, "array"
 
 
 def draw_overview(
@@ -119,11 +120,16 @@ class _Drawing:
     def texts(self, key: str, /, **values: object) -> Texts:
         return texts(key, self.language, **values)
 
-    def key(self, card: Card, row: int | None = None) -> Key:
+    def key(self, card: Card, row: int | str | None = None) -> Key:
         return "card", self.number, [*self.rects].index(card), row
 
     def row(self, card: Card, row: int) -> Rect:
         return self.layout.row(self.rects[card], row)
+
+    def array(self, card: Card) -> Rect:
+        """The place of its storage."""
+        rect = self.rects[card]
+        return Rect(rect.left + 12, rect.bottom - self.layout.foot - 3, rect.width - 24, 31)
 
     def gap(self, card: Card) -> Rect:
         """Between a card and the hub."""
@@ -142,6 +148,8 @@ class _Drawing:
             return
         top = gap.top + (44 if self.compact else 56)
         height = self.row(card, max(rows)).bottom + 4 - top if rows else 1
+        if card in self.block.by_arrays:
+            height = self.array(card).bottom + 20 - top
         with self.canvas.part("line", self.name(card)):
             self.canvas.box(Rect(gap.left + 6, top, GAP - 12, height), CORRIDOR_FILL)
             if not (known := [line for line in lines if line]):
@@ -287,6 +295,9 @@ class _Drawing:
             title = self.texts("storage.mixed")
         sizes = {own.array or own.clusters[0].storage_note[1:] for own in card.sites}
         size = sizes.pop() if len(sizes) == 1 and (site.array or not site.clusters[1:]) else ()
+        if card in self.block.by_arrays or (card is self.block.hub and self.block.by_arrays):
+            canvas.box(self.array(card), WHITE, PINK[0], 1.5, key=self.key(card, _ARRAY))
+            x, room = x + 6, room - 12
         if size and not fitting([f"{title[0]}  {size[-1]}"], room - 48, bold=True):
             title = title[-1:]
         for across in (9, 29):
@@ -325,10 +336,14 @@ class _Drawing:
             if cell.kind == RECEIVED and len(homes) > 1:
                 title = self.texts("received.of", sites=self.texts("sites", count=len(homes))[0])
             elif cell.kind == AMONG:
-                title = self.texts("copied-among")
+                targets = {self.topology.target_site(service) for service in cell.services}
+                is_among = targets <= {site.name for site in cell.card.sites}
+                title = self.texts("copied-among" if is_among else "copied-elsewhere")
+            elif cell.kind == OWN and all(service.local_copies for service in cell.services):
+                note = copy_words([it.copy for it in cell.services if it.copy], self.language)[0]
             elif cell.kind == OWN and len({service.method for service in cell.services}) == 1:
                 note = cell.services[0].method * (cell.services[0].kind != "unprotected")
-        room = rect.width - 54
+        room, verdict = rect.width - 54, self._verdict(cell)
         lines = wrapped(title[0], room / 1.08, SIZE)
         if len(lines) != 2 or rect.height < _TWO_LINES:
             lines = []
@@ -342,10 +357,13 @@ class _Drawing:
                 canvas.text((rect.left + 44, top + 28 * number), room, line, bold=True)
             if not lines:
                 canvas.text((rect.left + 44, top), room, title, bold=True, tail=note)
-            width = max(110, width_of(fitting(label, 180), SIZE) + 24)
+            # the chip takes a shorter label before the pill loses its words
+            least = marks.least_pill_width(verdict) if verdict else 0
+            shown = fitting(label, min(180, rect.width - 50 - least)) or fitting(label, 180)
+            width = max(110, width_of(shown, SIZE) + 24)
             marks.chip(canvas, Rect(rect.left + 12, y - 14, width, 28), label, colours[0], state)
         self.shown.add(state)
-        if verdict := self._verdict(cell):
+        if verdict:
             self.shown.add(verdict.mark)
             marks.pill(canvas, verdict, (rect.right - 8, y), rect.width - width - 26)
 
@@ -379,28 +397,55 @@ class _Drawing:
             return self.verdicts.of(rows, with_event=True)
         if self.verdicts.rows(names, Event.SITE):
             return self.verdicts.of_all(names, Event.SITE)
-        return Verdict(EXEMPT, self.texts("not-copied"))
+        return Verdict(EXEMPT, without_remote_copy(self.topology, cell.services))
 
     def arrows(self) -> None:
-        for flow in self.block.flows:
-            source, target = self.row(flow.source, flow.row), self.row(flow.target, flow.row)
-            xs = (
-                (source.right, target.left)
-                if source.left < target.left
-                else (source.left, target.right)
+        for card, _, _ in self.block.sides:
+            flows = [flow for flow in self.block.flows if card in (flow.source, flow.target)]
+            lane, joins = self.gap(card), self.topology.joins_arrays
+            mirrored = [it for it in flows if card in self.block.by_arrays and it.services]
+            left_to_arrays = [flow for flow in mirrored if all(map(joins, flow.services))]
+            for flow in flows:
+                if flow in left_to_arrays:
+                    at = lane.centre[0], self.row(card, flow.row).centre[1]
+                    words = self.texts("copy.by-arrays")
+                    self.canvas.text(at, lane.width - 14, words, PINK[0], align="centre")
+                else:
+                    self._arrow(flow, flow.row, lane, _copied(flow))
+            if senders := [flow for flow in mirrored if any(map(joins, flow.services))]:
+                services = tuple(it for flow in senders for it in flow.services if joins(it))
+                both_ways = len({flow.source for flow in senders}) > 1
+                count = sum(map(_copied, left_to_arrays))
+                self._arrow(replace(senders[0], services=services), _ARRAY, lane, count, both_ways)
+
+    def _arrow(
+        self, flow: Flow, row: int | str, lane: Rect, count: int, both_ways: bool = False
+    ) -> None:
+        """Between the bands of a row, or between the arrays."""
+        source, target = (
+            self.row(card, row) if isinstance(row, int) else self.array(card)
+            for card in (flow.source, flow.target)
+        )
+        xs = (
+            (source.right, target.left)
+            if source.left < target.left
+            else (source.left, target.right)
+        )
+        way = (xs[0], source.centre[1]), (xs[1], source.centre[1])
+        copies = [service.outward for service in flow.services if service.outward]
+        words = self.texts("copy.ad-domain-controller"), self.texts("copy.asynchronous")
+        ink, solid = BLUE[0], bool(copies) and all(copy.synchronous for copy in copies)
+        if copies:
+            words = copy_words(copies, self.language)
+            ink = PINK[0] if row == _ARRAY else marks.look(flow.services, copied=True)[0][0]
+        self.shown.add("sync" if solid else "copy")
+        ends = self.key(flow.source, row), self.key(flow.target, row)
+        mutual = both_ways or all(copy.mutual for copy in copies)
+        with self.canvas.part("copy", self.name(flow.source), count):
+            marks.copy_arrow(
+                self.canvas, way, ends, words, ink, solid=solid, mutual=mutual, lane=lane
             )
-            way = (xs[0], source.centre[1]), (xs[1], source.centre[1])
-            copies = [service.outward for service in flow.services if service.outward]
-            words = self.texts("copy.ad-domain-controller"), self.texts("copy.asynchronous")
-            ink, solid = BLUE[0], bool(copies) and all(copy.synchronous for copy in copies)
-            if copies:
-                words = copy_words(copies, self.language)
-                ink = marks.look(flow.services, copied=True)[0][0]
-            self.shown.add("sync" if solid else "copy")
-            ends = self.key(flow.source, flow.row), self.key(flow.target, flow.row)
-            lane = self.gap(flow.target if flow.source is self.block.hub else flow.source)
-            count, mutual = sum(len(it.members) for it in copies), all(it.mutual for it in copies)
-            with self.canvas.part("copy", self.name(flow.source), count):
-                marks.copy_arrow(
-                    self.canvas, way, ends, words, ink, solid=solid, mutual=mutual, lane=lane
-                )
+
+
+def _copied(flow: Flow) -> int:
+    return sum(len(service.outward.members) for service in flow.services if service.outward)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
 
@@ -15,7 +15,10 @@ _MAX_METHODS = 4
 
 
 class Stacking(Enum):
-    """What the sites of a stack share. One that misses a requirement never joins others."""
+    """What the sites of a stack share.
+
+    The head office joins no stack, and a site that misses a requirement none of those that do not.
+    """
 
     EQUIPMENT = auto()
     METHODS = auto()
@@ -70,7 +73,7 @@ def stacks(topology: Topology, stacking: Stacking) -> list[list[Site]]:
             if target is not topology.site_of(service.cluster):
                 targets[id(target)] = target
     alike: dict[object, list[Site]] = {}
-    head = _head_office(topology, own) if stacking is not Stacking.STATUS else ""
+    head = head_office(topology)
     for name, site in topology.sites.items():
         key = _likeness(topology, site, own[name], stacking, receives=id(site) in targets)
         alike.setdefault((key, name == head), []).append(site)
@@ -139,10 +142,17 @@ def _services_by_site(topology: Topology) -> dict[str, list[Service]]:
     return own
 
 
-def _head_office(topology: Topology, own: Mapping[str, Sequence[Service]]) -> str:
-    """The one site with most lines, or else with most machines; empty if none stands out."""
+def head_office(topology: Topology) -> str:
+    """The main site that the lines lead to, else the largest; empty if none stands out."""
     lines = Counter(name for ends in topology.lines for name in ends)
-    weights = {name: (lines[name], sum(it.machines for it in own[name])) for name in own}
+    own = _services_by_site(topology)
+    names = [name for name in own if topology.blueprint.sites[name].role == "main"]
+    second = sum(sorted(lines[name] for name in names)[-2:-1])
+    of_hub = max(len(own) / 2, 2 * second)
+    weights = {
+        name: (lines[name] >= of_hub, sum(it.machines for it in own[name]), lines[name])
+        for name in names
+    }
     most = max(weights.values(), default=None)
     heaviest = [name for name, weight in weights.items() if weight == most]
     return heaviest[0] if len(heaviest) == 1 else ""

@@ -71,7 +71,7 @@ def _cards(
     page: Overview, layout: OverviewLayout, width: float
 ) -> Iterator[tuple[tuple[int, Card], Rect]]:
     for number, block in enumerate(page.blocks):
-        places = block.places
+        places, ends = block.places, dict[Card, int]()
         for card, side, first in places:
             end = block.end_of(card, first)
             is_last = all(row <= first for _, at, row in places if at == side)
@@ -79,8 +79,12 @@ def _cards(
                 is_last and end + 1 == block.end and min(block.rows(card), default=first) == first
             ):  # nearly equal cards are made equal
                 end += 1
+            ends[card] = end
+        level = (block.hub, *block.by_arrays)  # the arrow between two arrays is straight
+        ends |= dict.fromkeys(level, max(ends[card] for card in level))
+        for card, side, first in places:
             left = MARGIN + (side - places[0][1]) * (width + GAP)
-            height = layout.head + (end - first) * layout.pitch + (layout.foot or -6)
+            height = layout.head + (ends[card] - first) * layout.pitch + (layout.foot or -6)
             yield (number, card), Rect(left, TOP + first * layout.pitch, width, height)
 
 

@@ -19,12 +19,15 @@ from diagrams.picture.overview_cards import (
     Stacking,
     cards_of,
     flows_of,
+    head_office,
     stacks,
 )
 
 LEFT, RIGHT = -1, 1
 OWN, RECEIVED, DIRECTORY, AMONG = "own", "received", "directory", "among"
 _MAX_CARDS, _MAX_EXACT_CARDS = 10, 4
+_MAX_TIGHT_ROWS = 11
+"""Compact rows that a page holds if their bands are as low as their text allows."""
 
 
 @dataclass(frozen=True)
@@ -54,7 +57,7 @@ _WAYS = (
 class Cell:
     """A band: a card's ``OWN`` services, those ``RECEIVED`` from a source, or its DIRECTORY.
 
-    ``AMONG`` are the services that the sites of a stack copy to each other.
+    ``AMONG`` are the services that the sites of a stack copy to each other, or without an arrow.
     """
 
     card: Card
@@ -74,6 +77,8 @@ class Block:
     sides: list[tuple[Card, int, int]] = field(default_factory=list)
     cells: list[Cell] = field(default_factory=list)
     flows: list[Flow] = field(default_factory=list)
+    by_arrays: list[Card] = field(default_factory=list)
+    """The cards whose array is joined to that of the hub; each is the last one of its side."""
 
     @property
     def places(self) -> list[tuple[Card, int, int]]:
@@ -125,13 +130,30 @@ def overview(topology: Topology) -> Overview:
             page = _Planner(topology, cards_of(topology, stacked, detail), detail, grid).page()
             if page.rows <= grid.rows:
                 return page
-    return page
+    if page.rows <= _MAX_TIGHT_ROWS:
+        return page
+    cards, name = cards_of(topology, stacked, Detail.ROUTES), head_office(topology)
+    head = next((card for card in cards if card.sites[0].name == name), None)
+    return _Planner(topology, cards, Detail.ROUTES, COMPACT, head).page()
 
 
 class _Planner:
-    def __init__(self, topology: Topology, cards: list[Card], detail: Detail, grid: Grid) -> None:
+    """With a ``head``, only its copies get arrows; the others have a band at either end."""
+
+    def __init__(
+        self,
+        topology: Topology,
+        cards: list[Card],
+        detail: Detail,
+        grid: Grid,
+        head: Card | None = None,
+    ) -> None:
         self.topology, self.cards, self.detail, self.grid = topology, cards, detail, grid
-        self.flows = flows_of(topology, cards, detail)
+        self.head, self.flows = head, flows_of(topology, cards, detail)
+        self.without_arrow: dict[Card, list[Service]] = {}
+        for ends in [ends for ends in self.flows if head and head not in ends]:
+            sent = (service for flow in self.flows.pop(ends) for service in flow.services)
+            self.without_arrow.setdefault(ends[1], []).extend(sent)
         self.sent = {id(it) for own in self.flows.values() for flow in own for it in flow.services}
         self.shown = set[Card]()
         self.pending: dict[Card, list[Card]] = {card: [] for card in cards}
@@ -144,7 +166,7 @@ class _Planner:
         """Blocks until every card and every route is shown, even beyond the last row."""
         received, blocks = Counter(target for _, target in self.flows), list[Block]()
         while waiting := [it for it in self.cards if self.pending[it] or it not in self.shown]:
-            hub = max(
+            hub = self.head or max(
                 waiting,
                 key=lambda it: (len(self.pending[it]), self._lines(it), received[it], it.machines),
             )
@@ -159,13 +181,18 @@ class _Planner:
 
     def _block(self, block: Block, alone: Sequence[Card]) -> Block:
         hub = block.hub
-        left = [card for card in self.pending[hub] if self._stands_left(card, hub)]
-        right = [card for card in self.pending[hub] if card not in left]
-        for card in (*left[:1], *right[:1], *left[1:], *right[1:], *alone):
+        pending = sorted(self.pending[hub], key=lambda card: self._joins_arrays(card, hub))
+        left = [card for card in pending if self._stands_left(card, hub)]
+        right = [card for card in pending if card not in left]
+        cards = [*left[:1], *right[:1], *left[1:], *right[1:], *alone]
+        if self.head:  # the tall cards first, so that one block holds them all
+            cards.sort(key=lambda card: bool(card.sites[0].place))
+        for card in cards:
             sides = [LEFT, RIGHT] if card in left else [RIGHT, LEFT]
             if card in alone:
                 sides.sort(key=[side for _, side, _ in block.sides].count)
-            trials = (self._with(block, card, side) for side in sides)
+            closed = {side for other, side, _ in block.sides if other in block.by_arrays}
+            trials = (self._with(block, card, side) for side in sides if side not in closed)
             trial = next((it for it in trials if not block.sides or self._fits(it)), None)
             if trial:
                 block = trial
@@ -175,6 +202,12 @@ class _Planner:
         block.cells += self._own_cells(block, hub, block.first)
         self.shown.add(hub)
         return block
+
+    def _joins_arrays(self, card: Card, hub: Card) -> bool:
+        """Compact cards show no arrays."""
+        flows = (*self.flows.get((card, hub), ()), *self.flows.get((hub, card), ()))
+        services = (service for flow in flows for service in flow.services)
+        return not self.grid.compact and any(map(self.topology.joins_arrays, services))
 
     def _stands_left(self, card: Card, hub: Card) -> bool:
         """A sender does; of two that copy to each other, the main or the larger one."""
@@ -192,7 +225,8 @@ class _Planner:
         ends = (before.end_of(other, row) for other, at, row in before.sides if at == side)
         first = max((end + self.grid.between for end in ends), default=before.first)
         sides = [*before.sides, (card, side, first)]
-        block = Block(hub, before.first, sides, [*before.cells], [*before.flows])
+        by_arrays = [*before.by_arrays, *[card] * self._joins_arrays(card, hub)]
+        block = Block(hub, before.first, sides, [*before.cells], [*before.flows], by_arrays)
         links = [*self.flows.get((card, hub), ()), *self.flows.get((hub, card), ())]
         if self._share_directory(card, hub):
             links.insert(0, Flow(card, hub, of_directory=True))
@@ -223,8 +257,10 @@ class _Planner:
         apart = self.detail is Detail.SYSTEMS and not card.sites[1:]
         for service in card.services:
             if id(service) not in self.sent:
-                kind = AMONG if self.topology.target_site(service) else OWN
+                kind = AMONG if service.place or self.topology.target_site(service) else OWN
                 rest.setdefault((kind, id(service) * apart), []).append(service)
+        if card in self.without_arrow:
+            rest[RECEIVED, 0] = self.without_arrow[card]
         rows = _free_rows(block, first, card)
         return [Cell(card, next(rows), kind, tuple(own)) for (kind, _), own in rest.items()]
 

@@ -111,6 +111,7 @@ def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> C
         _owned_hosts(blueprint, cluster),
         storage.file_server,
         cluster.stretched and "asynchronous" in storage.replication,
+        cluster.stretched and bool(storage.replication or cluster.campus),
     )
 
 

@@ -277,6 +277,9 @@ received.of.2: {en: "Copies", ja: "複製"}
 sent-on: {en: "sent on to {site}", ja: "{site}へ拡張複製"}
 sent-on.2: {en: "sent on", ja: "拡張複製あり"}
 not-copied: {en: "not copied", ja: "複製なし"}
+not-copied.remotely: {en: "no remote copy", ja: "遠隔の複製なし"}
+copied-on-site: {en: "copied on site only", ja: "複製はサイト内のみ"}
+copied-on-site.2: {en: "on-site copy", ja: "サイト内複製"}
 controllers: {en: "{count} controllers", ja: "DC {count} 台"}
 controllers.one: {en: "1 controller", ja: "DC 1 台"}
 received.off: {en: off until started by hand, ja: 停止中、障害時に手動で起動}
@@ -325,6 +328,7 @@ copy.synchronous.2: {en: "sync", ja: "同期"}
 copy.asynchronous.2: {en: "async", ja: "非同期"}
 copy.mixed: {en: "various intervals", ja: "間隔は各種"}
 copy.interrupted: {en: "interrupted", ja: "中断"}
+copy.interrupted.2: {en: "halted", ja: "中断"}
 copy.asynchronous: {en: asynchronous, ja: 非同期}
 
 legend.running: {en: running, ja: 稼働}
@@ -420,6 +424,7 @@ sites.or: {en: "{names} or {last}", ja: "{names}、{last}のいずれか"}
 sites.one-of: {en: "one of the {count} sites", ja: "{count} サイトのうち 1 つ"}
 sites.one-like: {en: "one of {count} sites like {name}", ja: "{name}など {count} サイトのうち 1 つ"}
 copied-among: {en: Copied among these sites, ja: これらのサイト間で複製}
+copied-elsewhere: {en: Copied elsewhere, ja: ほかの場所へ複製}
 no-machines: {en: No machines, ja: 仮想マシンなし}
 no-other-machines: {en: No other machines, ja: ほかの仮想マシンなし}
 each-site: {en: "figures for each", ja: "数値は各サイト"}

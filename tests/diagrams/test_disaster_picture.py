@@ -5,14 +5,16 @@ from functools import cache
 
 import pytest
 
-from diagrams.canvas import Canvas, Line, Text
+from diagrams.canvas import Canvas, Line, Shape, Text
 from diagrams.picture.bands import draw_bands
 from diagrams.picture.layout import layout
+from diagrams.picture.overview_cards import head_office
 from diagrams.picture.overview_stacks import band_title
 from diagrams.picture.paging import Overview
 from diagrams.picture.picture import Picture
 from diagrams.picture.scene import Scene
 from diagrams.picture.verdicts import Verdicts, longest, time_text
+from diagrams.picture.words import without_remote_copy
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.required_failures import shown_failures
 from knowledge.estate.blueprint.model import Event
@@ -21,6 +23,7 @@ from tests.support.picture_checks import (
     assessed,
     check,
     check_geometry,
+    inside,
     outline,
     parts,
     words,
@@ -225,7 +228,8 @@ def check_overview(text):
     )
     hosts = sum(cluster.hosts for cluster in blueprint.clusters.values())
     assert sum(card.count for card in parts(canvas, "site")) == hosts
-    among = [it for it in parts(canvas, "band") if "Copied among these sites" in words_of(it)]
+    titles = {"Copied among these sites", "Copied elsewhere"}
+    among = [it for it in parts(canvas, "band") if titles.intersection(words_of(it))]
     copied = sum(part.count for part in parts(canvas, "copy") + among)
     assert copied == sum(bool(it.copy or it.offsite) for it in blueprint.workloads.values())
     return canvas
@@ -242,10 +246,29 @@ def test_the_overview_holds_every_kind_of_route_between_met_and_missed_sites():
     check_overview(copying(6, routes, strict=(0, 1)))
 
 
+def with_head_office(design):
+    return design + (f"\n- {{name: Office, site: S0, product: other, instances: 9, {SIZE}}}")
+
+
+def test_the_head_office_stands_apart_where_everything_copies_to_everything():
+    targets = (*range(5), "azure", "backup")
+    routes = [(source, target) for source in range(5) for target in targets if source != target]
+    canvas = check_overview(with_head_office(copying(5, routes, strict=(1, 2))))
+    assert sorted(card.name for card in parts(canvas, "site")) == ["2 sites", "2 sites", "S0"]
+    # 5 sites x 6 copies, each counted where it runs and where it is kept, but for 2 x 2 in a stack
+    assert sum(band.count for band in parts(canvas, "band")) == 9 + 2 * 30 - 4
+
+
+def test_a_recovery_site_with_most_lines_is_not_the_head_office():
+    design = copying(4, [(0, 3), (1, 3), (2, 3)]).replace("name: S3,", "name: S3, role: dr,")
+    assert head_office(Picture(assessed(with_head_office(design)), "en").topology) == "S0"
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_fifty_sites_fit_on_one_overview(seed):
-    check_overview(random_copying(seed, 50) if seed else branches(50))
+    canvas = check_overview(with_head_office(random_copying(seed, 50)) if seed else branches(50))
+    assert ("S0" if seed else "Hub") in [card.name for card in parts(canvas, "site")]
 
 
 def test_of_sites_that_copy_to_each_other_the_main_one_stands_left():
@@ -424,19 +447,40 @@ def test_the_loss_of_data_is_that_of_the_system_which_it_names():
     assert time_text(losses["Claims"], "en") in words(canvas, "status")[-1]
 
 
-def test_array_replication_joins_the_arrays():
-    design = TWO_ARRAYS + (
+@pytest.mark.parametrize(
+    ("others", "pill"),
+    [((), "on-site copy"), (("name: Print, site: Exeter",), "no remote copy")],
+)
+def test_a_replica_on_another_host_is_a_copy(others, pill):
+    tills = "name: Tills, site: Exeter, wishes: {second_copy: hyper-v-replica}"
+    model = Picture(assessed(depots(tills, "name: Mail, site: Bristol", *others)), "en")
+    assert without_remote_copy(model.topology, model.topology.services_at("Exeter"))[-1] == pill
+    assert words(model.canvas(0), "status").count("not copied") == 1 + len(others)
+
+
+BUILDINGS = "witness: {two_places: yes, azure: yes}, places: {replication: array}, host_count: 4"
+
+
+@pytest.mark.parametrize("hosts", ["host_count: 3", BUILDINGS])
+def test_array_replication_joins_the_arrays(hosts):
+    sites = TWO_ARRAYS.replace("links:", "- {name: C, host_release: 2025, host_count: 1}\nlinks:")
+    design = sites.replace("host_count: 3", hosts) + (
         f"- {{name: ERP, site: A, product: other, instances: 3, {SIZE}, survive: {{site: yes}},"
         " second_copy: {site: B}, disaster: {loss: 1 h}, wishes: {second_copy: array-replication}}"
     )
     drawn = Picture(assessed(design), "en")
     check(drawn.assessment, failures=2)
-    canvas = drawn.canvas(0)
-    (arrow,) = (it for it in parts(canvas, "copy") if "Array replication" in words_of(it))
-    line = next(it for it in arrow.elements if isinstance(it, Line))
-    source, target = map(outline, parts(canvas, "storage"))
-    assert [x for x, _ in line.points] == [source.right, target.left]
-    assert source.top < line.points[0][1] < source.bottom
+    for canvas in map(drawn.canvas, (0, 1)):
+        (arrow,) = (it for it in parts(canvas, "copy") if "Array replication" in words_of(it))
+        line = next(it for it in arrow.elements if isinstance(it, Line))
+        elements = [element for part in canvas.parts for element in part.elements]
+        boxes = {it.key: it.rect for it in elements if isinstance(it, Shape)}
+        source, target = (boxes[end] for end in line.ends)
+        assert [x for x, _ in line.points] == [source.right, target.left]
+        for box in (source, target):
+            assert box.top < line.points[0][1] < box.bottom
+            label = next(it for it in elements if isinstance(it, Text) and inside(it.rect, box))
+            assert label.text in ("FC array", "Fibre Channel storage")
 
 
 @pytest.mark.parametrize("language", ["en", "ja"])
