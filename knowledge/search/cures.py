@@ -12,7 +12,7 @@ from math import inf
 from knowledge.advice import Advice, Noted
 from knowledge.estate.assessment.denials import is_denied
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.capacity.failures import Span
 from knowledge.estate.planning.workloads import limit_question
@@ -26,7 +26,7 @@ from knowledge.tables.worthwhile_answers import is_ruled_out
 from knowledge.terms import ReasonStatus, Severity
 
 MAX_TRIALS, MAX_LARGE_TRIALS = 10, 3
-"""Changed designs that are assessed for one row; the second for the whole of a large design."""
+"""Changed designs that are assessed for one row; the second for more than one workload of a large one."""
 _MAX_KEPT = 4
 _EFFORT = {
     **dict.fromkeys(("offsite.backup", "offsite.azure"), 6),
@@ -82,6 +82,9 @@ def _cure(advice: Advice, row: Row) -> Cure | None:
     elif changes and _concerns_one_workload(row, changes):
         part = advise(excerpt(advice, row.workload), advice.as_of, advice)
         cures = _search(part, row, MAX_TRIALS)
+    elif changes and row.workload and row.measure is Measure.SUPPORT:
+        sample = advice.once(f"sample of {row.cluster}", partial(_sample, advice, row.cluster))
+        cures = _search(sample, row, MAX_LARGE_TRIALS)
     elif changes:
         cures = _search(advice, row, MAX_LARGE_TRIALS)
     if all(cure.concedes for cure in cures):
@@ -89,6 +92,24 @@ def _cure(advice: Advice, row: Row) -> Cure | None:
     if not cures and (limit := achievable_limit(row)):
         return _concession(advice, row, limit)
     return min(cures, key=_distance, default=None)
+
+
+def _sample(advice: Advice, cluster: str) -> Advice:
+    """A cluster's unsupported workloads, and one of each kind that another platform may harm."""
+    assessment = assessment_of(advice)
+    names = {
+        row.workload
+        for row in assessment.rows
+        if (row.cluster, row.measure) == (cluster, Measure.SUPPORT) and row.status in MISSED
+    }
+    kinds: dict[Hashable, str] = {}
+    for machine in assessment.blueprint.machines_on(cluster):
+        workload = assessment.blueprint.workloads[machine.workload]
+        copy = workload.copy and (workload.copy.kind, workload.copy.source, workload.copy.target)
+        for kind in (machine.guest_system, workload.direct_storage, copy):
+            if kind not in kinds or workload.name in names:
+                kinds[kind] = workload.name
+    return advise(excerpt(advice, *names, *kinds.values()), advice.as_of, advice)
 
 
 def _concession(advice: Advice, row: Row, limit: int) -> Cure:

@@ -74,6 +74,7 @@ def _remedies(assessment: Assessment, row: Row) -> Iterator[Changes]:
     if row.measure in _SIZES:
         yield from _sizes(assessment, blueprint.clusters[row.cluster], row)
     elif row.measure is Measure.SUPPORT:
+        yield from _common_release(assessment, row)
         yield from _support(blueprint, row)
     elif row.event is Event.ISOLATION:
         yield from _isolation(blueprint, row)
@@ -209,16 +210,30 @@ def _room(assessment: Assessment, workload: Workload, *, line: bool) -> Iterator
         yield changes
 
 
+def _common_release(assessment: Assessment, row: Row) -> Iterator[Changes]:
+    """The one release that serves all machines of a cluster, if this row asks for an older one."""
+    own = _release_needed(row)
+    if not own:
+        return
+    missed = (other for other in assessment.rows if other.cluster == row.cluster)
+    needed = filter(None, (_release_needed(other) for other in missed if other.status in MISSED))
+    if (newest := max(needed, key=order, default=own)) != own:
+        yield _site(assessment.blueprint.clusters[row.cluster], "host_release", newest)
+
+
+def _release_needed(row: Row) -> str:
+    if row.reason in ("guest-too-new", "guest-unconfirmed"):
+        return str(dict(row.values).get("needed", ""))
+    return HOST_RELEASES[-1] if row.reason == "gpu-needs-release" else ""
+
+
 def _support(blueprint: Blueprint, row: Row) -> Iterator[Changes]:
     cluster, values = blueprint.clusters[row.cluster], dict(row.values)
     needed, database = values.get("needed", 0), str(values.get("name", ""))
     simple = {
-        "guest-too-new": _site(cluster, "host_release", needed),
-        "guest-unconfirmed": _site(cluster, "host_release", needed),
         "too-few-hosts": _site(cluster, "host_count", needed),
         "too-few-drives": _site(cluster, "s2d.drives", needed),
         "machine-too-large": _site(cluster, "host_memory", needed),
-        "gpu-needs-release": _site(cluster, "host_release", HOST_RELEASES[-1]),
         "gpu-needs-datacenter": _site(cluster, "host_edition", "datacenter"),
         "edition-too-small": _workload(row.workload, "sql_edition", "enterprise"),
         "edition-without-copies": _workload(row.workload, "sql_edition", "standard"),
@@ -240,6 +255,8 @@ def _support(blueprint: Blueprint, row: Row) -> Iterator[Changes]:
     }
     if row.reason in simple:
         yield simple[row.reason]
+    elif release := _release_needed(row):
+        yield _site(cluster, "host_release", release)
     elif row.reason == "machine-too-wide":
         yield _site(cluster, "host_cores", _orderable_cores(cores_to_start(int(needed))))
     elif row.reason == "no-controller-at-site":

@@ -59,9 +59,9 @@ def is_small(advice: Advice) -> bool:
     return len(workloads) <= MAX_WHOLE_WORKLOADS and machines <= MAX_WHOLE_MACHINES
 
 
-def excerpt(advice: Advice, workload: str) -> Design:
-    """The design reduced to one workload and its providers."""
-    blueprint, needed = blueprint_of(advice), {workload}
+def excerpt(advice: Advice, *workloads: str) -> Design:
+    """The design reduced to some workloads and their providers."""
+    blueprint, needed = blueprint_of(advice), set(workloads)
     # without them, the others at their sites would be suspected of holding those disks
     holders = filter(holds_iscsi_disks, advice.design.workloads)
     needed.update({holder.answers.get("site"): holder.name for holder in holders}.values())

@@ -15,14 +15,15 @@ from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.workloads import limit_question
+from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.explain.causes import ONLY_ISCSI, causes, is_not_offered, missing_cluster
 from knowledge.reasoning.explain.obstacles import Obstacle, may_be_in_force, obstacles
 from knowledge.reasoning.resolved_answers import answers_of, other_site
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
-from knowledge.search.changes import Point
+from knowledge.search.changes import Point, changed
 from knowledge.search.remedies import achievable_limit
-from knowledge.search.trials import Progress, advice_after, is_small
+from knowledge.search.trials import Progress, advice_after, excerpt, is_small
 from knowledge.search.what_if.analysis import inquiries
 from knowledge.search.what_if.search import ANY_OPTION, Lift, SearchResult
 from knowledge.terms import BARRING, ReasonStatus, Verdict
@@ -298,9 +299,7 @@ def _causes_if_offered(advice: Advice, decision: DecisionTaken, option: Option) 
         return reasons
     entity, _, name = gaps[0].entity.partition(":")
     point = Point(entity, (name,), gaps[0].question)
-    work = partial(advice_after, advice, [(point, "yes")])
-    # many workloads may lack the same thing of their site, and each trial judges all of them
-    trial = advice.once(f"offered {point}", work) if entity == "site" else work()
+    trial = _with_offer(advice, point, decision, option)
     offered = trial.decision(decision.topic, decision.name).option(option.id)
     if offered.high not in BARRING:
         return reasons
@@ -308,6 +307,36 @@ def _causes_if_offered(advice: Advice, decision: DecisionTaken, option: Option) 
         replace(cause, facts=tuple(fact for fact in cause.facts if fact.field != gaps[0].field))
         for cause in causes(trial, offered)
     ]
+
+
+def _with_offer(advice: Advice, point: Point, decision: DecisionTaken, option: Option) -> Advice:
+    """The advice with a prerequisite; of a large design, on those who are refused the option."""
+    whole = partial(advice_after, advice, [(point, "yes")])
+    if point.entity != "site":
+        return whole()
+    if decision.subject == "workload" and not is_small(advice):
+        workloads = blueprint_of(advice).workloads
+        names = {decision.name} | {
+            obstacle.name
+            for obstacle in obstacles(advice)
+            if obstacle.option == option.id
+            and obstacle.name in workloads
+            and workloads[obstacle.name].site == workloads[decision.name].site
+        }
+        key = f"offered {point} to {sorted(names)}"
+        trial = advice.once(key, partial(_on_excerpt, advice, names, point))
+        # the workloads that were left out may be why a site has a cluster
+        sites = {workloads[decision.name].site, other_site(answers_of(advice), decision.name)}
+        if all(
+            trial.decision(topic, site).racing == advice.decision(topic, site).racing
+            for topic, site in product(("platform", "host_storage"), filter(None, sites))
+        ):
+            return trial
+    return advice.once(f"offered {point}", whole)
+
+
+def _on_excerpt(advice: Advice, names: set[str], point: Point) -> Advice:
+    return advise(changed(excerpt(advice, *names), [(point, "yes")]), advice.as_of, advice)
 
 
 def _explained(advice: Advice, reasons: list[Reason], language: str) -> str:
