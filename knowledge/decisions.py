@@ -82,6 +82,7 @@ def pair(guest_layer: str, host_layer: str) -> str:
 
 
 @cache
+@cache
 def layer_of(topic: str, pair_option: str) -> str:
     """The layer option of a pair for a topic: ``guest_layer`` or ``host_layer``."""
     return pair_option.split("+")[("guest_layer", "host_layer").index(topic)]

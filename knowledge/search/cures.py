@@ -26,7 +26,7 @@ from knowledge.tables.worthwhile_answers import is_ruled_out
 from knowledge.terms import ReasonStatus, Severity
 
 MAX_TRIALS, MAX_LARGE_TRIALS = 10, 3
-"""Changed designs that are assessed for one row; the second for more than one workload of a large one."""
+"""Changed designs that are assessed for one row; the second for many workloads of a large one."""
 _MAX_KEPT = 4
 _EFFORT = {
     **dict.fromkeys(("offsite.backup", "offsite.azure"), 6),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -82,8 +82,9 @@ def joined(facts: Mapping[str, Value], guidance: Mapping[str, Guidance]) -> dict
     records of all of them.
     """
     fields: dict[str, str] = {}
+    own = _rows_on(facts["product"])
     for option in OPTIONS:
-        left = rows_left(option, facts, guidance)
+        left = _left_of(own.get(option, ()), facts, guidance)
         sayings = set() if left and matches(left[-1], facts, guidance) == "yes" else {SILENT}
         sayings |= {row.says for row in left}
         fields[field_of(option)] = sayings.pop() if len(sayings) == 1 else UNKNOWN
@@ -95,11 +96,22 @@ def rows_left(
     option: str, facts: Mapping[str, Value], guidance: Mapping[str, Guidance]
 ) -> list[SupportRow]:
     """The rows on an option that may speak of a workload, up to the first that certainly does."""
+    return _left_of(_rows_on(facts["product"]).get(option, ()), facts, guidance)
+
+
+def _rows_on(product: Value) -> dict[str, list[SupportRow]]:
+    by_option: dict[str, list[SupportRow]] = {}
+    for row in rows():
+        if product in (row.product, UNKNOWN):
+            by_option.setdefault(row.option, []).append(row)
+    return by_option
+
+
+def _left_of(
+    candidates: Iterable[SupportRow], facts: Mapping[str, Value], guidance: Mapping[str, Guidance]
+) -> list[SupportRow]:
     left: list[SupportRow] = []
-    product = facts["product"]
-    for row in [
-        row for row in rows() if row.option == option and product in (row.product, UNKNOWN)
-    ]:
+    for row in candidates:
         outcome = matches(row, facts, guidance)
         if outcome != "no":
             left.append(row)

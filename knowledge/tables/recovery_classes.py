@@ -53,10 +53,11 @@ def classes_of(
 ) -> Mapping[str, tuple[RecoveryClass, ...]]:
     """The rows on an option by case: one each, or all that unknown answers leave possible."""
     result: dict[str, tuple[RecoveryClass, ...]] = {}
+    rows = [row for row in classes() if row.option == option and row.topic == topic]
     for case in CASES:
         left: list[RecoveryClass] = []
-        for row in classes():
-            if (row.topic, row.option, row.case) != (topic, option, case):
+        for row in rows:
+            if row.case != case:
                 continue
             outcome = all_of(
                 [applies_to(guidance()[record], "own", facts) for record in row.records]

@@ -94,18 +94,16 @@ def packs_apart(machines: Sequence[Machine], hosts: int, room: int) -> bool:
 
     def attempt(ordered: Sequence[Machine], *, fullest: bool) -> bool:
         free = [room] * hosts
-        placed: Counter[tuple[str, int]] = Counter()
+        placed = {group: [0] * hosts for group in members}
         for machine in ordered:
-            group = machine.group
+            size, group, own = machine.size, machine.group, placed[machine.group]
             share = -(-members[group] // hosts) if group else len(machines)
-            taking = [
-                n for n in range(hosts) if free[n] >= machine.size and placed[group, n] < share
-            ]
+            taking = [n for n in range(hosts) if free[n] >= size and own[n] < share]
             if not taking:
                 return False
             host = (min if fullest else max)(taking, key=free.__getitem__)
-            free[host] -= machine.size
-            placed[group, host] += 1
+            free[host] -= size
+            own[host] += 1
         return True
 
     return any(

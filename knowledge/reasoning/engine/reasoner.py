@@ -15,7 +15,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cache, cached_property, lru_cache
 from inspect import signature
 from itertools import product
@@ -36,7 +36,6 @@ from knowledge.rules import (
 )
 
 SURE, MAYBE = "sure", "maybe"
-_OPPOSITE = {SURE: MAYBE, MAYBE: SURE}
 _MAX_FIRINGS = 100_000
 _SIGNATURE = signature(lambda engine: None)
 """The signature of every rule's action; experta would inspect each one."""
@@ -55,6 +54,11 @@ class Derivation:
     rule: str
     held: str
     conclusion: Conclusion
+    key: str = field(init=False, compare=False, repr=False)
+    """Equal for equal derivations, and quicker to look up."""
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "key", f"{self.rule} {self.held} {self.conclusion}")
 
 
 class _MatchedRules(int):
@@ -78,6 +82,7 @@ class Reasoner:
         guidance: Mapping[str, Guidance] | None,
         strategy: type[Strategy] = ExactStrategy,
         matcher: type[ReteMatcher] = MaskMatcher,
+        halves: tuple[str, ...] = (SURE, MAYBE),
     ) -> None:
         """With ``guidance``, the ranges of the cited records become conditions of each rule.
 
@@ -93,15 +98,18 @@ class Reasoner:
         self.masks = Masks(self.conditions.values())
         self.read = self.masks.read
         self.fields = frozenset(self.read)
-        self._strategy, self._matcher = strategy, matcher
+        self._strategy, self._matcher, self._halves = strategy, matcher, halves
         self._idle: list[_Engine] = []
         self._building = threading.Lock()
         self._remembered = lru_cache(MAX_REMEMBERED)(self._run_for)
 
     @classmethod
     def on_rete(cls, rules: Sequence[Rule]) -> Reasoner:
-        """A reasoner that matches every rule on experta's network, by its own conditions alone."""
-        return cls(rules, None, matcher=ReteMatcher)
+        """A reasoner that matches every rule on experta's network, by its own conditions alone.
+
+        It is for facts without unknown values, and so has only the sure halves.
+        """
+        return cls(rules, None, matcher=ReteMatcher, halves=(SURE,))
 
     def run(self, facts: Mapping[str, Value]) -> tuple[Derivation, ...]:
         """Everything that follows from one wide fact, in the order in which it was concluded.
@@ -161,14 +169,13 @@ class Reasoner:
     @cached_property
     def _engine_class(self) -> type[_Engine]:
         read = {pattern.kind for rule in self.rules.values() for pattern in rule.patterns}
-        halves = tuple(product(self.rules.values(), _OPPOSITE))
+        halves = tuple(product(self.rules.values(), self._halves))
 
         @cache
         def compiled(place: int) -> experta_compat.Rule:
             rule, half = halves[place]
-            return _compiled(
-                f"r{place:05d}_{half}_{rule.name}", rule, half, self.conditions[rule.name], read
-            )
+            name = f"r{place:05d}_{half}_{rule.name}"
+            return _compiled(name, rule, half, self._halves, self.conditions[rule.name], read)
 
         members: dict[str, Any] = {
             "__strategy__": self._strategy,
@@ -207,15 +214,20 @@ def _condition(test: Predicate, half: str) -> P:
 
 
 def _compiled(
-    name: str, rule: Rule, half: str, conditions: Mapping[str, Predicate], read: Collection[str]
+    name: str,
+    rule: Rule,
+    half: str,
+    halves: tuple[str, ...],
+    conditions: Mapping[str, Predicate],
+    read: Collection[str],
 ) -> experta_compat.Rule:
     """One half of a rule. What holds for sure also holds maybe.
 
     Only the kinds of conclusions that some rule reads are declared as facts.
     """
-    halves = (SURE, MAYBE) if half == SURE else (MAYBE,)
+    holding, blocking = (halves, halves[-1]) if half == SURE else ((MAYBE,), SURE)
     derivations = [
-        Derivation(rule.name, held, conclusion) for held in halves for conclusion in rule.then
+        Derivation(rule.name, held, conclusion) for held in holding for conclusion in rule.then
     ]
     declared = [derivation for derivation in derivations if derivation.conclusion.kind in read]
     chained = bool(rule.patterns)
@@ -230,12 +242,8 @@ def _compiled(
     fire.__name__ = name
     vars(fire)["__signature__"] = _SIGNATURE
     compiled: experta_compat.Rule = experta_compat.Rule(
-        SubjectFact(**{field: _condition(test, half) for field, test in conditions.items()}),
+        SubjectFact(**{key: _condition(test, half) for key, test in conditions.items()}),
         *(_fact(part, half) for part in rule.when if isinstance(part, Conclusion)),
-        *(
-            NOT(_fact(part.pattern, _OPPOSITE[half]))
-            for part in rule.when
-            if isinstance(part, Absent)
-        ),
+        *(NOT(_fact(part.pattern, blocking)) for part in rule.when if isinstance(part, Absent)),
     )(fire)
     return compiled

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Mapping
+from collections.abc import Collection, Hashable, Iterable, Mapping
 from dataclasses import dataclass, field
 from itertools import islice
 from typing import Any
@@ -81,6 +81,7 @@ class Findings:
     _standing: dict[str, list[Reason]] = field(default_factory=dict)
     _opinions: list[Reason] = field(default_factory=list)
     _places: dict[tuple[str, str], list[int]] = field(default_factory=dict)
+    _weights: dict[tuple[str, str], Weights] = field(default_factory=dict)
 
     def add(self, reason: Reason) -> None:
         """Add a reason."""
@@ -88,6 +89,7 @@ class Findings:
             about = (reason.slots.get("decision", ""), reason.slots.get("option", ""))
             self._places.setdefault(about, []).append(len(self._opinions))
             self._opinions.append(reason)
+            self._weights.pop(about, None)
         self.reasons[reason.id] = reason
         if reason.status != OVERRULED:
             self._standing.setdefault(reason.kind, []).append(reason)
@@ -124,17 +126,23 @@ class Findings:
 
         They stand in the order in which they were concluded.
         """
-        places = sorted(place for key in about for place in self._places.get(key, ()))
+        places = sorted([place for key in about for place in self._places.get(key, ())])
         return [self._opinions[place] for place in places]
 
     def weights(self, topic: str, option: str) -> Weights:
         """What speaks for and against one option."""
-        if (topic, option) not in self._places:
+        about = (topic, option)
+        if about not in self._places:
             return NO_WEIGHTS
+        if about not in self._weights:
+            self._weights[about] = self._weigh(self._places[about])
+        return self._weights[about]
+
+    def _weigh(self, places: Iterable[int]) -> Weights:
         levels: tuple[list[Verdict], list[Verdict]] = ([], [])
         missed = [_NOTHING_MISSED] * 2
         merits: tuple[set[tuple[str, ...]], set[tuple[str, ...]]] = (set(), set())
-        for place in self._places[topic, option]:
+        for place in places:
             reason = self._opinions[place]
             if reason.status == OVERRULED:
                 continue
@@ -203,8 +211,16 @@ class _PreparedRule:
         self.citations = Citations(rule, guidance)
 
 
-_Concluded = tuple[Derivation, Mapping[str, str]]
-"""A derivation with the slots of its conclusion."""
+@value_class
+class _Outline:
+    """A reason as far as it follows from the rule half that fired, whatever the subject."""
+
+    suffix: str
+    name: str
+    rule: _PreparedRule
+    sure: bool
+    conclusion: Conclusion
+    slots: Mapping[str, str]
 
 
 class StageRunner:
@@ -225,14 +241,12 @@ class StageRunner:
             name: _PreparedRule(rule, reasoner.conditions[name], guidance)
             for name, rule in reasoner.rules.items()
         }
+        self._outlines: dict[str, _Outline] = {}
 
     def run(self, subjects: Iterable[Findings]) -> None:
         """Add to each subject what the rules of this stage conclude about it."""
         for findings in subjects:
-            prefix = f"{self._stage_id}/{findings.fact.kind}:{findings.fact.name}"
-            firmest = self._firmest(self.reasoner.run(findings.fact.values))
-            for suffix in firmest:
-                self._add_reason(findings, prefix, suffix, firmest)
+            self._add_reasons(findings, self._firmest(self.reasoner.run(findings.fact.values)))
 
     def forget(self) -> None:
         """Forget all earlier runs, as when code was replaced or time is measured."""
@@ -240,58 +254,60 @@ class StageRunner:
         for rule in self._rules.values():
             rule.citations.forget()
 
-    def _firmest(self, derivations: Iterable[Derivation]) -> dict[str, _Concluded]:
-        """One derivation for each end of a reason's id: the sure one, if there is one."""
-        result: dict[str, _Concluded] = {}
+    def _firmest(self, derivations: Iterable[Derivation]) -> Collection[_Outline]:
+        """One outline for each end of a reason's id: the sure one, if there is one."""
+        result: dict[str, _Outline] = {}
         for derivation in derivations:
-            conclusion = derivation.conclusion
-            key = (conclusion.kind, conclusion.slots)
-            suffix, slots = self._rules[derivation.rule].conclusions[key]
-            if suffix not in result or derivation.held == SURE:
-                result[suffix] = (derivation, slots)
-        return result
+            outline = self._outlines.get(derivation.key) or self._outline(derivation)
+            if outline.sure or outline.suffix not in result:
+                result[outline.suffix] = outline
+        return result.values()
 
-    def _add_reason(
-        self, findings: Findings, prefix: str, suffix: str, run: Mapping[str, _Concluded]
-    ) -> None:
-        derivation, slots = run[suffix]
-        fact, rule = findings.fact, self._rules[derivation.rule]
-        weighed = rule.citations.weigh(fact.values)
-        facts = tuple(map(fact.origins.__getitem__, rule.fields))
-        premise_ids: tuple[str, ...] = ()
-        if rule.patterns:
-            premises = [_premise(pattern, run, prefix) for pattern in rule.patterns]
-            facts = (*premises, *facts)
-            premise_ids = tuple(key for premise in premises for key in premise.reference)
-        reason = Reason(
-            prefix + suffix,
-            fact.kind,
-            fact.name,
-            self._stage_id,
-            derivation.rule,
-            combined(derivation.held == SURE, weighed.status),
-            derivation.conclusion.kind,
-            slots,
-            weighed.records,
-            facts,
-            premise_ids,
-            rule.absent,
+    def _outline(self, derivation: Derivation) -> _Outline:
+        rule, conclusion = self._rules[derivation.rule], derivation.conclusion
+        suffix, slots = rule.conclusions[conclusion.kind, conclusion.slots]
+        outline = _Outline(
+            suffix, derivation.rule, rule, derivation.held == SURE, conclusion, slots
         )
-        findings.add(reason)
-        for disagreement in weighed.disagreements:
-            findings.met.append((disagreement, reason.id))
-        if weighed.status == OPEN:
-            findings.weighed[reason.id] = weighed.unknown_fields
+        return self._outlines.setdefault(derivation.key, outline)
+
+    def _add_reasons(self, findings: Findings, run: Collection[_Outline]) -> None:
+        fact, stage = findings.fact, self._stage_id
+        prefix, origin_of = f"{stage}/{fact.kind}:{fact.name}", fact.origins.__getitem__
+        for outline in run:
+            rule = outline.rule
+            weighed = rule.citations.weigh(fact.values)
+            facts = (*map(origin_of, rule.fields),)
+            premise_ids: tuple[str, ...] = ()
+            if rule.patterns:
+                premises = [_premise(pattern, run, prefix) for pattern in rule.patterns]
+                facts = (*premises, *facts)
+                premise_ids = tuple(key for premise in premises for key in premise.reference)
+            reason = Reason(
+                prefix + outline.suffix,
+                fact.kind,
+                fact.name,
+                stage,
+                outline.name,
+                combined(outline.sure, weighed.status),
+                outline.conclusion.kind,
+                outline.slots,
+                weighed.records,
+                facts,
+                premise_ids,
+                rule.absent,
+            )
+            findings.add(reason)
+            for disagreement in weighed.disagreements:
+                findings.met.append((disagreement, reason.id))
+            if weighed.status == OPEN:
+                findings.weighed[reason.id] = weighed.unknown_fields
 
 
-def _premise(pattern: Conclusion, run: Mapping[str, _Concluded], prefix: str) -> Fact:
+def _premise(pattern: Conclusion, run: Iterable[_Outline], prefix: str) -> Fact:
     """A premise concluded in this run, as a fact like those of earlier stages."""
-    held = {
-        prefix + suffix: derivation.held
-        for suffix, (derivation, _) in run.items()
-        if derivation.conclusion.matches(pattern)
-    }
-    value = any_of(["yes" if how == SURE else UNKNOWN for how in held.values()])
+    held = {prefix + own.suffix: own.sure for own in run if own.conclusion.matches(pattern)}
+    value = any_of(["yes" if sure else UNKNOWN for sure in held.values()])
     return Fact(field_for(pattern), value, "reasons", reference=tuple(held))
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator
+from functools import cache, partial
 
 from facts.answers import ASSUMED
 from knowledge.advice import Conflict, Noted, Reason, decision_id
@@ -59,10 +60,10 @@ def noted(subject: Findings) -> tuple[Noted, ...]:
 
 def _concluded(subject: Findings) -> Iterator[Noted]:
     grouped: dict[tuple[str, Severity], list[tuple[str, Reason]]] = {}
+    counts_of = cache(partial(_counts, subject))
     for reason in (*subject.of_kind("Finding"), *subject.of_kind("Task")):
         slots = reason.slots
-        counts = _counts(subject, slots.get("decision", ""), slots.get("option", ""))
-        if counts:
+        if counts := counts_of(slots.get("decision", ""), slots.get("option", "")):
             key = (slots["id"], Severity(slots.get("severity", "")))
             grouped.setdefault(key, []).append((counts, reason))
     for (name, severity), counted in grouped.items():

@@ -156,8 +156,9 @@ def _of_decision(
     advice: Advice, obstacle: Obstacle, decision: DecisionTaken, language: str
 ) -> Refusal:
     what = _what(advice, obstacle, decision, language)
-    for noted in advice.findings if decision.outcome == "none" else ():
-        if (noted.id, noted.name) == (_REMEDIES.get(decision.topic), decision.name):
+    has_remedy = decision.outcome == "none" and decision.topic in _REMEDIES
+    for noted in advice.findings if has_remedy else ():
+        if (noted.id, noted.name) == (_REMEDIES[decision.topic], decision.name):
             return Refusal((), what, noted_text(noted, language, advice.reasons), "")
     because = why_refused(advice, decision, obstacle.option, language)
     if _is_in_operation(advice, obstacle, decision):

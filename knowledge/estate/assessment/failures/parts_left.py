@@ -31,6 +31,7 @@ class PartsLeft:
         self._blueprint = blueprint
         self._of_hosts: dict[_Use, set[Place]] = {}
         self._of_guests: dict[_Use, set[Place]] = {}
+        self._after: dict[tuple[str, ...], tuple[bool, set[str]]] = {}
         self._licensed = {
             part.site
             for part in blueprint.infrastructure
@@ -42,6 +43,14 @@ class PartsLeft:
             for name in part.workloads:
                 places = self._of_guests.setdefault((part.kind, part.site, name), set())
                 places.add(part.to or part.place)
+
+    def after(self, workload: Workload, failure: Failure) -> tuple[bool, set[str]]:
+        """``loses_storage`` and ``denied``; only the loss of a location takes parts away."""
+        target = workload.copy.target if workload.copy else ""
+        key = (workload.name, workload.cluster, target, failure.site * (failure.id in PLACES))
+        if key not in self._after:
+            self._after[key] = self.loses_storage(workload, failure), self.denied(workload, failure)
+        return self._after[key]
 
     def loses_storage(self, workload: Workload, failure: Failure) -> bool:
         """Whether its hosts or its guests are left without their array, or without a path to it."""

@@ -28,6 +28,8 @@ from knowledge.estate.capacity.guest_votes import votes_after
 from knowledge.estate.capacity.votes import YES
 from knowledge.rules import State, Tag
 
+_MISSED = {measure: State(what=f"{measure}-missed") for measure in Measure}
+
 
 class Recoveries:
     """Judges each requirement of a workload by the worst failure of its kind."""
@@ -69,10 +71,14 @@ class Recoveries:
             row = Row(*about, "answer-missing", limit, missing=tuple(sorted(missing)))
             return _with_lost_site(row, trials[0].failure) if trials else row
         row = min(rows, key=lambda row: (row.status.rank, -(row.achieved or (0, inf))[1]))
-        if measure is not Measure.RPO:
-            row = replace(row, wait=_wait(workload.name, trials[rows.index(row)], trials))
-        stopping = (trial for trial in others if trial.worst[workload.name].outage == inf)
-        return replace(row, needed_sites=tuple(sorted({trial.failure.site for trial in stopping})))
+        shown = trials[rows.index(row)]
+        wait = None if measure is Measure.RPO else _wait(workload.name, shown, trials)
+        needed = {
+            trial.failure.site for trial in others if trial.worst[workload.name].outage == inf
+        }
+        if wait or needed:
+            row = replace(row, wait=wait, needed_sites=tuple(sorted(needed)))
+        return _with_lost_site(row, shown.failure)
 
     def _trials(self, workload: Workload, need: Requirement) -> tuple[list[Trial], list[Trial]]:
         """The failures that the requirement is about, and others of that kind that reach it."""
@@ -172,7 +178,7 @@ def _row(
         steps, record = shown.steps, shown.outage_record
     last = steps[-1] if steps else Step("unaffected", "")
     reason = _loss_reason(shown) if measure is Measure.RPO else last.rule
-    row = Row(
+    return Row(
         workload.name,
         workload.cluster,
         need.event,
@@ -187,7 +193,6 @@ def _row(
         stated=need.origin is Origin.GIVEN or limit is not None,
         stateless_image=shown.way in FROM_IMAGE and not workload.stateful,
     )
-    return _with_lost_site(row, trial.failure)
 
 
 def _wait(name: str, shown: Trial, trials: Sequence[Trial]) -> Wait | None:
@@ -212,11 +217,9 @@ def _verdict(outcome: Outcome, measure: Measure, limit: int | None) -> tuple[Ste
         figures = {"own-time-over-limit": outcome.own_outage}
         figures |= {"wait-over-limit": outcome.outage} if outcome.provider else {}
     over = {fact for fact, value in figures.items() if limit is not None and limit < value}
-    return tuple(
-        Step(rule.name, rule.records[0])
-        for rule in derive(outcome.given | over)
-        if State(what=f"{measure}-missed") in rule.then
-    )
+    missed = _MISSED[measure]
+    fired = derive(outcome.given | over)
+    return tuple([Step(rule.name, rule.records[0]) for rule in fired if missed in rule.then])
 
 
 def _second_site_rows(blueprint: Blueprint, workload: Workload) -> Iterator[Row]:

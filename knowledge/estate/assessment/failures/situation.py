@@ -76,12 +76,13 @@ class Estate:
             return frozenset(), None
         if worst and failure.pool == DISPUTED:
             facts.add("pool-short")
-        facts.update(["storage-lost"] * self._parts_left.loses_storage(workload, failure))
+        loses_storage, denied = self._parts_left.after(workload, failure)
+        facts.update(["storage-lost"] * loses_storage)
         total = not facts.isdisjoint(_TOTAL)
         facts.update(self._without_quorum(workload, failure, facts & _TOTAL))
         facts.update(self._survivors(workload, failure, total))
         facts.update(self._copies_left(workload, failure, total))
-        facts -= self._parts_left.denied(workload, failure)
+        facts -= denied
         if worst and failure.id == Event.SERVICE and may_go_unwatched(workload):
             facts -= {"restartable"}
             facts.add("not-watched")
