@@ -12,9 +12,9 @@ stated.one: *one
 added: {en: "The design adds {vms} for redundancy.", ja: "冗長化のため、{vms}を追加する。"}
 desktops: {en: "This is a desktop estate: {count} VMs run a client release of Windows. They are sized like servers; the broker, its pools and images, and the licences for desktops are not designed here.", ja: "{count} 台がクライアント版の Windows であり、仮想デスクトップ (VDI) が中心の環境である。サイジングはサーバーと同じ方法で行っており、接続ブローカー、プール、マスター イメージ、デスクトップのライセンスは本設計に含まない。"}
 about.systems: {en: "In the table {table}, a number in parentheses counts the VMs of a system. The appendix lists each VM.", ja: "対象システムを表 {table} に示す。括弧内は台数であり、記載のないものは 1 台である。仮想マシンごとの内訳は付録に示す。"}
-about.kinds: {en: "The inventory gives no purpose for the VMs, so the table {table} tells them by name or kind. The appendix lists each one.", ja: "台帳に用途の記載がないため、名前または種類で表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
+about.kinds: {en: "No purpose is recorded for the VMs, so the table {table} tells them by name or kind. The appendix lists each one.", ja: "用途が登録されていないため、名前または種類で表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
 by-site: {en: "There are {what}.", ja: "サイト別では、{what}である。"}
-about.unnamed: {en: "The inventory gives no purpose or importance for the VMs, so the table {table} groups them by operating system. The appendix lists each one.", ja: "台帳に用途と重要度の記載がないため、OS で分類して表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
+about.unnamed: {en: "No purpose or importance is recorded for the VMs, so the table {table} groups them by operating system. The appendix lists each one.", ja: "用途と重要度が登録されていないため、OS で分類して表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
 systems: {en: Systems, ja: 対象システム}
 by-system: {en: Operating systems, ja: OS 別の台数とサポート状況}
 no-tier: {en: No tier, ja: 区分なし}

@@ -16,6 +16,7 @@ from knowledge.estate.blueprint.model import (
     Blueprint,
     Event,
     OffsiteCopy,
+    Origin,
     Role,
     Workload,
 )
@@ -110,12 +111,15 @@ def with_gaps(
 
     A limit that even the lower bound misses stays missed, but nothing is known of the upper one.
     """
-    gaps = _inherited_gaps(blueprint, plans) if plans else {}
+    of_all, of_lost = (
+        _inherited_gaps(blueprint, plans, lost_only=lost_only) if plans else {}
+        for lost_only in (False, True)
+    )
     for row in rows:
+        restored = any(step.rule in OFFSITE_WAYS for step in row.chain)
+        gaps = of_all if restored else of_lost
         missing = gaps.get((row.workload, row.measure), ())
-        concerned = missing and (
-            row.event is Event.SITE or any(step.rule in OFFSITE_WAYS for step in row.chain)
-        )
+        concerned = missing and (row.event is Event.SITE or restored)
         if concerned and row.status in (Status.MET, Status.AT_RISK):
             yield replace(
                 row, status=Status.UNKNOWN, reason="figure-missing", achieved=None, missing=missing
@@ -132,15 +136,23 @@ def with_gaps(
 
 
 def _inherited_gaps(
-    blueprint: Blueprint, plans: Mapping[str, Recovery]
+    blueprint: Blueprint, plans: Mapping[str, Recovery], *, lost_only: bool
 ) -> dict[tuple[str, Measure], tuple[AnswerKey, ...]]:
+    """With ``lost_only``, a provider that outlasts the disaster passes on no gap."""
     gaps: dict[tuple[str, Measure], tuple[AnswerKey, ...]] = {}
     for name, workload in blueprint.workloads.items():
         for measure in (Measure.SURVIVAL, Measure.RTO, Measure.RPO):
             timed = measure is Measure.RTO and Event.SITE in workload.measured
             keys = list(plans[name].missing.get(measure, ())) if name in plans and not timed else []
             for dependency in blueprint.dependencies[name]:
-                theirs = [gaps[provider, measure] for provider in dependency.providers]
+                # the loss of a named provider's site has to be survived too
+                named = dependency.origin is Origin.GIVEN and dependency.kind != "directory"
+                theirs = [
+                    gaps[provider, measure]
+                    if named or not lost_only or blueprint.workloads[provider].site == workload.site
+                    else ()
+                    for provider in dependency.providers
+                ]
                 passed_on = measure is not Measure.RPO or dependency.kind == "database"
                 if passed_on and (dependency.kind != "directory" or all(theirs)):
                     keys += [key for gap in theirs for key in gap]

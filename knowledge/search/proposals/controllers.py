@@ -44,7 +44,9 @@ def with_running_controllers(design: Design) -> Design:
         if _is_copied(design, workload):
             alone = countable and len(workload.machines) <= 1
             proposed[f"workload:{workload.name}"] = partners | ({"instances": 1} if alone else {})
-        elif countable and _is_alone(design, workload) and _wants_partner(design, workload):
+        elif _are_several(workload) or (
+            countable and _is_alone(design, workload) and _wants_partner(design, workload)
+        ):
             proposed[f"workload:{workload.name}"] = partners
     return with_proposed(design, proposed)
 
@@ -98,6 +100,12 @@ def _runs_at(controller: Mapping[str, Value], site: str) -> bool:
         controller.get("deployment") != "standalone" and controller.get("survive.site") == "yes"
     )
     return controller["site"] == site or (running and controller.get("second_copy.site") == site)
+
+
+def _are_several(workload: Entity) -> bool:
+    """Controllers that are counted together belong to one domain, and replicate it."""
+    count = workload.answers.get("instances")
+    return len(workload.machines) > 1 or (isinstance(count, int) and count > 1)
 
 
 def _is_alone(design: Design, workload: Entity) -> bool:

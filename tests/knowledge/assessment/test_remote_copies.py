@@ -196,3 +196,17 @@ def test_a_backup_of_unstated_age_has_no_upper_bound(hq, lost):
     result = judged("product: other, disaster: {outage: 4 h, loss: 15 min}", hq=hq)
     row = method_table(result.advice, "W", "New").method(Event.SITE, "backup-restore")
     assert (row.verdict, row.loss.achieved) == ("insufficient", lost)
+
+
+@pytest.mark.parametrize(("site", "status"), [("DR", "met"), ("HQ", "unknown")])
+def test_missing_restore_figures_concern_only_the_loss_of_their_site(site, status):
+    other = "HQ" if site == "DR" else "DR"
+    design = parse(
+        SITES % ("offsite: {backup: yes, backup_hours: 24}", "local_controller: add", "")
+        + "  - {name: AD, site: HQ, product: ad-domain-controller, deployment: multi-master}\n"
+        + "  - {name: ERP, site: HQ, product: other, disaster: {outage: 3 d},"
+        + " wishes: {second_copy: backup-restore}}\n"
+        + f"  - {{name: W, site: {site}, product: other, disaster: {{outage: 3 d}}, "
+        + (f"second_copy: {{site: {other}}}}}\n" if site == "DR" else "depends_on: ERP}\n")
+    ).design
+    assert outage(assess(design, AS_OF), Event.SITE).status == status

@@ -22,6 +22,8 @@ def controllers(parts):
     ("parts", "sites"),
     [
         ({"DC": DC}, "AA"),
+        ({"DC": DC | {"instances": 2, "tolerated": {"outage": "4 h"}}}, "AA"),
+        ({"DC": DC | {"instances": 3}}, "AAA"),
         ({"DC": DC | DISASTER, "B": {}}, "AB"),
         ({"DC": DC, "DC2": DC}, "AA"),
         ({"DC": DC | {"directory": {"outside": "yes"}}}, "A"),
@@ -50,3 +52,8 @@ def test_a_stated_or_running_single_controller_stays_and_is_warned_of(parts):
     assert controllers(parts)[1] == "A"
     findings = assess(sized_design(parts), AS_OF).advice.findings
     assert "single-domain-controller" in {finding.id for finding in findings}
+
+
+def test_controllers_that_are_counted_together_are_no_single_ones():
+    advice = assess(sized_design({"DC": DC | {"instances": 2}}), AS_OF).advice
+    assert "single-domain-controller" not in {finding.id for finding in advice.findings}

@@ -55,3 +55,35 @@ def test_a_refusal_names_what_would_still_discourage_the_option():
     assert "at least 4 servers" in refusal.because
     assert "slow writes" in refusal.because
     assert refusal.way_out.index("three-way mirror") < refusal.way_out.index("Number of hosts")
+
+
+def many(site, *workloads):
+    """A design that is too large to try changes on all of it."""
+    fillers = [f"{SIZED}, tolerated: {{outage: {n + 1} h}}" for n in range(21)]
+    entries = (f"{{name: W{n}, site: Main, {own}}}" for n, own in enumerate((*workloads, *fillers)))
+    text = f"schema: 1\nsites: [{{name: Main, {site}}}]\nworkloads: [{', '.join(entries)}]"
+    return recommended(parse(text).design, AS_OF)
+
+
+def test_guests_that_are_too_new_ask_for_one_release_of_their_hosts():
+    guests = (f"{SIZED}, guest_system: {release}" for release in (2022, 2025))
+    advice = many(f"host_release: 2016, {ISCSI}", *guests)
+    rows = [row for row in assessment_of(advice).rows if row.reason == "guest-too-new"]
+    cures = {row.workload: [value for _, value in cure_of(advice, row).changes] for row in rows}
+    assert cures == {"W0": ["2022"], "W1": ["2022"]}
+
+
+def test_no_release_is_offered_that_another_guest_of_a_large_design_is_too_old_for():
+    guests = (f"{SIZED}, guest_system: {release}" for release in (2025, 2003))
+    advice = many(f"host_release: 2012R2, {ISCSI}", *guests)
+    row = next(row for row in assessment_of(advice).rows if row.reason == "guest-too-new")
+    assert cure_of(advice, row) is None
+
+
+def test_a_refusal_has_the_same_reason_on_an_excerpt(monkeypatch):
+    wish = f"{SIZED}, survive: {{site: yes}}, disaster: {{outage: 1 min}}"
+    workload = f"{wish}, wishes: {{second_copy: backup-restore}}"
+    on_excerpt = refusals(many(f"host_release: 2022, {ISCSI}", workload), "en")
+    monkeypatch.setattr("knowledge.search.trials.MAX_WHOLE_WORKLOADS", 50)
+    whole = refusals(many(f"host_release: 2022, {ISCSI}", workload), "en")
+    assert [own.because for own in on_excerpt] == [own.because for own in whole] != []
