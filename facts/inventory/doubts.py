@@ -39,7 +39,9 @@ def doubts(machines: Sequence[ListedMachine], hosts: Sequence[ListedHost]) -> It
         (vm.site, "" if vm.group_derived else vm.group, vm.environment, vm.name) for vm in machines
     )
     sites = [*dict.fromkeys(machine.site for machine in machines)]
+    noted = [vm.name for vm in machines if vm.has_notes and not (vm.purpose or vm.group)]
     concerned = {
+        "notes-dropped": noted if 2 * len(noted) > len(machines) else [],
         "same-name": [name for (*_, name), count in names.items() if count > 1],
         "site-assumed": [f"{vm.name} → {vm.site}" for vm in machines if vm.site_assumed],
         "perhaps-out-of-scope": [vm.name for vm in machines if vm.perhaps_out == "scope"],

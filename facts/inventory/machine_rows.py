@@ -302,6 +302,7 @@ class MachineRows:
             changed_gb=self._daily_change(line, row),
             group=self._group(row),
             purpose=self._purpose(row),
+            has_notes=bool(_label(rows.text(row, "notes"))),
             importance=_label(rows.text(row, "importance")),
             environment=_label(rows.text(row, "environment")),
             unclustered=rows.text(row, "clustered").lower() in ("false", "no"),

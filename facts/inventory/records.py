@@ -151,6 +151,7 @@ class ListedMachine:
     memory_grown: bool = False
     """Whether dynamic memory has grown beyond the startup memory."""
     disk_with_overhead: bool = False
+    has_notes: bool = False
     """Whether ``disk_gb`` is vSphere's provisioned space, with swap files and snapshots."""
     changed_gb: float | None = None
     site_assumed: bool = False

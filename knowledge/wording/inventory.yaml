@@ -88,6 +88,7 @@ doubt.guest-sees-more: {en: "The guest sees more space than its virtual disks ho
 doubt.load-of-hosts: {en: "The load of the hosts is shared among their running virtual machines, whose own figures are missing or lower ({count}).", ja: "仮想マシンごとの負荷の記載がないか、ホストの値より低いため、ホストの負荷を稼働中の仮想マシンに按分しました ({count} 台)。"}
 doubt.memory-grown: {en: "Dynamic memory counts as assigned, which is more than at startup ({count}): {names}", ja: "動的メモリは、起動時の値より大きい現在の割り当て量で計算します ({count} 台): {names}"}
 doubt.disk-overhead: {en: "Only provisioned space is stated ({count}). It includes swap files and snapshots, so the disks may be smaller.", ja: "プロビジョニング済み容量をディスク容量としています ({count} 台)。スワップやスナップショットを含むため、実際のディスクはこれより小さい場合があります。"}
+doubt.notes-dropped: {en: "Notes are not kept, since they may hold anything ({count}). If they say what each machine is for, assign their column as the purpose: the documents then name your systems.", ja: "メモや注釈は、内容を問わず記入できるため、保存しません ({count} 台)。用途が書かれている場合は、その列を用途に割り当てると、文書にシステム名が入ります。"}
 doubt.shared-unsized: {en: "The size of shared disks is not stated, so they may count more than once ({count}): {names}", ja: "共有ディスクのサイズの記載がないため、重複して数えている可能性があります ({count} 台): {names}"}
 doubt.unclustered: {en: "Not a clustered role, so not restarted when its host fails ({count}): {names}", ja: "クラスターの役割として登録されていないため、ホストの障害時に再起動されません ({count} 台): {names}"}
 doubt.replica-site: {en: "The hosts that keep these replicas are taken as a second site. Confirm that they stand elsewhere ({count}): {names}", ja: "レプリカを保持するホストを、別のサイトとして扱います。設置場所が異なることを確認してください ({count} 台): {names}"}

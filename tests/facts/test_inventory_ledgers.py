@@ -342,3 +342,14 @@ def test_measurements_find_their_machines_under_any_heading():
 )
 def test_used_space_in_other_forms(heading, cell):
     assert settled(with_column(heading, cell)).machines[0].used_gb == 60
+
+
+@pytest.mark.parametrize(
+    ("assignments", "purposes"),
+    [((), ["", ""]), (("role=Annotation",), ["Claims application", "Payroll DB"])],
+)
+def test_notes_are_kept_only_as_assigned_purposes_and_the_user_is_told(assignments, purposes):
+    inventory = settled(with_column("Annotation", "Claims application", "Payroll DB"), *assignments)
+    kinds = {doubt.kind for doubt in doubts(inventory.machines, ())}
+    assert [vm.purpose for vm in inventory.machines] == purposes
+    assert ("notes-dropped" in kinds) == (not assignments)

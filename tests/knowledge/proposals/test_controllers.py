@@ -2,6 +2,7 @@
 
 import pytest
 
+from facts.design_file import parse
 from hyperv_ha_advisor import assess
 from tests.support.sized_designs import AS_OF, sized_design
 
@@ -22,8 +23,6 @@ def controllers(parts):
     ("parts", "sites"),
     [
         ({"DC": DC}, "AA"),
-        ({"DC": DC | {"instances": 2, "tolerated": {"outage": "4 h"}}}, "AA"),
-        ({"DC": DC | {"instances": 3}}, "AAA"),
         ({"DC": DC | DISASTER, "B": {}}, "AB"),
         ({"DC": DC, "DC2": DC}, "AA"),
         ({"DC": DC | {"directory": {"outside": "yes"}}}, "A"),
@@ -54,6 +53,17 @@ def test_a_stated_or_running_single_controller_stays_and_is_warned_of(parts):
     assert "single-domain-controller" in {finding.id for finding in findings}
 
 
-def test_controllers_that_are_counted_together_are_no_single_ones():
-    advice = assess(sized_design({"DC": DC | {"instances": 2}}), AS_OF).advice
-    assert "single-domain-controller" not in {finding.id for finding in advice.findings}
+@pytest.mark.parametrize("count", [2, 3])
+def test_controllers_that_are_counted_together_replicate_the_directory(count):
+    limits = "tolerated: {loss: 15 min, outage: 4 h}"
+    design = parse(f"""
+    schema: 1
+    sites: [{{name: A, host_release: unknown}}]
+    workloads: [{{name: DC, site: A, product: {DC["product"]}, instances: {count}, {limits}}}]
+    """).design
+    workload = assess(design, AS_OF).assessment.blueprint.workloads["DC"]
+    assert (workload.deployment, workload.copy, len(workload.machines)) == (
+        "multi-master",
+        None,
+        count,
+    )
