@@ -62,8 +62,5 @@ def test_controllers_that_are_counted_together_replicate_the_directory(count):
     workloads: [{{name: DC, site: A, product: {DC["product"]}, instances: {count}, {limits}}}]
     """).design
     workload = assess(design, AS_OF).assessment.blueprint.workloads["DC"]
-    assert (workload.deployment, workload.copy, len(workload.machines)) == (
-        "multi-master",
-        None,
-        count,
-    )
+    assert workload.deployment == "multi-master"
+    assert [vm.copied for vm in workload.machines] == [False] * count
