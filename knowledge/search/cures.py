@@ -95,12 +95,13 @@ def _cure(advice: Advice, row: Row) -> Cure | None:
 
 
 def _sample(advice: Advice, cluster: str) -> Advice:
-    """A cluster's unsupported workloads, and one of each kind that another platform may harm."""
+    """The workloads that a cluster could be made to support, and one of each kind besides."""
     assessment = assessment_of(advice)
     names = {
         row.workload
         for row in assessment.rows
         if (row.cluster, row.measure) == (cluster, Measure.SUPPORT) and row.status in MISSED
+        if any(_untried(advice, row))
     }
     kinds: dict[Hashable, str] = {}
     for machine in assessment.blueprint.machines_on(cluster):
