@@ -49,9 +49,9 @@ _NOTHING = Ground()
 
 
 def _all(grounds: Iterable[Ground]) -> Ground:
-    every = list(grounds)
-    if len(every) == 1:
-        return every[0]
+    every = [*{id(ground): ground for ground in grounds if ground is not _NOTHING}.values()]
+    if len(every) < 2:
+        return every[0] if every else _NOTHING
     return Ground(
         frozenset().union(*[ground.asked for ground in every]),
         frozenset().union(*[ground.above for ground in every]),
@@ -88,8 +88,9 @@ class OwnGrounds:
                 for option in self.decisions[judged]
                 for reason in (*option.objections, *option.merits)
             }
-            wishes = Ground(frozenset(self._unknown_wishes(judged.partition("/")[0])))
-            self._decisions[judged] = _all([self._of_reasons(reasons), wishes])
+            wishes = frozenset(self._unknown_wishes(judged.partition("/")[0]))
+            own = self._of_reasons(reasons)
+            self._decisions[judged] = _all([own, Ground(wishes)]) if wishes else own
         return self._decisions[judged]
 
     @cached_property
@@ -136,7 +137,7 @@ class OwnGrounds:
                     asked.add(self._asked.setdefault(key, key))
             else:
                 rolled_up.append(self._of_roll_up(fact))
-        own = Ground(frozenset(asked))
+        own = Ground(frozenset(asked)) if asked else _NOTHING
         return _all([own, *rolled_up]) if rolled_up else own
 
     def _of_roll_up(self, fact: Fact) -> Ground:
@@ -150,7 +151,9 @@ class OwnGrounds:
                     grounds.append(self._together([origins[reference]]))
                 else:
                     beyond.append(reference)
-            self._fields[fact.field] = _all([*grounds, Ground(beyond=frozenset(beyond))])
+            if beyond:
+                grounds.append(Ground(beyond=frozenset(beyond)))
+            self._fields[fact.field] = _all(grounds)
         return self._fields[fact.field]
 
 

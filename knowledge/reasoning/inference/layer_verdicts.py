@@ -15,8 +15,9 @@ PARTNER = {"guest_layer": "host_layer", "host_layer": "guest_layer"}
 def best_pair(topic: str, option: str, pairs: Judgement) -> str:
     """The pair that represents a layer option: one that may be chosen, or the best judged."""
     holding = [judged for judged in pairs.options if layer_of(topic, judged.option) == option]
+    names = [judged.option for judged in holding]
     for name in (pairs.chosen, pairs.provisional, *pairs.contenders):
-        if any(judged.option == name for judged in holding):
+        if name in names:
             return name
     return max(holding, key=lambda judged: (rank(judged.low), rank(judged.high))).option
 

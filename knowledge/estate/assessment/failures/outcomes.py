@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from functools import lru_cache
 from math import inf
 
 from facts.value_class import value_class
@@ -89,8 +90,8 @@ class Aftermath:
         facts, votes = self.estate.situation(workload, self.failure, worst=self.worst)
         if not facts:
             return _UNAFFECTED
-        chain, clusters = derive(facts), self.estate.blueprint.clusters
-        way = next((rule.name for rule in chain if rule.name in _WAYS), "")
+        way, down, steps = _concluded(facts, votes and (votes.fewest, votes.before))
+        clusters = self.estate.blueprint.clusters
         target = clusters[workload.copy.target].site if workload.copy else ""
         line = self.lines.get((workload.site, target))
         cluster, work = clusters[workload.cluster], self.estate.work[workload.name]
@@ -110,17 +111,10 @@ class Aftermath:
             outage_record = loss_record = OFFSITE_WAYS[way]
         if seconds := timing.measured(way, workload, cluster, self.failure, outage):
             outage, outage_record = (seconds, seconds), timing.MEASURED
-        down = is_down(chain)
         time = inf if down else outage[self.worst]
         # without a copy, what was on a lost host or site is gone with it
         kept = self.failure.id in _KEEP_DISKS or "disks-left" in facts
         gone = down and not way and workload.stateful and not kept
-        counted = (("left", votes.fewest), ("before", votes.before)) if votes else ()
-        steps = tuple(
-            Step(rule.name, rule.records[0], counted if rule.tag is Tag.QUORUM else ())
-            for rule in chain
-            if rule.name not in _VERDICTS
-        )
         if way in timing.BY_COPY and workload.copy:
             gone = self.estate.capacities[workload.copy.target].space.suffices == "no"
         lost, loss_record = (inf, "") if gone else (loss[self.worst], loss_record)
@@ -186,6 +180,21 @@ class Aftermath:
             return self.outcomes.get(name, _UNAFFECTED)
         served = is_served_at(self.estate.blueprint, self.failure.site, dependency, name)
         return _UNAFFECTED if served else _BEYOND_THE_LINE
+
+
+@lru_cache(4096)
+def _concluded(
+    facts: frozenset[str], votes: tuple[int, int] | None
+) -> tuple[str, bool, tuple[Step, ...]]:
+    """The way to recover, whether the workload stays down, and the steps that lead there."""
+    chain = derive(facts)
+    counted = (("left", votes[0]), ("before", votes[1])) if votes else ()
+    steps = tuple(
+        Step(rule.name, rule.records[0], counted if rule.tag is Tag.QUORUM else ())
+        for rule in chain
+        if rule.name not in _VERDICTS
+    )
+    return next((rule.name for rule in chain if rule.name in _WAYS), ""), is_down(chain), steps
 
 
 def _merges_changes(workload: Workload) -> bool:
