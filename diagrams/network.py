@@ -22,6 +22,7 @@ from diagrams.canvas import (
     PINK,
     RAIL,
     RED,
+    SIZE,
     STEEL,
     WHITE,
     Canvas,
@@ -30,6 +31,7 @@ from diagrams.canvas import (
     Rect,
     fitting,
 )
+from diagrams.measure import wrapped
 from diagrams.network_model import ATTACHED, INSIDE, Box, Group, HostNetworks
 from facts.visible_text import visible
 from knowledge.estate.blueprint.cable_plan import Port
@@ -291,7 +293,11 @@ class _Drawing:
         with canvas.part("partner", key="partner"):
             canvas.box(rect, LANE, EDGE)
             icons.server(canvas, x, y - 18, 160, 42)
-            canvas.text((x, y + 26), rect.width - 10, self.host.other_end(0), align="centre")
+            words, room = self.host.other_end(0), rect.width - 10
+            lines = [words] if fitting([words], room) else wrapped(words, room, SIZE)[:2]
+            for number, line in enumerate(lines):
+                at = x, y + 26 - 8 * len(lines[1:]) + 24 * number
+                canvas.text(at, room, line, align="centre")
 
     def _cards(self, count: int, below: float) -> list[Rect]:
         """Places for storage behind the switches, between direct cables and attached storage."""

@@ -18,7 +18,6 @@ from diagrams.picture.placement import Chip, chips
 from diagrams.picture.rows import Band
 from diagrams.picture.scene import Scene
 from diagrams.picture.verdicts import MISSED, Verdict
-from diagrams.picture.words import without_remote_copy
 from knowledge.estate.blueprint.model import Event
 
 _MAX_CHIP_WIDTH, _MAX_CHIP_HEIGHT = 210, 36
@@ -67,8 +66,7 @@ def effect_on(scene: Scene, band: Band) -> Effect | None:
 def _own_chips(scene: Scene, band: Band) -> list[Chip]:
     if band.received or not band.services:
         return []
-    cluster = scene.topology.clusters[band.cluster]
-    return chips(band, cluster, scene.layout.columns(band.cluster), scene.incident)
+    return chips(scene.topology, band, scene.layout.columns(band.cluster), scene.incident)
 
 
 def _is_lost(scene: Scene, band: Band) -> bool:
@@ -160,7 +158,8 @@ def _note(scene: Scene, band: Band) -> Texts:
     elif (
         not copied and scene.page.right and first.parts and not local and first.kind != "directory"
     ):
-        parts.insert(0, without_remote_copy(scene.topology, services))
+        on_site = any(map(scene.topology.is_copied_on_site, services))
+        parts.insert(0, scene.texts("not-copied" + ".remotely" * on_site))
     if band.kept:
         parts.insert(0, scene.texts("rest.also-held", count=len(band.kept_copies)))
     comma = scene.texts("comma")[0]
@@ -211,12 +210,20 @@ def _counted(scene: Scene, members: Sequence[Member]) -> Texts:
     return (f"{running[1]} + {copies}", f"{len(members) - off} + {off}")
 
 
+def _is_of_groups(band: Band) -> bool:
+    return len(band.services) > 1 and all(service.is_group for service in band.services)
+
+
 def _labels(scene: Scene, band: Band, own: Sequence[Chip], width: float) -> list[Texts]:
     """Names only if all of them fit, so that no band mixes names, roles and counts."""
     names = [scene.texts("comma")[0].join(it.label[0] for it in chip.members[:3]) for chip in own]
     is_few = not band.services[1:] and all(len(chip.members) < 3 for chip in own)
     if is_few and all(fitting([name], width - 18) for name in names):
         return [(name,) for name in names]
+    if _is_of_groups(band):
+        systems = [min(chip.systems) for chip in own]
+        if not any(chip.members[1:] for chip in own) and len({*systems}) > 1:
+            return systems
     if band.services[1:] or any(chip.members[1:] for chip in own):
         labels = [_counted(scene, chip.members) for chip in own]
     else:
@@ -231,10 +238,12 @@ def _machines(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip]) -> None
     pitch = min(chip.column.width for chip in own)
     linked = band.named and bool(own[1:]) and (service.is_group or own[-1].state == OFF)
     gap = 56 if pitch > 220 else 44 if pitch > 150 and (linked or scene.incident) else 30
+    gap = 16 if _is_of_groups(band) and not scene.incident else gap  # room for their names
     width, height, y = min(pitch - gap, _MAX_CHIP_WIDTH), _chip_height(rect), _lines(rect)[1]
     boxes = []
     for chip, label in zip(own, _labels(scene, band, own, width), strict=True):
-        box = Rect(chip.column.x - width / 2, y - height / 2, width, height)
+        x = min(max(chip.column.x - width / 2, rect.left + 6), rect.right - 6 - width)
+        box = Rect(x, y - height / 2, width, height)
         state = "lost" if chip.lost else "took-over" if chip.took_over else chip.state
         with canvas.part("chip", state, len(chip.members)):
             boxes.append(
@@ -368,7 +377,7 @@ def _received_label(scene: Scene, band: Band, members: Sequence[Member], *, star
 
 def _sources(scene: Scene, band: Band) -> Texts:
     """For copies whose originals are on no band of this page."""
-    names = dict.fromkeys(scene.topology.site_of(it.cluster).name for it in band.kept)
+    names = dict.fromkeys(it.parts[0].site for it in band.kept)
     listed = scene.texts("received.of", sites=scene.texts("comma")[0].join(names))
     counted = scene.texts("received.of", sites=scene.texts("sites", count=len(names))[0])
     return (listed[0], *counted[len(names) == 1 :])

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from math import inf
 
 from diagrams.picture.headline import loss_text, returning_key, targets
-from diagrams.picture.model import Cluster, Texts
+from diagrams.picture.model import Cluster, Texts, has_peers_elsewhere
 from diagrams.picture.verdicts import (
     LOST,
     MISSED,
@@ -26,7 +26,7 @@ from diagrams.picture.words import text, texts
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row, Status, worst
 from knowledge.estate.assessment.required_failures import is_about
-from knowledge.estate.blueprint.model import CONTROLLER
+from knowledge.estate.blueprint.model import CONTROLLER, Event
 from knowledge.estate.capacity.failures import (
     BY_HAND,
     CUT_OFF,
@@ -85,7 +85,7 @@ class Incident:
         self._assessment, self._verdicts = assessment, Verdicts(assessment, language)
         self.failures = {
             other.cluster: other
-            for other in assessment.failures
+            for other in (assessment.maintenance if self.is_planned else assessment.failures)
             if (other.site, other.id) == (failure.site, failure.id)
             and (other.cluster == failure.cluster or failure.id in _WHOLE_SITE)
         }
@@ -103,9 +103,14 @@ class Incident:
         )
 
     @property
+    def is_planned(self) -> bool:
+        """Whether a host is drained for maintenance, and nothing fails."""
+        return self.id == Event.MAINTENANCE
+
+    @property
     def moves_machines(self) -> bool:
         """Whether active members are drawn on the failed host, away from their example hosts."""
-        return self.id in _HOST_LOSSES
+        return self.id in _HOST_LOSSES or self.is_planned
 
     def takes_frame(self, site: str, location: int) -> bool:
         """Whether a whole site or location is lost."""
@@ -126,9 +131,11 @@ class Incident:
 
     def drained_host(self, cluster: Cluster) -> str:
         """The host that is in maintenance and runs nothing; empty for none."""
-        if self.id != "host-in-maintenance" or cluster.name not in self.failures:
+        if cluster.name not in self.failures:
             return ""
-        return cluster.hosts[-1][-1]
+        if self.is_planned:
+            return cluster.hosts[0][0]
+        return cluster.hosts[-1][-1] if self.id == "host-in-maintenance" else ""
 
     def stopped_location(self, cluster: Cluster) -> int | None:
         """The location whose machines stop although its hosts run.
@@ -143,6 +150,8 @@ class Incident:
     def stopped_hosts(self, cluster: Cluster) -> set[str]:
         """The hosts whose machines stop, also where the hosts themselves run on."""
         failure = self.failures.get(cluster.name)
+        if failure and self.is_planned:
+            return {self.drained_host(cluster)}
         if failure and failure.goes_on == "no":
             return {host for hosts in cluster.hosts for host in hosts}
         location = self.stopped_location(cluster)
@@ -186,6 +195,8 @@ class Incident:
 
     def _fate_words(self, fate: Fate) -> Texts:
         language = self._language
+        if self.is_planned and fate.what in (UNAFFECTED, DOWN):
+            return texts(f"fate.{fate.what}.planned", language)
         if not recovers(fate):
             return texts(f"fate.{fate.what}", language)
         if fate.outage is None or fate.outage[1] == inf:
@@ -264,10 +275,17 @@ class Incident:
         only_peers = all(workloads[name].product == CONTROLLER for _, name in others)
         if down and only_peers and not self._rows(name for _, name in others) and self.id == "site":
             others = []  # that the directory lives on elsewhere is no recovery of this site
+        elif self.id == "site":
+            blueprint = self._assessment.blueprint
+            own = [key for key in others if not has_peers_elsewhere(blueprint, workloads[key[1]])]
+            added = {(vm.cluster, vm.workload) for vm in blueprint.added_controllers}
+            others = [key for key in own if key not in added] or others
         count = self._count(down)
         if down and not others:
             machines = text("machines", language, count=count)
-            effects = texts("effect.down", language, machines=machines)
+            effects = texts(
+                "effect.down" + ".planned" * self.is_planned, language, machines=machines
+            )
         else:
             effects = self._recovery(others, counted=bool(down))
         if down and others:
@@ -351,6 +369,8 @@ class Incident:
 
     def acts(self) -> Texts:
         """What somebody has to do."""
+        if self.is_planned:
+            return texts("legend.planned", self._language)
         acting = next(
             (failure for failure in (self.failure, *self.failures.values()) if failure.acts), None
         )

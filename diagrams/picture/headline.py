@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from math import inf
 
-from diagrams.picture.model import Texts
+from diagrams.picture.model import Texts, has_peers_elsewhere
 from diagrams.picture.verdicts import (
     MISSED,
     TIMED,
@@ -33,6 +34,7 @@ from knowledge.text.explanation import duration_text
 from knowledge.text.sentences import first_sentence
 
 _RESOURCES = (Measure.MEMORY, Measure.PROCESSORS, Measure.DISK, Measure.BANDWIDTH)
+_INFRASTRUCTURE = (CONTROLLER, "dns-server", "dhcp-server")
 
 
 def headline(assessment: Assessment, language: str, site: str = "") -> Texts:
@@ -55,6 +57,12 @@ def headline(assessment: Assessment, language: str, site: str = "") -> Texts:
             it.workload for it in rows if it.event is event and it.status is not Status.MET
         }
         met = [row for row in about if row.workload not in unsettled]
+        if event is Event.SITE:  # that the directory lives on elsewhere is no recovery of a site
+            met = [
+                row
+                for row in met
+                if row.one_location or not has_peers_elsewhere(blueprint, own[row.workload])
+            ]
         # what is open for a whole cluster or line, which has no workload, is open for all
         if met and "" not in unsettled:
             return _met(assessment, met, list(own.values()), unsettled, language)
@@ -95,6 +103,8 @@ def _met(
     blueprint, event = assessment.blueprint, rows[0].event
     # the loss of a whole site is the stronger promise
     rows = [row for row in rows if not row.one_location] or rows
+    if event is Event.SITE and not rows[0].one_location:
+        own = [workload for workload in own if not has_peers_elsewhere(blueprint, workload)]
     names, homes = (
         {row.workload for row in rows},
         {blueprint.workloads[it.workload].site for it in rows},
@@ -116,7 +126,6 @@ def _met(
         key += ".untimed"
     elif kind != "site" and len(covered) < len(own):
         key += ".some"
-    counted = "sites" if len(sites) == len({it.site for it in own}) else "headline.protected-sites"
     its = "protected" if any(it.site in sites for it in others) else "machines"
     machines = f"headline.its-{its}" if key.startswith("sites") else "returning"
     if machines == "returning" and kind == "site":
@@ -124,29 +133,25 @@ def _met(
     figures = {
         "machines": text(machines, language, count=count),
         "time": time_text(slowest, language),
-        "sites": text(counted, language, count=len(sites)),
     }
+    subjects = _lost_sites(blueprint, sites, language)
 
     def claim(site: str, target: str, loss: str = "") -> str:
         return text(f"headline.{key}", language, site=site, target=target, loss=loss, **figures)
 
-    places, the_site = targets(blueprint, covered, language), text("headline.the-site", language)
-    if [it.name for it in blueprint.sites.values() if it.role == "main"] == sites:
-        the_site = text("headline.main-site", language)
-    plain = [claim(site, target) for target in places for site in (sites[0], the_site)]
-    brief = key == "sites" and its == "machines"
-    plain[1:1] = texts("headline.sites.brief", language, target=places[0], **figures) * brief
-    full = claim(sites[0], places[0], _loss(assessment, covered, event, language))
-    waiting = [workload for workload in others if workload.name in unsettled]
+    places = targets(blueprint, covered, language)
+    plain = [*dict.fromkeys(claim(site, target) for target in places for site in subjects)]
+    brief = texts("headline.sites.brief", language, site=subjects[0], target=places[0], **figures)
+    plain[1:1] = brief * (key == "sites" and its == "machines")
+    full = _by_place(assessment, covered, language) if key == "site" else ()
+    full = full or (claim(subjects[0], places[0], _loss(assessment, covered, event, language)),)
+    waiting = [workload for workload in own if workload.name in unsettled]
     down = [
         workload
         for workload in others
         if workload.name not in unsettled and not _returns(assessment, workload, rows[0])
     ]
-    claims = [full, *plain]
-    if waiting:
-        name = _named(blueprint, waiting, language)[0]
-        claims = [text("exception.open", language, claim=it, name=name) for it in claims]
+    claims = _with_open_points(assessment, [*full, *plain], waiting, rows, language)
     if not down:
         return (*claims, *plain[-1:] * bool(waiting))
     if its == "machines" and len({workload.site for workload in down}) == 1:
@@ -158,6 +163,71 @@ def _met(
     forms += [("exception.short", form) for form in plain if not (waiting or sites[1:])]
     rest = {"count": _machines(down), "site": down[0].site}
     return (*(text(key, language, claim=form, **rest) for key, form in forms), plain[-1])
+
+
+def _lost_sites(blueprint: Blueprint, sites: Sequence[str], language: str) -> Texts:
+    """The site that may be lost, or any one of several: by name, then without names."""
+    if not sites[1:]:
+        is_main = [it.name for it in blueprint.sites.values() if it.role == "main"] == [*sites]
+        return sites[0], text("headline.main-site" if is_main else "headline.the-site", language)
+    counted = "sites" if len(sites) == len(blueprint.sites) else "headline.protected-sites"
+    any_site = text("headline.any", language, sites=text(counted, language, count=len(sites)))
+    if sites[2:]:
+        return (any_site,)
+    sizes = Counter(it.site for it in blueprint.workloads.values() for _ in it.machines)
+    first, second = sorted(sites, key=lambda name: -sizes[name])
+    return text("headline.either", language, first=first, second=second), any_site
+
+
+def _with_open_points(
+    assessment: Assessment,
+    claims: list[str],
+    waiting: Sequence[Workload],
+    met: Sequence[Row],
+    language: str,
+) -> list[str]:
+    """A restore that belongs to the loss of another site than the claim's names that site."""
+    if not waiting:
+        return claims
+    blueprint, keys = assessment.blueprint, ["exception.open"]
+    site, *others = {workload.site for workload in waiting}
+    is_site_loss = met[0].event is Event.SITE and not met[0].one_location and not others
+    if is_site_loss and all(_is_untimed_restore(assessment, it) for it in waiting):
+        is_same = {blueprint.workloads[row.workload].site for row in met} == {site}
+        keys.insert(0, "exception.restore" if is_same else "exception.restore-of")
+    name = _named(blueprint, waiting, language)[0]
+    return [text(key, language, claim=it, name=name, site=site) for it in claims for key in keys]
+
+
+def _by_place(assessment: Assessment, covered: Sequence[Workload], language: str) -> Texts:
+    """The time of the place to which most machines return, then the others; empty for one."""
+    places: dict[str, list[Workload]] = {}
+    for workload in covered:
+        place = targets(assessment.blueprint, [workload], language)[0]
+        places.setdefault(place, []).append(workload)
+    (place, most), *others = sorted(places.items(), key=lambda it: -_machines(it[1]))
+
+    def slowest(workloads: Iterable[Workload]) -> str:
+        rows = (assessment.recovery(it.name, Event.SITE, Measure.RTO) for it in workloads)
+        return time_text(max(map(longest, rows)), language)
+
+    if not others:
+        return ()
+    machines = text(returning_key(most), language, count=_machines(most))
+    figures = {"site": most[0].site, "machines": machines, "time": slowest(most), "loss": ""}
+    also = [
+        texts("headline.also", language, count=_machines(own), target=target, time=slowest(own))
+        for target, own in others
+    ]
+    claim = text("headline.site", language, target=place, **figures)
+    return tuple(text("comma", language).join((claim, *form)) for form in zip(*also, strict=True))
+
+
+def _is_untimed_restore(assessment: Assessment, workload: Workload) -> bool:
+    """Whether it comes back from its backup, and only the figures for the time are missing."""
+    row = assessment.recovery(workload.name, Event.SITE, Measure.RTO)
+    by_backup = workload.offsite and workload.offsite.kind != SITE_RECOVERY and not workload.copy
+    return bool(by_backup) and row.status is Status.UNKNOWN and longest(row) == inf
 
 
 def _returns(assessment: Assessment, workload: Workload, like: Row) -> bool:
@@ -176,6 +246,9 @@ def _loss(assessment: Assessment, covered: Sequence[Workload], event: Event, lan
         return text("headline.no-loss", language)
     losses = {workload.name: longest(row) for workload, row in zip(covered, rows, strict=True)}
     named = event is Event.HOST
+    if named and all(it.product in _INFRASTRUCTURE for it in covered if losses[it.name]):
+        stateless = any(row.stateless_image for row in rows)
+        return "" if stateless else text("headline.no-business-loss", language)
     return loss_text(assessment.blueprint, losses, "headline.loss", language, named=named)
 
 
@@ -201,7 +274,9 @@ def _subject(blueprint: Blueprint, rows: Sequence[Row], language: str) -> Texts:
     """What some rows are about, as the picture names it."""
     first = rows[0]
     if not first.workload:
-        return (first.link or (first.cluster and blueprint.clusters[first.cluster].label),)
+        if first.link:
+            return text("headline.line", language, name=first.link), first.link
+        return (first.cluster and blueprint.clusters[first.cluster].label,)
     workloads = [blueprint.workloads[name] for name in dict.fromkeys(it.workload for it in rows)]
     return _named(blueprint, workloads, language)
 
@@ -233,7 +308,7 @@ def _missed(blueprint: Blueprint, missed: Sequence[Row], language: str) -> Texts
     elif row.measure in (*TIMED, Measure.RPO):
         key = "data" if row.measure is Measure.RPO else "survival"
     elif row.measure in _RESOURCES:
-        key = "short"
+        key = "short" + ".at-risk" * (row.status is Status.AT_RISK)
     elif row.measure is Measure.SUPPORT and row.status is Status.AT_RISK:
         key = "doubt"
     elif row.measure is Measure.SUPPORT:

@@ -220,7 +220,11 @@ def _network(scene: Scene, frame: Frame) -> None:
             marks.cross(canvas, x + 14, SWITCHES, 13)
     left = xs[-1] + icons.SWITCH_WIDTH / 2 + 12
     room = rect.right - left - 10
-    canvas.text((left, SWITCHES - 1), room, fitting(frame.site.switches, room), MUTED, on=key)
+    tagged = marks.tag_width(scene.texts("tag.owned")[-1:], room) * frame.site.owns_switches
+    words = (fitting(frame.site.switches, room - tagged - 8 * bool(tagged)),)
+    width = canvas.text((left, SWITCHES - 1), room, words, MUTED, on=key)
+    if tagged:
+        scene.tag((left + width + 8 * bool(width), SWITCHES - 1), tagged + 1, Ownership.OWNED)
     scene.shown.update(["paths"] * (len(xs) > 1))
 
 
@@ -365,5 +369,8 @@ def _bar(scene: Scene, cluster: Cluster) -> None:
         else:
             canvas.text((left, bar.top + 42), bar.width - 24, votes or cluster.size, plain)
         size = cluster.size * wide
-        canvas.text((left, y), room, cluster.title, ink, bold=True, tail=size, tail_colour=plain)
+        # the name of the cluster is shortened before its size is
+        spare = room - width_of(size[0], SIZE) - 14 if size else room
+        title = fitting(cluster.title, spare, bold=True) or cluster.title
+        canvas.text((left, y), room, title, ink, bold=True, tail=size, tail_colour=plain)
     marks.tag(canvas, (bar.right - 8 - tagged, y), tagged + 1, owned, state)

@@ -14,7 +14,7 @@ from diagrams.picture.verdicts import EXEMPT, LOST
 from diagrams.picture.words import texts
 from knowledge.estate.assessment.model import Status
 
-_STATUSES = (Status.MET, Status.NOT_MET, EXEMPT)
+_STATUSES = (Status.MET, Status.NOT_MET, Status.UNKNOWN, EXEMPT)
 _LEGEND = (
     *(RUNNING, STANDBY, OFF, LOST, "takeover", "copy", "sync", *_STATUSES),
     *("stack", "broker", "licence", "via", "paths"),

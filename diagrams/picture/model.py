@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from knowledge.estate.blueprint.model import Blueprint, Workload
+from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Workload
 from knowledge.estate.blueprint.parts import ARRAYS as ARRAYS
 from knowledge.estate.blueprint.parts import Part, PartKind
 from knowledge.text.estate.systems import system_names
@@ -182,6 +182,7 @@ class Site:
     release: str = ""
     status: str = ""
     """The worst status among the rows on its workloads and clusters."""
+    owns_switches: bool = False
     place: str = ""
     """Which of the ``PLACES`` it is, if it is no site of the design."""
 
@@ -267,11 +268,8 @@ class Topology:
 
     def recovers_by_copy(self, service: Service) -> bool:
         """Not so the replica of a controller: one that runs at another site takes over first."""
-        copy, site = service.outward, self.site_of(service.cluster).name
-        if service.kind != "directory" or (copy and copy.kind == "application"):
-            return service.kind != "replica"
-        peers = self.blueprint.controllers_of(site)
-        return all(self.clusters[vm.cluster].site == site for vm in peers)
+        by_peers = any(has_peers_elsewhere(self.blueprint, part) for part in service.parts)
+        return service.kind != "replica" and not by_peers
 
     def share_directory(self, first: str, second: str) -> bool:
         """Whether the controllers at two sites replicate with each other."""
@@ -312,6 +310,14 @@ class Topology:
             return ""
         site = self.clusters[service.copy.cluster].site
         return "" if site == self.clusters[service.cluster].site else site
+
+
+def has_peers_elsewhere(blueprint: Blueprint, workload: Workload) -> bool:
+    """Whether it is a controller whose work those of another workload take over at another site."""
+    if workload.product != CONTROLLER or (workload.copy and workload.copy.kind == "application"):
+        return False
+    peers = blueprint.controllers_of(workload.site)
+    return any(blueprint.clusters[vm.cluster].site != workload.site for vm in peers)
 
 
 def workloads_of(services: Iterable[Service]) -> list[str]:

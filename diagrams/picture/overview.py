@@ -48,11 +48,11 @@ from diagrams.picture.overview_layout import (
     OverviewLayout,
     overview_layout,
 )
-from diagrams.picture.overview_notes import HEADING_LINE, PILL_LINE, Note, notes_of
+from diagrams.picture.overview_notes import HEADING_LINE, PILL_LINE, Note, merged, notes_of
 from diagrams.picture.overview_plan import AMONG, DIRECTORY, OWN, RECEIVED, Cell, Overview
 from diagrams.picture.overview_stacks import band_title, shortage_of
 from diagrams.picture.verdicts import EXEMPT, MISSED, Verdict, Verdicts
-from diagrams.picture.words import texts, without_remote_copy
+from diagrams.picture.words import texts
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.blueprint.parts import PartKind
 
@@ -63,7 +63,17 @@ def draw_overview(
     canvas: Canvas, topology: Topology, verdicts: Verdicts, page: Overview
 ) -> set[str]:
     """Draw it; returns what the legend has to explain."""
-    layout, shown = overview_layout(page, notes_of(topology, verdicts, page)), set[str]()
+    notes, shown = notes_of(topology, verdicts, page), set[str]()
+    layout = overview_layout(page, notes)
+    if len(layout.notes) < len(notes):
+        fewer = merged(notes, page.cards, topology.language)
+        brief = [
+            replace(note, heading=note.heading[-1:]) if note not in notes else note
+            for note in fewer
+        ]
+        layout = max(
+            (overview_layout(page, it) for it in (fewer, brief)), key=lambda it: len(it.notes)
+        )
     for number, block in enumerate(page.blocks):
         drawing = _Drawing(canvas, topology, verdicts, page, layout, number)
         for card, _, _ in block.sides:
@@ -397,7 +407,9 @@ class _Drawing:
             return self.verdicts.of(rows, with_event=True)
         if self.verdicts.rows(names, Event.SITE):
             return self.verdicts.of_all(names, Event.SITE)
-        return Verdict(EXEMPT, without_remote_copy(self.topology, cell.services))
+        on_site = [*map(self.topology.is_copied_on_site, cell.services)]
+        key = "copied-on-site" if all(on_site) else "not-copied" + ".remotely" * any(on_site)
+        return Verdict(EXEMPT, self.texts(key))
 
     def arrows(self) -> None:
         for card, _, _ in self.block.sides:

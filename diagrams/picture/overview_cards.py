@@ -78,7 +78,7 @@ def stacks(topology: Topology, stacking: Stacking) -> list[list[Site]]:
         key = _likeness(topology, site, own[name], stacking, receives=id(site) in targets)
         alike.setdefault((key, name == head), []).append(site)
     places = ([site] for site in targets.values() if site.place)
-    return [*(sorted(sites, key=_by_name) for sites in alike.values()), *places]
+    return [*(sorted(sites, key=by_name) for sites in alike.values()), *places]
 
 
 def cards_of(topology: Topology, stacked: Iterable[Sequence[Site]], detail: Detail) -> list[Card]:
@@ -163,7 +163,7 @@ def _replicates_itself(service: Service) -> bool:
     return service.kind == "directory" and (copy is None or copy.kind == "application")
 
 
-def _by_name(site: Site) -> tuple[str, int, str]:
+def by_name(site: Site) -> tuple[str, int, str]:
     """Store 2 comes before Store 10."""
     return site.name.rstrip("0123456789"), len(site.name), site.name
 

@@ -11,7 +11,7 @@ from diagrams.canvas import SIZE
 from diagrams.measure import wrapped
 from diagrams.picture.headline import targets
 from diagrams.picture.model import Texts, Topology
-from diagrams.picture.overview_cards import Card, Flow
+from diagrams.picture.overview_cards import Card, Flow, by_name
 from diagrams.picture.overview_plan import Overview
 from diagrams.picture.verdicts import (
     MISSED,
@@ -28,7 +28,7 @@ from knowledge.estate.capacity.failures import DOWN
 
 HEADING_LINE, PILL_LINE = 30, 36
 _EVENTS = {Event.SITE: "site", Event.ISOLATION: "line", Event.HOST: "host"}
-_MAX_NAMED, _BOLD = 3, 1.08
+_MAX_NAMED, _BOLD = 4, 1.08
 
 
 @dataclass(frozen=True)
@@ -38,6 +38,8 @@ class Note:
     cards: tuple[Card, ...]
     heading: Texts
     verdicts: tuple[Verdict, ...]
+    about: tuple[str, Card] | None = None
+    """The key of its heading, and the card whose sites it is about."""
 
     def lines(self, width: float) -> list[str]:
         """The heading on one line if a form allows it, else on two."""
@@ -56,6 +58,23 @@ def notes_of(topology: Topology, verdicts: Verdicts, page: Overview) -> list[Not
     return sorted(notes, key=lambda note: all(it.mark not in MISSED for it in note.verdicts))
 
 
+def merged(notes: Sequence[Note], cards: Sequence[Card], language: str) -> list[Note]:
+    """One note for all cards that have the same outcome of a failure."""
+    alike: dict[object, list[Note]] = {}
+    for note in notes:
+        alike.setdefault((note.about[0], note.verdicts) if note.about else note, []).append(note)
+    joined = []
+    for first, *others in alike.values():
+        own = (site for it in (first, *others) if it.about for site in it.about[1].sites)
+        sites = tuple(sorted(own, key=by_name))
+        heading = first.heading
+        if others and first.about:
+            names = _one_of(Card(sites, (), ()), cards, language)
+            heading = tuple(text(first.about[0], language, site=name) for name in names)
+        joined.append(replace(first, heading=heading))
+    return joined
+
+
 def _notes(topology: Topology, verdicts: Verdicts, page: Overview) -> Iterator[Note]:
     language, cards = topology.language, page.cards
     flows = [flow for block in page.blocks for flow in block.flows if flow.services]
@@ -66,15 +85,15 @@ def _notes(topology: Topology, verdicts: Verdicts, page: Overview) -> Iterator[N
             own = [it for it in topology.blueprint.workloads.values() if it.site in names]
             rows = verdicts.rows((workload.name for workload in own), event)
             is_building = event is Event.SITE and rows and all(row.one_location for row in rows)
+            about = f"if.named-{'building' if is_building else key}", card
             heading = tuple(
-                text(f"if.named-{'building' if is_building else key}", language, site=name)
-                for name in _one_of(card, cards, language)
+                text(about[0], language, site=it) for it in _one_of(card, cards, language)
             )
             if told := _outcome(topology, verdicts, own, rows):
                 receivers = (flow.target for flow in flows if flow.source is card)
                 near = [next(receivers, card)] * (event is Event.SITE)
                 # in a chain, the loss of a site stands under the one that takes over
-                yield Note((*near, card) if is_chain else (card, *near), heading, told)
+                yield Note((*near, card) if is_chain else (card, *near), heading, told, about)
             elif event is Event.HOST or not own:
                 continue
             elif any(map(_is_copied, own)) == (event is Event.ISOLATION):
@@ -82,7 +101,7 @@ def _notes(topology: Topology, verdicts: Verdicts, page: Overview) -> Iterator[N
                     it.event is event for it in verdicts.assessment.rows
                 )
                 if is_asked and (told := _not_required(topology, verdicts, own, key)):
-                    yield Note((card,), heading, told)
+                    yield Note((card,), heading, told, about)
     yield from _third_copies(topology, flows)
 
 
@@ -129,7 +148,7 @@ def _one_of(card: Card, cards: Sequence[Card], language: str) -> Texts:
     count = len(card.sites)
     listed = text("sites.or", language, names=text("comma", language).join(others), last=last)
     counted = text("sites.one-of", language, count=count)
-    if sum(len(other.sites) == count for other in cards) == 1:
+    if [other for other in cards if len(other.sites) == count] == [card]:
         return (counted,)
     like = text("sites.one-like", language, count=count, name=others[0])
     return (*[listed] * (count <= _MAX_NAMED), like, counted)

@@ -12,7 +12,7 @@ from knowledge.text.estate.systems import kind_name, system_of
 
 
 def band_title(topology: Topology, sites: Sequence[Site], services: Sequence[Service]) -> Texts:
-    """The systems that every site has, or that one named site has; else only their kind."""
+    """The systems that every site has, or that one named site has; else an example."""
     language, own = topology.language, dict[str, list[Service]]()
     for service in services:
         own.setdefault(topology.site_of(service.cluster).name, []).append(service)
@@ -28,7 +28,10 @@ def band_title(topology: Topology, sites: Sequence[Site], services: Sequence[Ser
     originals = (it for it in own.values() if {_systems(topology, it, plain=False)} == systems)
     original = next(originals, None)
     is_named = original and "" not in min(systems)
-    return topology.names(original) if original and is_named else (kind,)
+    if original and is_named:
+        return topology.names(original)
+    example = min(_systems(topology, own[sites[0].name], plain=False), default="")
+    return (*texts("for-example", language, what=example) * bool(example), kind)
 
 
 def shortage_of(sites: Sequence[Site], language: str) -> Texts:

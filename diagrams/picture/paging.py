@@ -39,7 +39,13 @@ class Page:
 def pages(topology: Topology) -> tuple[Overview | Page, ...]:
     """Every page; from three sites on, an overview comes first."""
     details = [page for sides in _sides(topology) for page in _continued(topology, *sides)]
-    return (overview(topology), *details) if len(topology.sites) > 2 else tuple(details)
+    if len(topology.sites) > 2:
+        return overview(topology), *details
+    if any(
+        map(topology.target_site, topology.services)
+    ):  # the first page carries the headline, so a backup comes later
+        details.sort(key=lambda page: "/off-site" in _names(page.right))
+    return tuple(details)
 
 
 def outside_witnesses(topology: Topology, clusters: Sequence[Cluster]) -> dict[str, list[Witness]]:
@@ -108,7 +114,7 @@ def _sides(topology: Topology) -> Iterator[tuple[tuple[Cluster, ...], tuple[Clus
 
 def _is_shown(topology: Topology, cluster: Cluster, shown: set[str]) -> bool:
     """Whether a cluster was already shown beside another site and needs no page of its own."""
-    own = topology.services_on([cluster.name])
+    own = [service for service in topology.services_on([cluster.name]) if service.parts]
     return cluster.name in shown and (len(topology.sites) == 2 or not own)
 
 

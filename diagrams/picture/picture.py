@@ -41,6 +41,7 @@ from knowledge.estate.capacity.failures import Failure
 from knowledge.text.sentences import capitalised
 
 _SIDE_NOTE_FAILURES = ("host", "switch", "storage", "site")
+_STAMP_WIDTH = 560
 _PLACES = {"start-in-azure": "/azure", "restore-backup": "/off-site"}
 
 
@@ -68,11 +69,12 @@ class Picture:
         """Of three or more sites, a page with clusters speaks of the site on its left."""
         page = self.pages[index] if self.pages else None
         if isinstance(page, Page) and index and page.right and page.right[0].name == "/off-site":
-            restored = [it for band in page.bands if band.received for it in band.services]
-            return tuple(
-                text("headline.restore", self.language, site=page.left[0].site, name=name)
-                for name in self.topology.names(restored)
-            )
+            kept = (it for band in page.bands if band.received for it in band.services)
+            if restored := [*filter(self.topology.recovers_by_copy, kept)]:
+                return tuple(
+                    text("headline.restore", self.language, site=page.left[0].site, name=name)
+                    for name in self.topology.names(restored)
+                )
         if isinstance(page, Page) and len(self.topology.sites) > 2:
             own = [it for band in page.bands if band.sends for it in band.services]
             if own and all(service.kind == "replica" for service in own):
@@ -139,7 +141,8 @@ class Picture:
                 else ()
             )
             if incident:
-                shown, note = shown - {"paths", "via"} | {LOST}, incident.acts()
+                shown = shown.union([LOST] * (not incident.is_planned)) - {"paths", "via"}
+                note = incident.acts()
             draw_legend(canvas, self.language, shown, note, note_first=bool(incident))
         return canvas
 
@@ -149,12 +152,13 @@ class Picture:
             worst = text("stamp.worst-case", self.language)
             is_plain = stamp == text("stamp.met", self.language)
             stamp = worst if is_plain else stamp + text("comma", self.language) + worst
-        if self.pages[1:]:
+            stamp = fitting([stamp], _STAMP_WIDTH) or self.topology.stamp
+        if self.pages[1:] and not incident:
             stamp += text("comma", self.language)
             stamp += text("page", self.language, number=index + 1, count=len(self.pages))
         with canvas.part("title"):
             colour = RED if self.topology.missed else MUTED
-            taken = canvas.text((WIDTH - MARGIN, 36), 560, stamp, colour, align="right")
+            taken = canvas.text((WIDTH - MARGIN, 36), _STAMP_WIDTH, stamp, colour, align="right")
             # measured as it is shown, with hidden characters spelt out
             title = tuple(map(visible, incident.title() if incident else self.headline(index)))
             room = WIDTH - 2 * MARGIN - taken - 24

@@ -8,10 +8,12 @@ from itertools import cycle, zip_longest
 
 from diagrams.picture.effects import Incident, is_elsewhere, starts
 from diagrams.picture.layout import Column
-from diagrams.picture.model import OFF, RUNNING, Cluster, Member, Service, state_of
+from diagrams.picture.model import OFF, RUNNING, Cluster, Member, Service, Texts, Topology, state_of
 from diagrams.picture.rows import Band
 from knowledge.estate.blueprint.model import CONTROLLER
-from knowledge.estate.capacity.failures import BY_HAND, DOWN, RESTARTS, UNAFFECTED
+from knowledge.estate.capacity.failures import BY_HAND, DOWN, RESTARTS, UNAFFECTED, Fate
+
+_TWO_PAIRS = 4
 
 
 @dataclass(frozen=True)
@@ -22,6 +24,7 @@ class Chip:
     members: tuple[Member, ...]
     lost: bool = False
     took_over: bool = False
+    systems: frozenset[Texts] = frozenset()
 
     @property
     def state(self) -> str:
@@ -33,15 +36,17 @@ class Chip:
 class _Placed:
     member: Member
     host: str
+    system: Texts = ()
     lost: bool = False
     took_over: bool = False
 
 
 def chips(
-    band: Band, cluster: Cluster, columns: Sequence[Column], incident: Incident | None
+    topology: Topology, band: Band, columns: Sequence[Column], incident: Incident | None
 ) -> list[Chip]:
     """The own machines of a band, from left to right."""
-    drained = incident.drained_host(cluster) if incident else ""
+    cluster, services = topology.clusters[band.cluster], topology.services_on([band.cluster])
+    drained = incident.drained_host(cluster) if incident and not incident.is_planned else ""
     in_turn = (host for pair in zip_longest(*cluster.hosts) for host in pair if host)
     hosts = [host for host in in_turn if host != drained] or [""]
     column_of = {host: column for column in columns for host in column.hosts or [""]}
@@ -50,15 +55,18 @@ def chips(
     waiting = [host for host in hosts if cluster.one_way and host in cluster.hosts[1]]
     separate = not any(service.is_group for service in band.services)
     homes = [host for host in hosts if not (separate and host in waiting)] or hosts
-    first, placed = _first_host(band, cluster, len(columns)), list[_Placed]()
+    firsts, placed = _first_hosts(services, cluster, len(columns)), list[_Placed]()
+    first = firsts.get(id(band.services[0]), 0)
     if stopped.intersection(homes) and homes[first % len(homes)] not in stopped:
         # the assessment gives each workload's worst case: its active member is hit
         first = next(number for number, host in enumerate(homes) if host in stopped)
     for service in band.services:
+        if service.is_group and not stopped:
+            first = firsts[id(service)]
         own = _place(service, homes, first)
         if incident and cluster.name in incident.failures:
             spare = homes if {*homes} - stopped else hosts
-            own += _strike(incident, service, cluster, own, spare, column_of)
+            own.extend(_strike(incident, service, cluster, own, spare, column_of))
         elif homes != hosts:
             off = (replace(machine.member, state=OFF) for machine in [*own])
             own += map(_Placed, off, cycle(waiting))
@@ -66,7 +74,7 @@ def chips(
             _centre_primary(own, len(columns))
         elif band.named and _shows_restart(service, band, len(columns)):
             own.append(_Placed(replace(own[0].member, state=OFF), hosts[(first + 1) % len(hosts)]))
-        placed += own
+        placed += (replace(machine, system=service.title) for machine in own)
         first += 1 if service.local_copies else len(service.members)
     by_column: dict[Column, list[_Placed]] = {}
     for machine in placed:
@@ -77,17 +85,22 @@ def chips(
 def _chip(column: Column, placed: Sequence[_Placed]) -> Chip:
     left = [machine for machine in placed if not machine.lost]
     members = tuple(machine.member for machine in left or placed)
-    return Chip(column, members, not left, any(machine.took_over for machine in left))
+    systems = frozenset(machine.system for machine in left or placed)
+    return Chip(column, members, not left, any(machine.took_over for machine in left), systems)
 
 
-def _first_host(band: Band, cluster: Cluster, columns: int) -> int:
-    """Bands begin at different hosts, so that no host carries every primary."""
-    members = [member for service in band.services for member in service.members]
-    if any(member.host is not None for member in members):
-        return 0
-    step = len(cluster.hosts)
-    choices = max(0, columns - max(len(members), 2)) // step + 1
-    return band.row % choices * step
+def _first_hosts(services: Sequence[Service], cluster: Cluster, columns: int) -> dict[int, int]:
+    """The same on every page: services follow each other, so that no host has every primary."""
+    step, firsts, following, rounds = len(cluster.hosts), {}, 0, 0
+    for service in sorted(services, key=lambda it: (it.kind != "directory", not it.is_group)):
+        last = max(0, columns - max(len(service.members), 2))
+        if following > last:
+            rounds += 1
+            following = rounds % (last // step + 1) * step * (columns < _TWO_PAIRS)
+        is_found = any(member.host is not None for member in service.members)
+        firsts[id(service)] = 0 if is_found else following
+        following += -(-len(service.members) // step) * step
+    return firsts
 
 
 def _place(service: Service, hosts: list[str], first: int) -> list[_Placed]:
@@ -126,6 +139,12 @@ def _strike(
     fate, stopped = incident.fate(cluster.name, service.workloads), incident.stopped_hosts(cluster)
     for machine in placed:
         machine.lost = machine.host in stopped
+    if fate and incident.is_planned and _moves(fate):
+        alive = [host for host in hosts if host not in stopped]
+        if alive and any(machine.lost for machine in placed):
+            moved = _recover(service, placed, alive, column_of, restarts=True)
+            placed[:] = [*(machine for machine in placed if not machine.lost), *moved]
+        return []
     if fate is None or fate.what == UNAFFECTED:
         return []
     if incident.id == "domain-controller" and all(it.product == CONTROLLER for it in service.parts):
@@ -141,6 +160,11 @@ def _strike(
         restarts = fate.what == RESTARTS or by_volumes
         return _recover(service, placed, alive, column_of, restarts=restarts)
     return []
+
+
+def _moves(fate: Fate) -> bool:
+    """Whether the machines leave a drained host while they run."""
+    return fate.what == UNAFFECTED or (starts(fate) and bool(fate.waits_for))
 
 
 def _recover(

@@ -71,6 +71,8 @@ class Scene:
     def tags_equipment(self) -> bool:
         """Where nothing is owned, tags would only repeat that everything is new."""
         parts = (part for frame in self.layout.frames for part in frame.site.equipment)
+        if any(frame.site.owns_switches for frame in self.layout.frames):
+            return True
         return any(cluster.owned_hosts for cluster in self.page.clusters) or any(
             part.state is Ownership.OWNED and part.kind is not PartKind.LINE for part in parts
         )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from itertools import pairwise
+from math import inf
 
 from diagrams import icons
 from diagrams.canvas import (
@@ -25,10 +26,12 @@ from diagrams.picture import marks
 from diagrams.picture.floor import FloorItem, floor_items, usb_item, witness_item
 from diagrams.picture.infrastructure import rails
 from diagrams.picture.layout import ARRAY_WIDTH, FABRIC_WIDTH, PAD, WITNESS_WIDTH, Frame
-from diagrams.picture.model import ARRAYS, Cluster, workloads_of
+from diagrams.picture.model import ARRAYS, Cluster, has_peers_elsewhere, workloads_of
 from diagrams.picture.paging import outside_backups, outside_witnesses
 from diagrams.picture.scene import Scene
 from diagrams.picture.services import every
+from diagrams.picture.verdicts import longest, time_text
+from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.blueprint.parts import Part, PartKind
 from knowledge.estate.capacity.failures import SITE_LOSSES
@@ -36,6 +39,7 @@ from knowledge.text.estate.systems import system_names
 
 _CLUSTERED_SERVERS = ("sofs", "sofs-on-the-hosts", "general-use")
 _MAX_ITEM, _MAX_CARD, _BACKUP_ARROW, _PATHS_WIDTH = 470, 520, 200, 76
+_SHARED_ITEM, _MIN_BACKUP, _BESIDE = 430, 320, 30
 _SINGLE, _OVER_ETHERNET = "single", ("iscsi", "smb3")
 
 
@@ -256,7 +260,7 @@ def _item(scene: Scene, item: FloorItem, x: float, y: float, room: float) -> Non
             canvas.shape((x + across, y), (17, 26), WHITE, NAVY, 1.2, "cylinder")
     if item.state and scene.tags_equipment:
         state = scene.texts(f"tag.{item.state}")
-        note = (scene.texts("comma")[0].join((note[0], state[-1])), *state)
+        note = (scene.texts("comma")[0].join((note[0], state[0])), *state)
     marks.two_lines(canvas, (x + 32, y), room, item.name, note)
 
 
@@ -266,44 +270,70 @@ def _outside(scene: Scene, strip: Rect) -> None:
     places = outside_witnesses(topology, scene.page.clusters)
     backups = outside_backups(topology, scene.page.clusters)
     count, arrows = len(places) + len(backups), _BACKUP_ARROW * len(backups)
-    width = min(_MAX_ITEM, (strip.width - arrows - 60) / count - 12)
-    total = count * (width + 12) + arrows
-    middle = (frames[0].rect.left + frames[-1].rect.right) / 2
-    if frames[0].site.stretched:
-        middle = (frames[0].rect.right + frames[1].rect.left) / 2
-    left = min(max(strip.left + 40, middle - total / 2 + 6), strip.right - total + 12)
     users = {place: [it for it in frames if scene.witnesses(place, it)] for place in places}
-    if not frames[0].site.stretched and not backups and len(places) == 1:
-        (own,) = users.values()
+    beside = len(places) == 1 and users[min(places)][0].site.stretched
+    margin = 12 + 2 * _BESIDE * beside
+    width = min(_MAX_ITEM, (strip.width - arrows - 60) / count - margin)
+    width = min(width, _SHARED_ITEM) if beside and backups else width
+    wanted: list[tuple[float, float]] = []
+    for own in users.values():
         middle = (own[0].rect.left + own[-1].rect.right) / 2
-        left = min(max(strip.left, middle - width / 2), strip.right - width)
-    for place, witnesses in places.items():
-        rect, key = Rect(left, strip.top, width, strip.height), ("outside", place)
+        if own[0].site.stretched:
+            middle = (own[0].rect.right + own[1].rect.left) / 2
+        wanted.append((middle - (width + margin) / 2, width + margin))
+    wanted += (_backup_place(frames, part, width, alone=count == 1) for part in backups)
+    lefts = _side_by_side(wanted, strip)
+    for (place, witnesses), left in zip(places.items(), lefts, strict=False):
+        rect, key = Rect(left + margin / 2, strip.top, width, strip.height), ("outside", place)
+        ways = [(frame, _way_down(frame, rect, beside=beside)) for frame in users[place]]
         with scene.canvas.part("line", place):
-            for frame in users[place]:
-                scene.canvas.line(
-                    _way_down(frame, rect, beside=count == 1), STEEL, ends=(frame.key, key)
-                )
-        for frame in filter(scene.is_lost, users[place] * (count == 1)):
-            if frame.site.stretched:
-                marks.cross(scene.canvas, *_way_down(frame, rect, beside=True)[1], 11)
+            for frame, way in ways:
+                scene.canvas.line(way, STEEL, ends=(frame.key, key))
         with scene.canvas.part("witness", place, len(witnesses), key=key):
             scene.canvas.box(rect, GROUND, STEEL)
             item = witness_item(witnesses, witnesses[0].kind, topology.language)
             _item(scene, item, rect.left + 40, rect.centre[1], width - 82)
+        for frame, way in ways:
+            if frame.site.stretched and scene.is_lost(frame):
+                marks.cross(scene.canvas, *way[1], 11, "witness-line")
         if scene.witness_fails(witnesses):
             marks.cross(scene.canvas, rect.left + 40, rect.centre[1], 17)
-        left += width + 12
-    for part in backups:
-        _backup(scene, part, Rect(left + _BACKUP_ARROW, strip.top, width, strip.height))
-        left += _BACKUP_ARROW + width + 12
+    for number, part in enumerate(backups, len(places)):
+        box = wanted[number][1] - _BACKUP_ARROW
+        _backup(scene, part, Rect(lefts[number] + _BACKUP_ARROW, strip.top, box, strip.height))
+
+
+def _backup_place(
+    frames: Sequence[Frame], part: Part, most: float, *, alone: bool
+) -> tuple[float, float]:
+    """The left edge and the width of a backup with its arrow, below a frame of its site."""
+    frame = [frame for frame in frames if frame.site.name == part.site][-1]
+    rect = frame.rect
+    width = _BACKUP_ARROW + min(most, max(_MIN_BACKUP, rect.width - _BACKUP_ARROW - 130))
+    if alone:
+        return max(rect.left + 32, rect.centre[0] - width / 2), width
+    is_first = frame is frames[0] and frames[1:]
+    return rect.left + 32 if is_first else max(rect.left + 32, rect.right - width), width
+
+
+def _side_by_side(wanted: Sequence[tuple[float, float]], strip: Rect) -> list[float]:
+    """The left edges of some items, each as near to the one it wants as the others allow."""
+    order = sorted(range(len(wanted)), key=lambda it: wanted[it][0] + wanted[it][1] / 2)
+    lefts, limit = [left for left, _ in wanted], strip.right
+    for item in reversed(order):
+        limit = lefts[item] = min(lefts[item], limit - wanted[item][1])
+    limit = strip.left
+    for item in order:
+        lefts[item] = max(lefts[item], limit)
+        limit = lefts[item] + wanted[item][1]
+    return lefts
 
 
 def _way_down(frame: Frame, rect: Rect, *, beside: bool = False) -> list[tuple[float, float]]:
     """From the bottom of a frame to the top of a box, straight if they overlap; or to its side."""
     if beside and frame.site.stretched:
         edge, way = (rect.right, 1) if frame.location else (rect.left, -1)
-        if frame.rect.left + 40 < (x := edge + way * 60) < frame.rect.right - 40:
+        if frame.rect.left + 40 < (x := edge + way * _BESIDE) < frame.rect.right - 40:
             return [(x, frame.rect.bottom), (x, rect.centre[1]), (edge, rect.centre[1])]
     start = min(max(rect.centre[0], frame.rect.left + 40), frame.rect.right - 40)
     end = min(max(start, rect.left + 20), rect.right - 20)
@@ -314,20 +344,26 @@ def _way_down(frame: Frame, rect: Rect, *, beside: bool = False) -> list[tuple[f
 def _backup(scene: Scene, part: Part, rect: Rect) -> None:
     canvas, key, y = scene.canvas, ("backup", part.site), rect.centre[1]
     x = rect.left - _BACKUP_ARROW + 8
-    own = (frame for frame in scene.layout.frames if frame.site.name == part.site)
+    own = [frame for frame in scene.layout.frames if frame.site.name == part.site]
     frame = min(own, key=lambda frame: abs(frame.rect.centre[0] - x))
     with canvas.part("backup", part.site, key=key):
         canvas.box(rect, GROUND, STEEL)
         icons.backup(canvas, rect.left + 40, y)
         note, blueprint = scene.texts("place.off-site.unrated"), scene.topology.blueprint
-        if restored := [blueprint.workloads[name] for name in part.workloads]:
+        kept = (blueprint.workloads[name] for name in part.workloads)
+        if restored := [it for it in kept if not has_peers_elsewhere(blueprint, it)]:
             names = system_names(blueprint, restored, scene.topology.language)
             note = tuple(scene.texts("place.off-site.restores", names=it)[0] for it in names)
+            assessment = scene.verdicts.assessment
+            rows = (assessment.recovery(it.name, Event.SITE, Measure.RPO) for it in restored)
+            if 0 < (loss := max(map(longest, rows))) < inf:
+                time = time_text(loss, scene.topology.language)
+                note = (*scene.texts("place.off-site.loses", what=note[0], time=time), *note)
         item_name = scene.texts("place.off-site")
         marks.two_lines(canvas, (rect.left + 76, y), rect.width - 86, item_name, note)
     scene.shown.add("copy")
     ink, detail = PINK[0], every(part.interval_s, scene.topology.language)
-    if scene.fails("site", frame) or scene.fails("isolation", frame):
+    if scene.is_lost(frame) or any(scene.fails("isolation", it) for it in own):
         ink, detail = MUTED, scene.texts("copy.interrupted")
     with canvas.part("backup-copy", part.site):
         down = _way_down(frame, Rect(x - 20, rect.top, 40, rect.height))

@@ -72,7 +72,7 @@ def _open_point(row: Row, language: str) -> str:
 
 
 def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> Cluster:
-    blueprint, host, storage = assessment.blueprint, cluster.host, cluster.storage
+    blueprint, storage = assessment.blueprint, cluster.storage
     counts = hosts_by_location(cluster)
     site, first = blueprint.sites[cluster.site], cluster.hosts_before + 1
     names = [site.host_name(number) for number in range(first, first + sum(counts))]
@@ -85,10 +85,6 @@ def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> C
         title = texts("cluster.uncounted" + "-standalone" * (not cluster.clustered), language)
     if cluster.undecided:
         title = (*(text("cluster.open", language, title=form) for form in title), title[-1])
-    memory = host.installed_memory_gb or host.memory_gb
-    figures = [text("cores", language, count=host.cores)] if host.cores else []
-    figures += [f"{memory:,} GB"] if memory else []
-    size = text("comma", language).join(figures)
     capacity = _terabytes([assessment.capacities[cluster.name].space], language)
     resiliency = storage.resiliency and option_label(
         "pool_resiliency", storage.resiliency, language
@@ -97,7 +93,7 @@ def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> C
         cluster.name,
         cluster.site,
         title,
-        (text("each", language, size=size), size) if size and count != "1" else (size,),
+        _size(blueprint, cluster, language),
         cluster.clustered,
         (tuple(names[: counts[0]]), tuple(names[counts[0] :]))[: len(counts)],
         storage.array or storage.kind,
@@ -112,6 +108,21 @@ def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> C
         storage.file_server,
         cluster.stretched and "asynchronous" in storage.replication,
         cluster.stretched and bool(storage.replication or cluster.campus),
+    )
+
+
+def _size(blueprint: Blueprint, cluster: model.Cluster, language: str) -> Texts:
+    """Of one host. What is installed in a host that is owned is not known."""
+    host, is_owned = cluster.host, 0 < (cluster.hosts or 0) == _owned_hosts(blueprint, cluster)
+    gigabytes = host.memory_gb if is_owned else host.installed_memory_gb or host.memory_gb
+    memory = f"{gigabytes:,} GB" if gigabytes else ""
+    cores = text("cores", language, count=host.cores) if host.cores else ""
+    exact = text("for-machines", language, size=memory) if memory and is_owned else memory
+    comma = text("comma", language)
+    forms = (comma.join(filter(None, (cores, it))) for it in (exact, memory))
+    sizes = dict.fromkeys((*forms, memory or cores))
+    return tuple(
+        text("each", language, size=size) if size and cluster.hosts != 1 else size for size in sizes
     )
 
 
@@ -211,6 +222,7 @@ def _site(
         _azure_line(assessment, name, language),
         release,
         worst(row.status for row in assessment.rows if row.cluster in names),
+        "switches" in blueprint.terms.at(name).owned,
     )
 
 

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-
-from diagrams.picture.model import Service, Texts, Topology
+from diagrams.picture.model import Texts
 from knowledge.text.catalogue import catalogue, phrase
 
 
@@ -17,13 +15,6 @@ def texts(key: str, language: str, /, **values: object) -> Texts:
         name: f"{value:,}" if isinstance(value, int) else value for name, value in values.items()
     }
     return tuple(phrase(key, language, **values) for key in keys if key in catalogue())
-
-
-def without_remote_copy(topology: Topology, services: Iterable[Service]) -> Texts:
-    """What is true of all of some services whose copies, if they have any, stay at their site."""
-    on_site = [topology.is_copied_on_site(service) for service in services]
-    key = "copied-on-site" if all(on_site) else "not-copied" + ".remotely" * any(on_site)
-    return texts(key, topology.language)
 
 
 def text(key: str, language: str, /, **values: object) -> str:

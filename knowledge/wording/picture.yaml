@@ -13,9 +13,14 @@ headline.building.some: {en: "Either building can be lost: {machines} within {ti
 headline.building.untimed: {en: "Either building can be lost", ja: "どちらの建物の被災にも対応"}
 headline.site: {en: "If {site} is lost, {machines} {target} within {time}{loss}", ja: "{site}が被災しても{machines}は{target} {time}以内に復旧{loss}"}
 headline.site.untimed: {en: "If {site} is lost, {machines} {target}", ja: "{site}が被災しても{machines}は{target}復旧"}
-headline.sites: {en: "Any one of {sites} can be lost: {machines} {target} within {time}{loss}", ja: "{sites}のどれが被災しても{machines}は{target} {time}以内に復旧{loss}"}
-headline.sites.brief: {en: "Any one of {sites} can be lost: back {target} within {time}", ja: "{sites}のどれが被災しても{target} {time}以内に復旧"}
-headline.sites.untimed: {en: "Any one of {sites} can be lost: {machines} {target}", ja: "{sites}のどれが被災しても{machines}は{target}復旧"}
+headline.sites: {en: "{site} can be lost: {machines} {target} within {time}{loss}", ja: "{site}が被災しても{machines}は{target} {time}以内に復旧{loss}"}
+headline.sites.brief: {en: "{site} can be lost: back {target} within {time}", ja: "{site}が被災しても{target} {time}以内に復旧"}
+headline.sites.untimed: {en: "{site} can be lost: {machines} {target}", ja: "{site}が被災しても{machines}は{target}復旧"}
+headline.any: {en: "Any one of {sites}", ja: "{sites}のどれ"}
+headline.either: {en: "Either {first} or {second}", ja: "{first}と{second}のどちら"}
+headline.also: {en: "{count} {target} within {time}", ja: "{count} 台は{target} {time}以内"}
+headline.also.2: {en: "{count} {target}", ja: "{count} 台は{target}復旧"}
+headline.line: {en: "the line {name}", ja: "回線 ({name})"}
 headline.isolation: {en: "If its line is down, {site} keeps {count} machines running", ja: "回線が切れても{site}の仮想マシン {count} 台は稼働を継続"}
 headline.isolation.one: {en: "If its line is down, {site} keeps 1 machine running", ja: "回線が切れても{site}の仮想マシン 1 台は稼働を継続"}
 headline.isolations: {en: "{sites} sites keep their required machines running if their lines are down", ja: "{sites} サイトは回線が切れても対象の業務を継続"}
@@ -24,8 +29,9 @@ headline.the-site: {en: "the site", ja: "サイト"}
 headline.main-site: {en: "the main site", ja: "メイン サイト"}
 headline.relay: {en: "{source} sends its replicas on to {target}, for a third copy", ja: "{source}のレプリカを{target}へ拡張複製"}
 headline.relay.2: {en: "The replicas are sent on to a third site", ja: "レプリカを第 3 のサイトへ拡張複製"}
-headline.restore: {en: "If {site} is lost, {name} is restored from the off-site backup", ja: "{site}の被災時、{name}は遠隔地のバックアップから復元"}
+headline.restore: {en: "If {site} is lost, the off-site backup restores {name}", ja: "{site}の被災時、{name}は遠隔地のバックアップから復元"}
 headline.no-loss: {en: ", no data lost", ja: "、データ損失なし"}
+headline.no-business-loss: {en: ", no business data lost", ja: "、業務データの損失なし"}
 headline.loss: {en: ", losing up to {time} of data", ja: "、データ損失は最大{time}"}
 headline.missed.not-met: {en: "Not met: {what}", ja: "要件未達: {what}"}
 headline.missed.at-risk: {en: "At risk: {what}", ja: "要件未達のおそれ: {what}"}
@@ -39,6 +45,7 @@ headline.missed.support.one: {en: "1 machine is not supported as planned ({name}
 headline.missed.platform: {en: "{name} is not supported as planned", ja: "{name}がサポート対象外の構成"}
 headline.missed.doubt: {en: "support is in doubt for {name}", ja: "{name}のサポートは要確認"}
 headline.missed.short: {en: "{name} is short of {measure}", ja: "{name}の{measure}が不足"}
+headline.missed.short.at-risk: {en: "{name} may be short of {measure}", ja: "{name}の{measure}が不足しうる"}
 headline.missed.other: {en: "{measure} ({name})", ja: "{measure} ({name})"}
 headline.missed.reason: {en: "{name} – {reason}", ja: "{name} ― {reason}"}
 headline.missed.because: {en: "{what} ({reason})", ja: "{what} ({reason})"}
@@ -64,7 +71,9 @@ target.elsewhere: {en: "elsewhere", ja: "別の場所で"}
 exception: {en: "{claim}; {count} are not protected", ja: "{claim}。{count} 台は対象外"}
 exception.one: {en: "{claim}; 1 is not protected", ja: "{claim}。1 台は対象外"}
 exception.site: {en: "{claim}; {site} is not protected", ja: "{claim}。{site}は対象外"}
-exception.open: {en: "{claim}; {name} is still open", ja: "{claim}。{name}は未確定"}
+exception.open: {en: "{claim}; to confirm: {name}", ja: "{claim}。{name}の復旧は未確認"}
+exception.restore: {en: "{claim}; {name} from backup, time unknown", ja: "{claim}。{name}はバックアップから復元 (時間不明)"}
+exception.restore-of: {en: "{claim}; if {site} is lost, {name} from backup, time unknown", ja: "{claim}。{site}の被災時は{name}をバックアップから復元 (時間不明)"}
 exception.short: {en: "{claim}; {count} do not", ja: "{claim} (対象外 {count} 台)"}
 exception.short.one: {en: "{claim}; 1 does not", ja: "{claim} (対象外 1 台)"}
 exception.exempt: {en: "{claim}; {count} are not protected (not required)", ja: "{claim}。{count} 台は要件外"}
@@ -97,8 +106,8 @@ tag.owned: {en: "Already owned", ja: "既存"}
 tag.owned.2: {en: "Owned", ja: "既存"}
 tag.new: {en: "New: to order", ja: "新規調達"}
 tag.new.2: {en: "New", ja: "新規"}
-tag.unknown: {en: "Owned? To confirm", ja: "既存か要確認"}
-tag.unknown.2: {en: "Owned?", ja: "既存?"}
+tag.unknown: {en: "Owned? To confirm", ja: "有無は要確認"}
+tag.unknown.2: {en: "Owned?", ja: "有無未確認"}
 tag.partly: {en: "{count} owned", ja: "既存 {count} 台"}
 gpus: {en: "{count} GPUs", ja: "GPU {count} 基"}
 gpus.one: {en: "1 GPU", ja: "GPU 1 基"}
@@ -148,6 +157,7 @@ cluster.uncounted-standalone: {en: Standalone hosts, ja: スタンドアロン}
 cores: {en: "{count} cores", ja: "{count} コア"}
 cores.one: {en: 1 core, ja: 1 コア}
 each: {en: "each {size}", ja: "各 {size}"}
+for-machines: {en: "{size} for VMs", ja: "VM 用 {size}"}
 needs: {en: "needs {size}", ja: "必要容量 {size}"}
 needs.2: {en: "≥ {size}", ja: "{size} 以上"}
 storage.fc-san: {en: Fibre Channel storage, ja: FC ストレージ}
@@ -203,6 +213,7 @@ place.off-site.hosts: {en: "No hosts stand by", ja: "待機ホストなし"}
 place.off-site.note: {en: "hosts are provided after the loss", ja: "被災後に用意して復元"}
 place.off-site.note.2: {en: "provided after the loss", ja: "被災後に用意"}
 place.off-site.restores: {en: "restores {names}", ja: "{names}を復元"}
+place.off-site.loses: {en: "{what}, loss {time}", ja: "{what}、損失 {time}"}
 place.off-site.unrated: {en: "recovery not assessed", ja: "復旧時間は評価対象外"}
 witness.for: {en: "for {names}", ja: "{names}用"}
 witness.for-count: {en: "for {count} clusters", ja: "{count} クラスター用"}
@@ -343,6 +354,7 @@ legend.met: {en: "requirement met", ja: "要件を満たす"}
 legend.met.2: {en: "met", ja: "達成"}
 legend.not-met: {en: "missed or at risk", ja: "未達またはそのおそれ"}
 legend.not-met.2: {en: "missed", ja: "未達"}
+legend.unknown: {en: "to confirm", ja: "未確認"}
 legend.exempt: {en: "not required", ja: "要件外"}
 legend.licence: {en: "replication licence", ja: "複製ライセンス"}
 legend.licence.2: {en: "licence", ja: "ライセンス"}
@@ -354,6 +366,7 @@ legend.apart: {en: Members of a group stay on different hosts, ja: 冗長構成�
 legend.apart.2: {en: Members stay apart, ja: 別々のホストに配置}
 legend.acts: {en: "To do: {acts}", ja: "必要な対応: {acts}"}
 legend.acts.2: {en: An operator has to act, ja: 担当者の対応が必要}
+legend.planned: {en: The host is drained before it stops, ja: ホストはドレインしてから停止}
 legend.nobody: {en: Nobody has to act, ja: 担当者の対応は不要}
 
 verdict.required: {en: "required {time}", ja: "要件 {time}"}
@@ -432,6 +445,7 @@ lines: {en: "{count} lines", ja: "{count} 回線"}
 lines.one: {en: "1 line", ja: "1 回線"}
 lines.some: {en: "not at every site", ja: "一部のサイトのみ"}
 only-at: {en: "{site} only: {what}", ja: "{site}のみ: {what}"}
+for-example: {en: "e.g. {what}", ja: "例: {what}"}
 at-site: {en: "{site}: {what}", ja: "{site}: {what}"}
 at-some: {en: "At {count} of them: {what}", ja: "うち {count} サイト: {what}"}
 lines.differ: {en: "of different speeds", ja: "帯域は各種"}
@@ -442,6 +456,7 @@ each-line: {en: "for each site", ja: "サイトごと"}
 failure.cut-off: {en: "CUT OFF", ja: "回線断"}
 failure.gives-way: {en: "STOPS", ja: "稼働停止"}
 effect.down: {en: "{machines} down until repaired", ja: "{machines}が復旧まで停止"}
+effect.down.planned: {en: "{machines} down until it is back", ja: "{machines}が保守の間は停止"}
 effect.returns: {en: "{machines} {target} within {time}", ja: "{machines}は{target} {time}以内に復旧"}
 effect.some-back: {en: "{machines} within {time}", ja: "{machines}は{time}以内に復旧"}
 effect.some-run: {en: "{count} machines keep running", ja: "{count} 台は稼働を継続"}
@@ -473,13 +488,17 @@ effect.no-loss: {en: no data lost, ja: データ損失なし}
 effect.depends: {en: "at worst, {effect}", ja: "最悪の場合は{effect}"}
 fate.unaffected: {en: keeps running, ja: 影響なし}
 fate.unaffected.2: {en: runs on, ja: 継続}
+fate.unaffected.planned: {en: "live migration, no outage", ja: ライブ マイグレーションで無停止}
+fate.unaffected.planned.2: {en: no outage, ja: 無停止}
+fate.down.planned: {en: stops during maintenance, ja: 保守の間は停止}
+fate.down.planned.2: {en: stops, ja: 停止}
 fate.switches: {en: "takes over in {time}", ja: "{time}で引き継ぎ"}
 fate.restarts: {en: "restarts in {time}", ja: "{time}で再起動"}
 fate.waits: {en: "waits for {name}, {time}", ja: "{name}の復旧待ち {time}"}
 fate.waits.2: {en: "waits, {time}", ja: "復旧待ち {time}"}
 fate.own-copy: {en: "manual failover, {time}", ja: "手動切り替え {time}"}
 fate.by-hand: {en: "started by hand, {time}", ja: "手動起動 {time}"}
-fate.open: {en: still open, ja: 未確定}
+fate.open: {en: to confirm, ja: 未確認}
 fate.cut-off: {en: not reachable, ja: 接続不可}
 fate.from-backup.untimed: {en: "from backup, time unknown", ja: バックアップから復元 (時間不明)}
 fate.from-backup.untimed.2: {en: from backup, ja: バックアップから}

@@ -50,9 +50,8 @@ def show() -> None:
         titles[key] = ui_text("screens.picture.network", name=visible(page.title))
     if not views:
         return
-    failures = {
-        f"{failure.id} {failure.cluster}": failure for failure in picture.assessment.failures
-    }
+    playable = (*picture.assessment.failures, *picture.assessment.maintenance)
+    failures = {f"{failure.id} {failure.cluster}": failure for failure in playable}
     failure = failures.get(st.session_state.get(_FAILURE, _NO_FAILURE))
     if failure:
         st.session_state[_VIEW] = f"page {picture.page_of(failure)}"

@@ -9,12 +9,12 @@ from diagrams.canvas import Canvas, Line, Shape, Text
 from diagrams.picture.bands import draw_bands
 from diagrams.picture.layout import layout
 from diagrams.picture.overview_cards import head_office
+from diagrams.picture.overview_notes import merged, notes_of
 from diagrams.picture.overview_stacks import band_title
 from diagrams.picture.paging import Overview
 from diagrams.picture.picture import Picture
 from diagrams.picture.scene import Scene
 from diagrams.picture.verdicts import Verdicts, longest, time_text
-from diagrams.picture.words import without_remote_copy
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.required_failures import shown_failures
 from knowledge.estate.blueprint.model import Event
@@ -167,7 +167,7 @@ def test_machines_that_depend_on_each_other_start_in_steps_and_a_lone_limit_is_n
 
 def test_the_headline_of_branches_does_not_add_up_their_machines():
     headline = Picture(assessed(branches(3)), "en").headline(0)[0]
-    assert headline.startswith("Any one of 2 sites can be lost: its machines return at Hub")
+    assert headline.startswith("Either S1 or S2 can be lost: its machines return at Hub")
 
 
 def test_documents_show_the_required_failures_first():
@@ -286,7 +286,9 @@ def test_the_headline_keeps_the_recovery_that_is_met_beside_one_that_is_open():
     )
     headline = Picture(assessed(design), "en").headline(0)[0]
     assert headline.startswith("If Chicago is lost, 4 machines return in Azure within 2 h")
-    assert headline.endswith("Archive is still open; 6 are not protected (not required)")
+    assert headline.endswith(
+        "Archive from backup, time unknown; 6 are not protected (not required)"
+    )
 
 
 def test_no_two_hosts_share_a_name():
@@ -402,7 +404,7 @@ def depots(*workloads):
     ("at_cardiff", "title"),
     [
         ("name: Scanning (Cardiff), named_after: Cardiff", "Scanning"),
-        ("name: Payroll", "General servers"),
+        ("name: Payroll", "e.g. Payroll"),
     ],
 )
 def test_the_head_office_stands_apart_and_a_stack_names_only_what_all_have(at_cardiff, title):
@@ -447,15 +449,18 @@ def test_the_loss_of_data_is_that_of_the_system_which_it_names():
     assert time_text(losses["Claims"], "en") in words(canvas, "status")[-1]
 
 
-@pytest.mark.parametrize(
-    ("others", "pill"),
-    [((), "on-site copy"), (("name: Print, site: Exeter",), "no remote copy")],
-)
-def test_a_replica_on_another_host_is_a_copy(others, pill):
+def test_sites_with_the_same_outcome_share_a_note_where_room_is_short():
+    drawn = Picture(assessed(branches(6, strict=5)), "en")
+    verdicts, page = Verdicts(drawn.assessment, "en"), drawn.pages[0]
+    notes = merged(notes_of(drawn.topology, verdicts, page), page.cards, "en")
+    assert [note.heading[0] for note in notes] == ["If S5 is lost", "If S1, S2, S3 or S4 is lost"]
+
+
+def test_a_replica_on_another_host_is_a_copy():
     tills = "name: Tills, site: Exeter, wishes: {second_copy: hyper-v-replica}"
-    model = Picture(assessed(depots(tills, "name: Mail, site: Bristol", *others)), "en")
-    assert without_remote_copy(model.topology, model.topology.services_at("Exeter"))[-1] == pill
-    assert words(model.canvas(0), "status").count("not copied") == 1 + len(others)
+    canvas = Picture(assessed(depots(tills, "name: Mail, site: Bristol")), "en").canvas(0)
+    assert words(canvas, "status").count("not copied") == 1  # Mail
+    assert {"copied on site only", "on-site copy"} & {*words(canvas, "status")}
 
 
 BUILDINGS = "witness: {two_places: yes, azure: yes}, places: {replication: array}, host_count: 4"

@@ -195,3 +195,5 @@ def check(assessment, *, failures=1):
                 check_counts(picture, index, canvas)
         for failure in assessment.failures[LANGUAGES.index(language) :: 2 * failures]:
             check_failure(picture, failure)
+        for failure in assessment.maintenance[LANGUAGES.index(language) :: 2]:
+            check_geometry(picture.after(failure))

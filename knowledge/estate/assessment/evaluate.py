@@ -63,6 +63,12 @@ class Assessment:
         drilled = (trial for trial in self._trials if trial.failure.id in FAILURES)
         return tuple(with_fates(trial, self._estate) for trial in drilled)
 
+    @cached_property
+    def maintenance(self) -> tuple[Failure, ...]:
+        """What the planned stop of one host does to each cluster, if any workload asks about it."""
+        drilled = (trial for trial in self._trials if trial.failure.id == Event.MAINTENANCE)
+        return tuple(with_fates(trial, self._estate) for trial in drilled)
+
     def recovery(self, name: str, event: Event, measure: Measure) -> Row:
         """The ``RTO`` or ``RPO`` that a workload achieves, also where nobody has set a limit."""
         workload = self.blueprint.workloads[name]

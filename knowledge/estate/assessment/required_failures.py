@@ -10,6 +10,7 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.estate.capacity.failures import EVENTS, Failure, gravest
 
 STRONGEST_FIRST = (Event.SITE, Event.ISOLATION, Event.HOST)
+_SHOWN_FIRST = (*STRONGEST_FIRST, Event.MAINTENANCE)
 
 
 def is_about(row: Row, failure: Failure) -> bool:
@@ -27,7 +28,9 @@ def required_failures(assessment: Assessment) -> tuple[Failure, ...]:
     for row in assessment.rows:
         rows.setdefault(row.workload, []).append(row)
     required: dict[tuple[str, str], Failure] = {}
-    for failure in sorted(assessment.failures, key=lambda failure: -failure.harm):
+    for failure in sorted(
+        (*assessment.failures, *assessment.maintenance), key=lambda failure: -failure.harm
+    ):
         names = (name for fate in failure.fates for name in fate.workloads)
         if any(is_about(row, failure) for name in names for row in rows.get(name, ())):
             required.setdefault((failure.site, failure.id), failure)
@@ -35,7 +38,7 @@ def required_failures(assessment: Assessment) -> tuple[Failure, ...]:
     for failure in required.values():
         event = EVENTS[failure.id]
         seen[event] += 1
-        ranked.append(((seen[event], STRONGEST_FIRST.index(event)), failure))
+        ranked.append(((seen[event], _SHOWN_FIRST.index(event)), failure))
     return tuple(failure for _, failure in sorted(ranked, key=lambda pair: pair[0]))
 
 

@@ -20,6 +20,7 @@ SITE_LOSSES = ("site", "place", "larger-place", "smaller-place")
 """Those that a requirement on the loss of a site is about."""
 EVENTS = {
     "host": Event.HOST,
+    "maintenance": Event.MAINTENANCE,
     "isolation": Event.ISOLATION,
     **dict.fromkeys(SITE_LOSSES, Event.SITE),
 }

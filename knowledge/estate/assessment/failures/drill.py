@@ -30,6 +30,7 @@ _FATES = {
     "other-controller": (failures.SWITCHES, "guest_layer"),
     "takeover": (failures.SWITCHES, "guest_layer"),
     "copy-takeover": (failures.SWITCHES, "second_copy"),
+    "move": (failures.SWITCHES, ""),  # only where it has to wait
     "restart": (failures.RESTARTS, "host_layer"),
     "forced-quorum": (failures.OWN_COPY, "guest_layer"),
     "forced-copy": (failures.OWN_COPY, "second_copy"),
@@ -162,7 +163,7 @@ def _fate(workload: Workload, trial: Trial, estate: Estate) -> Fate:
         return Fate(failures.CUT_OFF, ())
     if not best.given:
         return Fate(failures.UNAFFECTED, ())
-    if trial.failure.id == Event.ISOLATION and not best.outage:
+    if trial.failure.id in (Event.ISOLATION, Event.MAINTENANCE) and not best.outage:
         return Fate(failures.OPEN if worst.outage else failures.UNAFFECTED, ())
     deciding = {"second_copy"} if trial.failure.goes_on == NO else {"guest_layer", "host_layer"}
     if deciding.intersection(workload.undecided):
@@ -198,6 +199,8 @@ def _fate_of_added(controller: Machine, failure: Failure, estate: Estate) -> Fat
         return Fate(failures.UNAFFECTED, ())
     workload, way = estate.blueprint.workloads[controller.workload], "other-controller"
     cluster = estate.blueprint.clusters[controller.cluster]
+    if failure.id == Event.MAINTENANCE and cluster.clustered:
+        return Fate(failures.UNAFFECTED, ())
     return Fate(
         failures.SWITCHES,
         (),

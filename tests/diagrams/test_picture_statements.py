@@ -1,0 +1,140 @@
+"""What a picture states is the design's: counts, sizes, lines, placement and maintenance."""
+
+from functools import cache
+
+from diagrams.canvas import Line
+from diagrams.picture.picture import Picture
+from knowledge.estate.assessment.required_failures import required_failures
+from tests.support.picture_checks import assessed, check_geometry, outline, parts, words, words_of
+
+SIZE = "memory: 8, processors: 2, disk_gb: 100"
+DIRECTORY = f"product: ad-domain-controller, instances: 2, deployment: multi-master, {SIZE}"
+
+
+def picture(design):
+    return Picture(assessed(design), "en")
+
+
+def after(drawn, kind, site=""):
+    failures = drawn.assessment.failures
+    return drawn.after(next(it for it in failures if it.id == kind and site in ("", it.site)))
+
+
+@cache
+def head_office_with_backup():
+    return picture(f"""
+sites:
+- {{name: Dublin, host_release: 2025, offsite: {{backup: yes, backup_hours: 24}}}}
+- {{name: Cork, host_release: 2025, host_count: 2, local_controller: add}}
+links: [{{between: [Dublin, Cork], replica_mbps: 50}}]
+workloads:
+- {{name: Directory, site: Dublin, {DIRECTORY}}}
+- {{name: ERP, site: Dublin, product: other, {SIZE}, survive: {{site: yes}},
+   disaster: {{outage: 3 d}}, wishes: {{second_copy: backup-restore}}}}
+- {{name: Stock, site: Cork, product: other, instances: 3, {SIZE}, survive: {{site: yes}},
+   disaster: {{outage: 4 h}}, second_copy: {{site: Dublin}}}}
+""")
+
+
+def test_controllers_with_peers_elsewhere_are_not_counted_as_restored():
+    drawn = head_office_with_backup()
+    headline = drawn.topology.headline[0]
+    assert headline.startswith("If Cork is lost, 3 machines return at Dublin within 1 h")
+    assert headline.endswith("if Dublin is lost, ERP from backup, time unknown")
+    assert {cluster.site for cluster in drawn.pages[0].clusters} == {"Cork", "Dublin"}
+    canvas = after(drawn, "site", "Cork")
+    assert "3 machines return at Dublin" in words(canvas, "title")[-1]
+    assert words(canvas, "backup")[-1] == "restores ERP, loss 1 d"
+
+
+def test_a_backup_stands_below_its_own_site():
+    canvas = head_office_with_backup().canvas(0)
+    (site,) = (outline(it) for it in parts(canvas, "site") if it.name == "Dublin")
+    lines = [it for it in parts(canvas, "backup-copy")[0].elements if isinstance(it, Line)]
+    assert all(site.left < x < site.right for line in lines for x, _ in line.points)
+
+
+def test_the_headline_gives_each_place_its_own_time():
+    drawn = picture(f"""
+sites:
+- {{name: Denver, host_release: 2025, host_count: 2, offsite: {{azure: yes, azure_mbps: 150,
+   backup: yes, backup_hours: 24, restore_mb_s: 200, lead_hours: 8}}}}
+workloads:
+- {{name: Apps, site: Denver, product: other, instances: 5, {SIZE}, survive: {{site: yes}},
+   wishes: {{second_copy: azure-site-recovery}}}}
+- {{name: Archive, site: Denver, product: other, {SIZE}, survive: {{site: yes}},
+   wishes: {{second_copy: backup-restore}}}}
+""")
+    assert "5 machines return in Azure within 2 h, 1 from backup" in drawn.headline(0)[0]
+
+
+def test_the_surviving_building_reaches_the_witness_and_the_backup():
+    drawn = picture(f"""
+sites:
+- {{name: Clinic, host_release: 2022, host_count: 4, shared_storage: {{fc-san: yes}},
+   witness: {{two_places: yes, azure: yes}}, places: {{replication: array}},
+   offsite: {{backup: yes, backup_hours: 24}}}}
+workloads: [{{name: Records, site: Clinic, product: other, {SIZE}, survive: {{site: yes}}}}]
+""")
+    canvas = after(drawn, "place")
+    check_geometry(canvas)
+    lost, left = map(outline, parts(canvas, "site"))
+    first, second = next(it for it in parts(canvas, "line") if it.name == "azure").elements
+    backup = parts(canvas, "backup-copy")[0].elements[0]
+    assert first.points[0][0] < lost.right < left.left < second.points[0][0] < backup.points[0][0]
+    assert [cross.name for cross in parts(canvas, "cross")].count("witness-line") == 1
+    assert words(canvas, "backup-copy") == ["Backup", "every 24 h"]
+
+
+def test_owned_hosts_show_the_stated_memory_and_lost_leases_are_no_business_data():
+    drawn = picture(f"""
+sites:
+- {{name: Hall, host_release: 2022, host_count: 2, host_memory: 96, host_cores: 16,
+   shared_storage: {{iscsi: yes}}, existing: {{servers: yes, switches: yes}}}}
+workloads:
+- {{name: Leases, site: Hall, product: dhcp-server, deployment: dhcp-failover, {SIZE}}}
+- {{name: Tax, site: Hall, product: other, {SIZE}}}
+""")
+    assert drawn.topology.clusters["Hall-1"].size == (
+        "each 16 cores, 96 GB for VMs",
+        "each 16 cores, 96 GB",
+        "each 96 GB",
+    )
+    assert [tag.name for tag in parts(drawn.canvas(), "tag")].count("owned") == 2
+    assert drawn.headline(0)[0].endswith("no business data lost")
+
+
+def test_groups_keep_their_names_and_their_hosts_on_every_page():
+    groups = "".join(
+        f"- {{name: DB{n}, site: Lab, product: sql-server, deployment: ag}}\n" for n in range(6)
+    )
+    site = "{name: Lab, host_release: 2022, host_count: 4, shared_storage: {iscsi: yes}}"
+    drawn = picture(f"sites: [{site}]\nworkloads:\n{groups}")
+    hosts = []
+    for index, page in enumerate(drawn.pages):
+        chips = parts(drawn.canvas(index), "chip")
+        names = [it.title[0] for band in page.bands for it in band.services for _ in it.members]
+        assert {word for chip in chips[-4:] for word in words_of(chip)} == {*names[-4:]}
+        lanes = [outline(host) for host in parts(drawn.canvas(index), "host")]
+        columns = (sum(lane.right < outline(it).centre[0] for lane in lanes) for it in chips)
+        hosts.append({*zip(names, columns, strict=True)})
+    assert len(hosts) == 2
+    assert hosts[0] == hosts[1]
+
+
+def test_required_maintenance_drains_a_host_and_stops_only_what_cannot_move():
+    needs = f"site: Lab, product: other, {SIZE}, survive: {{host: no, maintenance: yes}}"
+    drawn = picture(f"""
+sites: [{{name: Lab, host_release: 2022, host_count: 3, shared_storage: {{iscsi: yes}}}}]
+workloads: [{{name: Build, instances: 6, {needs}}}, {{name: CAD, gpu: whole, {needs}}}]
+""")
+    (failure,) = required_failures(drawn.assessment)
+    canvas = drawn.after(failure)
+    check_geometry(canvas)
+    title = " ".join(words(canvas, "title")[1:])
+    assert title.startswith("A host is in maintenance: 6 machines keep running; 1 stays down")
+    drained = outline(parts(canvas, "host")[0])
+    on_it = [it for it in parts(canvas, "chip") if outline(it).right < drained.right]
+    assert [(chip.name, words_of(chip)) for chip in on_it] == [("lost", ["CAD"])]
+    assert sum(chip.count for chip in parts(canvas, "chip") if chip.name != "lost") == 6
+    assert not parts(canvas, "cross")
