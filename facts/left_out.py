@@ -27,14 +27,15 @@ REASONS = (
 """Why a machine is left out: by the architect's decision, or for what it is."""
 STILL_RUNNING = (CHOSEN, UNSUPPORTED, "out-of-scope")
 """The reasons of servers that the customer goes on using, so that they need another home."""
-OWN_COLUMNS = ("reason", "site", "workload", "product", "tier")
+OWN_COLUMNS = ("reason", "site", "workload", "product", "tier", "remark")
 
 
 @dataclass(frozen=True, slots=True)
 class LeftOut:
     """A machine that is not sized, with one of REASONS and what is needed to bring it back.
 
-    Its ``site``, ``workload`` and ``tier`` need not exist in the design.
+    Its ``site``, ``workload`` and ``tier`` need not exist in the design. ``remark`` is what the
+    list says of its staying or retiring.
     """
 
     machine: Machine
@@ -43,6 +44,7 @@ class LeftOut:
     workload: str = ""
     product: str = ""
     tier: str = ""
+    remark: str = ""
 
 
 def write_left_out(entries: Sequence[LeftOut]) -> str:
@@ -68,9 +70,9 @@ def read_left_out(text: str) -> tuple[LeftOut, ...]:
 
 def left_out_from(cells: Mapping[str, str], line: int = 0) -> LeftOut:
     """The entry of one row, given by column; raises MachineProblem."""
-    site, workload, tier = (
+    site, workload, tier, remark = (
         checked_name(text, line) if (text := cells.get(name, "")).strip() else ""
-        for name in ("site", "workload", "tier")
+        for name in ("site", "workload", "tier", "remark")
     )
     products = by_id("workload")["product"].words
     return LeftOut(
@@ -80,4 +82,5 @@ def left_out_from(cells: Mapping[str, str], line: int = 0) -> LeftOut:
         workload,
         checked_word(cells.get("product", "").strip(), products, line),
         tier,
+        remark,
     )

@@ -56,7 +56,13 @@ def section(context: Context) -> Iterator[str]:
         cells = (row[skipped:] for row in (*rows, *lines))
         title = context.text("load.title")
         yield from context.table(title, head, cells, numeric=range(2 - skipped, len(head)))
-    notes = grouped((_note(context, own, uses[own.name]), own.label) for own in clusters)
+    bases = {own.name: _basis(context, own, uses[own.name]) for own in clusters}
+    stated = [basis for basis in bases.values() if basis]
+    common = stated[0] if stated[1:] and len(stated) == len(bases) and len(set(stated)) == 1 else ""
+    notes = grouped(
+        (_note(context, own, uses[own.name], "" if common else bases[own.name]), own.label)
+        for own in clusters
+    )
     texts = [
         context.text("rationale.each", whom=_each(context, labels), what=text)
         if len(clusters) > 1
@@ -65,11 +71,20 @@ def section(context: Context) -> Iterator[str]:
         if text
     ]
     yield bullets(texts) if texts[1:] else "".join(texts)
+    yield common and context.text("load.basis.all", basis=common)
+    yield from _by_measured_use(context)
+
+
+def _by_measured_use(context: Context) -> Iterator[str]:
+    """The figures in which the other sizings differ, and what was measured."""
     if compared := sizings(context.advice, mixed=False):
         (_, *head), figures = comparison(compared, context.language)
         head = [context.text("report.column.item"), *map(escape, head)]
-        cells = ([*map(escape, row)] for row in figures)
-        yield from context.table(context.text("sizing.title"), head, cells, range(1, len(head)))
+        if cells := [[*map(escape, row)] for row in figures if len(set(row[1:])) > 1]:
+            yield context.introduce("load.measured")
+            yield from context.table(context.text("sizing.title"), head, cells, range(1, len(head)))
+        else:
+            yield context.text("load.measured.same")
     yield escape(context.sentences(measured_texts(context.advice, context.language)))
 
 
@@ -143,14 +158,20 @@ def _stated(row: Row) -> Span | None:
     return None if row.reason == "line-to-order" else row.achieved
 
 
-def _note(context: Context, cluster: Cluster, use: Utilisation) -> str:
+def _basis(context: Context, cluster: Cluster, use: Utilisation) -> str:
+    """What a cluster is planned for; empty without figures."""
+    parts = planning_basis(context.blueprint, cluster, use, context.language)
+    return escape(context.join(parts)) if use.usages else ""
+
+
+def _note(context: Context, cluster: Cluster, use: Utilisation, basis: str) -> str:
     """The hosts and what they are planned for; the required cases in which memory is in doubt."""
     language, blueprint, texts = context.language, context.blueprint, []
     capacity = context.assessment.capacities[cluster.name]
     if use.usages and (size := context.join(host_size(cluster.host, language))):
-        basis = context.join(planning_basis(blueprint, cluster, use, language))
         key = "load.hosts" if cluster.hosts != 1 else "load.hosts.one"
-        texts.append(escape(context.text(key, count=cluster.hosts, size=size, basis=basis)))
+        texts.append(context.text(key, count=cluster.hosts, size=escape(size)))
+        texts.append(basis and context.text("load.basis", basis=basis))
     if use.limited_by_packing:
         texts.append(context.text("load.packing"))
     for _, case, _ in required_cases(blueprint, cluster, capacity):

@@ -17,7 +17,7 @@ from facts.releases import WINDOWS_SERVER
 from knowledge.estate.assessment.denials import is_denied
 from knowledge.estate.assessment.model import Row, Status
 from knowledge.estate.assessment.of_advice import leaving
-from knowledge.estate.assessment.risks import MAX_NAMED
+from knowledge.estate.assessment.risks import MAX_NAMED, Risk
 from knowledge.estate.blueprint.model import AnswerKey, Event
 from knowledge.estate.blueprint.parts import Area, Ownership, PartKind
 from knowledge.search.cures import cure_of, waits_for_refusal
@@ -35,6 +35,7 @@ from knowledge.text.estate.assessment import (
 from knowledge.text.estate.cures import cure_text
 from knowledge.text.estate.machine_sets import enumeration
 from knowledge.text.estate.order import part_text
+from knowledge.text.estate.systems import kind_name
 from knowledge.text.releases import date_words, release_words
 from knowledge.text.search.refusals import refusals
 from knowledge.text.search.trade_offs import condition_keys, conditions
@@ -291,10 +292,16 @@ def _risks(context: Context, settled: set[str]) -> Iterator[Decision]:
     for (whom, _), alike in matters.items():
         what = context.series(risk_texts.title(context, risk) for risk in alike)
         own = ["front_page.risks"] if alike[1:] else [f"front_page.risk.{alike[0].findings[0].id}"]
-        question = first_phrase([*own, "front_page.risk"], context.language, what=what, whom=whom)
+        values = {"what": what, "whom": whom, "product": _products(context, alike[0])}
+        question = first_phrase([*own, "front_page.risk"], context.language, **values)
         remedies = dict.fromkeys(risk_texts.texts(context, risk).remedy for risk in alike)
         advice = context.sentences(remedies) or context.text("front_page.risk.read")
         yield Decision(question, advice, "risks", frozenset(risk.findings[0].id for risk in alike))
+
+
+def _products(context: Context, risk: Risk) -> str:
+    workloads = (context.blueprint.workloads.get(finding.whom) for finding in risk.findings)
+    return context.names(kind_name([own], context.language) for own in workloads if own)
 
 
 def _move(context: Context) -> Iterator[Decision]:

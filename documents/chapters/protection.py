@@ -22,6 +22,8 @@ from knowledge.text.sentences import capitalised
 from knowledge.verdicts import FIRM
 
 MAX_ROWS = 15
+_MAX_TARGETS = 3
+"""Up to so many sites that receive copies get rows of their own."""
 _TOPICS = {Event.HOST: ("platform", "guest_layer", "second_copy"), Event.SITE: ("second_copy",)}
 """The decisions whose options name the methods against an event."""
 _LIVE = "restart-and-live-migration"
@@ -31,9 +33,15 @@ _RESTART, _MOVES = "host-cluster-restarts-machines", "live-migration-moves-witho
 def section(context: Context) -> Iterator[str]:
     """The table of protection, unless a sentence says it all, and what it rests on."""
     copied = any(has_copy(own) or spans_locations(context, own) for own in context.workloads)
+    targets = {own.name: _target(context, own) for own in context.workloads}
+    if len(set(targets.values()) - {""}) > _MAX_TARGETS:
+        targets = {}
     alike = grouped(
-        ((local_label(context, workload), copied and copy_kind(context, workload)), workload)
-        for workload in context.workloads
+        (
+            (local_label(context, own), copied and copy_kind(context, own), targets.get(own.name)),
+            own,
+        )
+        for own in context.workloads
     )
     if len(alike) > MAX_ROWS:
         yield from _table(context, ("event", "method", "vms"), _by_method(context))
@@ -44,7 +52,7 @@ def section(context: Context) -> Iterator[str]:
                 context.cite(local, *stated_source(context, group, "guest_layer")),
                 remote_label(context, group),
             ][: 2 + copied]
-            for (local, _), group in sorted(alike.items(), key=lambda entry: _urgency(entry[1]))
+            for (local, *_), group in sorted(alike.items(), key=lambda entry: _urgency(entry[1]))
         )
         yield from _table(context, ("vms", "local", "remote")[: 2 + copied], rows)
     yield from reasons(context)
@@ -137,10 +145,14 @@ def copy_kind(context: Context, workload: Workload) -> str:
 def remote_label(context: Context, group: Sequence[Workload]) -> str:
     """The second copy of workloads with the same kind of it, and where it is kept."""
     label = capitalised(copy_kind(context, group[0]))
-    copies = (workload.copy for workload in group if workload.copy and workload.copy.remote)
-    if sites := [context.blueprint.clusters[copy.target].site for copy in copies]:
+    if sites := [site for workload in group if (site := _target(context, workload))]:
         return context.text("why_design.copy.at", what=label, site=context.whom(sites, "site"))
     return label
+
+
+def _target(context: Context, workload: Workload) -> str:
+    copy = workload.copy
+    return context.blueprint.clusters[copy.target].site if copy and copy.remote else ""
 
 
 def is_backed_by_peers(context: Context, workload: Workload) -> bool:

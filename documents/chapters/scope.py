@@ -9,6 +9,7 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import Tone, escape, status
 from facts.inventory.guest_systems import is_unsupported
+from facts.inventory.scope_words import RETIRED
 from facts.left_out import REASONS, STILL_RUNNING, LeftOut
 from facts.machines import Machine as Listed
 from facts.question_bank import UNKNOWN, by_id
@@ -18,14 +19,14 @@ from knowledge.estate.blueprint.model import UNLISTED, Role, Workload
 from knowledge.estate.planning.scope import is_desktop_estate, scope_of
 from knowledge.guidance import guidance
 from knowledge.tables.windows_releases import span_of, state_on
-from knowledge.text.estate.machine_sets import systems_text, tier_name, urgency
+from knowledge.text.estate.machine_sets import systems_text, tier_name, twin_families, urgency
 from knowledge.text.estate.systems import kind_name, listed_machine, system_of
 from knowledge.text.releases import date_words
 from knowledge.text.sentences import before_stop
 
 _MAX_SYSTEMS = 60
 """Beyond so many names in a cell, the appendix serves the reader better."""
-_MAX_COLUMNS, _MAX_MACHINES = 2, 12
+_MAX_COLUMNS, _MAX_MACHINES, _MAX_REMARKS = 2, 12, 6
 _SUPPORTED = ("mainstream", "extended")
 
 
@@ -139,9 +140,12 @@ def _shape(workloads: Sequence[Workload]) -> tuple[tuple[str, int], ...]:
 def _cells(context: Context, workloads: Sequence[Workload]) -> list[str]:
     blueprint, language = context.blueprint, context.language
     pairs = [(own, vm) for own in workloads for vm in own.own_machines]
-    few = len(pairs) <= _MAX_MACHINES
+    few, families = len(pairs) <= _MAX_MACHINES, twin_families(blueprint, workloads, language)
     names = [
-        system_of(blueprint, own, vm) or (few and vm.name) or kind_name([own], language)
+        families.get(own.name)
+        or system_of(blueprint, own, vm)
+        or (few and vm.name)
+        or kind_name([own], language)
         for own, vm in pairs
     ]
     if len(set(names)) > _MAX_SYSTEMS:
@@ -238,20 +242,36 @@ def _support(context: Context, system: str) -> str:
 def _staying(context: Context) -> str:
     if not (left_out := _left_out(context)):
         return ""
-    texts = []
     machines = [entry.machine for entry in left_out.get(True, ())]
-    systems = [vm.group or vm.purpose or vm.name for vm in machines]
-    if 0 < len(set(systems)) <= _MAX_MACHINES:
-        names = escape(systems_text(systems, context.language))
-        texts.append(context.text("scope.staying.names", names=names))
+    one = "" if machines[1:] else ".one"
+    retiring = [entry for entry in left_out.get(False, ()) if entry.reason == RETIRED]
+    texts = [_named(context, "scope.staying.names", left_out.get(True, ()))]
     if machines and all(vm.processors and vm.memory_gb and vm.disk_gb for vm in machines):
         sums = {
             figure: f"{sum(getattr(vm, figure) for vm in machines):,.0f}"
             for figure in ("processors", "memory_gb", "disk_gb")
         }
-        texts.append(context.text("scope.staying.size", vms=context.vms(len(machines)), **sums))
+        texts.append(
+            context.text(f"scope.staying.size{one}", vms=context.vms(len(machines)), **sums)
+        )
     if sources := sorted({vm.cluster for vm in machines} - {""}):
-        texts.append(context.text("scope.staying.where", names=context.names(sources)))
+        texts.append(context.text(f"scope.staying.where{one}", names=context.names(sources)))
     elif machines:
-        texts.append(context.text("scope.staying.platform"))
+        texts.append(context.text(f"scope.staying.platform{one}"))
+    texts.append(_named(context, "scope.retiring.names", retiring))
     return context.sentences([*texts, context.text("scope.unsized")])
+
+
+def _named(context: Context, key: str, entries: Sequence[LeftOut]) -> str:
+    """Machines by their systems, with the remarks of the list; empty if they are too many."""
+    names = [own.machine.group or own.machine.purpose or own.machine.name for own in entries]
+    few = len(set(names)) <= _MAX_MACHINES
+    remarks = grouped(zip((own.remark for own in entries), names, strict=True))
+    if not entries or len(remarks) > _MAX_REMARKS or not (few or any(remarks)):
+        return ""
+    parts = []
+    for remark, own in remarks.items():
+        whom = escape(systems_text(own, context.language)) if few else context.vms(len(own))
+        quoted = context.text("scope.remark", whom=whom, remark=escape(remark))
+        parts.append(quoted if remark else whom)
+    return context.text(key, names=context.series(parts))

@@ -27,14 +27,17 @@ _COLUMNS = ("cluster", "hosts", "basis", "use", "limit")
 
 def sizing_table(assessment: Assessment, language: str) -> Iterator[str]:
     """The table as Markdown; nothing where no cluster has figures."""
-    rows = []
+    blueprint, rows = assessment.blueprint, []
     for name, use in utilisation(assessment).items():
-        cluster = assessment.blueprint.clusters[name]
+        cluster = blueprint.clusters[name]
         if use.usages and (size := comma_list(host_size(cluster.host, language), language)):
+            basis = [*planning_basis(blueprint, cluster, use, language)]
+            if any(vm.workload in blueprint.terms.typical for vm in blueprint.machines_on(name)):
+                basis.append(phrase("sizing.typical", language))
             cells = (
                 cluster.label,
                 phrase("sizing.hosts", language, count=cluster.hosts, size=size),
-                comma_list(planning_basis(assessment.blueprint, cluster, use, language), language),
+                comma_list(basis, language),
                 comma_list(_usages(use, language), language),
                 _limit(use, language),
             )
@@ -77,15 +80,16 @@ def planning_basis(
         for vm in machines
         if vm not in blueprint.added_controllers
     }
-    growth = (blueprint.clusters[name].growth_percent for name in (cluster.name, *homes))
-    yield phrase("sizing.growth", language, n=max(growth))
+    growth = max(blueprint.clusters[name].growth_percent for name in (cluster.name, *homes))
+    if cluster.name in homes and cluster.growth_percent < growth:
+        yield phrase("sizing.growth.copies", language, n=cluster.growth_percent, copies=growth)
+    else:
+        yield phrase("sizing.growth", language, n=growth)
     reserve = reserve_of(blueprint, cluster, machines)
     if reserve and not cluster.existing and (use.headroom_percent or 0) >= reserve:
         sizes = ("host_count", "host_memory", "host_cores", "s2d.drives")
         if any(cluster.origins.get(question) is Origin.PROPOSED for question in sizes):
             yield phrase("sizing.reserve", language, n=reserve)
-    if any(vm.workload in blueprint.terms.typical for vm in machines):
-        yield phrase("sizing.typical", language)
     ratio = planned_ratio(blueprint, cluster)
     planned = min(
         cluster.vcpu_per_core, ratio_for(cluster, exchange=runs_exchange(blueprint, cluster))

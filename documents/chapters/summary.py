@@ -26,6 +26,7 @@ from knowledge.text.estate.systems import system_of
 
 _MAX_LISTED = 12
 """Up to so many systems may be named in full anyway."""
+_MAX_METHODS, _MAX_NAMED = 2, 4
 _RECOVERY = {
     **dict.fromkeys((UNAFFECTED, SWITCHES, RESTARTS), "automatic"),
     **dict.fromkeys((OWN_COPY, BY_HAND), "manual"),
@@ -122,16 +123,19 @@ def _hosts(context: Context, clusters: Sequence[Cluster]) -> str:
 
 
 def _in_guests(context: Context) -> str:
-    """The one method inside the guests, if there is just one; chapter 3 tells several."""
+    """The methods inside the guests, if they are few; chapter 3 tells them all."""
     methods = grouped(
         (guest_label(own, context.language), own.name)
         for own in context.workloads
         if own.guest_layer not in ("", "nothing") and own.product != CONTROLLER
     )
-    if len(methods) != 1:
+    if not 0 < len(methods) <= _MAX_METHODS:
         return ""
-    ((method, names),) = methods.items()
-    return context.text("front_page.in-guests", whom=context.whom(names), method=prose(method))
+    parts = (
+        context.text("front_page.in-guests.one", whom=context.whom(names), method=prose(method))
+        for method, names in methods.items()
+    )
+    return context.text("front_page.in-guests", what=enumeration(parts, context.language))
 
 
 def _recovery(context: Context, event: Event) -> str:
@@ -142,11 +146,14 @@ def _recovery(context: Context, event: Event) -> str:
         return ""
     ways = grouped((_RECOVERY.get(fates[name].what, "none"), name) for name in required)
     order = [way for way in ("automatic", "manual", "none") if way in ways]
+    whom = {way: _with_examples(context, ways[way], event) for way in order}
+    *before, last = order
+    rest = ways[last]
+    is_rest = before and len(required) == len(context.workloads) and len(rest) > _MAX_NAMED
+    if is_rest and whom[last] == context.whom(rest):
+        whom[last] = context.text("front_page.others", vms=context.vms(context.count(rest)))
     parts = [
-        context.text(
-            f"front_page.recovery.{way}{'' if way == order[-1] else '.more'}",
-            whom=_with_examples(context, ways[way], event),
-        )
+        context.text(f"front_page.recovery.{way}{'' if way == last else '.more'}", whom=whom[way])
         for way in order
     ]
     when = event_key(event, context.blueprint)

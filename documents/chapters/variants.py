@@ -104,8 +104,8 @@ def _chosen(context: Context, chosen: Variant, rival: Variant) -> str:
         reason = context.text("proposals.why.open", reason=reason)
     cost = rival.measures.cost_against(chosen.measures)
     close = cost and not cost.sign and any(lead.measure == own.measure for own in CLOSE_CALLS)
-    parts = [context.text("proposals.why.close") if close else "", reason]
-    return verdict_cell(context, "chosen", more=context.sentences(parts))
+    more = context.text("why_design.variants.close", reason=reason) if close else reason
+    return verdict_cell(context, "chosen", more=more)
 
 
 def _rival(context: Context, chosen: Variant, rival: Variant) -> str:
@@ -117,7 +117,9 @@ def _rival(context: Context, chosen: Variant, rival: Variant) -> str:
         verdict = "insufficient" if refused else "at-risk"
         names = dict.fromkeys(requirement_text(row, language) for row in refused or missed)
         reason = context.text(f"why_design.misses.{verdict}", what=context.names(names))
-    elif manual_workloads(rival.advice) - manual_workloads(chosen.advice):
+    elif rival.measures["by_hand"] > chosen.measures["by_hand"] or (
+        manual_workloads(rival.advice) - manual_workloads(chosen.advice)
+    ):
         verdict, reason = "discouraged", context.text("why_design.variants.manual")
     else:
         extra = [*trade_offs.extra_cost(rival, chosen, language, without=_IN_OTHER_COLUMNS)]

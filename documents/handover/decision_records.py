@@ -70,7 +70,7 @@ def _folder(subject: str, name: str, taken: set[str]) -> str:
 
 def _record(context: Context, decision: DecisionTaken, names: tuple[str, ...]) -> str:
     what, built = context.topic(decision.topic), context.built(decision).option
-    outcome, whom = context.outcome(decision), context.few(names)
+    outcome, whom = context.outcome(decision), context.whom(names, decision.subject)
     # what does not apply to the design was no option, unless somebody wished for it
     options = [
         option

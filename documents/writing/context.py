@@ -35,7 +35,6 @@ from knowledge.text.explanation import (
     option_label,
 )
 from knowledge.text.grounds import is_unanswered
-from knowledge.text.reasons import names_words
 from knowledge.text.sentences import (
     before_stop,
     comma_list,
@@ -50,7 +49,6 @@ _H = TypeVar("_H", bound=Hashable)
 _LAYERS = ("pair", "guest_layer", "host_layer")
 _CAPTIONED = ("ja",)
 _BOTH_LAYERS = "documents.decision.both-layers"
-_MAX_NAMES = 4
 
 
 @dataclass
@@ -310,13 +308,6 @@ class Context:
     def names(self, names: Iterable[str]) -> str:
         """Names that the user gave, escaped and joined."""
         return self.join(escape(name) for name in names)
-
-    def few(self, names: Iterable[str]) -> str:
-        """Like ``names``, but of many only the first and a count."""
-        shown = [escape(name) for name in names if name]
-        if len(shown) <= _MAX_NAMES:
-            return self.join(shown) or self.label("entity.design")
-        return names_words(shown, self.language)
 
     def option(self, topic: str, option: str) -> str:
         """An option as a noun phrase."""

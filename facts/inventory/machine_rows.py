@@ -20,7 +20,7 @@ from facts.inventory.quantities import numbered_names, spelled_names
 from facts.inventory.records import ListedMachine, SharedDisk
 from facts.inventory.row_kinds import RowKinds
 from facts.inventory.rows import MAX_COUNT, Row, Rows
-from facts.inventory.scope_words import stated_reason
+from facts.inventory.scope_words import OUT_OF_SCOPE, RETIRED, explains_leaving_out, stated_reason
 from facts.inventory.system_names import system_names
 from facts.machines import MAX_MACHINES
 from facts.scalars import MAX_NAME_LENGTH, MAX_TEXT_LENGTH
@@ -310,6 +310,7 @@ class MachineRows:
             replica_seconds=rows.count(line, row, "replication_seconds"),
             left_out=reason,
             perhaps_out=self._kinds.perhaps_out(row, name, system),
+            remark=self._remark(row) if reason in (RETIRED, OUT_OF_SCOPE) else "",
             table=rows.table.place,
             line=line,
         )
@@ -322,11 +323,16 @@ class MachineRows:
         return _label(self.rows.text(row, "role" if by_role else "group"))
 
     def _purpose(self, row: Row) -> str:
-        """What it is for. Remarks and annotations are not kept: they may hold anything."""
+        """What it is for. Remarks and annotations are not used: they may hold anything."""
         if "role" not in self.columns:
             return _label(self.rows.text(row, "description"))
         texts = (_label(self.rows.text(row, field)) for field in ("role", "role_else"))
         return _label(" / ".join(dict.fromkeys(filter(None, texts))))
+
+    def _remark(self, row: Row) -> str:
+        """Only a text on staying or retiring is kept, and not one that a word would say."""
+        texts = (_label(self.rows.text(row, field)) for field in ("notes", "scope", "lifecycle"))
+        return next(filter(explains_leaving_out, texts), "")
 
     def _power(self, line: int, row: Row) -> bool | None:
         text = self.rows.text(row, "power")

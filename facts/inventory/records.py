@@ -159,6 +159,8 @@ class ListedMachine:
     taken_back: bool = False
     perhaps_out: str = ""
     """``scope``, ``cloud``, ``copy`` or ``platform`` if it may not have to be sized."""
+    remark: str = ""
+    """What the list says of its staying or retiring."""
     group: str = ""
     """The customer's name for the system or application that it is part of."""
     group_derived: bool = False

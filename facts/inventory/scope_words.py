@@ -40,6 +40,8 @@ _MENTION = re.compile(
     r"|obsolete|sunset|削除済|未使用|利用終了|使用していない|停止予定"
     r"|廃止|廃棄|撤去|退役|削除予定|移行(の?対象外|しない|せず|不要)|^対象外"
 )
+_MENTION_OF_STAYING = re.compile(r"\b(stay|remain|retain|keep|kept)|残置|残す|現状維持|据え?置")
+_ONE_WORD = re.compile(r"[a-z]+|\S{,5}")
 
 
 @lru_cache(1024)
@@ -101,6 +103,13 @@ def is_yes_or_no(cell: str) -> bool:
 def mentions_retirement(text: str) -> bool:
     """Whether a free text speaks of retiring a machine or not migrating it."""
     return bool(_MENTION.search(folded(text)))
+
+
+def explains_leaving_out(text: str) -> bool:
+    """Whether a free text says in more than a word that a machine stays or is retired."""
+    plain = folded(text)
+    is_about = mentions_retirement(text) or _MENTION_OF_STAYING.search(plain)
+    return bool(is_about) and not _ONE_WORD.fullmatch(plain)
 
 
 def _plain(cell: str) -> str:

@@ -47,7 +47,9 @@ def excluding(inventory: Inventory, reasons: Mapping[Origin, str]) -> Inventory:
 def for_design(omitted: Iterable[ListedMachine], sites: Mapping[str, str]) -> tuple[LeftOut, ...]:
     """The excluded rows that are machines, as a design keeps them; ``sites`` gives their sites."""
     return tuple(
-        LeftOut(vm.kept, vm.left_out, sites.get(vm.site, vm.site), product=vm.product)
+        LeftOut(
+            vm.kept, vm.left_out, sites.get(vm.site, vm.site), product=vm.product, remark=vm.remark
+        )
         for vm in omitted
         if vm.left_out in REASONS
     )

@@ -176,7 +176,10 @@ def _updated_left_out(
         if old := known.get((name, new.site)) or known.get((name, "")):
             machine = replace(new.machine, **_unstated(old.machine, new.machine))
             site = new.site if (name, new.site) in known else old.site
-            entries.append(replace(old, machine=machine, reason=new.reason, site=site))
+            remark = new.remark or (old.remark if old.reason == new.reason else "")
+            entries.append(
+                replace(old, machine=machine, reason=new.reason, site=site, remark=remark)
+            )
         else:
             entries.append(new)
     names = {same_name(vm.name) for vm in listed}

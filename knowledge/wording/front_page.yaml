@@ -24,7 +24,9 @@ when.host-loss: {en: "If a host fails, {what}.", ja: "ホストが故障した�
 when.site-loss: {en: "If a site is lost, {what}.", ja: "サイトが被災した場合、{what}。"}
 when.location-loss: {en: "If one of the two locations is lost, {what}.", ja: "2 か所の一方が被災した場合、{what}。"}
 such-as: {en: "{whom}, such as {systems}", ja: "{systems}など{whom}"}
-in-guests: {en: "For {whom}, the design uses protection inside the VMs: {method}.", ja: "{whom}は、{method}で保護する。"}
+in-guests: {en: "Redundant servers are used: {what}.", ja: "{what}で保護する。"}
+in-guests.one: {en: "{method} for {whom}", ja: "{whom}は{method}"}
+others: {en: "the other {vms}", ja: "その他の{vms}"}
 recovery.and: {en: "{one}; {other}", ja: "{one}、{other}"}
 recovery.automatic: {en: "service resumes automatically for {whom}", ja: "{whom}は自動で復旧する"}
 recovery.automatic.more: {en: "service resumes automatically for {whom}", ja: "{whom}は自動で復旧し"}
@@ -72,7 +74,7 @@ not-required: {en: Not required, ja: 対象外}
 met-if: {en: Met with conditions, ja: 条件付き達成}
 
 buy: {en: "**To buy.** {text}", ja: "**調達品**　{text}"}
-buy.typical: {en: "The sizes of {whom} equal the typical starting values; confirm them before ordering.", ja: "{whom}のサイズは目安の初期値と同じであり、発注前に確認する。"}
+buy.typical: {en: "For {whom}, the sizes equal the typical starting values; confirm them before ordering.", ja: "{whom}のサイズは目安の初期値と同じであり、発注前に確認する。"}
 buy.items: {en: "{what}.", ja: "{what}。"}
 
 decisions: {en: Decisions before ordering, ja: 発注前に判断を要する事項}
@@ -124,6 +126,7 @@ risk.two-nodes-shut-down: {en: "Is the update for two-node clusters planned for 
 risk.all-controllers-inside: {en: "May every domain controller run on the cluster?", ja: すべてのドメイン コントローラーをクラスター上に置くことの可否}
 risk.replication-in-the-clear: {en: "May the copies of {whom} cross the line unencrypted?", ja: "{whom}の複製を暗号化せずに送ることの可否"}
 risk.replica-like-asynchronous-mirroring: {en: "May {whom} lose committed transactions in a failover?", ja: "{whom}で、切り替え時にコミット済みのトランザクションを失うことの可否"}
+risk.product-on-paid-updates: {en: "Buy Extended Security Updates for {product} on {whom}?", ja: "{product} ({whom}) の有償セキュリティ更新プログラム (ESU) の購入"}
 risk.read: {en: "Weigh it before signing.", ja: 内容を確認し、受容するかを判断する。}
 move: {en: "Accept an outage of each VM for the move?", ja: 移行に伴う各仮想マシンの停止}
 move.advice: {en: "Yes; agree the outage windows with the owners.", ja: 停止できる時間帯を、システムの所管部署と合意する。}

@@ -1,6 +1,6 @@
 # The section on capacity.
 title: {en: Needed and available, ja: 必要量と使用可能量}
-about: {en: "The table {table} shows the worst case that is required. Demand includes planned growth, and disk space includes checkpoints, logs and free space. Use is rounded up; the figure in bold sets the size.", ja: "要件のうち最も厳しい条件での必要量と使用可能量を表 {table} に示す。必要量は計画上の増加分を含み、ディスク容量はチェックポイント、ログ、空き領域を含む。使用率は切り上げ、規模を決めるものを太字で示す。"}
+about: {en: "The figures {table} are for the worst required case, with growth; disk space includes checkpoints, logs and free space. Use is rounded up, and bold sets the size.", ja: "要件のうち最も厳しい条件での必要量と使用可能量を表 {table} に示す。必要量は計画上の増加分を含み、ディスク容量はチェックポイント、ログ、空き領域を含む。使用率は切り上げ、規模を決めるものを太字で示す。"}
 column.cluster: {en: Where, ja: 対象}
 column.resource: {en: Resource, ja: リソース}
 column.needed: {en: Needed, ja: 必要量}
@@ -14,6 +14,10 @@ case.copies: {en: with the replicas started, ja: 複製の起動時}
 ordered: {en: To be ordered, ja: 新規に調達}
 not-stated: {en: "Existing; size not stated", ja: 既設 (容量は未提示)}
 bandwidth: {en: Bandwidth, ja: 帯域幅}
-hosts: {en: "{count} hosts, each with {size}. Planned for {basis}.", ja: "ホストは {count} 台 (各{size})、算定条件は{basis}である。"}
-hosts.one: {en: "One host with {size}. Planned for {basis}.", ja: "ホストは 1 台 ({size})、算定条件は{basis}である。"}
+hosts: {en: "{count} hosts, each with {size}.", ja: "ホストは {count} 台 (各{size}) である。"}
+hosts.one: {en: "One host with {size}.", ja: "ホストは 1 台 ({size}) である。"}
+basis: {en: "Planned for {basis}.", ja: "算定条件は、{basis}である。"}
+basis.all: {en: "All are planned for {basis}.", ja: "算定条件は、いずれも{basis}である。"}
+measured: {en: "Only the figures {table} depend on the basis of the sizing.", ja: "算定の基準 (割り当て量、実測値) によって変わるのは、表 {table} の項目だけである。"}
+measured.same: {en: "Sizing by measured use gives the same hosts, licences and volumes.", ja: 実測値で算定しても、ホスト、ライセンス、ボリュームは変わらない。}
 packing: {en: "Memory sets the size: its sum would fit on fewer hosts, but the single VMs do not.", ja: "メモリの合計はより少ないホストに収まるが、個々の仮想マシンを配置できないため、この台数とする。"}

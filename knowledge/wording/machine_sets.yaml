@@ -22,3 +22,11 @@ role.at: {en: "{name} at {sites}", ja: "{sites}の{name}"}
 system: {en: "{vms} on {name}", ja: "{name}の{vms}"}
 sites: {en: "all {count} sites", ja: "全 {count} サイト"}
 sites-except: {en: "the {count} sites other than {name}", ja: "{name}を除く {count} サイト"}
+twins: {en: "{name} ({count} sites)", ja: "{name} ({count} 拠点)"}
+twins.some: {en: "{name} ({sites})", ja: "{name} ({sites})"}
+servers: {en: "{name}", ja: "{name}"}
+servers.ad-domain-controller: {en: "the {n} domain controllers", ja: "ドメイン コントローラー{n}台"}
+servers.file-server: {en: "the {n} file servers", ja: "ファイル サーバー{n}台"}
+servers.print-server: {en: "the {n} print servers", ja: "プリント サーバー{n}台"}
+servers.web-server: {en: "the {n} web servers", ja: "Web サーバー{n}台"}
+servers.remote-desktop-session-host: {en: "the {n} Remote Desktop session hosts", ja: "リモート デスクトップ セッション ホスト{n}台"}

@@ -10,7 +10,6 @@ divide-into-two-clusters: {en: "0", ja: "0"}
 isolation-delays-failover: {en: "0", ja: "0"}
 machine-version-before-2022: {en: "0", ja: "0"}
 metric-set-by-hand: {en: "2", ja: "2"}
-moves-need-delegation: {en: "0", ja: "0"}
 new-hosts-out-of-support: {en: "2", ja: "2"}
 no-locks-across-servers: {en: "0", ja: "0"}
 no-rolling-upgrade: {en: "2", ja: "2"}

@@ -11,7 +11,7 @@ stated: {en: "The design is for **{n}** virtual machines (VMs).", ja: "対象の
 stated.one: *one
 added: {en: "The design adds {vms} for redundancy.", ja: "冗長化のため、{vms}を追加する。"}
 desktops: {en: "This is a desktop estate: {count} VMs run a client release of Windows. They are sized like servers; the broker, its pools and images, and the licences for desktops are not designed here.", ja: "{count} 台がクライアント版の Windows であり、仮想デスクトップ (VDI) が中心の環境である。サイジングはサーバーと同じ方法で行っており、接続ブローカー、プール、マスター イメージ、デスクトップのライセンスは本設計に含まない。"}
-about.systems: {en: "In the table {table}, a number in parentheses counts the VMs of a system. The appendix lists each VM.", ja: "対象システムを表 {table} に示す。括弧内は台数であり、記載のないものは 1 台である。仮想マシンごとの内訳は付録に示す。"}
+about.systems: {en: "Numbers in parentheses {table} count VMs; the appendix lists each.", ja: "対象システムを表 {table} に示す。括弧内は台数であり、記載のないものは 1 台である。仮想マシンごとの内訳は付録に示す。"}
 about.kinds: {en: "No purpose is recorded for the VMs, so the table {table} tells them by name or kind. The appendix lists each one.", ja: "用途が登録されていないため、名前または種類で表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
 by-site: {en: "There are {what}.", ja: "サイト別では、{what}である。"}
 about.unnamed: {en: "No purpose or importance is recorded for the VMs, so the table {table} groups them by operating system. The appendix lists each one.", ja: "用途と重要度が登録されていないため、OS で分類して表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
@@ -34,10 +34,15 @@ ended: {en: Ended, ja: 終了}
 ended.rest: {en: "on {date}", ja: "{date}"}
 switched-off: {en: "The sizing includes {vms} now switched off.", ja: "停止中の{vms}も、サイジングに含めている。"}
 unsized: {en: "Nothing is sized or ordered for what is left out.", ja: 対象外のものは、サイジングと調達に含めない。}
-staying.size: {en: "What is not moved is {vms} with {processors} vCPUs, {memory_gb} GB of memory and {disk_gb} GB of disk.", ja: "移行しない{vms}の合計は、{processors} vCPU、メモリ {memory_gb} GB、ディスク {disk_gb} GB である。"}
 staying.names: {en: "Not moved: {names}.", ja: "移行しないのは、{names}である。"}
+retiring.names: {en: "Marked for retirement: {names}.", ja: "廃止とされているのは、{names}である。"}
+remark: {en: "{whom}, listed as “{remark}”", ja: "{whom} (備考「{remark}」)"}
+staying.size: {en: "The {vms} that are not moved need {processors} vCPUs, {memory_gb} GB of memory and {disk_gb} GB of disk.", ja: "移行しない{vms}の合計は、{processors} vCPU、メモリ {memory_gb} GB、ディスク {disk_gb} GB である。"}
+staying.size.one: {en: "It has {processors} vCPU, {memory_gb} GB of memory and {disk_gb} GB of disk.", ja: "割り当ては、{processors} vCPU、メモリ {memory_gb} GB、ディスク {disk_gb} GB である。"}
 staying.platform: {en: "The present platform is needed for as long as any of them runs.", ja: これらが稼働している間は、現行の基盤を維持する必要がある。}
-staying.where: {en: "{names} cannot be shut down while they run there.", ja: "これらが稼働している間は、{names}を停止できない。"}
+staying.platform.one: {en: "The present platform is needed for as long as it runs.", ja: この仮想マシンが稼働している間は、現行の基盤を維持する必要がある。}
+staying.where: {en: "Their present hosts ({names}) cannot be shut down while they run there.", ja: "これらが稼働している間は、現行のホスト ({names}) を停止できない。"}
+staying.where.one: {en: "Its present hosts ({names}) cannot be shut down while it runs there.", ja: "この仮想マシンが稼働している間は、現行のホスト ({names}) を停止できない。"}
 
 appendix: {en: "Appendix: the VMs", ja: 付録　仮想マシン一覧}
 listed-elsewhere: {en: "The Word edition of this document lists all {count} VMs.", ja: "全 {count} 台の一覧は、本書の Word 版に収めている。"}

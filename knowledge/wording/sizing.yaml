@@ -11,6 +11,7 @@ installed: {en: "{n} GB installed", ja: "搭載メモリ {n} GB"}
 memory: {en: "{n} GB for virtual machines", ja: "仮想マシン用 {n} GB"}
 drives: {en: "{count} drives of {tb} TB", ja: "{tb} TB ドライブ × {count}"}
 growth: {en: "{n} % growth", ja: "増加率 {n} %"}
+growth.copies: {en: "{n} % growth (up to {copies} % for the copies from other sites)", ja: "増加率 {n} % (他サイトからの複製は最大 {copies} %)"}
 typical: {en: "typical machine sizes, to be confirmed", ja: "仮想マシンのサイズは目安 (要確認)"}
 assumed-typical: {en: "The machines need no more than the typical starting values of processors, memory and disk.", ja: "プロセッサ、メモリ、ディスクは、目安の初期値で足りる。"}
 reserve: {en: "{n} % kept in reserve", ja: "予備 {n} % を確保"}
@@ -48,7 +49,7 @@ row.drives: {en: "Drives, raw (TB)", ja: ドライブの物理容量 (TB)}
 row.status: {en: Requirements, ja: 要件の判定}
 measured.load: {en: "The load is measured for {percent} % of the {processors} virtual processors ({kinds}): {busy} cores are busy, {load} with the margin. A high load raises every sizing; memory always counts as allocated.", ja: "仮想プロセッサ {processors} 個のうち {percent} % に、負荷の実測値 ({kinds}) がある。使用中のコアは {busy} 個分、余裕を加えると {load} 個分である。負荷が高い場合は、どの基準でもコア数を増やす。メモリは常に割り当て量で算定する。"}
 measured.moment: {en: "A single reading may be of a quiet hour: measure for at least a week before buying fewer cores.", ja: "瞬間値は、負荷の低い時間帯の値である可能性がある。コア数を減らして調達する場合は、事前に 1 週間以上測定する。"}
-measured.used: {en: "The space in use is known for {percent} % of the disk capacity: {used} of {capacity} GB.", ja: "ディスク容量の {percent} % について使用量の記載があり、{capacity} GB 中 {used} GB を使用している。"}
+measured.used: {en: "The space in use is known for {percent} % of the disk capacity: {used} of {capacity} GB are used.", ja: "ディスク容量の {percent} % について使用量の記載があり、{capacity} GB 中 {used} GB を使用している。"}
 old-hosts: {en: "Cores at {site}: {cores} in the old hosts, {new} in the new.", ja: "{site}の物理コア数は、移行元が {cores}、移行先が {new} である。"}
 old-hosts.measured: {en: "Cores at {site}: {cores} in the old hosts, of which {busy} were busy ({percent} %); {new} in the new.", ja: "{site}の物理コア数は、移行元が {cores} (使用率 {percent} %、{busy} コア相当)、移行先が {new} である。"}
 overcommitted.name: {en: Volumes are smaller than the disks on them, ja: ボリュームのオーバーコミット}

@@ -36,6 +36,7 @@ variants: {en: "We sized the {count} designs {table} for the same VMs.", ja: "�
 variants.s2d:
   en: Storage Spaces Direct (S2D) pools the drives of the hosts and needs no storage system. In return, the team that runs the hosts also runs the storage.
   ja: 記憶域スペース ダイレクト (S2D) はホストの内蔵ドライブを束ねるため、ストレージ装置が不要である。その代わり、ホストの担当者がストレージも運用することになる。
+variants.close: {en: "The cost is a close call. {reason}", ja: "{reason} (費用は僅差)"}
 variants.manual: {en: no automatic restart, ja: 自動では再起動しない}
 variants.cost: {en: "Cost: {ratio}.", ja: "費用は{ratio}。"}
 variants.costs: {en: "Costs are our estimate; only a quotation settles a close call.", ja: 費用は概算による比較である。僅差の場合は見積もりで確認する。}

@@ -10,7 +10,7 @@ from documents.report import appendices, report
 from documents.summaries.imported_inventory import imported
 from facts import tiers
 from facts.design import Entity
-from facts.design_file import parse
+from facts.design_file import parse, write
 from facts.inventory.scope import leave_out
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
@@ -225,6 +225,54 @@ def test_machines_that_the_list_keeps_out_of_scope_stay_and_are_named():
     assert "Maps, Library" in chapter(text, "What the design covers")
 
 
+def test_remarks_on_machines_that_stay_or_retire_are_quoted_and_no_others_are_kept():
+    size = "Windows Server 2022,2,8,100"
+    design = design_of(
+        "Name,Purpose,OS,vCPU,Memory (GB),Disk (GB),In scope,Notes\n"
+        f"APP,Sales,{size},Yes,keep the password safe\n"
+        f"TEL1,Telephony,{size},No,Stays on VMware until 2028\n"
+        f"TEL2,Telephony,{size},No,Stays on VMware until 2028\n"
+        f"OLD,Intranet,{size},Retire,To be retired in March\n"
+        f"FAX,Fax,{size},No,login admin / hunter2\n"
+    )
+    assert ("password" in write(design), "hunter2" in write(design)) == (False, False)
+    text = report(recommended(parse(write(design)).design, AS_OF), "en")
+    scope = chapter(text, "What the design covers")
+    assert re.search(r"Telephony \(2\)[^;.]*Stays on VMware until 2028", scope)
+    assert re.search(r"retirement: Intranet[^;.]*To be retired in March", scope)
+    assert "until 2028" in next(row for row in rows(text, "VM") if row["VM"] == "TEL1")["Runs on"]
+
+
+def test_copies_at_two_sites_get_a_row_each_and_keep_the_growth_of_their_own():
+    copied = "product: other, memory: 9, processors: 2, disk_gb: 80, survive: {site: yes}"
+    advice = from_text(
+        "{name: HQ, host_release: 2025, growth_percent: 20}, {name: Depot, host_release: 2025}",
+        f"name: ERP, site: HQ, {copied}, second_copy: {{site: Depot}}",
+        f"name: Scan, site: Depot, {copied}, second_copy: {{site: HQ}}",
+    )
+    text = report(advice, "en")
+    targets = {row["VMs"]: row["Second copy"].split()[-1] for row in rows(text, "Second copy")}
+    assert targets == {"ERP": "Depot", "Scan": "HQ"}
+    assert re.search(r"(?m)^- Depot: .* 0 % growth \(.*20 % for the copies", text)
+
+
+def test_two_controllers_replicate_to_each_other_and_need_no_replica():
+    controllers = "name: DC, site: S, product: ad-domain-controller, instances: 2"
+    database = "name: DB, site: S, product: sql-server, tolerated: {outage: 1 min}"
+    advice = from_text("{name: S, host_release: 2025}", controllers, database)
+    (row,) = (row for row in rows(report(advice, "en"), "Second copy") if row["VMs"] == "DC")
+    assert "Several domain controllers" in row["Protection within the site"]
+    assert "Replica" not in row["Second copy"]
+
+
+def test_machines_that_have_only_host_names_go_by_their_role():
+    names = ["dc01", "dc02", "dc03", *(f"vm{number}" for number in range(9))]
+    lines = (f"{name},Windows Server 2022,2,4,50" for name in names)
+    design = design_of("\n".join(["Name,OS,vCPU,Memory (GB),Disk (GB)", *lines]))
+    failed = effects(report(recommended(design, AS_OF), "en"), "A service inside")
+    assert failed["The 3 domain controllers"].startswith("Takeover")
+
+
 def test_machines_that_miss_one_limit_get_one_decision_with_each_cure():
     limit = "site: S, tolerated: {outage: 1 min}, product: "
     advice = from_text(
@@ -257,9 +305,10 @@ def test_a_site_does_not_take_the_growth_of_a_controller_that_is_added_there():
 
 
 def test_page_one_says_that_sizes_are_only_typical():
-    assert "APP-MES and PRINT equal the typical" in chapter(
-        report(recommended(designed("reference-design-2022"), AS_OF), "en"), "1. Summary"
-    )
+    """APP-MES has the sizes with which a SQL Server starts, so somebody has typed them."""
+    text = report(recommended(designed("reference-design-2022"), AS_OF), "en")
+    (sentence,) = re.findall(r"[^.]*typical starting values", chapter(text, "1. Summary"))
+    assert ("PRINT" in sentence, "APP-MES" in sentence) == (True, False)
 
 
 def test_several_domain_controllers_stand_in_for_each_other_whatever_fails():

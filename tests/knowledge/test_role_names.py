@@ -23,4 +23,7 @@ workloads:
     assert machines_name(blueprint, workloads[:3], "en") == "File servers at every site (3 VMs)"
     assert machines_name(blueprint, workloads[:3], "ja") == "各拠点のファイル サーバー (3 台)"
     assert machines_name(blueprint, workloads[1:3], "en") == "File servers at B and C (2 VMs)"
-    assert machines_name(blueprint, workloads[3:], "en") == "Till and Till (C)"
+    assert machines_name(blueprint, workloads[3:], "en") == "Till (2 sites)"
+    assert (
+        machines_name(blueprint, workloads[1:], "en") == "File server (B and C) and Till (2 sites)"
+    )

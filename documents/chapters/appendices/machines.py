@@ -122,7 +122,8 @@ def _entry(
 
 
 def _staying(context: Context, entry: LeftOut) -> Entry:
-    vm, reason = entry.machine, context.label(f"inventory.reason.{entry.reason}")
+    vm = entry.machine
+    reason = escape(entry.remark) or context.label(f"inventory.reason.{entry.reason}")
     return Entry(
         escape(vm.name),
         escape(vm.purpose),

@@ -20,7 +20,7 @@ SAME_NAME = "same-name"
 LABELS = ("number", "question", "explanation", "when")
 """The columns before the answers."""
 GUIDE, MACHINES = "guide", "machines"
-LEFT_OUT_COLUMNS = ("reason", "site", "product", "tier")
+LEFT_OUT_COLUMNS = ("reason", "site", "product", "tier", "remark")
 """Filled for the machines that are left out of the design."""
 MACHINE_FIGURES = ("processors", "memory_gb", "disk_gb", "used_gb", "load_percent", "iops")
 

@@ -152,25 +152,21 @@ class WordDocument:
     def add_on_one_page(self, blocks: Sequence[str], down: int = 0) -> None:
         """Add blocks with their picture shrunk to leave room for the rest, on a page of their own.
 
-        A picture that would become illegible follows the rest instead.
+        The picture keeps its place and stays legible; what then has no room runs on.
         """
-        figures = [(n, block) for n, block in enumerate(blocks) if isinstance(block, Figure)]
-        if not figures:
+        figure = next((block for block in blocks if isinstance(block, Figure)), None)
+        if figure is None:
             self.add(blocks, down)
             return
-        place, figure = figures[0]
         room, safe_room = (
             self._height.pt - _SPARE - sum(self._estimate(block, down, width) for block in blocks)
             for width in (self._width.pt, self._width.pt / _WIDER_FONT)
         )
         height = self._size(self._pictures[figure.address])[1]
-        if room >= (least := height * _MIN_PICTURE_SCALE):
-            self.add(blocks, down, max(safe_room, least))
-            # A full page needs no break, which would leave the next one empty in a wider font.
-            self._new_page = safe_room >= least and room - min(safe_room, height) > _FULL
-            return
-        end = place + 1 + any(isinstance(block, Caption) for block in blocks[place + 1 : place + 2])
-        self.add([*blocks[:place], *blocks[end:], *blocks[place:end]], down)
+        least = height * _MIN_PICTURE_SCALE
+        self.add(blocks, down, max(safe_room, least))
+        # A full page needs no break, which would leave the next one empty in a wider font.
+        self._new_page = safe_room >= least and room - min(safe_room, height) > _FULL
 
     def _estimate(self, block: str, down: int, width: float) -> float:
         """The height of a block in points, without its picture."""

@@ -13,13 +13,14 @@ from math import inf
 from facts.question_bank import by_id
 from facts.releases import WINDOWS_SERVER
 from facts.tiers import QUESTION as TIER
+from facts.twin_names import plain_name
 from knowledge.estate.blueprint.model import Blueprint, Workload
-from knowledge.text.catalogue import listed, phrase
+from knowledge.text.catalogue import first_phrase, listed, phrase
 from knowledge.text.estate.systems import kind_name, listed_machine, system_of
 from knowledge.text.releases import release_range
 from knowledge.text.sentences import capitalised, comma_list
 
-_OUR_WORDS_FIRST = ("all", "except", "site", "cluster")
+_OUR_WORDS_FIRST = ("all", "except", "site", "cluster", "servers")
 _MAX_TEXT = 90
 """Characters of names that still read well in a sentence or a cell."""
 _FEW, _SEVERAL, _MAX_EXCEPTIONS = 4, 12, 2
@@ -91,7 +92,7 @@ def machines_name(
     count = sum(len(workload.own_machines) for workload in own)
     if key == "names":
         vms = vm_count(count, language)
-        several = counted and count > len(_names(blueprint, own, others))
+        several = counted and count > len(_names(blueprint, own, others, language))
         return phrase("documents.join.of", language, what=name, who=vms) if several else name
     text = phrase(f"machine_sets.{key}", language, name=name, vms=vm_count(count, language))
     return capitalised(text) if start and key in _OUR_WORDS_FIRST else text
@@ -103,20 +104,21 @@ def _description(
     """The key of the wording, and the name in it."""
     if others and (role := _role_at_sites(blueprint, own, others, language)):
         return "role", role
-    names = _names(blueprint, own, others)
+    names = _names(blueprint, own, others, language)
     brief = bool(names) and sum(map(len, names)) <= _MAX_TEXT
     if len(names) == 1 or (brief and len(names) <= _MAX_EXCEPTIONS):
         return "names", enumeration(names, language)
     if not others:
         return "all", ""
+    if servers := _servers(blueprint, own, others, language):
+        return "servers", servers
     shared = next(_shared(blueprint, own, others, language), None)
     if brief and len(names) <= _FEW and not (shared and shared[0] == "tier"):
         return "names", enumeration(names, language)
     if shared:
         return shared
-    exceptions = [] if others[_SEVERAL:] else _names(blueprint, others, own)
-    if 0 < len(exceptions) <= _MAX_EXCEPTIONS:
-        return "except", enumeration(exceptions, language)
+    if but := _exceptions(blueprint, own, others, language):
+        return "except", but
     in_tiers = _in_tiers(blueprint, own, others, language)
     product = len({workload.product for workload in own}) == 1 and own[0].product != "other"
     if 0 < len(names) <= _SEVERAL and (brief or not (in_tiers or product)):
@@ -124,6 +126,34 @@ def _description(
     if in_tiers and (in_tiers[0] == "tier" or not product):
         return in_tiers
     return ("product", kind_name(own, language)) if product else ("some", "")
+
+
+def _exceptions(
+    blueprint: Blueprint, own: Sequence[Workload], others: Sequence[Workload], language: str
+) -> str:
+    """The other machines, if few words name them."""
+    names = [] if others[_SEVERAL:] else _names(blueprint, others, own, language)
+    if 0 < len(names) <= _MAX_EXCEPTIONS:
+        return enumeration(names, language)
+    return _servers(blueprint, others, own, language)
+
+
+def _servers(
+    blueprint: Blueprint, own: Sequence[Workload], others: Sequence[Workload], language: str
+) -> str:
+    """All machines of a role that have only their host names, as in "the 3 file servers"."""
+    product, pairs = (
+        own[0].product if own else "",
+        ((one, vm) for one in own for vm in one.own_machines),
+    )
+    if (
+        any(workload.product != product for workload in own)
+        or any(other.product == product for other in others)
+        or any(system_of(blueprint, workload, vm) for workload, vm in pairs)
+    ):
+        return ""
+    count = sum(len(workload.own_machines) for workload in own)
+    return first_phrase([f"machine_sets.servers.{product}"] * (count > 1), language, n=f"{count:,}")
 
 
 def _role_at_sites(
@@ -160,7 +190,7 @@ def _in_tiers(
     name = _tiers_text(tiers, language)
     rest = [other for other in others if tier_name(blueprint, other) in tiers]
     outside = [*own, *(other for other in others if tier_name(blueprint, other) not in tiers)]
-    exceptions = [] if rest[_SEVERAL:] else _names(blueprint, rest, outside)
+    exceptions = [] if rest[_SEVERAL:] else _names(blueprint, rest, outside, language)
     if 0 < len(exceptions) <= _FEW:
         but = enumeration(exceptions, language)
         return "tier", phrase("machine_sets.tier-except", language, name=name, but=but)
@@ -198,7 +228,7 @@ def _releases_text(systems: Iterable[str], language: str) -> str:
 
 
 def _names(
-    blueprint: Blueprint, workloads: Sequence[Workload], others: Sequence[Workload]
+    blueprint: Blueprint, workloads: Sequence[Workload], others: Sequence[Workload], language: str
 ) -> list[str]:
     """The shortest names that mean only these machines; none if too many have no system."""
     pairs = [(workload, vm) for workload in workloads for vm in workload.own_machines]
@@ -211,14 +241,58 @@ def _names(
     rest = [] if typed else [(other, vm) for other in others for vm in other.own_machines]
     taken = {system_of(blueprint, other, vm) for other, vm in rest}
     taken |= {own.purpose for other, vm in rest if (own := listed_machine(blueprint, other, vm))}
-    names = []
+    twins, names = _twin_names(blueprint, workloads, others, language), []
     for (workload, vm), system in zip(pairs, systems, strict=True):
         entry = listed_machine(blueprint, workload, vm)
         purpose = entry.purpose if entry else ""
         forms = (purpose, system) if len(pairs) == 1 else (system, purpose)
         name = next((form for form in forms if form and form not in taken), "")
-        names.append(name or vm.name or workload.name)
+        names.append(twins.get(workload.name) or name or vm.name or workload.name)
     return list(dict.fromkeys(names))
+
+
+def twin_families(
+    blueprint: Blueprint, workloads: Iterable[Workload], language: str
+) -> dict[str, str]:
+    """The common name of each of these workloads that has a twin among them at another site."""
+    plain = {own.name: _family(blueprint, own, language) for own in workloads}
+    sites: dict[str, set[str]] = {}
+    for name, family in plain.items():
+        sites.setdefault(family, set()).add(blueprint.workloads[name].site)
+    return {name: family for name, family in plain.items() if family and len(sites[family]) > 1}
+
+
+def _family(blueprint: Blueprint, workload: Workload, language: str) -> str:
+    """Its role, or its name without the site that we added; empty if a list names its machines."""
+    entity = blueprint.entities[workload.name]
+    if entity.machines:
+        return ""
+    roles = [f"screens.role.{workload.product}"] * entity.has_role_name
+    return first_phrase(roles, language) or plain_name(entity.name, entity.named_after)
+
+
+def _twin_names(
+    blueprint: Blueprint, workloads: Sequence[Workload], others: Sequence[Workload], language: str
+) -> dict[str, str]:
+    """One name for twins, with their sites unless they are all that have it."""
+    families = twin_families(blueprint, workloads, language)
+    rest = (
+        {(_family(blueprint, other, language), other.site) for other in others}
+        if families
+        else set()
+    )
+    sites: dict[str, set[str]] = {}
+    for name, family in families.items():
+        sites.setdefault(family, set()).add(blueprint.workloads[name].site)
+    names = {}
+    for family, own in sites.items():
+        if not any((family, site) in rest for site in own):
+            ordered = (site for site in blueprint.sites if site in own)
+            where = subjects_name(blueprint, ordered, language, "site")
+            partly = any(other == family for other, _ in rest)
+            key = "machine_sets.twins.some" if partly else "machine_sets.twins"
+            names[family] = phrase(key, language, name=family, sites=where, count=len(own))
+    return {name: names[family] for name, family in families.items() if family in names}
 
 
 def _shared(

@@ -46,6 +46,7 @@ hearing.column.iops_kind: {en: Kind of the IOPS, ja: IOPS の種類}
 hearing.column.reason: {en: Why it is left out, ja: 対象外とする理由}
 hearing.column.site: {en: Site if left out, ja: 対象外のマシンのサイト}
 hearing.column.product: {en: Product if left out, ja: 対象外のマシンの製品}
+hearing.column.remark: {en: Remark if left out, ja: 対象外のマシンの備考}
 hearing.column.tier: {en: Tier if left out, ja: 対象外のマシンの区分}
 hearing.column.doubts: {en: To confirm, ja: 要確認の項目}
 hearing.about.1:

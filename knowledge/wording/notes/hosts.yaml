@@ -349,8 +349,8 @@ task.choose-migration-authentication:
   ja: ホストに Kerberos の制約付き委任 (cifs と Microsoft Virtual System Migration Service) を構成する。構成しない場合は、移動元のホストにサインインし、CredSSP で移動する。
 finding.moves-need-delegation:
   name: {en: Live migration fails without Kerberos delegation, ja: Kerberos の委任がないと失敗するライブ マイグレーション}
-  en: Trust each host for delegation to the others, with any authentication protocol, not with Kerberos only. On Windows Server 2025, Credential Guard is on by default and can block live migration with CredSSP.
-  ja: 各ホストに Kerberos の制約付き委任を構成し、[Kerberos のみを使う] ではなく [任意の認証プロトコルを使う] を選択する。Windows Server 2025 では Credential Guard が既定で有効であり、CredSSP によるライブ マイグレーションを使用できないことがある。
+  en: On Windows Server 2025, Credential Guard is on by default and can block live migration with CredSSP. Trust each host for delegation to the others, with any authentication protocol, not with Kerberos only.
+  ja: Windows Server 2025 では Credential Guard が既定で有効であり、CredSSP によるライブ マイグレーションを使用できないことがある。各ホストに Kerberos の制約付き委任を構成し、[Kerberos のみを使う] ではなく [任意の認証プロトコルを使う] を選択する。
 task.delegate-migrations:
   name: {en: Set up Kerberos for live migration, ja: ライブ マイグレーション用の Kerberos の構成}
   en: Set up constrained delegation for the hosts (cifs and Microsoft Virtual System Migration Service, any authentication protocol) and `Set-VMHost -VirtualMachineMigrationAuthenticationType Kerberos`. CredSSP does not work where Credential Guard is enabled.
