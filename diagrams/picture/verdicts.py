@@ -65,9 +65,10 @@ class Verdicts:
             key = "verdict.some" + ".at-risk" * (row.status is Status.AT_RISK)
             same = [it for it in telling if (it.measure, it.status) == (row.measure, row.status)]
             count = machines_of(self._blueprint, same)
+            # without the count, a band would seem to be affected as a whole
             achieved = (
-                *texts(key, self._language, count=count, what=self._figure(row)[0]),
-                *achieved,
+                *(text(key, self._language, count=count, what=what) for what in self._figure(row)),
+                *texts("machines", self._language, count=count),
             )
         bare = len(achieved) * (with_event and row.measure in TIMED)
         if bare:

@@ -80,7 +80,10 @@ def _sentences(context: Context, site: str) -> Iterator[str]:
         else:
             yield _cited(context, context.text(f"settings.networks.{pattern}"), decision)
     yield _adapters(context, site)
-    if "networks" in context.blueprint.clusters_at(site)[0].unobserved:
+    cluster = context.blueprint.clusters_at(site)[0]
+    if direct := sum(not port.switch for port in cluster.host.ports):
+        yield context.text("settings.ports.direct", count=direct)
+    if "networks" in cluster.unobserved:
         yield context.label("assessment.recommended.networks")
     yield from options.departures(context, decision)
     yield from setting_rows.details(context, "networks", "site", site, "why")

@@ -43,8 +43,24 @@ def section(context: Context) -> Iterator[str]:
     added = (vm for vm in blueprint.added_controllers if vm.workload in names)
     if sites := [blueprint.clusters[vm.cluster].site for vm in added]:
         texts.append(context.text("why_design.controllers", sites=context.whom(sites, "site")))
-    yield context.sentences(texts)
+    yield context.sentences([*_chosen_targets(context), *texts])
     yield from options.remarks(context, {own.name: _remarks(context, own) for own in workloads})
+
+
+def _chosen_targets(context: Context) -> Iterator[str]:
+    """Where the copies go, if the advisor has picked that among several sites."""
+    blueprint, answers = context.blueprint, context.answers.workloads
+    proposed = grouped(
+        (blueprint.clusters[own.copy.target].site, own.site)
+        for own in context.workloads
+        if own.copy and own.copy.remote and answers[own.name]["second_copy.site"].proposed
+    )
+    for target, sources in proposed.items() if len(blueprint.sites) > 2 else ():
+        yield context.text(
+            "why_design.proposed-target",
+            sources=context.whom(dict.fromkeys(sources), "site"),
+            target=context.whom([target], "site"),
+        )
 
 
 def _remarks(context: Context, workload: Workload) -> Iterator[str]:

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from diagrams.picture.description import Describer
-from diagrams.picture.model import ARRAYS, PLACES, Cluster, Service, Site, Topology, Witness
+from diagrams.picture.model import ARRAYS, OFF, PLACES, Cluster, Service, Site, Topology, Witness
 from diagrams.picture.topology import topology
 from diagrams.picture.words import text
 from facts.visible_text import excerpt, visible
@@ -72,11 +72,13 @@ class _Detailed(_Chart):
         self._named, self._outside = named, dict[str, str]()
         self._ids = {name: f"c{number}" for number, name in enumerate(model.clusters)}
         self._services: dict[str, list[Service]] = {name: [] for name in model.clusters}
-        self._held = Counter[str]()
+        self._held, self._partners = Counter[str](), Counter[str]()
         for service in model.services:
             self._services[service.cluster].append(service)
             if service.copy:
-                self._held[service.copy.cluster] += len(service.copy.members)
+                for member in service.copy.members:
+                    counted = self._held if member.state == OFF else self._partners
+                    counted[service.copy.cluster] += 1
         self._third_copies()
         for number, site in enumerate(model.sites.values()):
             self._site(f"s{number}", site)
@@ -216,7 +218,9 @@ class _Detailed(_Chart):
         )
         copies = text("rest.held", words.language, count=held) if held else ""
         self.nodes.append(f"subgraph {node}f[{_label(cluster.title[0])}]")
-        self.nodes.append(f"{node}[[{_label(hosts, cluster.size[0], copies)}]]")
+        running = self._partners[cluster.name]
+        partners = text("rest.partners", words.language, count=running) if running else ""
+        self.nodes.append(f"{node}[[{_label(hosts, cluster.size[0], copies, partners)}]]")
         self._witness(node, cluster.witness, 1)
         alike: dict[object, list[Service]] = {}
         named = 0
@@ -236,7 +240,7 @@ class _Detailed(_Chart):
     def _guests(self, node: str, services: Sequence[Service]) -> None:
         """One box for services that are protected alike."""
         words, first = self.words, services[0]
-        names = words.names([service.title[0] for service in services])
+        names = words.names([*dict.fromkeys(service.title[0] for service in services)])
         machines = words.machines(sum(len(service.members) for service in services))
         if first.is_group and len(services) == 1:
             machines = words.members(first.members)

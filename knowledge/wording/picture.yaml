@@ -268,6 +268,8 @@ rest.others: {en: Other servers, ja: その他のサーバー}
 rest.copied: {en: "{count} also copied", ja: "{count} 台は複製あり"}
 rest.copied.2: {en: "{count} copied", ja: "複製 {count} 台"}
 rest.held: {en: "{count} copies kept here", ja: "複製 {count} 台を保持"}
+rest.partners: {en: "{count} partner servers run here", ja: "冗長構成の相手 {count} 台が稼働"}
+rest.partners.one: {en: 1 partner server runs here, ja: 冗長構成の相手 1 台が稼働}
 rest.held.one: {en: 1 copy kept here, ja: 複製 1 台を保持}
 rest.also-held: {en: "also holds {count} copies", ja: "ほかに複製 {count} 台を保持"}
 rest.also-held.one: {en: "also holds 1 copy", ja: "ほかに複製 1 台を保持"}

@@ -9,5 +9,6 @@ product.file-server: {en: File servers, ja: ファイル サーバー}
 product.print-server: {en: Print servers, ja: プリント サーバー}
 product.web-server: {en: Web servers, ja: Web サーバー}
 product.remote-desktop-session-host: {en: Remote Desktop, ja: リモート デスクトップ}
+of-tier: {en: "{kind} ({tier})", ja: "{kind} ({tier})"}
 etc: {en: "{name} etc.", ja: "{name} 他"}
 count: {en: "{count} systems", ja: "{count} システム"}

@@ -132,6 +132,9 @@ copy.array-replication: {en: "The storage systems copy the volumes, and an opera
 copy.stretched-cluster: {en: "The cluster has hosts and storage in both locations, so VMs can restart in the one that remains.", ja: クラスターのホストとストレージを 2 か所に置くため、被災していない側で仮想マシンを再起動できる。}
 copy.azure-site-recovery: {en: "Azure Site Recovery copies whole VMs to Azure, where an operator starts them.", ja: Azure Site Recovery は仮想マシン全体を Azure に複製し、被災時は担当者が切り替える。}
 copy.backup-restore: {en: "For {whom}, an off-site backup is restored to replacement hosts.", ja: "{whom}は、被災後に遠隔地バックアップから代替のホストへ復元する。"}
+proposed-target:
+  en: "We propose to recover {sources} at {target}, whose hosts are sized for that; say so if another site suits better."
+  ja: "{sources}の復旧先には {target} を提案し、そのホストは受け入れ分を含めて見積もった。別のサイトが適切であれば変更する。"
 controllers:
   en: "One domain controller is added at each site that would otherwise have none while its line is down ({sites})."
   ja: "回線の障害中にドメイン コントローラーを利用できなくなるサイト ({sites}) には、1 台ずつ追加する。"

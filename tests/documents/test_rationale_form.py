@@ -18,6 +18,7 @@ from knowledge.search.proposals.variants import recommended
 from knowledge.tables.risk_consequences import consequences
 from knowledge.text.catalogue import LANGUAGES, catalogue
 from knowledge.text.estate.machine_sets import subjects_name
+from knowledge.text.estate.systems import system_name
 from knowledge.text.sentences import taken_apart
 from tests.support.example_advice import AS_OF, designed
 from tests.support.random_estates import TOPOLOGIES, random_estate
@@ -372,3 +373,47 @@ def test_a_remedy_leaves_a_sentence_on_what_can_happen(language):
     assert lengths.keys() <= consequences().keys()
     for finding, length in lengths.items():
         assert length < len(taken_apart(catalogue()[f"finding.{finding}"][language], language)) + 1
+
+
+def test_a_recovery_site_that_the_advisor_picked_is_named_as_a_proposal():
+    design = parse("""
+    schema: 1
+    sites: [{name: HQ, host_release: 2025}, {name: North, host_release: 2025},
+            {name: South, host_release: 2025}]
+    workloads:
+    - {name: ERP, site: HQ, product: other, disaster: {outage: 4 h}}
+    - {name: Till, site: North, product: other}
+    - {name: Shop, site: South, product: other}
+    """).design
+    advice = recommended(design, AS_OF)
+    blueprint = blueprint_of(advice)
+    target = blueprint.clusters[blueprint.workloads["ERP"].copy.target].site
+    assert f"We propose to recover HQ at {target}," in report(advice, "en")
+
+
+def test_direct_cables_and_a_running_controller_are_told_as_such():
+    design = parse("""
+    schema: 1
+    sites: [{name: HQ, host_release: 2025, host_count: 2, shared_storage: {s2d: yes}},
+            {name: DR, role: dr, host_release: 2025}]
+    workloads:
+    - {name: ERP, site: HQ, product: other, instances: 3, disaster: {outage: 4 h}}
+    - {name: DC, site: HQ, product: ad-domain-controller, disaster: {outage: 4 h}}
+    """).design
+    text = report(recommended(design, AS_OF), "en")
+    assert "3 copies kept here<br/>1 partner server runs here" in text
+    assert "direct cables to the other host take 2" in text
+
+
+def test_a_part_of_a_tier_is_not_called_by_the_name_of_the_tier():
+    design = parse("""
+    schema: 1
+    tiers: [{name: Critical}]
+    sites: [{name: HQ, host_release: 2025}]
+    workloads:
+    - {name: a, generated_name: a, site: HQ, tier: Critical, product: sql-server, instances: 3}
+    - {name: b, generated_name: b, site: HQ, tier: Critical, product: other, instances: 5}
+    """).design
+    blueprint = blueprint_of(recommended(design, AS_OF))
+    assert system_name(blueprint, [blueprint.workloads["a"]], "en") == "SQL Server (Critical)"
+    assert system_name(blueprint, blueprint.workloads.values(), "en") == "Critical"

@@ -29,3 +29,5 @@
   "No rule reads the row; it is the vendor's statement in the methods table, which tests/knowledge/test_method_support.py checks."
 "range shifted: vendor-pair-may-move-a-mac-address: deployment lost":
   "The only rule that cites the record asks for that deployment itself."
+"option swapped: luns_of_fc_san_belong_to_one_cluster: Task fc-san to shared-sas":
+  "Wherever this storage is chosen, the rule on initialising LUNs concludes the same task; only one of its citations would be lost."

@@ -33,7 +33,6 @@ def system_names(
     names = [name for name, _ in counts.most_common()]
     if complete and len(names) == 1:
         return (names[0],)
-    tiers = {str(blueprint.entities[workload.name].answers.get(TIER, "")) for workload in workloads}
     forms = [comma_list(names, language)] if complete and len(names) <= _MAX_LISTED else []
     if not counts:
         members = [vm.name for workload in workloads for vm in workload.machines_as(Role.MEMBER)]
@@ -43,9 +42,28 @@ def system_names(
         for count in range(min(len(names) - complete, _MAX_LISTED - 1), 0, -1)
     ]
     forms += [phrase("systems.etc", language, name=name) for name in names[:1]]
-    forms += tiers if len(tiers) == 1 else ()
+    forms.append(_by_tier(blueprint, workloads, language))
     counted = complete and names and phrase("systems.count", language, count=len(names))
     return tuple(filter(None, (*forms, counted or kind_name(workloads, language))))
+
+
+def _by_tier(blueprint: Blueprint, workloads: Sequence[Workload], language: str) -> str:
+    """The tier that all have; with their kind if it has other machines too."""
+    tiers = {str(blueprint.entities[workload.name].answers.get(TIER, "")) for workload in workloads}
+    if len(tiers) != 1 or not (tier := tiers.pop()):
+        return ""
+    whole = (
+        workload
+        for name, workload in blueprint.workloads.items()
+        if blueprint.entities[name].answers.get(TIER) == tier
+    )
+    if _count(whole) == _count(workloads):
+        return tier
+    return phrase("systems.of-tier", language, kind=kind_name(workloads, language), tier=tier)
+
+
+def _count(workloads: Iterable[Workload]) -> int:
+    return sum(len(workload.machines_as(Role.MEMBER)) for workload in workloads)
 
 
 def is_named(blueprint: Blueprint, workload: Workload) -> bool:
