@@ -265,6 +265,7 @@ def loss_text(
     loss = text(key, language, time=time_text(others, language))
     if others < most:
         return text("effect.directory-loss", language, loss=loss, time=time_text(most, language))
+    named = named or all(it.product == CONTROLLER for it in losing)
     if named and len(losing) < len(losses):
         return text("failure.at", language, what=loss, place=_named(blueprint, losing, language)[0])
     return loss

@@ -465,9 +465,9 @@ effect.some-run: {en: "{count} machines keep running", ja: "{count} 台は稼働
 effect.some-run.one: {en: "1 machine keeps running", ja: "1 台は稼働を継続"}
 effect.untimed: {en: "{machines} {target}, in a time that is not known", ja: "{machines}は{target}復旧 (所要時間は不明)"}
 effect.untimed.2: {en: "{machines} {target}", ja: "{machines}は{target}復旧"}
-effect.missed: {en: "{effect}; a requirement is missed", ja: "{effect} (要件未達)"}
+effect.missed: {en: "{effect}; a requirement is missed", ja: "{effect}。要件未達あり"}
 effect.missed.rpo: {en: "{effect}; more data is lost than allowed", ja: "{effect}。データ損失は要件未達"}
-effect.at-risk: {en: "{effect}; a requirement is at risk", ja: "{effect} (未達のおそれ)"}
+effect.at-risk: {en: "{effect}; a requirement is at risk", ja: "{effect}。未達のおそれあり"}
 effect.at-risk.rpo: {en: "{effect}; more data may be lost than allowed", ja: "{effect}。データ損失は許容を超えるおそれ"}
 if.host: {en: If a host fails, ja: ホスト障害時}
 if.switch: {en: If a switch fails, ja: スイッチ障害時}

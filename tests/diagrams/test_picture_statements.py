@@ -138,3 +138,21 @@ workloads: [{{name: Build, instances: 6, {needs}}}, {{name: CAD, gpu: whole, {ne
     assert [(chip.name, words_of(chip)) for chip in on_it] == [("lost", ["CAD"])]
     assert sum(chip.count for chip in parts(canvas, "chip") if chip.name != "lost") == 6
     assert not parts(canvas, "cross")
+
+
+def test_a_loss_that_only_the_directory_has_is_not_told_as_everybodys():
+    mirrored = "disaster: {loss: 0, outage: 4 h}, wishes: {second_copy: array-replication}"
+    drawn = picture(f"""
+sites:
+- {{name: A, host_release: 2025, host_count: 4, shared_storage: {{fc-san: yes}}}}
+- {{name: B, host_release: 2025, role: dr, shared_storage: {{fc-san: yes}}}}
+links: [{{between: [A, B], replica_mbps: 10000, round_trip: up-to-5}}]
+workloads:
+- {{name: AD, site: A, {DIRECTORY}, survive: {{site: yes}}, second_copy: {{site: B}}}}
+- {{name: Bank, site: A, product: other, {SIZE}, survive: {{site: yes}}, {mirrored},
+   second_copy: {{site: B}}}}
+""")
+    titles = (*drawn.topology.headline, words(after(drawn, "site", "A"), "title")[-1])
+    with_loss = [title for title in titles if "of data" in title]
+    assert with_loss
+    assert all("(Active Directory)" in title for title in with_loss)
