@@ -134,7 +134,7 @@ copy.azure-site-recovery: {en: "Azure Site Recovery copies whole VMs to Azure, w
 copy.backup-restore: {en: "For {whom}, an off-site backup is restored to replacement hosts.", ja: "{whom}は、被災後に遠隔地バックアップから代替のホストへ復元する。"}
 proposed-target:
   en: "We propose to recover {sources} at {target}, whose hosts are sized for that; say so if another site suits better."
-  ja: "{sources}の復旧先には {target} を提案し、そのホストは受け入れ分を含めて見積もった。別のサイトが適切であれば変更する。"
+  ja: "{sources}の復旧先には {target} を提案する。そのホストは受け入れ分を含む構成である。別のサイトが適切であれば変更する。"
 controllers:
   en: "One domain controller is added at each site that would otherwise have none while its line is down ({sites})."
   ja: "回線の障害中にドメイン コントローラーを利用できなくなるサイト ({sites}) には、1 台ずつ追加する。"
