@@ -96,7 +96,7 @@ def _own_verdict(scene: Scene, band: Band, effect: Effect | None) -> Verdict | N
         if row.status in MISSED and not (band.sends and row.event is Event.SITE)
     ]
     if missed:
-        return scene.verdicts.of(missed, with_event=True)
+        return scene.verdicts.of(missed, with_event=True, among=names)
     if not band.sends and (verdict := scene.verdicts.of_all(names, Event.SITE)):
         # among the times for a host, one for the site must keep its event
         return verdict.naming_event() if scene.page.right else verdict

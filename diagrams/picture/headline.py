@@ -29,7 +29,7 @@ from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event, Role,
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import reason_text
-from knowledge.text.estate.systems import system_names
+from knowledge.text.estate.systems import is_named, system_names
 from knowledge.text.explanation import duration_text
 from knowledge.text.sentences import first_sentence
 
@@ -282,6 +282,13 @@ def _subject(blueprint: Blueprint, rows: Sequence[Row], language: str) -> Texts:
     return _named(blueprint, workloads, language)
 
 
+def _named_or_counted(blueprint: Blueprint, rows: Sequence[Row], language: str) -> Texts:
+    """Machines without a name are counted: their kind may be the name of another band too."""
+    if rows[0].workload and not is_named(blueprint, blueprint.workloads[rows[0].workload]):
+        return texts("machines", language, count=machines_of(blueprint, rows))[:1]
+    return _subject(blueprint, rows, language)
+
+
 def _named(blueprint: Blueprint, workloads: Sequence[Workload], language: str) -> Texts:
     if all(workload.product == CONTROLLER for workload in workloads):
         return texts("directory", language)[:1]
@@ -312,6 +319,8 @@ def _missed(blueprint: Blueprint, missed: Sequence[Row], language: str) -> Texts
         key = "short" + ".at-risk" * (row.status is Status.AT_RISK)
     elif row.measure is Measure.SUPPORT and row.status is Status.AT_RISK:
         key = "doubt"
+        same = [other for other in same if other.reason == row.reason]
+        names = _named_or_counted(blueprint, same, language)
     elif row.measure is Measure.SUPPORT:
         key = "support" if row.workload else "platform"
         figures["count"] = machines_of(blueprint, same if row.workload else ())

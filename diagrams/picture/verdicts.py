@@ -54,20 +54,27 @@ class Verdicts:
         rows = (row for name in workloads for row in self._rows.get(name, ()))
         return [row for row in rows if event in (None, row.event)]
 
-    def of(self, rows: Sequence[Row], *, with_event: bool = False) -> Verdict | None:
-        """The row that is missed, else the slowest; None where nothing is required."""
+    def of(
+        self, rows: Sequence[Row], *, with_event: bool = False, among: Iterable[str] = ()
+    ) -> Verdict | None:
+        """The row that is missed, else the slowest; None where nothing is required.
+
+        ``among`` are the workloads beside which the verdict will stand.
+        """
         telling = [row for row in rows if row.status in MISSED or row.measure in TIMED]
         if not telling:
             return None
         row = deciding(telling)
         achieved = self._achieved(row)
-        if row.measure is Measure.SUPPORT and row.machines:
+        same = [it for it in telling if (it.measure, it.status) == (row.measure, row.status)]
+        spared = {*among} - {it.workload for it in same}
+        if row.measure is Measure.SUPPORT and row.workload and (row.machines or spared):
             key = "verdict.some" + ".at-risk" * (row.status is Status.AT_RISK)
-            same = [it for it in telling if (it.measure, it.status) == (row.measure, row.status)]
             count = machines_of(self._blueprint, same)
+            whats = achieved if all(it.reason == row.reason for it in same) else self._figure(row)
             # without the count, a band would seem to be affected as a whole
             achieved = (
-                *(text(key, self._language, count=count, what=what) for what in self._figure(row)),
+                *(text(key, self._language, count=count, what=what) for what in whats),
                 *texts("machines", self._language, count=count),
             )
         bare = len(achieved) * (with_event and row.measure in TIMED)

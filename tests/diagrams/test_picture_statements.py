@@ -4,6 +4,7 @@ from functools import cache
 
 from diagrams.canvas import Line
 from diagrams.picture.picture import Picture
+from diagrams.picture.verdicts import Verdicts
 from knowledge.estate.assessment.required_failures import required_failures
 from tests.support.picture_checks import assessed, check_geometry, outline, parts, words, words_of
 
@@ -156,3 +157,17 @@ workloads:
     with_loss = [title for title in titles if "of data" in title]
     assert with_loss
     assert all("(Active Directory)" in title for title in with_loss)
+
+
+def test_machines_out_of_support_are_counted_in_the_headline_and_on_a_shared_band():
+    drawn = picture(f"""
+sites: [{{name: A, host_release: 2025, host_count: 4, shared_storage: {{iscsi: yes}}}}]
+workloads:
+- {{name: a, generated_name: a, site: A, product: other, {SIZE}, instances: 3,
+   guest_system: 2012R2}}
+- {{name: b, generated_name: b, site: A, product: other, {SIZE}, instances: 9}}
+""")
+    assert drawn.topology.headline[0] == "At risk: 3 machines – guest OS out of support"
+    verdicts = Verdicts(drawn.assessment, "en")
+    verdict = verdicts.of(verdicts.rows(["a"]), among=["a", "b"])
+    assert verdict.achieved[0] == "guest OS out of support for 3"
