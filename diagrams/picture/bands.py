@@ -179,7 +179,10 @@ def _methods(scene: Scene, band: Band) -> list[Texts]:
     elif len({service.method for service in services}) == 1:
         parts += [first.method] * (not (first.local_copies and first.kind == "unprotected"))
     elif groups := sum(service.is_group for service in services):
-        parts.append(scene.texts("rest.groups", count=groups)[groups == len(services) :])
+        counted = scene.texts("rest.groups", count=groups)
+        methods = dict.fromkeys(service.method[-1] for service in services if service.method)
+        listed = scene.texts("comma")[0].join(methods)
+        parts.append((listed, counted[-1]) if groups == len(services) else counted)
     if len(services) == 1 and first.shared_disks:
         parts.append((first.shared_disks,))
     if local := next((it.copy for it in services if it.local_copies), None):
@@ -223,7 +226,7 @@ def _labels(scene: Scene, band: Band, own: Sequence[Chip], width: float) -> list
     if _is_of_groups(band):
         systems = [min(chip.systems) for chip in own]
         if not any(chip.members[1:] for chip in own) and len({*systems}) > 1:
-            return systems
+            return [(*name, *it.members[0].label) for name, it in zip(systems, own, strict=True)]
     if band.services[1:] or any(chip.members[1:] for chip in own):
         labels = [_counted(scene, chip.members) for chip in own]
     else:
@@ -325,11 +328,14 @@ def _received(scene: Scene, band: Band, rect: Rect, effect: Effect | None) -> No
     onward = {it.relay.copy.cluster for it in band.services if it.relay and it.relay.copy}
     note = scene.texts("sent-on", site=topology.site_of(min(onward)).name) if onward else ()
     state, room = RUNNING if started else state_of(members), rect.width - 24
-    is_narrow = False
+    is_narrow, count = False, (*label, f"× {len(members)}")
+    beside_name = fitting(count, rect.width - 84 - width_of(title[0], SIZE, bold=True))
     if verdict and verdict.bare:  # among the times for a host, one for the site keeps its event
         named = verdict.naming_event()
         is_narrow = marks.pill_width(named, room - 130) <= marks.MARK_WIDTH
         verdict = named if marks.pill_width(named, room) > marks.MARK_WIDTH else verdict
+    if verdict and beside_name and not note:
+        is_narrow |= marks.names_limit(verdict, room) > marks.names_limit(verdict, room - 130)
     needed = marks.pill_width(verdict, room - 130) if verdict else 0
     width = min(
         max(width_of(fitting(label, room - needed - 36), SIZE) + 36, 120), room - needed - 8
@@ -337,8 +343,8 @@ def _received(scene: Scene, band: Band, rect: Rect, effect: Effect | None) -> No
     height = _chip_height(rect)
     box = Rect(rect.left + 12, y - height / 2, width, height)
     if is_narrow:  # the count moves up beside the name
-        label = (f"× {len(members)}",)
-        width = width_of(label[0], SIZE) + 14
+        label = (beside_name or count[-1],)
+        width = width_of(label[0], SIZE) + 20
         box = Rect(rect.right - 8 - width, top - height / 2, width, height)
     canvas.text(
         (rect.left + 44, top), rect.width - 56 - width * is_narrow, title, bold=True, tail=note

@@ -13,12 +13,10 @@ from diagrams.picture.effects import is_elsewhere, starts
 from diagrams.picture.model import Copy, Texts, workloads_of
 from diagrams.picture.rows import Band
 from diagrams.picture.scene import Scene
-from diagrams.picture.verdicts import Verdict, longest
+from diagrams.picture.verdicts import Verdict, bounds
 from diagrams.picture.words import texts
-from knowledge.estate.assessment.model import Measure, Row
-from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Blueprint, Event
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
 from knowledge.estate.capacity.failures import OWN_COPY, SWITCHES
-from knowledge.text.estate.systems import system_names
 
 _TAKEOVERS = {SWITCHES: "copy.takes-over", OWN_COPY: "copy.switched"}
 
@@ -186,17 +184,6 @@ def _steps(scene: Scene, band: Band) -> Texts:
     return scene.texts("copy.step", number=first) if order[1:] else ()
 
 
-def _telling_limits(blueprint: Blueprint, limits: Sequence[Row]) -> list[Row]:
-    """The missed limit, or the greatest loss of business data, and the rows with its figures."""
-
-    def rank(row: Row) -> tuple[int, bool, float, float]:
-        is_directory = blueprint.workloads[row.workload].product == CONTROLLER
-        return row.status.rank, is_directory, -longest(row), row.required or 0
-
-    first = min(limits, key=rank)
-    return [row for row in limits if rank(row) == rank(first)]
-
-
 def _data_lost(scene: Scene, corridor: Rect) -> None:
     """Below the arrows: the loss of data against its limit, where one is set."""
     if scene.incident and scene.incident.id != "site":
@@ -204,20 +191,15 @@ def _data_lost(scene: Scene, corridor: Rect) -> None:
     received = (it for band in scene.page.bands if band.received for it in band.services)
     names = workloads_of(service for service in received if service.kind != "replica")
     rows = scene.verdicts.rows(names, Event.SITE)
-    on_page = workloads_of(service for band in scene.page.bands for service in band.services)
-    required = {row.workload for row in scene.verdicts.rows(on_page, Event.SITE)}
     if scene.incident:
         rows = [row for row in rows if scene.incident.failure.site in row.lost_sites]
-    heading, limits = scene.texts("data-lost"), [it for it in rows if it.measure is Measure.RPO]
-    alike = len({(it.required, it.status) for it in limits}) == 1
-    is_common = alike and {it.workload for it in limits} >= required
-    if limits and not is_common:
-        blueprint = scene.topology.blueprint
-        limits = _telling_limits(blueprint, limits)
-        workloads = (blueprint.workloads[row.workload] for row in limits)
-        heading = system_names(blueprint, workloads, scene.topology.language)
+    limits = scene.verdicts.telling_limits(rows)
     if (verdict := scene.verdicts.loss(limits)) is None:
         return
+    on_page = workloads_of(service for band in scene.page.bands for service in band.services)
+    not_here = scene.verdicts.rows({*on_page}.difference(row.workload for row in rows), Event.SITE)
+    is_common = not not_here and bounds(limits[0], rows)
+    heading = scene.texts("data-lost") if is_common else scene.verdicts.names(limits)
     canvas, x, room = scene.canvas, corridor.centre[0], corridor.width - 12
     y = (scene.layout.floor + corridor.bottom) / 2
     if scene.layout.joins_arrays:  # above their arrow

@@ -258,7 +258,13 @@ class Incident:
         if (status := worst(row.status for row in rows)) in MISSED:
             key = "effect.missed" if status is Status.NOT_MET else "effect.at-risk"
             key += ".rpo" * all(it.measure is Measure.RPO for it in rows if it.status in MISSED)
-            effects = tuple(text(key, language, effect=effect) for effect in effects)
+            names = self._verdicts.names(it for it in rows if it.status is status)
+            named = (
+                text(f"{key}.named", language, effect=effect, name=name)
+                for effect in effects
+                for name in dict.fromkeys((names[0], names[-1]))
+            )
+            effects = (*named, *(text(key, language, effect=effect) for effect in effects))
         titles = (
             text("failure", language, what=cause, effect=effect)
             for effect in effects

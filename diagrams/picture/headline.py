@@ -17,6 +17,7 @@ from diagrams.picture.verdicts import (
     is_in_doubt,
     longest,
     machines_of,
+    names_of,
     recovers_alike,
     time_text,
 )
@@ -29,7 +30,7 @@ from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event, Role,
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import reason_text
-from knowledge.text.estate.systems import is_named, system_names
+from knowledge.text.estate.systems import is_named
 from knowledge.text.explanation import duration_text
 from knowledge.text.sentences import first_sentence
 
@@ -195,7 +196,7 @@ def _with_open_points(
     if is_site_loss and all(_is_untimed_restore(assessment, it) for it in waiting):
         is_same = {blueprint.workloads[row.workload].site for row in met} == {site}
         keys.insert(0, "exception.restore" if is_same else "exception.restore-of")
-    name = _named(blueprint, waiting, language)[0]
+    name = names_of(blueprint, waiting, language)[0]
     return [text(key, language, claim=it, name=name, site=site) for it in claims for key in keys]
 
 
@@ -267,7 +268,9 @@ def loss_text(
         return text("effect.directory-loss", language, loss=loss, time=time_text(most, language))
     named = named or all(it.product == CONTROLLER for it in losing)
     if named and len(losing) < len(losses):
-        return text("failure.at", language, what=loss, place=_named(blueprint, losing, language)[0])
+        return text(
+            "failure.at", language, what=loss, place=names_of(blueprint, losing, language)[0]
+        )
     return loss
 
 
@@ -279,7 +282,7 @@ def _subject(blueprint: Blueprint, rows: Sequence[Row], language: str) -> Texts:
             return text("headline.line", language, name=first.link), first.link
         return (first.cluster and blueprint.clusters[first.cluster].label,)
     workloads = [blueprint.workloads[name] for name in dict.fromkeys(it.workload for it in rows)]
-    return _named(blueprint, workloads, language)
+    return names_of(blueprint, workloads, language)
 
 
 def _named_or_counted(blueprint: Blueprint, rows: Sequence[Row], language: str) -> Texts:
@@ -287,12 +290,6 @@ def _named_or_counted(blueprint: Blueprint, rows: Sequence[Row], language: str) 
     if rows[0].workload and not is_named(blueprint, blueprint.workloads[rows[0].workload]):
         return texts("machines", language, count=machines_of(blueprint, rows))[:1]
     return _subject(blueprint, rows, language)
-
-
-def _named(blueprint: Blueprint, workloads: Sequence[Workload], language: str) -> Texts:
-    if all(workload.product == CONTROLLER for workload in workloads):
-        return texts("directory", language)[:1]
-    return system_names(blueprint, workloads, language)
 
 
 def _missed(blueprint: Blueprint, missed: Sequence[Row], language: str) -> Texts:

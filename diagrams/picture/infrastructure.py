@@ -154,9 +154,11 @@ def _is_served(scene: Scene, frame: Frame) -> bool:
 def _users(scene: Scene) -> None:
     """The users with their way to each frame; a lost way is crossed out."""
     canvas, frames, inside = scene.canvas, scene.layout.frames, _users_frame(scene)
-    x = inside.rect.left + PAD + 36 if inside else (frames[0].rect.right + frames[1].rect.left) / 2
     # a backup serves nobody until it is restored
     restored = scene.fails("site", frames[0])
+    # the way to the site that takes over leads through no lost building
+    beside = frames[-2:] if all(map(scene.is_lost, frames[:2])) else frames[:2]
+    x = inside.rect.left + PAD + 36 if inside else (beside[0].rect.right + beside[1].rect.left) / 2
     reached = (
         [inside] if inside else [it for it in frames if restored or it.site.place != "off-site"]
     )
@@ -175,8 +177,8 @@ def _users(scene: Scene) -> None:
             canvas.text((x, UPLINK - 40), 88, scene.texts("users"), align="centre")
         elif inside.rect.width > 560:
             canvas.text((x + 44, SWITCHES - 4), 90, scene.texts("users"))
-    if inside is None and len({_is_served(scene, frame) for frame in frames[:2]}) > 1:
-        for frame, edge in zip(frames, (frames[0].rect.right, frames[1].rect.left), strict=False):
+    if inside is None and len({_is_served(scene, frame) for frame in beside}) > 1:
+        for frame, edge in zip(beside, (beside[0].rect.right, beside[1].rect.left), strict=True):
             way = 1 if edge > x else -1
             if scene.is_lost(frame):
                 marks.cross(canvas, edge - way * min(30, abs(edge - x) - 48), UPLINK, 11, "access")

@@ -93,6 +93,11 @@ def pill_width(verdict: Verdict, room: float) -> float:
     return _pill_words(verdict, room)[2]
 
 
+def names_limit(verdict: Verdict, room: float) -> bool:
+    """Whether a pill has room to say in full that its second figure is the requirement."""
+    return _pill_words(verdict, room)[1] in verdict.required[:1]
+
+
 def least_pill_width(verdict: Verdict) -> float:
     """The room in which a pill still has words."""
     return 45 + min(width_of(form, SIZE, bold=True) for form in verdict.achieved)

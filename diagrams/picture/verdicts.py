@@ -11,9 +11,10 @@ from diagrams.picture.words import text, texts
 from facts.tiers import SURVIVE_SITE
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row, Status
-from knowledge.estate.blueprint.model import Blueprint, Event, Role
+from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event, Role, Workload
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import span_text
+from knowledge.text.estate.systems import system_names
 from knowledge.text.explanation import duration_text
 
 MISSED = (Status.NOT_MET, Status.AT_RISK)
@@ -75,7 +76,7 @@ class Verdicts:
             # without the count, a band would seem to be affected as a whole
             achieved = (
                 *(text(key, self._language, count=count, what=what) for what in whats),
-                *texts("machines", self._language, count=count),
+                *self._counted(same),
             )
         bare = len(achieved) * (with_event and row.measure in TIMED)
         if bare:
@@ -97,16 +98,41 @@ class Verdicts:
         return self.of(rows, with_event=True)
 
     def loss(self, rows: Sequence[Row]) -> Verdict | None:
-        """The greatest loss of data to which a limit is set."""
-        limited = [row for row in rows if row.measure is Measure.RPO]
-        if not limited:
+        """The loss of data that decides; it says whose it is unless it holds for all the rows."""
+        if not (telling := self.telling_limits(rows)):
             return None
-        row = deciding(limited)
+        row, language = telling[0], self._language
         achieved = self._achieved(row)
-        if row.achieved and longest(row) < inf:
-            none = text("data-lost.none", self._language)
-            achieved += (time_text(longest(row), self._language) if longest(row) else none,)
+        if not bounds(row, rows):
+            whose = (*self.names(telling), *self._counted(telling))
+            forms = (achieved[0], *achieved[-1:])
+            achieved = tuple(
+                text("at-site", language, site=name, what=form) for name in whose for form in forms
+            )
+        elif row.achieved and longest(row) < inf:
+            none = text("data-lost.none", language)
+            achieved += (time_text(longest(row), language) if longest(row) else none,)
         return Verdict(row.status, achieved, self.required(row))
+
+    def telling_limits(self, rows: Sequence[Row]) -> list[Row]:
+        """The rows with the missed limit on lost data, else with the greatest business loss."""
+
+        def rank(row: Row) -> tuple[int, bool, float, float]:
+            is_directory = self._blueprint.workloads[row.workload].product == CONTROLLER
+            return row.status.rank, is_directory, -longest(row), row.required or 0
+
+        limits = [row for row in rows if row.measure is Measure.RPO]
+        first = min(map(rank, limits), default=None)
+        return [row for row in limits if rank(row) == first]
+
+    def names(self, rows: Iterable[Row]) -> Texts:
+        """The systems that some rows are about."""
+        names = dict.fromkeys(row.workload for row in rows)
+        workloads = [self._blueprint.workloads[name] for name in names]
+        return names_of(self._blueprint, workloads, self._language)
+
+    def _counted(self, rows: Iterable[Row]) -> Texts:
+        return texts("machines", self._language, count=machines_of(self._blueprint, rows))
 
     def exempt(self, achieved: Texts) -> Verdict:
         """For workloads that need not survive a failure."""
@@ -141,6 +167,25 @@ class Verdicts:
         if most == inf:
             return texts("verdict.unbounded" if row.achieved else "verdict.down", language)
         return (time_text(most, language),) if most else texts("verdict.no-outage", language)
+
+
+def names_of(blueprint: Blueprint, workloads: Sequence[Workload], language: str) -> Texts:
+    """The systems of some workloads; controllers are the directory, as on their band."""
+    if all(workload.product == CONTROLLER for workload in workloads):
+        return texts("directory", language)
+    return system_names(blueprint, workloads, language)
+
+
+def bounds(limit: Row, rows: Iterable[Row]) -> bool:
+    """Whether each workload of some rows has the same limit on lost data, and loses no more."""
+    rows = list(rows)
+    within = {
+        row.workload
+        for row in rows
+        if (row.measure, row.required, row.status) == (Measure.RPO, limit.required, limit.status)
+        and longest(row) <= longest(limit)
+    }
+    return all(row.workload in within for row in rows)
 
 
 def recovers_alike(assessment: Assessment, workload: str, rows: Sequence[Row]) -> bool:

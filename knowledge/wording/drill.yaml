@@ -1,7 +1,7 @@
 # Texts of the failure drill. They stand in tables, so the Japanese ones end in nouns.
 failure.host: {en: A host fails, ja: ホスト 1 台の障害}
 failure.host-in-maintenance: {en: A host fails while another one is in maintenance, ja: ホスト 1 台の保守中における別の 1 台の障害}
-failure.maintenance: {en: A host is in maintenance, ja: ホスト 1 台の計画停止}
+failure.maintenance: {en: A host is in maintenance, ja: ホスト 1 台の保守}
 failure.place: {en: One of the two locations is lost, ja: 2 か所のうち一方の停止}
 failure.place-and-host: {en: "One of the two locations is lost, then a host in the other", ja: 2 か所のうち一方の停止後、もう一方のホスト 1 台の障害}
 failure.larger-place: {en: The location with more hosts is lost, ja: ホストが多い場所の停止}

@@ -372,9 +372,9 @@ legend.planned: {en: The host is drained before it stops, ja: ホストはドレ
 legend.nobody: {en: Nobody has to act, ja: 担当者の対応は不要}
 
 verdict.required: {en: "required {time}", ja: "要件 {time}"}
-verdict.required.2: {en: "max {time}", ja: "/ {time}"}
+verdict.required.2: {en: "limit {time}", ja: "/ {time}"}
 verdict.allowed: {en: "allowed {time}", ja: "許容 {time}"}
-verdict.allowed.2: {en: "max {time}", ja: "/ {time}"}
+verdict.allowed.2: {en: "limit {time}", ja: "/ {time}"}
 verdict.host-loss: {en: "host lost: {time}", ja: "ホスト障害 {time}"}
 verdict.host-loss.2: {en: "host: {time}", ja: "ホスト {time}"}
 verdict.site-loss: {en: "site lost: {time}", ja: "被災時 {time}"}
@@ -469,6 +469,10 @@ effect.missed: {en: "{effect}; a requirement is missed", ja: "{effect}。要件�
 effect.missed.rpo: {en: "{effect}; more data is lost than allowed", ja: "{effect}。データ損失は要件未達"}
 effect.at-risk: {en: "{effect}; a requirement is at risk", ja: "{effect}。未達のおそれあり"}
 effect.at-risk.rpo: {en: "{effect}; more data may be lost than allowed", ja: "{effect}。データ損失は許容を超えるおそれ"}
+effect.missed.named: {en: "{effect}; requirement missed for {name}", ja: "{effect}。{name}は要件未達"}
+effect.missed.rpo.named: {en: "{effect}; more data lost than allowed for {name}", ja: "{effect}。{name}のデータ損失は要件未達"}
+effect.at-risk.named: {en: "{effect}; requirement at risk for {name}", ja: "{effect}。{name}は未達のおそれ"}
+effect.at-risk.rpo.named: {en: "{effect}; more data may be lost than allowed for {name}", ja: "{effect}。{name}のデータ損失は許容を超えるおそれ"}
 if.host: {en: If a host fails, ja: ホスト障害時}
 if.switch: {en: If a switch fails, ja: スイッチ障害時}
 if.storage: {en: If the storage fails, ja: ストレージ障害時}

@@ -171,3 +171,65 @@ workloads:
     verdicts = Verdicts(drawn.assessment, "en")
     verdict = verdicts.of(verdicts.rows(["a"]), among=["a", "b"])
     assert verdict.achieved[0] == "guest OS out of support for 3"
+
+
+def copied(name, site, target, loss, outage="4 h", product=f"product: other, {SIZE}"):
+    return (
+        f"- {{name: {name}, site: {site}, {product}, survive: {{site: yes}},"
+        f" disaster: {{loss: {loss}, outage: {outage}}}, second_copy: {{site: {target}}}}}\n"
+    )
+
+
+@cache
+def two_sites_and_their_recovery():
+    return picture(f"""
+sites:
+- {{name: Leeds, host_release: 2025}}
+- {{name: York, host_release: 2025}}
+- {{name: Hull, host_release: 2025, role: dr}}
+links: [{{between: [Leeds, Hull], replica_mbps: 500}}, {{between: [York, Hull], replica_mbps: 500}}]
+workloads:
+{copied("Directory", "Leeds", "Hull", "1 h", product=DIRECTORY)}
+{copied("ERP", "Leeds", "Hull", "15 min")}
+{copied("Stock", "York", "Hull", "15 min")}
+""")
+
+
+def test_a_loss_of_data_that_is_not_everybodys_names_its_system():
+    # a replica every 5 min is at worst two intervals old; the directory takes 15 min
+    pills = [words_of(it) for it in parts(two_sites_and_their_recovery().canvas(0), "status")]
+    losses = [" ".join(pill) for pill in pills if "10 min" in pill[0]]
+    assert [loss.startswith("ERP: ") for loss in losses] == [True, False]
+    assert all(loss.endswith("15 min") for loss in losses)
+    assert not any("15 min" in pill[0] for pill in pills if "1 h" in pill[-1])
+
+
+def test_a_failure_names_the_system_that_misses_its_requirement():
+    drawn = picture(f"""
+sites: [{{name: Leeds, host_release: 2025}}, {{name: Hull, host_release: 2025, role: dr}}]
+links: [{{between: [Leeds, Hull], replica_mbps: 500}}]
+workloads:
+{copied("Mail", "Leeds", "Hull", "1 h")}
+- {{name: ERP, site: Leeds, product: other, {SIZE}, survive: {{site: yes}},
+   disaster: {{outage: 2 min}}, second_copy: {{site: Hull}}}}
+""")
+    assert " ".join(words(after(drawn, "site", "Leeds"), "title")).endswith("missed for ERP")
+    assert any(it.endswith("required 4 h") for it in words(drawn.canvas(0), "status"))
+
+
+def test_the_users_reach_the_recovery_site_past_no_lost_building():
+    drawn = picture(f"""
+sites:
+- {{name: Port, host_release: 2022, host_count: 4, shared_storage: {{fc-san: yes}},
+   witness: {{two_places: yes, azure: yes}}, places: {{replication: array}}}}
+- {{name: Inland, host_release: 2022, role: dr}}
+links: [{{between: [Port, Inland], replica_mbps: 500}}]
+workloads:
+{copied("Gate", "Port", "Inland", "1 h")}
+""")
+    canvas = after(drawn, "site", "Port")
+    check_geometry(canvas)
+    (way,) = (it.elements[0] for it in parts(canvas, "access") if it.name == "Inland")
+    lost = [outline(it) for it in parts(canvas, "site") if it.name == "Port"]
+    assert len(lost) == 2
+    assert min(x for x, _ in way.points) > max(building.right for building in lost)
