@@ -188,4 +188,4 @@ def test_the_browser_is_measured() -> None:
         assert all(0 < one < two for one, two in zip(start.content, start.complete, strict=True))
     assert len(found.crowd.times) >= 2
     assert not found.crowd.problems
-    assert "| reference | drawings | new |" in browser.page(found, 60.0)
+    assert "| reference | overview | new |" in browser.page(found, 60.0)
