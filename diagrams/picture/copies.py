@@ -13,7 +13,7 @@ from diagrams.picture.effects import is_elsewhere, starts
 from diagrams.picture.model import Copy, Texts, workloads_of
 from diagrams.picture.rows import Band
 from diagrams.picture.scene import Scene
-from diagrams.picture.verdicts import Verdict, bounds
+from diagrams.picture.verdicts import Verdict, bounds, systems_of
 from diagrams.picture.words import texts
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
 from knowledge.estate.capacity.failures import OWN_COPY, SWITCHES
@@ -199,7 +199,9 @@ def _data_lost(scene: Scene, corridor: Rect) -> None:
     on_page = workloads_of(service for band in scene.page.bands for service in band.services)
     not_here = scene.verdicts.rows({*on_page}.difference(row.workload for row in rows), Event.SITE)
     is_common = not not_here and bounds(limits[0], rows)
-    heading = scene.texts("data-lost") if is_common else scene.verdicts.names(limits)
+    heading = scene.texts("data-lost")
+    if not is_common:
+        heading = systems_of(scene.topology.blueprint, limits, scene.topology.language)
     canvas, x, room = scene.canvas, corridor.centre[0], corridor.width - 12
     y = (scene.layout.floor + corridor.bottom) / 2
     if scene.layout.joins_arrays:  # above their arrow

@@ -20,6 +20,7 @@ from diagrams.picture.verdicts import (
     deciding,
     is_exempt,
     is_in_doubt,
+    systems_of,
     time_text,
 )
 from diagrams.picture.words import text, texts
@@ -258,7 +259,8 @@ class Incident:
         if (status := worst(row.status for row in rows)) in MISSED:
             key = "effect.missed" if status is Status.NOT_MET else "effect.at-risk"
             key += ".rpo" * all(it.measure is Measure.RPO for it in rows if it.status in MISSED)
-            names = self._verdicts.names(it for it in rows if it.status is status)
+            missed = [row for row in rows if row.status is status]
+            names = systems_of(self._assessment.blueprint, missed, language)
             named = (
                 text(f"{key}.named", language, effect=effect, name=name)
                 for effect in effects

@@ -19,6 +19,7 @@ from diagrams.picture.verdicts import (
     machines_of,
     names_of,
     recovers_alike,
+    systems_of,
     time_text,
 )
 from diagrams.picture.words import text, texts
@@ -281,8 +282,7 @@ def _subject(blueprint: Blueprint, rows: Sequence[Row], language: str) -> Texts:
         if first.link:
             return text("headline.line", language, name=first.link), first.link
         return (first.cluster and blueprint.clusters[first.cluster].label,)
-    workloads = [blueprint.workloads[name] for name in dict.fromkeys(it.workload for it in rows)]
-    return names_of(blueprint, workloads, language)
+    return systems_of(blueprint, rows, language)
 
 
 def _named_or_counted(blueprint: Blueprint, rows: Sequence[Row], language: str) -> Texts:

@@ -104,10 +104,12 @@ class Verdicts:
         row, language = telling[0], self._language
         achieved = self._achieved(row)
         if not bounds(row, rows):
-            whose = (*self.names(telling), *self._counted(telling))
+            whose = (*systems_of(self._blueprint, telling, language), *self._counted(telling))
             forms = (achieved[0], *achieved[-1:])
             achieved = tuple(
-                text("at-site", language, site=name, what=form) for name in whose for form in forms
+                text("verdict.whose", language, name=name, what=form)
+                for name in whose
+                for form in forms
             )
         elif row.achieved and longest(row) < inf:
             none = text("data-lost.none", language)
@@ -124,12 +126,6 @@ class Verdicts:
         limits = [row for row in rows if row.measure is Measure.RPO]
         first = min(map(rank, limits), default=None)
         return [row for row in limits if rank(row) == first]
-
-    def names(self, rows: Iterable[Row]) -> Texts:
-        """The systems that some rows are about."""
-        names = dict.fromkeys(row.workload for row in rows)
-        workloads = [self._blueprint.workloads[name] for name in names]
-        return names_of(self._blueprint, workloads, self._language)
 
     def _counted(self, rows: Iterable[Row]) -> Texts:
         return texts("machines", self._language, count=machines_of(self._blueprint, rows))
@@ -176,9 +172,14 @@ def names_of(blueprint: Blueprint, workloads: Sequence[Workload], language: str)
     return system_names(blueprint, workloads, language)
 
 
-def bounds(limit: Row, rows: Iterable[Row]) -> bool:
+def systems_of(blueprint: Blueprint, rows: Iterable[Row], language: str) -> Texts:
+    """The systems that some rows are about."""
+    names = dict.fromkeys(row.workload for row in rows)
+    return names_of(blueprint, [blueprint.workloads[name] for name in names], language)
+
+
+def bounds(limit: Row, rows: Sequence[Row]) -> bool:
     """Whether each workload of some rows has the same limit on lost data, and loses no more."""
-    rows = list(rows)
     within = {
         row.workload
         for row in rows

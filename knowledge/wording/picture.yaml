@@ -391,6 +391,7 @@ verdict.uncertain: {en: not certain, ja: 不確実}
 verdict.down: {en: "stays down", ja: "復旧しない"}
 verdict.loss: {en: "loses {time} of data", ja: "データ損失 {time}"}
 verdict.loss.2: {en: "loss {time}", ja: "損失 {time}"}
+verdict.whose: {en: "{name}: {what}", ja: "{name}: {what}"}
 verdict.no-loss: {en: "no data lost", ja: "データ損失なし"}
 verdict.loss-by: {en: "data loss: {cause}", ja: "データ損失: {cause}"}
 verdict.loss-by.2: {en: "loss: {cause}", ja: "損失: {cause}"}
