@@ -34,6 +34,8 @@ UNITS = {
 }
 """Months and working days have no fixed length, so they are refused."""
 _MAX_CHARACTERS = 100
+_BOOLEANS = {"true": "yes", "false": "no"}
+"""As YAML libraries write yes and no."""
 _WHOLE_TEXTS = {
     **dict.fromkeys(("0", "zero", "ゼロ"), 0),
     **dict.fromkeys(("any", "no limit", "unlimited", "制限なし", "無制限"), NO_LIMIT),
@@ -99,8 +101,9 @@ def _canonical_case(question: Question, text: str) -> str:
     """The matching choice of the question, ignoring case; otherwise the text unchanged."""
     if text in question.words:
         return text
-    words = (*question.words, UNKNOWN)
-    return next((word for word in words if word.casefold() == text.casefold()), text)
+    words = {word.casefold(): word for word in (*question.words, UNKNOWN)}
+    typed = text.casefold()
+    return words.get(typed) or words.get(_BOOLEANS.get(typed, ""), text)
 
 
 def write_scalar(question: Question, value: Value) -> str:

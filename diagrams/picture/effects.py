@@ -219,8 +219,8 @@ class Incident:
         language = self._language
         if self.is_planned and fate.what in (UNAFFECTED, DOWN):
             return texts(f"fate.{fate.what}.planned", language)
-        if self.id == "isolation" and fate.what == DOWN:
-            return texts("fate.down.isolation", language)
+        if self.id in ("isolation", "site") and fate.what == DOWN:
+            return texts(f"fate.down.{self.id}", language)
         if not recovers(fate):
             return texts(f"fate.{fate.what}", language)
         if fate.outage is None or fate.outage[1] == inf:
@@ -358,7 +358,8 @@ class Incident:
             effects = [text(key, language, machines=machines, time=time_text(slowest, language))]
         # a backup loses far more than the copies beside it, so no one figure would do
         mixed = len({it.from_image == "restore-backup" for it in fates}) > 1
-        if not mixed and (lost := self._loss(keys, named=not is_elsewhere(fate))):
+        losing = [key for key, own in self._fates.items() if own.what != DOWN]
+        if not mixed and (lost := self._loss(losing, named=not is_elsewhere(fate))):
             effects.insert(0, effects[0] + text("comma", language) + lost)
         return tuple(effects)
 

@@ -104,7 +104,9 @@ def _met(
     blueprint, event = assessment.blueprint, rows[0].event
     # the loss of a whole site is the stronger promise
     rows = [row for row in rows if not row.one_location] or rows
+    peers: list[Workload] = []
     if event is Event.SITE and not rows[0].one_location:
+        peers = [workload for workload in own if has_peers_elsewhere(blueprint, workload)]
         own = [workload for workload in own if not has_peers_elsewhere(blueprint, workload)]
     names, homes = (
         {row.workload for row in rows},
@@ -145,7 +147,8 @@ def _met(
     brief = texts("headline.sites.brief", language, site=subjects[0], target=places[0], **figures)
     plain[1:1] = brief * (key == "sites" and its == "machines")
     full = _by_place(assessment, covered, language) if key == "site" else ()
-    full = full or (claim(subjects[0], places[0], _loss(assessment, covered, event, language)),)
+    losing = [*covered, *(workload for workload in peers if workload.site in sites)]
+    full = full or (claim(subjects[0], places[0], _loss(assessment, losing, event, language)),)
     waiting = [workload for workload in own if workload.name in unsettled]
     down = [
         workload

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import pairwise
 
 from diagrams import icons
@@ -280,22 +281,51 @@ def _line(scene: Scene, first: Frame, second: Frame) -> None:
     lane = Rect(corridor.left + 6, _CLOUD, corridor.width - 12, scene.layout.floor - _CLOUD)
     with canvas.part("line", first.site.name):
         canvas.box(lane, CORRIDOR_FILL)
-        draw_line(canvas, line, corridor, _CLOUD, (first.key, second.key))
+        draw_line(canvas, line, corridor, _CLOUD, (first.key, second.key), 3)
     if scene.incident and scene.incident.id == "isolation":
         for x in (corridor.left + 14, corridor.right - 14):
             marks.cross(canvas, x, _CLOUD, 12, "line")
 
 
-def draw_line(canvas: Canvas, line: Line, gap: Rect, y: float, ends: tuple[Key, Key]) -> None:
-    """A cloud across a gap with the speed of a line, and below it what the copies need."""
+def draw_lost_line(scene: Scene, rect: Rect) -> None:
+    """Beside a site that is alone on its page: its line, and the sites beyond."""
+    canvas, topology, (frame,) = scene.canvas, scene.topology, scene.layout.frames
+    lines = {
+        name: line
+        for name, site in topology.sites.items()
+        if (line := topology.line(frame.site, site))
+    }
+    names = [*lines] or [name for name in topology.sites if name != frame.site.name]
+    line = next(iter(lines.values())) if len(lines) == 1 else Line(scene.texts("line")[0], ())
+    gap = Rect(frame.rect.right, rect.top, 216, rect.height)
+    beyond = Rect(gap.right, rect.top, rect.right - gap.right, 2 * (_CLOUD - rect.top))
+    title = (*names[:1] * (not names[1:]), *scene.texts("beyond-line" + ".outside" * (not names)))
+    with canvas.part("beyond", key="beyond"):
+        canvas.box(beyond, GROUND, STEEL, 2)
+        x, room = beyond.centre[0], beyond.width - 2 * PAD
+        forms = (wrapped(form, room / 1.1, SIZE) for form in title)
+        words = next((it for it in forms if len(it) <= 2), title[-1:])
+        for number, part in enumerate(words):
+            y = _CLOUD + 28 * number - 14 * (len(words) - 1)
+            canvas.text((x, y), room, part, bold=True, align="centre")
+    with canvas.part("line", frame.site.name):
+        draw_line(canvas, replace(line, note=()), gap, _CLOUD, (frame.key, "beyond"))
+    for x in (gap.left + 14, gap.right - 14):
+        marks.cross(canvas, x, _CLOUD, 12, "line")
+
+
+def draw_line(
+    canvas: Canvas, line: Line, gap: Rect, y: float, ends: tuple[Key, Key], most: int = 2
+) -> None:
+    """A cloud across a gap with the speed of a line, and in ``most`` lines what the copies need."""
     x = gap.centre[0]
     key = canvas.line([(gap.left, y), (gap.right, y)], STEEL, ends=ends)
     icons.cloud(canvas, x, y - 8, 1.5)
     size = 26 if fitting([line.speed], 136, 26, bold=True) else SIZE
     cloud = canvas.shape((x, y + 2), (144, 30), CLEAR)
     canvas.text((x, y + 2), 144, line.speed, size=size, bold=True, align="centre", on=cloud)
-    lines = wrapped(line.note[0], gap.width - 20, SIZE) if line.note else []
-    for number, words in enumerate(lines if len(lines) <= 2 else line.note[-1:]):
+    forms = (wrapped(form, gap.width - 20, SIZE) for form in line.note)
+    for number, words in enumerate(next((it for it in forms if len(it) <= most), line.note[-1:])):
         at, colour = (x, y + 52 + 26 * number), RED if line.short else MUTED
         canvas.text(at, gap.width - 18, words, colour, align="centre", on=key)
 

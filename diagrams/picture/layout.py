@@ -101,8 +101,8 @@ class Layout:
         return self.span(cluster, ROWS + (row + 0.5) * self.pitch - height / 2 - 2, height, inset)
 
 
-def layout(topology: Topology, page: Page) -> Layout:
-    """Share the width of the page among the frames, by the columns that each has."""
+def layout(topology: Topology, page: Page, *, cut_off: bool = False) -> Layout:
+    """Share the width among the frames by their columns; ``cut_off`` keeps room for a line."""
     sides = [(topology.site_of(side[0].name), side) for side in (page.left, page.right) if side]
     places = [
         (site, location, clusters, side)
@@ -112,7 +112,7 @@ def layout(topology: Topology, page: Page) -> Layout:
     between = _BETWEEN_BUILDINGS if page.right else _WIDE_GAP
     gaps = [between if a[3] == b[3] else _CORRIDOR for a, b in pairwise(places)]
     runs = any(service.workloads for band in page.bands for service in band.services)
-    aside = _ASIDE if runs and len(places) == len(page.left) == 1 else 0
+    aside = _ASIDE if len(places) == 1 and (cut_off or (runs and len(page.left) == 1)) else 0
     room = WIDTH - 2 * MARGIN - sum(gaps) - aside
     floors = [
         max(

@@ -160,7 +160,7 @@ def _one_of(
     listed = text("sites.or", language, names=text("comma", language).join(others), last=last)
     counted = text("sites.one-of", language, count=count)
     if [other for other in cards if len(other.sites) == count] == [card]:
-        return (counted,)
+        return (*[listed] * (count == 2), counted)
     like = text("sites.one-like", language, count=count, name=others[0])
     if examples:
         like = text("sites.one-among", language, count=count, names=comma_list(examples, language))

@@ -21,7 +21,7 @@ from diagrams.picture.bands import draw_bands
 from diagrams.picture.copies import draw_copies
 from diagrams.picture.effects import Incident
 from diagrams.picture.headline import headline
-from diagrams.picture.infrastructure import draw_infrastructure
+from diagrams.picture.infrastructure import draw_infrastructure, draw_lost_line
 from diagrams.picture.layout import MARGIN, layout
 from diagrams.picture.legend import draw_legend
 from diagrams.picture.model import Texts
@@ -129,14 +129,17 @@ class Picture:
                 canvas, self.language, draw_overview(canvas, self.topology, self._verdicts, page)
             )
         elif page:
-            places = layout(self.topology, page)
+            cut_off = bool(incident and incident.id == "isolation")
+            places = layout(self.topology, page, cut_off=cut_off)
             scene = Scene(canvas, self.topology, self._verdicts, page, places, incident)
             draw_infrastructure(scene)
             stores = draw_storage(scene)
             draw_bands(scene)
             if places.corridor:
                 draw_copies(scene, places.corridor, stores)
-            if places.aside:
+            if places.aside and cut_off:
+                draw_lost_line(scene, places.aside)
+            elif places.aside:
                 self._aside(scene, places.aside)
             shown = scene.shown
             note = (

@@ -18,6 +18,7 @@ from diagrams.picture.model import (
     Witness,
     state_of,
 )
+from diagrams.picture.verdicts import names_of
 from diagrams.picture.words import texts
 from knowledge.decisions import RESTARTING, SITE_RECOVERY
 from knowledge.estate.assessment.model import Status
@@ -297,7 +298,7 @@ def _as_directory(service: Service, blueprint: Blueprint, language: str) -> Serv
     return replace(
         service,
         kind="directory",
-        title=texts("directory", language),
+        title=names_of(blueprint, service.parts, language),
         method=texts("method.directory", language, count=len(service.members)),
         members=_numbered(service.members, before, language),
         copy=copy,

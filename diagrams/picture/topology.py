@@ -15,8 +15,9 @@ from facts.question_bank import by_id
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row, Status, worst
 from knowledge.estate.blueprint import model
-from knowledge.estate.blueprint.model import Blueprint
-from knowledge.estate.blueprint.parts import AZURE, PartKind
+from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.estate.blueprint.parts import AZURE, PartKind, mirroring_sites
+from knowledge.estate.capacity.replication import Replication
 from knowledge.estate.capacity.site_capacity import Space
 from knowledge.tables.storage_space import TB
 from knowledge.text.catalogue import phrase
@@ -55,21 +56,18 @@ def topology(assessment: Assessment, language: str) -> Topology:
 
 
 def _stamp(assessment: Assessment, language: str) -> str:
-    """The status of the design; if that is open, what is open."""
-    if assessment.status is Status.MET and _rests_on_mirror(assessment):
-        return text("stamp.unknown", language, what=text("stamp.mirror", language))
+    """The status of the design, and what is open: first the vendor's support of a mirror."""
+    status, is_asked = assessment.status, any(it.event is Event.SITE for it in assessment.rows)
+    is_mirrored = is_asked and bool(mirroring_sites(assessment.blueprint.infrastructure))
+    mirror = texts("stamp.mirror", language) * is_mirrored
+    if status in MISSED:
+        return text(f"stamp.{status}" + ".mirror" * is_mirrored, language)
+    if status is Status.MET and not mirror:
+        return text("stamp.met", language)
     rows = (row for row in assessment.rows if row.status is Status.UNKNOWN)
-    first, *others = dict.fromkeys(_open_point(row, language) for row in rows) or [""]
-    what = text("comma", language).join((first, *others[:1])) + "…" * bool(others[1:])
-    what = what or text("stamp.recovery", language)
-    return text(f"stamp.{assessment.status}", language, what=what)
-
-
-def _rests_on_mirror(assessment: Assessment) -> bool:
-    """Whether a requirement on a disaster is met by arrays that copy each other."""
-    parts = assessment.blueprint.infrastructure
-    is_mirrored = any(part.kind is PartKind.REPLICATION_LICENCE for part in parts)
-    return is_mirrored and any(row.event is model.Event.SITE for row in assessment.rows)
+    points = [*mirror, *dict.fromkeys(_open_point(row, language) for row in rows)]
+    what = text("comma", language).join(points[:2]) + "…" * bool(points[2:])
+    return text("stamp.unknown", language, what=what or text("stamp.recovery", language))
 
 
 def _open_point(row: Row, language: str) -> str:
@@ -92,6 +90,11 @@ def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> C
     title = texts(f"cluster.{kind}", language, count=1 if count == "1" else count, **name)
     if not cluster.hosts:
         title = texts("cluster.uncounted" + "-standalone" * (not cluster.clustered), language)
+    if cluster.clustered and cluster.spare_hosts > 1:
+        spare = (
+            text("cluster.spare", language, title=it, count=cluster.spare_hosts) for it in title
+        )
+        title = (*spare, title[-1])
     if cluster.undecided:
         title = (*(text("cluster.open", language, title=form) for form in title), title[-1])
     capacity = _terabytes([assessment.capacities[cluster.name].space], language)
@@ -183,7 +186,7 @@ def _terabytes(spaces: Sequence[Space], language: str) -> Texts:
 def _as_tb(size: int) -> str:
     if size < TB / 10:
         return f"{ceil(size / _GIGA**3)} GB"
-    return f"{size / TB:,.{1 if size < 10 * TB else 0}f} TB"
+    return f"{size / TB:,.1f} TB"
 
 
 def _site(
@@ -244,10 +247,7 @@ def _lines(assessment: Assessment, language: str) -> Iterator[tuple[frozenset[st
             yield ends, Line(_speed(mbps), ())
     for ends, link in assessment.blueprint.links.items():
         ways = [line for line in assessment.lines if {line.source, line.target} == ends]
-        needed = max((line.line_needed for line in ways), default=0)
-        guessed = any(line.rests_on_a_guess for line in ways)
-        key = "line.guessed" if guessed else "line.needed"
-        note = texts(key, language, speed=_speed(needed)) if needed else ()
+        note = _needed(ways, language)
         rows = (row for row in assessment.rows if row.link == link.name)
         short = any(row.measure is Measure.BANDWIDTH and row.status in MISSED for row in rows)
         if not link.connected:
@@ -255,6 +255,20 @@ def _lines(assessment: Assessment, language: str) -> Iterator[tuple[frozenset[st
         else:
             speed = _speed(link.mbps) if link.mbps else text("line", language)
             yield ends, Line(speed, note, bool(link.mbps), short)
+
+
+def _needed(ways: Sequence[Replication], language: str) -> Texts:
+    """What the copies need of a line; if they go both ways, in the busier direction."""
+    busiest = max(ways, key=lambda way: way.line_needed, default=None)
+    if busiest is None or not busiest.line_needed:
+        return ()
+    key = "line.guessed" if any(way.rests_on_a_guess for way in ways) else "line.needed"
+    figures = {"speed": _speed(busiest.line_needed), "site": busiest.target}
+    is_uneven = any(way.line_needed < busiest.line_needed for way in ways)
+    return (
+        *texts(f"{key}.towards", language, **figures) * is_uneven,
+        *texts(key, language, **figures),
+    )
 
 
 def _speed(mbps: int) -> str:

@@ -14,6 +14,7 @@ from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event, Role, Workload
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import span_text
+from knowledge.text.estate.machine_sets import is_listed_by_role
 from knowledge.text.estate.systems import is_named, kind_name, system_names
 from knowledge.text.explanation import duration_text
 
@@ -179,10 +180,15 @@ class Verdicts:
 
 
 def names_of(blueprint: Blueprint, workloads: Sequence[Workload], language: str) -> Texts:
-    """The systems of some workloads; controllers are the directory, as on their band."""
-    if all(workload.product == CONTROLLER for workload in workloads):
-        return texts("directory", language)
-    return system_names(blueprint, workloads, language)
+    """The systems of some workloads; controllers without one typed name are the directory."""
+    names = system_names(blueprint, workloads, language)
+    if any(workload.product != CONTROLLER for workload in workloads):
+        return names
+    is_typed = all(
+        is_named(blueprint, it) and not blueprint.entities[it.name].has_role_name
+        for it in workloads
+    ) and not is_listed_by_role(blueprint, workloads)
+    return (*names * (is_typed and not names[1:]), *texts("directory", language))
 
 
 def systems_of(blueprint: Blueprint, rows: Sequence[Row], language: str) -> Texts:

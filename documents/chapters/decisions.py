@@ -19,7 +19,7 @@ from knowledge.estate.assessment.model import Row, Status
 from knowledge.estate.assessment.of_advice import leaving
 from knowledge.estate.assessment.risks import MAX_NAMED, Risk
 from knowledge.estate.blueprint.model import AnswerKey, Event
-from knowledge.estate.blueprint.parts import Area, Ownership, PartKind
+from knowledge.estate.blueprint.parts import Area, Ownership, PartKind, mirroring_sites
 from knowledge.search.cures import cure_of, waits_for_refusal
 from knowledge.search.proposals.regrouping import TWO_SITES
 from knowledge.search.proposals.variants import variants_of
@@ -215,7 +215,7 @@ def _unanswered(context: Context) -> Iterator[Decision]:
 def _mirrors(context: Context) -> Iterator[Decision]:
     """Storage systems that copy each other: a second one to buy, and their maker's word."""
     parts = context.blueprint.infrastructure
-    sites = frozenset(part.site for part in parts if part.kind is PartKind.REPLICATION_LICENCE)
+    sites = mirroring_sites(parts)
     states = {part.state for part in parts if part.kind is PartKind.ARRAY and part.site in sites}
     if {Ownership.OWNED, Ownership.NEW} <= states:
         question, advice = _worded(context, "second-array")

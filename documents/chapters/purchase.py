@@ -31,7 +31,7 @@ from knowledge.text.sentences import taken_apart
 
 _ELSEWHERE = ("space", "pool", "switches", "line-suffices", "reserve", "typical", "balancer")
 """Notes on the order list that other sections or the appendix tell."""
-_MAX_COLUMNS, _WHOLE_TB = 2, 10
+_MAX_COLUMNS = 2
 
 
 def paragraph(context: Context) -> str:
@@ -61,8 +61,7 @@ def _units(context: Context) -> str:
     stated = (context.given("site", site).get("volume_gb") for site in context.sites)
     gb = max((size for size in stated if isinstance(size, int) and size != NO_LIMIT), default=0)
     tb = gb * GIB / TB
-    size = f"{tb:,.{0 if tb >= _WHOLE_TB else 1}f}"
-    return context.text("front_page.buy.units", gb=f"{gb:,}", tb=size) if tb >= 1 else ""
+    return context.text("front_page.buy.units", gb=f"{gb:,}", tb=f"{tb:,.1f}") if tb >= 1 else ""
 
 
 def section(context: Context) -> Iterator[str]:

@@ -90,6 +90,8 @@ stamp.mirror: {en: mirror support, ja: ミラーのサポート}
 stamp.recovery: {en: some recoveries, ja: 一部の復旧}
 stamp.support: {en: support, ja: サポート}
 stamp.at-risk: {en: Requirements at risk, ja: 要件未達のおそれ}
+stamp.at-risk.mirror: {en: "At risk; to confirm: mirror support", ja: "未達のおそれ、未確認: ミラーのサポート"}
+stamp.not-met.mirror: {en: "Not met; to confirm: mirror support", ja: "要件未達、未確認: ミラーのサポート"}
 stamp.not-met: {en: Requirements not met, ja: 要件未達}
 page: {en: "{number} of {count}", ja: "{number} / {count}"}
 page.overview: {en: All sites, ja: サイトの全体像}
@@ -132,9 +134,13 @@ fabric.2: {en: "FC × {count}", ja: "FC × {count}"}
 switches: {en: "{count} switches", ja: "スイッチ {count} 系統"}
 switches.one: {en: one switch, ja: スイッチ 1 系統}
 line: {en: Line, ja: 回線}
+beyond-line: {en: Other sites, ja: ほかのサイト}
+beyond-line.outside: {en: Outside networks, ja: 外部ネットワーク}
 line.none: {en: No line, ja: 回線なし}
 line.needed: {en: "needs {speed}", ja: "{speed} が必要"}
 line.guessed: {en: "needs {speed} (assumed load)", ja: "{speed} が必要 (仮定値)"}
+line.needed.towards: {en: "needs {speed} to {site}", ja: "{site}向けに {speed} が必要"}
+line.guessed.towards: {en: "needs {speed} to {site} (assumed load)", ja: "{site}向けに {speed} が必要 (仮定値)"}
 line.guessed.2: {en: "≤ {speed}?", ja: "仮定 ～{speed}"}
 hosts: {en: "{count} hosts", ja: "ホスト {count} 台"}
 hosts.one: {en: 1 host, ja: ホスト 1 台}
@@ -154,6 +160,7 @@ cluster.named.3.one: {en: "{end}, 1 host", ja: "{end}、1 台"}
 cluster.number: {en: "Cluster {number}", ja: "クラスター {number}"}
 cluster.standalone: {en: "{count} standalone hosts", ja: "スタンドアロン {count} 台"}
 cluster.standalone.one: {en: Standalone host, ja: スタンドアロン}
+cluster.spare: {en: "{title} (N+{count})", ja: "{title} (N+{count})"}
 cluster.open: {en: "{title} (still open)", ja: "{title} (未確定)"}
 cluster.uncounted: {en: Failover cluster, ja: フェールオーバー クラスター}
 cluster.uncounted.2: {en: Cluster, ja: クラスター}
@@ -227,7 +234,7 @@ place.off-site.loses: {en: "{what}, loss {time}", ja: "{what}、損失 {time}"}
 place.off-site.unrated: {en: "recovery not assessed", ja: "復旧時間は評価対象外"}
 witness.for: {en: "for {names}", ja: "{names}用"}
 witness.for-count: {en: "for {count} clusters", ja: "{count} クラスター用"}
-witness.for-count.one: {en: for 1 cluster, ja: 1 クラスター用}
+witness.for-count.one: {en: for the cluster, ja: クラスター用}
 witness.the-hosts: {en: "{count} host clusters", ja: "ホストの {count} クラスター"}
 witness.the-hosts.one: {en: "the hosts", ja: "ホスト"}
 
@@ -382,9 +389,9 @@ legend.planned: {en: The host is drained before it stops, ja: ホストはドレ
 legend.nobody: {en: Nobody has to act, ja: 担当者の対応は不要}
 
 verdict.required: {en: "required {time}", ja: "要件 {time}"}
-verdict.required.2: {en: "limit {time}", ja: "/ {time}"}
+verdict.required.2: {en: "limit {time}", ja: "≦{time}"}
 verdict.allowed: {en: "allowed {time}", ja: "許容 {time}"}
-verdict.allowed.2: {en: "limit {time}", ja: "/ {time}"}
+verdict.allowed.2: {en: "limit {time}", ja: "≦{time}"}
 verdict.host-loss: {en: "host lost: {time}", ja: "ホスト障害 {time}"}
 verdict.host-loss.2: {en: "host: {time}", ja: "ホスト {time}"}
 verdict.site-loss: {en: "site lost: {time}", ja: "被災時 {time}"}
@@ -454,7 +461,7 @@ if.named-host: {en: "If a host fails at {site}", ja: "{site}のホスト障害�
 sites: {en: "{count} sites", ja: "{count} サイト"}
 sites.and-others: {en: "{names} and others", ja: "{names} など"}
 sites.or: {en: "{names} or {last}", ja: "{names}、{last}のいずれか"}
-sites.one-of: {en: "one of the {count} sites", ja: "{count} サイトのうち 1 つ"}
+sites.one-of: {en: "one of {count} sites", ja: "{count} サイトのうち 1 つ"}
 sites.one-among: {en: "one of {count} sites such as {names}", ja: "{names}など {count} サイトのうち 1 つ"}
 sites.one-like: {en: "one of {count} sites like {name}", ja: "{name}など {count} サイトのうち 1 つ"}
 copied-among: {en: Copied among these sites, ja: これらのサイト間で複製}
@@ -519,6 +526,8 @@ fate.unaffected.planned: {en: "live migration, no outage", ja: ライブ マイ�
 fate.unaffected.planned.2: {en: no outage, ja: 無停止}
 fate.down.isolation: {en: "runs, but needs other sites", ja: 稼働するが他サイトが必要}
 fate.down.isolation.2: {en: unusable, ja: 利用不可}
+fate.down.site: {en: down until rebuilt, ja: 再構築まで停止}
+fate.down.site.2: {en: down, ja: 停止}
 fate.down.planned: {en: must be shut down, ja: 停止が必要}
 fate.down.planned.2: {en: stops, ja: 停止}
 fate.switches: {en: "takes over in {time}", ja: "{time}で引き継ぎ"}

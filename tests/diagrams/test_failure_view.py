@@ -54,7 +54,7 @@ def test_a_lost_site_leaves_copies_that_wait_for_somebody() -> None:
     lines = lines_after(reference(), "site", "Yokohama")
     assert "started by hand" in lines["APP-MES"]
     assert "manual failover" in lines["SQL-ERP"]
-    assert "down until repaired" in lines["PRINT"]
+    assert "down until rebuilt" in lines["PRINT"]
     assert "down" not in lines["BACKUP"]
     assert lines["To do"]
 

@@ -156,7 +156,7 @@ workloads:
     titles = (*drawn.topology.headline, words(after(drawn, "site", "A"), "title")[-1])
     with_loss = [title for title in titles if "of data" in title]
     assert with_loss
-    assert all("(Active Directory)" in title for title in with_loss)
+    assert all("(AD)" in title for title in with_loss)
 
 
 def test_machines_out_of_support_are_counted_in_the_headline_and_on_a_shared_band():
@@ -395,3 +395,95 @@ workloads:
     assert "unusable without the line" in " ".join(
         words(after(drawn, "isolation", "Hull"), "title")
     )
+
+
+def test_the_mirror_is_to_be_confirmed_beside_a_missed_requirement():
+    drawn = picture(f"""
+sites:
+- {{name: Port, host_release: 2025, shared_storage: {{fc-san: yes}},
+   witness: {{two_places: yes, share: other-site}}, places: {{replication: array}}}}
+workloads:
+- {{name: Gate, site: Port, product: other, {SIZE}, survive: {{site: yes}},
+   disaster: {{outage: 1 s}}}}
+""")
+    assert "Not met; to confirm: mirror support" in words(drawn.canvas(), "title")
+
+
+@cache
+def copies_both_ways():
+    return picture(f"""
+sites: [{{name: Leeds, host_release: 2025}}, {{name: Hull, host_release: 2025, spare_hosts: 2}}]
+links: [{{between: [Leeds, Hull], replica_mbps: 1000}}]
+workloads:
+- {{name: Sign-in, site: Leeds, {DIRECTORY}}}
+- {{name: Sign-in Hull, site: Hull, {DIRECTORY}}}
+- {{name: Tax, site: Leeds, product: other, {SIZE}, disaster: {{outage: 4 h, loss: 5 min}},
+   second_copy: {{site: Hull}}}}
+- {{name: Plans, site: Hull, product: other, memory: 8, processors: 2, disk_gb: 4000,
+   disaster: {{outage: 4 h, loss: 5 min}}, second_copy: {{site: Leeds}}}}
+""")
+
+
+def test_the_loss_of_a_site_includes_controllers_whose_peers_take_over():
+    drawn = copies_both_ways()
+    assert drawn.headline(0)[0].endswith("(AD: 15 min)")
+    assert "(AD: 15 min)" in " ".join(words(after(drawn, "site", "Leeds"), "title"))
+
+
+def test_a_line_that_carries_copies_both_ways_names_its_busier_direction():
+    assert "to Leeds" in " ".join(words(copies_both_ways().canvas(), "line"))
+
+
+def test_a_second_spare_host_is_shown():
+    titles = {it.site: it.title[0] for it in copies_both_ways().topology.clusters.values()}
+    assert titles["Hull"].endswith("(N+2)")
+    assert "N+" not in titles["Leeds"]
+
+
+def test_controllers_keep_the_name_that_was_typed():
+    bands = words(copies_both_ways().canvas(), "band")
+    assert {"Sign-in", "Sign-in Hull"} <= {band.split("\u2002")[0] for band in bands}
+
+
+@cache
+def branch_without_copies():
+    return picture(f"""
+sites:
+- {{name: Leeds, host_release: 2025}}
+- {{name: Hull, host_release: 2025, role: dr}}
+- {{name: York, host_release: 2025, host_count: 1}}
+links: [{{between: [Leeds, Hull], replica_mbps: 200}}, {{between: [Leeds, York], replica_mbps: 50}}]
+workloads:
+- {{name: Directory, site: Leeds, {DIRECTORY}}}
+{copied("Tax", "Leeds", "Hull", "1 h")}
+- {{name: Till, site: York, product: other, {SIZE}, survive: {{host: no}}}}
+""")
+
+
+def test_a_site_that_is_cut_off_shows_its_line_although_it_copies_nothing():
+    canvas = after(branch_without_copies(), "isolation", "York")
+    check_geometry(canvas)
+    assert words(canvas, "beyond") == ["Leeds"]
+    assert words(canvas, "line") == ["50 Mbps"]
+    assert [cross.name for cross in parts(canvas, "cross")] == ["line", "line"]
+
+
+def test_band_and_headline_agree_that_a_lost_site_is_rebuilt():
+    canvas = after(branch_without_copies(), "site", "York")
+    assert words(canvas, "title")[-1].endswith("down until rebuilt")
+    assert "down until rebuilt" in words(canvas, "status")[0]
+
+
+def test_one_of_two_mirrored_arrays_harms_no_more_than_its_building():
+    drawn = picture(f"""
+sites:
+- {{name: Port, host_release: 2025, host_count: 4, shared_storage: {{fc-san: yes}},
+   witness: {{two_places: yes, share: other-site}}, places: {{replication: array}}}}
+workloads:
+- {{name: Orders, site: Port, product: sql-server, deployment: ag, {SIZE}, survive: {{site: yes}}}}
+- {{name: Gate, site: Port, product: other, {SIZE}, survive: {{site: yes}}}}
+""")
+    (failure,) = (it for it in drawn.assessment.failures if it.id == "storage")
+    fates = {name: fate.what for fate in failure.fates for name in fate.workloads}
+    assert fates == {"Orders": "switches", "Gate": "restarts"}
+    assert "members-in-both-places" in failure.assumed

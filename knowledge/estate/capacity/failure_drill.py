@@ -195,7 +195,7 @@ class Platform:
         """The shared storage fails as a whole; with two locations, that of one of them."""
         if self.cluster.storage.replication:
             failure = self._failure("storage", YES, {"storage-switched"}, _BOTH_PLACES)
-            return _assuming(failure, "storage-takes-over")
+            return _assuming(failure, "storage-takes-over", "members-in-both-places")
         return self._failure("storage", NO, {"storage-lost"}, _PAUSED)
 
     def _failure(

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import partial
+from functools import cache, partial
 from math import inf
 
 from facts.question_bank import by_id
@@ -138,7 +138,7 @@ def _exceptions(
     return _servers(blueprint, others, own, language)
 
 
-def _is_listed_by_role(blueprint: Blueprint, workloads: Sequence[Workload]) -> bool:
+def is_listed_by_role(blueprint: Blueprint, workloads: Sequence[Workload]) -> bool:
     """Whether a list has only the word for their role, such as "Domain controller", as system."""
     return all(
         listed_machine(blueprint, workload, vm)
@@ -148,8 +148,10 @@ def _is_listed_by_role(blueprint: Blueprint, workloads: Sequence[Workload]) -> b
     )
 
 
-def _role_words(product: str) -> set[str]:
-    return {first_phrase([f"screens.role.{product}"], it).casefold() for it in LANGUAGES} - {""}
+@cache
+def _role_words(product: str) -> frozenset[str]:
+    words = (first_phrase([f"screens.role.{product}"], language) for language in LANGUAGES)
+    return frozenset(word.casefold() for word in words if word)
 
 
 def _servers(
@@ -164,7 +166,7 @@ def _servers(
     if (
         any(workload.product != product for workload in own)
         or any(other.product == product for other in others)
-        or (is_named and not _is_listed_by_role(blueprint, own))
+        or (is_named and not is_listed_by_role(blueprint, own))
     ):
         return ""
     count = sum(len(workload.own_machines) for workload in own)
@@ -248,7 +250,7 @@ def _names(
     """The shortest names that mean only these machines; none if too many have no system."""
     pairs = [(workload, vm) for workload in workloads for vm in workload.own_machines]
     systems = [system_of(blueprint, workload, vm) for workload, vm in pairs]
-    is_role = _is_listed_by_role(blueprint, workloads)
+    is_role = is_listed_by_role(blueprint, workloads)
     if systems.count("") > _FEW or (is_role and _servers(blueprint, workloads, others, language)):
         return []
     # the name of a workload is unique, unlike what a list says of a machine

@@ -201,11 +201,13 @@ def _fate_of_added(controller: Machine, failure: Failure, estate: Estate) -> Fat
     cluster = estate.blueprint.clusters[controller.cluster]
     if failure.id == Event.MAINTENANCE and cluster.clustered:
         return Fate(failures.UNAFFECTED, ())
+    # one that starts again from its own disks passes on what it had not replicated
+    restarts = failure.id == "domain-controller" or (cluster.clustered and failure.goes_on == YES)
     return Fate(
         failures.SWITCHES,
         (),
         outage=timing.outage(way, workload, failure, estate.work[workload.name])[0],
-        loss=timing.loss(way, workload, cluster, failure, None)[0],
+        loss=timing.loss("restart" if restarts else way, workload, cluster, failure, None)[0],
     )
 
 

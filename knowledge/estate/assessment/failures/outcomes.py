@@ -96,10 +96,12 @@ class Aftermath:
         line = self.lines.get((workload.site, target))
         cluster, work = clusters[workload.cluster], self.estate.work[workload.name]
         outage, outage_record = timing.outage(way, workload, self.failure, work)
-        loss, loss_record = timing.loss(way, workload, cluster, self.failure, line)
-        is_directory = way == "other-controller" and workload.stateful
-        if is_directory and not self.estate.keeps_local_controller(workload, self.failure, facts):
-            loss, loss_record = timing.loss_between_sites()
+        near = way == "other-controller" and self.estate.keeps_local_controller(
+            workload, self.failure, facts
+        )
+        loss, loss_record = timing.loss(
+            way, workload, cluster, self.failure, line, peer_on_site=near
+        )
         loss_reason = ""
         if loss[1] and way in _BY_PARTNER and (later := _way_of_its_own(facts)):
             own = timing.loss(later, workload, cluster, self.failure, line)

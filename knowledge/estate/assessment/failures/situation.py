@@ -127,14 +127,14 @@ class Estate:
 
     def _parts(self, failure: Failure) -> int:
         """Of how many equal parts of the cluster, hosts or locations, one fails."""
-        if failure.id in PLACES:
+        if failure.id in PLACES or "storage-switched" in failure.causes:
             return 2
         hosts = self.blueprint.clusters[failure.cluster].hosts or 1
         # the machines of a host in maintenance have moved to the others
         return max(1, hosts - 1) if failure.id == "host-in-maintenance" else hosts
 
     def _lost(self, machines: int, failure: Failure, total: bool, placed: Sequence[Machine]) -> int:
-        if total or "storage-switched" in failure.causes:
+        if total:
             return machines
         if failure.id in (*IN_GUEST, "domain-controller"):
             return 1

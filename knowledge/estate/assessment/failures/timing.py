@@ -108,15 +108,24 @@ def _scaled(time: tuple[Span, str], record: str, amount: float) -> tuple[Span, s
 
 
 def loss(
-    way: str, workload: Workload, cluster: Cluster, failure: Failure, line: Replication | None
+    way: str,
+    workload: Workload,
+    cluster: Cluster,
+    failure: Failure,
+    line: Replication | None,
+    *,
+    peer_on_site: bool = False,
 ) -> tuple[Span, str]:
-    """The age of the written data that is lost, and the record that it rests on."""
+    """The age of the written data that is lost, and the record that it rests on.
+
+    ``peer_on_site`` says that a controller is left at the site of one that is lost.
+    """
     if not workload.stateful or way in ("", "move"):
         return _NONE, ""
     if way in BY_COPY and workload.copy:
         return _loss_of_copy(workload, workload.copy, line)
     if way == "other-controller":
-        return loss_between_sites() if failure.id == "site" else _between_members(workload)
+        return _between_members(workload) if peer_on_site else _span(_SCHEDULE)
     if (
         way not in ("restart", "switch-volumes", "forced-hosts")
         and workload.guest_layer == "application"
@@ -125,11 +134,6 @@ def loss(
     if failure.id in (*PLACES, "storage") and cluster.storage.replication.endswith("asynchronous"):
         return _span(_STREAM)
     return _NONE, "restart-loses-what-was-in-memory"
-
-
-def loss_between_sites() -> tuple[Span, str]:
-    """What a directory loses if only controllers at other sites are left."""
-    return _span(_SCHEDULE)
 
 
 def _between_members(workload: Workload) -> tuple[Span, str]:
