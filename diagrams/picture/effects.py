@@ -45,7 +45,7 @@ from knowledge.estate.capacity.failures import (
 )
 from knowledge.text.estate.assessment import span_text
 from knowledge.text.estate.failures import acts_text, failure_text
-from knowledge.text.estate.places import building_names
+from knowledge.text.estate.places import building_names, cluster_name
 from knowledge.text.estate.systems import system_name
 
 _LOST_LOCATION = {"place": 0, "larger-place": 0, "place-and-host": 0, "smaller-place": 1}
@@ -275,7 +275,8 @@ class Incident:
             names = building_names(self._assessment.blueprint.sites[failure.site], language)
             what.insert(0, text("if.named-site", language, site=names[_LOST_LOCATION[self.id]]))
         elif len(self._assessment.blueprint.clusters) > 1:
-            place = failure.site if self.id in _WHOLE_SITE else failure.label
+            place = cluster_name(self._assessment.blueprint, failure.cluster, language)
+            place = failure.site if self.id in _WHOLE_SITE else place
             what.insert(0, text("failure.at", language, what=what[0], place=place))
         effects = self.summary()
         rows = self._rows(name for _, name in self._fates)

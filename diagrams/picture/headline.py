@@ -31,6 +31,7 @@ from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event, Role,
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import is_shut_down, reason_text
+from knowledge.text.estate.places import cluster_name
 from knowledge.text.explanation import duration_text
 from knowledge.text.sentences import first_sentence
 
@@ -283,7 +284,7 @@ def _subject(blueprint: Blueprint, rows: Sequence[Row], language: str) -> Texts:
     if not first.workload:
         if first.link:
             return text("headline.line", language, name=first.link), first.link
-        return (first.cluster and blueprint.clusters[first.cluster].label,)
+        return (first.cluster and cluster_name(blueprint, first.cluster, language),)
     return systems_of(blueprint, rows, language)
 
 

@@ -320,7 +320,8 @@ class Topology:
 
 def has_peers_elsewhere(blueprint: Blueprint, workload: Workload) -> bool:
     """Whether it is a controller whose work those of another workload take over at another site."""
-    if workload.product != CONTROLLER or (workload.copy and workload.copy.kind == "application"):
+    copy = workload.copy
+    if workload.product != CONTROLLER or (copy and copy.remote and copy.kind == "application"):
         return False
     peers = blueprint.controllers_of(workload.site)
     return any(blueprint.clusters[vm.cluster].site != workload.site for vm in peers)

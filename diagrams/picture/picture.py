@@ -38,6 +38,7 @@ from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.required_failures import is_about
 from knowledge.estate.capacity.failures import Failure
+from knowledge.text.estate.places import cluster_name
 from knowledge.text.sentences import capitalised
 
 _SIDE_NOTE_FAILURES = ("host", "switch", "storage", "site")
@@ -61,7 +62,9 @@ class Picture:
             return text("page.overview", self.language)
         names = [page.left[0].site, *(cluster.site for cluster in page.right[:1])]
         if len(page.left) < len(self.topology.sites[names[0]].clusters):
-            names[0] = text("comma", self.language).join(cluster.name for cluster in page.left)
+            blueprint = self.assessment.blueprint
+            own = (cluster_name(blueprint, cluster.name, self.language) for cluster in page.left)
+            names[0] = text("comma", self.language).join(own)
         name = " – ".join(names)
         return text("page.continued", self.language, name=name) if page.continued else name
 

@@ -10,7 +10,6 @@ from diagrams.picture.model import Cluster, Line, Site, Texts, Topology
 from diagrams.picture.services import services, witness_of
 from diagrams.picture.verdicts import MISSED, TIMED, event_key
 from diagrams.picture.words import text, texts
-from facts.cluster_plan import GENERAL
 from facts.question_bank import by_id
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row, Status, worst
@@ -22,7 +21,7 @@ from knowledge.estate.capacity.site_capacity import Space
 from knowledge.tables.storage_space import TB
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.outline import hosts_by_location
-from knowledge.text.estate.places import building_names
+from knowledge.text.estate.places import building_names, name_within_site
 from knowledge.text.explanation import option_label
 
 _GIGABITS = {"below-10": 1, "from-10": 10, "from-25": 25, "rdma": 10, "rdma-25": 25}
@@ -86,7 +85,7 @@ def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> C
     count = " + ".join(map(str, counts))
     kind = "stretched" if cluster.stretched else "failover" if cluster.clustered else "standalone"
     kind = "named" if len(cluster.plan) > 1 else kind
-    name = {"name": cluster.name, "end": _short_name(cluster, language)}
+    name = {"name": name_within_site(cluster, language) if kind == "named" else ""}
     title = texts(f"cluster.{kind}", language, count=1 if count == "1" else count, **name)
     if not cluster.hosts:
         title = texts("cluster.uncounted" + "-standalone" * (not cluster.clustered), language)
@@ -136,15 +135,6 @@ def _size(blueprint: Blueprint, cluster: model.Cluster, language: str) -> Texts:
     return tuple(
         text("each", language, size=size) if size and cluster.hosts != 1 else size for size in sizes
     )
-
-
-def _short_name(cluster: model.Cluster, language: str) -> str:
-    """Its name without that of its site: its purpose, and its number among those that have it."""
-    groups = [planned.group for planned in cluster.plan]
-    number = groups[: cluster.position].count(cluster.purpose) + 1
-    if cluster.purpose == GENERAL:
-        return text("cluster.number", language, number=number)
-    return cluster.purpose + f"-{number}" * (groups.count(cluster.purpose) > 1)
 
 
 def _owned_hosts(blueprint: Blueprint, cluster: model.Cluster) -> int:

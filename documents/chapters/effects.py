@@ -24,9 +24,14 @@ from knowledge.estate.capacity.failures import (
     Fate,
     Span,
 )
-from knowledge.text.catalogue import first_phrase
+from knowledge.text.catalogue import first_phrase, listed
 from knowledge.text.estate.assessment import span_text
-from knowledge.text.estate.failures import assumed_texts, condition_words, shortage_text
+from knowledge.text.estate.failures import (
+    assumed_texts,
+    condition_words,
+    failure_text,
+    shortage_text,
+)
 
 _TONES: Mapping[str, Tone] = {
     UNAFFECTED: "good",
@@ -69,7 +74,10 @@ def section(context: Context) -> Iterator[str]:
         text for own in failures for text in assumed_texts(own, context.language)
     )
     if presumed:
-        yield context.text("effects.presumed", what=context.series(map(prose, presumed)))
+        yield context.text(
+            "effects.presumed",
+            what=listed([*map(prose, presumed)], context.language, "effects.and", "effects.next"),
+        )
 
 
 def _label(context: Context, labels: Sequence[str]) -> str:
@@ -109,7 +117,7 @@ def _of_platform(context: Context) -> dict[str, _Outcomes]:
     workloads, events = context.blueprint.workloads, dict[str, dict[str, _Outcome]]()
     asked = any(event is Event.ISOLATION for _, event in context.rows)
     for failure in sorted(context.assessment.failures, key=lambda own: FAILURES.index(own.id)):
-        label = prose(context.text(f"drill.failure.{failure.id}"))
+        label = prose(failure_text(failure, context.language))
         for fate in failure.fates:
             harmless = fate.what == UNAFFECTED
             if failure.id == "domain-controller" and fate.what in (UNAFFECTED, SWITCHES):

@@ -67,7 +67,7 @@ def failure_figures(context: Context, drawings: Mapping[str, str]) -> Iterator[s
     """The drawings of failures."""
     for view, failure in failures_drawn(context.advice).items():
         what = escape(failure_text(failure, context.language))
-        site = escape(failure.site if failure.id == "site" else failure.label)
+        site = escape(failure.site) if failure.id == "site" else context.cluster(failure.cluster)
         name = context.text("report.figure.failure", what=what, site=site)
         yield from figure(context, drawings, view, name)
 

@@ -225,7 +225,7 @@ def _support_table(
         moving = [counts[name] for name in places] or [counts.total() - counts[""]]
         return [f"{count:,}" if count else "–" for count in (*moving, *[counts[""]] * staying)]
 
-    head = [escape(context.blueprint.clusters[name].label) for name in places]
+    head = [context.cluster(name) for name in places]
     head = head or context.columns("moving" if staying else "count", area="scope")
     head += context.columns("staying", area="scope") * staying
     lines = [[name, *figures(counts), _support(context, system)] for name, counts, system in rows]

@@ -19,6 +19,7 @@ from knowledge.estate.capacity.site_capacity import (
 )
 from knowledge.search.sizings import sizings
 from knowledge.text.catalogue import phrase
+from knowledge.text.estate.places import cluster_name
 from knowledge.text.search.sizings import comparison, measured_texts
 from knowledge.text.sentences import comma_list, sentences
 
@@ -35,7 +36,7 @@ def sizing_table(assessment: Assessment, language: str) -> Iterator[str]:
             if any(vm.workload in blueprint.terms.typical for vm in blueprint.machines_on(name)):
                 basis.append(phrase("sizing.typical", language))
             cells = (
-                cluster.label,
+                cluster_name(blueprint, name, language),
                 phrase("sizing.hosts", language, count=cluster.hosts, size=size),
                 comma_list(basis, language),
                 comma_list(_usages(use, language), language),

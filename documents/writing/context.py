@@ -26,6 +26,7 @@ from knowledge.reasoning.resolved_answers import Answers, answers_of
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import reason_text, subjects_text
 from knowledge.text.estate.machine_sets import subjects_name, vm_count
+from knowledge.text.estate.places import cluster_name
 from knowledge.text.estate.protection import copy_option_label
 from knowledge.text.explanation import (
     answer_text,
@@ -190,6 +191,10 @@ class Context:
     def whom(self, names: Iterable[str], kind: str = "workload", *, start: bool = False) -> str:
         """Workloads, sites or machines as the customer knows them; see ``subjects_name``."""
         return escape(subjects_name(self.blueprint, names, self.language, kind, start=start))
+
+    def cluster(self, name: str) -> str:
+        """A cluster as the customer knows it."""
+        return escape(cluster_name(self.blueprint, name, self.language))
 
     def subjects(self, rows: Sequence[Row], *, start: bool = False) -> str:
         """The machines, clusters or lines that some rows of the assessment are about."""

@@ -89,7 +89,7 @@ loss.stateless: {en: "keeps no data, but loses changes to settings and content s
 loss.none: {en: no data lost, ja: データ損失なし}
 loss.unbounded: {en: data loss without limit, ja: データ損失の上限なし}
 machines: {en: "Machines ({count}): {names}.", ja: "該当する仮想マシン ({count} 台): {names}。"}
-missing: {en: "Missing: {what}.", ja: "不足している回答: {what}。"}
+missing: {en: "Not stated: {what}.", ja: "{what}が未回答である。"}
 
 unchecked: {en: "Not checked: {checks}.", ja: "確認していない項目: {checks}。"}
 unchecked.memory: {en: memory, ja: メモリ}

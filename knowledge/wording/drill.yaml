@@ -11,6 +11,7 @@ failure.witness: {en: The quorum witness fails, ja: クォーラム監視の障�
 failure.switch: {en: A network switch fails, ja: ネットワーク スイッチ 1 台の障害}
 failure.disk: {en: A disk fails, ja: ディスク 1 台の故障}
 failure.storage: {en: The shared storage fails, ja: 共有ストレージの障害}
+failure.storage-of-one-place: {en: The storage of one location fails, ja: 2 か所のうち一方のストレージの障害}
 failure.domain-controller: {en: A domain controller fails, ja: ドメイン コントローラー 1 台の障害}
 failure.isolation: {en: The site is cut off, ja: 回線障害によるサイトの孤立}
 failure.site: {en: The whole site is lost, ja: サイト全体の停止}

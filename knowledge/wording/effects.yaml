@@ -1,7 +1,9 @@
 # What each failure does. An effect is a bold word, and its `rest` follows directly.
 about: {en: "Not all failures {table} have a requirement.", ja: "障害ごとの動作を表 {table} に示す。要件の対象としていない障害も含む。"}
 about.sites: {en: "Each failure {table} hits the VMs' own site unless another is named. Not all have a requirement.", ja: "障害ごとの動作を表 {table} に示す。サイト名のない事象は、各仮想マシンが稼働するサイトでの障害である。要件の対象としていない障害も含む。"}
-presumed: {en: "This presumes that {what}.", ja: "上表の前提: {what}。"}
+presumed: {en: "This presumes that {what}.", ja: "上表は、{what}を前提とする。"}
+next: {en: "{one}, that {other}", ja: "{one}、{other}"}
+and: {en: "{one}, and that {other}", ja: "{one}、{other}"}
 column.event: {en: Event, ja: 事象}
 column.effect: {en: Effect, ja: 影響と動作}
 column.whom: {en: VMs, ja: 対象}

@@ -117,8 +117,8 @@ ending: {en: "What becomes of {whom} when support for {system} ends on {date}?",
 ending.advice: {en: "Upgrade before then, or buy Extended Security Updates.", ja: それまでに更改するか、有償のセキュリティ更新プログラム (ESU) を購入する。}
 site-loss: {en: "Accept that losing a site stops all its VMs?", ja: サイトの被災による全停止の受容}
 site-loss.advice: {en: "If not, add a second site or an off-site copy to the design.", ja: 受容できない場合は、復旧サイトまたは遠隔地の複製を設計に加える。}
-risk: {en: "{what} ({whom}). Remove this risk?", ja: "{whom}: {what}"}
-risks: {en: "{what} ({whom}). Remove these risks?", ja: "{whom}: {what}"}
+risk: {en: "{what}: accept this for {whom}?", ja: "{whom}: {what}"}
+risks: {en: "{what}: accept these for {whom}?", ja: "{whom}: {what}"}
 risk.small-pool: {en: "Buy a fourth host for {whom}?", ja: "{whom}への 4 台目のホストの追加"}
 risk.no-host-to-spare: {en: "Buy a further host, so that {whom} can restart a lost node?", ja: "{whom}のノードを再起動するための、ホストの追加"}
 risk.recovery-site-of-one-host: {en: "Is one host enough to run {whom} after a disaster?", ja: "被災後に{whom}をホスト 1 台で稼働させることの可否"}

@@ -156,8 +156,8 @@ part.line.third-place: {en: "line to the witness at the third location", ja: "�
 part.line.buildings: {en: "link between the buildings", ja: "建物間の回線"}
 part.backup: {en: "off-site backup", ja: "遠隔地バックアップ"}
 part.azure: {en: "Azure subscription", ja: "Azure のサブスクリプション"}
-note.owned: {en: "Existing, so not ordered: {parts}.", ja: "既存のため調達しないもの: {parts}。"}
-note.not-known: {en: "Confirm that these exist, and order them if not: {parts}.", ja: "次のものは有無が不明である。確認し、なければ調達すること: {parts}。"}
+note.owned: {en: "Existing, so not ordered: {parts}.", ja: "{parts}は、既存のものを使用するため調達しない。"}
+note.not-known: {en: "Confirm that these exist, and order them if not: {parts}.", ja: "{parts}は、有無を確認し、なければ調達する。"}
 note.file-server: {en: "Windows file servers provide the SMB 3 shares, and the storage system holds their disks. Their size is a starting value, not worked out from the load.", ja: "SMB 3 共有は Windows のファイル サーバーで提供し、そのディスクをストレージ装置に置く。ファイル サーバーの仕様は目安であり、負荷から算定した値ではない。"}
 note.usb-server: {en: "{names}: each USB device server needs the USB devices plugged into it. Ask the software vendor for a dongle for each place.", ja: "{names}: USB デバイスは、USB デバイス サーバーごとに必要である。設置場所の数だけドングルを用意できるか、ソフトウェアの提供元に確認する。"}
 note.shared-disks: {en: "{names}: the shared disks count once. They are taken to be all but {system} GB of a node's disks.", ja: "{names}: 共有ディスクは 1 回だけ計上する。ノードのディスクのうち、{system} GB を除いた分を共有ディスクとみなす。"}

@@ -151,13 +151,8 @@ cluster.failover: {en: "Failover cluster, {count} hosts", ja: "{count} ノード
 cluster.failover.2: {en: "Cluster, {count} hosts", ja: "{count} ノード"}
 cluster.stretched: {en: "One failover cluster, {count} hosts", ja: "2 棟で 1 クラスター ({count} ノード)"}
 cluster.stretched.2: {en: "One cluster, {count} hosts", ja: "{count} ノード クラスター"}
-cluster.named: {en: "{name} cluster, {count} hosts", ja: "{name}クラスター、{count} 台"}
-cluster.named.2: {en: "{name}, {count} hosts", ja: "{name}、{count} 台"}
-cluster.named.3: {en: "{end}, {count} hosts", ja: "{end}、{count} 台"}
+cluster.named: {en: "{name}, {count} hosts", ja: "{name}、{count} 台"}
 cluster.named.one: {en: "{name}, 1 host", ja: "{name}、1 台"}
-cluster.named.2.one: {en: "{name}, 1 host", ja: "{name}、1 台"}
-cluster.named.3.one: {en: "{end}, 1 host", ja: "{end}、1 台"}
-cluster.number: {en: "Cluster {number}", ja: "クラスター {number}"}
 cluster.standalone: {en: "{count} standalone hosts", ja: "スタンドアロン {count} 台"}
 cluster.standalone.one: {en: Standalone host, ja: スタンドアロン}
 cluster.spare: {en: "{title} (N+{count})", ja: "{title} (N+{count})"}

@@ -5,7 +5,7 @@ stay: {en: "The other **{n}** are not moved: {reasons}.", ja: "**{n} 台**は移
 stay.one: {en: "The remaining **one** is not moved: {reasons}.", ja: "**1 台**は移行しない ({reasons})。"}
 ignored: {en: "{n} entries are left out: {reasons}.", ja: "{reasons}の計 {n} 台は、対象外とする。"}
 ignored.one: {en: "One entry is left out: {name} ({reasons}).", ja: "{name} ({reasons}) の 1 台は、対象外とする。"}
-listed: {en: "The design takes all **{n}** virtual machines (VMs) of the inventory.", ja: "台帳の仮想マシン **{n} 台**をすべて対象とする。"}
+listed: {en: "The design takes all **{n}** listed virtual machines (VMs).", ja: "一覧の仮想マシン **{n} 台**をすべて対象とする。"}
 listed.one: &one {en: "The design is for **one** virtual machine (VM).", ja: "対象の仮想マシンは **1 台**である。"}
 stated: {en: "The design is for **{n}** virtual machines (VMs).", ja: "対象の仮想マシンは **{n} 台**である。"}
 stated.one: *one

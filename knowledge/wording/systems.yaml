@@ -12,3 +12,12 @@ product.remote-desktop-session-host: {en: Remote Desktop, ja: リモート デ�
 of-tier: {en: "{kind} ({tier})", ja: "{kind} ({tier})"}
 etc: {en: "{name} etc.", ja: "{name} 他"}
 count: {en: "{count} systems", ja: "{count} システム"}
+cluster.at: {en: "{site} / {name}", ja: "{site}の{name}"}
+cluster.general: {en: Main cluster, ja: メイン クラスター}
+cluster.general.numbered: {en: "Cluster {number}", ja: "クラスター {number}"}
+cluster.purpose: {en: "{name} cluster", ja: "{name}クラスター"}
+cluster.purpose.numbered: {en: "{name} cluster {number}", ja: "{name}クラスター {number}"}
+hosts.general: {en: Main hosts, ja: メインのホスト}
+hosts.general.numbered: {en: "Host group {number}", ja: "ホスト グループ {number}"}
+hosts.purpose: {en: "{name} hosts", ja: "{name}用ホスト"}
+hosts.purpose.numbered: {en: "{name} hosts {number}", ja: "{name}用ホスト {number}"}

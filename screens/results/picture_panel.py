@@ -21,6 +21,7 @@ from knowledge.advice import Advice
 from knowledge.estate.capacity.failures import Failure
 from knowledge.text.estate.failures import failure_text
 from screens.common.file_buttons import download_button
+from screens.common.summary_text import plain_whom
 from screens.results import drawings
 from screens.results.drawings import Drawing
 from screens.session import state
@@ -86,7 +87,9 @@ def _failure_labels(failures: Mapping[str, Failure]) -> dict[str, str]:
     labels = {_NO_FAILURE: ui_text("screens.picture.no-failure")}
     for name, failure in failures.items():
         what = failure_text(failure, current())
-        labels[name] = f"{visible(failure.label)}: {what}" if several else what
+        labels[name] = (
+            f"{visible(plain_whom([failure.label], 'site'))}: {what}" if several else what
+        )
     return labels
 
 

@@ -68,7 +68,7 @@ def arithmetic(context: Context) -> Iterator[str]:
     language, blueprint, rows = context.language, context.blueprint, []
     capacities = context.assessment.capacities
     for key, capacity in capacities.items():
-        cluster, name = blueprint.clusters[key], escape(blueprint.clusters[key].label)
+        cluster, name = blueprint.clusters[key], context.cluster(key)
         required = [case for _, case, _ in required_cases(blueprint, cluster, capacity)]
         for case in filter(_is_sized, capacity.cases):
             label = escape(case_text(capacity, case, language))
@@ -108,7 +108,7 @@ def volumes(context: Context) -> Iterator[str]:
         if space.suffices in ("no", UNKNOWN):
             verdict = context.label(f"capacity.enough.{space.suffices}")
             usable = context.text("report.summary.line", name=verdict, said=usable)
-        rows.append([escape(cluster.label), *needed, usable, _drives(context, cluster)])
+        rows.append([context.cluster(cluster.name), *needed, usable, _drives(context, cluster)])
     if not rows:
         return
     yield sparse_table(context.columns(*_SPACE), [[cell or _BLANK for cell in row] for row in rows])
@@ -168,7 +168,7 @@ def failures(context: Context) -> Iterator[str]:
     for failure in context.assessment.failures:
         state = _lines(context, (cluster_text(failure, language), room_text(failure, language)))
         if state or failure.acts:
-            cells = (escape(failure.label), state, escape(acts_text(failure, language)))
+            cells = (context.cluster(failure.cluster), state, escape(acts_text(failure, language)))
             alike.setdefault(cells, []).append(prose(failure_text(failure, language)))
     rows = [[site, context.series(failures), *cells] for (site, *cells), failures in alike.items()]
     if rows:

@@ -106,11 +106,8 @@ def _entry(
     name = context.of(name, context.join(marks))
     product = "" if workload.product == "other" else kind_name([workload], context.language)
     guest = _system(context, vm.guest_system, listed.system if listed else "")
-    places = [escape(blueprint.clusters[vm.cluster].label)]
-    places += (
-        context.text("scope.replica", place=escape(blueprint.clusters[own.cluster].label))
-        for own in copies
-    )
+    places = [context.cluster(vm.cluster)]
+    places += (context.text("scope.replica", place=context.cluster(own.cluster)) for own in copies)
     return Entry(
         name if vm.certain else context.text("report.foremost", option=name),
         "" if purpose == escape(vm.name) else purpose,

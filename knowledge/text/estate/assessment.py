@@ -23,6 +23,7 @@ from knowledge.search.trials import MISSED
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.capacity import bandwidth_text, names_text
 from knowledge.text.estate.machine_sets import machines_name, subjects_name
+from knowledge.text.estate.places import cluster_name
 from knowledge.text.explanation import decision_label, duration_text, option_label
 from knowledge.text.fields import in_words
 from knowledge.text.sentences import comma_list, sentences, series, with_separators
@@ -217,7 +218,7 @@ def subject_text(row: Row, blueprint: Blueprint, language: str) -> str:
         return phrase("entity.design", language)
     if row.workload and blueprint.workloads[row.workload].cluster == row.cluster:
         return row.workload
-    place = blueprint.clusters[row.cluster].label
+    place = cluster_name(blueprint, row.cluster, language)
     if row.workload:
         return phrase("assessment.at", language, name=row.workload, site=place)
     return place

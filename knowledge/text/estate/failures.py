@@ -23,7 +23,8 @@ _Naming = Callable[[Sequence[str]], str]
 
 def failure_text(failure: Failure, language: str) -> str:
     """What fails."""
-    return phrase(f"drill.failure.{failure.id}", language)
+    key = "storage-of-one-place" if "storage-switched" in failure.causes else failure.id
+    return phrase(f"drill.failure.{key}", language)
 
 
 def fate_text(fate: Fate, language: str, named: _Naming | None = None) -> str:

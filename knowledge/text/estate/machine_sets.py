@@ -16,6 +16,7 @@ from facts.tiers import QUESTION as TIER
 from facts.twin_names import plain_name
 from knowledge.estate.blueprint.model import Blueprint, Workload
 from knowledge.text.catalogue import LANGUAGES, first_phrase, listed, phrase
+from knowledge.text.estate.places import cluster_name
 from knowledge.text.estate.systems import kind_name, listed_machine, system_of
 from knowledge.text.releases import release_range
 from knowledge.text.sentences import capitalised, comma_list
@@ -69,6 +70,13 @@ def subjects_name(
             key = "machine_sets.sites-except" if others else "machine_sets.sites"
             text = phrase(key, language, name=enumeration(others, language), count=len(unique))
             return capitalised(text) if start else text
+    if kind == "site":  # a finding or a setting may be about one cluster of a site
+        unique = tuple(
+            name
+            if name in blueprint.sites or name not in blueprint.clusters
+            else cluster_name(blueprint, name, language)
+            for name in unique
+        )
     return enumeration(unique, language)
 
 
@@ -334,7 +342,7 @@ def _shared(
     if len(homes) == 1 and not any(
         vm.cluster in homes for other in others for vm in other.own_machines
     ):
-        yield "cluster", blueprint.clusters[homes.pop()].label
+        yield "cluster", cluster_name(blueprint, homes.pop(), language)
     systems = only_theirs(lambda workload: workload.guest_system)
     releases = [word for word in by_id("workload")["guest_system"].words if word in WINDOWS_SERVER]
     if systems == ["linux"]:

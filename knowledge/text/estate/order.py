@@ -19,6 +19,7 @@ from knowledge.text.catalogue import catalogue, first_phrase, phrase
 from knowledge.text.estate.capacity import bandwidth_text
 from knowledge.text.estate.machine_sets import subjects_name
 from knowledge.text.estate.measurements import kinds_text
+from knowledge.text.estate.places import name_within_site
 from knowledge.text.sentences import comma_list, series, with_separators
 
 UNCONFIRMED = "†"
@@ -197,7 +198,7 @@ def site_orders(assessment: Assessment, language: str) -> Iterator[SiteOrder]:
         topics = {phrase("order.hardware", language): hardware_notes(assessment, site)}
         clusters = blueprint.clusters_at(site)
         for cluster in clusters:
-            suffix = f" ({cluster.label})" if clusters[1:] else ""
+            suffix = f" ({name_within_site(cluster, language)})" if clusters[1:] else ""
             databases = instances.get(cluster.name, [])
             topics[f"Windows Server{suffix}"] = windows_notes(blueprint, cluster)
             topics[f"SQL Server{suffix}"] = sql_notes(blueprint, cluster, databases)

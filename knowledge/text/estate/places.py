@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from facts.cluster_plan import GENERAL
 from facts.visible_text import visible
-from knowledge.estate.blueprint.model import Site
+from knowledge.estate.blueprint.model import Blueprint, Cluster, Site
 from knowledge.text.catalogue import phrase
 
 
@@ -13,3 +14,24 @@ def building_names(site: Site, language: str) -> tuple[str, ...]:
         visible(name.strip()) or phrase("picture.building", language, number=number)
         for number, name in enumerate(site.buildings, 1)
     )
+
+
+def cluster_name(blueprint: Blueprint, name: str, language: str) -> str:
+    """The name of its site; of several clusters there, its purpose or number too."""
+    cluster = blueprint.clusters[name]
+    if len(cluster.plan) <= 1:
+        return cluster.site
+    own = name_within_site(cluster, language)
+    if len(blueprint.sites) == 1:
+        return own
+    return phrase("systems.cluster.at", language, site=cluster.site, name=own)
+
+
+def name_within_site(cluster: Cluster, language: str) -> str:
+    """One of the clusters of a site by its purpose, with a number if others have that too."""
+    groups = [planned.group for planned in cluster.plan]
+    number = groups[: cluster.position].count(cluster.purpose) + 1
+    key = "general" if cluster.purpose == GENERAL else "purpose"
+    key += ".numbered" * (groups.count(cluster.purpose) > 1)
+    kind = "cluster" if cluster.clustered else "hosts"
+    return phrase(f"systems.{kind}.{key}", language, name=cluster.purpose, number=number)

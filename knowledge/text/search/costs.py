@@ -10,6 +10,7 @@ from knowledge.guidance import guidance
 from knowledge.search.host_counts import HostCount
 from knowledge.tables.cost_weights import WEIGHTS
 from knowledge.text.catalogue import phrase
+from knowledge.text.estate.places import name_within_site
 from knowledge.text.explanation import noted_name
 from knowledge.text.releases import date_words
 from knowledge.text.sentences import comma_list, series
@@ -58,7 +59,9 @@ def basis_text(costs: Iterable[RelativeCost | None], language: str, *, priced: b
 
 def host_count_title(counts: Sequence[HostCount], language: str) -> str:
     """The heading of the table, which names the cluster."""
-    return phrase("cost.counts.title", language, cluster=counts[0].cluster.label)
+    cluster = counts[0].cluster
+    name = name_within_site(cluster, language) if cluster.plan[1:] else cluster.site
+    return phrase("cost.counts.title", language, cluster=name)
 
 
 def host_count_table(

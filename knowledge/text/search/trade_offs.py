@@ -32,6 +32,7 @@ from knowledge.text.estate.assessment import (
 )
 from knowledge.text.estate.machine_sets import subjects_name
 from knowledge.text.estate.one_cluster import cluster_needs
+from knowledge.text.estate.places import cluster_name
 from knowledge.text.explanation import answer_text
 
 
@@ -42,7 +43,7 @@ def architecture(variant: Variant, language: str) -> Iterator[str]:
         kind = "single" if cluster.hosts == 1 else "standalone"
         if cluster.clustered:
             kind = "stretched" if cluster.stretched else "cluster"
-        name = cluster.name if blueprint.clusters_at(cluster.site)[1:] else cluster.site
+        name = cluster_name(blueprint, cluster.name, language)
         yield phrase(f"proposals.builds.{kind}", language, site=name, hosts=cluster.hosts or "?")
     order = assessment_of(variant.advice).order
     for site in dict.fromkeys(item.site for item in order if item.on_hard_disks):
@@ -144,7 +145,7 @@ def growth_warning(variant: Variant, language: str) -> str:
     assessment = assessment_of(variant.advice)
     blueprint, clusters = assessment.blueprint, assessment.blueprint.clusters
     tight = [
-        (use.headroom_percent, clusters[name].label)
+        (use.headroom_percent, cluster_name(blueprint, name, language))
         for name, use in utilisation(assessment).items()
         if use.headroom_percent in range(figure(RESERVE, "percent"))
         and not clusters[name].existing

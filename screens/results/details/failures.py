@@ -25,7 +25,7 @@ from knowledge.text.estate.failures import (
 )
 from screens.common.advice_index import Index, current_index
 from screens.common.status import coloured_fates
-from screens.common.summary_text import whom
+from screens.common.summary_text import plain_whom, whom
 from screens.common.verdict_badge import badge
 from screens.results import picture_panel
 from screens.streamlit_support.controlled import keep_choice
@@ -77,8 +77,13 @@ def _select_failure(failures: list[Failure]) -> Failure:
     site = sites[0]
     if len(sites) > 1:
         keep_choice(_SITE, sites)
+        places = {label: visible(plain_whom([label], "site")) for label in sites}
         site = st.selectbox(
-            ui_text("screens.failures.site"), sites, format_func=visible, key=_SITE, width=380
+            ui_text("screens.failures.site"),
+            sites,
+            format_func=places.__getitem__,
+            key=_SITE,
+            width=380,
         )
     at_site = {failure.id: failure for failure in failures if failure.label == site}
     names = {name: failure_text(failure, current()) for name, failure in at_site.items()}

@@ -26,6 +26,7 @@ from knowledge.text.estate.assessment import achieved_text, required_text, subje
 from knowledge.text.estate.machine_sets import vm_count
 from knowledge.text.estate.order import quantity, summary
 from knowledge.text.estate.outline import hosts_text, storage_text
+from knowledge.text.estate.places import cluster_name
 from knowledge.text.estate.systems import system_names
 from knowledge.text.explanation import duration_text, option_label
 from knowledge.text.sentences import comma_list
@@ -66,7 +67,8 @@ def lines(name: str, design: Design, assessment: Assessment) -> list[str]:
     describe = {"storage": _storage, "cluster": _cluster}[name]
     clusters = assessment.blueprint.clusters.values()
     return _lines_by_text(
-        (cluster_name(assessment, cluster), describe(cluster)) for cluster in clusters
+        (cluster_name(assessment.blueprint, cluster.name, current()), describe(cluster))
+        for cluster in clusters
     )
 
 
@@ -93,11 +95,6 @@ def _site_clusters(clusters: Sequence[Cluster]) -> str:
         hosts = " + ".join(str(cluster.hosts) for cluster in clusters)
         return ui_text("screens.row.clusters", count=len(clusters), hosts=hosts)
     return _joined(hosts_text(cluster, current()) for cluster in clusters)
-
-
-def cluster_name(assessment: Assessment, cluster: Cluster) -> str:
-    """The only cluster of a site goes by the site's name."""
-    return cluster.name if assessment.blueprint.clusters_at(cluster.site)[1:] else cluster.site
 
 
 def _lines_by_text(texts: Iterable[tuple[str, str]], kind: str = "site") -> list[str]:
@@ -324,7 +321,7 @@ def load_bars(assessment: Assessment, clusters: Sequence[str]) -> str:
         if free := usage.percent - usage.used_percent:
             case = ui_text("screens.load.planned-free", n=free)
         if clusters[1:]:
-            case = f"{cluster_name(assessment, assessment.blueprint.clusters[name])}: {case}"
+            case = f"{cluster_name(assessment.blueprint, name, current())}: {case}"
         bars.append(
             f"<div>{label} <b>{'' if usage.complete else '≥ '}{usage.used_percent} %</b>"
             f"<div class='bar {status}'><div style='width:{used}%'></div>"

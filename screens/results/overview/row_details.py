@@ -23,6 +23,7 @@ from knowledge.text.estate.assessment import (
     subjects_text,
 )
 from knowledge.text.estate.order import site_orders
+from knowledge.text.estate.places import cluster_name
 from screens.common.advice_index import Index
 from screens.common.status import status_badge
 from screens.common.summary_text import plain_whom, truncated, workload_title
@@ -139,7 +140,8 @@ def _show_explanation(index: Index, name: str, place: Place) -> None:
         show_calculation(next(order for order in orders if order.site == subject))
     elif name == "load":
         for cluster in assessment.blueprint.clusters_at(subject):
-            st.markdown(f"**{escaped(answer_rows.cluster_name(assessment, cluster))}**")
+            name = cluster_name(assessment.blueprint, cluster.name, current())
+            st.markdown(f"**{escaped(name)}**")
             st.html(answer_rows.load_bars(assessment, [cluster.name]))
             rows = (row for row in assessment.rows if row.cluster == cluster.name)
             _show_reasons(assessment, (row for row in rows if row.measure in RESOURCES))
