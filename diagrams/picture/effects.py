@@ -206,7 +206,8 @@ class Incident:
         """A miss after the loss of the whole site holds for a building only by its own figure."""
         if self.id not in _LOST_LOCATION or row.one_location or row.status not in MISSED:
             return row
-        fates = [fate for (_, name), fate in self._fates.items() if name == row.workload]
+        keys = ((cluster, row.workload) for cluster in self.failures)
+        fates = [self._fates[key] for key in keys if key in self._fates]
         spans = [fate.loss if row.measure is Measure.RPO else fate.outage for fate in fates]
         if any(fate.what != UNAFFECTED and not it for fate, it in zip(fates, spans, strict=True)):
             return row
