@@ -382,7 +382,7 @@ def _received_verdict(scene: Scene, band: Band, effect: Effect | None) -> Verdic
         return effect.verdict if effect and is_elsewhere(effect.fate) else None
     names = workloads_of(filter(scene.topology.recovers_by_copy, band.services))
     rows = scene.verdicts.rows(names, Event.SITE)
-    return scene.verdicts.of(rows, with_event=True)
+    return scene.verdicts.of(rows, with_event=True, among=names)
 
 
 def _received_label(scene: Scene, band: Band, members: Sequence[Member], *, started: bool) -> Texts:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
+from functools import cached_property
 from itertools import chain
 from math import inf
 
@@ -43,6 +44,7 @@ from knowledge.estate.capacity.failures import (
     Failure,
     Fate,
 )
+from knowledge.estate.capacity.votes import YES
 from knowledge.text.estate.assessment import span_text
 from knowledge.text.estate.failures import acts_text, failure_text
 from knowledge.text.estate.places import building_names, cluster_name
@@ -120,6 +122,11 @@ class Incident:
         """Whether active members are drawn on the failed host, away from their example hosts."""
         return self.id in (*_HOST_LOSSES, *_LOST_LOCATION, "line") or self.is_planned
 
+    @cached_property
+    def rows(self) -> list[Row]:
+        """The rows of all requirements that apply to the failure."""
+        return self._rows(name for _, name in self._fates)
+
     def takes_frame(self, site: str, location: int) -> bool:
         """Whether a whole site or location is lost."""
         lost = self.id == "site" or _LOST_LOCATION.get(self.id) == location
@@ -183,8 +190,11 @@ class Incident:
         # the requirement shown is that of the workloads whose time is shown
         own = [it for it in rows if it.workload in fate.workloads and it.measure in TIMED]
         has_cause = row and (row.measure not in TIMED or is_in_doubt(row))
-        if row and has_cause and (verdict := verdicts.of([row])):
+        if row and has_cause and (verdict := verdicts.of(missed, among=names)):
             return Effect(fate, verdict, words[0])
+        if row and {*names} - {it.workload for it in missed}:
+            whose = verdicts.naming(missed, words)
+            return Effect(fate, Verdict(row.status, whose, verdicts.required(row)), words[0])
         if own:
             row = row or deciding(own)
             return Effect(fate, Verdict(row.status, words, verdicts.required(row)))
@@ -246,9 +256,15 @@ class Incident:
         votes = self.failures[cluster].votes if cluster in self.failures else None
         if votes is None:
             return ()
-        return texts(
+        words = texts(
             f"votes.{votes.survived}", self._language, left=votes.fewest, before=votes.before
         )
+        own = self._assessment.blueprint.clusters[cluster]
+        if self.id != "line" or votes.survived != YES:
+            return words
+        names = building_names(self._assessment.blueprint.sites[own.site], self._language)
+        name = names["asynchronous" in own.storage.replication]
+        return (*texts("votes.of", self._language, name=name, votes=words[0]), *words)
 
     def shortage(self, cluster: str) -> Texts:
         """What the hosts of a cluster lack to start the machines that come to them."""
@@ -280,7 +296,7 @@ class Incident:
             place = failure.site if self.id in _WHOLE_SITE else place
             what.insert(0, text("failure.at", language, what=what[0], place=place))
         effects = self.summary()
-        rows = self._rows(name for _, name in self._fates)
+        rows = self.rows
         if (status := worst(row.status for row in rows)) in MISSED:
             key = "effect.missed" if status is Status.NOT_MET else "effect.at-risk"
             key += ".rpo" * all(it.measure is Measure.RPO for it in rows if it.status in MISSED)

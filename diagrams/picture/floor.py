@@ -7,7 +7,8 @@ from dataclasses import dataclass
 
 from diagrams.picture.model import ARRAYS, Cluster, Texts, Topology, Witness
 from diagrams.picture.words import text, texts
-from knowledge.estate.blueprint.parts import Ownership, Part, PartKind
+from knowledge.estate.blueprint.parts import ALTERNATE, Ownership, Part, PartKind
+from knowledge.text.estate.systems import system_names
 
 
 @dataclass(frozen=True)
@@ -34,6 +35,8 @@ def floor_items(topology: Topology, clusters: Sequence[Cluster], location: int) 
         here = [witness for witness in own if witness.place == place and not location]
         if here and not (place == "storage" and clusters[0].storage in ARRAYS):
             items.append(witness_item(here, icon, language))
+    if alternates := [it for it in site.parts(PartKind.WITNESS, location) if it.of == ALTERNATE]:
+        items.append(_alternate_item(topology, alternates))
     of_guests = (part for part in site.parts(PartKind.ARRAY, location) if not part.clusters)
     for part in of_guests:
         name, note = texts(f"storage.{part.of}", language), texts("guest-array", language)
@@ -50,6 +53,17 @@ def floor_items(topology: Topology, clusters: Sequence[Cluster], location: int) 
         name, note = texts("gpus", language, count=count), texts("gpus.note", language)
         items.append(FloorItem(PartKind.GPU, "gpu", name, note, count, gpus[0].state))
     return items
+
+
+def _alternate_item(topology: Topology, parts: Sequence[Part]) -> FloorItem:
+    """The shares that vote for a DAG once it has been switched over to their site."""
+    blueprint, language = topology.blueprint, topology.language
+    workloads = (blueprint.workloads[name] for part in parts for name in part.workloads)
+    names = system_names(blueprint, workloads, language)
+    note = (*(text("witness.for", language, names=name) for name in names), "DAG")
+    return FloorItem(
+        PartKind.WITNESS, "share", texts("witness.alternate", language), note, len(parts)
+    )
 
 
 def usb_item(part: Part, language: str) -> FloorItem:

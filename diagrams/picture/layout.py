@@ -9,7 +9,7 @@ from itertools import pairwise
 from diagrams.canvas import WIDTH, Rect
 from diagrams.picture.floor import floor_items
 from diagrams.picture.model import ARRAYS, Cluster, Site, Topology
-from diagrams.picture.paging import MAX_ROWS, Page
+from diagrams.picture.paging import MAX_ROWS, Page, outside_witnesses
 from knowledge.estate.blueprint.parts import PartKind
 
 MARGIN, PAD = 16, 16
@@ -149,6 +149,13 @@ def layout(topology: Topology, page: Page, *, cut_off: bool = False) -> Layout:
         columns = _columns(rect, stack, location)
         frames.append(Frame(site, location, rect, columns, clusters, faces))
         left += wide + gap
+    notes = Rect(left + 24, TOP, aside - 24, bottom - TOP) if aside else None
+    outside = None
+    if page.rows < MAX_ROWS:
+        outside = Rect(MARGIN, bottom + 14, WIDTH - 2 * MARGIN, _OUTSIDE - 4)
+    elif notes and outside_witnesses(topology, page.clusters):
+        outside = Rect(notes.left, bottom - _OUTSIDE + 4, notes.width, _OUTSIDE - 4)
+        notes = Rect(notes.left, TOP, notes.width, notes.height - _OUTSIDE)
     used = max((band.row + 1 for band in page.bands), default=1)
     return Layout(
         tuple(frames),
@@ -157,10 +164,8 @@ def layout(topology: Topology, page: Page, *, cut_off: bool = False) -> Layout:
         Rect(frames[sides[0][0].stretched].rect.right, TOP, _CORRIDOR, bottom - TOP)
         if page.right
         else None,
-        Rect(left + 24, TOP, aside - 24, bottom - TOP) if aside else None,
-        Rect(MARGIN, bottom + 14, WIDTH - 2 * MARGIN, _OUTSIDE - 4)
-        if page.rows < MAX_ROWS
-        else None,
+        notes,
+        outside,
         joined,
     )
 

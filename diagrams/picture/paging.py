@@ -141,11 +141,20 @@ def _partners(
     return tuple(together[: 1 if home.stretched or site.stretched else MAX_CLUSTERS - 1])
 
 
+def _has_room_beside(topology: Topology, clusters: Sequence[Cluster]) -> bool:
+    """Whether one witness is all that is outside a single cluster: it fits below the side notes."""
+    is_single = len(clusters) == len(clusters[0].hosts) == 1
+    places = outside_witnesses(topology, clusters)
+    return is_single and len(places) == 1 and not outside_backups(topology, clusters)
+
+
 def _continued(
     topology: Topology, left: tuple[Cluster, ...], right: tuple[Cluster, ...]
 ) -> Iterator[Page]:
     outside = outside_witnesses(topology, left + right) or outside_backups(topology, left + right)
     rows = MAX_ROWS - bool(outside)
+    if len(topology.services_on(_names(left))) > rows and _has_room_beside(topology, left + right):
+        rows = MAX_ROWS
     planner, named_before = RowPlanner(topology, _names(left), _names(right), rows), set[int]()
     for number in range(1 + MAX_CONTINUED):
         page = Page(left, right, planner.bands(named_before), rows, continued=number > 0)

@@ -158,11 +158,17 @@ class Picture:
 
     def _heading(self, canvas: Canvas, index: int, incident: Incident | None) -> None:
         stamp = self.topology.stamp
+        if (
+            incident
+            and self.topology.missed
+            and all(it.status not in MISSED for it in incident.rows)
+        ):
+            stamp = text(f"stamp.{self.assessment.status}.other", self.language)
         if incident and incident.moves_machines:
             worst = text("stamp.worst-case", self.language)
             is_plain = stamp == text("stamp.met", self.language)
-            stamp = worst if is_plain else stamp + text("comma", self.language) + worst
-            stamp = fitting([stamp], _STAMP_WIDTH) or self.topology.stamp
+            both = worst if is_plain else stamp + text("comma", self.language) + worst
+            stamp = fitting([both], _STAMP_WIDTH) or stamp
         if self.pages[1:] and not incident:
             stamp += text("comma", self.language)
             stamp += text("page", self.language, number=index + 1, count=len(self.pages))
@@ -173,7 +179,7 @@ class Picture:
             title = tuple(map(visible, incident.title() if incident else self.headline(index)))
             room = WIDTH - 2 * MARGIN - taken - 24
             # the last form drops the exceptions, which matter more than a large headline
-            wanted = title[: 2 if self.topology.missed and not incident else -1] or title
+            wanted = title[: 2 if self.topology.missed or incident else -1] or title
             sizes = (
                 it for form in wanted for it in (26, 24) if fitting([form], room, it, bold=True)
             )
@@ -200,6 +206,8 @@ class Picture:
             lines = next((it for it in texts_in_lines if len(it) <= 3), texts_in_lines[-1][:3])
             pills = self._note_verdicts(failure)
             height = 34 + 31 * len(lines) + 36 * len(pills)
+            if top + height > rect.bottom:
+                return
             with canvas.part("note", failure.id):
                 shown = scene.incident and scene.incident.id == failure.id
                 canvas.line(

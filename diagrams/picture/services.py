@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import takewhile
@@ -272,9 +273,11 @@ def _added_controller(blueprint: Blueprint, machine: Machine, language: str) -> 
 
 
 def _controllers_before(blueprint: Blueprint, workloads: Sequence[str]) -> int:
-    """Those of earlier workloads of the domain, so that no two have the same number."""
+    """Those of larger sites and earlier workloads, so that no two have the same number."""
     site = blueprint.workloads[workloads[0]].site
-    earlier = set(takewhile(lambda name: name not in workloads, blueprint.directories[site]))
+    sizes = Counter(it.site for it in blueprint.workloads.values() for _ in it.own_machines)
+    names = sorted(blueprint.directories[site], key=lambda it: -sizes[blueprint.workloads[it].site])
+    earlier = set(takewhile(lambda name: name not in workloads, names))
     return sum(vm.workload in earlier for vm in blueprint.controllers_of(site))
 
 

@@ -264,7 +264,7 @@ def _items(
 
 def _item(scene: Scene, item: FloorItem, x: float, y: float, room: float) -> None:
     canvas, note = scene.canvas, item.note
-    if item.witnesses:
+    if item.kind is PartKind.WITNESS:
         icons.witness(canvas, x, y, item.icon)
     elif item.icon == "gpu":
         icons.gpu(canvas, x, y)
@@ -290,7 +290,8 @@ def _outside(scene: Scene, strip: Rect) -> None:
     users = {place: [it for it in frames if scene.witnesses(place, it)] for place in places}
     beside = len(places) == 1 and users[min(places)][0].site.stretched
     margin = 12 + 2 * _BESIDE * beside
-    width = min(_MAX_ITEM, (strip.width - arrows - 60) / count - margin)
+    spare = 60 * (strip.left < frames[0].rect.right)
+    width = min(_MAX_ITEM, (strip.width - arrows - spare) / count - margin)
     width = min(width, _SHARED_ITEM) if beside and backups else width
     wanted: list[tuple[float, float]] = []
     for own in users.values():
@@ -348,6 +349,8 @@ def _side_by_side(wanted: Sequence[tuple[float, float]], strip: Rect) -> list[fl
 
 def _way_down(frame: Frame, rect: Rect, *, beside: bool = False) -> list[tuple[float, float]]:
     """From the bottom of a frame to the top of a box, straight if they overlap; or to its side."""
+    if rect.top < frame.rect.bottom:
+        return [(frame.rect.right, rect.centre[1]), (rect.left, rect.centre[1])]
     if beside and frame.site.stretched:
         edge, way = (rect.right, 1) if frame.location else (rect.left, -1)
         if frame.rect.left + 40 < (x := edge + way * _BESIDE) < frame.rect.right - 40:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from math import ceil
 
@@ -39,7 +40,8 @@ def topology(assessment: Assessment, language: str) -> Topology:
         name: _cluster(assessment, cluster, language)
         for name, cluster in blueprint.clusters.items()
     }
-    sites = {name: _site(assessment, name, clusters, language) for name in blueprint.sites}
+    main = _main_site(blueprint)
+    sites = {name: _site(assessment, name, clusters, main, language) for name in blueprint.sites}
     return Topology(
         language,
         headline(assessment, language),
@@ -179,10 +181,18 @@ def _as_tb(size: int) -> str:
     return f"{size / TB:,.1f} TB"
 
 
+def _main_site(blueprint: Blueprint) -> str:
+    """The largest site that is copied and no recovery site; the others are branches."""
+    sizes = Counter(it.site for it in blueprint.workloads.values() for _ in it.own_machines)
+    names = (name for name, site in blueprint.sites.items() if site.role == "main")
+    return max(names, key=lambda it: (it in blueprint.sending_sites, sizes[it]), default="")
+
+
 def _site(
     assessment: Assessment,
     name: str,
     clusters: Mapping[str, Cluster],
+    main_site: str,
     language: str,
 ) -> Site:
     blueprint = assessment.blueprint
@@ -196,9 +206,7 @@ def _site(
     speed = f"{gigabits} GbE" if gigabits else ""
     release = by_id("site")["host_release"].words.get(first.host.release, {}).get(language, "")
     has_recovery_site = any(site.role == "dr" for site in blueprint.sites.values())
-    # beside a site that is copied, one that is not is a branch
-    senders = blueprint.sending_sites
-    is_branch = role == "main" and bool(senders) and name not in senders
+    is_branch = role == "main" and name != main_site
     roles = texts(f"role.{role}", language) if has_recovery_site and not is_branch else ()
     roles = tuple(label for label in roles if label.casefold() != name.casefold())
     spaces = [assessment.capacities[cluster.name].space for cluster in own]

@@ -79,6 +79,9 @@ class Verdicts:
                 *(text(key, self._language, count=count, what=what) for what in whats),
                 *self._counted(same),
             )
+        elif row.status in MISSED and row.workload and spared:
+            required = () if cause_of(row, self._language) else self.required(row)
+            return Verdict(row.status, self.naming(same, achieved), required)
         bare = len(achieved) * (with_event and row.measure in TIMED)
         if bare:
             key = f"verdict.{event_key(row)}"
@@ -113,12 +116,7 @@ class Verdicts:
         row, language = telling[0], self._language
         achieved = self._achieved(row)
         if not bounds(row, rows):
-            forms = (achieved[0], *achieved[-1:])
-            achieved = tuple(
-                text("verdict.whose", language, name=name, what=form)
-                for name in self.whose(telling)
-                for form in forms
-            )
+            achieved = self.naming(telling, achieved)
         elif row.achieved and longest(row) < inf:
             none = text("data-lost.none", language)
             achieved += (time_text(longest(row), language) if longest(row) else none,)
@@ -135,6 +133,14 @@ class Verdicts:
         first = min(limits, key=rank, default=None)
         figures = first and (first.status, longest(first), first.required)
         return [row for row in limits if (row.status, longest(row), row.required) == figures]
+
+    def naming(self, rows: Sequence[Row], achieved: Texts) -> Texts:
+        """What some rows achieve with whose they are, for a band that holds others too."""
+        return tuple(
+            text("verdict.whose", self._language, name=name, what=form)
+            for name in self.whose(rows)
+            for form in dict.fromkeys((achieved[0], achieved[-1]))
+        )
 
     def whose(self, rows: Sequence[Row]) -> Texts:
         """The systems of some rows, and their machines counted for where no name fits."""

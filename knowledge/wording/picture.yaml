@@ -84,12 +84,14 @@ exception.elsewhere: {en: "{claim}; {count} more at other sites unusable", ja: "
 exception.down: {en: "{claim}; {count} stay down", ja: "{claim}。{count} 台は停止"}
 exception.down.one: {en: "{claim}; 1 stays down", ja: "{claim}。1 台は停止"}
 stamp.met: {en: Example placement, ja: 配置は例示}
-stamp.worst-case: {en: Worst-case placement, ja: 配置は最悪の場合}
+stamp.worst-case: {en: Worst case for each system, ja: システムごとに最悪の配置}
 stamp.unknown: {en: "To confirm: {what}", ja: "未確認: {what}"}
 stamp.mirror: {en: mirror support, ja: ミラーのサポート}
 stamp.recovery: {en: some recoveries, ja: 一部の復旧}
 stamp.support: {en: support, ja: サポート}
 stamp.at-risk: {en: Requirements at risk, ja: 要件未達のおそれ}
+stamp.at-risk.other: {en: Other requirements at risk, ja: ほかの要件に未達のおそれ}
+stamp.not-met.other: {en: Other requirements not met, ja: ほかの要件に未達あり}
 stamp.at-risk.mirror: {en: "At risk; to confirm: mirror support", ja: "未達のおそれ、未確認: ミラーのサポート"}
 stamp.not-met.mirror: {en: "Not met; to confirm: mirror support", ja: "要件未達、未確認: ミラーのサポート"}
 stamp.not-met: {en: Requirements not met, ja: 要件未達}
@@ -209,6 +211,8 @@ witness.site.2: {en: Witness, ja: クォーラム監視}
 witness.third-place: {en: "Third place: file share witness", ja: "第 3 の拠点: ファイル共有監視"}
 witness.third-place.2: {en: "Third place: witness", ja: "第 3 の拠点: クォーラム監視"}
 witness.azure: {en: "Azure: cloud witness", ja: "Azure: クラウド監視"}
+witness.alternate: {en: Alternate witness, ja: 代替のクォーラム監視}
+witness.alternate.2: {en: Alt. witness, ja: 代替の監視}
 witness.hosts: {en: witness machine, ja: クォーラム監視用の仮想マシン}
 place.azure: {en: "Azure Site Recovery", ja: "Azure Site Recovery"}
 place.azure.name: {en: "Azure", ja: "Azure"}
@@ -417,8 +421,8 @@ verdict.some: {en: "{count} {what}", ja: "{count} 台が{what}"}
 verdict.some.at-risk: {en: "{what} for {count}", ja: "{count} 台が{what}"}
 verdict.support.at-risk: {en: "support in doubt", ja: "サポート要確認"}
 verdict.configuration: {en: "check configuration", ja: "構成に問題"}
-cause.no-room: {en: "no room to restart", ja: "再起動の空きなし"}
-cause.no-room.2: {en: "no room", ja: "空きなし"}
+cause.no-room: {en: "no room to restart all", ja: "全台を再起動する空きなし"}
+cause.no-room.2: {en: "short of room", ja: "空き不足"}
 cause.no-room-at-target: {en: "no room for the copies", ja: "切り替え先の空きなし"}
 cause.no-room-at-target.2: {en: "no room", ja: "空きなし"}
 cause.member-is-shut-down: {en: "must be shut down", ja: "停止が必要"}
@@ -555,4 +559,5 @@ votes.yes: {en: "keeps quorum: {left} of {before} votes", ja: "クォーラム�
 votes.yes.2: {en: "{left} of {before} votes", ja: "{before} 票中 {left} 票"}
 votes.no: {en: "loses quorum: {left} of {before} votes", ja: "クォーラム喪失 ({before} 票中 {left} 票)"}
 votes.no.2: {en: loses quorum, ja: クォーラム喪失}
+votes.of: {en: "{name} {votes}", ja: "{name}が{votes}"}
 votes.depends: {en: may lose quorum, ja: クォーラム喪失のおそれ}

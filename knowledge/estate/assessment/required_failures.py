@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 
 from knowledge.estate.assessment.evaluate import Assessment
-from knowledge.estate.assessment.model import Row
+from knowledge.estate.assessment.model import Row, worst
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.capacity.failures import EVENTS, Failure, gravest
 
@@ -23,17 +23,19 @@ def is_about(row: Row, failure: Failure) -> bool:
 
 
 def required_failures(assessment: Assessment) -> tuple[Failure, ...]:
-    """Each failure that has a requirement, once for a site: one of each event, then the others."""
+    """Each failure that has a requirement, once for a site: the worst of each event come first."""
     rows: dict[str, list[Row]] = {}
     for row in assessment.rows:
         rows.setdefault(row.workload, []).append(row)
-    required: dict[tuple[str, str], Failure] = {}
-    for failure in sorted(
-        (*assessment.failures, *assessment.maintenance), key=lambda failure: -failure.harm
-    ):
+    asked: list[tuple[int, Failure]] = []
+    for failure in (*assessment.failures, *assessment.maintenance):
         names = (name for fate in failure.fates for name in fate.workloads)
-        if any(is_about(row, failure) for name in names for row in rows.get(name, ())):
-            required.setdefault((failure.site, failure.id), failure)
+        own = (row for name in names for row in rows.get(name, ()) if is_about(row, failure))
+        if statuses := {row.status for row in own}:
+            asked.append((worst(statuses).rank, failure))
+    required: dict[tuple[str, str], Failure] = {}
+    for _, failure in sorted(asked, key=lambda pair: (pair[0], -pair[1].harm)):
+        required.setdefault((failure.site, failure.id), failure)
     seen, ranked = Counter[Event](), []
     for failure in required.values():
         event = EVENTS[failure.id]
