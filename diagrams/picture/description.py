@@ -14,7 +14,7 @@ from diagrams.picture.picture import Picture
 from diagrams.picture.rows import Band
 from diagrams.picture.words import text, texts
 from facts.visible_text import visible
-from knowledge.estate.blueprint.parts import PartKind
+from knowledge.estate.blueprint.parts import ALTERNATE, PartKind
 from knowledge.estate.capacity.failures import Failure
 from knowledge.text.catalogue import phrase
 
@@ -181,6 +181,8 @@ def _site(words: Describer, site: Site, incident: Incident | None) -> str:
     details += [text("place.off-site", words.language)] * bool(site.outside(PartKind.BACKUP))
     if any(part.kind is PartKind.USB_SERVER for part in site.equipment):
         details.append(text("usb-server", words.language))
+    if any(part.of == ALTERNATE for part in site.parts(PartKind.WITNESS)):
+        details.append(text("witness.alternate", words.language))
     if site.stretched:
         details += [
             words.text("description.buildings"),

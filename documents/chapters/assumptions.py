@@ -64,7 +64,7 @@ def section(context: Context) -> Iterator[str]:
     if rows:
         head = context.columns("assumption", "changes", area="limits")
         yield from context.table(context.text("rationale.section.assumptions"), head, rows)
-    yield from stated.paragraph(context)
+    yield from stated.table(context)
 
 
 def _statements(context: Context, assumed: Sequence[_Assumed]) -> Iterator[str]:
@@ -84,6 +84,8 @@ def _recorded(context: Context) -> Iterator[_Assumed]:
             for key, answer in context.answers_of(entity, names[0]).items():
                 if key == "witness.share" and not context.has_witness_share(names[0]):
                     continue
+                if key == "survive.host" and "tolerated.outage" in context.given(entity, names[0]):
+                    continue  # a stated limit on the outage says so already
                 proposed = is_proposed(context.advice, entity, names[0], key)
                 if key in _OBJECTIVES:
                     counts = proposed or answer.status == ASSUMED

@@ -15,7 +15,7 @@ from facts.left_out import STILL_RUNNING
 from facts.question_bank import by_id
 from facts.releases import WINDOWS_SERVER
 from knowledge.estate.assessment.denials import is_denied
-from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.assessment.of_advice import leaving
 from knowledge.estate.assessment.risks import MAX_NAMED, Risk
 from knowledge.estate.blueprint.model import AnswerKey, Event
@@ -25,7 +25,7 @@ from knowledge.search.proposals.regrouping import TWO_SITES
 from knowledge.search.proposals.variants import variants_of
 from knowledge.tables.risk_consequences import Consequence
 from knowledge.tables.windows_releases import span_of, state_on
-from knowledge.text.catalogue import first_phrase
+from knowledge.text.catalogue import catalogue, first_phrase
 from knowledge.text.estate.assessment import (
     TIMES,
     cure_groups,
@@ -44,6 +44,8 @@ from knowledge.text.sentences import capitalised, taken_apart
 _FINDINGS = {"guest-support-ended": "guest-out-of-support"}
 """The finding that reports the same as a row's reason, where their names differ."""
 _OF_VENDORS = (Consequence.COST, Consequence.SUPPORT)
+_GRAVE = (Consequence.DATA_LOSS, Consequence.OUTAGE, *_OF_VENDORS, Consequence.SECURITY)
+_MAX_MACHINES = 4
 _CLOSEST = "best-reachable"
 _BASIC_GROUP = "basic-group"
 
@@ -114,7 +116,8 @@ def _missed(context: Context) -> Iterator[Decision]:
     for misses in grouped((_matter(miss.rows), miss) for miss in _by_cure(context)).values():
         rows = [row for miss in misses for row in miss.rows]
         findings = frozenset(_FINDINGS.get(row.reason, row.reason) for row in rows)
-        section = "risks" if findings & risks else "failures" if rows[0].workload else "capacity"
+        section = "scope" if rows[0].measure is Measure.SUPPORT else "failures"
+        section = "risks" if findings & risks else section if rows[0].workload else "capacity"
         yield Decision(_miss(context, rows), _cures(context, misses), section, findings)
 
 
@@ -206,6 +209,10 @@ def _unanswered(context: Context) -> Iterator[Decision]:
         )
         text = context.of(text, context.whom(names, entity) if any(names) else "")
         if question == "product_release":
+            workloads = (context.blueprint.workloads[name] for name in names)
+            products = context.names(kind_name([own], context.language) for own in workloads)
+            whom = _few_or_counted(context, [*dict.fromkeys(names)])
+            text = context.text("front_page.open.which-release", product=products, whom=whom)
             advice = context.text("front_page.open.release")
             yield Decision(text, advice, "risks", frozenset({"product-out-of-support"}))
         else:
@@ -249,7 +256,8 @@ def _provisions(context: Context) -> Iterator[Decision]:
             yield Decision(*_worded(context, _BASIC_GROUP), "methods")
         if what := context.series(conditions(variant, language, ("witness", _BASIC_GROUP))):
             question = context.text("front_page.provide", what=escape(what))
-            yield Decision(question, context.text("front_page.provide.advice"), "variants")
+            section = "variants" if variant.condition else "unchecked"
+            yield Decision(question, context.text("front_page.provide.advice"), section)
 
 
 def _support_ending(context: Context) -> Iterator[Decision]:
@@ -259,11 +267,17 @@ def _support_ending(context: Context) -> Iterator[Decision]:
         if state_on(span := span_of(system), context.advice.as_of) == "ending":
             question = context.text(
                 "front_page.ending",
-                whom=context.whom(systems[system]),
+                whom=_few_or_counted(context, systems[system]),
                 system=release_words(system, context.language),
                 date=date_words(span.extended, context.language),
             )
             yield Decision(question, context.text("front_page.ending.advice"), "scope")
+
+
+def _few_or_counted(context: Context, names: Sequence[str]) -> str:
+    """For a sentence that says already what the machines have in common."""
+    count = context.count(names)
+    return context.vms(count) if count > _MAX_MACHINES else context.whom(names)
 
 
 def _site_loss(context: Context) -> Iterator[Decision]:
@@ -278,7 +292,7 @@ def _site_loss(context: Context) -> Iterator[Decision]:
 def _risks(context: Context, settled: set[str]) -> Iterator[Decision]:
     """The gravest; licences and support of the same machines are one matter."""
     gravest = risk_texts.shown(context)[:MAX_NAMED]
-    risks = (risk for risk in gravest if risk.findings[0].id not in settled)
+    risks = (risk for risk in gravest if risk.findings[0].id not in settled and _is_a_choice(risk))
     matters = grouped(
         (
             (
@@ -291,13 +305,21 @@ def _risks(context: Context, settled: set[str]) -> Iterator[Decision]:
     )
     for (whom, _), alike in matters.items():
         what = context.series(risk_texts.title(context, risk) for risk in alike)
-        own = ["front_page.risks"] if alike[1:] else [f"front_page.risk.{alike[0].findings[0].id}"]
         values = {"what": what, "whom": whom, "product": _products(context, alike[0])}
-        question = first_phrase([*own, "front_page.risk"], context.language, **values)
+        keys = [f"front_page.risk.{risk.findings[0].id}" for risk in alike]
+        if not all(key in catalogue() for key in keys):
+            keys = ["front_page.risks" if alike[1:] else "front_page.risk"]
+        questions = [context.text(key, **values) for key in keys]
+        question = (context.join if context.has_captions else context.sentences)(questions)
         remedies = dict.fromkeys(risk_texts.texts(context, risk).remedy for risk in alike)
         remedy = context.sentences(remedies) or context.text("front_page.risk.read")
         advice = context.sentences([*_ends_of_support(context, alike), remedy])
         yield Decision(question, advice, "risks", frozenset(risk.findings[0].id for risk in alike))
+
+
+def _is_a_choice(risk: Risk) -> bool:
+    """A lesser risk is for the engineers, unless a question has been written for it."""
+    return risk.consequence in _GRAVE or f"front_page.risk.{risk.findings[0].id}" in catalogue()
 
 
 def _ends_of_support(context: Context, risks: Sequence[Risk]) -> Iterator[str]:

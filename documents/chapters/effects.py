@@ -73,6 +73,11 @@ def section(context: Context) -> Iterator[str]:
     presumed = dict.fromkeys(
         text for own in failures for text in assumed_texts(own, context.language)
     )
+    paths = context.text("drill.assumed.adapters-on-two-switches")
+    if any(cluster.hosts == 1 for cluster in context.blueprint.clusters.values()):
+        presumed = {
+            context.text("effects.switches.some") if it == paths else it: None for it in presumed
+        }
     if presumed:
         yield context.text(
             "effects.presumed",
@@ -110,7 +115,7 @@ def _words(context: Context, effect: _Effect, outage: Span | None) -> str:
     if outage and outage[0] < inf and outage != (0, inf):
         key = "effects.time" if outage[1] < inf else "effects.time.open"
         words = context.text(key, what=words, span=span_text(outage, context.language))
-    return context.of(words, context.series(effect.remarks))
+    return context.of(words, context.series(effect.remarks)).strip()
 
 
 def _of_platform(context: Context) -> dict[str, _Outcomes]:

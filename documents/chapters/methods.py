@@ -52,6 +52,7 @@ from knowledge.text.sentences import capitalised
 MAX_TABLES, MAX_CASES = 3, 2
 MANY_WORKLOADS, MANY_SITES = 100, 10
 """Each case of a table costs an assessment for each row, so a larger design gets only one."""
+_MAX_NAMED = 4
 _DATABASES = ("sql-server", "exchange", "oracle-database")
 _NAMED_BY_THE_LABEL = ("sql-availability-group", "sql-failover-cluster-instance", "exchange-dag")
 _WRITE_ORDER, _ALWAYS_ORDERED = "sql-write-order-flag", "sql-write-order-always-on"
@@ -173,9 +174,11 @@ def _table(context: Context, cases: Sequence[_Case], event: Event) -> Iterator[s
     first, names = cases[0].table, [name for case in cases for name in case.names]
     product = escape(kind_name([first.workload], context.language))
     title = whom = context.whom(names)
-    is_named = product.split()[0] in whom  # "ERP DB (Oracle 19c)"
+    is_named = product.split()[0].casefold() in whom.casefold()  # "ERP DB (Oracle 19c)"
     if first.workload.product != "other" and not is_named:
         title = context.of(whom, product)
+        if (count := context.count(names)) > _MAX_NAMED:
+            title = context.text("machine_sets.product", name=product, vms=context.vms(count))
     limits = limits_text(context, first.workload, event)
     yield context.introduce(f"why_design.methods.{event}", whom=title, limits=limits)
     tried = [
@@ -249,7 +252,12 @@ def _row(context: Context, tried: Sequence[tuple[Method, _Case]]) -> list[str]:
                     context.text("why_design.clauses", one=only, other=reason) if reason else only
                 )
             continue
-        if other.support.level is not best.support.level:
+        levels = best.support.level, other.support.level
+        if levels == (SupportLevel.SUPPORTED, SupportLevel.CONDITIONAL):
+            support[0] = _support(
+                context, other, case.table.workload
+            )  # its conditions hold for all
+        elif levels[0] is not levels[1]:
             support.append(
                 context.text(
                     "why_design.for", whom=whom, text=_support(context, other, case.table.workload)

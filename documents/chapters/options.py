@@ -37,7 +37,8 @@ MAIN = tuple(
 )
 """Decisions whose alternatives the customer's appendix lists."""
 _IDLE = Verdict.NOT_APPLICABLE
-_REQUIRED = ("survive_", "needs_")
+_EVIDENT = ("survive_", "needs_", "controller_at_another_site")
+"""Facts that only say what has to be survived, or that hold only without what is built."""
 _TONES: Mapping[str, Tone] = {
     **dict.fromkeys(("chosen", "recommended"), "good"),
     **dict.fromkeys(("chosen-despite", "discouraged", "at-risk", "open"), "caution"),
@@ -247,8 +248,7 @@ def objection(context: Context, reason: Reason) -> str:
     elif facts and reason.slots["level"] == _IDLE:
         parts = [facts]
     elif reason.slots["level"] == Verdict.INSUFFICIENT and reason.slots.get("misses"):
-        # that the failure has to be survived is what the sentence says anyway
-        others = tuple(fact for fact in reason.facts if not fact.field.startswith(_REQUIRED))
+        others = tuple(fact for fact in reason.facts if not fact.field.startswith(_EVIDENT))
         missed = _written(context, f"misses.{reason.slots['misses']}")
         parts = [_facts(context, replace(reason, facts=others)), missed]
     else:

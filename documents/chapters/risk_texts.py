@@ -18,7 +18,7 @@ from knowledge.text.estate.risks import is_certain, risk_title
 from knowledge.text.explanation import noted_texts
 from knowledge.text.sentences import taken_apart
 
-_COMMAND = re.compile(r" ?\([^()`]*(?:`[^`]*`[^()`]*)+\)")
+_COMMAND = re.compile(r" ?\([^()`]*(?:`[^`]*`[^()`]*)+\)(?: (?=[ぁ-ん]))?")
 _OF_THE_MOVE = (
     "converted-machines-lack-their-vlan",
     "conversion-is-a-preview",

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
+from documents.chapters import division
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import Tone, escape, status
@@ -19,7 +20,13 @@ from knowledge.estate.blueprint.model import UNLISTED, Machine, Role, Workload
 from knowledge.estate.planning.scope import is_desktop_estate, scope_of
 from knowledge.guidance import guidance
 from knowledge.tables.windows_releases import span_of, state_on
-from knowledge.text.estate.machine_sets import systems_text, tier_name, twin_families, urgency
+from knowledge.text.estate.machine_sets import (
+    enumeration,
+    systems_text,
+    tier_name,
+    twin_families,
+    urgency,
+)
 from knowledge.text.estate.systems import kind_name, listed_machine, system_of
 from knowledge.text.releases import date_words
 from knowledge.text.sentences import before_stop
@@ -38,10 +45,7 @@ def paragraph(context: Context) -> str:
     key += ".one" if covered == 1 and not scope.staying else ""
     texts = [context.text(f"scope.{key}", found=f"{covered + scope.staying:,}", n=f"{covered:,}")]
     for staying, entries in _left_out(context).items():
-        reasons, count = _reasons(context, entries), f"{len(entries):,}"
-        key = f"scope.{'stay' if staying else 'ignored'}{'' if entries[1:] else '.one'}"
-        name = escape(entries[0].machine.name)
-        texts.append(context.text(key, n=count, reasons=reasons, name=name))
+        texts.append((_stay if staying else _ignored)(context, entries))
     if added := _added(context):
         texts.append(context.text("scope.added", vms=context.vms(len(added))))
     texts[-1] = context.see(texts[-1], "scope")
@@ -68,15 +72,18 @@ def _additions(context: Context) -> str:
     parts = []
     for machines in groups if len(groups) <= _MAX_NAMED else [added]:
         sites = {context.blueprint.clusters[vm.cluster].site for vm in machines}
+        key = "at" if context.sites[1:] else "for"
+        if set(machines) <= set(context.blueprint.added_controllers):
+            key = "controllers" if machines[1:] else "controller"
         parts.append(
             context.text(
-                "scope.added.at" if context.sites[1:] else "scope.added.for",
+                f"scope.added.{key}",
                 vms=context.vms(len(machines)),
                 whom=context.whom([vm.workload for vm in machines]),
                 sites=context.whom([site for site in context.sites if site in sites], "site"),
             )
         )
-    return context.text("scope.added.names", what=context.series(parts))
+    return context.text("scope.added.names", what=enumeration(parts, context.language))
 
 
 def _left_out(context: Context) -> dict[bool, list[LeftOut]]:
@@ -86,12 +93,22 @@ def _left_out(context: Context) -> dict[bool, list[LeftOut]]:
     return grouped((entry.reason in STILL_RUNNING, entry) for entry in entries)
 
 
-def _reasons(context: Context, entries: Sequence[LeftOut]) -> str:
+def _stay(context: Context, entries: Sequence[LeftOut]) -> str:
     counts = Counter(entry.reason for entry in entries)
-    return context.join(
-        context.of(context.label(f"inventory.reason.{reason}"), f"{count:,}" * (len(counts) > 1))
+    reasons = (
+        context.of(context.text(f"scope.because.{reason}"), context.vms(count) * (len(counts) > 1))
         for reason, count in counts.items()
     )
+    key = "scope.stay" if entries[1:] else "scope.stay.one"
+    return context.text(key, n=f"{len(entries):,}", reasons=enumeration(reasons, context.language))
+
+
+def _ignored(context: Context, entries: Sequence[LeftOut]) -> str:
+    kinds = (
+        context.text(f"scope.kind.{reason}{'.one' * (count == 1)}", n=f"{count:,}")
+        for reason, count in Counter(entry.reason for entry in entries).items()
+    )
+    return context.text("scope.ignored", what=enumeration(kinds, context.language))
 
 
 def section(context: Context) -> Iterator[str]:
@@ -112,6 +129,7 @@ def section(context: Context) -> Iterator[str]:
     rows = list(_operating_systems(context))
     if not by_systems or any(noteworthy for noteworthy, _ in rows):
         yield from _support_table(context, [row for _, row in rows])
+    yield from division.table(context)
     off = sum(bool(vm.power) for vm in listed)
     switched_off = context.text("scope.switched-off", vms=context.vms(off)) if off else ""
     yield context.sentences([switched_off, _additions(context), _staying(context)])
@@ -153,7 +171,8 @@ def _by_site(context: Context) -> str:
         )
         for count, names in alike.items()
     )
-    return context.text("scope.by-site", what=context.series(parts)) if len(sites) > 1 else ""
+    what = enumeration(parts, context.language)
+    return context.text("scope.by-site", what=what) if len(sites) > 1 else ""
 
 
 def _shape(workloads: Sequence[Workload]) -> tuple[tuple[str, int], ...]:

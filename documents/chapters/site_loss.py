@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from documents.chapters import options, protection
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Workload
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Role, Workload
 from knowledge.guidance import figure, guidance
 from knowledge.search.proposals.method_rows import support_for
 from knowledge.tables.method_support import SupportLevel
@@ -76,12 +76,19 @@ def _remarks(context: Context, workload: Workload) -> Iterator[str]:
 def _kinds(context: Context, workload: Workload) -> Iterator[str]:
     """What is left of a workload when its site is lost."""
     copy, clusters = workload.copy, context.blueprint.clusters
+    is_local = not (copy and copy.remote)
+    if (
+        clusters[workload.cluster].stretched
+        and is_local
+        and workload.machines_as(Role.MEMBER, Role.STANDBY)[1:]
+    ):
+        yield from ["both-places"] * (workload.guest_layer not in ("", "nothing"))
     if protection.is_backed_by_peers(context, workload):
         yield "peers"
     elif protection.spans_locations(context, workload):
         yield "stretched-cluster"
     elif copy and (clusters[copy.target].site != workload.site or clusters[copy.source].stretched):
-        yield copy.kind
+        yield from [copy.kind] * (copy.kind != "application" or not is_local)
     elif not workload.offsite:
         yield "same-site" if copy else "nothing"
     if workload.offsite:

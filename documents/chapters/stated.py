@@ -29,21 +29,25 @@ _COPYING = ("replica_mbps", "second_copy.changed_gb")
 _TOPICS = {decision.wish: topic for topic, decision in DECISIONS.items()}
 
 
-def paragraph(context: Context) -> Iterator[str]:
+def table(context: Context) -> Iterator[str]:
     """Each answer once, with all who share it."""
     subjects = grouped(
-        ((entity, _text(context, answer)), name)
+        ((entity, *_cells(context, answer)), name)
         for entity, name in _owners(context)
         for answer in context.answers_of(entity, name).values()
         if _is_in_force(answer) and not _is_shown(context, name, answer)
     )
     general = ("design",) if context.sites[1:] else ("design", "site")
-    texts = [
-        text if entity in general else context.of(text, context.whom(names, entity))
-        for (entity, text), names in subjects.items()
+    rows = [
+        [*cells, "–" if entity in general else context.whom(names, entity, start=True)]
+        for (entity, *cells), names in subjects.items()
     ]
-    if texts:
-        yield context.text("limits.stated", what=context.series(texts))
+    if rows:
+        width = 2 + any(entity not in general for entity, _, _ in subjects)
+        head = context.columns("item", "stated", "whom", area="limits")[:width]
+        yield context.introduce("limits.stated")
+        title = context.text("limits.stated.title")
+        yield from context.table(title, head, (row[:width] for row in rows))
 
 
 def _owners(context: Context) -> Iterator[tuple[str, str]]:
@@ -87,6 +91,5 @@ def _is_shown(context: Context, name: str, answer: Answer) -> bool:
     return not {key, family}.isdisjoint((*_DESCRIPTIVE, *_ALWAYS_SHOWN))
 
 
-def _text(context: Context, answer: Answer) -> str:
-    value = context.answer(answer.question, answer.value)
-    return context.text("rationale.decided", what=context.question(answer.question), option=value)
+def _cells(context: Context, answer: Answer) -> tuple[str, str]:
+    return context.question(answer.question), context.answer(answer.question, answer.value)

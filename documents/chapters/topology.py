@@ -14,7 +14,7 @@ from diagrams.picture.words import text
 from facts.visible_text import excerpt, visible
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.blueprint.model import Blueprint, Role, Storage
-from knowledge.estate.blueprint.parts import BUILDINGS, Area, Part, PartKind, Place
+from knowledge.estate.blueprint.parts import ALTERNATE, BUILDINGS, Area, Part, PartKind, Place
 from knowledge.text.estate.places import building_names
 from knowledge.text.explanation import duration_text
 
@@ -155,6 +155,11 @@ class _Detailed(_Chart):
             self.nodes.append(f"{node}u{building}([{label}])")
             users_of_it = guests or [next(iter(hosts.values()))]
             self.edges += [f"{user} --- {node}u{building}" for user in users_of_it]
+        elif part.of == ALTERNATE:
+            shape = f"{node}a([{_label(text('witness.alternate', words.language))}])"
+            if shape not in self.nodes:
+                self.nodes.append(shape)
+                self.edges.append(f"{next(iter(hosts.values()))} -.- {node}a")
         elif part.kind is PartKind.ARRAY:
             array = _array_node(node, part.of, building)
             users = [cluster for cluster in site.clusters if cluster.name in part.clusters]

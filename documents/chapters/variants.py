@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from math import inf
 
@@ -58,10 +59,11 @@ def section(context: Context) -> Iterator[str]:
         ]
     )
     verdicts = [_chosen(context, chosen, others), *(_rival(context, chosen, v) for v in others)]
+    is_mixed = len({edition for variant in variants for edition in _licences(variant)}) > 1
     rows = [
         [
             escape(name_of(variant, context.language)),
-            *_quantities(variant),
+            *_quantities(variant, with_editions=is_mixed),
             context.series(figures[event][place] for event in events) or "–",
             verdicts[place],
         ]
@@ -80,11 +82,20 @@ def section(context: Context) -> Iterator[str]:
         yield escape(basis) if chosen.design.prices else context.text("why_design.variants.costs")
 
 
-def _quantities(variant: Variant) -> Iterator[str]:
-    assessment = assessment_of(variant.advice)
-    hosts = sum(cluster.hosts or 0 for cluster in assessment.blueprint.clusters.values())
-    cores = sum(item.count for item in assessment.order if item.kind is Kind.WINDOWS_LICENCE)
-    return (f"{count:,}" if count else "–" for count in (hosts, cores))
+def _licences(variant: Variant) -> Counter[str]:
+    """The core licences of Windows Server by edition."""
+    cores = Counter[str]()
+    for item in assessment_of(variant.advice).order:
+        cores[item.of.title()] += item.count * (item.kind is Kind.WINDOWS_LICENCE)
+    return +cores
+
+
+def _quantities(variant: Variant, *, with_editions: bool = False) -> tuple[str, str]:
+    clusters = assessment_of(variant.advice).blueprint.clusters.values()
+    hosts, cores = sum(cluster.hosts or 0 for cluster in clusters), _licences(variant)
+    figures = [f"{count:,} {edition}" for edition, count in sorted(cores.items())]
+    licences = " + ".join(figures) if with_editions else f"{cores.total():,}"
+    return f"{hosts:,}" if hosts else "–", licences if cores else "–"
 
 
 def _outage(context: Context, row: Row | None) -> str:

@@ -21,6 +21,7 @@ from knowledge.estate.planning.leaving_vsphere import (
     Leaving,
 )
 from knowledge.guidance import guidance
+from knowledge.text.estate.machine_sets import enumeration
 from knowledge.text.estate.systems import is_named, kind_name, system_name
 from knowledge.text.sentences import capitalised
 
@@ -108,10 +109,16 @@ def _site(context: Context, site: Leaving) -> Iterator[str]:
             yield context.text("leaving.waves.borrowed", hosts=plan.borrowed)
         if site.left_out:
             yield context.text("leaving.left-out", names=context.whom(site.left_out))
-    elif site.stated or site.hosts:
-        yield context.text("leaving.no-plan" if site.stated else "leaving.not-stated")
+    elif site.stated:
+        yield context.text("leaving.no-plan")
+    elif site.hosts:
+        is_sized = all(own.host.memory_gb for own in context.blueprint.clusters_at(site.site))
+        has_old = "vsphere.host_memory" in context.given("site", site.site)
+        yield context.text("leaving.not-stated" + ".old-hosts" * (is_sized and not has_old))
     if site.clusters[1:]:
-        yield context.text("leaving.clusters", names=context.names(site.clusters))
+        yield context.text(
+            "leaving.clusters", names=escape(enumeration(site.clusters, context.language))
+        )
     if site.elsewhere:
         yield context.text("leaving.elsewhere", names=context.whom(site.elsewhere, "machine"))
 

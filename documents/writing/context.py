@@ -23,7 +23,7 @@ from knowledge.guidance import Guidance
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.dependents import DecisionDependencies
 from knowledge.reasoning.resolved_answers import Answers, answers_of
-from knowledge.text.catalogue import phrase
+from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.estate.assessment import reason_text, subjects_text
 from knowledge.text.estate.machine_sets import subjects_name, vm_count
 from knowledge.text.estate.places import cluster_name
@@ -361,10 +361,10 @@ class Context:
         return self.join(self.of(area, self.names(names)) for area, names in concerned.items())
 
     def question(self, question: Question) -> str:
-        """A question as a noun phrase."""
-        if question.id == "instances":  # a copy elsewhere may exceed the questionnaire's maximum
-            return self.text("rationale.proposed.instances")
-        return prose(question.label[self.language])
+        """A question as a noun phrase; some have another in documents than in the form."""
+        key = f"rationale.question.{question.id}"
+        keys = [f"{key}.campus"] * self.blueprint.is_campus + [key]
+        return first_phrase(keys, self.language) or prose(question.label[self.language])
 
     def answer(self, question: Question, value: Value) -> str:
         """An answer as a reader writes it."""

@@ -59,16 +59,16 @@ def is_proposed(advice: Advice, entity: str, name: str, question: str) -> bool:
 
 def with_proposals(advice: Advice, reason: Reason) -> Reason:
     """The reason with what this design proposes as a plain fact, rather than as an assumption."""
-    names = {reason.subject: reason.name}
-    if reason.subject == "workload":
-        names["site"] = str(advice.design.workload(reason.name).answers.get("site"))
     facts = tuple(
-        replace(fact, origin=GIVEN)
-        if is_proposed(advice, fact.entity, names.get(fact.entity, ""), fact.question)
-        else fact
+        replace(fact, origin=GIVEN) if _is_our_proposal(advice, fact) else fact
         for fact in reason.facts
     )
     return replace(reason, facts=facts)
+
+
+def _is_our_proposal(advice: Advice, fact: Fact) -> bool:
+    entity, _, name = fact.entity.partition(":")
+    return is_proposed(advice, entity, name, fact.question)
 
 
 def _is_telling(fact: Fact) -> bool:
@@ -123,4 +123,5 @@ def _is_assumed(advice: Advice, reason: Reason) -> bool:
     keys = (key for fact in reason.facts for key in fact.reference)
     premises = [advice.reasons[key] for key in keys if key in advice.reasons]
     grounds = [premise for premise in premises if _bars(premise)] or premises
-    return any(fact.origin == ASSUMED for ground in (reason, *grounds) for fact in ground.facts)
+    facts = (fact for ground in (reason, *grounds) for fact in ground.facts)
+    return any(fact.origin == ASSUMED and not _is_our_proposal(advice, fact) for fact in facts)

@@ -349,4 +349,6 @@ hint.isolation: {en: "Keep all that it needs at the site, also what its provider
 hint.site-loss: {en: "Provide a second site with room for a copy of the system and of all that it depends on.", ja: 別のサイトを用意し、このシステムと依存先の複製を置ける容量を確保する。}
 hint.other: {en: "Provide redundancy and capacity for this case, or drop the requirement.", ja: この事象に備えた冗長構成と容量を用意するか、要件を見直す。}
 others: {en: "{count} other requirements are also missed or in doubt.", ja: "このほかに、未達または要確認の要件が {count} 件ある。"}
-others.one: {en: "One other requirement is also missed or in doubt.", ja: "このほかに、未達または要確認の要件が 1 件ある。"}
+others.outdated: {en: "Support has also ended for the operating system of {subject}.", ja: "また、{subject}はゲスト OS のサポートが終了している。"}
+others.release: {en: "The product release, and so its support, is not known for {subject}.", ja: "また、{subject}は、製品のバージョンがサポート対象かどうかを確認する必要がある。"}
+verdict.too-old: {en: "This design meets the availability requirements, but the hosts do not support the operating system of {subject}.", ja: "本設計は可用性の要件を満たすが、{subject}のゲスト OS はホストのサポート対象外である。"}

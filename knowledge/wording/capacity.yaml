@@ -14,7 +14,7 @@ needed-alone: {en: "{needed} GB needed", ja: "必要 {needed} GB"}
 at-site: {en: "memory at {site}: {fit}", ja: "{site}のメモリ: {fit}"}
 range: {en: "{least} to {most}", ja: "{least}～{most}"}
 at-risk: {en: "may find no host with enough memory: {names}", ja: "再起動先のホストが見つからない可能性: {names}"}
-together: {en: "two virtual machines may run on the same host: {names}", ja: "2 台が同じホストで稼働する可能性: {names}"}
+together: {en: "anti-affinity may have to give way if the hosts are filled unevenly: {names}", ja: "空きメモリの偏りによっては、アンチアフィニティを守れない可能性: {names}"}
 left-off: {en: "a member stays off until its host is back, and is not counted: {names}", ja: "ホストの復旧まで停止したままとなるメンバー (集計の対象外): {names}"}
 more: {en: "{names} and {n} more", ja: "{names}、ほか {n} 件"}
 would-do: {en: "add hosts of this size ({hosts}), or raise the memory for virtual machines on each host to {memory} GB", ja: "同じ容量のホストを {hosts} 台追加、または各ホストの仮想マシン用メモリを {memory} GB に増設"}

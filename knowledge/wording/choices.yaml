@@ -47,7 +47,7 @@ objection.two_way_mirror_is_for_two_servers: {en: "It would survive only one fai
 objection.standalone_hosts_leave_a_need_unmet: {en: "Some VMs here have to restart by themselves when their host fails, and that takes a cluster.", ja: "ホストの障害時に自動で再起動する必要のある仮想マシンがあり、それにはクラスターが必要である。"}
 objection.standalone_hosts_are_what_is_left_of_a_cluster: {en: "It lacks the cluster that moves the VMs of a failed host to another one automatically.", ja: "障害が起きたホストの仮想マシンを、別のホストへ自動で移す仕組みがない。"}
 objection.host_cluster_has_no_storage_that_it_could_share: {en: "These hosts have no shared storage that a cluster could use. Every host of a cluster has to reach the same storage.", ja: "このホストには、クラスターで使用できる共有ストレージがない。クラスターでは、全ホストが同じストレージに接続する必要がある。"}
-objection.replica_within_one_cluster_gains_nothing: {en: "The replica would be in the same cluster, which restarts the VMs there anyway.", ja: "複製先が同じクラスター内になり、クラスターによる再起動と役割が重複する。"}
+objection.replica_within_one_cluster_gains_nothing: {en: "No other site is named for these VMs, so the replica would be in the same cluster, which restarts them anyway.", ja: "複製先のサイトを指定していないため、同じクラスター内の複製になり、クラスターによる再起動と役割が重複する。"}
 objection.replica_has_no_frequency_that_loses_little_enough: {en: "Even its shortest interval is too long for the tolerated data loss. A failover can lose the changes of up to one interval.", ja: "最短の間隔でも、RPO に収まらない。フェールオーバーでは、最大で複製間隔 1 回分の変更が失われる。"}
 objection.two_nodes_need_a_witness: {en: "Without a witness, a cluster of two hosts may not survive the failure of one.", ja: "ホスト 2 台のクラスターは、クォーラム監視がないと、1 台の障害で停止することがある。"}
 objection.guest_cluster_on_one_host_is_for_tests: {en: "The site has only one host. In production, the nodes of a guest cluster belong on different hosts.", ja: "このサイトのホストは 1 台だけである。本番環境では、ゲスト クラスターのノードを別々のホストに配置する。"}
@@ -97,7 +97,7 @@ drawback.second_copy.array-replication: {en: It ties both sites to matching arra
 drawback.second_copy.log-shipping: {en: It covers the databases only and needs a manual switch to a second SQL Server., ja: この案では、複製の対象がデータベースに限られ、2 台目の SQL Server への切り替えも手動になる。}
 drawback.second_copy.log-shipping.application: {en: "It sends changes only when its jobs run, so more data can be lost.", ja: "この案では、ジョブの実行時にしか変更が転送されないため、失われるデータが多くなる。"}
 drawback.second_copy.dfs-replication: {en: "It covers the files only, with no bound on the delay.", ja: この案では、複製の対象がファイルに限られ、遅延の上限も決められない。}
-drawback.second_copy.application: {en: It needs a second server that runs and is maintained all the time., ja: この案では、2 台目のサーバーを常時稼働させて保守する必要がある。}
+drawback.second_copy.application: {en: "Its second server has to run, and be maintained, in the place of the copy.", ja: "この案では、複製先でもサーバーを常時稼働させて保守する必要がある。"}
 drawback.second_copy.stretched-cluster.application: {en: "The VM would first have to restart in the other location, while a second server is already running there.", ja: "この案では、もう一方の場所で仮想マシンが再起動するまで、サービスが停止する。"}
 drawback.second_copy.nothing: {en: "No copy would then exist outside these hosts.", ja: "この案では、現在のホストの外に複製が残らない。"}
 drawback.guest_layer.nothing: {en: "The service would stop whenever its only VM does.", ja: "この案では、1 台の仮想マシンが停止するだけでサービスも停止する。"}
@@ -116,3 +116,4 @@ merit.the_shortest_frequency_comes_closest_for_the_site: {en: "Less than 5 minut
 merit.replica_every_30_seconds_leaves_a_margin_for_the_host: {en: "A failover may lose two intervals, which at 5 minutes would exceed the limit.", ja: "フェールオーバーでは 2 回分の変更を失うことがあり、5 分間隔では許容値を超える。"}
 merit.the_shortest_frequency_comes_closest_for_the_host: {en: "Less than 5 minutes of data may be lost, and the shortest interval comes closest to that.", ja: "RPO が 5 分未満のため、最短の間隔とする。"}
 merit.four_copies_survive_a_room_and_a_host: {en: "Each location has two copies, so no data is lost with a location and one more host.", ja: "各場所に 2 つずつコピーを置くため、一方の場所とさらに 1 台のホストを失ってもデータは残る。"}
+objection.two_places_need_a_deciding_vote: {en: "The loss of one location could stop the cluster, because no vote from outside would be left.", ja: "外部の票がないため、一方の場所が停止するとクラスター全体が停止するおそれがある。"}

@@ -1,6 +1,6 @@
 # What each failure does. An effect is a bold word, and its `rest` follows directly.
-about: {en: "Not all failures {table} have a requirement.", ja: "障害ごとの動作を表 {table} に示す。要件の対象としていない障害も含む。"}
-about.sites: {en: "Each failure {table} hits the VMs' own site unless another is named. Not all have a requirement.", ja: "障害ごとの動作を表 {table} に示す。サイト名のない事象は、各仮想マシンが稼働するサイトでの障害である。要件の対象としていない障害も含む。"}
+about: {en: "The table {table} also shows failures that no requirement covers.", ja: "障害ごとの動作を表 {table} に示す。要件の対象としていない障害も含む。"}
+about.sites: {en: "The table {table} also shows failures that no requirement covers. Each hits the VMs' own site unless another is named.", ja: "障害ごとの動作を表 {table} に示す。サイト名のない事象は、各仮想マシンが稼働するサイトでの障害である。要件の対象としていない障害も含む。"}
 presumed: {en: "This presumes that {what}.", ja: "上表は、{what}を前提とする。"}
 next: {en: "{one}, that {other}", ja: "{one}、{other}"}
 and: {en: "{one}, and that {other}", ja: "{one}、{other}"}
@@ -41,3 +41,4 @@ undetected: {en: Not detected, ja: 手動復旧}
 undetected.rest: {en: "until an operator acts", ja: "自動では検知しないため、担当者が対応する"}
 down: {en: Down, ja: 停止}
 down.rest: {en: "until repaired or restored", ja: "修復、再構築、またはバックアップからの復元まで停止する"}
+switches.some: {en: each host is connected to two switches where a site has several hosts, ja: ホストが複数あるサイトでは各ホストの NIC を 2 台のスイッチに分けて接続すること}

@@ -24,8 +24,8 @@ when.host-loss: {en: "If a host fails, {what}.", ja: "ホストが故障した�
 when.site-loss: {en: "If a site is lost, {what}.", ja: "サイトが被災した場合、{what}。"}
 when.location-loss: {en: "If one of the two locations is lost, {what}.", ja: "2 か所の一方が被災した場合、{what}。"}
 such-as: {en: "{whom}, such as {systems}", ja: "{systems}など{whom}"}
-in-guests: {en: "Redundant servers are used: {what}.", ja: "{what}で保護する。"}
-in-guests.one: {en: "{method} for {whom}", ja: "{whom}は{method}"}
+in-guests: {en: "Redundant servers protect {what}.", ja: "{what}で保護する。"}
+in-guests.one: {en: "{whom} ({method})", ja: "{whom}は{method}"}
 others: {en: "the other {vms}", ja: "その他の{vms}"}
 recovery.and: {en: "{one}; {other}", ja: "{one}、{other}"}
 recovery.automatic: {en: "service resumes automatically for {whom}", ja: "{whom}は自動で復旧する"}
@@ -75,7 +75,7 @@ met-if: {en: Met with conditions, ja: 条件付き達成}
 
 buy: {en: "**To buy.** {text}", ja: "**調達品**　{text}"}
 buy.typical: {en: "For {whom}, the sizes equal the typical starting values; confirm them before ordering.", ja: "{whom}のサイズは目安の初期値と同じであり、発注前に確認する。"}
-buy.units: {en: "The stated {gb} GB of storage are {tb} TB as drive makers count.", ja: "提示された容量 {gb} GB (2 進) は、ドライブの表記 (10 進) では {tb} TB である。"}
+buy.units: {en: "The stated storage holds {gb} GB, which drive makers count as {tb} TB.", ja: "提示された容量 {gb} GB (2 進) は、ドライブの表記 (10 進) では {tb} TB である。"}
 buy.items: {en: "{what}.", ja: "{what}。"}
 
 decisions: {en: Decisions before ordering, ja: 発注前に判断を要する事項}
@@ -109,11 +109,11 @@ third-place: {en: "Where will the quorum witness stand?", ja: クォーラム監
 third-place.advice: {en: "Choose a third location that each of the other two reaches by its own line.", ja: 両方から別々の回線で届く、第 3 の拠点を選定する。}
 exists: {en: "Does this exist already: {what}?", ja: "{what}の有無"}
 exists.advice: {en: "Confirm it, or add it to the order.", ja: 確認し、なければ調達品に加える。}
-provide: {en: "Can this be provided: {what}?", ja: "設計の前提 ({what})"}
+provide: {en: "Can this be provided: {what}?", ja: "{what}の確認"}
 provide.advice: {en: "Confirm it; the design rests on it.", ja: 満たせることを発注前に確認する。}
 basic-group: {en: "May the databases of one SQL Server fail over one by one?", ja: SQL Server のデータベースを個別に切り替えることの可否}
 basic-group.advice: {en: "Standard allows one database in each availability group. If several must fail over together, license Enterprise.", ja: Standard では、可用性グループ 1 つにつきデータベースは 1 つに限られる。複数をまとめて切り替える場合は、Enterprise にする。}
-ending: {en: "What becomes of {whom} when support for {system} ends on {date}?", ja: "{date}にサポートが終了する{system} ({whom}) の扱い"}
+ending: {en: "Support for {system} ends on {date}. What becomes of these guests ({whom})?", ja: "{date}にサポートが終了する{system} ({whom}) の扱い"}
 ending.advice: {en: "Upgrade before then, or buy Extended Security Updates.", ja: それまでに更改するか、有償のセキュリティ更新プログラム (ESU) を購入する。}
 site-loss: {en: "Accept that losing a site stops all its VMs?", ja: サイトの被災による全停止の受容}
 site-loss.advice: {en: "If not, add a second site or an off-site copy to the design.", ja: 受容できない場合は、復旧サイトまたは遠隔地の複製を設計に加える。}
@@ -123,7 +123,6 @@ risk.small-pool: {en: "Buy a fourth host for {whom}?", ja: "{whom}への 4 台�
 risk.no-host-to-spare: {en: "Buy a further host, so that {whom} can restart a lost node?", ja: "{whom}のノードを再起動するための、ホストの追加"}
 risk.recovery-site-of-one-host: {en: "Is one host enough to run {whom} after a disaster?", ja: "被災後に{whom}をホスト 1 台で稼働させることの可否"}
 risk.device-must-sign: {en: "Does the witness share for {whom} support SMB signing?", ja: "{whom}のクォーラム監視用の共有の、SMB 署名への対応"}
-risk.two-nodes-shut-down: {en: "Is the update for two-node clusters planned for {whom}?", ja: "{whom}への、2 ノード クラスター向け更新プログラムの適用"}
 risk.all-controllers-inside: {en: "May every domain controller run on the cluster?", ja: すべてのドメイン コントローラーをクラスター上に置くことの可否}
 risk.replication-in-the-clear: {en: "May the copies of {whom} cross the line unencrypted?", ja: "{whom}の複製を暗号化せずに送ることの可否"}
 risk.replica-like-asynchronous-mirroring: {en: "May {whom} lose committed transactions in a failover?", ja: "{whom}で、切り替え時にコミット済みのトランザクションを失うことの可否"}
@@ -131,3 +130,12 @@ risk.product-on-paid-updates: {en: "Buy Extended Security Updates for {product} 
 risk.read: {en: "Weigh it before signing.", ja: 内容を確認し、受容するかを判断する。}
 move: {en: "Accept an outage of each VM for the move?", ja: 移行に伴う各仮想マシンの停止}
 move.advice: {en: "Yes; agree the outage windows with the owners.", ja: 停止できる時間帯を、システムの所管部署と合意する。}
+open.which-release: {en: "Which releases of {product} are in use ({whom})?", ja: "{product} ({whom}) のバージョンの確認"}
+risk.one-place-of-two: {en: "Accept that a disaster at both locations stops everything?", ja: 2 か所の同時被災への備え}
+risk.oracle-licences-across-hosts: {en: "Which hosts have to be licensed for Oracle ({whom})?", ja: "Oracle ({whom}) のライセンスの対象範囲"}
+risk.vendor-decides-on-support: {en: "Does the vendor support {whom} on this platform?", ja: "{whom}に対するベンダーのサポートの可否"}
+risk.nothing-is-backed-up: {en: "How will the VMs be backed up ({whom})?", ja: "バックアップの方法 ({whom})"}
+risk.single-domain-controller: {en: "Add a second domain controller?", ja: 2 台目のドメイン コントローラーの追加}
+risk.product-out-of-support: {en: "Accept {product} without security updates ({whom})?", ja: "サポートが終了した{product} ({whom}) の扱い"}
+risk.product-near-end-of-support: {en: "When will {product} be upgraded ({whom})?", ja: "サポートの終了が近い{product} ({whom}) の更改時期"}
+risk.guest-on-paid-updates: {en: "Buy Extended Security Updates for {whom}?", ja: "{whom}の有償セキュリティ更新プログラム (ESU) の購入"}

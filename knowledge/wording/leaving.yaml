@@ -57,4 +57,5 @@ step.prepare: {en: "**Prepare.** Check each VM for obstacles that the inventory 
 tools: {en: "Remove snapshots and VMware Tools from each VM before converting it.", ja: "変換の前に、スナップショットと VMware Tools を削除する。"}
 step.try: {en: "**Try.** Move a few uncritical VMs of each kind before fixing dates.", ja: "**試行**　日程を決める前に、種類ごとに重要度の低い数台で試す。"}
 step.move: {en: "**Move** the others in small groups, and set the VLAN on each network adapter.", ja: "**移行**　残りを少数ずつ移行し、各 NIC に VLAN を設定する。"}
-clusters: {en: "The vSphere clusters {names} are merged; check whether security or licences require them to stay apart.", ja: "移行元のクラスター ({names}) は統合する。セキュリティやライセンスの理由で分離が必要でないか確認する。"}
+clusters: {en: "VMs of the vSphere clusters {names} will share hosts; check whether security or licences require them to stay apart.", ja: "移行元のクラスター ({names}) の仮想マシンは、同じホストに同居する。セキュリティやライセンスの理由で分離が必要でないか確認する。"}
+not-stated.old-hosts: {en: "Waves can be planned once the memory of the vSphere hosts is known.", ja: "段階移行の計画には、現行の vSphere ホストのメモリ容量の情報が必要である。"}

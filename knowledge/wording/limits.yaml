@@ -17,7 +17,7 @@ area.witness: {en: The witness, ja: クォーラム監視}
 area.migration: {en: Live migration, ja: ライブ マイグレーション}
 area.monitoring: {en: VM monitoring, ja: 仮想マシンの監視}
 guessed: {en: "{product} runs on {vms}, as recognised in the inventory.", ja: "台帳から{product}と判別した{vms}は、そのとおりの製品である。"}
-stated: {en: "Taken as stated – {what}.", ja: "次の事項は、提示のとおりとした。{what}。"}
+stated: {en: "The design also rests on the statements {table}.", ja: "このほか、表 {table} の事項は提示のとおりとした。"}
 all-assumed: {en: "`advise.py hangs-on` tries each of these and says what would be chosen instead.", ja: "それぞれを変えた場合の結果は、`advise.py hangs-on` で確認できる。"}
 unchecked: {en: "{what}: {whom}.", ja: "{what} (対象: {whom})"}
 unchecked.everywhere: {en: "{what}.", ja: "{what}"}
@@ -26,3 +26,7 @@ times: {en: "Actual outages. All times are planning ranges; measure them in the 
 operator: {en: "That an operator is on call and has rehearsed each manual failover.", ja: 手動の切り替えに必要な体制 (担当者が常時対応でき、手順を訓練済みであることを前提とする)}
 licences: {en: "Licence terms. Have the reseller confirm them before ordering.", ja: ライセンス条件 (発注前に販売店に確認する)}
 others: {en: "Backup products, security and access rights, and performance tuning, which this document does not cover.", ja: バックアップ製品の選定、セキュリティとアクセス権、性能調整 (本書の対象外)}
+stated.title: {en: Stated conditions, ja: 提示された条件}
+column.item: {en: Item, ja: 項目}
+column.stated: {en: Stated, ja: 内容}
+column.whom: {en: Applies to, ja: 対象}

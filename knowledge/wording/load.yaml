@@ -1,7 +1,7 @@
 # The section on capacity.
 title: {en: Needed and available, ja: 必要量と使用可能量}
 hosts.title: {en: Hosts and headroom, ja: ホストの構成と余裕}
-about: {en: "The figures {table} are for the worst required case, with growth; disk space includes checkpoints, logs and free space. Use is rounded up, and bold sets the size.", ja: "要件のうち最も厳しい条件での必要量と使用可能量を表 {table} に示す。必要量は計画上の増加分を含み、ディスク容量はチェックポイント、ログ、空き領域を含む。使用率は切り上げ、規模を決めるものを太字で示す。"}
+about: {en: "The figures {table} are for the worst required case, with growth; disk space includes checkpoints, logs and free space. Use is rounded up; the resource in bold decides the size.", ja: "要件のうち最も厳しい条件での必要量と使用可能量を表 {table} に示す。必要量は計画上の増加分を含み、ディスク容量はチェックポイント、ログ、空き領域を含む。使用率は切り上げ、規模を決めるものを太字で示す。"}
 column.cluster: {en: Where, ja: 対象}
 column.resource: {en: Resource, ja: リソース}
 column.needed: {en: Needed, ja: 必要量}

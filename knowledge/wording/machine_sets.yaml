@@ -30,3 +30,17 @@ servers.file-server: {en: "the {n} file servers", ja: "ファイル サーバー
 servers.print-server: {en: "the {n} print servers", ja: "プリント サーバー{n}台"}
 servers.web-server: {en: "the {n} web servers", ja: "Web サーバー{n}台"}
 servers.remote-desktop-session-host: {en: "the {n} Remote Desktop session hosts", ja: "リモート デスクトップ セッション ホスト{n}台"}
+the.ad-domain-controller.one: {en: the domain controller, ja: ドメイン コントローラー}
+the.ad-domain-controller.many: {en: the domain controllers, ja: ドメイン コントローラー}
+the.file-server.one: {en: the file server, ja: ファイル サーバー}
+the.file-server.many: {en: the file servers, ja: ファイル サーバー}
+the.web-server.one: {en: the web server, ja: Web サーバー}
+the.web-server.many: {en: the web servers, ja: Web サーバー}
+the.other.one: {en: the application server, ja: 業務サーバー}
+the.other.many: {en: the application servers, ja: 業務サーバー}
+the.print-server.one: {en: the print server, ja: プリント サーバー}
+the.print-server.many: {en: the print servers, ja: プリント サーバー}
+the.dns-server.one: {en: the DNS server, ja: DNS サーバー}
+the.dns-server.many: {en: the DNS servers, ja: DNS サーバー}
+the.dhcp-server.one: {en: the DHCP server, ja: DHCP サーバー}
+the.dhcp-server.many: {en: the DHCP servers, ja: DHCP サーバー}

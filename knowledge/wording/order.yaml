@@ -71,7 +71,7 @@ type.25g-rdma: {en: "25 Gbps with RDMA", ja: "25 Gbps (RDMA 対応)"}
 type.disk: {en: "small shared disk", ja: "小容量の共有ディスク"}
 type.cloud: {en: "Azure storage account", ja: "Azure ストレージ アカウント"}
 type.file-share: {en: "file share outside these hosts", ja: "ホスト以外の機器上のファイル共有"}
-type.usb-share: {en: "USB drive on a network device", ja: "ネットワーク機器に接続した USB ドライブ"}
+type.usb-share: {en: "file share on a NAS or router", ja: "NAS またはルーター上のファイル共有"}
 type.third-place: {en: "file share at a third location", ja: "第 3 の拠点のファイル共有"}
 type.alternate-share: {en: "alternate share for the switchover of a DAG", ja: "DAG の切り替えに使用する代替のファイル共有"}
 type.witness: {en: "witness server", ja: "ファイル共有監視のサーバー"}
@@ -131,7 +131,7 @@ brief.sql-licence: {en: "{n} core licences of SQL Server {edition}", ja: "SQL Se
 share.port: {en: "{n} network ports", ja: "NIC {n} ポート"}
 share.host-port: {en: "{n} × {of} ports", ja: "{of} {n} ポート"}
 share.hba-port: {en: "{n} × {of} ports", ja: "{of} {n} ポート"}
-share.switch-port.of-speed: {en: "{n} ports at {of} in use on each", ja: "{of} を各 {n} ポート使用"}
+share.switch-port.of-speed: {en: "{n} ports at {of}", ja: "{of} × {n} ポート"}
 share.switch-port: {en: "{n} ports in use on each", ja: "各 {n} ポートを使用"}
 share.array-capacity: {en: "{n} TB usable", ja: "実効 {n} TB"}
 at-site: {en: "{quantity} at {site}", ja: "{site}に{quantity}"}
@@ -156,7 +156,7 @@ part.line.third-place: {en: "line to the witness at the third location", ja: "�
 part.line.buildings: {en: "link between the buildings", ja: "建物間の回線"}
 part.backup: {en: "off-site backup", ja: "遠隔地バックアップ"}
 part.azure: {en: "Azure subscription", ja: "Azure のサブスクリプション"}
-note.owned: {en: "Existing, so not ordered: {parts}.", ja: "{parts}は、既存のものを使用するため調達しない。"}
+note.owned: {en: "The design uses the existing {parts}.", ja: "{parts}は、既存のものを使用するため調達しない。"}
 note.not-known: {en: "Confirm that these exist, and order them if not: {parts}.", ja: "{parts}は、有無を確認し、なければ調達する。"}
 note.file-server: {en: "Windows file servers provide the SMB 3 shares, and the storage system holds their disks. Their size is a starting value, not worked out from the load.", ja: "SMB 3 共有は Windows のファイル サーバーで提供し、そのディスクをストレージ装置に置く。ファイル サーバーの仕様は目安であり、負荷から算定した値ではない。"}
 note.usb-server: {en: "{names}: each USB device server needs the USB devices plugged into it. Ask the software vendor for a dongle for each place.", ja: "{names}: USB デバイスは、USB デバイス サーバーごとに必要である。設置場所の数だけドングルを用意できるか、ソフトウェアの提供元に確認する。"}
@@ -247,3 +247,5 @@ screen.edition: {en: "Windows Server edition at {site}", ja: "{site}の Windows 
 screen.cheapest: {en: "Proposed", ja: "提案に任せる"}
 read.too-many: {en: "With these prices the design would be too large to open.", ja: "これらの単価を追加すると、設計が大きくなりすぎて開けなくなります。"}
 read.rewritten: {en: "The design file was written anew, without its comments.", ja: "設計ファイルを書き直したため、コメントは引き継がれていません。"}
+share.switch: {en: "up to {speed}; each has {ports} in use", ja: "{speed} 対応 (1 台あたり{ports}を使用)"}
+detail.free-ports: {en: free ports to be confirmed, ja: 空きポートは要確認}

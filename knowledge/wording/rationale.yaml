@@ -25,7 +25,7 @@ section.arithmetic: {en: "How the capacity is calculated", ja: "容量の算定�
 engineer: {en: Notes for the engineer, ja: 構築担当者向けの補足資料}
 
 
-campus: {en: campus cluster, ja: キャンパス クラスター}
+campus: {en: "mirror across both locations (campus cluster)", ja: "2 か所間のミラー (キャンパス クラスター)"}
 section.upgrade: {en: Upgrade of the hosts, ja: ホストのアップグレード}
 no-sizes: {en: "No sizes of machines are given, so the capacity is not calculated.", ja: 仮想マシンのサイズが提示されていないため、容量は算定していない。}
 no-rows: {en: No requirement is stated that could be checked., ja: 判定の対象となる要件は提示されていない。}
@@ -40,7 +40,7 @@ without-effect: {en: "Asked for, but without effect in this design: {items}.", j
 no-option.missed: {en: "No option meets every requirement; the closest one misses: {missed}.", ja: "すべての要件を満たす選択肢がないため、次善の構成とする (満たさない要件: {missed})。"}
 if-open: {en: Whether this applies depends on an open question., ja: 該当するかどうかは、未回答の質問による。}
 no-guest-storage: {en: No storage that these guests could share has been named., ja: ゲスト間で共有できるストレージが提示されていない。}
-no-cluster: {en: This design does without a host cluster., ja: 本設計では、ホスト クラスターを構成しない。}
+no-cluster: {en: "This site does without a host cluster.", ja: "このサイトでは、ホスト クラスターを構成しない。"}
 no-cluster.met: {en: No requirement here calls for a host cluster., ja: ホスト クラスターを必要とする要件がない。}
 no-cluster.cost: {en: "One would need shared storage, which has to be bought and operated.", ja: クラスターにすると、共有ストレージの調達と運用が必要になる。}
 not-proposed: {en: not proposed, ja: 提案しない}
@@ -79,7 +79,8 @@ risk.possible: {en: "to be checked for {whom}", ja: "{whom}は該当するか要
 risk.for: {en: "For {names} – {said}", ja: "{names}: {said}"}
 not-required: {en: "{what} (not required)", ja: "{what} (要件外の参考値)"}
 each: {en: "{whom}: {what}", ja: "{whom}: {what}"}
-proposed.instances: {en: "Virtual machines at this site", ja: "このサイトの仮想マシンの台数"}
+question.survive.site.campus: {en: Survive the loss of one location, ja: 一方の設置場所の被災への備え}
+question.instances: {en: "Virtual machines at this site", ja: "このサイトの仮想マシンの台数"}
 load.case: {en: "Memory ({case}): {fit}.", ja: "{case}の場合のメモリ: {fit}。"}
 load.left-out: {en: "No memory is stated for {whom}, so the real use is higher.", ja: "{whom}はメモリの記入がないため、実際の使用率はこれより高くなる。"}
 load.no-hosts: {en: "The size of the hosts is not stated, so their use is not calculated.", ja: "ホストのサイズが提示されていないため、使用率は算定していない。"}

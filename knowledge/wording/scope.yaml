@@ -1,18 +1,17 @@
 # What a design covers of the machines that were found, and the table of all machines.
 lead: {en: "**Scope.** {text}", ja: "**対象範囲**　{text}"}
 partly: {en: "The inventory lists **{found}** virtual machines (VMs), of which the design takes **{n}**.", ja: "台帳の仮想マシン **{found} 台**のうち、**{n} 台**を対象とする。"}
-stay: {en: "The other **{n}** are not moved: {reasons}.", ja: "**{n} 台**は移行しない ({reasons})。"}
-stay.one: {en: "The remaining **one** is not moved: {reasons}.", ja: "**1 台**は移行しない ({reasons})。"}
-ignored: {en: "{n} entries are left out: {reasons}.", ja: "{reasons}の計 {n} 台は、対象外とする。"}
-ignored.one: {en: "One entry is left out: {name} ({reasons}).", ja: "{name} ({reasons}) の 1 台は、対象外とする。"}
+stay: {en: "The other **{n}** stay, {reasons}.", ja: "**{n} 台**は、{reasons}移行しない。"}
+stay.one: {en: "The remaining **one** stays, {reasons}.", ja: "**1 台**は、{reasons}移行しない。"}
+ignored: {en: "It leaves out {what}.", ja: "{what}は対象外とする。"}
 listed: {en: "The design takes all **{n}** listed virtual machines (VMs).", ja: "一覧の仮想マシン **{n} 台**をすべて対象とする。"}
 listed.one: &one {en: "The design is for **one** virtual machine (VM).", ja: "対象の仮想マシンは **1 台**である。"}
 stated: {en: "The design is for **{n}** virtual machines (VMs).", ja: "対象の仮想マシンは **{n} 台**である。"}
 stated.one: *one
-added: {en: "The design adds {vms} for redundancy.", ja: "冗長化のため、{vms}を追加する。"}
+added: {en: "It adds {vms} for redundancy.", ja: "冗長化のため、{vms}を追加する。"}
 desktops: {en: "This is a desktop estate: {count} VMs run a client release of Windows. They are sized like servers; the broker, its pools and images, and the licences for desktops are not designed here.", ja: "{count} 台がクライアント版の Windows であり、仮想デスクトップ (VDI) が中心の環境である。サイジングはサーバーと同じ方法で行っており、接続ブローカー、プール、マスター イメージ、デスクトップのライセンスは本設計に含まない。"}
-about.systems: {en: "Numbers in parentheses {table} count VMs; the appendix lists each.", ja: "対象システムを表 {table} に示す。括弧内は台数であり、記載のないものは 1 台である。仮想マシンごとの内訳は付録に示す。"}
-about.kinds: {en: "No purpose is recorded for the VMs, so the table {table} tells them by name or kind. The appendix lists each one.", ja: "用途が登録されていないため、名前または種類で表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
+about.systems: {en: "The table {table} lists the systems, with their number of VMs in parentheses. The appendix lists each VM.", ja: "対象システムを表 {table} に示す。括弧内は台数であり、記載のないものは 1 台である。仮想マシンごとの内訳は付録に示す。"}
+about.kinds: {en: "No purpose is recorded for the VMs, so the table {table} gives their names or kinds. The appendix lists each one.", ja: "用途が登録されていないため、名前または種類で表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
 by-site: {en: "There are {what}.", ja: "サイト別では、{what}である。"}
 about.unnamed: {en: "No purpose or importance is recorded for the VMs, so the table {table} groups them by operating system. The appendix lists each one.", ja: "用途と重要度が登録されていないため、OS で分類して表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
 systems: {en: Systems, ja: 対象システム}
@@ -34,12 +33,12 @@ ended: {en: Ended, ja: 終了}
 ended.rest: {en: "on {date}", ja: "{date}"}
 switched-off: {en: "The sizing includes {vms} now switched off.", ja: "停止中の{vms}も、サイジングに含めている。"}
 unsized: {en: "Nothing is sized or ordered for what is left out.", ja: 対象外のものは、サイジングと調達に含めない。}
-staying.names: {en: "Not moved: {names}.", ja: "移行しないのは、{names}である。"}
-platform.names: {en: "Of the old platform itself, and not moved: {names}.", ja: "移行元基盤の管理用であり移行しないのは、{names}である。"}
-added.names: {en: "Added for redundancy: {what}.", ja: "冗長化のために追加するのは、{what}である。"}
+staying.names: {en: "The move leaves behind {names}.", ja: "移行しないのは、{names}である。"}
+platform.names: {en: "There is no need to move {names}, which the old platform uses for itself.", ja: "{names}は移行元基盤の管理用であり、移行しない。"}
+added.names: {en: "For redundancy, the design adds {what}.", ja: "冗長化のため、{what}を追加する。"}
 added.for: {en: "{vms} for {whom}", ja: "{whom}用の{vms}"}
 added.at: {en: "{vms} for {whom} at {sites}", ja: "{sites}に置く{whom}用の{vms}"}
-retiring.names: {en: "Marked for retirement: {names}.", ja: "廃止とされているのは、{names}である。"}
+retiring.names: {en: "The inventory marks {names} for retirement.", ja: "廃止とされているのは、{names}である。"}
 remark: {en: "{whom}, listed as “{remark}”", ja: "{whom} (備考「{remark}」)"}
 staying.size: {en: "The {vms} that are not moved need {processors} vCPUs, {memory_gb} GB of memory and {disk_gb} GB of disk.", ja: "移行しない{vms}の合計は、{processors} vCPU、メモリ {memory_gb} GB、ディスク {disk_gb} GB である。"}
 staying.size.one: {en: "It has {processors} vCPU, {memory_gb} GB of memory and {disk_gb} GB of disk.", ja: "割り当ては、{processors} vCPU、メモリ {memory_gb} GB、ディスク {disk_gb} GB である。"}
@@ -71,3 +70,37 @@ new.witness: {en: new witness, ja: 新規のクォーラム監視用}
 is-off: {en: "off", ja: 停止中}
 replica: {en: "replica on {place}", ja: "複製先は{place}"}
 stays: {en: Left out, ja: 対象外}
+column.cluster: {en: Cluster, ja: クラスター}
+column.hosts: {en: Hosts, ja: ホスト (台)}
+column.machines: {en: VMs, ja: 仮想マシン (台)}
+column.why: {en: What it is for, ja: 用途と分ける理由}
+division: {en: Clusters, ja: クラスターの分け方}
+division.about: {en: "The VMs are divided among the clusters {table}.", ja: "仮想マシンは、表 {table} のクラスターに分けて配置する。"}
+division.general: {en: "Runs all VMs that need no hosts of their own.", ja: 専用のホストを必要としない仮想マシンを配置する。}
+division.asked: {en: "Kept apart as specified.", ja: 指定に従って分離する。}
+division.source: {en: "Stays apart, because its name suggests a security or licence boundary.", ja: 名称からセキュリティまたはライセンス上の境界と判断し、分離を維持する。}
+division.licences: {en: "Hosts of their own need fewer SQL Server Enterprise licences than the single VMs would.", ja: 専用のホストにすると、SQL Server Enterprise のライセンスが仮想マシン単位の場合より少なくて済む。}
+division.exchange: {en: "Keeps Exchange's limit from applying to other VMs. Exchange supports {per_core} vCPUs per core at most.", ja: "ほかの仮想マシンに Exchange の制限が及ばないように分離する。Exchange は、1 コアあたり {per_core} vCPU までをサポートする。"}
+division.too-large: {en: "One cluster would be too large.", ja: 1 つのクラスターでは規模が大きすぎるため、分割する。}
+division.from: {en: "Its VMs come from {names}.", ja: "移行元は{names}である。"}
+because.chosen: {en: by the architect's decision, ja: 設計上の判断により}
+because.unsupported: {en: because the new hosts do not support the guest OS, ja: 移行先がゲスト OS をサポートしないため}
+because.out-of-scope: {en: because the inventory says so, ja: 台帳で対象外とされているため}
+added.controller: {en: "a domain controller at {sites}", ja: "{sites}のドメイン コントローラー 1 台"}
+added.controllers: {en: "a domain controller at each of {sites}", ja: "{sites}のドメイン コントローラー各 1 台"}
+kind.off: {en: "{n} VMs that are switched off", ja: "停止中の {n} 台"}
+kind.off.one: {en: one VM that is switched off, ja: 停止中の 1 台}
+kind.retired: {en: "{n} VMs marked for retirement", ja: "廃止予定の {n} 台"}
+kind.retired.one: {en: one VM marked for retirement, ja: 廃止予定の 1 台}
+kind.physical: {en: "{n} physical servers", ja: "物理サーバー {n} 台"}
+kind.physical.one: {en: one physical server, ja: 物理サーバー 1 台}
+kind.template: {en: "{n} templates", ja: "テンプレート {n} 台"}
+kind.template.one: {en: one template, ja: テンプレート 1 台}
+kind.placeholder: {en: "{n} placeholders of Site Recovery Manager", ja: "Site Recovery Manager のプレースホルダー {n} 台"}
+kind.placeholder.one: {en: one placeholder of Site Recovery Manager, ja: Site Recovery Manager のプレースホルダー 1 台}
+kind.platform: {en: "{n} management VMs of the old platform", ja: "移行元基盤の管理用 {n} 台"}
+kind.platform.one: {en: one management VM of the old platform, ja: 移行元基盤の管理用 1 台}
+kind.controller: {en: "{n} storage controllers of the old platform", ja: "HCI のストレージ コントローラー {n} 台"}
+kind.controller.one: {en: one storage controller of the old platform, ja: HCI のストレージ コントローラー 1 台}
+kind.clone: {en: "{n} internal clones of a desktop broker", ja: "VDI 製品が内部で使うクローン {n} 台"}
+kind.clone.one: {en: one internal clone of a desktop broker, ja: VDI 製品が内部で使うクローン 1 台}

@@ -51,7 +51,7 @@ sql-basic-groups-not-before-2016: {en: "Before SQL Server 2016 it needs the Ente
 sql-own-copies: {en: "By an availability group (from SQL Server 2012), log shipping or mirroring.", ja: 可用性グループ (SQL Server 2012 以降)、ログ配布、またはミラーリングで複製する。}
 sql-fci-not-before-2008: {en: "In guests it needs SQL Server 2008 or later.", ja: ゲスト内では SQL Server 2008 以降が必要。}
 sql-storage-keeps-the-write-order: {en: "The order of writes has to be kept across data and logs.", ja: データとログの間で、書き込み順序の保持が必要。}
-sql-moves-live: {en: "Including live migration.", ja: ライブ マイグレーションも使用できる。}
+sql-moves-live: {en: "This covers live migration.", ja: "ライブ マイグレーションも使用できる。"}
 sql-snapshots-need-vss: {en: "A backup of the whole machine has to use VSS.", ja: 仮想マシン全体のバックアップには VSS の使用が必要。}
 fci-can-hold-an-availability-replica: {en: "As an availability group of the FCI and a remote instance, switched by hand.", ja: FCI と遠隔地のインスタンスで可用性グループを構成する。切り替えは手動。}
 sql-asynchronous-group: {en: "As an availability group with asynchronous commit, switched by hand.", ja: 非同期コミットの可用性グループとして構成する。切り替えは手動。}

@@ -5,8 +5,17 @@ from functools import cache
 from diagrams.canvas import Line
 from diagrams.picture.picture import Picture
 from diagrams.picture.verdicts import Verdicts
+from documents.chapters.topology import mermaid
 from knowledge.estate.assessment.required_failures import required_failures
-from tests.support.picture_checks import assessed, check_geometry, outline, parts, words, words_of
+from tests.support.picture_checks import (
+    assessed,
+    check_counts,
+    check_geometry,
+    outline,
+    parts,
+    words,
+    words_of,
+)
 
 SIZE = "memory: 8, processors: 2, disk_gb: 100"
 DIRECTORY = f"product: ad-domain-controller, instances: 2, deployment: multi-master, {SIZE}"
@@ -474,8 +483,9 @@ def test_band_and_headline_agree_that_a_lost_site_is_rebuilt():
     assert "down until rebuilt" in words(canvas, "status")[0]
 
 
-def test_one_of_two_mirrored_arrays_harms_no_more_than_its_building():
-    drawn = picture(f"""
+@cache
+def two_buildings():
+    return picture(f"""
 sites:
 - {{name: Port, host_release: 2025, host_count: 4, shared_storage: {{fc-san: yes}},
    witness: {{two_places: yes, share: other-site}}, places: {{replication: array}}}}
@@ -483,7 +493,97 @@ workloads:
 - {{name: Orders, site: Port, product: sql-server, deployment: ag, {SIZE}, survive: {{site: yes}}}}
 - {{name: Gate, site: Port, product: other, {SIZE}, survive: {{site: yes}}}}
 """)
-    (failure,) = (it for it in drawn.assessment.failures if it.id == "storage")
+
+
+def test_one_of_two_mirrored_arrays_harms_no_more_than_its_building():
+    (failure,) = (it for it in two_buildings().assessment.failures if it.id == "storage")
     fates = {name: fate.what for fate in failure.fates for name in fate.workloads}
     assert fates == {"Orders": "switches", "Gate": "restarts"}
     assert "members-in-both-places" in failure.assumed
+
+
+def test_the_alternate_witness_of_a_dag_stands_at_its_recovery_site():
+    drawn = picture(f"""
+sites: [{{name: Main, host_release: 2025}}, {{name: DR, role: dr, host_release: 2025}}]
+workloads:
+- {{name: Mail, site: Main, product: exchange, deployment: dag, instances: 2, {SIZE},
+   disaster: {{outage: 4 h}}, second_copy: {{site: DR, instances: 2}}}}
+""")
+    canvas = drawn.canvas()
+    check_counts(drawn, 0, canvas)
+    (alternate,) = (it for it in parts(canvas, "witness") if words_of(it)[0].startswith("Alt"))
+    assert words_of(alternate)[1] == "for Mail"
+    assert outline(alternate).left > outline(parts(canvas, "site")[1]).left
+    assert "Alternate witness" in mermaid(drawn.assessment, "en")
+
+
+@cache
+def one_miss_on_a_shared_band():
+    def system(name, site, other, count, outage):
+        return (
+            f"- {{name: {name}, site: {site}, product: other, instances: {count}, {SIZE},"
+            f" disaster: {{outage: {outage}}}, second_copy: {{site: {other}}}}}"
+        )
+
+    return picture(f"""
+sites:
+- {{name: East, host_release: 2025, host_count: 2, shared_storage: {{s2d: yes}},
+   witness: {{azure: yes}}}}
+- {{name: West, host_release: 2025, host_count: 2, shared_storage: {{iscsi: yes}}}}
+workloads:
+- {{name: AD, site: East, {DIRECTORY}}}
+- {{name: AD West, site: West, {DIRECTORY}}}
+- {{name: Tools, site: East, product: other, {SIZE}, survive: {{site: no}}}}
+{system("Sales", "East", "West", 20, "2 h")}
+{system("Production", "West", "East", 15, "2 h")}
+{system("Shipping", "West", "East", 1, "10 min")}
+""")
+
+
+def test_a_band_of_several_systems_names_the_one_that_misses():
+    drawn = one_miss_on_a_shared_band()
+    for canvas in (drawn.canvas(), after(drawn, "site", "West")):
+        (missed,) = (it for it in parts(canvas, "status") if it.name.startswith("not-met"))
+        assert words_of(missed)[0].startswith("Shipping: ")
+
+
+def test_a_failure_that_is_survived_does_not_carry_the_miss_of_another():
+    drawn = one_miss_on_a_shared_band()
+    assert "Other requirements not met" in words(after(drawn, "site", "East"), "title")
+    assert "Requirements not met" in words(after(drawn, "site", "West"), "title")
+    first = required_failures(drawn.assessment)[0]
+    assert (first.id, first.site) == ("site", "West")
+
+
+def test_a_witness_outside_costs_a_single_cluster_no_row():
+    groups = "".join(
+        f"- {{name: DB{n}, site: Lab, product: sql-server, deployment: ag, {SIZE}}}\n"
+        for n in range(5)
+    )
+    site = "name: Lab, host_release: 2025, shared_storage: {s2d: yes}, witness: {azure: yes}"
+    drawn = picture(f"sites: [{{{site}}}]\nworkloads:\n{groups}")
+    (page,) = drawn.pages
+    assert [band.named for band in page.bands] == [True] * 5
+    for canvas in (drawn.canvas(), after(drawn, "witness")):
+        check_geometry(canvas)
+        check_counts(drawn, 0, canvas)
+
+
+def test_only_the_largest_site_is_called_the_main_site():
+    drawn = picture(f"""
+sites:
+- {{name: Austin, host_release: 2025}}
+- {{name: Denver, host_release: 2025}}
+- {{name: Omaha, host_release: 2025, role: dr}}
+workloads:
+{copied("Files", "Austin", "Denver", "1 h")}
+{copied("Billing", "Denver", "Omaha", "1 h")}
+{copied("Routing", "Denver", "Omaha", "1 h")}
+""")
+    sites = drawn.topology.sites.values()
+    assert [site.name for site in sites if "main site" in site.role] == ["Denver"]
+
+
+def test_without_their_link_the_building_that_keeps_the_quorum_is_named():
+    canvas = after(two_buildings(), "line")
+    assert "Building 1 keeps quorum: 3 of 5 votes" in words(canvas, "cluster")

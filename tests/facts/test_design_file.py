@@ -334,3 +334,11 @@ def test_a_misspelt_unknown_is_recognised() -> None:
 def test_an_emoji_in_any_column_of_the_machines_is_written_as_it_is() -> None:
     workload = Entity("APP", machines=(Machine("APP01", cluster="Lab 🧪"),))
     assert "    APP01,,,,Lab 🧪\n" in write(Design(workloads=(workload,)))
+
+
+def test_true_and_false_are_read_as_yes_and_no() -> None:
+    text = "schema: 1\nsites: [{name: S, host_release: 2025, vmm: true, witness: {azure: False}}]"
+    design = parse(text).design
+    assert design is not None
+    answers = design.sites[0].answers
+    assert (answers["vmm"], answers["witness.azure"]) == ("yes", "no")

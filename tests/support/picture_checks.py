@@ -10,7 +10,7 @@ from diagrams.picture.picture import Picture
 from facts.design_file import parse
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.model import CONTROLLER
-from knowledge.estate.blueprint.parts import PartKind
+from knowledge.estate.blueprint.parts import ALTERNATE, PartKind
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES
 from tests.support.scenario_files import AS_OF
@@ -119,6 +119,10 @@ def check_counts(picture, index, canvas):
         own = [it for workload in blueprint.parts.values() for it in workload if it.cluster == name]
         guests = [it.group.witness for it in own if it.group and it.group.witness]
         witnesses += bool(cluster.witness) + len(guests)
+    sites = {blueprint.clusters[name].site for name in names}
+    witnesses += sum(
+        it.of == ALTERNATE and it.place.site in sites for it in blueprint.infrastructure
+    )
     assert sum(part.count for part in parts(canvas, "witness")) == witnesses
     received = sum(band.machines for band in page.bands if band.received)
     assert sum(part.count for part in parts(canvas, "copy")) == received

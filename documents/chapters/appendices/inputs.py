@@ -47,13 +47,13 @@ def _workloads(context: Context) -> Iterator[str]:
     labels = (context.question(by_id("workload")[key]) for key in _DESCRIPTIVE)
     given = {names: _given(context, "workload", names[0]) for names in context.groups}
     head = [label for label in labels if any(label in answered for answered in given.values())]
-    rows: list[list[str]] = []
+    kinds: dict[tuple[str, ...], list[str]] = {}
     alike: dict[tuple[tuple[str, str], ...], list[str]] = {}
     for names, answered in given.items():
-        rows.append([context.whom(names), *(answered.pop(label, _NOWHERE) for label in head)])
+        kinds.setdefault(tuple(answered.pop(label, _NOWHERE) for label in head), []).extend(names)
         if answered:
             alike.setdefault(tuple(answered.items()), []).extend(names)
-    if rows:
+    if rows := [[context.whom(names, start=True), *cells] for cells, names in kinds.items()]:
         yield heading(2, context.text("report.answers.workload"))
         yield table([*context.columns("workload"), *head], rows)
     if alike:

@@ -45,7 +45,7 @@ def hardware(
         hosts = cluster.hosts or 1
         new = 0 if "servers" in terms.owned else max(0, hosts - reusable)
         reusable = max(0, reusable - hosts)
-        yield from _servers(cluster, new)
+        yield from servers(cluster, new)
         attached = hosts if new_storage else new
         array, paths = cluster.storage.array, figure(PATHS, "paths")
         for kind, hba in _HBAS.items():
@@ -60,7 +60,8 @@ def hardware(
         yield from _ethernet(site, clusters, arrays)
 
 
-def _servers(cluster: Cluster, count: int) -> Iterator[Item]:
+def servers(cluster: Cluster, count: int) -> Iterator[Item]:
+    """Some hosts of a cluster, then their ports."""
     site, host = cluster.site, cluster.host
     details: dict[str, int | str] = {}
     model = []

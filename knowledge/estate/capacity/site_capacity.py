@@ -13,7 +13,15 @@ from operator import attrgetter
 
 from facts.question_bank import UNKNOWN
 from knowledge.estate.blueprint.listed import sure_product
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Cluster, Machine, Role
+from knowledge.estate.blueprint.model import (
+    CONTROLLER,
+    HYPER_V_REPLICA,
+    Blueprint,
+    Cluster,
+    Machine,
+    Role,
+    Workload,
+)
 from knowledge.estate.capacity import packing
 from knowledge.estate.capacity.measured_use import Ratio, processor_use
 from knowledge.estate.capacity.replica_changes import RANGE, sent_of
@@ -209,8 +217,15 @@ def _worst(cases: Sequence[Case]) -> Case:
 
 def growth_of(blueprint: Blueprint, cluster: Cluster, workload: str) -> int:
     """The future size of a workload on a cluster, in percent; a copy grows with its original."""
-    home = blueprint.clusters[blueprint.workloads[workload].cluster]
+    own = blueprint.workloads[workload]
+    home = blueprint.clusters[own.cluster]
+    if own.product == CONTROLLER and cluster.site not in _sites_of(blueprint, own):
+        home = cluster  # a controller that is added here is no copy
     return _PERCENT + max(cluster.growth_percent, home.growth_percent)
+
+
+def _sites_of(blueprint: Blueprint, workload: Workload) -> set[str]:
+    return {blueprint.clusters[vm.cluster].site for vm in workload.machines}
 
 
 def reserve_of(blueprint: Blueprint, cluster: Cluster, machines: Iterable[Machine]) -> int:

@@ -38,6 +38,7 @@ _UNITS = {
 _CAUSES = ("cluster-stops", "pool-stops", "storage-stops", "last-host-stops", "quorum-is-lost")
 _FCI_COPY = "standby-is-availability-replica"
 _OUTDATED = "guest-support-ended"
+_OF_GUESTS = {_OUTDATED: "outdated", "guest-too-old": "too-old"}
 _NAMED_VALUES = ("provider", "name")
 """The values of a reason that may be the name of a workload."""
 Naming = Callable[[Sequence[str]], str]
@@ -111,9 +112,11 @@ def status_text(assessment: Assessment, language: str) -> str:
     if first.reason == "refused":
         key = "assessment.verdict.refused" + (".found" if _is_as_found(first, blueprint) else "")
         parts.append(phrase(key, language, subject=subject, what=_refused_text(first, language)))
-    elif first.reason == _OUTDATED and _is_available(assessment):
+    elif first.reason in _OF_GUESTS and _is_available(assessment):
         counted = subjects_text(group, blueprint, language, counted=True)
-        parts = [phrase("assessment.verdict.outdated", language, subject=counted)]
+        parts = [
+            phrase(f"assessment.verdict.{_OF_GUESTS[first.reason]}", language, subject=counted)
+        ]
     elif is_self_explaining(first):
         naming = partial(subjects_name, blueprint, language=language)
         parts.append(_filled(first.reason, first.values, language, naming))
@@ -124,10 +127,22 @@ def status_text(assessment: Assessment, language: str) -> str:
         parts.append(phrase(f"{verdict}.what", language, subject=subject, what=what))
     if first.turns_on_daily_change:
         parts.append(_assumed_change_text(language))
-    if others := len(set(map(_kind_of_miss, missed))) - 1:
-        key = "assessment.others" if others > 1 else "assessment.others.one"
-        parts.append(phrase(key, language, count=others))
-    return sentences(parts, language)
+    others = [row for row in missed if _kind_of_miss(row) != _kind_of_miss(first)]
+    return sentences([*parts, _others_text(others, blueprint, language)], language)
+
+
+def _others_text(rows: Sequence[Row], blueprint: Blueprint, language: str) -> str:
+    """One further miss in words; several by their number."""
+    count = len(set(map(_kind_of_miss, rows)))
+    if count != 1:
+        return phrase("assessment.others", language, count=count) if count else ""
+    first, subject = rows[0], subjects_text(rows, blueprint, language)
+    if first.reason == _OUTDATED:
+        return phrase("assessment.others.outdated", language, subject=subject)
+    if any(key.question == "product_release" for key in first.missing):
+        return phrase("assessment.others.release", language, subject=subject)
+    what = requirement_text(first, language)
+    return phrase(f"assessment.verdict.{first.status}.what", language, subject=subject, what=what)
 
 
 def _kind_of_miss(row: Row) -> tuple[object, ...]:

@@ -99,6 +99,11 @@ def machines_name(
     key, name = _description(blueprint, own, others, language)
     count = sum(len(workload.own_machines) for workload in own)
     if key == "names":
+        name = (
+            capitalised(name)
+            if start and own and _role_phrase(blueprint, own[0], language)
+            else name
+        )
         vms = vm_count(count, language)
         several = counted and count > len(_names(blueprint, own, others, language))
         return phrase("documents.join.of", language, what=name, who=vms) if several else name
@@ -129,7 +134,8 @@ def _description(
         return "except", but
     in_tiers = _in_tiers(blueprint, own, others, language)
     product = len({workload.product for workload in own}) == 1 and own[0].product != "other"
-    if 0 < len(names) <= _SEVERAL and (brief or not (in_tiers or product)):
+    is_short = brief and len(names) <= _SEVERAL // 2
+    if 0 < len(names) <= _SEVERAL and (is_short or not (in_tiers or product)):
         return "names", enumeration(names, language)
     if in_tiers and (in_tiers[0] == "tier" or not product):
         return in_tiers
@@ -273,8 +279,21 @@ def _names(
         purpose = entry.purpose if entry else ""
         forms = (purpose, system) if len(pairs) == 1 else (system, purpose)
         name = next((form for form in forms if form and form not in taken), "")
-        names.append(twins.get(workload.name) or name or vm.name or workload.name)
+        role = twins.get(workload.name) or _role_phrase(blueprint, workload, language)
+        names.append(role or name or vm.name or workload.name)
     return list(dict.fromkeys(names))
+
+
+def _role_phrase(blueprint: Blueprint, workload: Workload, language: str) -> str:
+    """Such as "the file server", for the only workload that is named after its role."""
+    entity = blueprint.entities[workload.name]
+    if not entity.has_role_name or entity.machines:
+        return ""
+    rivals = (own for own in blueprint.workloads.values() if own.product == workload.product)
+    if sum(blueprint.entities[own.name].has_role_name for own in rivals) > 1:
+        return ""
+    number = "many" if workload.own_machines[1:] else "one"
+    return first_phrase([f"machine_sets.the.{workload.product}.{number}"], language)
 
 
 def twin_families(

@@ -12,12 +12,12 @@ from knowledge.estate.assessment.order_item import Item, summed
 from knowledge.estate.assessment.order_notes import Note, hardware_notes, sql_notes, windows_notes
 from knowledge.estate.assessment.prices import amount, subtotal, unpriced
 from knowledge.estate.blueprint.model import Blueprint
-from knowledge.estate.blueprint.parts import ALTERNATE, Part, PartKind
+from knowledge.estate.blueprint.parts import ALTERNATE, Ownership, Part, PartKind
 from knowledge.estate.licensing.sql import instances_by_cluster
 from knowledge.guidance import guidance
 from knowledge.text.catalogue import catalogue, first_phrase, phrase
 from knowledge.text.estate.capacity import bandwidth_text
-from knowledge.text.estate.machine_sets import subjects_name
+from knowledge.text.estate.machine_sets import enumeration, subjects_name
 from knowledge.text.estate.measurements import kinds_text
 from knowledge.text.estate.places import name_within_site
 from knowledge.text.sentences import comma_list, series, with_separators
@@ -84,6 +84,8 @@ def part_text(part: Part, language: str) -> str:
         details.append(phrase("order.detail.for-guests", language))
     if part.place.building and not part.to:
         details.append(phrase("order.detail.building", language, value=part.place.building))
+    if (part.kind, part.state) == (PartKind.STORAGE_SWITCH, Ownership.OWNED):
+        details.append(phrase("order.detail.free-ports", language))
     text = phrase(f"order.part.{key}", language, site=part.to.site if part.to else "")
     return f"{text} ({comma_list(details, language)})" if details else text
 
@@ -234,7 +236,7 @@ def _sentence(blueprint: Blueprint, note: Note, language: str) -> Sentence:
     parts = [phrase(f"order.part.{key}", language) for key in str(values.get("parts", "")).split()]
     parts += dict.fromkeys(part_text(part, language) for part in note.parts)
     if parts:
-        values["parts"] = comma_list(parts, language)
+        values["parts"] = enumeration(parts, language)
     if names := str(values.get("names", "")).splitlines():
         values["names"] = subjects_name(blueprint, names, language)
     if kinds := str(values.get("kinds", "")).split():

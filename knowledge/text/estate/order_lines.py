@@ -7,11 +7,13 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from facts.prices import Kind
+from knowledge.estate.assessment.order_hardware import servers
 from knowledge.estate.assessment.order_item import Item
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.text.catalogue import phrase
-from knowledge.text.estate.machine_sets import subjects_name
+from knowledge.text.estate.machine_sets import enumeration, subjects_name
 from knowledge.text.estate.order import description_parts
+from knowledge.text.estate.places import name_within_site
 from knowledge.text.sentences import comma_list
 
 _PART_OF = {
@@ -51,7 +53,21 @@ def lines_of(blueprint: Blueprint, order: Sequence[Item], language: str) -> Iter
             if "workload" in details:
                 details["workload"] = subjects_name(blueprint, [str(details["workload"])], language)
             name, *parts = description_parts(replace(item, details=(*details.items(),)), language)
-            yield Line(item, name, comma_list([*parts, *further.get(item, ())], language))
+            shares = further.get(item, [])
+            if item.kind is Kind.SWITCH and shares[1:]:
+                used = enumeration(shares, language)
+                parts[0] = phrase("order.share.switch", language, speed=parts[0], ports=used)
+                shares = []
+            parts += [*shares, *_clusters_text(blueprint, item, language)]
+            yield Line(item, name, comma_list(parts, language))
+
+
+def _clusters_text(blueprint: Blueprint, item: Item, language: str) -> list[str]:
+    """Which clusters of its site a server is for, unless it is for all."""
+    clusters = blueprint.clusters_at(item.site) if item.kind is Kind.SERVER else ()
+    own = [cluster for cluster in clusters if next(servers(cluster, 1)).details == item.details]
+    names = enumeration((name_within_site(cluster, language) for cluster in own), language)
+    return [phrase("order.detail.workload", language, value=names)] * (0 < len(own) < len(clusters))
 
 
 def _owners(blueprint: Blueprint, item: Item, others: Sequence[Item]) -> list[Item]:

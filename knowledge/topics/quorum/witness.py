@@ -165,6 +165,12 @@ TWO_PLACES = (
         cites="witness-at-a-third-place",
     ),
     rule(
+        "two_places_need_a_deciding_vote",
+        when(witness_two_places=YES),
+        then=About("witness", "nothing").objection(DISCOURAGED),
+        cites="witness-at-a-third-place",
+    ),
+    rule(
         "witness_goes_to_a_third_place",
         when(witness_two_places=YES),
         then=_to_do("find-a-third-place", "file-share", "usb-share"),

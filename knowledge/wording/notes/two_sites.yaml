@@ -50,7 +50,7 @@ finding.more-hosts-in-one-place:
 finding.s2d-over-two-places:
   name: {en: S2D in two locations is unsupported on this release, ja: このバージョンではサポートされない 2 か所構成の S2D}
   en: One pool spread over two rooms or buildings is supported only from Windows Server 2025 on. On this release, use a replicated SAN, or a separate cluster in each location.
-  ja: 1 つのプールを 2 つの部屋や建物に分けて配置する構成は、Windows Server 2025 以降でサポートされる。このバージョンでは、SAN をレプリケートするか、場所ごとに別のクラスターを構成する。
+  ja: 1 つのプールを 2 つの場所 (部屋や建物)に分けて配置する構成は、Windows Server 2025 以降でサポートされる。このバージョンでは、SAN をレプリケートするか、場所ごとに別のクラスターを構成する。
 finding.s2d-with-storage-replica:
   name: {en: No stretched cluster with Storage Spaces Direct, ja: サポート対象外の S2D のストレッチ クラスター}
   en: A stretched cluster with two pools of Storage Spaces Direct is not supported on Windows Server. Use a campus cluster on Windows Server 2025, or replicate between two clusters.
@@ -64,17 +64,17 @@ finding.campus-with-hard-disks:
   en: All capacity drives of a campus cluster must be SSD or NVMe drives. Replace the planned hard disks.
   ja: キャンパス クラスターの容量ドライブは、すべて SSD または NVMe とする必要がある。計画している HDD を置き換える。
 finding.campus-with-odd-hosts:
-  name: {en: Odd number of hosts for two rooms, ja: 2 つの部屋に均等に分けられないホスト数}
+  name: {en: Odd number of hosts for two locations, ja: 2 か所に均等に分けられないホスト数}
   en: A campus cluster needs the same number of hosts in both rooms, which is not possible with an odd number. Add or remove a host.
-  ja: キャンパス クラスターでは、2 つの部屋に同数のホストを配置する必要がある。ホストの合計が奇数の場合は構成できない。ホストを 1 台追加するか減らす。
+  ja: キャンパス クラスターでは、2 か所に同数のホストを配置する必要がある。ホストの合計が奇数の場合は構成できない。ホストを 1 台追加するか減らす。
 finding.campus-with-too-many-hosts:
   name: {en: Too many hosts for a campus cluster, ja: キャンパス クラスターの上限を超えるホスト数}
   en: A campus cluster can have up to 5 hosts in each room. Build several clusters, or use external storage.
-  ja: キャンパス クラスターのホストは、部屋ごとに 5 台までである。複数のクラスターに分けるか、外部のストレージを使用する。
+  ja: キャンパス クラスターのホストは、場所ごとに 5 台までである。複数のクラスターに分けるか、外部のストレージを使用する。
 finding.rooms-too-far-apart:
-  name: {en: Latency between the rooms slows every write, ja: 部屋の間の遅延による書き込み性能の低下}
+  name: {en: Latency between the locations slows every write, ja: 2 か所の間の遅延による書き込み性能の低下}
   en: In a campus cluster the round trip between the rooms should be 1 ms or less, because every write waits for it. Measure it (`PsPing`) before buying anything.
-  ja: キャンパス クラスターでは、2 つの部屋の間の往復遅延を 1 ミリ秒以下とすることが推奨される。書き込みのたびに、この遅延が加わるためである。機器を購入する前に測定する (`PsPing`)。
+  ja: キャンパス クラスターでは、2 か所の間の往復遅延を 1 ミリ秒以下とすることが推奨される。書き込みのたびに、この遅延が加わるためである。機器を購入する前に測定する (`PsPing`)。
 finding.cluster-set:
   name: {en: Too many hosts for one pool, ja: プールの上限を超えるホスト}
   en: Form several clusters. With a cluster set, virtual machines can be live-migrated between them by hand, but cluster sets are deprecated in Windows Server 2025.
@@ -112,9 +112,9 @@ task.install-campus-update:
   en: Before enabling Storage Spaces Direct, install the December 2025 update (KB5072033) or a later one on every node. Update the pool to version 29 or later with `Update-StoragePool`.
   ja: S2D を有効にする前に、2025 年 12 月以降の更新プログラム (KB5072033 以降) を全ノードに適用する。プールは `Update-StoragePool` でバージョン 29 以降にする。
 task.define-rooms-as-racks:
-  name: {en: Define the rooms as racks, ja: 部屋ごとのラックの定義}
+  name: {en: Define the rooms as racks, ja: 場所ごとのラックの定義}
   en: Before running `Enable-ClusterStorageSpacesDirect`, define exactly two racks with `Set-ClusterFaultDomain`. Afterwards check with `Get-StoragePool` that the fault domain awareness of the pool is StorageRack.
-  ja: '`Enable-ClusterStorageSpacesDirect` を実行する前に、`Set-ClusterFaultDomain` で部屋ごとに 1 つ、合計 2 つのラックを定義する。実行後に `Get-StoragePool` で、プールの障害ドメインの単位が StorageRack であることを確認する。'
+  ja: '`Enable-ClusterStorageSpacesDirect` を実行する前に、`Set-ClusterFaultDomain` で場所ごとに 1 つ、合計 2 つのラックを定義する。実行後に `Get-StoragePool` で、プールの障害ドメインの単位が StorageRack であることを確認する。'
 task.copy-by-log-shipping:
   name: {en: Set up log shipping, ja: ログ配布の構成}
   en: Set up the backup, copy and restore jobs and monitor them. Rehearse putting the copy into service.
@@ -142,7 +142,7 @@ task.move-volumes-with-their-machines:
 task.confirm-campus-equipment:
   name: {en: Check the equipment for the campus cluster, ja: キャンパス クラスターの機器の確認}
   en: Order one type of drive, SSD or NVMe, for all hosts, and no cache drives. Plan redundant rack and core switches, dedicated networks for storage traffic, and a separate path from each room to the witness.
-  ja: ドライブは全ホストで SSD か NVMe のどちらかに統一し、キャッシュ ドライブは発注しない。ラックとコアのスイッチは冗長化し、ストレージ専用のネットワークと、各部屋からクォーラム監視への個別の経路を用意する。
+  ja: ドライブは全ホストで SSD か NVMe のどちらかに統一し、キャッシュ ドライブは発注しない。ラックとコアのスイッチは冗長化し、ストレージ専用のネットワークと、各場所からクォーラム監視への個別の経路を用意する。
 task.create-s2d-volumes-with-four-copies:
   name: {en: Create the volumes with four copies, ja: 4 コピーのボリュームの作成}
   en: Create the volumes with `New-Volume -ResiliencySettingName Mirror -PhysicalDiskRedundancy 3 -NumberOfDataCopies 4`. Failover Cluster Manager cannot create volumes with four copies.
@@ -180,6 +180,6 @@ task.choose-storage-replica-options:
   en: If both sides run Windows Server 2025, decide on the enhanced log (`-LogType Raw`) and on compression (`-EnableCompression`) before you run `New-SRPartnership`. The kind of log cannot be changed later. Do not order a smaller line for compression unless you have measured its effect.
   ja: 両側が Windows Server 2025 の場合は、`New-SRPartnership` を実行する前に、拡張ログ (`-LogType Raw`) と圧縮 (`-EnableCompression`) を使用するかを決める。ログの種類は、後から変更できない。圧縮の効果を実測するまでは、回線の帯域幅を減らさない。
 finding.reads-stay-in-the-room:
-  name: {en: Reads stay in the room, ja: 同じ部屋のコピーからの読み取り}
+  name: {en: Reads stay in the room, ja: 同じ場所のコピーからの読み取り}
   en: A virtual machine reads from the nearest healthy copy, normally in its own room. Writes and repairs still cross the link between the rooms, so size it for them.
-  ja: 仮想マシンは、最も近い正常なコピー (通常は同じ部屋のコピー) から読み取る。書き込みと修復は部屋間の回線を通るため、帯域幅はこれらに合わせて見積もる。
+  ja: 仮想マシンは、最も近い正常なコピー (通常は同じ場所のコピー) から読み取る。書き込みと修復は2 か所の間の回線を通るため、帯域幅はこれらに合わせて見積もる。

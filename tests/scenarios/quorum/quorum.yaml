@@ -235,7 +235,10 @@
       - {name: APP, site: Campus, product: other, survive: {host: yes}}
   expect:
     decisions: {witness of Campus: file-share}
-    verdicts: {disk of witness of Campus: discouraged, file-share of witness of Campus: recommended}
+    verdicts:
+      disk of witness of Campus: discouraged
+      nothing of witness of Campus: discouraged
+      file-share of witness of Campus: recommended
     tasks: [find-a-third-place of Campus, balance-votes of Campus, install-vote-hotfix of Campus]
     absent_tasks: [rehearse-forced-start of Campus, set-disk-witness of Campus]
 

@@ -1,0 +1,83 @@
+"""Why a site has several clusters, and what runs on each."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from documents.writing.markdown import escape
+from facts.cluster_plan import EXCHANGE, GENERAL, QUESTION, SQL, asked_cluster, group_name
+from facts.design import same_name
+from knowledge.estate.blueprint.model import Cluster, Machine
+from knowledge.guidance import guidance
+from knowledge.text.estate.machine_sets import enumeration
+from knowledge.text.estate.systems import listed_machine
+
+_MAX_SOURCES = 6
+_EXCHANGE_RATIO = "exchange-takes-two-processors-a-core"
+
+
+def table(context: Context) -> Iterator[str]:
+    """A row for each purpose at a site that is divided; nothing if none is."""
+    clusters = (own for own in context.blueprint.clusters.values() if own.plan[1:])
+    rows = []
+    for alike in grouped(((own.site, own.purpose), own) for own in clusters).values():
+        names = {cluster.name for cluster in alike}
+        machines = [
+            vm for own in context.workloads for vm in own.own_machines if vm.cluster in names
+        ]
+        sources = _sources(context, machines)
+        texts = [_reason(context, alike[0], sources)]
+        if alike[1:] and not _is_stated(context, alike[0]):
+            texts.append(context.text("scope.division.too-large"))
+        if 0 < len(sources) <= _MAX_SOURCES:
+            listed = escape(enumeration(sources, context.language))
+            texts.append(context.text("scope.division.from", names=listed))
+        rows.append(
+            [
+                context.join(context.cluster(cluster.name) for cluster in alike),
+                f"{sum(cluster.hosts or 0 for cluster in alike):,}",
+                f"{len(machines):,}",
+                context.sentences(texts),
+            ]
+        )
+    if rows:
+        yield context.introduce("scope.division.about")
+        head = context.columns("cluster", "hosts", "machines", "why", area="scope")
+        yield from context.table(context.text("scope.division"), head, rows, numeric=(1, 2))
+
+
+def _sources(context: Context, machines: list[Machine]) -> list[str]:
+    """The clusters in which the inventory has found some machines."""
+    blueprint = context.blueprint
+    listed = (listed_machine(blueprint, blueprint.workloads[vm.workload], vm) for vm in machines)
+    return sorted({entry.cluster for entry in listed if entry and entry.cluster})
+
+
+def _is_stated(context: Context, cluster: Cluster) -> bool:
+    return bool(context.given("site", cluster.site).get(QUESTION))
+
+
+def _reason(context: Context, cluster: Cluster, sources: list[str]) -> str:
+    """The first that holds of the grounds on which a purpose gets hosts of its own."""
+    design, purpose = context.advice.design, same_name(cluster.purpose)
+    given = context.given("site", cluster.site)
+    if cluster.purpose == GENERAL:
+        return context.text("scope.division.general")
+    is_source = purpose in {same_name(group_name(name)) for name in sources}
+    is_asked = (
+        _is_stated(context, cluster)
+        or any(
+            same_name(asked_cluster(design, own.name)[0]) == purpose for own in context.workloads
+        )
+        or (cluster.purpose == SQL and given.get("clusters.databases") == "separate")
+        or (is_source and given.get("clusters.by_source") == "all")
+    )
+    if is_asked:
+        return context.text("scope.division.asked")
+    if cluster.purpose == EXCHANGE and not is_source:
+        record = guidance()[_EXCHANGE_RATIO]
+        return context.cite(context.text("scope.division.exchange", **record.values), record)
+    by_licences = cluster.purpose == SQL and not is_source
+    return context.text("scope.division.licences" if by_licences else "scope.division.source")

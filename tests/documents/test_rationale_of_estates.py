@@ -1,0 +1,123 @@
+"""Several clusters, branches and two locations: what the customer is told of each."""
+
+from functools import cache
+
+from documents.report import appendices, report
+from facts.design_file import parse
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.search.proposals.variants import recommended
+from tests.support.example_advice import AS_OF
+from tests.support.rationale import chapter, decisions, rows
+
+SIZE = "memory: 8, processors: 2, disk_gb: 100"
+DIRECTORY = f"product: ad-domain-controller, instances: 2, deployment: multi-master, {SIZE}"
+
+
+def proposed(text):
+    loaded = parse(f"schema: 1\n{text}")
+    assert loaded.design, loaded.problems
+    return recommended(loaded.design, AS_OF)
+
+
+def listed(prefix, count, cluster, processors, memory):
+    lines = (f"    {prefix}{n},{processors},{memory},100,{cluster}" for n in range(count))
+    return "  machines: |\n    name,processors,memory_gb,disk_gb,cluster\n" + "\n".join(lines)
+
+
+@cache
+def three_clusters():
+    advice = proposed(f"""
+software_assurance: {{sql: yes}}
+sites: [{{name: Leeds, host_release: 2025, shared_storage: {{fc-san: yes}}}}]
+workloads:
+- name: Apps
+  site: Leeds
+  product: other
+{listed("app", 120, "PROD", 4, 32)}
+- name: Portal
+  site: Leeds
+  product: other
+{listed("web", 6, "DMZ", 2, 4)}
+- name: Databases
+  site: Leeds
+  product: sql-server
+  product_release: 2022
+  sql_edition: enterprise
+{listed("db", 18, "PROD", 8, 64)}
+""")
+    return report(advice, "en")
+
+
+def test_each_cluster_of_a_site_has_its_machines_and_its_reason():
+    clusters = {row["Cluster"]: row for row in rows(three_clusters(), "Cluster", "VMs")}
+    assert {name: row["VMs"] for name, row in clusters.items()} == {
+        "Main cluster": "120",
+        "DMZ cluster": "6",
+        "SQL cluster": "18",
+    }
+    assert "security" in clusters["DMZ cluster"]["What it is for"]
+    assert "Enterprise licences" in clusters["SQL cluster"]["What it is for"]
+    assert "Leeds-" not in three_clusters()
+
+
+def test_each_kind_of_server_names_its_cluster():
+    servers = [row for row in rows(three_clusters(), "Item", "Quantity") if row["Item"] == "Server"]
+    hosts = {row["Cluster"]: row["Hosts"] for row in rows(three_clusters(), "Cluster", "VMs")}
+    assert {row["Specification"].rpartition("for ")[2]: row["Quantity"] for row in servers} == hosts
+
+
+@cache
+def branch():
+    return proposed(f"""
+sites:
+- {{name: Bristol, host_release: 2025, growth_percent: 50}}
+- {{name: Exeter, host_release: 2025, local_controller: add}}
+links: [{{between: [Bristol, Exeter], replica_mbps: 50}}]
+workloads:
+- {{name: Domain controller, role_name: Domain controller, site: Bristol, {DIRECTORY}}}
+- {{name: Tills, site: Exeter, product: other, {SIZE}}}
+""")
+
+
+def test_an_added_controller_grows_with_its_own_site():
+    assessment = assessment_of(branch())
+    (cluster,) = assessment.blueprint.clusters_at("Exeter")
+    # the tills and the controller have 8 GB each, and Exeter states no growth
+    assert assessment.capacities[cluster.name].case(0).memory.needed[1] == 16
+
+
+def test_machines_named_after_their_role_read_as_nouns():
+    text = report(branch(), "en")
+    assert "the design adds a domain controller at Exeter" in text
+    assert "The domain controllers" in {row["VMs"] for row in rows(text, "Second copy")}
+
+
+def test_a_task_of_the_build_is_no_decision_of_the_customer():
+    text = report(branch(), "en")
+    assert "KB5087539" in chapter(text, "Risks that remain")
+    assert not any("KB5087539" in row["Recommendation"] for row in decisions(text))
+
+
+@cache
+def two_locations():
+    return proposed(f"""
+sites: [{{name: Clinic, host_release: 2025, witness: {{two_places: yes}}}}]
+workloads:
+- {{name: Records, site: Clinic, product: other, {SIZE}, survive: {{site: yes}}}}
+- {{name: Directory, site: Clinic, {DIRECTORY}, survive: {{site: yes}}}}
+""")
+
+
+def test_two_locations_promise_to_survive_one_and_need_their_witness():
+    parts = appendices(two_locations(), "en")
+    assert "Survive the loss of one location" in parts["answers"]
+    others = {row["Option"].lower(): row["Verdict"] for row in rows(parts["options"], "Option")}
+    assert others["no witness"].lower() == "discouraged"
+    assert "a server runs in each location" in report(two_locations(), "en")
+
+
+def test_what_the_design_proposes_is_not_called_an_assumption():
+    options = appendices(two_locations(), "en")["options"]
+    nested = [row for row in rows(options, "Option") if "nested" in row["Option"].lower()]
+    assert nested
+    assert not any("assumed" in cell for row in nested for cell in row.values())
