@@ -26,16 +26,12 @@ from knowledge.search.proposals.variants import variants_of
 from knowledge.tables.risk_consequences import Consequence
 from knowledge.tables.windows_releases import span_of, state_on
 from knowledge.text.catalogue import catalogue, first_phrase
-from knowledge.text.estate.assessment import (
-    TIMES,
-    cure_groups,
-    is_self_explaining,
-    requirement_text,
-)
+from knowledge.text.estate.assessment import TIMES, is_self_explaining, requirement_text
 from knowledge.text.estate.cures import cure_text
 from knowledge.text.estate.machine_sets import enumeration
 from knowledge.text.estate.order import part_text
 from knowledge.text.estate.systems import kind_name
+from knowledge.text.estate.verdict import cure_groups
 from knowledge.text.releases import cited_spans, date_words, end_words, release_words
 from knowledge.text.search.refusals import refusals
 from knowledge.text.search.trade_offs import condition_keys, conditions

@@ -27,10 +27,11 @@ from knowledge.estate.capacity.failures import (
     Fate,
 )
 from knowledge.text.catalogue import listed
-from knowledge.text.estate.assessment import event_key, status_text, wishes_text
+from knowledge.text.estate.assessment import event_key
 from knowledge.text.estate.machine_sets import enumeration, tier_name, urgency
 from knowledge.text.estate.protection import guest_label
 from knowledge.text.estate.systems import system_of
+from knowledge.text.estate.verdict import status_text, wishes_text
 
 _MAX_LISTED = 12
 """Up to so many systems may be named in full anyway."""

@@ -17,9 +17,10 @@ from knowledge.estate.capacity.measured_use import overcommitted_gb
 from knowledge.estate.capacity.site_capacity import planned_ratio, ratio_for, runs_exchange
 from knowledge.search.cures import cure_of
 from knowledge.text.catalogue import phrase
-from knowledge.text.estate.assessment import cure_groups, reason_text, verdict_text
+from knowledge.text.estate.assessment import reason_text
 from knowledge.text.estate.cures import cure_text
 from knowledge.text.estate.order import description, unit
+from knowledge.text.estate.verdict import cure_groups, verdict_text
 from knowledge.text.search.refusals import refusals
 from knowledge.text.sentences import sentences
 

@@ -12,7 +12,7 @@ from knowledge.search.host_counts import HostCount, host_counts
 from knowledge.search.proposals.open_points import leaves_architecture_open
 from knowledge.search.proposals.variants import Variant, default_number
 from knowledge.text.catalogue import phrase
-from knowledge.text.estate.assessment import wishes_text
+from knowledge.text.estate.verdict import wishes_text
 from knowledge.text.search.costs import host_count_table, host_count_title
 from knowledge.text.search.proposals import (
     always_bought_text,

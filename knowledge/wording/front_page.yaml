@@ -139,3 +139,5 @@ risk.single-domain-controller: {en: "Add a second domain controller?", ja: 2 台
 risk.product-out-of-support: {en: "Accept {product} without security updates ({whom})?", ja: "サポートが終了した{product} ({whom}) の扱い"}
 risk.product-near-end-of-support: {en: "When will {product} be upgraded ({whom})?", ja: "サポートの終了が近い{product} ({whom}) の更改時期"}
 risk.guest-on-paid-updates: {en: "Buy Extended Security Updates for {whom}?", ja: "{whom}の有償セキュリティ更新プログラム (ESU) の購入"}
+risk.combined-clustering: {en: "Accept two layers of clusters for {whom}?", ja: "{whom}でのクラスターの二層化の可否"}
+risk.wish-discouraged: {en: "Keep a preference that has a drawback ({whom})?", ja: "懸念点のある希望構成 ({whom}) の採否"}

@@ -212,7 +212,7 @@ witness.third-place: {en: "Third place: file share witness", ja: "第 3 の拠�
 witness.third-place.2: {en: "Third place: witness", ja: "第 3 の拠点: クォーラム監視"}
 witness.azure: {en: "Azure: cloud witness", ja: "Azure: クラウド監視"}
 witness.alternate: {en: Alternate witness, ja: 代替のクォーラム監視}
-witness.alternate.2: {en: Alt. witness, ja: 代替の監視}
+witness.alternate.2: {en: "Alt. witness", ja: "代替クォーラム監視"}
 witness.hosts: {en: witness machine, ja: クォーラム監視用の仮想マシン}
 place.azure: {en: "Azure Site Recovery", ja: "Azure Site Recovery"}
 place.azure.name: {en: "Azure", ja: "Azure"}

@@ -38,7 +38,7 @@ platform.names: {en: "There is no need to move {names}, which the old platform u
 added.names: {en: "For redundancy, the design adds {what}.", ja: "冗長化のため、{what}を追加する。"}
 added.for: {en: "{vms} for {whom}", ja: "{whom}用の{vms}"}
 added.at: {en: "{vms} for {whom} at {sites}", ja: "{sites}に置く{whom}用の{vms}"}
-retiring.names: {en: "The inventory marks {names} for retirement.", ja: "廃止とされているのは、{names}である。"}
+retiring.names: {en: "The inventory plans to retire {names}.", ja: "廃止とされているのは、{names}である。"}
 remark: {en: "{whom}, listed as “{remark}”", ja: "{whom} (備考「{remark}」)"}
 staying.size: {en: "The {vms} that are not moved need {processors} vCPUs, {memory_gb} GB of memory and {disk_gb} GB of disk.", ja: "移行しない{vms}の合計は、{processors} vCPU、メモリ {memory_gb} GB、ディスク {disk_gb} GB である。"}
 staying.size.one: {en: "It has {processors} vCPU, {memory_gb} GB of memory and {disk_gb} GB of disk.", ja: "割り当ては、{processors} vCPU、メモリ {memory_gb} GB、ディスク {disk_gb} GB である。"}

@@ -23,9 +23,9 @@ from knowledge.text.estate.assessment import (
     required_text,
     row_event_text,
     subject_text,
-    verdict_text,
 )
 from knowledge.text.estate.failures import shortage_text
+from knowledge.text.estate.verdict import verdict_text
 from knowledge.text.polite import polite
 from knowledge.text.sentences import first_sentence
 from screens.common.verdict_badge import badge

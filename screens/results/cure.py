@@ -21,8 +21,8 @@ from knowledge.estate.blueprint.model import DAILY_CHANGE
 from knowledge.search.cures import Cure, cure_of
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.trials import MISSED
-from knowledge.text.estate.assessment import cure_groups
 from knowledge.text.estate.cures import cure_text
+from knowledge.text.estate.verdict import cure_groups
 from screens.common.advice_index import Index
 from screens.common.status import status_badge
 from screens.common.summary_text import (

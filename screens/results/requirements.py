@@ -20,7 +20,6 @@ from knowledge.text.estate.assessment import (
     COLUMNS,
     TableRow,
     achieved_text,
-    cure_groups,
     reason_text,
     required_text,
     requirement_text,
@@ -29,6 +28,7 @@ from knowledge.text.estate.assessment import (
     table_rows,
     unchecked_text,
 )
+from knowledge.text.estate.verdict import cure_groups
 from knowledge.text.polite import polite
 from screens.common.advice_index import Index
 from screens.common.reasons import sources_line

@@ -122,7 +122,7 @@ def test_azure_is_a_place_with_an_arrow_and_the_headline_tells_the_recovery():
     assert any(text.endswith("required 8 h") for text in words(canvas, "status"))
     assert any(text.startswith("Desk UK (+44)") for text in words(canvas, "band"))
     for drawn in (canvas, after(picture("azure"), "site")):
-        assert "4 machines return in Azure within 2 h" in words(drawn, "title")[-1]
+        assert "4 machines return in Azure within 2 h" in " ".join(words(drawn, "title"))
         assert words(drawn, "title")[-1].endswith("6 are not protected (not required)")
 
 
@@ -366,7 +366,7 @@ def test_a_failure_says_that_it_is_the_data_and_not_the_time_that_is_missed():
     design = DESIGNS["azure"].replace("azure_mbps: 200", "azure_mbps: 1")
     title = " ".join(words(after(Picture(assessed(design), "en"), "site"), "title")[1:])
     assert "within 2 h" in title
-    assert title.endswith("than allowed")
+    assert title.endswith("than allowed for Documents")
 
 
 def test_a_standby_is_switched_and_a_lost_building_is_named():

@@ -51,7 +51,7 @@ def test_a_few_machines_that_stay_are_named_and_more_by_their_system(count, name
     machines = (Machine(f"OLD{n}", purpose="Fax inbox", group="Fax") for n in range(count))
     left_out = tuple(LeftOut(machine, "chosen", "S") for machine in machines)
     design = replace(parse(CLUSTER % "" + APP).design, left_out=left_out)
-    assert f"Not moved: {named}" in report(advise(design, AS_OF), "en")
+    assert f"leaves behind {named}" in report(advise(design, AS_OF), "en")
 
 
 def test_oracle_on_linux_cites_no_guide_for_windows():
@@ -77,7 +77,7 @@ def test_a_decision_on_an_old_release_names_it_and_its_date(as_of, sentence):
 def test_space_that_was_stated_in_gb_is_explained_on_page_one():
     # 120,000 × 2^30 bytes are 128.8 × 10^12
     text = report(advised(CLUSTER % ", volume_gb: 120000" + APP), "en")
-    assert "120,000 GB of storage are 128.8 TB" in chapter(text, "1. Summary")
+    assert "120,000 GB, which drive makers count as 128.8 TB" in chapter(text, "1. Summary")
     assert "drive makers" not in chapter(report(advised(CLUSTER % "" + APP), "en"), "1. Summary")
 
 
@@ -137,7 +137,7 @@ def test_the_sizes_of_another_role_are_not_called_typical():
 
 def test_the_scope_says_for_whom_machines_are_added():
     database = f"  - {{name: DB, site: S, product: sql-server, deployment: ag, {SIZE}}}"
-    assert "Added for redundancy: 1 VM for DB." in report(advised(CLUSTER % "" + database), "en")
+    assert "adds 1 VM for DB." in report(advised(CLUSTER % "" + database), "en")
 
 
 def test_the_old_platform_and_machines_listed_by_their_role_are_named_plainly():
@@ -146,7 +146,7 @@ def test_the_old_platform_and_machines_listed_by_their_role_are_named_plainly():
     workloads = (design.workload("A"), replace(design.workload("DC"), machines=machines))
     left_out = (LeftOut(Machine("vcsa01"), "platform", "S"),)
     text = report(advise(replace(design, workloads=workloads, left_out=left_out), AS_OF), "en")
-    assert "Of the old platform itself, and not moved: vcsa01." in text
+    assert "no need to move vcsa01" in text
     assert "| The 2 domain controllers |" in text
 
 
@@ -159,8 +159,8 @@ def test_a_campus_cluster_does_not_take_the_credit_for_a_group_on_it():
     ).design
     advice = recommended(design, AS_OF)
     text = report(advice, "en") + "".join(appendices(advice, "en").values())
-    assert "| Campus cluster with availability group | 10 s to 1 min" in text
+    assert "(campus cluster) with availability group | 10 s to 1 min" in text
     assert "| Availability group (a further copy at another site) |" in text
     # 4 hosts with 2 ports of each speed, on 4 switches
     (switch,) = (row for row in text.splitlines() if row.startswith("| Switch |"))
-    assert all(f"2 ports at {speed} Gbps in use on each" in switch for speed in (10, 25))
+    assert "each has 2 ports at 10 Gbps and 2 ports at 25 Gbps in use" in switch

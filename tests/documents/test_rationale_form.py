@@ -240,7 +240,7 @@ def test_remarks_on_machines_that_stay_or_retire_are_quoted_and_no_others_are_ke
     text = report(recommended(parse(write(design)).design, AS_OF), "en")
     scope = chapter(text, "What the design covers")
     assert re.search(r"TEL1 \(Telephony\), TEL2 [^;.]*Stays on VMware until 2028", scope)
-    assert re.search(r"retirement: OLD \(Intranet\)[^;.]*To be retired in March", scope)
+    assert re.search(r"retire OLD \(Intranet\)[^;.]*To be retired in March", scope)
     assert "until 2028" in next(row for row in rows(text, "VM") if row["VM"] == "TEL1")["Runs on"]
 
 

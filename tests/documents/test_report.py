@@ -89,7 +89,7 @@ def test_the_summary_comes_first_and_stands_by_itself() -> None:
     opening = chapter(text, "1. Summary").partition("**Scope")[0]
     for fact in ("3 hosts", "Windows Server 2019", "meets the stated availability requirements"):
         assert fact in opening
-    assert any("Two layers of clusters" in row["Question"] for row in decisions(text))
+    assert any("two layers of clusters" in row["Question"] for row in decisions(text))
 
 
 @pytest.mark.parametrize(

@@ -230,7 +230,7 @@ def test_a_cluster_in_two_locations_holds_also_the_machines_that_need_not_surviv
     ]
     text = report(recommended(replace(design, workloads=tuple(relaxed)), AS_OF), "en")
     (row,) = (row for row in protection(text) if "Files" in row["VMs"])
-    assert row["Second copy"] == "Campus cluster"
+    assert row["Second copy"].endswith("(campus cluster)")
 
 
 @pytest.mark.parametrize(("edition", "expected"), [("standard", True), ("enterprise", False)])

@@ -14,7 +14,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.guidance import guidance
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES
-from knowledge.text.estate.assessment import verdict_text
+from knowledge.text.estate.verdict import verdict_text
 from knowledge.text.search.refusals import refusals
 from knowledge.text.sentences import taken_apart
 from tests.documents.test_report import SITE, advised, example
@@ -107,14 +107,17 @@ def test_a_witness_is_offered_before_a_third_host():
     assert "Number of hosts" in appendices(advice, "en")["options"]
 
 
-@pytest.mark.parametrize(("language", "rest"), [("en", "One other"), ("ja", "要件が 1 件")])
+@pytest.mark.parametrize(("language", "rest"), [("en", "2 other"), ("ja", "要件が 2 件")])
 def test_the_verdict_names_all_who_share_a_miss_and_counts_the_other_misses(language, rest):
     line = "  - {name: %s, site: S, product: other, instances: %d, tolerated: {outage: %d min}}\n"
     design = CLUSTER + line % ("FEW", 1, 3) + line % ("MANY", 9, 4)
     text = verdict_text(assessment_of(advised(design)), language)
     assert ("FEW" in text, "MANY" in text, rest in text) == (True, True, False)
     outdated = "  - {name: OLD, site: S, product: other, guest_system: 2012}"
-    assert rest in verdict_text(assessment_of(advised(design + outdated)), language)
+    text = verdict_text(assessment_of(advised(design + outdated)), language)
+    assert all(name in text for name in ("OLD", "FEW", "MANY"))
+    unknown = "\n  - {name: DB, site: S, product: sql-server, product_release: unknown}"
+    assert rest in verdict_text(assessment_of(advised(design + outdated + unknown)), language)
 
 
 def test_commands_are_for_the_engineer():

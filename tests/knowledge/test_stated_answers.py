@@ -120,7 +120,7 @@ def test_the_summary_names_three_risks_by_consequence(replacements):
         *("cost", "support", "weaker-recovery", "security")
     ]
     text = summary(advice)
-    assert text.index("Oracle may require licences") < text.index("The vendor may not support")
+    assert text.index("licensed for Oracle") < text.index("Does the vendor support")
     assert "a fourth host" in text  # a second host failure stops the storage
     assert "encrypted" not in text
 

@@ -83,7 +83,7 @@ def is_named(advice, text, point, value):
     """Whether the report lists the answer, or shows what it asks for as built or required."""
     assessment, label = assessment_of(advice), escape(point.asks.label["en"])
     blueprint = assessment.blueprint
-    if f"{label}: {escape(answer_text(point.asks, value, 'en'))}".lower() in text.lower():
+    if f"{label} | {escape(answer_text(point.asks, value, 'en'))}".lower() in text.lower():
         return True
     if topic := TOPICS.get(point.question):
         decision = advice.decision(topic, point.label)

@@ -116,7 +116,7 @@ def test_whatever_is_typed_is_refused_or_harmless(
         assert isinstance(design, Design)
         if problem is None:
             assert parse(write(completed(design))).design == completed(design)
-            assert question.kind == "text" or text in ("no", "5", "2026-11-22")
+            assert question.kind == "text" or text in ("no", "true", "5", "2026-11-22")
             continue
         assert design == DESIGN
         assert len(problem.found) <= MAX_EXCERPT_LENGTH

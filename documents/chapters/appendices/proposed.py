@@ -20,8 +20,6 @@ def proposed(context: Context) -> Iterator[str]:
                 continue
             question = by_id(kind)[key]
             label = context.question(question)
-            if key == "instances":  # asked as a limit, proposed as a number
-                label = context.text("rationale.proposed.instances")
             alike.setdefault((kind, label, context.answer(question, value)), []).append(name)
     if rows := [[context.whom(names, kind), *cells] for (kind, *cells), names in alike.items()]:
         yield table(context.columns("whom", "item", "proposed"), rows)

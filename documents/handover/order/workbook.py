@@ -18,8 +18,8 @@ from knowledge.guidance import guidance, sources
 from knowledge.search.proposals.variants import proposal_of
 from knowledge.tables.cost_weights import LIST_PRICES, list_prices
 from knowledge.text.catalogue import phrase
-from knowledge.text.estate.assessment import verdict_text
 from knowledge.text.estate.order import closing_notes, description, quantity, site_orders, unit
+from knowledge.text.estate.verdict import verdict_text
 from knowledge.text.sentences import series
 
 if TYPE_CHECKING:

@@ -14,7 +14,7 @@ from knowledge.search.comparison.revisions import since_signature
 from knowledge.search.comparison.signing import KnowledgeChange, Since
 from knowledge.terms import Severity
 from knowledge.text.catalogue import catalogue, phrase
-from knowledge.text.estate.assessment import verdict_text
+from knowledge.text.estate.verdict import verdict_text
 from knowledge.text.explanation import (
     decision_label,
     guidance_text,

@@ -168,7 +168,7 @@ TWO_PLACES = (
         "two_places_need_a_deciding_vote",
         when(witness_two_places=YES),
         then=About("witness", "nothing").objection(DISCOURAGED),
-        cites="witness-at-a-third-place",
+        cites="two-places-without-a-witness",
     ),
     rule(
         "witness_goes_to_a_third_place",

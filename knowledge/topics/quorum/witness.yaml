@@ -85,6 +85,17 @@
   conflicts_with: [disk-witness-not-with-s2d-in-two-places]
   checked: 2026-12-25
 
+- id: two-places-without-a-witness
+  en: >-
+    A cluster in two locations that has no witness cannot be sure of a majority when one location is lost. For automatic
+    failover, give both locations the same votes and add a witness that is separate from both.
+  ja: 2 か所にまたがるクラスターにクォーラム監視がないと、一方の場所を失ったときに過半数の票を確保できるとは限らない。自動でフェールオーバーするには、両方の場所の票数をそろえ、どちらとも別の場所にクォーラム監視を置く。
+  sources:
+    - {id: manage-cluster-quorum, section: Quorum considerations for disaster recovery configurations}
+  strength: discouraged
+  certainty: implied
+  checked: 2026-12-27
+
 - id: disk-witness-lies-at-one-place
   en: >-
     The disk of a disk witness is at one of the two locations and is lost with it. It may be on replicated storage only

@@ -50,7 +50,7 @@ finding.more-hosts-in-one-place:
 finding.s2d-over-two-places:
   name: {en: S2D in two locations is unsupported on this release, ja: このバージョンではサポートされない 2 か所構成の S2D}
   en: One pool spread over two rooms or buildings is supported only from Windows Server 2025 on. On this release, use a replicated SAN, or a separate cluster in each location.
-  ja: 1 つのプールを 2 つの場所 (部屋や建物)に分けて配置する構成は、Windows Server 2025 以降でサポートされる。このバージョンでは、SAN をレプリケートするか、場所ごとに別のクラスターを構成する。
+  ja: 1 つのプールを 2 つの場所 (部屋や建物) に分けて配置する構成は、Windows Server 2025 以降でサポートされる。このバージョンでは、SAN をレプリケートするか、場所ごとに別のクラスターを構成する。
 finding.s2d-with-storage-replica:
   name: {en: No stretched cluster with Storage Spaces Direct, ja: サポート対象外の S2D のストレッチ クラスター}
   en: A stretched cluster with two pools of Storage Spaces Direct is not supported on Windows Server. Use a campus cluster on Windows Server 2025, or replicate between two clusters.
@@ -182,4 +182,4 @@ task.choose-storage-replica-options:
 finding.reads-stay-in-the-room:
   name: {en: Reads stay in the room, ja: 同じ場所のコピーからの読み取り}
   en: A virtual machine reads from the nearest healthy copy, normally in its own room. Writes and repairs still cross the link between the rooms, so size it for them.
-  ja: 仮想マシンは、最も近い正常なコピー (通常は同じ場所のコピー) から読み取る。書き込みと修復は2 か所の間の回線を通るため、帯域幅はこれらに合わせて見積もる。
+  ja: 仮想マシンは、最も近い正常なコピー (通常は同じ場所のコピー) から読み取る。書き込みと修復は 2 か所の間の回線を通るため、帯域幅はこれらに合わせて見積もる。

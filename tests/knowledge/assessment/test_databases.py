@@ -10,7 +10,7 @@ from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import Point
 from knowledge.search.proposals.variants import recommended
 from knowledge.search.remedies import remedies
-from knowledge.text.estate.assessment import verdict_text
+from knowledge.text.estate.verdict import verdict_text
 
 AS_OF = "2026-12-25"
 HQ = {"name": "HQ", "host_release": 2025, "host_count": 3, "shared_storage": {"iscsi": "yes"}}

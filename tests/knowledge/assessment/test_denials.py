@@ -12,8 +12,8 @@ from knowledge.reasoning.resolved_answers import answers_of
 from knowledge.reasoning.rule_base import all_rules
 from knowledge.tables.denials import effects
 from knowledge.text.catalogue import catalogue
-from knowledge.text.estate.assessment import verdict_text
 from knowledge.text.estate.cures import cure_text
+from knowledge.text.estate.verdict import verdict_text
 from tests.support.sized_designs import AS_OF, sized_design
 
 STANDING = {"standing": "yes", "host_release": 2022}

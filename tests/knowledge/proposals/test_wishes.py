@@ -4,7 +4,7 @@ import pytest
 
 from hyperv_ha_advisor import assess, report
 from knowledge.guidance import guidance
-from knowledge.text.estate.assessment import verdict_text
+from knowledge.text.estate.verdict import verdict_text
 from knowledge.text.explanation import noted_text
 from tests.support.rationale import chapter
 from tests.support.sized_designs import AS_OF, sized_design

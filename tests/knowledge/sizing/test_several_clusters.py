@@ -14,6 +14,7 @@ from hyperv_ha_advisor import assess, report
 from knowledge.search.changes import changed
 from knowledge.search.cures import cure_of
 from knowledge.search.proposals.variants import taken
+from knowledge.text.estate.places import cluster_name
 from tests.support.cables import cable_plan
 from tests.support.open_estates import AS_OF, S2D, SAN, clusters, estate, judged, machines, proposed
 
@@ -146,13 +147,15 @@ def test_drawings_and_cables_follow(replicated):
     assert [line[0] for line in lines if "LOST" in line] == ["A"]
     assert sum("started by hand" in line for line in lines) == 2
     picture, text = drawings_of(advice, "en")["physical"], report(replicated, "en")
-    for name in ("A-1", "A-DMZ", "B-1", "B-DMZ"):
-        assert f"{name} cluster" in picture
-        assert name in text
+    for name in ("Main cluster", "DMZ cluster"):
+        assert picture.count(name) == 2
+        assert f"A / {name}" in text
+        assert f"B / {name}" in text
 
 
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_the_report_has_a_row_for_each_cluster(replicated, language):
     rows = report(replicated, language, appendices=True).splitlines()
-    for name in placed(replicated):
+    for cluster in placed(replicated):
+        name = cluster_name(replicated.assessment.blueprint, cluster, language)
         assert any(name in row.partition(" | ")[0] and "vCPU" in row for row in rows)

@@ -110,7 +110,7 @@ def test_a_risk_has_the_figures_of_its_cluster(result, language):
     text = noted_text(note, language, result.advice.reasons)
     assert ("With 2 hosts" if language == "en" else "2 台") in text
     assert any(
-        "A-DMZ" in line and "A-1" not in line and "KB" in line
+        "DMZ" in line and "Main" not in line and "メイン" not in line and "KB" in line
         for line in report(result, language).split("\n")
     )
 

@@ -217,6 +217,7 @@
 
 - name: A cluster of 2008 R2 in two buildings has its witness in a third, and takes a hotfix to remove votes.
   covers:
+    - two-places-without-a-witness
     - disk-witness-lies-at-one-place
     - witness-at-a-third-place
     - votes-over-two-places

@@ -1,0 +1,180 @@
+"""The verdict on a whole design in words, and the order of its misses. Nothing is escaped."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
+
+from knowledge.estate.assessment.evaluate import Assessment
+from knowledge.estate.assessment.grouping import group_rows
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.search.trials import MISSED
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate.assessment import (
+    TIMES,
+    assumed_change_text,
+    filled_reason,
+    is_self_explaining,
+    refused_text,
+    requirement_text,
+    subjects_text,
+)
+from knowledge.text.estate.machine_sets import subjects_name
+from knowledge.text.explanation import decision_label, option_label
+from knowledge.text.sentences import sentences, series
+
+_OUTDATED = "guest-support-ended"
+_OF_GUESTS = {_OUTDATED: "outdated", "guest-too-old": "too-old"}
+
+
+def verdict_text(assessment: Assessment, language: str) -> str:
+    """The first sentence of the report and of the screen, and what to know about the wishes."""
+    parts = (status_text(assessment, language), wishes_text(assessment.blueprint, language))
+    return sentences(filter(None, parts), language)
+
+
+def wishes_text(blueprint: Blueprint, language: str) -> str:
+    """The wishes that are built although discouraged, and those not followed; empty without any."""
+    unfollowed = [(wish.name, wish.decision, wish.option) for wish in blueprint.unfollowed]
+    parts = (
+        phrase(key, language, items=_options_text(blueprint, options, language))
+        for key, options in (
+            ("wishes.discouraged", blueprint.discouraged_wishes),
+            ("assessment.unfollowed", unfollowed),
+        )
+        if options
+    )
+    return sentences(parts, language)
+
+
+def _options_text(
+    blueprint: Blueprint, options: Iterable[tuple[str, str, str]], language: str
+) -> str:
+    """Options given as name, topic and option; each is listed once with all its names."""
+    alike: dict[tuple[str, str], list[str]] = {}
+    for name, topic, option in options:
+        alike.setdefault((topic, option), []).append(name)
+    texts = (
+        phrase(
+            "assessment.unfollowed.item",
+            language,
+            option=option_label(topic, option, language),
+            decision=decision_label(topic, language),
+            names=subjects_name(blueprint, names, language),
+        )
+        for (topic, option), names in alike.items()
+    )
+    return series(texts, language)
+
+
+def status_text(assessment: Assessment, language: str) -> str:
+    """Whether the requirements are met, or else the gravest miss."""
+    if not assessment.blueprint.workloads:
+        return phrase("assessment.verdict.empty", language)
+    if assessment.status is Status.MET:
+        unsized = any(skipped.check == Measure.MEMORY for skipped in assessment.unchecked)
+        return phrase(f"assessment.verdict.{'unsized' if unsized else 'met'}", language)
+    blueprint = assessment.blueprint
+    missed = [row for row in assessment.rows if row.status is not Status.MET]
+    groups = group_rows(row for row in missed if row.status is assessment.status)
+    first = min(groups, key=lambda rows: _precedence(rows, blueprint))[0]
+    group = [row for row in missed if _kind_of_miss(row) == _kind_of_miss(first)]
+    subject = subjects_text(group, blueprint, language)
+    verdict = f"assessment.verdict.{assessment.status}"
+    parts = [phrase(verdict, language)]
+    if first.reason == "refused":
+        key = "assessment.verdict.refused" + (".found" if _is_as_found(first, blueprint) else "")
+        parts.append(phrase(key, language, subject=subject, what=refused_text(first, language)))
+    elif first.reason in _OF_GUESTS and _is_available(assessment):
+        counted = subjects_text(group, blueprint, language, counted=True)
+        parts = [
+            phrase(f"assessment.verdict.{_OF_GUESTS[first.reason]}", language, subject=counted)
+        ]
+    elif is_self_explaining(first):
+        naming = partial(subjects_name, blueprint, language=language)
+        parts.append(filled_reason(first.reason, first.values, language, naming))
+        counted = subjects_text(group, blueprint, language, counted=True)
+        parts.append(phrase("assessment.verdict.concerns", language, subject=counted))
+    else:
+        what = requirement_text(first, language)
+        parts.append(phrase(f"{verdict}.what", language, subject=subject, what=what))
+    if first.turns_on_daily_change:
+        parts.append(assumed_change_text(language))
+    others = [row for row in missed if _kind_of_miss(row) != _kind_of_miss(first)]
+    return sentences([*parts, _others_text(others, blueprint, language)], language)
+
+
+def _others_text(rows: Sequence[Row], blueprint: Blueprint, language: str) -> str:
+    """One further miss in words; several by their number."""
+    count = len(set(map(_kind_of_miss, rows)))
+    if count != 1:
+        return phrase("assessment.others", language, count=count) if count else ""
+    first, subject = rows[0], subjects_text(rows, blueprint, language)
+    if first.reason == _OUTDATED:
+        return phrase("assessment.others.outdated", language, subject=subject)
+    if any(key.question == "product_release" for key in first.missing):
+        return phrase("assessment.others.release", language, subject=subject)
+    what = requirement_text(first, language)
+    return phrase(f"assessment.verdict.{first.status}.what", language, subject=subject, what=what)
+
+
+def _kind_of_miss(row: Row) -> tuple[object, ...]:
+    """Rows that a reader counts as one requirement, whichever machines they are about."""
+    cause = (row.reason, row.values) if row.reason == "refused" or is_self_explaining(row) else ()
+    return row.status, row.event, row.measure, row.lost_sites, cause
+
+
+def _is_available(assessment: Assessment) -> bool:
+    """Whether all is met but support, and something has to be survived."""
+    others = [row for row in assessment.rows if row.measure is not Measure.SUPPORT]
+    timed = any(row.measure in TIMES for row in others)
+    return timed and all(row.status is Status.MET for row in others)
+
+
+def _is_as_found(row: Row, blueprint: Blueprint) -> bool:
+    """Whether what the rules refuse is there already."""
+    name = row.workload or blueprint.clusters[row.cluster].site
+    refused = (obstacle for obstacle in blueprint.obstacles if obstacle.name == name)
+    return blueprint.clusters[row.cluster].existing and all(
+        obstacle.kind == "wished"
+        and blueprint.choice(obstacle.decision.partition("/")[0], name).option == obstacle.option
+        for obstacle in refused
+    )
+
+
+def _precedence(rows: Sequence[Row], blueprint: Blueprint) -> tuple[object, ...]:
+    """Orders misses by the machines that they hit, and never by a name."""
+    first = rows[0]
+    machines = sum(
+        len(row.machines or blueprint.workloads[row.workload].machines)
+        for row in rows
+        if row.workload
+    )
+    # a machine that cannot run at all is the cause of whatever else it misses
+    kind = (first.measure is not Measure.SUPPORT, not first.workload, first.reason == "refused")
+    place = (list(Event).index(first.event), list(Measure).index(first.measure))
+    return (*kind, -machines, *place, first.reason)
+
+
+def cure_groups(assessment: Assessment) -> Iterator[tuple[Row, ...]]:
+    """Missed rows of like workloads: the cure of the first is that of each.
+
+    They begin with the miss that the verdict names.
+    """
+    groups = group_rows(row for row in assessment.rows if row.status in MISSED)
+    groups.sort(key=lambda rows: (rows[0].status.rank, _precedence(rows, assessment.blueprint)))
+    for group in groups:
+        alike: dict[object, list[Row]] = {}
+        for row in group:
+            workload = assessment.blueprint.workloads.get(row.workload)
+            kind = workload and (
+                workload.product,
+                workload.deployment,
+                workload.guest_system,
+                workload.group,
+                workload.copy,
+                len(workload.machines),
+            )
+            alike.setdefault(kind, []).append(row)
+        yield from map(tuple, alike.values())
