@@ -13,8 +13,11 @@ import unicodedata
 from itertools import accumulate
 
 MAX_EXCERPT_LENGTH = 60
-_PLAIN = re.compile("[ -~\u3001-\u3020\u3041-\u3096\u30a1-\u30ff\u4e00-\u9fff\uff01-\uff9f]*")
-"""Ordinary English and Japanese text, which needs no further checks."""
+_PLAIN = re.compile(
+    "[ -~\u00a1-\u00ac\u00ae-\u00ff\u2010-\u2027\u2190-\u22ff\u25a0-\u25ff\u2713-\u2718"
+    "\u3001-\u3020\u3041-\u3096\u30a1-\u30ff\u4e00-\u9fff\uff01-\uff9f]*"
+)
+"""Ordinary English and Japanese text with its punctuation and signs; it needs no further checks."""
 _SPACES = "\t\n\r\v\f\u0085\u2028\u2029"
 _JOINERS = "\u200c\u200d"
 _BLANKS = "\u034f\u115f\u1160\u17b4\u17b5\u180b\u180c\u180d\u180f\u2800\u3164\uffa0"
