@@ -27,7 +27,7 @@ class Disagreement:
     status: ReasonStatus
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False)
 class Weighed:
     """The records behind a conclusion, and the status that disagreeing records leave to it."""
 

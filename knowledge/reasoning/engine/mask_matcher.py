@@ -83,6 +83,8 @@ class MaskMatcher(ReteMatcher):
         self._masks = engine.masks
         self._activations = cache(lambda place: Activation(engine.compiled(place), ()))
         self._alone = ~sum(1 << place for place in engine.chained)
+        self._in_use = True
+        """Whether the network has seen facts since its last reset."""
         super().__init__(engine)
 
     @staticmethod
@@ -96,14 +98,23 @@ class MaskMatcher(ReteMatcher):
         """The activations added and withdrawn by adding and removing facts."""
         if not adding and not deleting:
             return [], []
-        added, removed = super().changes(adding, deleting) if self.engine.chained else ([], [])
+        alone: list[Activation] = []
         for fact in adding or ():
             if isinstance(fact, SubjectFact):
-                added += self._activated_by(fact)
-        return added, removed
+                halves = self._masks.let_through(map(fact.__getitem__, self._masks.read))
+                # every rule begins with the wide fact, so no later fact can let another through
+                self._in_use |= bool(halves & ~self._alone)
+                alone += self._activated_by(halves & self._alone)
+        added, removed = super().changes(adding, deleting) if self._in_use else ([], [])
+        return added + alone, removed
 
-    def _activated_by(self, fact: SubjectFact) -> Iterable[Activation]:
-        halves = self._masks.let_through([fact[name] for name in self._masks.read]) & self._alone
+    def reset(self) -> None:
+        """Empty the memories of the network."""
+        if self._in_use:
+            super().reset()
+        self._in_use = False
+
+    def _activated_by(self, halves: int) -> Iterable[Activation]:
         halves &= ~(halves << 1 & self._masks.maybe)
         places = compress(count(), bin(halves)[:1:-1].encode().translate(_AS_FLAGS))
         return map(self._activations, places)

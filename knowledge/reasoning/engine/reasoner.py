@@ -136,7 +136,7 @@ class Reasoner:
 
         Raises KeyError when the fact lacks a field that some rule reads.
         """
-        values = tuple([facts[name] for name in self.read])
+        values = tuple(map(facts.__getitem__, self.read))
         met = _MatchedRules(self.masks.let_through(values))
         met.values = values
         return met
@@ -209,6 +209,21 @@ class _Engine(MaskedEngine):
     def get_deffacts(self) -> list[Any]:
         """None: every rule begins with the wide fact, and experta would look for them each time."""
         return []
+
+    def run(self, steps: float = _MAX_FIRINGS) -> None:
+        """Fire what is on the agenda, matching only after a firing that declared a fact.
+
+        Most rules declare none, but experta would match, and write a log message, after each.
+        """
+        self.running, declared = True, None
+        for _ in range(int(steps)):
+            if declared != self.facts.last_index:
+                declared = self.facts.last_index
+                self.strategy.update_agenda(self.agenda, *self.get_activations())
+            if not self.agenda.activations:
+                break
+            vars(self.agenda.activations.pop().rule)["__wrapped__"](self)
+        self.running = False
 
 
 @cache

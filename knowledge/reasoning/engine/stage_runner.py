@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Hashable, Iterable, Mapping
+from collections import defaultdict
+from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from itertools import islice
+from itertools import combinations, islice
+from operator import itemgetter
 from typing import Any
 
 from facts.question_bank import UNKNOWN
@@ -12,27 +14,21 @@ from facts.value_class import value_class
 from knowledge.advice import Fact, Reason, decision_id
 from knowledge.decisions import DECISIONS, Decision
 from knowledge.guidance import Guidance
-from knowledge.reasoning.engine.conflicts import Citations, Disagreement, combined
+from knowledge.reasoning.engine.balance import (
+    WEIGHED_WITH,
+    About,
+    Balance,
+    Opinion,
+    balance_of,
+    opinion_of,
+)
+from knowledge.reasoning.engine.conflicts import Citations, Disagreement, Weighed, combined
 from knowledge.reasoning.engine.reasoner import SURE, Derivation, Reasoner
-from knowledge.reasoning.premises import field_for
+from knowledge.reasoning.premises import PREMISE_KINDS, field_for
 from knowledge.reasoning.subject_facts import WideFact
 from knowledge.rules import Absent, Conclusion, Rule, Stage
-from knowledge.terms import Verdict
-from knowledge.verdicts import (
-    FIRM,
-    NO_REQUIREMENT,
-    NO_WEIGHTS,
-    OPEN,
-    OVERRULED,
-    Judgement,
-    Weights,
-    all_of,
-    any_of,
-    is_taken,
-)
-
-_VERDICTS = {verdict.value: verdict for verdict in Verdict}
-_NOTHING_MISSED: frozenset[str] = frozenset()
+from knowledge.terms import ReasonStatus
+from knowledge.verdicts import FIRM, OPEN, OVERRULED, Judgement, Weights, all_of, any_of, is_taken
 
 
 @value_class
@@ -51,11 +47,21 @@ def name_of_findings(kind: str, name: str) -> tuple[str, str, str]:
     return ("findings", kind, name)
 
 
-def missed_by(objection: Reason) -> frozenset[str]:
-    """The requirement that an objection makes an option miss; none where it only discourages."""
-    if objection.slots["level"] == Verdict.DISCOURAGED:
-        return _NOTHING_MISSED
-    return frozenset({objection.slots.get("misses", NO_REQUIREMENT)})
+class _Claim:
+    """What the reasons of all subjects have in common that one conclusion of a rule gives.
+
+    ``headings`` are the patterns, as kind and slots, under which such a reason is looked up.
+    """
+
+    def __init__(self, derivation: Derivation, weighed: Weighed) -> None:
+        kind, slots = derivation.conclusion.kind, derivation.conclusion.slots
+        self.status: ReasonStatus = combined(derivation.held == SURE, weighed.status)
+        self.opinion = opinion_of(kind, derivation.slots, self.status, weighed.records)
+        topic = derivation.slots.get("decision", "")
+        self.balance = WEIGHED_WITH.get(topic, topic)
+        sizes = range(len(slots) + 1 if kind in PREMISE_KINDS else 1)
+        patterns = [(kind, *some) for size in sizes for some in combinations(slots, size)]
+        self.headings = [] if self.status == OVERRULED else patterns
 
 
 @dataclass(eq=False)
@@ -78,21 +84,23 @@ class Findings:
     """For each reason that a conflict leaves open, the unknown fields that would decide it."""
     derived: dict[Hashable, Any] = field(default_factory=dict)
     """Results derived from the complete findings (``advisor.once_about``)."""
-    _standing: dict[str, list[Reason]] = field(default_factory=dict)
-    _opinions: list[Reason] = field(default_factory=list)
-    _places: dict[tuple[str, str], list[int]] = field(default_factory=dict)
-    _weights: dict[tuple[str, str], Weights] = field(default_factory=dict)
+    _claims: list[_Claim] = field(default_factory=list)
+    _standing: dict[Hashable, list[Reason]] = field(default_factory=lambda: defaultdict(list))
+    _opinions: dict[str, list[Opinion]] = field(default_factory=lambda: defaultdict(list))
+    _voiced: dict[str, list[str]] = field(default_factory=lambda: defaultdict(list))
+    _balances: dict[str, Balance] = field(default_factory=dict)
 
-    def add(self, reason: Reason) -> None:
-        """Add a reason."""
-        if reason.kind in ("Objection", "Merit"):
-            about = (reason.slots.get("decision", ""), reason.slots.get("option", ""))
-            self._places.setdefault(about, []).append(len(self._opinions))
-            self._opinions.append(reason)
-            self._weights.pop(about, None)
-        self.reasons[reason.id] = reason
-        if reason.status != OVERRULED:
-            self._standing.setdefault(reason.kind, []).append(reason)
+    def add(self, reasons: Iterable[Reason], claims: Sequence[_Claim]) -> None:
+        """Add a reason for each claim."""
+        self._claims += claims
+        self._balances.clear()
+        for claim, reason in zip(claims, reasons, strict=False):
+            self.reasons[reason.id] = reason
+            for heading in claim.headings:
+                self._standing[heading].append(reason)
+            if claim.opinion:
+                self._opinions[claim.balance].append(claim.opinion)
+                self._voiced[claim.balance].append(reason.id)
 
     def begin(self, facts: tuple[Fact, ...]) -> None:
         """Begin a step with facts from other subjects."""
@@ -107,8 +115,7 @@ class Findings:
         findings = Findings(WideFact(self.fact.kind, self.fact.name), self.members, self.given)
         findings.fact.origins.update(islice(self.fact.origins.items(), step.fields))
         findings.fact.values.update(islice(self.fact.values.items(), step.fields))
-        for reason in islice(self.reasons.values(), step.reasons):
-            findings.add(reason)
+        findings.add(self.reasons.values(), self._claims[: step.reasons])
         findings.met += self.met[: step.met]
         findings.weighed |= {
             key: fields for key, fields in self.weighed.items() if key in findings.reasons
@@ -119,53 +126,40 @@ class Findings:
 
     def of_kind(self, kind: str) -> list[Reason]:
         """Reasons of one kind that are not overruled."""
-        return self._standing.get(kind, [])
+        return self._standing.get((kind,), [])
 
-    def opinions(self, about: Iterable[tuple[str, str]]) -> list[Reason]:
-        """Objections and merits, overruled ones too, on options given as (topic, option).
+    def balance(self, topic: str) -> Balance:
+        """The objections and merits on a decision, overruled ones too."""
+        if topic not in self._balances:
+            opinions = self._opinions.get(WEIGHED_WITH.get(topic, topic), ())
+            self._balances[topic] = balance_of(tuple(opinions))
+        return self._balances[topic]
 
-        They stand in the order in which they were concluded.
-        """
-        places = sorted([place for key in about for place in self._places.get(key, ())])
-        return [self._opinions[place] for place in places]
+    def voiced(self, topic: str) -> Sequence[str]:
+        """The id of the reason at each place of a decision's balance."""
+        return self._voiced.get(WEIGHED_WITH.get(topic, topic), ())
+
+    def opinions(self, concerned: Sequence[About]) -> list[Reason]:
+        """The objections and merits on some options of one balance, as they were concluded."""
+        topic = concerned[0][0]
+        voiced = self.voiced(topic)
+        return [self.reasons[voiced[place]] for place in self.balance(topic).places(concerned)]
 
     def weights(self, topic: str, option: str) -> Weights:
         """What speaks for and against one option."""
-        about = (topic, option)
-        if about not in self._places:
-            return NO_WEIGHTS
-        if about not in self._weights:
-            self._weights[about] = self._weigh(self._places[about])
-        return self._weights[about]
-
-    def _weigh(self, places: Iterable[int]) -> Weights:
-        levels: tuple[list[Verdict], list[Verdict]] = ([], [])
-        missed = [_NOTHING_MISSED] * 2
-        merits: tuple[set[tuple[str, ...]], set[tuple[str, ...]]] = (set(), set())
-        for place in places:
-            reason = self._opinions[place]
-            if reason.status == OVERRULED:
-                continue
-            is_open = reason.status == OPEN
-            if reason.kind == "Objection":
-                levels[is_open].append(_VERDICTS[reason.slots["level"]])
-                missed[is_open] |= missed_by(reason)
-            else:
-                merits[is_open].add(reason.guidance)
-        return Weights(tuple(levels[0]), tuple(levels[1]), len(merits[0]), len(merits[1]), *missed)
+        return self.balance(topic).weights(topic, option)
 
     def all_weights(self, topic: str) -> dict[str, Weights]:
         """Weights of every option of a decision, in its order."""
-        return {option: self.weights(topic, option) for option in DECISIONS[topic].options}
+        return self.balance(topic).all_weights(topic)
 
-    def holds(self, kind: str, **slots: str) -> tuple[str, tuple[str, ...]]:
-        """``yes``, ``no`` or ``unknown`` for a narrow fact, and the reasons behind it."""
-        wanted = slots.items()
-        matching = [reason for reason in self.of_kind(kind) if wanted <= reason.slots.items()]
-        reasons = tuple(reason.id for reason in matching)
-        if any(reason.status == FIRM for reason in matching):
-            return "yes", reasons
-        return ("unknown" if matching else "no"), reasons
+    def holds(self, pattern: Conclusion) -> tuple[str, tuple[str, ...]]:
+        """``yes``, ``no`` or ``unknown`` for a premise, and the reasons behind it."""
+        matching = self._standing.get((pattern.kind, *pattern.slots))
+        if not matching:
+            return "no", ()
+        firm = FIRM in [reason.status for reason in matching]
+        return "yes" if firm else UNKNOWN, tuple([reason.id for reason in matching])
 
     def settle(self, pattern: Conclusion) -> Fact:
         """Whether a premise of earlier stages holds, as a field that later rules may read."""
@@ -177,7 +171,7 @@ class Findings:
                 source = decision_id(topic, fact.kind, fact.name)
                 fact.put(name, taken, "decision", reference=(source,))
             else:
-                value, reasons = self.holds(pattern.kind, **dict(pattern.slots))
+                value, reasons = self.holds(pattern)
                 fact.put(name, value, "reasons", reference=reasons)
         return fact.origins[name]
 
@@ -195,12 +189,19 @@ class _PreparedRule:
     """What all reasons made by one rule have in common."""
 
     def __init__(self, rule: Rule, reads: Iterable[str], guidance: Mapping[str, Guidance]) -> None:
-        self.fields = tuple(reads)
+        self.facts_in = _picker(tuple(reads))
         self.patterns = rule.patterns
         self.absent = tuple(
             _label(absent.pattern) for absent in rule.when if isinstance(absent, Absent)
         )
         self.citations = Citations(rule, guidance)
+        self.claims: dict[tuple[str, str, Weighed], _Claim] = {}
+
+
+def _picker(fields: tuple[str, ...]) -> Callable[[Mapping[str, Fact]], tuple[Fact, ...]]:
+    if len(fields) > 1:
+        return itemgetter(*fields)
+    return (lambda facts: (facts[fields[0]],)) if fields else lambda _: ()
 
 
 class StageRunner:
@@ -232,14 +233,20 @@ class StageRunner:
         self.reasoner.forget()
         for rule in self._rules.values():
             rule.citations.forget()
+            rule.claims.clear()
 
     def _add_reasons(self, findings: Findings, run: Collection[Derivation]) -> None:
         fact, stage = findings.fact, self._stage_id
-        prefix, origin_of = f"{stage}/{fact.kind}:{fact.name}/", fact.origins.__getitem__
+        prefix = f"{stage}/{fact.kind}:{fact.name}/"
+        reasons, claims = [], []
         for derivation in run:
             rule = self._rules[derivation.rule]
             weighed = rule.citations.weigh(fact.values)
-            facts = (*map(origin_of, rule.fields),)
+            case = (derivation.label, derivation.held, weighed)
+            claim = rule.claims.get(case) or rule.claims.setdefault(
+                case, _Claim(derivation, weighed)
+            )
+            facts = rule.facts_in(fact.origins)
             premise_ids: tuple[str, ...] = ()
             if rule.patterns:
                 premises = [_premise(pattern, run, prefix) for pattern in rule.patterns]
@@ -251,7 +258,7 @@ class StageRunner:
                 fact.name,
                 stage,
                 derivation.rule,
-                combined(derivation.held == SURE, weighed.status),
+                claim.status,
                 derivation.conclusion.kind,
                 derivation.slots,
                 weighed.records,
@@ -259,11 +266,13 @@ class StageRunner:
                 premise_ids,
                 rule.absent,
             )
-            findings.add(reason)
+            reasons.append(reason)
+            claims.append(claim)
             for disagreement in weighed.disagreements:
                 findings.met.append((disagreement, reason.id))
             if weighed.status == OPEN:
                 findings.weighed[reason.id] = weighed.unknown_fields
+        findings.add(reasons, claims)
 
 
 def _firmest(derivations: Iterable[Derivation]) -> Collection[Derivation]:

@@ -18,9 +18,10 @@ from knowledge.advice import (
     decision_id,
     in_order,
 )
-from knowledge.decisions import DECISIONS, decisions_of, layer_of
+from knowledge.decisions import DECISIONS, PAIRS, decisions_of, layer_of
 from knowledge.incremental_cache import IncrementalCache
-from knowledge.reasoning.engine.stage_runner import Findings, missed_by
+from knowledge.reasoning.engine.balance import Sides, missed_by
+from knowledge.reasoning.engine.stage_runner import Findings
 from knowledge.reasoning.inference.assumptions import unknown_and_assumed
 from knowledge.reasoning.inference.backup_beside_replica import beside
 from knowledge.reasoning.inference.dependencies import (
@@ -30,7 +31,7 @@ from knowledge.reasoning.inference.dependencies import (
     OwnGrounds,
     decisions_by_question,
 )
-from knowledge.reasoning.inference.layer_verdicts import PARTNER, accounted_for, best_pair
+from knowledge.reasoning.inference.layer_verdicts import PARTNER, sides_of_layers
 from knowledge.reasoning.inference.notes import conflicts, is_shown, noted
 from knowledge.reasoning.inference.overrides import OverrideFindings, with_ground
 from knowledge.reasoning.inference.reason_index import ReasonIndex
@@ -38,10 +39,13 @@ from knowledge.reasoning.inference.subject_builder import wish_for
 from knowledge.reasoning.resolved_answers import Answers
 from knowledge.reasoning.rule_base import knowledge_version
 from knowledge.terms import Severity
-from knowledge.verdicts import FIRM, NO_REQUIREMENT, OVERRULED
+from knowledge.verdicts import FIRM, NO_REQUIREMENT
 
 _Taken = tuple[tuple[DecisionTaken, ...], Mapping[str, ByQuestion]]
 _Note = TypeVar("_Note", Noted, Conflict)
+_PAIRS_WITH_LAYERS = tuple(
+    (("pair", pair), *((topic, layer_of(topic, pair)) for topic in PARTNER)) for pair in PAIRS
+)
 
 
 def assemble(
@@ -125,16 +129,24 @@ class _Part:
 
     def _options(self, topic: str) -> tuple[Option, ...]:
         wish = wish_for(self.subject.fact, topic)
+        reason_at = self.subject.voiced(topic).__getitem__
+        options = self.subject.judgements[topic].options
         return tuple(
-            Option(
-                judged.option,
-                judged.verdict,
-                judged.low,
-                judged.high,
-                *_behind(self.subject, topic, judged.option),
-                wished=judged.option == wish,
-            )
-            for judged in self.subject.judgements[topic].options
+            [
+                Option(
+                    judged.option,
+                    judged.verdict,
+                    judged.low,
+                    judged.high,
+                    tuple(map(reason_at, against)) if against else (),
+                    tuple(map(reason_at, merits)) if merits else (),
+                    tuple(map(reason_at, overruled)) if overruled else (),
+                    judged.option == wish,
+                )
+                for judged, (against, merits, overruled) in zip(
+                    options, _sides(self.subject, topic), strict=True
+                )
+            ]
         )
 
     def _fallbacks(self) -> Iterator[Noted]:
@@ -209,31 +221,20 @@ class _Part:
     def _gap(self, key: str, fallback: str) -> tuple[str, ...]:
         """The requirements that an option misses, in order."""
         option = next(option for option in self.options[key] if option.id == fallback)
-        missed = [missed_by(self.subject.reasons[objection]) for objection in option.objections]
+        missed = [
+            missed_by(self.subject.reasons[objection].slots) for objection in option.objections
+        ]
         return tuple(sorted(frozenset().union(*missed) - {NO_REQUIREMENT}))
 
 
-def _behind(
-    subject: Findings, topic: str, option: str
-) -> tuple[tuple[str, ...], tuple[str, ...], tuple[str, ...]]:
-    """Ids of the objections, merits and overruled reasons that concern an option."""
-    concerned = [(topic, option)]
+def _sides(subject: Findings, topic: str) -> Iterable[Sides]:
+    """For each option of a decision, where its reasons stand in the balance."""
+    balance = subject.balance(topic)
     if topic in PARTNER:
-        concerned.append(("pair", best_pair(topic, option, subject.judgements["pair"])))
+        return sides_of_layers(balance, topic, subject.judgements["pair"])
     if topic == "pair":
-        guest, host = option.split("+")
-        concerned += [("guest_layer", guest), ("host_layer", host)]
-    result: dict[str, list[str]] = {"Objection": [], "Merit": [], OVERRULED: []}
-    opinions = subject.opinions(concerned)
-    if topic in PARTNER and not accounted_for(subject, topic, option, concerned):
-        # its best pair fails on the other layer: what speaks against that one is the reason
-        partner = (PARTNER[topic], layer_of(PARTNER[topic], concerned[1][1]))
-        opinions += [
-            opinion for opinion in subject.opinions([partner]) if opinion.kind == "Objection"
-        ]
-    for reason in opinions:
-        result[OVERRULED if reason.status == OVERRULED else reason.kind].append(reason.id)
-    return (tuple(result["Objection"]), tuple(result["Merit"]), tuple(result[OVERRULED]))
+        return map(balance.sides, _PAIRS_WITH_LAYERS)
+    return [balance.sides(((topic, option),)) for option in DECISIONS[topic].options]
 
 
 def _renamed(

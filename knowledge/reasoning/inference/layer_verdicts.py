@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from functools import lru_cache
 
 from knowledge.decisions import DECISIONS, layer_of
-from knowledge.reasoning.engine.stage_runner import Findings
+from knowledge.reasoning.engine.balance import About, Balance, Sides
 from knowledge.verdicts import ACCEPTABLE, UNDETERMINED, Judged, Judgement, Weights, rank
 
 PARTNER = {"guest_layer": "host_layer", "host_layer": "guest_layer"}
@@ -22,6 +23,7 @@ def best_pair(topic: str, option: str, pairs: Judgement) -> str:
     return max(holding, key=lambda judged: (rank(judged.low), rank(judged.high))).option
 
 
+@lru_cache(1024)
 def layer_judgement(topic: str, pairs: Judgement) -> Judgement:
     """The judgement of one layer, derived from the judgement of the pairs.
 
@@ -52,13 +54,27 @@ def layer_judgement(topic: str, pairs: Judgement) -> Judgement:
     )
 
 
-def accounted_for(
-    subject: Findings, topic: str, option: str, concerned: Iterable[tuple[str, str]]
-) -> bool:
+def _accounted_for(balance: Balance, judged: Judged, concerned: Iterable[About]) -> bool:
     """Whether an option's own objections explain both ends of its verdict."""
     own = Weights()
     for about in concerned:
-        own = own.plus(subject.weights(*about))
-    judged = subject.judgements[topic].judged(option)
+        own = own.plus(balance.weights(*about))
     ends = ((own.low, judged.low), (own.high, judged.high))
     return all(rank(end) > ACCEPTABLE or rank(mine) <= rank(end) for mine, end in ends)
+
+
+@lru_cache(2048)
+def sides_of_layers(balance: Balance, topic: str, pairs: Judgement) -> tuple[Sides, ...]:
+    """For each option of a layer, what speaks against and for it and its best pair."""
+    result = []
+    for judged in layer_judgement(topic, pairs).options:
+        best = best_pair(topic, judged.option, pairs)
+        concerned = ((topic, judged.option), ("pair", best))
+        against, merits, overruled = balance.sides(concerned)
+        if not _accounted_for(balance, judged, concerned):
+            # its best pair fails on the other layer: what speaks against that one is the reason
+            partner = (PARTNER[topic], layer_of(PARTNER[topic], best))
+            against += balance.sides((partner,))[0]
+            overruled += balance.overruled_objections(partner)
+        result.append((against, merits, overruled))
+    return tuple(result)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from functools import lru_cache
 
 from facts.question_bank import UNKNOWN, Value
 from knowledge.advice import Fact, decision_id
@@ -12,6 +13,7 @@ from knowledge.decisions import (
     PAIRS,
     layer_of,
 )
+from knowledge.reasoning.engine.balance import Balance
 from knowledge.reasoning.engine.stage_runner import Findings, StageRunner, in_force
 from knowledge.reasoning.inference.backup_beside_replica import (
     put_backup_beside_replica,
@@ -27,6 +29,7 @@ from knowledge.reasoning.resolved_answers import Answers
 from knowledge.rules import Stage
 from knowledge.verdicts import (
     Judgement,
+    Weights,
     all_of,
     any_of,
     best_verdict,
@@ -191,8 +194,7 @@ class Inference:
         premises = (premise for stage in stages for premise in self.runners[stage].settled)
         for premise in dict.fromkeys(premises):
             if premise.of_workloads:
-                what = premise.pattern["what"]
-                needs = [run.findings.holds("Need", what=what) for run in self._running[site]]
+                needs = [run.findings.holds(premise.pattern) for run in self._running[site]]
                 outcome = any_of([value for value, _ in needs])
                 reasons = tuple(reason for _, behind in needs for reason in behind)
                 yield Fact(premise.field, outcome, "reasons", reference=reasons)
@@ -219,18 +221,13 @@ class Inference:
 
 
 def _decide_options(workload: Findings) -> None:
-    guests, hosts = workload.all_weights("guest_layer"), workload.all_weights("host_layer")
-    weights = {
-        option: guests[layer_of("guest_layer", option)]
-        .plus(hosts[layer_of("host_layer", option)])
-        .plus(own)
-        for option, own in workload.all_weights("pair").items()
-    }
-    judged = judge(weights, *_wished_pairs(workload))
-    workload.judgements["pair"] = overridden_pair(judged, weights, workload.fact)
+    fact = workload.fact
+    wishes = (fact.values["wishes_guest_layer"], fact.values["wishes_host_layer"])
+    weights, judged = _judged_pairs(workload.balance("pair"), *wishes)
+    workload.judgements["pair"] = overridden_pair(judged, weights, fact)
     for topic in ("guest_layer", "host_layer"):
         judged = layer_judgement(topic, workload.judgements["pair"])
-        workload.judgements[topic] = overridden(judged, workload.fact, topic)
+        workload.judgements[topic] = overridden(judged, fact, topic)
         _put_followed(workload, topic)
     _decide(workload, "guest_storage")
     _put_followed(workload, "guest_storage")
@@ -238,10 +235,23 @@ def _decide_options(workload: Findings) -> None:
     _from_decision(workload, "replica_interval_best", best, "replica_interval")
 
 
-def _wished_pairs(workload: Findings) -> tuple[list[str], list[str]]:
+@lru_cache(1024)
+def _judged_pairs(
+    balance: Balance, guest: Value, host: Value
+) -> tuple[Mapping[str, Weights], Judgement]:
+    """The weights of each pair with its layers, and the judgement given the layers wished for."""
+    guests, hosts = balance.all_weights("guest_layer"), balance.all_weights("host_layer")
+    weights = {
+        option: guests[layer_of("guest_layer", option)]
+        .plus(hosts[layer_of("host_layer", option)])
+        .plus(own)
+        for option, own in balance.all_weights("pair").items()
+    }
+    return weights, judge(weights, *_wished_pairs(guest, host))
+
+
+def _wished_pairs(guest: Value, host: Value) -> tuple[list[str], list[str]]:
     """The pairs that hold the layers wished for, and those that do if unknown wishes are so."""
-    guest = workload.fact.values["wishes_guest_layer"]
-    host = workload.fact.values["wishes_host_layer"]
     if (guest, host) == ("none", "none"):
         return [], []
     surely = [pair for pair in PAIRS if _holds(pair, guest, host, ("none",))]
@@ -259,7 +269,7 @@ def _decide(findings: Findings, *topics: str) -> None:
         decision = DECISIONS[topic]
         wished = wish_for(findings.fact, topic)
         perhaps = decision.options if may_wish(findings.fact, topic) else ()
-        judged = judge(findings.all_weights(topic), (wished,), perhaps)
+        judged = findings.balance(topic).judged(topic, wished, perhaps)
         if topic == "second_copy":
             judged = with_replica(judged, findings)
         if in_force(findings, decision) == "no":

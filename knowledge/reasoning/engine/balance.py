@@ -1,0 +1,138 @@
+"""The objections and merits of one decision, weighed once for all subjects that have the same.
+
+Workloads differ in few of their decisions, and a trial changes fewer still. Nothing here holds a
+customer's names.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from functools import cache, lru_cache
+
+from knowledge.decisions import DECISIONS
+from knowledge.terms import DISCOURAGED, ReasonStatus, Verdict
+from knowledge.verdicts import (
+    NO_REQUIREMENT,
+    NO_WEIGHTS,
+    OPEN,
+    OVERRULED,
+    Judgement,
+    Weights,
+    judge,
+)
+
+About = tuple[str, str]
+"""A topic and one of its options."""
+Sides = tuple[tuple[int, ...], tuple[int, ...], tuple[int, ...]]
+"""The places in a balance of objections, of merits, and of those that are overruled."""
+WEIGHED_WITH = {"guest_layer": "pair", "host_layer": "pair"}
+"""Topics whose opinions lie in the balance of another."""
+_NOTHING_MISSED: frozenset[str] = frozenset()
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class Opinion:
+    """An objection of some ``level``, or a merit. ``opinion_of`` gives one object for equal ones."""
+
+    about: About
+    status: ReasonStatus
+    level: Verdict | None
+    missed: frozenset[str]
+    records: tuple[str, ...]
+
+
+_opinion = cache(Opinion)
+
+
+def opinion_of(
+    kind: str, slots: Mapping[str, str], status: ReasonStatus, records: tuple[str, ...]
+) -> Opinion | None:
+    """What a conclusion weighs; None unless it is an objection or a merit."""
+    about = (slots.get("decision", ""), slots.get("option", ""))
+    if kind == "Objection":
+        return _opinion(about, status, Verdict(slots["level"]), missed_by(slots), ())
+    # merits that cite the same records count once
+    return _opinion(about, status, None, _NOTHING_MISSED, records) if kind == "Merit" else None
+
+
+def missed_by(objection: Mapping[str, str]) -> frozenset[str]:
+    """The requirement that an objection's slots make an option miss; none if it only discourages."""
+    if objection["level"] == DISCOURAGED:
+        return _NOTHING_MISSED
+    return frozenset({objection.get("misses", NO_REQUIREMENT)})
+
+
+class Balance:
+    """Opinions in the order in which they were concluded; a subject has a reason at each place."""
+
+    def __init__(self, opinions: tuple[Opinion, ...]) -> None:
+        self._opinions = opinions
+        self._places: dict[About, list[int]] = {}
+        for place, opinion in enumerate(opinions):
+            self._places.setdefault(opinion.about, []).append(place)
+        self._weights = {
+            about: _weigh(*map(opinions.__getitem__, places))
+            for about, places in self._places.items()
+        }
+        self._sides: dict[tuple[About, ...], Sides] = {}
+        self._judged: dict[tuple[str, str, tuple[str, ...]], Judgement] = {}
+
+    def weights(self, topic: str, option: str) -> Weights:
+        """What speaks for and against one option."""
+        return self._weights.get((topic, option), NO_WEIGHTS)
+
+    def all_weights(self, topic: str) -> dict[str, Weights]:
+        """Weights of every option of a decision, in its order."""
+        weights = self._weights
+        return {key: weights.get((topic, key), NO_WEIGHTS) for key in DECISIONS[topic].options}
+
+    def judged(self, topic: str, wished: str, perhaps: tuple[str, ...]) -> Judgement:
+        """The judgement on a decision, given the option wished for and those that may be."""
+        key = (topic, wished, perhaps)
+        if key not in self._judged:
+            self._judged[key] = judge(self.all_weights(topic), (wished,), perhaps)
+        return self._judged[key]
+
+    def places(self, concerned: Iterable[About]) -> list[int]:
+        """The places of the opinions on some options, in order."""
+        return sorted([place for about in concerned for place in self._places.get(about, ())])
+
+    def sides(self, concerned: tuple[About, ...]) -> Sides:
+        """The same places, apart for objections, merits and what is overruled."""
+        if concerned not in self._sides:
+            against, merits, overruled = [], [], []
+            for place in self.places(concerned):
+                opinion = self._opinions[place]
+                if opinion.status == OVERRULED:
+                    overruled.append(place)
+                elif opinion.level:
+                    against.append(place)
+                else:
+                    merits.append(place)
+            self._sides[concerned] = (tuple(against), tuple(merits), tuple(overruled))
+        return self._sides[concerned]
+
+    def overruled_objections(self, about: About) -> tuple[int, ...]:
+        """The places of those to one option."""
+        return tuple(place for place in self.sides((about,))[2] if self._opinions[place].level)
+
+
+balance_of = lru_cache(4096)(Balance)
+
+
+@lru_cache(4096)
+def _weigh(*opinions: Opinion) -> Weights:
+    levels: tuple[list[Verdict], list[Verdict]] = ([], [])
+    missed = [_NOTHING_MISSED] * 2
+    merits: tuple[set[tuple[str, ...]], set[tuple[str, ...]]] = (set(), set())
+    for opinion in opinions:
+        if opinion.status == OVERRULED:
+            continue
+        is_open = opinion.status == OPEN
+        if opinion.level:
+            levels[is_open].append(opinion.level)
+            missed[is_open] |= opinion.missed
+        else:
+            merits[is_open].add(opinion.records)
+    return Weights(tuple(levels[0]), tuple(levels[1]), len(merits[0]), len(merits[1]), *missed)
