@@ -49,13 +49,11 @@ class Citations:
         self._naming = [cited.field for cited in rule.cites if isinstance(cited, FieldRecord)]
         self._fields: dict[tuple[Value, ...], list[str]] = {}
         self._weighed: dict[tuple[Value | None, ...], Weighed] = {}
-        self._undisputed: Weighed | None = None
+        self.undisputed: Weighed | None = None
         """The only result, where no field has a say."""
 
     def weigh(self, facts: Mapping[str, Value]) -> Weighed:
         """What the records leave of the rule's conclusions about one subject."""
-        if self._undisputed:
-            return self._undisputed
         rule, named = self._rule, tuple(map(facts.__getitem__, self._naming))
         if named not in self._fields:
             cited = (*rule.records, *_alternatives(named))
@@ -70,13 +68,13 @@ class Citations:
                 tuple(name for name in fields if facts.get(name) in (UNKNOWN, *RELEASE_RANGES)),
             )
         if not key:
-            self._undisputed = self._weighed[key]
+            self.undisputed = self._weighed[key]
         return self._weighed[key]
 
     def forget(self) -> None:
         """Forget what was weighed."""
         self._weighed.clear()
-        self._undisputed = None
+        self.undisputed = None
 
 
 def _alternatives(named: Iterable[Value]) -> list[str]:

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
+from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from itertools import combinations, islice
-from operator import itemgetter
+from itertools import islice
 from typing import Any
 
 from facts.question_bank import UNKNOWN
@@ -20,15 +19,14 @@ from knowledge.reasoning.engine.balance import (
     Balance,
     Opinion,
     balance_of,
-    opinion_of,
 )
-from knowledge.reasoning.engine.conflicts import Citations, Disagreement, Weighed, combined
+from knowledge.reasoning.engine.claims import Claim, Reasons
+from knowledge.reasoning.engine.conflicts import Citations, Weighed
 from knowledge.reasoning.engine.reasoner import SURE, Derivation, Reasoner
-from knowledge.reasoning.premises import PREMISE_KINDS, field_for
+from knowledge.reasoning.premises import field_for
 from knowledge.reasoning.subject_facts import WideFact
 from knowledge.rules import Absent, Conclusion, Rule, Stage
-from knowledge.terms import ReasonStatus
-from knowledge.verdicts import FIRM, OPEN, OVERRULED, Judgement, Weights, all_of, any_of, is_taken
+from knowledge.verdicts import FIRM, Judgement, Weights, all_of, any_of, is_taken
 
 
 @value_class
@@ -38,30 +36,12 @@ class Step:
     facts: tuple[Fact, ...]
     fields: int
     reasons: int
-    met: int
     judgements: int
 
 
 def name_of_findings(kind: str, name: str) -> tuple[str, str, str]:
     """The cache key of the findings on a subject."""
     return ("findings", kind, name)
-
-
-class _Claim:
-    """What the reasons of all subjects have in common that one conclusion of a rule gives.
-
-    ``headings`` are the patterns, as kind and slots, under which such a reason is looked up.
-    """
-
-    def __init__(self, derivation: Derivation, weighed: Weighed) -> None:
-        kind, slots = derivation.conclusion.kind, derivation.conclusion.slots
-        self.status: ReasonStatus = combined(derivation.held == SURE, weighed.status)
-        self.opinion = opinion_of(kind, derivation.slots, self.status, weighed.records)
-        topic = derivation.slots.get("decision", "")
-        self.balance = WEIGHED_WITH.get(topic, topic)
-        sizes = range(len(slots) + 1 if kind in PREMISE_KINDS else 1)
-        patterns = [(kind, *some) for size in sizes for some in combinations(slots, size)]
-        self.headings = [] if self.status == OVERRULED else patterns
 
 
 @dataclass(eq=False)
@@ -76,35 +56,35 @@ class Findings:
     fact: WideFact
     members: tuple[str, ...] = ()
     given: tuple[object, ...] = ()
-    reasons: dict[str, Reason] = field(default_factory=dict)
-    met: list[tuple[Disagreement, str]] = field(default_factory=list)
+    claims: dict[str, Claim] = field(default_factory=dict)
+    """What each reason says, by its id, in the order in which they were concluded."""
     judgements: dict[str, Judgement] = field(default_factory=dict)
     steps: list[Step] = field(default_factory=list)
-    weighed: dict[str, tuple[str, ...]] = field(default_factory=dict)
-    """For each reason that a conflict leaves open, the unknown fields that would decide it."""
     derived: dict[Hashable, Any] = field(default_factory=dict)
     """Results derived from the complete findings (``advisor.once_about``)."""
-    _claims: list[_Claim] = field(default_factory=list)
-    _standing: dict[Hashable, list[Reason]] = field(default_factory=lambda: defaultdict(list))
+    _standing: dict[Hashable, list[str]] = field(default_factory=lambda: defaultdict(list))
     _opinions: dict[str, list[Opinion]] = field(default_factory=lambda: defaultdict(list))
     _voiced: dict[str, list[str]] = field(default_factory=lambda: defaultdict(list))
     _balances: dict[str, Balance] = field(default_factory=dict)
 
-    def add(self, reasons: Iterable[Reason], claims: Sequence[_Claim]) -> None:
-        """Add a reason for each claim."""
-        self._claims += claims
+    def __post_init__(self) -> None:
+        self.reasons = Reasons(self.fact, self.claims)
+
+    def add(self, claims: Mapping[str, Claim]) -> None:
+        """Add claims by the ids of their reasons."""
+        self.claims.update(claims)
         self._balances.clear()
-        for claim, reason in zip(claims, reasons, strict=False):
-            self.reasons[reason.id] = reason
+        standing, opinions, voiced = self._standing, self._opinions, self._voiced
+        for key, claim in claims.items():
             for heading in claim.headings:
-                self._standing[heading].append(reason)
+                standing[heading].append(key)
             if claim.opinion:
-                self._opinions[claim.balance].append(claim.opinion)
-                self._voiced[claim.balance].append(reason.id)
+                opinions[claim.balance].append(claim.opinion)
+                voiced[claim.balance].append(key)
 
     def begin(self, facts: tuple[Fact, ...]) -> None:
         """Begin a step with facts from other subjects."""
-        sizes = (len(self.fact.origins), len(self.reasons), len(self.met), len(self.judgements))
+        sizes = (len(self.fact.origins), len(self.claims), len(self.judgements))
         self.steps.append(Step(facts, *sizes))
         for fact in facts:
             self.fact.take(fact)
@@ -115,17 +95,16 @@ class Findings:
         findings = Findings(WideFact(self.fact.kind, self.fact.name), self.members, self.given)
         findings.fact.origins.update(islice(self.fact.origins.items(), step.fields))
         findings.fact.values.update(islice(self.fact.values.items(), step.fields))
-        findings.add(self.reasons.values(), self._claims[: step.reasons])
-        findings.met += self.met[: step.met]
-        findings.weighed |= {
-            key: fields for key, fields in self.weighed.items() if key in findings.reasons
-        }
+        findings.add(dict(islice(self.claims.items(), step.reasons)))
+        findings.reasons.premises.update(
+            (key, facts) for key, facts in self.reasons.premises.items() if key in findings.claims
+        )
         findings.judgements.update(islice(self.judgements.items(), step.judgements))
         findings.steps += self.steps[:place]
         return findings
 
-    def of_kind(self, kind: str) -> list[Reason]:
-        """Reasons of one kind that are not overruled."""
+    def of_kind(self, kind: str) -> list[str]:
+        """Ids of the reasons of one kind that are not overruled."""
         return self._standing.get((kind,), [])
 
     def balance(self, topic: str) -> Balance:
@@ -158,8 +137,8 @@ class Findings:
         matching = self._standing.get((pattern.kind, *pattern.slots))
         if not matching:
             return "no", ()
-        firm = FIRM in [reason.status for reason in matching]
-        return "yes" if firm else UNKNOWN, tuple([reason.id for reason in matching])
+        firm = FIRM in [self.claims[key].status for key in matching]
+        return "yes" if firm else UNKNOWN, tuple(matching)
 
     def settle(self, pattern: Conclusion) -> Fact:
         """Whether a premise of earlier stages holds, as a field that later rules may read."""
@@ -189,19 +168,12 @@ class _PreparedRule:
     """What all reasons made by one rule have in common."""
 
     def __init__(self, rule: Rule, reads: Iterable[str], guidance: Mapping[str, Guidance]) -> None:
-        self.facts_in = _picker(tuple(reads))
+        self.fields = tuple(reads)
         self.patterns = rule.patterns
         self.absent = tuple(
             _label(absent.pattern) for absent in rule.when if isinstance(absent, Absent)
         )
         self.citations = Citations(rule, guidance)
-        self.claims: dict[tuple[str, str, Weighed], _Claim] = {}
-
-
-def _picker(fields: tuple[str, ...]) -> Callable[[Mapping[str, Fact]], tuple[Fact, ...]]:
-    if len(fields) > 1:
-        return itemgetter(*fields)
-    return (lambda facts: (facts[fields[0]],)) if fields else lambda _: ()
 
 
 class StageRunner:
@@ -222,6 +194,7 @@ class StageRunner:
             name: _PreparedRule(rule, reasoner.conditions[name], guidance)
             for name, rule in reasoner.rules.items()
         }
+        self._claims: dict[tuple[str, str, Weighed], Claim] = {}
 
     def run(self, subjects: Iterable[Findings]) -> None:
         """Add to each subject what the rules of this stage conclude about it."""
@@ -233,46 +206,22 @@ class StageRunner:
         self.reasoner.forget()
         for rule in self._rules.values():
             rule.citations.forget()
-            rule.claims.clear()
+        self._claims.clear()
 
     def _add_reasons(self, findings: Findings, run: Collection[Derivation]) -> None:
         fact, stage = findings.fact, self._stage_id
-        prefix = f"{stage}/{fact.kind}:{fact.name}/"
-        reasons, claims = [], []
+        prefix, claims = f"{stage}/{fact.kind}:{fact.name}/", {}
         for derivation in run:
-            rule = self._rules[derivation.rule]
-            weighed = rule.citations.weigh(fact.values)
+            rule, key = self._rules[derivation.rule], prefix + derivation.label
+            weighed = rule.citations.undisputed or rule.citations.weigh(fact.values)
             case = (derivation.label, derivation.held, weighed)
-            claim = rule.claims.get(case) or rule.claims.setdefault(
-                case, _Claim(derivation, weighed)
+            claims[key] = self._claims.get(case) or self._claims.setdefault(
+                case, Claim(stage, derivation, weighed, rule.fields, rule.absent)
             )
-            facts = rule.facts_in(fact.origins)
-            premise_ids: tuple[str, ...] = ()
             if rule.patterns:
                 premises = [_premise(pattern, run, prefix) for pattern in rule.patterns]
-                facts = (*premises, *facts)
-                premise_ids = tuple(key for premise in premises for key in premise.reference)
-            reason = Reason(
-                prefix + derivation.label,
-                fact.kind,
-                fact.name,
-                stage,
-                derivation.rule,
-                claim.status,
-                derivation.conclusion.kind,
-                derivation.slots,
-                weighed.records,
-                facts,
-                premise_ids,
-                rule.absent,
-            )
-            reasons.append(reason)
-            claims.append(claim)
-            for disagreement in weighed.disagreements:
-                findings.met.append((disagreement, reason.id))
-            if weighed.status == OPEN:
-                findings.weighed[reason.id] = weighed.unknown_fields
-        findings.add(reasons, claims)
+                findings.reasons.premises[key] = tuple(premises)
+        findings.add(claims)
 
 
 def _firmest(derivations: Iterable[Derivation]) -> Collection[Derivation]:

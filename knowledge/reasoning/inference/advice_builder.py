@@ -178,7 +178,7 @@ class _Part:
             for reason in (*option.objections, *option.merits)
         }
         behind.update(reason for note in self.notes for reason in note.reasons)
-        cited = {record for key in behind for record in self.subject.reasons[key].guidance}
+        cited = {record for key in behind for record in self.subject.claims[key].records}
         for conflict in self.disputed:
             cited |= {record for record in (conflict.winner, *conflict.loser.split(",")) if record}
         return frozenset(cited)
@@ -222,7 +222,7 @@ class _Part:
         """The requirements that an option misses, in order."""
         option = next(option for option in self.options[key] if option.id == fallback)
         missed = [
-            missed_by(self.subject.reasons[objection].slots) for objection in option.objections
+            missed_by(self.subject.claims[objection].slots) for objection in option.objections
         ]
         return tuple(sorted(frozenset().union(*missed) - {NO_REQUIREMENT}))
 

@@ -8,9 +8,10 @@ at decisions about sites; ``explain.dependents`` goes on from those.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cache, cached_property
-from typing import NamedTuple
+from operator import attrgetter
+from typing import Any, NamedTuple
 
 from facts.question_bank import UNKNOWN, by_id
 from facts.value_class import value_class
@@ -46,17 +47,16 @@ class Ground:
 
 
 _NOTHING = Ground()
+_EMPTY: frozenset[Any] = frozenset()
+_PARTS = attrgetter("asked", "above", "beyond")
 
 
 def _all(grounds: Iterable[Ground]) -> Ground:
     every = [*{id(ground): ground for ground in grounds if ground is not _NOTHING}.values()]
     if len(every) < 2:
         return every[0] if every else _NOTHING
-    return Ground(
-        frozenset().union(*[ground.asked for ground in every]),
-        frozenset().union(*[ground.above for ground in every]),
-        frozenset().union(*[ground.beyond for ground in every]),
-    )
+    asked, above, beyond = zip(*map(_PARTS, every), strict=True)
+    return Ground(_EMPTY.union(*asked), _EMPTY.union(*above), _EMPTY.union(*beyond))
 
 
 class OwnGrounds:
@@ -72,8 +72,7 @@ class OwnGrounds:
         self.subject = subject
         self.decisions = options
         self._shown = frozenset(shown)
-        self._asked: dict[Asked, Asked] = {}
-        self._fields: dict[str, Ground] = {}
+        self._roll_ups: dict[tuple[str, ...], Ground] = {}
         self._reasons: dict[str, Ground] = {}
         self._decisions: dict[str, Ground] = {}
 
@@ -83,11 +82,9 @@ class OwnGrounds:
         # a layer is judged with its pair, by whatever speaks for and against any pair
         judged = f"pair/{whose}" if topic in ("guest_layer", "host_layer") else decision
         if judged not in self._decisions:
-            reasons = {
-                reason
-                for option in self.decisions[judged]
-                for reason in (*option.objections, *option.merits)
-            }
+            reasons: set[str] = set()
+            for option in self.decisions[judged]:
+                reasons.update(option.objections, option.merits)
             wishes = frozenset(self._unknown_wishes(judged.partition("/")[0]))
             own = self._of_reasons(reasons)
             self._decisions[judged] = _all([own, Ground(wishes)]) if wishes else own
@@ -118,43 +115,46 @@ class OwnGrounds:
             self._reasons[reference] = self._of_reasons([reference])
         return self._reasons[reference]
 
-    def _of_reasons(self, reasons: Iterable[str]) -> Ground:
-        read: dict[str, Fact] = {}
-        for reason in reasons:
-            for fact in self.subject.reasons[reason].facts:
-                read[fact.field] = fact
-            for name in self.subject.weighed.get(reason, ()):
-                read[name] = self.subject.fact.origins[name]
-        return self._together(read.values())
+    def _of_reasons(self, reasons: Collection[str]) -> Ground:
+        claims, premises = self.subject.claims, self.subject.reasons.premises
+        fields = set[str]().union(*[claims[reason].rests_on for reason in reasons])
+        facts = [fact for reason in premises if reason in reasons for fact in premises[reason]]
+        return self._together([*facts, *map(self.subject.fact.origins.__getitem__, fields)])
 
     def _together(self, facts: Iterable[Fact]) -> Ground:
-        asked: set[Asked] = set()
+        asked: list[Asked] = []
         rolled_up: list[Ground] = []
         for fact in facts:
-            if fact.question:
-                for question in _behind(fact):
-                    key = (fact.entity, question)
-                    asked.add(self._asked.setdefault(key, key))
+            if not fact.question:
+                rolled_up.append(self._roll_ups.get(fact.reference) or self._of_roll_up(fact))
+            elif fact.origin == UNKNOWN:
+                asked += [(fact.entity, question) for question in _behind(fact)]
             else:
-                rolled_up.append(self._of_roll_up(fact))
+                asked.append((fact.entity, fact.question))
         own = Ground(frozenset(asked)) if asked else _NOTHING
         return _all([own, *rolled_up]) if rolled_up else own
 
     def _of_roll_up(self, fact: Fact) -> Ground:
         """What a field rests on that was worked out from reasons, decisions or other fields."""
-        if fact.field not in self._fields:
-            origins, grounds, beyond = self.subject.fact.origins, [], []
-            for reference in fact.reference:
-                if reference in self.decisions or reference in self.subject.reasons:
-                    grounds.append(self.of_reference(reference))
-                elif reference in origins:
-                    grounds.append(self._together([origins[reference]]))
-                else:
-                    beyond.append(reference)
-            if beyond:
-                grounds.append(Ground(beyond=frozenset(beyond)))
-            self._fields[fact.field] = _all(grounds)
-        return self._fields[fact.field]
+        origins, grounds = self.subject.fact.origins, []
+        reasons, facts, beyond = [], [], []
+        for reference in fact.reference:
+            if reference in self.decisions:
+                grounds.append(self.of_reference(reference))
+            elif reference in self.subject.claims:
+                reasons.append(reference)
+            elif reference in origins:
+                facts.append(origins[reference])
+            else:
+                beyond.append(reference)
+        if reasons:
+            grounds.append(self._of_reasons(reasons))
+        if facts:
+            grounds.append(self._together(facts))
+        if beyond:
+            grounds.append(Ground(beyond=frozenset(beyond)))
+        self._roll_ups[fact.reference] = ground = _all(grounds)
+        return ground
 
 
 class Grounds:
@@ -272,7 +272,8 @@ def decisions_by_question(
     for decision in decisions:
         if decision.shown:
             ids = (decision_id(decision.topic, decision.subject, name) for name in subject.members)
-            everyone = [Dependent(id_, decision.is_open) for id_ in ids]
+            is_open = decision.is_open
+            everyone = [Dependent(id_, is_open) for id_ in ids]
             for entity, question in grounds[decision.id].asked:
                 dependents = everyone[:1] if entity == own else everyone
                 result[entity].setdefault(question, []).extend(dependents)

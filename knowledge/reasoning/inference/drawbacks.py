@@ -22,7 +22,7 @@ def drawbacks(subject: Findings, notes: Iterable[Noted]) -> Iterator[Noted]:
         for note in notes
         if note.severity in SERIOUS and note.status == FIRM
         for key in note.reasons
-        for record in subject.reasons[key].guidance
+        for record in subject.claims[key].records
     }
     for decision in decisions_of(subject.fact.kind):
         wish = wish_for(subject.fact, decision.topic)

@@ -28,7 +28,7 @@ def judge_ground_of_site(site: Findings) -> None:
     disks = any_of([workable(storage[kind]) for kind in BLOCK_STORAGE])
     site.fact.put("cluster_disks_workable", disks, "reasons", reference=about_storage)
     outcome = all_of([possible, usable])
-    reasons = [reason.id for reason in site.of_kind("Objection")]
+    reasons = site.of_kind("Objection")
     site.fact.put("host_cluster_workable", outcome, "reasons", reference=reasons)
 
 
@@ -81,6 +81,4 @@ def _undisputed(weights: Weights) -> str:
 
 
 def _objections_to(workload: Findings, topic: str) -> list[str]:
-    return [
-        reason.id for reason in workload.of_kind("Objection") if reason.slots["decision"] == topic
-    ]
+    return [key for key in workload.of_kind("Objection") if workload.claims[key].about[0] == topic]

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator
-from functools import cache, partial
 
 from facts.answers import ASSUMED
-from knowledge.advice import Conflict, Noted, Reason, decision_id
+from knowledge.advice import Conflict, Noted, decision_id
 from knowledge.decisions import DECISIONS, Decision
+from knowledge.reasoning.engine.claims import Claim
 from knowledge.reasoning.engine.stage_runner import Findings, in_force
 from knowledge.reasoning.inference.backup_beside_replica import stands_beside
 from knowledge.reasoning.inference.drawbacks import drawbacks
@@ -28,6 +28,7 @@ from knowledge.verdicts import (
     workable,
 )
 
+_SEVERITIES = {severity.value: severity for severity in Severity}
 _MEANT_WHEN_OMITTED = ("standing", "upgrade_to")
 """Questions whose default is no assumption: omitting them means no upgrade, or a new site."""
 
@@ -59,31 +60,34 @@ def noted(subject: Findings) -> tuple[Noted, ...]:
 
 
 def _concluded(subject: Findings) -> Iterator[Noted]:
-    grouped: dict[tuple[str, Severity], list[tuple[str, Reason]]] = {}
-    counts_of = cache(partial(_counts, subject))
-    for reason in (*subject.of_kind("Finding"), *subject.of_kind("Task")):
-        slots = reason.slots
-        if counts := counts_of(slots.get("decision", ""), slots.get("option", "")):
-            key = (slots["id"], Severity(slots.get("severity", "")))
-            grouped.setdefault(key, []).append((counts, reason))
-    for (name, severity), counted in grouped.items():
-        firm = any(counts == FIRM == reason.status for counts, reason in counted)
-        first = counted[0][1].slots
-        assumed = _assumed(subject, [reason for _, reason in counted])
+    claims = subject.claims
+    grouped: dict[tuple[str, str], list[str]] = {}
+    counts: dict[tuple[str, str], str] = {}
+    for key in (*subject.of_kind("Finding"), *subject.of_kind("Task")):
+        claim = claims[key]
+        if claim.about not in counts:
+            counts[claim.about] = _counts(subject, *claim.about)
+        if counts[claim.about]:
+            slots = claim.slots
+            grouped.setdefault((slots["id"], slots.get("severity", "")), []).append(key)
+    for (name, word), reasons in grouped.items():
+        firm = [key for key in reasons if counts[claims[key].about] == FIRM == claims[key].status]
+        severity, (topic, option) = _SEVERITIES[word], claims[reasons[0]].about
+        assumed = _assumed(subject, reasons)
         yield Noted(
             id=name,
             subject=subject.fact.kind,
             name=subject.fact.name,
             severity=Severity.WARNING if assumed and severity == Severity.CRITICAL else severity,
             status=FIRM if firm else OPEN,
-            decision=first.get("decision", ""),
-            option=first.get("option", ""),
-            reasons=tuple(reason.id for _, reason in counted),
+            decision=topic,
+            option=option,
+            reasons=tuple(reasons),
             assumed=assumed,
         )
 
 
-def _assumed(subject: Findings, reasons: Iterable[Reason]) -> tuple[tuple[str, str], ...]:
+def _assumed(subject: Findings, reasons: Iterable[str]) -> tuple[tuple[str, str], ...]:
     """The unanswered questions behind some reasons; none if one reason needs no assumption.
 
     Earlier decisions are not traced, since they list their own assumptions.
@@ -92,8 +96,8 @@ def _assumed(subject: Findings, reasons: Iterable[Reason]) -> tuple[tuple[str, s
     return () if frozenset() in behind else tuple(sorted(frozenset().union(*behind)))
 
 
-def _assumed_for(subject: Findings, reason: Reason) -> frozenset[tuple[str, str]]:
-    result, waiting, seen = set(), list(reason.facts), set()
+def _assumed_for(subject: Findings, reason: str) -> frozenset[tuple[str, str]]:
+    result, waiting, seen = set(), list(subject.reasons.facts(reason)), set()
     while waiting:
         fact = waiting.pop()
         if fact.field in seen:
@@ -102,12 +106,11 @@ def _assumed_for(subject: Findings, reason: Reason) -> frozenset[tuple[str, str]
         if fact.origin == ASSUMED and fact.question not in _MEANT_WHEN_OMITTED:
             result.add((fact.entity, fact.question))
         elif fact.origin == "reasons" and premise_of(fact.field):
-            premises = [subject.reasons[key] for key in fact.reference if key in subject.reasons]
             # Premises of other stages rest on what was decided by then.
-            stages = (reason.stage, Stage.GROUND_WORKLOAD.name.lower())
-            result.update(
-                _assumed(subject, [premise for premise in premises if premise.stage in stages])
-            )
+            claims = subject.claims
+            stages = (claims[reason].stage, Stage.GROUND_WORKLOAD.name.lower())
+            own = [key for key in fact.reference if key in claims and claims[key].stage in stages]
+            result.update(_assumed(subject, own))
         elif fact.origin == "derived" or (
             fact.origin == "knowledge" and not holds_whatever_is_assumed(fact, subject.fact)
         ):
@@ -119,10 +122,11 @@ def _assumed_for(subject: Findings, reason: Reason) -> frozenset[tuple[str, str]
 def conflicts(subject: Findings, shown: Collection[str]) -> Iterator[Conflict]:
     """The conflicts that affect what is shown; ``shown`` are the ids of the shown decisions."""
     met: dict[tuple[str, str, str], list[tuple[ReasonStatus, str]]] = {}
-    for disagreement, reason in subject.met:
-        if _matters(subject, subject.reasons[reason], shown):
-            key = (disagreement.winner, disagreement.loser, disagreement.decided_by)
-            met.setdefault(key, []).append((disagreement.status, reason))
+    for reason, claim in subject.claims.items():
+        if claim.disagreements and _matters(subject, claim, shown):
+            for disagreement in claim.disagreements:
+                key = (disagreement.winner, disagreement.loser, disagreement.decided_by)
+                met.setdefault(key, []).append((disagreement.status, reason))
     for (winner, loser, decided_by), instances in sorted(met.items()):
         yield Conflict(
             subject.fact.kind,
@@ -135,20 +139,20 @@ def conflicts(subject: Findings, shown: Collection[str]) -> Iterator[Conflict]:
         )
 
 
-def _matters(subject: Findings, reason: Reason, shown: Collection[str]) -> bool:
+def _matters(subject: Findings, claim: Claim, shown: Collection[str]) -> bool:
     """Whether a disputed reason bears on what the reader is shown.
 
     A finding does if it counts, an objection if it decides the verdict of its option or,
     overruled, would otherwise have barred an option that is open, a merit likewise.
     """
-    topic, option = reason.slots.get("decision", ""), reason.slots.get("option", "")
-    if reason.kind in ("Finding", "Task"):
+    topic, option = claim.about
+    if claim.kind in ("Finding", "Task"):
         return bool(_counts(subject, topic, option))
     if not topic:
         return True
     judged = subject.judgements[topic].judged(option)
     acceptable = rank(judged.high) >= ACCEPTABLE
-    decides = reason.status != OVERRULED and reason.slots.get("level") in (judged.low, judged.high)
+    decides = claim.status != OVERRULED and claim.slots.get("level") in (judged.low, judged.high)
     shown_too = decision_id(topic, subject.fact.kind, subject.fact.name) in shown
     return shown_too and (acceptable or decides)
 

@@ -1,0 +1,89 @@
+"""What rules conclude apart from any subject, and the reasons that are made of it on demand."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from itertools import combinations
+
+from knowledge.advice import Fact, Reason
+from knowledge.reasoning.engine.balance import WEIGHED_WITH, opinion_of
+from knowledge.reasoning.engine.conflicts import Weighed, combined
+from knowledge.reasoning.engine.reasoner import SURE, Derivation
+from knowledge.reasoning.premises import PREMISE_KINDS
+from knowledge.reasoning.subject_facts import WideFact
+from knowledge.verdicts import OPEN, OVERRULED
+
+
+class Claim:
+    """One conclusion of a rule with its records weighed; shared by all subjects that it holds for."""
+
+    def __init__(
+        self,
+        stage: str,
+        derivation: Derivation,
+        weighed: Weighed,
+        fields: tuple[str, ...],
+        absent: tuple[str, ...],
+    ) -> None:
+        """Take the ``fields`` that the rule reads, and the conclusions that have to be ``absent``."""
+        self.stage, self.rule, self.fields, self.absent = stage, derivation.rule, fields, absent
+        self.kind, self.slots = derivation.conclusion.kind, derivation.slots
+        self.status = combined(derivation.held == SURE, weighed.status)
+        self.records, self.disagreements = weighed.records, weighed.disagreements
+        self.rests_on = (*fields, *(weighed.unknown_fields if weighed.status == OPEN else ()))
+        """The fields read, and the unknown ones that would decide a conflict between records."""
+        self.about = (self.slots.get("decision", ""), self.slots.get("option", ""))
+        self.opinion = opinion_of(self.kind, self.slots, self.status, self.records)
+        self.balance = WEIGHED_WITH.get(self.about[0], self.about[0])
+        slots = derivation.conclusion.slots if self.kind in PREMISE_KINDS else ()
+        patterns = (some for size in range(len(slots) + 1) for some in combinations(slots, size))
+        self.headings = [(self.kind, *some) for some in patterns if self.status != OVERRULED]
+        """The patterns, as kind and slots, by which it is looked up."""
+
+
+@dataclass(eq=False)
+class Reasons(Mapping[str, Reason]):
+    """The reasons about one subject by their ids, each made when it is first read.
+
+    Nobody reads one in ten, and of a trial design hardly any.
+    """
+
+    fact: WideFact
+    claims: dict[str, Claim]
+    premises: dict[str, tuple[Fact, ...]] = field(default_factory=dict)
+    """For the reasons that have any, the premises that were concluded in the same run."""
+    _made: dict[str, Reason] = field(default_factory=dict)
+
+    def facts(self, key: str) -> tuple[Fact, ...]:
+        """What the rule of a reason has read."""
+        read = map(self.fact.origins.__getitem__, self.claims[key].fields)
+        return (*self.premises.get(key, ()), *read)
+
+    def __getitem__(self, key: str) -> Reason:
+        if key not in self._made:
+            claim = self.claims[key]
+            self._made[key] = Reason(
+                key,
+                self.fact.kind,
+                self.fact.name,
+                claim.stage,
+                claim.rule,
+                claim.status,
+                claim.kind,
+                claim.slots,
+                claim.records,
+                self.facts(key),
+                tuple([other for fact in self.premises.get(key, ()) for other in fact.reference]),
+                claim.absent,
+            )
+        return self._made[key]
+
+    def __contains__(self, key: object) -> bool:
+        return key in self.claims
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self.claims)
+
+    def __len__(self) -> int:
+        return len(self.claims)
