@@ -6,7 +6,6 @@ Some answers imply others (``site_answers``), so that no default contradicts wha
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from functools import cache
 from itertools import chain
 
@@ -22,13 +21,14 @@ from facts.question_bank import (
     by_id,
     questions,
 )
+from facts.value_class import value_class
 
 GIVEN, ASSUMED, NOT_ASKED = "given", "assumed", "not asked"
 BLANKS = (PROPOSE, NO_LIMIT, NOT_STATED)
 """Values that count as no answer, and so leave room for a proposal."""
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Answer:
     """The resolved value of a question, and its origin.
 
@@ -123,20 +123,20 @@ def is_asked(question: Question, values: Mapping[str, Value]) -> str:
     """``yes``, ``no`` or ``unknown``: whether the question's condition over answers holds."""
     if not question.ask_when:
         return "yes"
-    outcomes = {_holds(condition, values) for condition in question.ask_when}
+    outcomes = [_holds(condition, values) for condition in question.ask_when]
     if "yes" in outcomes:
         return "yes"
     return UNKNOWN if UNKNOWN in outcomes else "no"
 
 
 def _holds(condition: Mapping[str, tuple[str, ...]], values: Mapping[str, Value]) -> str:
-    seen = [
-        UNKNOWN if values[other] == UNKNOWN else "yes" if values[other] in accepted else "no"
-        for other, accepted in condition.items()
-    ]
-    if "no" in seen:
-        return "no"
-    return UNKNOWN if UNKNOWN in seen else "yes"
+    outcome = "yes"
+    for other, accepted in condition.items():
+        if values[other] == UNKNOWN:
+            outcome = UNKNOWN
+        elif values[other] not in accepted:
+            return "no"
+    return outcome
 
 
 def blocking_answers(answer: Answer, answers: Mapping[str, Answer]) -> Iterator[str]:

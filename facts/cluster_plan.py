@@ -171,6 +171,8 @@ def group_of_product(product: str, site: Entity) -> str:
 
 def first_of(groups: Sequence[str], *wishes: str) -> str:
     """The first of ``wishes`` that names a group; else the general group, or the first."""
+    if len(groups) == 1:
+        return groups[0]
     names = {same_name(group): group for group in reversed(groups)}
     wanted = map(same_name, (*wishes, GENERAL))
     return next((names[wish] for wish in wanted if wish in names), groups[0])

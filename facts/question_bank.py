@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Iterable, Mapping
-from functools import cache
+from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
@@ -91,7 +91,7 @@ class Question:
     rare: bool = False
     synonyms: tuple[tuple[str, ...], ...] = ()
 
-    @property
+    @cached_property
     def field(self) -> str:
         """Name of the field that carries the answer in the facts of the rules."""
         return field_of(self.id)

@@ -8,6 +8,7 @@ from functools import partial
 from heapq import heappop, heappush
 from itertools import count
 from math import inf
+from operator import attrgetter
 
 from knowledge.advice import Advice, Noted
 from knowledge.estate.assessment.denials import is_denied
@@ -67,9 +68,9 @@ def waits_for_refusal(advice: Advice, row: Row) -> bool:
 
     A small design is searched for a cure anyway.
     """
-    obstacles = assessment_of(advice).blueprint.obstacles
-    refused = any(obstacle.name == row.workload for obstacle in obstacles)
-    return refused and bool(row.chain) and not is_shortage(row) and not is_small(advice)
+    if not row.chain or is_shortage(row) or is_small(advice):
+        return False
+    return row.workload in map(attrgetter("name"), assessment_of(advice).blueprint.obstacles)
 
 
 def _cure(advice: Advice, row: Row) -> Cure | None:
@@ -138,9 +139,8 @@ def _relaxed(row: Row, limit: int) -> Change:
 def _joining(advice: Advice, target: Row) -> Iterator[Cure]:
     if target.event is not Event.SITE or not target.workload:
         return
-    goal = _Goal(advice, target, _across_sites)
     for joined in one_cluster_for(advice, target.workload):
-        trial = joined.variant.advice
+        goal, trial = _Goal(advice, target, _across_sites), joined.variant.advice
         if goal.still_missed(trial) is None:
             reaches = next((row.achieved for row in goal.rows_in(trial)), None)
             yield Cure((), reaches=reaches, one_cluster=joined, drawbacks=goal.drawbacks(trial))

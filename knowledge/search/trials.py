@@ -56,8 +56,8 @@ def worse_than(rows: Iterable[Row], key: Callable[[Row], Hashable]) -> Callable[
 def is_small(advice: Advice) -> bool:
     """Whether there is time to try changes on the whole design."""
     workloads = blueprint_of(advice).workloads.values()
-    machines = sum(len(workload.machines) for workload in workloads)
-    return len(workloads) <= MAX_WHOLE_WORKLOADS and machines <= MAX_WHOLE_MACHINES
+    machines = (len(workload.machines) for workload in workloads)
+    return len(workloads) <= MAX_WHOLE_WORKLOADS and sum(machines) <= MAX_WHOLE_MACHINES
 
 
 def excerpt(advice: Advice, *workloads: str) -> Design:

@@ -31,7 +31,7 @@ class SetAside:
 
 def set_aside(design: Design, answers: Answers | None = None) -> tuple[SetAside, ...]:
     """Every ignored answer of a design; equal ones of several sites or workloads are merged."""
-    set_asides: dict[tuple[object, ...], SetAside] = {}
+    alike: dict[tuple[object, ...], list[tuple[str, SetAside]]] = {}
     answers = answers or resolve_all(design)
     for entity, name, given, resolved in _entities(design, answers):
         for ignored in _of_entity(entity, given, resolved):
@@ -39,9 +39,10 @@ def set_aside(design: Design, answers: Answers | None = None) -> tuple[SetAside,
                 continue
             reasons = tuple((other.question.id, other.value) for other in ignored.because)
             key = (ignored.kind, entity, ignored.question.id, ignored.value, reasons)
-            names = set_asides[key].names if key in set_asides else ()
-            set_asides[key] = replace(ignored, names=(*names, name))
-    return tuple(set_asides.values())
+            alike.setdefault(key, []).append((name, ignored))
+    return tuple(
+        replace(own[-1][1], names=tuple(name for name, _ in own)) for own in alike.values()
+    )
 
 
 def _is_built(question: str, site: str, answers: Answers) -> bool:

@@ -33,7 +33,7 @@ _NOTHING_MISSED: frozenset[str] = frozenset()
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Opinion:
-    """An objection of some ``level``, or a merit. ``opinion_of`` gives one object for equal ones."""
+    """An objection of some ``level``, or a merit. Equal ones are one object."""
 
     about: About
     status: ReasonStatus
@@ -57,7 +57,7 @@ def opinion_of(
 
 
 def missed_by(objection: Mapping[str, str]) -> frozenset[str]:
-    """The requirement that an objection's slots make an option miss; none if it only discourages."""
+    """The requirement missed by the slots of an objection; none where it only discourages."""
     if objection["level"] == DISCOURAGED:
         return _NOTHING_MISSED
     return frozenset({objection.get("misses", NO_REQUIREMENT)})

@@ -16,7 +16,7 @@ from knowledge.verdicts import OPEN, OVERRULED
 
 
 class Claim:
-    """One conclusion of a rule with its records weighed; shared by all subjects that it holds for."""
+    """One conclusion of a rule with its records weighed, shared by all subjects."""
 
     def __init__(
         self,
@@ -26,7 +26,7 @@ class Claim:
         fields: tuple[str, ...],
         absent: tuple[str, ...],
     ) -> None:
-        """Take the ``fields`` that the rule reads, and the conclusions that have to be ``absent``."""
+        """Take the ``fields`` that the rule reads, and what has to be ``absent``."""
         self.stage, self.rule, self.fields, self.absent = stage, derivation.rule, fields, absent
         self.kind, self.slots = derivation.conclusion.kind, derivation.slots
         self.status = combined(derivation.held == SURE, weighed.status)
@@ -46,7 +46,7 @@ class Claim:
 class Reasons(Mapping[str, Reason]):
     """The reasons about one subject by their ids, each made when it is first read.
 
-    Nobody reads one in ten, and of a trial design hardly any.
+    Few are ever read, and of a trial design hardly any.
     """
 
     fact: WideFact

@@ -26,6 +26,7 @@ from knowledge.guidance import Guidance
 from knowledge.reasoning.engine import experta_compat
 from knowledge.reasoning.engine.experta_compat import NOT, Fact, P, ReteMatcher, Strategy
 from knowledge.reasoning.engine.experta_strategy import ExactStrategy
+from knowledge.reasoning.engine.lean_rete import LeanRete
 from knowledge.reasoning.engine.mask_matcher import MaskedEngine, MaskMatcher, Masks, SubjectFact
 from knowledge.rules import (
     Absent,
@@ -122,7 +123,7 @@ class Reasoner:
 
         It is for facts without unknown values, and so has only the sure halves.
         """
-        return cls(rules, None, matcher=ReteMatcher, halves=(SURE,))
+        return cls(rules, None, matcher=LeanRete, halves=(SURE,))
 
     def run(self, facts: Mapping[str, Value]) -> tuple[Derivation, ...]:
         """Everything that follows from one wide fact, in the order in which it was concluded.

@@ -55,7 +55,9 @@ def _of_decision(advice: Advice, decision: DecisionTaken) -> Iterator[Obstacle]:
     if not decision.shown:
         return
     settled = _settled_layer(advice, decision)
-    stated = any(option.id == settled and _fails(option) for option in decision.options)
+    stated = bool(settled) and any(
+        option.id == settled and _fails(option) for option in decision.options
+    )
     stated = stated and decision.chosen not in _SERVES_FOR.get(settled, ())
     wished = refused_wish(advice, decision)
     if wished and not (stated and wished == settled):
@@ -73,14 +75,10 @@ def refused_wish(advice: Advice, decision: DecisionTaken) -> str:
 
     Either it has objections and is not chosen, or its decision is not in force.
     """
-    in_force = may_be_in_force(advice, decision)
     for option in decision.options:
-        if option.wished and not in_force:
-            return option.id
-        if (
-            option.wished
-            and option.id not in (*decision.racing, decision.beside)
-            and option.objections
+        if option.wished and (
+            not may_be_in_force(advice, decision)
+            or (option.id not in (*decision.racing, decision.beside) and option.objections)
         ):
             return option.id
     return ""

@@ -72,7 +72,7 @@ def workload_fact(name: str, design: Design, answers: Answers) -> WideFact:
     """The wide fact of a workload, from answers and the support table."""
     own = answers.workloads[name]
     site = str(own["site"].value)
-    fact = WideFact("workload", name)
+    fact, entity = WideFact("workload", name), f"workload:{name}"
     for source in answers.handed_down[site]:
         fact.take(source)
     if name in answers.hosts:
@@ -80,10 +80,10 @@ def workload_fact(name: str, design: Design, answers: Answers) -> WideFact:
         fact.answer("host_count", hosts, f"site:{site}")
     for question_id, answer in own.items():
         if question_id not in _READ_APART:
-            fact.answer(answer.question.field, answer, f"workload:{name}")
+            fact.answer(answer.question.field, answer, entity)
     _add_target(fact, name, site, design, answers)
     fact.take(date_fact(answers.as_of))
-    for source in override_facts(design.workload(name).overrides, f"workload:{name}"):
+    for source in override_facts(design.workload(name).overrides, entity):
         fact.take(source)
     put_controllers(fact, site, answers)
     add_traits(fact, answers.as_of)

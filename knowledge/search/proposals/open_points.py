@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
+from functools import cache
 
 from facts.answers import BLANKS, site_answers
 from facts.design import Design, Entity
@@ -80,7 +81,11 @@ def with_proposed(design: Design, more: Mapping[str, Mapping[str, Value]]) -> De
 
 def storage_is_open(site: Entity) -> bool:
     """Whether the design states neither a shared storage nor that there is none."""
-    asked = [question for question in by_id("site") if question.startswith(STORAGE)]
-    given = site_answers(site)
+    asked, given = _kinds_of_storage(), site_answers(site)
     stated = [given[key] for key in asked if not is_open(given, key)]
     return "yes" not in stated and len(stated) < len(asked)
+
+
+@cache
+def _kinds_of_storage() -> tuple[str, ...]:
+    return tuple(question for question in by_id("site") if question.startswith(STORAGE))
