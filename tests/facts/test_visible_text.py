@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from facts.design import same_name
-from facts.visible_text import MAX_EXCERPT_LENGTH, excerpt, signs, visible
+from facts.visible_text import _PLAIN, MAX_EXCERPT_LENGTH, excerpt, signs, visible
 from tests.support.hostile_texts import HARMFUL
 
 
@@ -82,3 +82,9 @@ def test_the_short_way_leaves_alone_what_the_long_way_leaves_alone() -> None:
 def test_an_excerpt_is_cut_only_beyond_its_limit() -> None:
     assert excerpt("a" * 60) == "a" * 60
     assert excerpt("a" * 61) == "a" * 59 + "…"
+
+
+def test_what_passes_as_plain_would_also_pass_the_full_check() -> None:
+    plain = [chr(point) for point in range(0x10000) if _PLAIN.fullmatch(chr(point))]
+    # the accented letter forces the full check
+    assert all(signs(f"{sign * 8}\u0101") == [*sign * 8, "\u0101"] for sign in plain)

@@ -98,10 +98,13 @@ def packs_apart(machines: Sequence[Machine], hosts: int, room: int) -> bool:
         for machine in ordered:
             size, group, own = machine.size, machine.group, placed[machine.group]
             share = -(-members[group] // hosts) if group else len(machines)
-            taking = [n for n in range(hosts) if free[n] >= size and own[n] < share]
-            if not taking:
-                return False
-            host = (min if fullest else max)(taking, key=free.__getitem__)
+            host = free.index(max(free))
+            # the emptiest host nearly always takes it
+            if fullest or free[host] < size or own[host] >= share:
+                taking = [n for n in range(hosts) if free[n] >= size and own[n] < share]
+                if not taking:
+                    return False
+                host = (min if fullest else max)(taking, key=free.__getitem__)
             free[host] -= size
             own[host] += 1
         return True

@@ -8,7 +8,7 @@ from knowledge.reasoning.engine.experta_compat import KnowledgeEngine, ReteMatch
 
 
 class LeanRete(ReteMatcher):
-    """The same nodes and matches in half the time.
+    """The same nodes and matches, with less work for each token.
 
     Each of experta's nodes copies the token that it receives, because a test may bind a variable
     in it. Our rules bind none, so the nodes are wired to the methods behind that copy.

@@ -1,4 +1,4 @@
-"""Runs the rules of one stage on a subject and records each conclusion as a reason."""
+"""Runs the rules of one stage on a subject and records what each conclusion claims."""
 
 from __future__ import annotations
 
