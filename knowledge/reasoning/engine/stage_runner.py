@@ -1,8 +1,9 @@
-"""Runs the rules of one stage on a subject and records each conclusion as a reason."""
+"""Runs the rules of one stage on a subject and records what each conclusion claims."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Hashable, Iterable, Mapping
+from collections import defaultdict
+from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import islice
 from typing import Any
@@ -12,27 +13,20 @@ from facts.value_class import value_class
 from knowledge.advice import Fact, Reason, decision_id
 from knowledge.decisions import DECISIONS, Decision
 from knowledge.guidance import Guidance
-from knowledge.reasoning.engine.conflicts import Citations, Disagreement, combined
+from knowledge.reasoning.engine.balance import (
+    WEIGHED_WITH,
+    About,
+    Balance,
+    Opinion,
+    balance_of,
+)
+from knowledge.reasoning.engine.claims import Claim, Reasons
+from knowledge.reasoning.engine.conflicts import Citations, Weighed
 from knowledge.reasoning.engine.reasoner import SURE, Derivation, Reasoner
 from knowledge.reasoning.premises import field_for
 from knowledge.reasoning.subject_facts import WideFact
 from knowledge.rules import Absent, Conclusion, Rule, Stage
-from knowledge.terms import Verdict
-from knowledge.verdicts import (
-    FIRM,
-    NO_REQUIREMENT,
-    NO_WEIGHTS,
-    OPEN,
-    OVERRULED,
-    Judgement,
-    Weights,
-    all_of,
-    any_of,
-    is_taken,
-)
-
-_VERDICTS = {verdict.value: verdict for verdict in Verdict}
-_NOTHING_MISSED: frozenset[str] = frozenset()
+from knowledge.verdicts import FIRM, Judgement, Weights, all_of, any_of, is_taken
 
 
 @value_class
@@ -42,20 +36,12 @@ class Step:
     facts: tuple[Fact, ...]
     fields: int
     reasons: int
-    met: int
     judgements: int
 
 
 def name_of_findings(kind: str, name: str) -> tuple[str, str, str]:
     """The cache key of the findings on a subject."""
     return ("findings", kind, name)
-
-
-def missed_by(objection: Reason) -> frozenset[str]:
-    """The requirement that an objection makes an option miss; none where it only discourages."""
-    if objection.slots["level"] == Verdict.DISCOURAGED:
-        return _NOTHING_MISSED
-    return frozenset({objection.slots.get("misses", NO_REQUIREMENT)})
 
 
 @dataclass(eq=False)
@@ -70,33 +56,35 @@ class Findings:
     fact: WideFact
     members: tuple[str, ...] = ()
     given: tuple[object, ...] = ()
-    reasons: dict[str, Reason] = field(default_factory=dict)
-    met: list[tuple[Disagreement, str]] = field(default_factory=list)
+    claims: dict[str, Claim] = field(default_factory=dict)
+    """What each reason says, by its id, in the order in which they were concluded."""
     judgements: dict[str, Judgement] = field(default_factory=dict)
     steps: list[Step] = field(default_factory=list)
-    weighed: dict[str, tuple[str, ...]] = field(default_factory=dict)
-    """For each reason that a conflict leaves open, the unknown fields that would decide it."""
     derived: dict[Hashable, Any] = field(default_factory=dict)
     """Results derived from the complete findings (``advisor.once_about``)."""
-    _standing: dict[str, list[Reason]] = field(default_factory=dict)
-    _opinions: list[Reason] = field(default_factory=list)
-    _places: dict[tuple[str, str], list[int]] = field(default_factory=dict)
-    _weights: dict[tuple[str, str], Weights] = field(default_factory=dict)
+    _standing: dict[Hashable, list[str]] = field(default_factory=lambda: defaultdict(list))
+    _opinions: dict[str, list[Opinion]] = field(default_factory=lambda: defaultdict(list))
+    _voiced: dict[str, list[str]] = field(default_factory=lambda: defaultdict(list))
+    _balances: dict[str, Balance] = field(default_factory=dict)
 
-    def add(self, reason: Reason) -> None:
-        """Add a reason."""
-        if reason.kind in ("Objection", "Merit"):
-            about = (reason.slots.get("decision", ""), reason.slots.get("option", ""))
-            self._places.setdefault(about, []).append(len(self._opinions))
-            self._opinions.append(reason)
-            self._weights.pop(about, None)
-        self.reasons[reason.id] = reason
-        if reason.status != OVERRULED:
-            self._standing.setdefault(reason.kind, []).append(reason)
+    def __post_init__(self) -> None:
+        self.reasons = Reasons(self.fact, self.claims)
+
+    def add(self, claims: Mapping[str, Claim]) -> None:
+        """Add claims by the ids of their reasons."""
+        self.claims.update(claims)
+        self._balances.clear()
+        standing, opinions, voiced = self._standing, self._opinions, self._voiced
+        for key, claim in claims.items():
+            for heading in claim.headings:
+                standing[heading].append(key)
+            if claim.opinion:
+                opinions[claim.balance].append(claim.opinion)
+                voiced[claim.balance].append(key)
 
     def begin(self, facts: tuple[Fact, ...]) -> None:
         """Begin a step with facts from other subjects."""
-        sizes = (len(self.fact.origins), len(self.reasons), len(self.met), len(self.judgements))
+        sizes = (len(self.fact.origins), len(self.claims), len(self.judgements))
         self.steps.append(Step(facts, *sizes))
         for fact in facts:
             self.fact.take(fact)
@@ -107,65 +95,50 @@ class Findings:
         findings = Findings(WideFact(self.fact.kind, self.fact.name), self.members, self.given)
         findings.fact.origins.update(islice(self.fact.origins.items(), step.fields))
         findings.fact.values.update(islice(self.fact.values.items(), step.fields))
-        for reason in islice(self.reasons.values(), step.reasons):
-            findings.add(reason)
-        findings.met += self.met[: step.met]
-        findings.weighed |= {
-            key: fields for key, fields in self.weighed.items() if key in findings.reasons
-        }
+        findings.add(dict(islice(self.claims.items(), step.reasons)))
+        findings.reasons.premises.update(
+            (key, facts) for key, facts in self.reasons.premises.items() if key in findings.claims
+        )
         findings.judgements.update(islice(self.judgements.items(), step.judgements))
         findings.steps += self.steps[:place]
         return findings
 
-    def of_kind(self, kind: str) -> list[Reason]:
-        """Reasons of one kind that are not overruled."""
-        return self._standing.get(kind, [])
+    def of_kind(self, kind: str) -> list[str]:
+        """Ids of the reasons of one kind that are not overruled."""
+        return self._standing.get((kind,), [])
 
-    def opinions(self, about: Iterable[tuple[str, str]]) -> list[Reason]:
-        """Objections and merits, overruled ones too, on options given as (topic, option).
+    def balance(self, topic: str) -> Balance:
+        """The objections and merits on a decision, overruled ones too."""
+        if topic not in self._balances:
+            opinions = self._opinions.get(WEIGHED_WITH.get(topic, topic), ())
+            self._balances[topic] = balance_of(tuple(opinions))
+        return self._balances[topic]
 
-        They stand in the order in which they were concluded.
-        """
-        places = sorted([place for key in about for place in self._places.get(key, ())])
-        return [self._opinions[place] for place in places]
+    def voiced(self, topic: str) -> Sequence[str]:
+        """The id of the reason at each place of a decision's balance."""
+        return self._voiced.get(WEIGHED_WITH.get(topic, topic), ())
+
+    def opinions(self, concerned: Sequence[About]) -> list[Reason]:
+        """The objections and merits on some options of one balance, as they were concluded."""
+        topic = concerned[0][0]
+        voiced = self.voiced(topic)
+        return [self.reasons[voiced[place]] for place in self.balance(topic).places(concerned)]
 
     def weights(self, topic: str, option: str) -> Weights:
         """What speaks for and against one option."""
-        about = (topic, option)
-        if about not in self._places:
-            return NO_WEIGHTS
-        if about not in self._weights:
-            self._weights[about] = self._weigh(self._places[about])
-        return self._weights[about]
-
-    def _weigh(self, places: Iterable[int]) -> Weights:
-        levels: tuple[list[Verdict], list[Verdict]] = ([], [])
-        missed = [_NOTHING_MISSED] * 2
-        merits: tuple[set[tuple[str, ...]], set[tuple[str, ...]]] = (set(), set())
-        for place in places:
-            reason = self._opinions[place]
-            if reason.status == OVERRULED:
-                continue
-            is_open = reason.status == OPEN
-            if reason.kind == "Objection":
-                levels[is_open].append(_VERDICTS[reason.slots["level"]])
-                missed[is_open] |= missed_by(reason)
-            else:
-                merits[is_open].add(reason.guidance)
-        return Weights(tuple(levels[0]), tuple(levels[1]), len(merits[0]), len(merits[1]), *missed)
+        return self.balance(topic).weights(topic, option)
 
     def all_weights(self, topic: str) -> dict[str, Weights]:
         """Weights of every option of a decision, in its order."""
-        return {option: self.weights(topic, option) for option in DECISIONS[topic].options}
+        return self.balance(topic).all_weights(topic)
 
-    def holds(self, kind: str, **slots: str) -> tuple[str, tuple[str, ...]]:
-        """``yes``, ``no`` or ``unknown`` for a narrow fact, and the reasons behind it."""
-        wanted = slots.items()
-        matching = [reason for reason in self.of_kind(kind) if wanted <= reason.slots.items()]
-        reasons = tuple(reason.id for reason in matching)
-        if any(reason.status == FIRM for reason in matching):
-            return "yes", reasons
-        return ("unknown" if matching else "no"), reasons
+    def holds(self, pattern: Conclusion) -> tuple[str, tuple[str, ...]]:
+        """``yes``, ``no`` or ``unknown`` for a premise, and the reasons behind it."""
+        matching = self._standing.get((pattern.kind, *pattern.slots))
+        if not matching:
+            return "no", ()
+        firm = FIRM in [self.claims[key].status for key in matching]
+        return "yes" if firm else UNKNOWN, tuple(matching)
 
     def settle(self, pattern: Conclusion) -> Fact:
         """Whether a premise of earlier stages holds, as a field that later rules may read."""
@@ -177,7 +150,7 @@ class Findings:
                 source = decision_id(topic, fact.kind, fact.name)
                 fact.put(name, taken, "decision", reference=(source,))
             else:
-                value, reasons = self.holds(pattern.kind, **dict(pattern.slots))
+                value, reasons = self.holds(pattern)
                 fact.put(name, value, "reasons", reference=reasons)
         return fact.origins[name]
 
@@ -221,6 +194,7 @@ class StageRunner:
             name: _PreparedRule(rule, reasoner.conditions[name], guidance)
             for name, rule in reasoner.rules.items()
         }
+        self._claims: dict[tuple[str, str, Weighed], Claim] = {}
 
     def run(self, subjects: Iterable[Findings]) -> None:
         """Add to each subject what the rules of this stage conclude about it."""
@@ -232,38 +206,22 @@ class StageRunner:
         self.reasoner.forget()
         for rule in self._rules.values():
             rule.citations.forget()
+        self._claims.clear()
 
     def _add_reasons(self, findings: Findings, run: Collection[Derivation]) -> None:
         fact, stage = findings.fact, self._stage_id
-        prefix, origin_of = f"{stage}/{fact.kind}:{fact.name}/", fact.origins.__getitem__
+        prefix, claims = f"{stage}/{fact.kind}:{fact.name}/", {}
         for derivation in run:
-            rule = self._rules[derivation.rule]
-            weighed = rule.citations.weigh(fact.values)
-            facts = (*map(origin_of, rule.fields),)
-            premise_ids: tuple[str, ...] = ()
+            rule, key = self._rules[derivation.rule], prefix + derivation.label
+            weighed = rule.citations.undisputed or rule.citations.weigh(fact.values)
+            case = (derivation.label, derivation.held, weighed)
+            claims[key] = self._claims.get(case) or self._claims.setdefault(
+                case, Claim(stage, derivation, weighed, rule.fields, rule.absent)
+            )
             if rule.patterns:
                 premises = [_premise(pattern, run, prefix) for pattern in rule.patterns]
-                facts = (*premises, *facts)
-                premise_ids = tuple(key for premise in premises for key in premise.reference)
-            reason = Reason(
-                prefix + derivation.label,
-                fact.kind,
-                fact.name,
-                stage,
-                derivation.rule,
-                combined(derivation.held == SURE, weighed.status),
-                derivation.conclusion.kind,
-                derivation.slots,
-                weighed.records,
-                facts,
-                premise_ids,
-                rule.absent,
-            )
-            findings.add(reason)
-            for disagreement in weighed.disagreements:
-                findings.met.append((disagreement, reason.id))
-            if weighed.status == OPEN:
-                findings.weighed[reason.id] = weighed.unknown_fields
+                findings.reasons.premises[key] = tuple(premises)
+        findings.add(claims)
 
 
 def _firmest(derivations: Iterable[Derivation]) -> Collection[Derivation]:
