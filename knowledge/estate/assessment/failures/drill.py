@@ -75,12 +75,14 @@ def trials(estate: Estate, lines: Lines) -> Iterator[Trial]:
         if not cluster.hosts or not blueprint.workloads_on(cluster.name):
             continue
         reached = _reached(blueprint, cluster.site)
-        own = [workload for workload in reached if workload.site == cluster.site]
+        own = {name: other for name, other in reached.items() if other.site == cluster.site}
         for failure in _failures(estate, cluster):
             # a site that is cut off is judged by what its own users can do
             workloads = own if failure.id == Event.ISOLATION else reached
-            ends = (Aftermath(estate, lines, failure, worst=end) for end in (False, True))
-            yield Trial(failure, *(end.follow(workloads) for end in ends))
+            ends = (
+                Aftermath(estate, lines, failure, workloads, worst=end) for end in (False, True)
+            )
+            yield Trial(failure, *ends)
 
 
 def _failures(estate: Estate, cluster: Cluster) -> Iterator[Failure]:
@@ -111,7 +113,7 @@ def _has_lines(blueprint: Blueprint, site: str) -> bool:
     )
 
 
-def _reached(blueprint: Blueprint, site: str) -> list[Workload]:
+def _reached(blueprint: Blueprint, site: str) -> dict[str, Workload]:
     """The workloads of a site and all that depend on them, providers first."""
     reached: dict[str, Workload] = {}
     for name, workload in blueprint.workloads.items():
@@ -120,7 +122,7 @@ def _reached(blueprint: Blueprint, site: str) -> list[Workload]:
             for need in blueprint.dependencies[name]
         ):
             reached[name] = workload
-    return list(reached.values())
+    return reached
 
 
 def with_fates(trial: Trial, estate: Estate) -> Failure:

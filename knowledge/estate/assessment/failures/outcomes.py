@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from functools import lru_cache
 from math import inf
@@ -58,22 +58,51 @@ _UNAFFECTED = Outcome()
 _BEYOND_THE_LINE = Outcome(outage=inf)
 
 
-class Aftermath:
-    """The outcomes of one failure, in its best or its worst case."""
+class Aftermath(Mapping[str, Outcome]):
+    """The outcomes of one failure, in its best or its worst case; each is worked out when read.
 
-    def __init__(self, estate: Estate, lines: Lines, failure: Failure, *, worst: bool) -> None:
+    A workload that the failure does not reach counts as unaffected.
+    """
+
+    def __init__(
+        self,
+        estate: Estate,
+        lines: Lines,
+        failure: Failure,
+        reached: Mapping[str, Workload],
+        *,
+        worst: bool,
+    ) -> None:
         self.estate, self.lines, self.failure, self.worst = estate, lines, failure, worst
-        self.outcomes: dict[str, Outcome] = {}
+        self._reached = reached
+        self._outcomes: dict[str, Outcome] = {}
 
-    def follow(self, workloads: Iterable[Workload]) -> Mapping[str, Outcome]:
-        """The outcome of each workload; any that is not listed counts as unaffected."""
-        for workload in workloads:
-            outcome = self._worst_part(workload)
+    def __getitem__(self, name: str) -> Outcome:
+        # providers first, without recursion: a line of dependants may be long
+        waiting = [name]
+        while name not in self._outcomes:
+            workload = self._reached[waiting[-1]]
             # a fault inside one guest is no fault of its providers
-            if self.failure.id not in IN_GUEST:
-                outcome = self._with_providers(workload, outcome)
-            self.outcomes[workload.name] = outcome
-        return self.outcomes
+            alone = self.failure.id in IN_GUEST
+            needs = () if alone else self.estate.blueprint.dependencies[workload.name]
+            providers = {key for need in needs for key in need.providers}
+            if first := (providers - self._outcomes.keys()) & self._reached.keys():
+                waiting += first
+            elif waiting.pop() not in self._outcomes:
+                own = self._worst_part(workload)
+                self._outcomes[workload.name] = (
+                    own if alone else self._with_providers(workload, own)
+                )
+        return self._outcomes[name]
+
+    def __contains__(self, name: object) -> bool:
+        return name in self._reached
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._reached)
+
+    def __len__(self) -> int:
+        return len(self._reached)
 
     def _worst_part(self, workload: Workload) -> Outcome:
         """A workload on several clusters fares as badly as its worst part."""
@@ -181,8 +210,10 @@ class Aftermath:
         return name, outcome
 
     def _seen(self, dependency: Dependency, name: str) -> Outcome:
-        if self.failure.id != Event.ISOLATION or name in self.outcomes:
-            return self.outcomes.get(name, _UNAFFECTED)
+        if name in self._reached:
+            return self._outcomes[name]
+        if self.failure.id != Event.ISOLATION:
+            return _UNAFFECTED
         served = is_served_at(self.estate.blueprint, self.failure.site, dependency, name)
         return _UNAFFECTED if served else _BEYOND_THE_LINE
 
