@@ -132,9 +132,14 @@ def _own(scene: Scene, band: Band, rect: Rect, own: Sequence[Chip], effect: Effe
         if effect:
             least = width_of(verdict.achieved[-1], SIZE, bold=True) + 46
             wanted = max(room - name, min(room * 0.5, 330), min(least, room))
-        scene.shown.add(verdict.mark)
-        what = effect.fate.what if effect else ""
-        room -= marks.pill(canvas, verdict, (rect.right - 8, y), wanted, what) + 6
+        # beside what survives its site, a bare tick would say so of these machines too
+        is_bare = (
+            verdict.mark == Status.MET and marks.pill_width(verdict, wanted) <= marks.MARK_WIDTH
+        )
+        if not (is_bare and scene.page.right and not band.copies and not band.is_directory):
+            scene.shown.add(verdict.mark)
+            what = effect.fate.what if effect else ""
+            room -= marks.pill(canvas, verdict, (rect.right - 8, y), wanted, what) + 6
     canvas.text((rect.left + 44, y), room, title, bold=True, tail=note, on=band_key(band))
     _machines(scene, band, rect, own)
 

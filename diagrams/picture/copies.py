@@ -14,7 +14,7 @@ from diagrams.picture.model import Copy, Texts, workloads_of
 from diagrams.picture.rows import Band
 from diagrams.picture.scene import Scene
 from diagrams.picture.verdicts import Verdict, bounds
-from diagrams.picture.words import texts
+from diagrams.picture.words import text, texts
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
 from knowledge.estate.capacity.failures import OWN_COPY, SWITCHES
 
@@ -45,6 +45,9 @@ def draw_copies(scene: Scene, corridor: Rect, stores: Sequence[tuple[Rect, Key]]
 def copy_words(copies: Sequence[Copy], language: str) -> tuple[Texts, Texts]:
     """The method and the interval of some copies."""
     labels, details = {copy.label for copy in copies}, {copy.detail for copy in copies}
+    if len(labels) == 2:
+        first, second = sorted(labels)
+        return first, tuple(text("copy.and", language, method=form) for form in second)
     if len(labels) > 1:
         return texts("copy.several", language), texts("copy.ways", language, count=len(labels))
     return copies[0].label, copies[0].detail if len(details) == 1 else texts("copy.mixed", language)

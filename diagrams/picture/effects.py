@@ -134,15 +134,13 @@ class Incident:
 
     def lost_hosts(self, cluster: Cluster) -> set[str]:
         """The hosts of a cluster that have failed."""
-        if cluster.name not in self.failures:
-            return set()
         lost, left = set[str](), list[str]()
         for location, hosts in enumerate(cluster.hosts):
             if self.takes_frame(cluster.site, location):
                 lost.update(hosts)
             else:
                 left += hosts
-        return lost | {*left[: self.id in _HOST_LOSSES]}
+        return lost | {*left[: self.id in _HOST_LOSSES and cluster.name in self.failures]}
 
     def drained_host(self, cluster: Cluster) -> str:
         """The host that is in maintenance and runs nothing; empty for none."""
@@ -374,10 +372,15 @@ class Incident:
             key = "effect.some-back" if counted else key
             machines = text("returning", language, count=self._count(keys))
             effects = [text(key, language, machines=machines, time=time_text(slowest, language))]
-        # a backup loses far more than the copies beside it, so no one figure would do
+        # a backup loses far more than the copies beside it, so the figure is theirs alone
         mixed = len({it.from_image == "restore-backup" for it in fates}) > 1
-        losing = [key for key, own in self._fates.items() if own.what != DOWN]
-        if not mixed and (lost := self._loss(losing, named=not is_elsewhere(fate))):
+        losing = [
+            key
+            for key, own in self._fates.items()
+            if own.what != DOWN and not (mixed and own.from_image == "restore-backup")
+        ]
+        if lost := self._loss(losing, named=not is_elsewhere(fate)):
+            lost = text("effect.of-copies", language, loss=lost) if mixed else lost
             effects.insert(0, effects[0] + text("comma", language) + lost)
         return tuple(effects)
 

@@ -149,6 +149,11 @@ def _met(
     plain[1:1] = brief * (key == "sites" and its == "machines")
     full = _by_place(assessment, covered, language) if key == "site" else ()
     losing = [*covered, *(workload for workload in peers if workload.site in sites)]
+    if kind == "site":
+        added = (
+            vm for vm in blueprint.added_controllers if blueprint.clusters[vm.cluster].site in sites
+        )
+        losing += (blueprint.workloads[vm.workload] for vm in added)
     full = full or (claim(subjects[0], places[0], _loss(assessment, losing, event, language)),)
     waiting = [workload for workload in own if workload.name in unsettled]
     down = [
@@ -179,6 +184,8 @@ def _lost_sites(blueprint: Blueprint, sites: Sequence[str], language: str) -> Te
     any_site = text("headline.any", language, sites=text(counted, language, count=len(sites)))
     if sites[2:]:
         return (any_site,)
+    if counted == "sites":
+        any_site = text("headline.either-site", language)
     sizes = Counter(it.site for it in blueprint.workloads.values() for _ in it.machines)
     first, second = sorted(sites, key=lambda name: -sizes[name])
     return text("headline.either", language, first=first, second=second), any_site

@@ -281,7 +281,9 @@ def _line(scene: Scene, first: Frame, second: Frame) -> None:
     lane = Rect(corridor.left + 6, _CLOUD, corridor.width - 12, scene.layout.floor - _CLOUD)
     with canvas.part("line", first.site.name):
         canvas.box(lane, CORRIDOR_FILL)
-        draw_line(canvas, line, corridor, _CLOUD, (first.key, second.key), 3)
+        draw_line(
+            canvas, line, corridor, _CLOUD, (first.key, second.key), 2 + (scene.layout.pitch > 80)
+        )
     if scene.incident and scene.incident.id == "isolation":
         for x in (corridor.left + 14, corridor.right - 14):
             marks.cross(canvas, x, _CLOUD, 12, "line")

@@ -32,6 +32,8 @@ def draw_legend(
     """Shorter words where the line is full; what somebody has to do is always said."""
     meanings = {*shown, *[Status.NOT_MET] * (Status.AT_RISK in shown)}
     entries = {it: texts(f"legend.{it}", language) for it in _LEGEND if it in meanings}
+    if Status.AT_RISK in shown and Status.NOT_MET not in shown:
+        entries[Status.NOT_MET] = texts("legend.at-risk", language)
     x, end = MARGIN + 4.0, float(WIDTH - MARGIN)
     widths = [
         sum(_symbol_width(it) + 20 + width_of(words[form], SIZE) for it, words in entries.items())

@@ -172,7 +172,7 @@ def _outcome(
 ) -> tuple[Verdict, ...]:
     """Where and when the machines return; then the loss of data, if all have a limit on it."""
     language = topology.language
-    if (verdict := verdicts.of(rows)) is None:
+    if (verdict := verdicts.of([it for it in rows if it.measure is not Measure.RPO])) is None:
         return ()
     required = {row.workload for row in rows}
     is_timed = all(0 < longest(row) < inf for row in rows if row.measure in TIMED)
@@ -186,5 +186,5 @@ def _outcome(
         verdict = replace(verdict, achieved=(*backs, *verdict.achieved))
     loss = verdicts.loss(rows)
     limited = {row.workload for row in rows if row.measure is Measure.RPO}
-    is_told = loss and loss != verdict and (limited >= required or loss.mark in MISSED)
+    is_told = loss and (limited >= required or loss.mark in MISSED)
     return (verdict, loss) if loss and is_told else (verdict,)

@@ -10,7 +10,7 @@ from itertools import product
 from diagrams.picture.model import PLACES, Cluster, Site, Topology, Witness
 from diagrams.picture.overview_plan import Overview as Overview
 from diagrams.picture.overview_plan import overview
-from diagrams.picture.rows import Band, RowPlanner
+from diagrams.picture.rows import Band, RowPlanner, mixture
 from knowledge.estate.blueprint.parts import Part, PartKind
 
 MAX_ROWS = 5
@@ -148,6 +148,15 @@ def _has_room_beside(topology: Topology, clusters: Sequence[Cluster]) -> bool:
     return is_single and len(places) == 1 and not outside_backups(topology, clusters)
 
 
+def _is_backup_dispensable(
+    topology: Topology, left: tuple[Cluster, ...], right: tuple[Cluster, ...]
+) -> bool:
+    """Whether all that is outside two sites are backups which have pages of their own."""
+    backups = outside_backups(topology, left + right)
+    is_alone = bool(right and backups) and not outside_witnesses(topology, left + right)
+    return is_alone and all(part.workloads for part in backups)
+
+
 def _continued(
     topology: Topology, left: tuple[Cluster, ...], right: tuple[Cluster, ...]
 ) -> Iterator[Page]:
@@ -155,6 +164,9 @@ def _continued(
     rows = MAX_ROWS - bool(outside)
     if len(topology.services_on(_names(left))) > rows and _has_room_beside(topology, left + right):
         rows = MAX_ROWS
+    if _is_backup_dispensable(topology, left, right):
+        bands = RowPlanner(topology, _names(left), _names(right), rows).bands(set())
+        rows = MAX_ROWS if mixture(bands) else rows
     planner, named_before = RowPlanner(topology, _names(left), _names(right), rows), set[int]()
     for number in range(1 + MAX_CONTINUED):
         page = Page(left, right, planner.bands(named_before), rows, continued=number > 0)

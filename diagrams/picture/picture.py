@@ -179,7 +179,7 @@ class Picture:
             title = tuple(map(visible, incident.title() if incident else self.headline(index)))
             room = WIDTH - 2 * MARGIN - taken - 24
             # the last form drops the exceptions, which matter more than a large headline
-            wanted = title[: 2 if self.topology.missed or incident else -1] or title
+            wanted = (title if self.topology.missed or incident else title[:-1])[:2] or title
             sizes = (
                 it for form in wanted for it in (26, 24) if fitting([form], room, it, bold=True)
             )

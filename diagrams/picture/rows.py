@@ -69,7 +69,7 @@ def _outcome(service: Service, division: int) -> tuple[bool, ...]:
     return (stays, stays and not service.is_group)[:division]
 
 
-def _mixture(bands: Iterable[Band]) -> int:
+def mixture(bands: Iterable[Band]) -> int:
     """How much unlike protection shares a band; what is copied and what is not weighs most."""
     score = 0
     for band in (band for band in bands if not band.received):
@@ -135,9 +135,9 @@ class RowPlanner:
                 if more := self._bands([*named, service], division):
                     named, bands = [*named, service], more
             ways.append(bands)
-            if not _mixture(bands):
+            if not mixture(bands):
                 break
-        return tuple(min(ways, key=_mixture, default=[]))
+        return tuple(min(ways, key=mixture, default=[]))
 
     def _sends(self, service: Service) -> bool:
         """Whether its copy crosses from one side of the page to the other."""

@@ -11,6 +11,7 @@ from diagrams.picture.model import Cluster, Line, Site, Texts, Topology
 from diagrams.picture.services import services, witness_of
 from diagrams.picture.verdicts import MISSED, TIMED, event_key
 from diagrams.picture.words import text, texts
+from facts.cluster_plan import GENERAL
 from facts.question_bank import by_id
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row, Status, worst
@@ -87,7 +88,11 @@ def _cluster(assessment: Assessment, cluster: model.Cluster, language: str) -> C
     count = " + ".join(map(str, counts))
     kind = "stretched" if cluster.stretched else "failover" if cluster.clustered else "standalone"
     kind = "named" if len(cluster.plan) > 1 else kind
-    name = {"name": name_within_site(cluster, language) if kind == "named" else ""}
+    purpose = text("cluster.general", language) if cluster.purpose == GENERAL else cluster.purpose
+    name = {
+        "name": name_within_site(cluster, language) if kind == "named" else "",
+        "purpose": purpose,
+    }
     title = texts(f"cluster.{kind}", language, count=1 if count == "1" else count, **name)
     if not cluster.hosts:
         title = texts("cluster.uncounted" + "-standalone" * (not cluster.clustered), language)

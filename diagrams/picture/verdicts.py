@@ -211,11 +211,12 @@ def systems_of(blueprint: Blueprint, rows: Sequence[Row], language: str) -> Text
 
 
 def bounds(limit: Row, rows: Sequence[Row]) -> bool:
-    """Whether each workload of some rows has the same limit on lost data, and loses no more."""
+    """Whether each workload of some rows loses no more data, and has no stricter limit on it."""
     within = {
         row.workload
         for row in rows
-        if (row.measure, row.required, row.status) == (Measure.RPO, limit.required, limit.status)
+        if (row.measure, row.status) == (Measure.RPO, limit.status)
+        and (row.required or 0) >= (limit.required or 0)
         and longest(row) <= longest(limit)
     }
     return all(row.workload in within for row in rows)

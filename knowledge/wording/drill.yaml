@@ -67,3 +67,4 @@ assumed.storage-in-one-place: {en: the storage is in the lost location, ja: ス�
 assumed.open-platform: {en: the current first choice for the host configuration is adopted, ja: ホストの構成が現時点の第一候補のとおりに決まること}
 assumed.open-witness: {en: the current first choice for the witness is adopted, ja: クォーラム監視が現時点の第一候補のとおりに決まること}
 assumed.open-host_storage: {en: the current first choice for the storage is adopted, ja: ストレージが現時点の第一候補のとおりに決まること}
+act.repair.site: {en: "rebuild the site, then restore from backup", ja: サイトの再構築とバックアップからの復元}

@@ -349,7 +349,7 @@ copy.steps: {en: "steps {first}–{last}, by hand", ja: "手順 {first}～{last}
 copy.steps.2: {en: "steps {first}–{last}", ja: "手順 {first}～{last}"}
 copy.takes-over: {en: "takes over", ja: "自動で切り替え"}
 copy.several: {en: Copies, ja: 複製}
-copy.ways: {en: "in {count} ways", ja: "{count} 方式"}
+copy.ways: {en: "{count} methods", ja: "{count} 方式"}
 copy.interval: {en: "every {time}", ja: "{time}間隔"}
 copy.hours: {en: "every {count} h", ja: "{count} 時間ごと"}
 copy.synchronous: {en: synchronous, ja: 同期}
@@ -381,7 +381,7 @@ legend.broker: {en: Replica Broker, ja: レプリカ ブローカー}
 legend.lost: {en: lost, ja: 停止}
 legend.takeover: {en: takeover, ja: 引き継ぎ}
 legend.apart: {en: Members of a group stay on different hosts, ja: 冗長構成の仮想マシンは別々のホストに配置}
-legend.apart.2: {en: Members stay apart, ja: 別々のホストに配置}
+legend.apart.2: {en: "Members stay apart", ja: "冗長構成は別ホストに配置"}
 legend.acts: {en: "To do: {acts}", ja: "必要な対応: {acts}"}
 legend.acts.2: {en: An operator has to act, ja: 担当者の対応が必要}
 legend.planned: {en: The host is drained before it stops, ja: ホストはドレインしてから停止}
@@ -561,3 +561,10 @@ votes.no: {en: "loses quorum: {left} of {before} votes", ja: "クォーラム喪
 votes.no.2: {en: loses quorum, ja: クォーラム喪失}
 votes.of: {en: "{name} {votes}", ja: "{name}が{votes}"}
 votes.depends: {en: may lose quorum, ja: クォーラム喪失のおそれ}
+effect.of-copies: {en: "with {loss} in the copies", ja: "複製からの復旧では{loss}"}
+copy.and: {en: "+ {method}", ja: "+ {method}"}
+cluster.named.2: {en: "{purpose}, {count} hosts", ja: "{purpose}、{count} 台"}
+cluster.named.2.one: {en: "{purpose}, 1 host", ja: "{purpose}、1 台"}
+cluster.general: {en: Cluster, ja: クラスター}
+headline.either-site: {en: Either site, ja: どちらのサイト}
+legend.at-risk: {en: at risk, ja: 未達のおそれ}

@@ -3,6 +3,7 @@
 from functools import cache
 
 from diagrams.canvas import Line
+from diagrams.picture.overview_notes import notes_of
 from diagrams.picture.picture import Picture
 from diagrams.picture.verdicts import Verdicts
 from documents.chapters.topology import mermaid
@@ -587,3 +588,67 @@ workloads:
 def test_without_their_link_the_building_that_keeps_the_quorum_is_named():
     canvas = after(two_buildings(), "line")
     assert "Building 1 keeps quorum: 3 of 5 votes" in words(canvas, "cluster")
+
+
+def test_a_lost_site_takes_also_the_cluster_that_only_holds_a_partner():
+    drawn = picture(f"""
+sites:
+- {{name: Glasgow, host_release: 2025, host_count: 2, shared_storage: {{fc-san: yes}}}}
+- {{name: Perth, host_release: 2025, shared_storage: {{fc-san: yes}},
+   clusters: {{plan: "general: 2; Exchange: 2"}}}}
+workloads:
+- {{name: Mail, site: Glasgow, product: exchange, deployment: dag, instances: 2, {SIZE},
+   survive: {{site: yes}}, second_copy: {{site: Perth}}}}
+{copied("Grid", "Perth", "Glasgow", "1 h")}
+""")
+    canvas = after(drawn, "site", "Perth")
+    assert [cross.name for cross in parts(canvas, "cross")].count("host") == 4
+
+
+@cache
+def three_ways_back():
+    needs = (
+        f"site: Port, {SIZE}, disaster: {{outage: 2 h, loss: 15 min}}, second_copy: {{site: DR}}"
+    )
+    return picture(f"""
+sites:
+- {{name: Port, host_release: 2025, shared_storage: {{fc-san: yes}},
+   offsite: {{backup: yes, backup_hours: 24, restore_mb_s: 300, lead_hours: 4}}}}
+- {{name: DR, role: dr, host_release: 2025}}
+links: [{{between: [Port, DR], replica_mbps: 500}}]
+workloads:
+- {{name: Directory, product: ad-domain-controller, instances: 2, {needs}}}
+- {{name: Freight, product: sql-server, sql_edition: enterprise, deployment: ag, instances: 2,
+   {needs}}}
+- {{name: Customs, product: other, instances: 9, wishes: {{second_copy: hyper-v-replica}}, {needs}}}
+- {{name: Scans, site: Port, product: other, {SIZE}, disaster: {{outage: 3 d}},
+   wishes: {{second_copy: backup-restore}}}}
+- {{name: Test, site: Port, product: other, {SIZE}, survive: {{site: no}}}}
+""")
+
+
+def test_each_way_of_copying_keeps_its_arrow_before_a_backup_is_shown_twice():
+    drawn = three_ways_back()
+    assert {"SQL Server", "Hyper-V Replica", "AD replication"} <= {*words(drawn.canvas(), "copy")}
+    assert "1 from backup within" in " ".join(words(drawn.canvas(), "title"))
+    assert parts(drawn.canvas(1), "backup")
+
+
+def test_beside_a_restore_the_loss_of_the_copies_is_still_told():
+    title = " ".join(words(after(three_ways_back(), "storage", "Port"), "title"))
+    assert "up to 10 min of data lost (AD: 15 min) in the copies" in title
+
+
+def test_the_overview_tells_a_missed_loss_once_and_beside_the_time():
+    drawn = picture(f"""
+sites:
+- {{name: Leeds, host_release: 2025}}
+- {{name: Hull, host_release: 2025, role: dr}}
+- {{name: York, host_release: 2025}}
+workloads:
+{copied("Tax", "Leeds", "Hull", "0")}
+{copied("Till", "York", "Hull", "1 h")}
+""")
+    notes = notes_of(drawn.topology, Verdicts(drawn.assessment, "en"), drawn.pages[0])
+    (lost,) = (note for note in notes if note.heading[0] == "If Leeds is lost")
+    assert [verdict.mark for verdict in lost.verdicts] == ["met", "not-met"]

@@ -12,7 +12,7 @@ from knowledge.estate.capacity.failures import DISPUTED, Failure, Fate
 from knowledge.estate.capacity.packing import ANY_ORDER
 from knowledge.estate.capacity.site_capacity import NOT_STATED
 from knowledge.guidance import guidance
-from knowledge.text.catalogue import phrase
+from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.estate.assessment import span_text
 from knowledge.text.estate.capacity import fit_text, names_text
 from knowledge.text.explanation import guidance_text
@@ -69,8 +69,10 @@ def loss_text(fate: Fate, language: str) -> str:
 
 def acts_text(failure: Failure, language: str) -> str:
     """What somebody has to do before everything runs again."""
-    acts = failure.acts or ("nobody",)
-    return series((phrase(f"drill.act.{act}", language) for act in acts), language)
+    keys = (
+        (f"drill.act.{act}.{failure.id}", f"drill.act.{act}") for act in failure.acts or ["nobody"]
+    )
+    return series((first_phrase(own, language) for own in keys), language)
 
 
 def cluster_text(failure: Failure, language: str) -> str:
