@@ -144,7 +144,8 @@ class Verdicts:
 
     def whose(self, rows: Sequence[Row]) -> Texts:
         """The systems of some rows, and their machines counted for where no name fits."""
-        return (*systems_of(self._blueprint, rows, self._language), *self._counted(rows))
+        some = texts("some-of-them", self._language, count=machines_of(self._blueprint, rows))
+        return (*systems_of(self._blueprint, rows, self._language), *some)
 
     def _counted(self, rows: Iterable[Row]) -> Texts:
         """Not as "× 3", which beside a status mark reads as a cross."""

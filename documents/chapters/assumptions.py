@@ -74,7 +74,10 @@ def _statements(context: Context, assumed: Sequence[_Assumed]) -> Iterator[str]:
         ((own.statement, own.entity), own.name) for own in assumed
     ).items():
         general = set(names) >= everybody.get(entity, set())
-        yield before_stop(statement, "" if general else f"({context.whom(names, entity)})")
+        whom = (
+            context.few_or_counted(names) if entity == "workload" else context.whom(names, entity)
+        )
+        yield before_stop(statement, "" if general else f"({whom})")
 
 
 def _recorded(context: Context) -> Iterator[_Assumed]:

@@ -82,7 +82,9 @@ def _by_measured_use(context: Context) -> Iterator[str]:
     outcomes = {(own.status, own.hosts, own.cores, *own.licences.items()) for own in compared}
     texts = [escape(text) for text in measured_texts(context.advice, context.language)]
     if len(outcomes) == 1 and compared[0].chosen:
-        texts.append(context.text("load.measured.same"))
+        sizes = [f"{own.volume_bytes / TB:,.1f}" for own in (compared[0], compared[-1])]
+        key = "load.measured.same" + ".but-space" * (sizes[0] != sizes[1])
+        texts.append(context.text(key, allocated=sizes[0], used=sizes[1]))
     elif compared:
         (_, *head), figures = comparison(compared, context.language)
         head = [context.text("report.column.item"), *map(escape, head)]

@@ -10,7 +10,6 @@ from documents.chapters import risk_texts
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape, prose
-from facts.answers import GIVEN
 from facts.left_out import STILL_RUNNING
 from facts.question_bank import by_id
 from facts.releases import WINDOWS_SERVER
@@ -41,7 +40,6 @@ _FINDINGS = {"guest-support-ended": "guest-out-of-support"}
 """The finding that reports the same as a row's reason, where their names differ."""
 _OF_VENDORS = (Consequence.COST, Consequence.SUPPORT)
 _GRAVE = (Consequence.DATA_LOSS, Consequence.OUTAGE, *_OF_VENDORS, Consequence.SECURITY)
-_MAX_MACHINES = 4
 _CLOSEST = "best-reachable"
 _BASIC_GROUP = "basic-group"
 
@@ -207,7 +205,7 @@ def _unanswered(context: Context) -> Iterator[Decision]:
         if question == "product_release":
             workloads = (context.blueprint.workloads[name] for name in names)
             products = context.names(kind_name([own], context.language) for own in workloads)
-            whom = _few_or_counted(context, [*dict.fromkeys(names)])
+            whom = context.few_or_counted([*dict.fromkeys(names)])
             text = context.text("front_page.open.which-release", product=products, whom=whom)
             advice = context.text("front_page.open.release")
             yield Decision(text, advice, "risks", frozenset({"product-out-of-support"}))
@@ -263,26 +261,21 @@ def _support_ending(context: Context) -> Iterator[Decision]:
         if state_on(span := span_of(system), context.advice.as_of) == "ending":
             question = context.text(
                 "front_page.ending",
-                whom=_few_or_counted(context, systems[system]),
+                whom=context.few_or_counted(systems[system]),
                 system=release_words(system, context.language),
                 date=date_words(span.extended, context.language),
             )
             yield Decision(question, context.text("front_page.ending.advice"), "scope")
 
 
-def _few_or_counted(context: Context, names: Sequence[str]) -> str:
-    """For a sentence that says already what the machines have in common."""
-    count = context.count(names)
-    return context.vms(count) if count > _MAX_MACHINES else context.whom(names)
-
-
 def _site_loss(context: Context) -> Iterator[Decision]:
-    """Nobody has said that a disaster may stop everything, and it would."""
-    answers = context.answers.workloads.values()
-    stated = any(own["survive.site"].status == GIVEN for own in answers)
+    """A disaster would stop everything, which is the customer's to accept."""
     required = any(event is Event.SITE for _, event in context.rows)
-    if answers and not (stated or required or context.blueprint.copies_leave_site):
-        yield Decision(*_worded(context, "site-loss"), "site-loss")
+    if context.workloads and not (required or context.blueprint.copies_leave_site):
+        question, advice = _worded(context, "site-loss")
+        if not context.sites[1:]:
+            question = context.text("front_page.site-loss.one")
+        yield Decision(question, advice, "site-loss")
 
 
 def _risks(context: Context, settled: set[str]) -> Iterator[Decision]:
@@ -307,10 +300,16 @@ def _risks(context: Context, settled: set[str]) -> Iterator[Decision]:
             keys = ["front_page.risks" if alike[1:] else "front_page.risk"]
         questions = [context.text(key, **values) for key in keys]
         question = (context.join if context.has_captions else context.sentences)(questions)
-        remedies = dict.fromkeys(risk_texts.texts(context, risk).remedy for risk in alike)
+        remedies = dict.fromkeys(_recommendation(context, risk) for risk in alike)
         remedy = context.sentences(remedies) or context.text("front_page.risk.read")
         advice = context.sentences([*_ends_of_support(context, alike), remedy])
         yield Decision(question, advice, "risks", frozenset(risk.findings[0].id for risk in alike))
+
+
+def _recommendation(context: Context, risk: Risk) -> str:
+    """The answer that is written for its question, else its remedy."""
+    own = first_phrase([f"front_page.risk.{risk.findings[0].id}.advice"], context.language)
+    return own or risk_texts.texts(context, risk).remedy
 
 
 def _is_a_choice(risk: Risk) -> bool:

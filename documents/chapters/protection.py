@@ -46,13 +46,17 @@ def section(context: Context) -> Iterator[str]:
     if len(alike) > MAX_ROWS:
         yield from _table(context, ("event", "method", "vms"), _by_method(context))
     elif len(alike) > 1 or copied or _has_partners(context.workloads[0]):
+        ordered = sorted(alike.items(), key=lambda entry: _urgency(entry[1]))
+        rest = ordered[-1][1] if ordered[1:] and not has_copy(ordered[-1][1][0]) else None
         rows = (
             [
-                context.whom((workload.name for workload in group), start=True),
+                (context.the_others if group is rest else context.whom)(
+                    [workload.name for workload in group], start=True
+                ),
                 context.cite(local, *stated_source(context, group, "guest_layer")),
                 remote_label(context, group),
             ][: 2 + copied]
-            for (local, *_), group in sorted(alike.items(), key=lambda entry: _urgency(entry[1]))
+            for (local, *_), group in ordered
         )
         yield from _table(context, ("vms", "local", "remote")[: 2 + copied], rows)
     yield from reasons(context)

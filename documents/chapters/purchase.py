@@ -8,7 +8,7 @@ from dataclasses import replace
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import bullets, escape, heading
-from facts.prices import price_of
+from facts.prices import Kind, price_of
 from facts.question_bank import NO_LIMIT
 from knowledge.estate.assessment.order_item import Item, summed
 from knowledge.estate.assessment.prices import amount
@@ -31,6 +31,7 @@ from knowledge.text.sentences import taken_apart
 
 _ELSEWHERE = ("space", "pool", "switches", "line-suffices", "reserve", "typical", "balancer")
 """Notes on the order list that other sections or the appendix tell."""
+_SHARES = ("file-share", "usb-share", "third-place")
 _MAX_COLUMNS = 2
 
 
@@ -39,7 +40,11 @@ def paragraph(context: Context) -> str:
     order, language = context.assessment.order, context.language
     if not context.workloads:
         return ""
-    what = escape(summary(order, language))
+    # the scope tells the machines that are added, which nobody buys
+    what = escape(summary((item for item in order if item.kind is not Kind.NEW_MACHINE), language))
+    if count := sum(it.count for it in order if it.kind is Kind.WITNESS and it.of in _SHARES):
+        key = "front_page.buy.witnesses" + ".one" * (count == 1)
+        what = context.join((what, context.text(key, count=count)))
     texts = [context.see(context.text("front_page.buy.items", what=what), "order")]
     texts.append(escape(total_text(order, context.advice.design.prices, language)))
     if typical := context.blueprint.terms.typical:

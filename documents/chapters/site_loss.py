@@ -33,12 +33,15 @@ def section(context: Context) -> Iterator[str]:
     else:
         texts = []
         for kind, group in sorted(alike.items(), key=lambda entry: entry[0] == "nothing"):
-            whom = context.whom(workload.name for workload in group)
+            names = [workload.name for workload in group]
+            whom = context.the_others(names) if texts and kind == "nothing" else context.whom(names)
             text = context.text(f"why_design.copy.{kind}", whom=whom)
             records = [guidance()[_RECORDS[kind]]] if kind in _RECORDS else []
             if kind == "application":
                 records = protection.stated_source(context, group, "second_copy")
             texts.append(context.cite(text, *records))
+        if alike.keys() <= {"nothing", "same-site", "peers"}:
+            texts += _what_replica_takes(context)
     blueprint, names = context.blueprint, {workload.name for workload in workloads}
     added = (vm for vm in blueprint.added_controllers if vm.workload in names)
     if sites := [blueprint.clusters[vm.cluster].site for vm in added]:
@@ -77,11 +80,9 @@ def _kinds(context: Context, workload: Workload) -> Iterator[str]:
     """What is left of a workload when its site is lost."""
     copy, clusters = workload.copy, context.blueprint.clusters
     is_local = not (copy and copy.remote)
-    if (
-        clusters[workload.cluster].stretched
-        and is_local
-        and workload.machines_as(Role.MEMBER, Role.STANDBY)[1:]
-    ):
+    spans = protection.spans_locations(context, workload) or (copy and copy.kind == "application")
+    has_partner = bool(workload.machines_as(Role.MEMBER, Role.STANDBY)[1:])
+    if clusters[workload.cluster].stretched and is_local and spans and has_partner:
         yield from ["both-places"] * (workload.guest_layer not in ("", "nothing"))
     if protection.is_backed_by_peers(context, workload):
         yield "peers"

@@ -51,11 +51,13 @@ def section(context: Context) -> Iterator[str]:
     events = [event for event in (Event.HOST, Event.SITE) if any(event in own for own in outages)]
     figures = {event: [_outage(context, own.get(event)) for own in outages] for event in events}
     events = [event for event in events if len(set(figures[event])) > 1] or events[:1]
-    kinds = dict.fromkeys(cluster.storage.kind for cluster in context.blueprint.clusters.values())
+    storages = [cluster.storage for cluster in context.blueprint.clusters.values()]
+    kinds = ["s2d"] * any(own.kind == "s2d" for own in storages)
+    kinds += ["array"] * any(own.array and not own.replication for own in storages)
     yield context.sentences(
         [
             context.introduce("why_design.variants", count=len(variants)),
-            *(context.text("why_design.variants.s2d") for kind in kinds if kind == "s2d"),
+            *(context.text(f"why_design.variants.{kind}") for kind in kinds),
         ]
     )
     verdicts = [_chosen(context, chosen, others), *(_rival(context, chosen, v) for v in others)]

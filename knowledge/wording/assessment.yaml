@@ -92,12 +92,12 @@ machines: {en: "Machines ({count}): {names}.", ja: "該当する仮想マシン 
 missing: {en: "Not stated: {what}.", ja: "{what}が未回答である。"}
 
 unchecked: {en: "Not checked: {checks}.", ja: "確認していない項目: {checks}。"}
-unchecked.memory: {en: memory, ja: メモリ}
-unchecked.processors: {en: processors, ja: プロセッサ}
-unchecked.disk: {en: disk space, ja: ディスク容量}
-unchecked.bandwidth: {en: bandwidth, ja: 帯域幅}
-unchecked.database: {en: a database outside this design, ja: 本設計に含まれないデータベース}
-unchecked.directory: {en: domain controllers outside this design, ja: 本設計に含まれないドメイン コントローラー}
+unchecked.memory: {en: "whether the memory of the hosts suffices", ja: "ホストのメモリが足りること"}
+unchecked.processors: {en: "whether the processors of the hosts suffice", ja: "ホストのプロセッサが足りること"}
+unchecked.disk: {en: "whether the storage has enough space", ja: "ストレージの容量が足りること"}
+unchecked.bandwidth: {en: "whether the line is fast enough", ja: "回線の帯域幅が足りること"}
+unchecked.database: {en: "the availability of a database outside this design", ja: "本設計に含まれないデータベースの可用性"}
+unchecked.directory: {en: "the redundancy of domain controllers outside this design", ja: "本設計に含まれないドメイン コントローラーの冗長性"}
 unchecked.guest: {en: support for guests other than Windows Server, ja: Windows Server 以外のゲスト OS のサポート状況}
 unchecked.gpu: {en: "the model and memory of GPUs, which are not sized", ja: GPU の機種とメモリ (算定の対象外)}
 unchecked.restore-hosts: {en: replacement hosts for a restore, ja: 復元先となる代替のホスト}
@@ -122,7 +122,7 @@ witness.none: {en: none, ja: なし}
 witness.cloud: {en: in the cloud, ja: クラウド監視}
 witness.storage: {en: a shared disk, ja: 共有ディスク}
 witness.hosts: {en: a share in a new virtual machine, ja: 追加する仮想マシン上の共有}
-witness.site: {en: "a share at the same site, outside the hosts", ja: 同じサイトにあるホスト以外のサーバーの共有}
+witness.site: {en: "a share at the same site, outside the hosts", ja: "同じサイトにあるホスト以外の機器の共有"}
 witness.third-place: {en: a share at a third location, ja: 第 3 の拠点の共有}
 
 reason.site-stops: {en: The hosts and the storage of the site are lost., ja: サイトのホストとストレージが失われる。}

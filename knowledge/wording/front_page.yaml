@@ -115,17 +115,17 @@ basic-group: {en: "May the databases of one SQL Server fail over one by one?", j
 basic-group.advice: {en: "Standard allows one database in each availability group. If several must fail over together, license Enterprise.", ja: Standard では、可用性グループ 1 つにつきデータベースは 1 つに限られる。複数をまとめて切り替える場合は、Enterprise にする。}
 ending: {en: "Support for {system} ends on {date}. What becomes of these guests ({whom})?", ja: "{date}にサポートが終了する{system} ({whom}) の扱い"}
 ending.advice: {en: "Upgrade before then, or buy Extended Security Updates.", ja: それまでに更改するか、有償のセキュリティ更新プログラム (ESU) を購入する。}
-site-loss: {en: "Accept that losing a site stops all its VMs?", ja: サイトの被災による全停止の受容}
-site-loss.advice: {en: "If not, add a second site or an off-site copy to the design.", ja: 受容できない場合は、復旧サイトまたは遠隔地の複製を設計に加える。}
+site-loss: {en: "Accept that losing a site stops all its VMs?", ja: "サイトの被災時に、そのサイトの全仮想マシンが停止することの受容"}
+site-loss.advice: {en: "If not, add copies at another site or off site to the design.", ja: "受容できない場合は、復旧サイトまたは遠隔地の複製を設計に加える。"}
 risk: {en: "{what}: accept this for {whom}?", ja: "{whom}: {what}"}
 risks: {en: "{what}: accept these for {whom}?", ja: "{whom}: {what}"}
 risk.small-pool: {en: "Buy a fourth host for {whom}?", ja: "{whom}への 4 台目のホストの追加"}
-risk.no-host-to-spare: {en: "Buy a further host, so that {whom} can restart a lost node?", ja: "{whom}のノードを再起動するための、ホストの追加"}
+risk.no-host-to-spare: {en: "Buy a further host, so that {whom} stays redundant while one is down?", ja: "{whom}の冗長性を保つための、ホストの追加"}
 risk.recovery-site-of-one-host: {en: "Is one host enough to run {whom} after a disaster?", ja: "被災後に{whom}をホスト 1 台で稼働させることの可否"}
-risk.device-must-sign: {en: "Does the witness share for {whom} support SMB signing?", ja: "{whom}のクォーラム監視用の共有の、SMB 署名への対応"}
+risk.device-must-sign: {en: "Which NAS or router will hold the witness ({whom})?", ja: "クォーラム監視を置く NAS またはルーターの選定 ({whom})"}
 risk.all-controllers-inside: {en: "May every domain controller run on the cluster?", ja: すべてのドメイン コントローラーをクラスター上に置くことの可否}
 risk.replication-in-the-clear: {en: "May the copies of {whom} cross the line unencrypted?", ja: "{whom}の複製を暗号化せずに送ることの可否"}
-risk.replica-like-asynchronous-mirroring: {en: "May {whom} lose committed transactions in a failover?", ja: "{whom}で、切り替え時にコミット済みのトランザクションを失うことの可否"}
+risk.replica-like-asynchronous-mirroring: {en: "Accept that starting the replica loses the latest transactions ({whom})?", ja: "レプリカへの切り替え時に、直近のトランザクションを失うことの可否 ({whom})"}
 risk.product-on-paid-updates: {en: "Buy Extended Security Updates for {product} on {whom}?", ja: "{product} ({whom}) の有償セキュリティ更新プログラム (ESU) の購入"}
 risk.read: {en: "Weigh it before signing.", ja: 内容を確認し、受容するかを判断する。}
 move: {en: "Accept an outage of each VM for the move?", ja: 移行に伴う各仮想マシンの停止}
@@ -141,3 +141,14 @@ risk.product-near-end-of-support: {en: "When will {product} be upgraded ({whom})
 risk.guest-on-paid-updates: {en: "Buy Extended Security Updates for {whom}?", ja: "{whom}の有償セキュリティ更新プログラム (ESU) の購入"}
 risk.combined-clustering: {en: "Accept two layers of clusters for {whom}?", ja: "{whom}でのクラスターの二層化の可否"}
 risk.wish-discouraged: {en: "Keep a preference that has a drawback ({whom})?", ja: "懸念点のある希望構成 ({whom}) の採否"}
+risk.small-pool.advice: {en: "Yes, if it must survive a failure during maintenance: with three hosts, that stops all its VMs.", ja: 保守中の故障でも停止できない場合は追加する。3 台では、その場合に全仮想マシンが停止する。}
+risk.no-host-to-spare.advice: {en: "Yes, if running without a standby during repairs and maintenance is not acceptable.", ja: ホストの修理中や保守中も冗長性が必要であれば、1 台追加する。}
+risk.recovery-site-of-one-host.advice: {en: "Yes, if a further outage before the main site is back can be accepted. Otherwise build a cluster of two hosts there.", ja: メイン サイトの復旧までの間に、そのホストの故障や更新で停止してもよければ 1 台でよい。許容できなければ、ホスト 2 台のクラスターにする。}
+risk.device-must-sign.advice: {en: "Choose one that supports SMB signing, which the hosts require.", ja: ホストは SMB 署名を要求するため、これに対応した機器を選定する。}
+risk.all-controllers-inside.advice: {en: "Better not: run one outside it, so that people can sign in while the cluster is down.", ja: クラスターの停止中も認証できるよう、1 台はクラスターの外で稼働させる。}
+risk.replica-like-asynchronous-mirroring.advice: {en: "Yes, if they can be entered again. Otherwise use an availability group with synchronous commit.", ja: 再入力できる場合は、その手順を決めて受容する。できない場合は、同期コミットの可用性グループを使用する。}
+risk.one-place-of-two.advice: {en: "If not, add a copy at a distant site. Keep backups in any case.", ja: 受容できない場合は、遠隔地の複製を加える。バックアップはいずれの場合も用意する。}
+risk.combined-clustering.advice: {en: "Only where a requirement calls for it. Then keep the nodes on different hosts and update the two clusters at different times.", ja: 要件上必要な場合に限る。その場合はノードを別々のホストに置き、2 つのクラスターの更新時期をずらす。}
+buy.witnesses: {en: "{count} file shares as witnesses", ja: "クォーラム監視用のファイル共有 {count} 式"}
+buy.witnesses.one: {en: a file share as witness, ja: クォーラム監視用のファイル共有 1 式}
+site-loss.one: {en: "Accept that losing the site stops every VM?", ja: サイトの被災による全停止の受容}

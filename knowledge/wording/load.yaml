@@ -22,3 +22,4 @@ basis.all: {en: "All are planned for {basis}.", ja: "算定条件は、いずれ
 measured: {en: "Sizing by measured use instead of by allocation changes only the figures {table}.", ja: "算定の基準 (割り当て量、実測値) によって変わるのは、表 {table} の項目だけである。"}
 measured.same: {en: "Sizing by measured use gives the same number of hosts and licences.", ja: 実測値で算定しても、ホストの台数とライセンスは変わらない。}
 packing: {en: "Memory sets the size: its sum would fit on fewer hosts, but the single VMs do not.", ja: "メモリの合計はより少ないホストに収まるが、個々の仮想マシンを配置できないため、この台数とする。"}
+measured.same.but-space: {en: "Sizing by measured use would need {used} TB instead of {allocated} TB, with the same hosts and licences.", ja: "実測値で算定すると、必要な容量は {allocated} TB から {used} TB になる。ホストの台数とライセンスは変わらない。"}

@@ -97,7 +97,7 @@ price.loss: {en: "a loss of {own} instead of {other}", ja: "データ損失が{o
 price.adds: {en: "{what}", ja: "{what}が必要になる"}
 no-storage.site: {en: This design has no shared storage that these hosts could use., ja: これらのホストで使用できる共有ストレージが、本設計にはない。}
 no-storage.workload: {en: This design has no storage that these guests could share., ja: これらのゲストで共有できるストレージが、本設計にはない。}
-remedy.house-rule: {en: "change the house rule to allow the combination", ja: 併用を認めるように社内基準を変更する}
+remedy.house-rule: {en: "accept the added complexity and allow the combination", ja: "運用の複雑化を受容し、併用を認める方針に変更する"}
 remedy.for-disks: {en: "{action}, for {kind}", ja: "{action} ({kind}を使用)"}
 remedy.drawback: {en: "It then stays discouraged: {reason}", ja: "その場合も推奨しない。{reason}"}
 remedy.guest_storage.iscsi: {en: provide an iSCSI target and connect the guests to it, ja: iSCSI ターゲットを用意してゲストから接続する}

@@ -249,3 +249,4 @@ read.too-many: {en: "With these prices the design would be too large to open.", 
 read.rewritten: {en: "The design file was written anew, without its comments.", ja: "設計ファイルを書き直したため、コメントは引き継がれていません。"}
 share.switch: {en: "up to {speed}; each has {ports} in use", ja: "{speed} 対応 (1 台あたり{ports}を使用)"}
 detail.free-ports: {en: free ports to be confirmed, ja: 空きポートは要確認}
+detail.controllers: {en: redundant controllers, ja: コントローラー冗長構成}

@@ -568,3 +568,6 @@ cluster.named.2.one: {en: "{purpose}, 1 host", ja: "{purpose}、1 台"}
 cluster.general: {en: Cluster, ja: クラスター}
 headline.either-site: {en: Either site, ja: どちらのサイト}
 legend.at-risk: {en: at risk, ja: 未達のおそれ}
+some-of-them: {en: "{count} of the VMs", ja: "うち {count} 台"}
+some-of-them.2: {en: "{count} VMs", ja: "{count} 台"}
+some-of-them.2.one: {en: 1 VM, ja: 1 台}

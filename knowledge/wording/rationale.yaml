@@ -113,7 +113,7 @@ assumed.guests_use_iscsi.no: {en: "No guest connects to iSCSI storage itself.", 
 assumed.deployment.standalone: {en: "The product's own clustering or replication is not in use.", ja: "製品独自のクラスターや複製の機能は使用していない。"}
 assumed.instances.no-limit: {en: "Further virtual machines may be added.", ja: "必要であれば、仮想マシンを追加できる。"}
 assumed.cluster_aware.no: {en: "The application has no support for failover clustering.", ja: "アプリケーションは、フェールオーバー クラスターに対応していない。"}
-assumed.stateful.yes: {en: "The application keeps data of its own, so its servers are not interchangeable.", ja: "アプリケーションはサーバー内にデータを保持するため、負荷分散だけでは代替できない。"}
+assumed.stateful.yes: {en: "The applications keep data on their servers, so load balancing cannot replace a restart.", ja: "アプリケーションはサーバー内にデータを保持するため、負荷分散だけでは代替できない。"}
 assumed.offsite.no: {en: "No off-site service or backup is available besides what this design names.", ja: "本書に記載したもののほかに、クラウドや遠隔地バックアップは使用しない。"}
 assumed.vmm.no: {en: "Virtual Machine Manager does not manage the hosts.", ja: "ホストの管理に VMM は使用しない。"}
 assumed.environment.production: {en: "This is a production environment.", ja: "本番環境である。"}

@@ -87,3 +87,4 @@ total.memory: {en: "{value} GB", ja: "{value} GB"}
 total.disk: {en: "{value} GB", ja: "{value} GB"}
 about: {en: "{what} ({whom})", ja: "{whom}の{what}"}
 about.result: {en: "{what} ({whom})", ja: "{what} ({whom})"}
+follows: {en: "This changes {kinds}.", ja: "これに伴い、{kinds}を変更。"}

@@ -78,7 +78,7 @@ division: {en: Clusters, ja: クラスターの分け方}
 division.about: {en: "The VMs are divided among the clusters {table}.", ja: "仮想マシンは、表 {table} のクラスターに分けて配置する。"}
 division.general: {en: "Runs all VMs that need no hosts of their own.", ja: 専用のホストを必要としない仮想マシンを配置する。}
 division.asked: {en: "Kept apart as specified.", ja: 指定に従って分離する。}
-division.source: {en: "Stays apart, because its name suggests a security or licence boundary.", ja: 名称からセキュリティまたはライセンス上の境界と判断し、分離を維持する。}
+division.source: {en: "Keeps hosts of its own, as today, for security or licensing.", ja: "セキュリティまたはライセンス上の境界として、現行どおり専用のホストを使用する。"}
 division.licences: {en: "Hosts of their own need fewer SQL Server Enterprise licences than the single VMs would.", ja: 専用のホストにすると、SQL Server Enterprise のライセンスが仮想マシン単位の場合より少なくて済む。}
 division.exchange: {en: "Keeps Exchange's limit from applying to other VMs. Exchange supports {per_core} vCPUs per core at most.", ja: "ほかの仮想マシンに Exchange の制限が及ばないように分離する。Exchange は、1 コアあたり {per_core} vCPU までをサポートする。"}
 division.too-large: {en: "One cluster would be too large.", ja: 1 つのクラスターでは規模が大きすぎるため、分割する。}

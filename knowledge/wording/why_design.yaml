@@ -99,8 +99,8 @@ combined-clustering-discouraged:
   en: A community design guide of 2012 advises against the combination because of its complexity.
   ja: 一方、2012 年のコミュニティの設計ガイドは、構成が複雑になるため推奨していない。
 combining.discourage: {en: "This design prefers the simpler operation: it uses a guest cluster only where a requirement calls for one.", ja: "本書は運用の簡素さを優先し、要件上必要な場合に限って併用する方針とする。"}
-combining.allow: {en: The house rule of this design follows Microsoft and allows the combination., ja: 本書は Microsoft の見解に従い、併用を認める方針とする。}
-combining.against: {en: The house rule discourages a guest cluster on a host cluster., ja: ホスト クラスターとゲスト クラスターの併用は、本書の方針では推奨しない。}
+combining.allow: {en: "This design follows Microsoft and allows the combination.", ja: "本書は Microsoft の見解に従い、併用を認める方針とする。"}
+combining.against: {en: "This design avoids a guest cluster on a host cluster.", ja: "ホスト クラスターとゲスト クラスターの併用は、本書の方針では推奨しない。"}
 combining.unused: {en: "No VM runs in a guest cluster. One would need shared storage of one of these kinds:", ja: 本設計では併用しない。将来併用する場合は、次のいずれかの共有ストレージが必要である。}
 combining.unused.but-groups:
   en: "No VM runs in a guest cluster with shared disks; availability groups share none. One would need storage of one of these kinds:"
@@ -165,3 +165,6 @@ column.remedy: {en: "What would work", ja: "対処"}
 host.one-host: {en: "All these servers run on the only host, so its failure stops them together.", ja: "すべて同じ 1 台のホストで稼働するため、ホストの故障時は同時に停止する。"}
 protection.lead: {en: "The protection of each system is shown {table}.", ja: "システムごとの保護方式を表 {table} に示す。"}
 copy.both-places: {en: "For {whom}, a server runs in each location, and the one that remains takes over.", ja: "{whom}は、両方の場所でサーバーを稼働させ、残る側が引き継ぐ。"}
+variants.array:
+  en: All hosts of a site depend on its one storage system, which therefore needs redundant controllers and power supplies.
+  ja: ストレージ装置はサイトの全ホストで共用するため、コントローラーと電源を冗長化した機種が必要である。

@@ -599,7 +599,7 @@ sites:
 workloads:
 - {{name: Mail, site: Glasgow, product: exchange, deployment: dag, instances: 2, {SIZE},
    survive: {{site: yes}}, second_copy: {{site: Perth}}}}
-{copied("Grid", "Perth", "Glasgow", "1 h")}
+{copied("Grid", "Perth", "Glasgow", "1 h", product=f"product: other, instances: 6, {SIZE}")}
 """)
     canvas = after(drawn, "site", "Perth")
     assert [cross.name for cross in parts(canvas, "cross")].count("host") == 4

@@ -121,3 +121,28 @@ def test_what_the_design_proposes_is_not_called_an_assumption():
     nested = [row for row in rows(options, "Option") if "nested" in row["Option"].lower()]
     assert nested
     assert not any("assumed" in cell for row in nested for cell in row.values())
+
+
+def test_a_site_without_copies_asks_for_acceptance_and_says_what_would_help():
+    advice = proposed(f"""
+sites: [{{name: Leeds, host_release: 2025, shared_storage: {{iscsi: yes}}}}]
+workloads:
+- {{name: Directory, site: Leeds, {DIRECTORY}, survive: {{site: no}}}}
+- {{name: Apps, site: Leeds, product: other, instances: 9, {SIZE}, survive: {{site: no}}}}
+""")
+    text = report(advice, "en")
+    assert any("losing the site" in row["Question"] for row in decisions(text))
+    assert "Replica Broker" in chapter(text, "Loss of the site")
+    assert "the other 9 VMs" in chapter(text, "Loss of the site")
+
+
+def test_a_single_storage_system_is_ordered_with_redundant_controllers():
+    items = rows(three_clusters(), "Item", "Quantity")
+    (array,) = (row for row in items if row["Item"] == "Storage system")
+    assert "redundant controllers" in array["Specification"]
+
+
+def test_page_one_buys_witnesses_and_no_virtual_machines():
+    (line,) = (it for it in report(branch(), "en").splitlines() if it.startswith("**To buy"))
+    assert "2 file shares as witnesses" in line
+    assert "VM" not in line

@@ -96,6 +96,8 @@ def _entry(
     listed = None if is_new else listed_machine(blueprint, workload, vm)
     system = escape(system_of(blueprint, workload, workload.own_machines[0] if is_new else vm))
     name = escape(vm.name) or system or context.whom([workload.name])
+    if not vm.name and workload.name in context.twinned:
+        name = context.of(name, escape(workload.site))
     purpose = escape(listed.purpose) if listed and listed.purpose else system or ""
     purpose = purpose if vm.name else ""
     if alike[1:]:

@@ -239,6 +239,8 @@ class WordDocument:
         # a template may lack the style of bullets
         style = style if style and style in self._document.styles else ""
         paragraph = self._last = self._paragraph(style)
+        if line[1:] and line[0].bold:
+            self._last = None  # under a lead of its own, it introduces no table
         looks = paragraph.paragraph_format
         if depth:
             looks.space_after = _ITEM_GAP

@@ -58,6 +58,8 @@ def lines_of(blueprint: Blueprint, order: Sequence[Item], language: str) -> Iter
                 used = enumeration(shares, language)
                 parts[0] = phrase("order.share.switch", language, speed=parts[0], ports=used)
                 shares = []
+            if item.kind is Kind.STORAGE_SYSTEM:
+                shares = [*shares, phrase("order.detail.controllers", language)]
             parts += [*shares, *_clusters_text(blueprint, item, language)]
             yield Line(item, name, comma_list(parts, language))
 

@@ -194,7 +194,10 @@ def name_of(variant: Variant, language: str) -> str:
     if recovery:
         main = phrase("proposals.with.recovery", language, name=main, recovery=recovery)
     elif any(workload.copy and workload.copy.kind == HYPER_V_REPLICA for workload in workloads):
-        main = phrase("proposals.with.replica", language, name=main)
+        copying = {it.site for it in workloads if it.copy and it.copy.kind == HYPER_V_REPLICA}
+        sites = subjects_name(blueprint, sorted(copying), language, "site")
+        key = "proposals.with.replica" + ".at" * (copying != busy)
+        main = phrase(key, language, name=main, sites=sites)
     for kind in sorted({workload.offsite.kind for workload in workloads if workload.offsite}):
         main = phrase(f"proposals.with.{kind}", language, name=main)
     return capitalised(main) if main else phrase("proposals.as-stated", language)

@@ -36,7 +36,8 @@ MAX_ROWS = {
 }
 """The kinds of change in their order, and the rows of each; further ones are counted."""
 _IN_HEADLINE = ("scope", "answers", "verdicts", "order")
-_FEW = 4
+_MADE = ("scope", "answers")
+_FEW, _MAX_TOLD = 4, 2
 _FIGURES = ("processors", "memory", "disk")
 _LEADING = ("platform", "host_storage", "pair", "second_copy", "witness", "guest_storage")
 """The decisions that a customer notices."""
@@ -89,15 +90,17 @@ class Changes:
         return [cause for cause in self.revision.causes if cause in found]
 
     def headline(self) -> str:
-        """One sentence, for where the table of changes can be referred to."""
+        """A few words, for where the table of changes can be referred to."""
         kinds = {kind: rows for kind, rows in self.by_kind.items() if rows}
         if not kinds:
             return self.summary()
         if self.causes and EDIT not in self.causes:
             return self._text(f"because.{self.causes[0]}")
-        scope = kinds.get("scope", [])
-        if len(scope) == 1 and scope[0].brief and "answers" not in kinds:
-            return scope[0].brief
+        made = [row.brief for kind in _MADE for row in kinds.get(kind, ())]
+        if 0 < len(made) <= _MAX_TOLD and all(made):
+            results = [kind for kind in kinds if kind in _IN_HEADLINE and kind not in _MADE]
+            what = enumeration((self._text(f"same.{kind}") for kind in results), self.language)
+            return sentences([*made, what and self._text("follows", kinds=what)], self.language)
         names = [self._text(f"same.{kind}") for kind in kinds if kind in _IN_HEADLINE]
         names = names or [self._text(f"same.{kind}") for kind in kinds]
         return self._text("changed", kinds=enumeration(names, self.language))

@@ -58,7 +58,7 @@ def measured_texts(advice: Advice, language: str) -> Iterator[str]:
         yield phrase("sizing.measured.moment", language)
     if measured.used_gb:
         yield phrase(
-            "sizing.measured.used",
+            "sizing.measured.used" + ".all" * (measured.measured_disk_gb >= measured.disk_gb),
             language,
             percent=int(100 * measured.measured_disk_gb / measured.disk_gb + 1e-6),
             used=f"{measured.used_gb:,.0f}",
