@@ -148,7 +148,7 @@ risk.device-must-sign.advice: {en: "Choose one that supports SMB signing, which 
 risk.all-controllers-inside.advice: {en: "Better not: run one outside it, so that people can sign in while the cluster is down.", ja: クラスターの停止中も認証できるよう、1 台はクラスターの外で稼働させる。}
 risk.replica-like-asynchronous-mirroring.advice: {en: "Yes, if they can be entered again. Otherwise use an availability group with synchronous commit.", ja: 再入力できる場合は、その手順を決めて受容する。できない場合は、同期コミットの可用性グループを使用する。}
 risk.one-place-of-two.advice: {en: "If not, add a copy at a distant site. Keep backups in any case.", ja: 受容できない場合は、遠隔地の複製を加える。バックアップはいずれの場合も用意する。}
-risk.combined-clustering.advice: {en: "Only where a requirement calls for it. Then keep the nodes on different hosts and update the two clusters at different times.", ja: 要件上必要な場合に限る。その場合はノードを別々のホストに置き、2 つのクラスターの更新時期をずらす。}
+risk.combined-clustering.advice: {en: "Only where a requirement calls for it. Then keep the nodes on different hosts and update the two clusters at different times.", ja: 要件上必要な場合に限る。その場合はノードを別々のホストに置き、2 つのクラスターの更新は別々の時期に実施する。}
 buy.witnesses: {en: "{count} file shares as witnesses", ja: "クォーラム監視用のファイル共有 {count} 式"}
 buy.witnesses.one: {en: a file share as witness, ja: クォーラム監視用のファイル共有 1 式}
 site-loss.one: {en: "Accept that losing the site stops every VM?", ja: サイトの被災による全停止の受容}

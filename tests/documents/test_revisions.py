@@ -131,10 +131,10 @@ def test_every_version_has_a_summary(language):
     assert {"en": "the order list", "ja": "調達品"}[language] in rows[2][2]
 
 
-def test_changed_conditions_take_one_sentence_and_leave_only_the_sizes_unchanged():
+def test_a_changed_condition_is_named_and_leaves_only_the_sizes_unchanged():
     context = context_of(revised(design(hosts=4)))
     summary = cells(changes.revisions(context))[-1][2]
-    assert summary.startswith("Changes to the stated conditions and the order list")
+    assert summary.startswith("Number of hosts: from “3” to “4”. This changes the order list")
     assert "“" not in summary
     unchanged = section(context)[0].partition("Unchanged")[2]
     assert "the total size of the VMs" in unchanged
