@@ -100,7 +100,9 @@ def _own_verdict(scene: Scene, band: Band, effect: Effect | None) -> Verdict | N
     ]
     if missed:
         return scene.verdicts.of(missed, with_event=True, among=names)
-    verdict = None if band.sends else scene.verdicts.of_all(names, Event.SITE)
+    # on the right, a time for its own site would be read as one for the site on the left
+    is_right = any(cluster.name == band.cluster for cluster in scene.page.right)
+    verdict = None if band.sends or is_right else scene.verdicts.of_all(names, Event.SITE)
     verdict = verdict or scene.verdicts.of_all(names, Event.HOST)
     # where times for a host stand among those for a site, each must keep its event
     return verdict.naming_event() if verdict and scene.page.right else verdict
@@ -216,7 +218,7 @@ def _kept(scene: Scene, services: Sequence[Service]) -> Texts:
 def _counted(scene: Scene, members: Sequence[Member]) -> Texts:
     off = sum(member.state == OFF for member in members)
     if off == len(members):
-        return (*scene.texts("received.replicas", count=off), f"× {off}")
+        return (*scene.texts("received.replicas", count=off), str(off))
     running = scene.texts("machines", count=len(members) - off)
     if not off:
         return running
@@ -348,7 +350,7 @@ def _received(scene: Scene, band: Band, rect: Rect, effect: Effect | None) -> No
     onward = {it.relay.copy.cluster for it in band.services if it.relay and it.relay.copy}
     note = scene.texts("sent-on", site=topology.site_of(min(onward)).name) if onward else ()
     state, room = RUNNING if started else state_of(members), rect.width - 24
-    is_narrow, count = False, (*label, f"× {len(members)}")
+    is_narrow, count = False, (*label, str(len(members)))
     beside_name = fitting(count, rect.width - 84 - width_of(title[0], SIZE, bold=True))
     if verdict and verdict.bare:  # among the times for a host, one for the site keeps its event
         named = verdict.naming_event()

@@ -127,6 +127,15 @@ class Incident:
         """The rows of all requirements that apply to the failure."""
         return self._rows(name for _, name in self._fates)
 
+    @property
+    def _interrupts_copies(self) -> bool:
+        """Whether a site is cut off that sends or receives copies."""
+        blueprint, site = self._assessment.blueprint, self.failure.site
+        return self.id == "isolation" and any(
+            site in (*chain(*blueprint.hops(it)), it.offsite and it.site)
+            for it in blueprint.workloads.values()
+        )
+
     def takes_frame(self, site: str, location: int) -> bool:
         """Whether a whole site or location is lost."""
         lost = self.id == "site" or _LOST_LOCATION.get(self.id) == location
@@ -344,6 +353,8 @@ class Incident:
         if more := machines_elsewhere(self._assessment, self.failure.site, self.id):
             forms = (texts("exception.elsewhere", language, claim=it, count=more) for it in effects)
             effects = tuple(chain(*forms))
+        if self._interrupts_copies:
+            effects = tuple(text("exception.copies", language, claim=it) for it in effects)
         if any(failure.goes_on == "depends" for failure in self.failures.values()):
             return tuple(text("effect.depends", language, effect=effect) for effect in effects)
         return effects
@@ -372,7 +383,7 @@ class Incident:
             key = "effect.some-back" if counted else key
             machines = text("returning", language, count=self._count(keys))
             effects = [text(key, language, machines=machines, time=time_text(slowest, language))]
-        # a backup loses far more than the copies beside it, so the figure is theirs alone
+        # a backup loses far more than the copies beside it, so each has its own figure
         mixed = len({it.from_image == "restore-backup" for it in fates}) > 1
         losing = [
             key
@@ -380,7 +391,11 @@ class Incident:
             if own.what != DOWN and not (mixed and own.from_image == "restore-backup")
         ]
         if lost := self._loss(losing, named=not is_elsewhere(fate)):
-            lost = text("effect.of-copies", language, loss=lost) if mixed else lost
+            if mixed:
+                restored = (it.loss for it in fates if it.from_image == "restore-backup")
+                most = max(loss[1] if loss else inf for loss in restored)
+                key = "effect.and-backup" + ".untimed" * (most == inf)
+                lost = text(key, language, loss=lost, time=time_text(most, language))
             effects.insert(0, effects[0] + text("comma", language) + lost)
         return tuple(effects)
 
@@ -428,6 +443,8 @@ class Incident:
         acting = next(
             (failure for failure in (self.failure, *self.failures.values()) if failure.acts), None
         )
+        if acting is None and self._interrupts_copies:
+            acting = replace(self.failure, acts=("restore-line",))
         if acting is None:
             return texts("legend.nobody", self._language)
         return texts("legend.acts", self._language, acts=acts_text(acting, self._language))

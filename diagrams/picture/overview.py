@@ -221,7 +221,7 @@ class _Drawing:
             self.rects[card],
         )
         taken = self.block.rows(card)
-        if len(own) > len(taken):
+        if len(own) > len(taken) or card.sites[0].place:
             return
         end = first + round((rect.height - layout.head - layout.foot) / layout.pitch)
         if free := range(max(taken, default=first - 1) + 1, end) or range(first, min(taken)):

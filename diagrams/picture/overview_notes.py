@@ -102,12 +102,10 @@ def _notes(topology: Topology, verdicts: Verdicts, page: Overview) -> Iterator[N
                 yield Note((*near, card) if is_chain else (card, *near), heading, told, about)
             elif event is Event.HOST or not own:
                 continue
-            elif any(map(_is_copied, own)) == (event is Event.ISOLATION):
-                is_asked = event is Event.SITE or any(
-                    it.event is event for it in verdicts.assessment.rows
-                )
-                if is_asked and (told := _not_required(topology, verdicts, own, key)):
-                    yield Note((card,), heading, told, about)
+            elif any(map(_is_copied, own)) == (event is Event.ISOLATION) and (
+                told := _not_required(topology, verdicts, own, key)
+            ):
+                yield Note((card,), heading, told, about)
     yield from _third_copies(topology, flows)
 
 
@@ -138,7 +136,8 @@ def _not_required(
             )
     if not (count := max(down.values(), default=0)):
         return ()
-    words = texts("verdict.stay-down", topology.language, count=count)
+    effect = "verdict.stay-down" if what == "site" else "verdict.unusable"
+    words = texts(effect, topology.language, count=count)
     if not (more := max(machines_elsewhere(verdicts.assessment, site, what) for site in sites)):
         return (verdicts.exempt(words),)
     elsewhere = texts("verdict.elsewhere", topology.language, count=more)

@@ -167,7 +167,9 @@ class Picture:
         if incident and incident.moves_machines:
             worst = text("stamp.worst-case", self.language)
             is_plain = stamp == text("stamp.met", self.language)
-            both = worst if is_plain else stamp + text("comma", self.language) + worst
+            both = (
+                worst if is_plain else text("stamp.both", self.language, first=stamp, second=worst)
+            )
             stamp = fitting([both], _STAMP_WIDTH) or stamp
         if self.pages[1:] and not incident:
             stamp += text("comma", self.language)

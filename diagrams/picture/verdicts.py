@@ -90,7 +90,12 @@ class Verdicts:
                 *(it for form in told for it in texts(key, self._language, time=form)),
                 *achieved,
             )
-        required = () if cause_of(row, self._language) else self.required(row)
+        # the strictest limit that even the slowest keeps
+        kept = (
+            it for it in same if longest(row) <= (it.required or 0) and row.status is Status.MET
+        )
+        strictest = min(kept, key=lambda it: it.required or 0, default=row)
+        required = () if cause_of(row, self._language) else self.required(strictest)
         return Verdict(row.status, achieved, required, bare)
 
     def of_all(self, workloads: Sequence[str], event: Event) -> Verdict | None:

@@ -241,7 +241,7 @@ machines: {en: "{count} machines", ja: "仮想マシン {count} 台"}
 machines.one: {en: 1 machine, ja: 仮想マシン 1 台}
 machines.2: {en: "{count} VMs", ja: "{count} 台"}
 machines.2.one: {en: 1 VM, ja: 1 台}
-machines.3: {en: "× {count}", ja: "× {count}"}
+machines.3: {en: "{count}", ja: "{count}"}
 directory: {en: Active Directory, ja: Active Directory}
 directory.2: {en: AD, ja: AD}
 method.directory: {en: "{count} domain controllers", ja: "ドメイン コントローラー {count} 台"}
@@ -561,7 +561,6 @@ votes.no: {en: "loses quorum: {left} of {before} votes", ja: "クォーラム喪
 votes.no.2: {en: loses quorum, ja: クォーラム喪失}
 votes.of: {en: "{name} {votes}", ja: "{name}が{votes}"}
 votes.depends: {en: may lose quorum, ja: クォーラム喪失のおそれ}
-effect.of-copies: {en: "with {loss} in the copies", ja: "複製からの復旧では{loss}"}
 copy.and: {en: "+ {method}", ja: "+ {method}"}
 cluster.named.2: {en: "{purpose}, {count} hosts", ja: "{purpose}、{count} 台"}
 cluster.named.2.one: {en: "{purpose}, 1 host", ja: "{purpose}、1 台"}
@@ -571,3 +570,10 @@ legend.at-risk: {en: at risk, ja: 未達のおそれ}
 some-of-them: {en: "{count} of the VMs", ja: "うち {count} 台"}
 some-of-them.2: {en: "{count} VMs", ja: "{count} 台"}
 some-of-them.2.one: {en: 1 VM, ja: 1 台}
+effect.and-backup: {en: "{loss}, {time} from backup", ja: "{loss}、バックアップ分は{time}"}
+effect.and-backup.untimed: {en: "{loss}, more from backup", ja: "{loss}、バックアップ分はそれ以上"}
+exception.copies: {en: "{claim}; replication is interrupted", ja: "{claim}。複製は中断"}
+verdict.unusable: {en: "{count} machines unusable", ja: "仮想マシン {count} 台は利用不可"}
+verdict.unusable.one: {en: "1 machine unusable", ja: "仮想マシン 1 台は利用不可"}
+verdict.unusable.2: {en: "{count} unusable", ja: "{count} 台は利用不可"}
+stamp.both: {en: "{first} / {second}", ja: "{first} / {second}"}

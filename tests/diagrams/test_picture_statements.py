@@ -8,6 +8,7 @@ from diagrams.picture.picture import Picture
 from diagrams.picture.verdicts import Verdicts
 from documents.chapters.topology import mermaid
 from knowledge.estate.assessment.required_failures import required_failures
+from knowledge.estate.blueprint.model import Event
 from tests.support.picture_checks import (
     assessed,
     check_counts,
@@ -634,9 +635,9 @@ def test_each_way_of_copying_keeps_its_arrow_before_a_backup_is_shown_twice():
     assert parts(drawn.canvas(1), "backup")
 
 
-def test_beside_a_restore_the_loss_of_the_copies_is_still_told():
+def test_copies_and_backup_each_have_their_loss_of_data():
     title = " ".join(words(after(three_ways_back(), "storage", "Port"), "title"))
-    assert "up to 10 min of data lost (AD: 15 min) in the copies" in title
+    assert "up to 10 min of data lost (AD: 15 min), 1 d from backup" in title
 
 
 def test_the_overview_tells_a_missed_loss_once_and_beside_the_time():
@@ -652,3 +653,52 @@ workloads:
     notes = notes_of(drawn.topology, Verdicts(drawn.assessment, "en"), drawn.pages[0])
     (lost,) = (note for note in notes if note.heading[0] == "If Leeds is lost")
     assert [verdict.mark for verdict in lost.verdicts] == ["met", "not-met"]
+
+
+def test_a_site_that_is_cut_off_interrupts_the_copies_that_it_receives():
+    canvas = after(head_office_with_backup(), "isolation", "Dublin")
+    assert "replication is interrupted" in " ".join(words(canvas, "title"))
+    assert words(canvas, "legend")[-1] == "To do: restore the line"
+
+
+def test_a_time_that_keeps_several_limits_stands_beside_the_strictest():
+    drawn = picture(f"""
+sites: [{{name: Leeds, host_release: 2025}}, {{name: Hull, host_release: 2025, role: dr}}]
+workloads:
+{copied("Tax", "Leeds", "Hull", "1 h", "4 h")}
+{copied("Mail room", "Leeds", "Hull", "1 h", "8 h", f"product: other, instances: 60, {SIZE}")}
+""")
+    verdicts = Verdicts(drawn.assessment, "en")
+    verdict = verdicts.of(verdicts.rows(["Tax", "Mail room"], Event.SITE))
+    assert verdict.required[0] == "required 4 h"
+
+
+@cache
+def store_of_a_head_office():
+    return picture(f"""
+sites:
+- {{name: Office, host_release: 2025, offsite: {{azure: yes, azure_mbps: 300}}}}
+- {{name: Bath, host_release: 2025, host_count: 1}}
+- {{name: Wells, host_release: 2025, host_count: 1}}
+workloads:
+- {{name: Directory, site: Office, {DIRECTORY}}}
+- {{name: Stock, site: Office, product: other, instances: 9, {SIZE}, disaster: {{outage: 4 h}},
+   wishes: {{second_copy: azure-site-recovery}}}}
+{copied("Bath tills", "Bath", "Office", "1 h", "8 h")}
+{copied("Wells tills", "Wells", "Office", "1 h", "8 h")}
+""")
+
+
+def test_beside_a_store_the_head_office_does_not_tell_of_its_own_loss():
+    drawn = store_of_a_head_office()
+    index = [drawn.title(number) for number in range(len(drawn.pages))].index("Bath – Office")
+    told = [it for it in words(drawn.canvas(index), "status") if it.startswith("site")]
+    assert len(told) == 1
+    assert told[0].endswith("8 h")
+
+
+def test_the_overview_says_that_stores_need_their_line():
+    drawn = store_of_a_head_office()
+    notes = notes_of(drawn.topology, Verdicts(drawn.assessment, "en"), drawn.pages[0])
+    (cut_off,) = (note for note in notes if note.heading[0].endswith("is cut off"))
+    assert cut_off.verdicts[0].achieved[0] == "1 machine unusable"

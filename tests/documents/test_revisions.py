@@ -134,7 +134,7 @@ def test_every_version_has_a_summary(language):
 def test_a_changed_condition_is_named_and_leaves_only_the_sizes_unchanged():
     context = context_of(revised(design(hosts=4)))
     summary = cells(changes.revisions(context))[-1][2]
-    assert summary.startswith("Number of hosts: from “3” to “4”. This changes the order list")
+    assert summary.startswith("Number of hosts: from 3 to 4. This changes the order list")
     assert "“" not in summary
     unchanged = section(context)[0].partition("Unchanged")[2]
     assert "the total size of the VMs" in unchanged

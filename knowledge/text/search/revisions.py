@@ -261,16 +261,17 @@ class Changes:
         moved = {
             match.was + match.now for match, _, now in changed if now.question.id == tiers.QUESTION
         }
-        alike: dict[tuple[str, str, str], list[Match]] = {}
+        alike: dict[tuple[str, str, str, str], list[Match]] = {}
         for match, was, now in changed:
             # the objectives follow from the tier
             if match.was + match.now not in moved or now.question.id not in tiers.OBJECTIVES:
                 before, after = (stated_text(end, self.language) for end in (was, now))
                 label = now.question.label[self.language]
-                alike.setdefault((label, before, after), []).append(match)
-        for (label, before, after), subjects in alike.items():
+                key = "brief" if isinstance(was.value, int) else "brief.quoted"
+                alike.setdefault((label, before, after, key), []).append(match)
+        for (label, before, after, key), subjects in alike.items():
             item = self._about(label, subjects)
-            brief = self._text("brief.quoted", item=item, was=before, now=after)
+            brief = self._text(key, item=item, was=before, now=after)
             yield Change(item, before, after, brief=brief)
 
     def _choices(self) -> Iterator[Change]:
