@@ -18,9 +18,9 @@ from knowledge.reasoning.engine.experta_compat import (
     Activation,
     Fact,
     KnowledgeEngine,
+    ReteMatcher,
     Rule,
 )
-from knowledge.reasoning.engine.lean_rete import LeanRete
 
 MAX_REMEMBERED = 16_384
 """Size of the LRU cache of masks by field and value."""
@@ -70,7 +70,7 @@ class Masks:
         return self._all & ~failed
 
 
-class MaskMatcher(LeanRete):
+class MaskMatcher(ReteMatcher):
     """Activates rules without premises by masks, and builds the network of the others.
 
     Where a rule surely holds, only its sure half is activated, which concludes for both.

@@ -26,7 +26,6 @@ from knowledge.guidance import Guidance
 from knowledge.reasoning.engine import experta_compat
 from knowledge.reasoning.engine.experta_compat import NOT, Fact, P, ReteMatcher, Strategy
 from knowledge.reasoning.engine.experta_strategy import ExactStrategy
-from knowledge.reasoning.engine.lean_rete import LeanRete
 from knowledge.reasoning.engine.mask_matcher import MaskedEngine, MaskMatcher, Masks, SubjectFact
 from knowledge.rules import (
     Absent,
@@ -123,7 +122,7 @@ class Reasoner:
 
         It is for facts without unknown values, and so has only the sure halves.
         """
-        return cls(rules, None, matcher=LeanRete, halves=(SURE,))
+        return cls(rules, None, matcher=ReteMatcher, halves=(SURE,))
 
     def run(self, facts: Mapping[str, Value]) -> tuple[Derivation, ...]:
         """Everything that follows from one wide fact, in the order in which it was concluded.
@@ -210,21 +209,6 @@ class _Engine(MaskedEngine):
     def get_deffacts(self) -> list[Any]:
         """None: every rule begins with the wide fact, and experta would look for them each time."""
         return []
-
-    def run(self, steps: float = _MAX_FIRINGS) -> None:
-        """Fire what is on the agenda, matching only after a firing that declared a fact.
-
-        Most rules declare none, but experta would match, and write a log message, after each.
-        """
-        self.running, declared = True, None
-        for _ in range(int(steps)):
-            if declared != self.facts.last_index:
-                declared = self.facts.last_index
-                self.strategy.update_agenda(self.agenda, *self.get_activations())
-            if not self.agenda.activations:
-                break
-            vars(self.agenda.activations.pop().rule)["__wrapped__"](self)
-        self.running = False
 
 
 @cache
