@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, fields, is_dataclass
 from enum import Enum
-from functools import cached_property, partial
+from functools import cache, cached_property, partial
 from typing import Any
 
 from facts.question_bank import UNKNOWN, Value, field_of
@@ -306,20 +306,33 @@ _HOST_FIELDS = {
 
 def range_conditions(record: Guidance, host_of: str) -> tuple[tuple[str, Predicate], ...]:
     """What the ranges of a record demand of the wide fact, field by field."""
+    get = record.applies.get
+    products, deployments = tuple(get("product", {}).items()), tuple(get("deployment", ()))
+    return _conditions(host_of, get("host"), get("edition"), get("guest"), products, deployments)
+
+
+@cache
+def _conditions(
+    host_of: str,
+    host: str | None,
+    edition: str | None,
+    guest: str | None,
+    products: tuple[tuple[str, str], ...],
+    deployments: tuple[str, ...],
+) -> tuple[tuple[str, Predicate], ...]:
     conditions: list[tuple[str, Predicate]] = []
-    applies = record.applies
-    if "host" in applies:
-        conditions += [(name, InRange(applies["host"])) for name in _HOST_FIELDS[host_of]]
-    if "edition" in applies:
-        conditions.append(("host_edition", OneOf((applies["edition"],))))
-    if "guest" in applies:
-        conditions.append(("guest_system", InRange(applies["guest"])))
-    for product, span in applies.get("product", {}).items():
+    if host:
+        conditions += [(name, InRange(host)) for name in _HOST_FIELDS[host_of]]
+    if edition:
+        conditions.append(("host_edition", OneOf((edition,))))
+    if guest:
+        conditions.append(("guest_system", InRange(guest)))
+    for product, span in products:
         conditions.append(("product", OneOf((product,))))
         if span != "any":
             conditions.append(("product_release", InRange(span)))
-    if "deployment" in applies:
-        conditions.append(("deployment", OneOf(tuple(applies["deployment"]))))
+    if deployments:
+        conditions.append(("deployment", OneOf(deployments)))
     return tuple(conditions)
 
 
@@ -335,14 +348,14 @@ def conditions_of(rule: Rule, guidance: Mapping[str, Guidance]) -> Mapping[str, 
 
 def applies_to(record: Guidance, host_of: str, facts: Mapping[str, Value]) -> str:
     """``yes``, ``no`` or ``unknown``: whether the ranges of a record cover a subject."""
-    outcomes = [
-        (test.holds(facts[name]), test.possibly(facts[name]))
-        for name, test in range_conditions(record, host_of)
-        if name in facts
-    ]
-    if not all(possible for _, possible in outcomes):
-        return "no"
-    return "yes" if all(sure for sure, _ in outcomes) else UNKNOWN
+    outcome = "yes"
+    for name, test in range_conditions(record, host_of):
+        if name in facts:
+            if not test.possibly(facts[name]):
+                return "no"
+            if not test.holds(facts[name]):
+                outcome = UNKNOWN
+    return outcome
 
 
 def as_data(rule: Rule) -> dict[str, Any]:

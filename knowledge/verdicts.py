@@ -10,7 +10,7 @@ as such and misses requirements, each of which can be named.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import field, replace
 from functools import lru_cache
 
 from facts.value_class import value_class
@@ -34,6 +34,10 @@ NO_REQUIREMENT = ""
 """Marks an objection that bars an option whatever the requirements are."""
 
 
+def _verdict(levels: Iterable[Verdict], merits: int) -> Verdict:
+    return min(levels, key=rank, default=Verdict.RECOMMENDED if merits else Verdict.SUITABLE)
+
+
 @value_class
 class Weights:
     """What counts for one option: levels of its objections, and how many merits it has.
@@ -48,6 +52,15 @@ class Weights:
     open_merits: int = 0
     firm_misses: frozenset[str] = frozenset()
     open_misses: frozenset[str] = frozenset()
+    low: Verdict = field(init=False, compare=False)
+    """Verdict if everything still open turns out badly."""
+    high: Verdict = field(init=False, compare=False)
+    """Verdict if everything still open turns out well."""
+
+    def __post_init__(self) -> None:
+        firm, merits = self.firm_levels, self.firm_merits
+        object.__setattr__(self, "low", _verdict(firm + self.open_levels, merits))
+        object.__setattr__(self, "high", _verdict(firm, merits + self.open_merits))
 
     def plus(self, other: Weights) -> Weights:
         """The weights of two options taken together."""
@@ -61,16 +74,6 @@ class Weights:
             self.firm_misses | other.firm_misses,
             self.open_misses | other.open_misses,
         )
-
-    @property
-    def low(self) -> Verdict:
-        """Verdict if everything still open turns out badly."""
-        return _verdict(self.firm_levels + self.open_levels, self.firm_merits)
-
-    @property
-    def high(self) -> Verdict:
-        """Verdict if everything still open turns out well."""
-        return _verdict(self.firm_levels, self.firm_merits + self.open_merits)
 
 
 NO_WEIGHTS = Weights()
@@ -131,10 +134,6 @@ class Judgement:
     def judged(self, option: str) -> Judged:
         """The judgement of one option."""
         return next(judged for judged in self.options if judged.option == option)
-
-
-def _verdict(levels: Iterable[Verdict], merits: int) -> Verdict:
-    return min(levels, key=rank, default=Verdict.RECOMMENDED if merits else Verdict.SUITABLE)
 
 
 def judge(

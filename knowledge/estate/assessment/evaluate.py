@@ -49,9 +49,13 @@ class Assessment:
     unchecked: tuple[Unchecked, ...]
     capacities: Mapping[str, SiteCapacity]
     lines: tuple[Replication, ...]
-    order: tuple[Item, ...]
     _estate: Estate = field(compare=False, repr=False)
     _trials: tuple[Trial, ...] = field(compare=False, repr=False)
+
+    @cached_property
+    def order(self) -> tuple[Item, ...]:
+        """What has to be bought."""
+        return tuple(order_list(self.blueprint, self.capacities, self.lines))
 
     @cached_property
     def status(self) -> Status:
@@ -153,8 +157,7 @@ def evaluate(blueprint: Blueprint) -> Assessment:
         about = (Event.NORMAL, Measure.CONFIGURATION, Status.UNKNOWN, "answer-missing")
         rows.append(Row("", "", *about, missing=tuple(sorted(unnamed))))
     unchecked = tuple(dict.fromkeys(result for result in results if isinstance(result, Unchecked)))
-    order = tuple(order_list(blueprint, capacities, lines))
-    return Assessment(blueprint, tuple(rows), unchecked, capacities, lines, order, estate, drilled)
+    return Assessment(blueprint, tuple(rows), unchecked, capacities, lines, estate, drilled)
 
 
 def _with_gaps_and_denials(estate: Estate, rows: list[Row]) -> Iterator[Row]:

@@ -321,6 +321,16 @@ class Blueprint:
         return tuple((source, target) for source, target in hops if source != target)
 
     @cached_property
+    def known_as(self) -> Mapping[str, Set[str]]:
+        """The workloads that have a text as their name, or as group or purpose of a machine."""
+        known: dict[str, set[str]] = {}
+        for name in self.workloads:
+            listed = self.entities[name].machines
+            for text in (name, *(vm.group for vm in listed), *(vm.purpose for vm in listed)):
+                known.setdefault(text, set()).add(name)
+        return known
+
+    @cached_property
     def _parts_by_site(self) -> Mapping[str, tuple[Part, ...]]:
         parts: dict[str, list[Part]] = {}
         for part in self.infrastructure:

@@ -135,4 +135,6 @@ def _weigh(*opinions: Opinion) -> Weights:
             missed[is_open] |= opinion.missed
         else:
             merits[is_open].add(opinion.records)
-    return Weights(tuple(levels[0]), tuple(levels[1]), len(merits[0]), len(merits[1]), *missed)
+    return Weights(
+        tuple(levels[0]), tuple(levels[1]), len(merits[0]), len(merits[1]), missed[0], missed[1]
+    )

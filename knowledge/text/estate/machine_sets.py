@@ -268,9 +268,11 @@ def _names(
     if systems.count("") > _FEW or (is_role and _servers(blueprint, workloads, others, language)):
         return []
     # the name of a workload is unique, unlike what a list says of a machine
-    entries = (listed_machine(blueprint, workload, vm) for workload, vm in pairs)
-    typed = not any(entry and (entry.group or entry.purpose) for entry in entries)
-    rest = [] if typed else [(other, vm) for other in others for vm in other.own_machines]
+    entries = [entry for pair in pairs if (entry := listed_machine(blueprint, *pair))]
+    typed = not any(entry.group or entry.purpose for entry in entries)
+    texts = set() if typed else {*systems, *(entry.purpose for entry in entries)} - {""}
+    rivals = {name for text in texts for name in blueprint.known_as.get(text, ())}
+    rest = [(other, vm) for other in others if other.name in rivals for vm in other.own_machines]
     taken = {system_of(blueprint, other, vm) for other, vm in rest}
     taken |= {own.purpose for other, vm in rest if (own := listed_machine(blueprint, other, vm))}
     twins, names = _twin_names(blueprint, workloads, others, language), []
@@ -289,8 +291,8 @@ def _role_phrase(blueprint: Blueprint, workload: Workload, language: str) -> str
     entity = blueprint.entities[workload.name]
     if not entity.has_role_name or entity.machines:
         return ""
-    rivals = (own for own in blueprint.workloads.values() if own.product == workload.product)
-    if sum(blueprint.entities[own.name].has_role_name for own in rivals) > 1:
+    rivals = (own.name for own in blueprint.workloads.values() if own.product == workload.product)
+    if any(name != workload.name and blueprint.entities[name].has_role_name for name in rivals):
         return ""
     number = "many" if workload.own_machines[1:] else "one"
     return first_phrase([f"machine_sets.the.{workload.product}.{number}"], language)

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from functools import lru_cache
 from math import inf
 
+from facts.value_class import with_fields
 from knowledge.estate.assessment.failures.consequences import derive, has_tag
 from knowledge.estate.assessment.failures.drill import Trial
 from knowledge.estate.assessment.failures.isolation import quorum_rows_alone
@@ -77,7 +78,7 @@ class Recoveries:
             trial.failure.site for trial in others if trial.worst[workload.name].outage == inf
         }
         if wait or needed:
-            row = replace(row, wait=wait, needed_sites=tuple(sorted(needed)))
+            row = with_fields(row, wait=wait, needed_sites=tuple(sorted(needed)))
         return _with_lost_site(row, shown.failure)
 
     def _trials(self, workload: Workload, need: Requirement) -> tuple[list[Trial], list[Trial]]:
@@ -108,7 +109,7 @@ def _is_required(blueprint: Blueprint, workload: Workload, trial: Trial) -> bool
 def _with_lost_site(row: Row, failure: Failure) -> Row:
     if row.event is not Event.SITE:
         return row
-    return replace(row, lost_sites=(failure.site,), one_location=failure.id != "site")
+    return with_fields(row, lost_sites=(failure.site,), one_location=failure.id != "site")
 
 
 def _trials_of_event(
@@ -164,7 +165,7 @@ def _row(
     workload: Workload, need: Requirement, measure: Measure, limit: int | None, trial: Trial
 ) -> Row:
     best, worst = trial.best[workload.name], trial.worst[workload.name]
-    verdicts = [_verdict(outcome, measure, limit) for outcome in (best, worst)]
+    verdicts = _verdict(best, measure, limit), _verdict(worst, measure, limit)
     status = Status.NOT_MET if all(verdicts) else Status.AT_RISK if any(verdicts) else Status.MET
     shown, verdict = (best, verdicts[0]) if verdicts[0] else (worst, verdicts[1])
     if measure is Measure.RPO:
@@ -212,13 +213,19 @@ def _loss_reason(outcome: Outcome) -> str:
 
 def _verdict(outcome: Outcome, measure: Measure, limit: int | None) -> tuple[Step, ...]:
     """The rule that concludes that the requirement is missed; none where it holds."""
-    figures = {"loss-over-limit": outcome.loss}
-    if measure is not Measure.RPO:
-        figures = {"own-time-over-limit": outcome.own_outage}
-        figures |= {"wait-over-limit": outcome.outage} if outcome.provider else {}
-    over = {fact for fact, value in figures.items() if limit is not None and limit < value}
-    missed = _MISSED[measure]
-    fired = derive(outcome.given | over)
+    if limit is None:
+        return _missed(outcome.given, measure)
+    if measure is Measure.RPO:
+        return _missed(outcome.given, measure, *["loss-over-limit"] * (limit < outcome.loss))
+    over = ["own-time-over-limit"] * (limit < outcome.own_outage)
+    if outcome.provider and limit < outcome.outage:
+        over.append("wait-over-limit")
+    return _missed(outcome.given, measure, *over)
+
+
+@lru_cache(4096)
+def _missed(given: frozenset[str], measure: Measure, *over: str) -> tuple[Step, ...]:
+    missed, fired = _MISSED[measure], derive(given.union(over))
     return tuple([Step(rule.name, rule.records[0]) for rule in fired if missed in rule.then])
 
 
