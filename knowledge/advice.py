@@ -20,11 +20,12 @@ from facts.overrides import Override
 from facts.question_bank import Value
 from facts.value_class import value_class
 from knowledge.incremental_cache import IncrementalCache
+from knowledge.lazy_fields import lazy_fields
 from knowledge.terms import ReasonStatus, Severity, Verdict
 from knowledge.verdicts import UNDETERMINED
 
 SCHEMA = 1
-_NOT_IN_DATA = ("in_force", "fallback", "gap", "assumed", "override", "figures", "records")
+_NOT_IN_DATA = ("in_force", "fallback", "gap", "wish", "assumed", "override", "figures", "records")
 """Fields that this schema leaves out; the finding ``best-reachable`` reports a fallback."""
 _T = TypeVar("_T")
 
@@ -87,6 +88,7 @@ def decision_id(topic: str, subject: str, name: str) -> str:
     return f"{topic}/{subject}:{name}"
 
 
+@lazy_fields("options", "rests_on")
 @value_class
 class DecisionTaken:
     """A decision for one subject. ``shown`` is false for dependents of an option not taken.
@@ -118,6 +120,8 @@ class DecisionTaken:
     fallback: str = ""
     gap: tuple[str, ...] = ()
     beside: str = ""
+    wish: str = ""
+    """The option that is wished for, if any."""
 
     def option(self, name: str) -> Option:
         """The option of that name; raises StopIteration when the topic has none."""
@@ -227,6 +231,7 @@ class Conflict:
     reasons: tuple[str, ...]
 
 
+@lazy_fields("tasks", "assumptions", "conflicts", "guidance")
 @dataclass(frozen=True)
 class Advice:
     """Everything that follows from one design on one date, with the reasons."""

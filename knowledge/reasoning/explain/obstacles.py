@@ -75,7 +75,7 @@ def refused_wish(advice: Advice, decision: DecisionTaken) -> str:
 
     Either it has objections and is not chosen, or its decision is not in force.
     """
-    for option in decision.options:
+    for option in decision.options if decision.wish else ():
         if option.wished and (
             not may_be_in_force(advice, decision)
             or (option.id not in (*decision.racing, decision.beside) and option.objections)

@@ -40,6 +40,7 @@ def discouraged_wishes(advice: Advice) -> tuple[tuple[str, str, str], ...]:
     return tuple(
         (decision.name, decision.topic, option.id)
         for decision in advice.decisions
+        if decision.wish
         for option in decision.options
         if option.wished and option.id == decision.chosen and option.verdict == DISCOURAGED
     )

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
-from functools import partial
+from functools import cache as remembered
+from functools import cached_property, partial
 from typing import TypeVar
 
 from facts.design import Design
 from facts.overrides import Override
+from facts.value_class import with_fields
 from knowledge.advice import (
     Advice,
     Conflict,
@@ -20,19 +22,21 @@ from knowledge.advice import (
 )
 from knowledge.decisions import DECISIONS, PAIRS, decisions_of, layer_of
 from knowledge.incremental_cache import IncrementalCache
+from knowledge.lazy_fields import later
 from knowledge.reasoning.engine.balance import Sides, missed_by
 from knowledge.reasoning.engine.stage_runner import Findings
-from knowledge.reasoning.inference.assumptions import unknown_and_assumed
+from knowledge.reasoning.inference.assumptions import Unsaid
 from knowledge.reasoning.inference.backup_beside_replica import beside
 from knowledge.reasoning.inference.dependencies import (
     Bearings,
     ByQuestion,
     Grounds,
     OwnGrounds,
+    Trace,
     decisions_by_question,
 )
 from knowledge.reasoning.inference.layer_verdicts import PARTNER, sides_of_layers
-from knowledge.reasoning.inference.notes import conflicts, is_shown, noted
+from knowledge.reasoning.inference.notes import conflicts, findings, is_shown, noted
 from knowledge.reasoning.inference.overrides import OverrideFindings, with_ground
 from knowledge.reasoning.inference.reason_index import ReasonIndex
 from knowledge.reasoning.inference.subject_builder import wish_for
@@ -41,7 +45,6 @@ from knowledge.reasoning.rule_base import knowledge_version
 from knowledge.terms import Severity
 from knowledge.verdicts import FIRM, NO_REQUIREMENT
 
-_Taken = tuple[tuple[DecisionTaken, ...], Mapping[str, ByQuestion]]
 _Note = TypeVar("_Note", Noted, Conflict)
 _PAIRS_WITH_LAYERS = tuple(
     (("pair", pair), *((topic, layer_of(topic, pair)) for topic in PARTNER)) for pair in PAIRS
@@ -55,7 +58,10 @@ def assemble(
     as_of: str,
     cache: IncrementalCache,
 ) -> Advice:
-    """The advice from all subjects, ordered by kind and name."""
+    """The advice from all subjects, ordered by kind and name.
+
+    What few read of a trial design is left for ``later``.
+    """
     version, digest = knowledge_version()
     parts = [_part(design, subject, as_of, cache) for subject in subjects]
     reasons = ReasonIndex(
@@ -63,29 +69,34 @@ def assemble(
     )
     grounds = Grounds((part.grounds for part in parts), reasons)
     taken = {part: part.taken(grounds, cache) for part in parts}
-    bearings = Bearings((part.subject, by_question) for part, (_, by_question) in taken.items())
-    unknown, assumed = unknown_and_assumed(design, answers, bearings, cache)
+    bearings = remembered(
+        lambda: Bearings((part.subject, own.by_question) for part, own in taken.items())
+    )
+    unsaid = Unsaid(design, answers, bearings, cache)
     members = sorted(
         ((name, part) for part in parts for name in part.subject.members),
         key=lambda member: (member[1].subject.fact.kind, member[0]),
     )
-    notes = in_order(note for name, part in members for note in part.about(name, part.notes))
+
+    def of_all(notes: Callable[[_Part], Iterable[_Note]]) -> Iterator[_Note]:
+        return (note for name, part in members for note in part.about(name, notes(part)))
+
     return Advice(
         design=design,
         as_of=as_of,
         knowledge_version=version,
         knowledge_hash=digest,
         decisions=tuple(
-            decision for name, part in members for decision in _renamed(taken[part][0], name, cache)
+            decision
+            for name, part in members
+            for decision in _renamed(taken[part].decisions, name, cache)
         ),
-        findings=tuple(note for note in notes if note.severity),
-        tasks=tuple(note for note in notes if not note.severity),
-        open_questions=unknown,
-        assumptions=assumed,
-        conflicts=tuple(
-            conflict for name, part in members for conflict in part.about(name, part.disputed)
-        ),
-        guidance=tuple(sorted(frozenset().union(*[part.cited for part in parts]))),
+        findings=in_order(of_all(lambda part: part.findings)),
+        tasks=later(lambda: in_order(of_all(lambda part: part.tasks))),
+        open_questions=unsaid.open_points(),
+        assumptions=later(unsaid.assumptions),
+        conflicts=later(lambda: tuple(of_all(lambda part: part.disputed))),
+        guidance=later(lambda: tuple(sorted({key for part in parts for key in part.cited}))),
         reasons=reasons,
         profiles=tuple(subject.members for subject in subjects if subject.fact.kind == "workload"),
         cache=cache,
@@ -100,6 +111,33 @@ def _part(design: Design, subject: Findings, as_of: str, cache: IncrementalCache
     return cache.of(("part", kind, name), (subject, overrides), work)
 
 
+class _Options(dict[str, tuple[Option, ...]]):
+    """The options of a subject's decisions by topic, each made when it is first looked up."""
+
+    def __init__(self, subject: Findings) -> None:
+        self._subject = subject
+
+    def __missing__(self, topic: str) -> tuple[Option, ...]:
+        subject = self._subject
+        wish, reason_at = wish_for(subject.fact, topic), subject.voiced(topic).__getitem__
+        options = [
+            Option(
+                judged.option,
+                judged.verdict,
+                judged.low,
+                judged.high,
+                tuple(map(reason_at, against)) if against else (),
+                tuple(map(reason_at, merits)) if merits else (),
+                tuple(map(reason_at, overruled)) if overruled else (),
+                judged.option == wish,
+            )
+            for judged, (against, merits, overruled) in zip(
+                subject.judgements[topic].options, _sides(subject, topic), strict=True
+            )
+        ]
+        return self.setdefault(topic, tuple(options))
+
+
 class _Part:
     """The part of the advice that follows from the findings on one subject alone."""
 
@@ -107,58 +145,40 @@ class _Part:
         topics = decisions_of(subject.fact.kind)
         self.subject = subject
         self.topics = {_decision_id(decision.topic, subject): decision.topic for decision in topics}
-        self.options = {key: self._options(topic) for key, topic in self.topics.items()}
-        """The options of each decision by its id."""
+        self.options = _Options(subject)
         self.shown = frozenset(
             _decision_id(decision.topic, subject)
             for decision in topics
             if is_shown(subject, decision)
         )
         """Ids of the decisions whose parent is taken, may be, or was wished for."""
-        options = {topic: self.options[key] for key, topic in self.topics.items()}
-        taken = OverrideFindings(subject, overrides, options, as_of)
-        self.notes = (*noted(subject), *self._fallbacks(), *taken.noted())
-        self.disputed = tuple(conflicts(subject, self.shown))
-        self.cited = self._cited()
-        self.grounds = OwnGrounds(subject, self.options, self.shown)
+        taken = OverrideFindings(subject, overrides, self.options, as_of)
+        self.findings = (*findings(subject), *self._fallbacks(), *taken.noted())
+        self.grounds = OwnGrounds(subject, self.topics, self.options, self.shown)
+
+    @cached_property
+    def tasks(self) -> tuple[Noted, ...]:
+        return tuple(noted(self.subject, "Task"))
+
+    @cached_property
+    def disputed(self) -> tuple[Conflict, ...]:
+        return tuple(conflicts(self.subject, self.shown))
 
     def about(self, member: str, notes: Iterable[_Note]) -> Iterable[_Note]:
         """The subject's notes or conflicts under the name of one of its members."""
         first = member == self.subject.fact.name
         return notes if first else [replace(note, name=member) for note in notes]
 
-    def _options(self, topic: str) -> tuple[Option, ...]:
-        wish = wish_for(self.subject.fact, topic)
-        reason_at = self.subject.voiced(topic).__getitem__
-        options = self.subject.judgements[topic].options
-        return tuple(
-            [
-                Option(
-                    judged.option,
-                    judged.verdict,
-                    judged.low,
-                    judged.high,
-                    tuple(map(reason_at, against)) if against else (),
-                    tuple(map(reason_at, merits)) if merits else (),
-                    tuple(map(reason_at, overruled)) if overruled else (),
-                    judged.option == wish,
-                )
-                for judged, (against, merits, overruled) in zip(
-                    options, _sides(self.subject, topic), strict=True
-                )
-            ]
-        )
-
     def _fallbacks(self) -> Iterator[Noted]:
         """A warning for each decision that falls back on its closest option.
 
         Layers are reported with their pair, and dependent decisions with their parent.
         """
-        for key, topic in self.topics.items():
+        for topic in self.topics.values():
             fallback = self.subject.judgements[topic].fallback
             alone = DECISIONS[topic].parent is None and topic not in PARTNER
             if alone and fallback not in ("", "none"):
-                option = next(option for option in self.options[key] if option.id == fallback)
+                option = next(option for option in self.options[topic] if option.id == fallback)
                 yield Noted(
                     id="best-reachable",
                     subject=self.subject.fact.kind,
@@ -170,34 +190,32 @@ class _Part:
                     reasons=option.objections,
                 )
 
-    def _cited(self) -> frozenset[str]:
+    @cached_property
+    def cited(self) -> frozenset[str]:
         behind = {
             reason
             for key in self.shown
-            for option in self.options[key]
+            for option in self.options[self.topics[key]]
             for reason in (*option.objections, *option.merits)
         }
-        behind.update(reason for note in self.notes for reason in note.reasons)
+        behind.update(reason for note in (*self.findings, *self.tasks) for reason in note.reasons)
         cited = {record for key in behind for record in self.subject.claims[key].records}
         for conflict in self.disputed:
             cited |= {record for record in (conflict.winner, *conflict.loser.split(",")) if record}
         return frozenset(cited)
 
     def taken(self, grounds: Grounds, cache: IncrementalCache) -> _Taken:
-        """The subject's decisions, and the same indexed by the questions that they rest on."""
+        """The subject's decisions; those of before, if what they rest on elsewhere is the same."""
         name = ("decisions", self.subject.fact.kind, self.subject.fact.name)
-        inputs = (self, *map(grounds.followed, self.grounds.beyond))
-        return cache.of(name, inputs, partial(self._taken, grounds))
+        trace = grounds.trace(self.grounds)
+        taken: _Taken | None = cache.earlier(name, (self,))
+        if taken is None or taken.trace != trace:
+            taken = _Taken(self, trace)
+        cache.keep(name, (self,), taken)
+        return taken
 
-    def _taken(self, grounds: Grounds) -> _Taken:
-        of = {key: grounds.of_decision(key) for key in self.topics}
-        decisions = tuple(
-            self._decision(key, topic, tuple(sorted(of[key].above)))
-            for key, topic in self.topics.items()
-        )
-        return decisions, decisions_by_question(self.subject, decisions, of)
-
-    def _decision(self, key: str, topic: str, above: tuple[str, ...]) -> DecisionTaken:
+    def decision(self, key: str, trace: Trace) -> DecisionTaken:
+        topic = self.topics[key]
         judgement, over = self.subject.judgements[topic], DECISIONS[topic].parent
         fallback = judgement.fallback.replace("none", "")
         return DecisionTaken(
@@ -208,23 +226,36 @@ class _Part:
             chosen=judgement.chosen,
             provisional=judgement.provisional,
             contenders=judgement.contenders,
-            options=self.options[key],
+            options=later(self.options.__getitem__, topic),
             shown=key in self.shown,
             parent=_decision_id(over[0], self.subject) if over else "",
-            rests_on=above,
+            rests_on=later(lambda: tuple(sorted(trace.of_decision(key).above))),
             in_force=judgement.in_force,
             fallback=fallback,
-            gap=self._gap(key, fallback) if fallback else (),
+            gap=self._gap(topic, fallback) if fallback else (),
             beside=beside(self.subject, topic),
+            wish=wish_for(self.subject.fact, topic),
         )
 
-    def _gap(self, key: str, fallback: str) -> tuple[str, ...]:
+    def _gap(self, topic: str, fallback: str) -> tuple[str, ...]:
         """The requirements that an option misses, in order."""
-        option = next(option for option in self.options[key] if option.id == fallback)
+        option = next(option for option in self.options[topic] if option.id == fallback)
         missed = [
             missed_by(self.subject.claims[objection].slots) for objection in option.objections
         ]
         return tuple(sorted(frozenset().union(*missed) - {NO_REQUIREMENT}))
+
+
+class _Taken:
+    """The decisions on one subject."""
+
+    def __init__(self, part: _Part, trace: Trace) -> None:
+        self.trace = trace
+        self.decisions = tuple([part.decision(key, trace) for key in part.topics])
+
+    @cached_property
+    def by_question(self) -> Mapping[str, ByQuestion]:
+        return decisions_by_question(self.trace.own.subject, self.decisions, self.trace.of_decision)
 
 
 def _sides(subject: Findings, topic: str) -> Iterable[Sides]:
@@ -250,7 +281,7 @@ def _renamed(
 
 def _with_name(decision: DecisionTaken, name: str) -> DecisionTaken:
     over = DECISIONS[decision.topic].parent
-    return replace(
+    return with_fields(
         decision,
         id=decision_id(decision.topic, decision.subject, name),
         name=name,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from functools import partial
 from typing import NamedTuple
 
@@ -26,32 +26,59 @@ class _Entity(NamedTuple):
     given: Mapping[str, Value]
 
 
-def unknown_and_assumed(
-    design: Design, answers: Answers, bearings: Bearings, cache: IncrementalCache
-) -> tuple[tuple[OpenPoint, ...], tuple[Assumption, ...]]:
-    """The open points and the assumptions, entity by entity."""
-    unknown: list[OpenPoint] = []
-    assumed: list[Assumption] = []
-    for entity in _entities(design, answers):
-        who = (entity.kind, entity.name)
-        given = (entity, bearings.of(*who))
-        points, defaults = cache.of(("unsaid", *who), given, partial(_listed, *given))
-        unknown += points
-        assumed += defaults
-    return tuple(unknown), tuple(assumed)
+class Unsaid:
+    """What is unknown or assumed about the entities of a design, in their order.
+
+    The ``bearings`` are asked for only if something is listed, which few trial designs need.
+    """
+
+    def __init__(
+        self,
+        design: Design,
+        answers: Answers,
+        bearings: Callable[[], Bearings],
+        cache: IncrementalCache,
+    ) -> None:
+        self._bearings = bearings
+        self._entities = [
+            cache.of(("unsaid", entity.kind, entity.name), (entity,), partial(_Listing, entity))
+            for entity in _entities(design, answers)
+        ]
+
+    def open_points(self) -> tuple[OpenPoint, ...]:
+        """Each question answered with ``unknown`` or a range, and the open decisions on it."""
+        listings = (own.given(self._bearings()) for own in self._entities if own.unknown)
+        return tuple(point for points, _ in listings for point in points)
+
+    def assumptions(self) -> tuple[Assumption, ...]:
+        """Each default that was taken, with the shown decisions whose reasons rest on it."""
+        listings = (own.given(self._bearings()) for own in self._entities)
+        return tuple(default for _, defaults in listings for default in defaults)
 
 
-def _listed(entity: _Entity, bearing: Bearing) -> tuple[list[OpenPoint], list[Assumption]]:
-    return _open_points(entity, bearing), _assumptions(entity, bearing)
+class _Listing:
+    """The open points and assumptions of one entity, kept while their bearing is the same."""
 
+    def __init__(self, entity: _Entity) -> None:
+        self._entity = entity
+        self._last: tuple[Bearing, list[OpenPoint], list[Assumption]] | None = None
+        self.unknown = [
+            question
+            for question, answer in entity.answers.items()
+            if entity.given.get(question) == UNKNOWN == answer.status
+            or answer.value in RELEASE_RANGES
+        ]
 
-def _open_points(entity: _Entity, bearing: Bearing) -> list[OpenPoint]:
-    """Each question that was answered with ``unknown`` or a range, and the open decisions on it."""
-    return [
-        OpenPoint(question, entity.kind, entity.name, _open_decisions(entity, bearing, question))
-        for question, answer in entity.answers.items()
-        if entity.given.get(question) == UNKNOWN == answer.status or answer.value in RELEASE_RANGES
-    ]
+    def given(self, bearings: Bearings) -> tuple[list[OpenPoint], list[Assumption]]:
+        entity, last = self._entity, self._last
+        bearing = bearings.of(entity.kind, entity.name)
+        if last is None or last[0] != bearing:
+            points = [
+                OpenPoint(key, entity.kind, entity.name, _open_decisions(entity, bearing, key))
+                for key in self.unknown
+            ]
+            self._last = last = (bearing, points, _assumptions(entity, bearing))
+        return last[1:]
 
 
 def _open_decisions(entity: _Entity, bearing: Bearing, question: str) -> tuple[str, ...]:
@@ -63,10 +90,7 @@ def _open_decisions(entity: _Entity, bearing: Bearing, question: str) -> tuple[s
 
 
 def _assumptions(entity: _Entity, bearing: Bearing) -> list[Assumption]:
-    """Each default that was taken, with the shown decisions whose reasons rest on it.
-
-    One that no reason rests on matters too: another value might have given a reason.
-    """
+    """A default that no reason rests on matters too: another value might have given a reason."""
     return [
         Assumption(
             question,

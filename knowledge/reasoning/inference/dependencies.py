@@ -8,7 +8,7 @@ at decisions about sites; ``explain.dependents`` goes on from those.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cache, cached_property
 from operator import attrgetter
 from typing import Any, NamedTuple
@@ -17,6 +17,7 @@ from facts.question_bank import UNKNOWN, by_id
 from facts.value_class import value_class
 from knowledge.advice import DecisionTaken, Fact, Option, Reason, decision_id
 from knowledge.decisions import DECISIONS
+from knowledge.lazy_fields import later, lazy_fields
 from knowledge.reasoning.engine.stage_runner import Findings
 from knowledge.reasoning.inference.subject_builder import may_wish
 
@@ -65,12 +66,14 @@ class OwnGrounds:
     def __init__(
         self,
         subject: Findings,
+        decisions: Collection[str],
         options: Mapping[str, tuple[Option, ...]],
         shown: Iterable[str],
     ) -> None:
-        """Take the findings, the options of each decision by its id, and the ids shown."""
+        """Take the findings, the ids of all decisions, the options by topic, and the ids shown."""
         self.subject = subject
-        self.decisions = options
+        self.decisions = decisions
+        self._options = options
         self._shown = frozenset(shown)
         self._roll_ups: dict[tuple[str, ...], Ground] = {}
         self._reasons: dict[str, Ground] = {}
@@ -78,24 +81,29 @@ class OwnGrounds:
 
     def of_decision(self, decision: str) -> Ground:
         """What the reasons for and against the options of a decision rest on."""
-        topic, _, whose = decision.partition("/")
+        topic = decision.partition("/")[0]
         # a layer is judged with its pair, by whatever speaks for and against any pair
-        judged = f"pair/{whose}" if topic in ("guest_layer", "host_layer") else decision
+        judged = "pair" if topic in ("guest_layer", "host_layer") else topic
         if judged not in self._decisions:
             reasons: set[str] = set()
-            for option in self.decisions[judged]:
+            for option in self._options[judged]:
                 reasons.update(option.objections, option.merits)
-            wishes = frozenset(self._unknown_wishes(judged.partition("/")[0]))
+            wishes = frozenset(self._unknown_wishes(judged))
             own = self._of_reasons(reasons)
             self._decisions[judged] = _all([own, Ground(wishes)]) if wishes else own
         return self._decisions[judged]
 
     @cached_property
     def beyond(self) -> tuple[frozenset[str], ...]:
-        """The references to other subjects that decisions rest on, each set of them once."""
-        return tuple(
-            dict.fromkeys(self.of_decision(decision).beyond for decision in self.decisions)
-        )
+        """The references to other subjects that decisions may rest on, singly or in sets.
+
+        The few that were handed down to a workload are quicker to follow than to trace.
+        """
+        if self.subject.fact.kind == "site":
+            return tuple(dict.fromkeys(self.of_decision(key).beyond for key in self.decisions))
+        given = (fact for step in self.subject.steps for fact in step.facts)
+        references = dict.fromkeys(reference for fact in given for reference in fact.reference)
+        return tuple(frozenset({key}) for key in references if key not in self.subject.fact.origins)
 
     def _unknown_wishes(self, topic: str) -> Iterator[Asked]:
         """Unknown wishes: they may change a choice although no reason reads them."""
@@ -157,6 +165,21 @@ class OwnGrounds:
         return ground
 
 
+@lazy_fields("followed")
+@value_class
+class Trace:
+    """The grounds of one subject, with what each entry of their ``beyond`` rests on."""
+
+    own: OwnGrounds
+    followed: Mapping[frozenset[str], Ground]
+
+    def of_decision(self, decision: str) -> Ground:
+        """What the reasons for and against the options of a decision rest on in the end."""
+        near, followed = self.own.of_decision(decision), self.followed
+        far = followed.get(near.beyond) or _all(followed[frozenset({key})] for key in near.beyond)
+        return Ground(near.asked | far.asked, near.above | far.above)
+
+
 class Grounds:
     """Traces references from one subject to another."""
 
@@ -170,14 +193,16 @@ class Grounds:
         self._followed: dict[frozenset[str], Ground] = {frozenset(): _NOTHING}
         self._references: dict[str, Ground] = {}
 
-    def of_decision(self, decision: str) -> Ground:
-        """What the reasons for and against the options of a decision rest on in the end."""
-        return self._to_the_end(self._owner(decision).of_decision(decision))
+    def trace(self, own: OwnGrounds) -> Trace:
+        """That of one subject."""
+        return Trace(own, later(lambda: {keys: self._follow(keys) for keys in own.beyond}))
 
-    def followed(self, references: frozenset[str]) -> Ground:
+    def _follow(self, references: frozenset[str]) -> Ground:
         """What references to other subjects rest on in the end."""
         if references not in self._followed:
-            self._followed[references] = self._to_the_end(_all(map(self._of_reference, references)))
+            near = _all(map(self._of_reference, references))
+            far = self._follow(near.beyond)
+            self._followed[references] = Ground(near.asked | far.asked, near.above | far.above)
         return self._followed[references]
 
     def _owner(self, reference: str) -> OwnGrounds:
@@ -186,12 +211,6 @@ class Grounds:
             return decided
         reason = self._reasons[reference]
         return self._subjects[f"{reason.subject}:{reason.name}"]
-
-    def _to_the_end(self, ground: Ground) -> Ground:
-        if not ground.beyond:
-            return ground
-        further = self.followed(ground.beyond)
-        return Ground(ground.asked | further.asked, ground.above | further.above)
 
     def _of_reference(self, reference: str) -> Ground:
         if reference not in self._references:
@@ -260,11 +279,11 @@ def _of_member(decision: str, first: str, name: str) -> str:
 
 
 def decisions_by_question(
-    subject: Findings, decisions: Iterable[DecisionTaken], grounds: Mapping[str, Ground]
+    subject: Findings, decisions: Iterable[DecisionTaken], ground: Callable[[str], Ground]
 ) -> Mapping[str, ByQuestion]:
     """The decisions shown about a subject and its members, by entity and question they rest on.
 
-    ``grounds`` are those of each decision by its id. A question about the first of several members
+    ``ground`` gives that of a decision by its id. A question about the first of several members
     stands for the same question about each of them, and so counts for the first alone.
     """
     own = f"{subject.fact.kind}:{subject.fact.name}"
@@ -274,7 +293,7 @@ def decisions_by_question(
             ids = (decision_id(decision.topic, decision.subject, name) for name in subject.members)
             is_open = decision.is_open
             everyone = [Dependent(id_, is_open) for id_ in ids]
-            for entity, question in grounds[decision.id].asked:
+            for entity, question in ground(decision.id).asked:
                 dependents = everyone[:1] if entity == own else everyone
                 result[entity].setdefault(question, []).extend(dependents)
     return result

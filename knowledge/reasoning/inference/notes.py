@@ -53,17 +53,18 @@ def is_shown(subject: Findings, decision: Decision) -> bool:
     return barring and (wish_for(fact, over) in options or may_wish(fact, over))
 
 
-def noted(subject: Findings) -> tuple[Noted, ...]:
-    """Findings and tasks whose option is taken or may be, and the drawbacks of wishes."""
-    concluded = tuple(_concluded(subject))
+def findings(subject: Findings) -> tuple[Noted, ...]:
+    """Findings whose option is taken or may be, and the drawbacks of wishes."""
+    concluded = tuple(noted(subject, "Finding"))
     return (*concluded, *drawbacks(subject, concluded))
 
 
-def _concluded(subject: Findings) -> Iterator[Noted]:
+def noted(subject: Findings, kind: str) -> Iterator[Noted]:
+    """Each ``Finding`` or each ``Task`` whose option is taken or may be."""
     claims = subject.claims
     grouped: dict[tuple[str, str], list[str]] = {}
     counts: dict[tuple[str, str], str] = {}
-    for key in (*subject.of_kind("Finding"), *subject.of_kind("Task")):
+    for key in subject.of_kind(kind):
         claim = claims[key]
         if claim.about not in counts:
             counts[claim.about] = _counts(subject, *claim.about)

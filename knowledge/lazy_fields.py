@@ -1,0 +1,57 @@
+"""Fields of a dataclass that are worked out when they are first read."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any, TypeVar, cast
+
+_T = TypeVar("_T")
+
+
+class _Later(partial[Any]):
+    """The work that gives the value of a field."""
+
+
+def later(work: Callable[..., _T], *arguments: object) -> _T:
+    """Stands for the result of ``work``; only for a field that ``lazy_fields`` names."""
+    return cast(_T, _Later(work, *arguments))
+
+
+def lazy_fields(*names: str) -> Callable[[type[_T]], type[_T]]:
+    """Lets these fields of a dataclass be given as ``later(...)``. Readers see only values.
+
+    Two threads may both do the work, so it must give equal results.
+    """
+
+    def decorated(cls: type[_T]) -> type[_T]:
+        for name in names:
+            setattr(cls, name, _lazy(vars(cls).get(name) or _Entry(name)))
+        return cls
+
+    return decorated
+
+
+class _Entry:
+    """What a slot is to a class that has none."""
+
+    def __init__(self, name: str) -> None:
+        self._name = name
+
+    def __get__(self, owner: object, kind: type | None = None) -> object:
+        return vars(owner)[self._name]
+
+    def __set__(self, owner: object, value: object) -> None:
+        vars(owner)[self._name] = value
+
+
+def _lazy(slot: Any) -> property:
+    stored, store = slot.__get__, slot.__set__
+
+    def read(owner: object) -> object:
+        value = stored(owner)
+        if type(value) is _Later:
+            store(owner, value := value())
+        return value
+
+    return property(read, store)
