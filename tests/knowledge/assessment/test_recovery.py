@@ -16,6 +16,7 @@ from hyperv_ha_advisor import assess, report
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate import assessment as words
 from knowledge.text.estate import order
+from knowledge.text.estate.verdict import verdict_text
 from tests.support.sized_designs import AS_OF, merged, sized_design
 
 DESIGNS = Path(__file__).with_name("recovery_designs")
@@ -158,7 +159,7 @@ def test_an_assumed_change_is_a_marked_range_wherever_the_bandwidth_shows(langua
     assessment, line = result.assessment, rows_of(result, "normal-operation", "bandwidth")[""]
     span, assumption = {"en": ("98 to 974", "1 to 10 %"), "ja": ("98～974", "1～10 %")}[language]
     assert (line.status, line.turns_on_daily_change) == ("at-risk", True)
-    assert assumption in words.verdict_text(assessment, language)
+    assert assumption in verdict_text(assessment, language)
     assert span in order.summary(assessment.order, language)
     text = report(result, language)
     assert any(MAIN in row and assumption in row and "Mbps" not in row for row in text.split("\n"))
