@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import takewhile
 from math import inf
 
 from diagrams.picture.model import (
@@ -69,9 +68,10 @@ def services(
                 key = len(alike)
             alike.setdefault(key, []).append(service)
     joined = (_joined(blueprint, same, language) for same in alike.values())
+    before = _controllers_before(blueprint)
     return (
-        *(_as_directory(service, blueprint, language) for service in joined),
-        *(_added_controller(blueprint, vm, language) for vm in blueprint.added_controllers),
+        *(_as_directory(service, blueprint, before, language) for service in joined),
+        *(_added_controller(vm, before, language) for vm in blueprint.added_controllers),
     )
 
 
@@ -257,9 +257,9 @@ def _joined(blueprint: Blueprint, alike: Sequence[Service], language: str) -> Se
     )
 
 
-def _added_controller(blueprint: Blueprint, machine: Machine, language: str) -> Service:
+def _added_controller(machine: Machine, before: Mapping[str, int], language: str) -> Service:
     """It has no requirements; its fate is told under the name of its model's workload."""
-    number = _controllers_before(blueprint, [machine.workload]) + machine.number
+    number = before.get(machine.workload, 0) + machine.number
     member = Member(texts("member.controller", language, number=number), RUNNING)
     method = texts("method.added-controller", language)
     return Service(
@@ -272,13 +272,16 @@ def _added_controller(blueprint: Blueprint, machine: Machine, language: str) -> 
     )
 
 
-def _controllers_before(blueprint: Blueprint, workloads: Sequence[str]) -> int:
-    """Those of larger sites and earlier workloads, so that no two have the same number."""
-    site = blueprint.workloads[workloads[0]].site
+def _controllers_before(blueprint: Blueprint) -> dict[str, int]:
+    """For each workload those of its domain at larger sites, so that no two have one number."""
     sizes = Counter(it.site for it in blueprint.workloads.values() for _ in it.own_machines)
-    names = sorted(blueprint.directories[site], key=lambda it: -sizes[blueprint.workloads[it].site])
-    earlier = set(takewhile(lambda name: name not in workloads, names))
-    return sum(vm.workload in earlier for vm in blueprint.controllers_of(site))
+    before: dict[str, int] = {}
+    for site, names in blueprint.directories.items():
+        if before.keys().isdisjoint(names):
+            counts, total = Counter(vm.workload for vm in blueprint.controllers_of(site)), 0
+            for name in sorted(names, key=lambda it: -sizes[blueprint.workloads[it].site]):
+                before[name], total = total, total + counts[name]
+    return before
 
 
 def _numbered(members: Sequence[Member], before: int, language: str) -> tuple[Member, ...]:
@@ -288,13 +291,15 @@ def _numbered(members: Sequence[Member], before: int, language: str) -> tuple[Me
     )
 
 
-def _as_directory(service: Service, blueprint: Blueprint, language: str) -> Service:
+def _as_directory(
+    service: Service, blueprint: Blueprint, earlier: Mapping[str, int], language: str
+) -> Service:
     """Controllers stand in for each other whatever their deployment is called."""
     if blueprint.workloads[service.workloads[0]].product != CONTROLLER:
         return service
     if len(blueprint.controllers_of(blueprint.clusters[service.cluster].site)) <= 1:
         return service
-    before, copy = _controllers_before(blueprint, service.workloads), service.copy
+    before, copy = min(earlier.get(name, 0) for name in service.workloads), service.copy
     if copy and state_of(copy.members) == RUNNING:
         after = before + len(service.members)
         copy = replace(copy, members=_numbered(copy.members, after, language))
