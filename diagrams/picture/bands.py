@@ -150,10 +150,11 @@ def _title(scene: Scene, band: Band) -> Texts:
     """The rest of a cluster is not named like one of its other bands."""
     title = scene.topology.names(band.services)
     others = (it for it in scene.page.bands if it.cluster == band.cluster and it is not band)
-    taken = {it.services[0].title[-1] for it in others if it.named and not it.received}
-    if band.named or title[-1] not in taken:
+    names = [it.services[0].title for it in others if it.named and it.received == band.received]
+    if band.named or all(title[-1] != it[-1] for it in names):
         return title
-    return (*title[:-1], *scene.texts("rest.others"))
+    free = (form for form in title if not any(form in it for it in names))
+    return (*free, *scene.texts("rest.others"))
 
 
 def _note(scene: Scene, band: Band) -> Texts:
@@ -335,7 +336,7 @@ def _received(scene: Scene, band: Band, rect: Rect, effect: Effect | None) -> No
     members = [member for copy in band.copies for member in copy.members] or band.kept_copies
     started = bool(effect and is_elsewhere(effect.fate) and starts(effect.fate))
     if band.received:
-        title, verdict = topology.names(band.services), _received_verdict(scene, band, effect)
+        title, verdict = _title(scene, band), _received_verdict(scene, band, effect)
         label = _received_label(scene, band, members, started=started)
     else:
         title, verdict = (

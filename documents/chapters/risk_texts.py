@@ -26,6 +26,8 @@ _OF_THE_MOVE = (
 )
 _DATED = ("product-out-of-support", "product-on-paid-updates", "product-near-end-of-support")
 """Their cases differ in the dates of a release, which name it."""
+_OF_THE_SITE = ("one-place-of-two",)
+"""Found for the workloads with a requirement, but true of all that run beside them."""
 _DATED_IN_SCOPE = ("guest-out-of-support", "guest-on-paid-updates")
 
 
@@ -61,6 +63,9 @@ def title(context: Context, risk: Risk) -> str:
 def whom(context: Context, risk: Risk) -> str:
     """Those for whom it is certain, then those for whom it has to be checked."""
     subject = risk.findings[0].subject
+    if risk.findings[0].id in _OF_THE_SITE:
+        workloads = context.blueprint.workloads
+        return context.whom((workloads[own.whom].site for own in risk.findings), "site")
     certain = {own.whom: None for own in risk.findings if is_certain(context.advice, own)}
     possible = [own.whom for own in risk.findings if own.whom not in certain]
     parts = [context.whom(certain or possible, subject)]

@@ -29,6 +29,7 @@ from knowledge.estate.capacity.failures import (
 from knowledge.text.catalogue import listed
 from knowledge.text.estate.assessment import event_key
 from knowledge.text.estate.machine_sets import enumeration, tier_name, urgency
+from knowledge.text.estate.places import building_names
 from knowledge.text.estate.protection import guest_label
 from knowledge.text.estate.systems import system_of
 from knowledge.text.estate.verdict import status_text, wishes_text
@@ -118,6 +119,7 @@ def _release(context: Context, site: str) -> str:
 
 def _hosts(context: Context, clusters: Sequence[Cluster]) -> str:
     first, hosts = clusters[0], sum(cluster.hosts or 0 for cluster in clusters)
+    site = context.blueprint.sites[first.site]
     storage = context.outcome(context.advice.decision("host_storage", first.site))
     if not all(cluster.hosts for cluster in clusters):
         key = "cluster.uncounted" if first.clustered else "standalone.uncounted"
@@ -127,7 +129,11 @@ def _hosts(context: Context, clusters: Sequence[Cluster]) -> str:
         key = "clusters" if clusters[1:] else "stretched" if first.stretched else "cluster"
     if first.clustered and not first.undecided:
         storage = context.text(f"front_page.storage.{first.storage.kind}")
-    text = context.text(f"front_page.{key}", hosts=hosts, count=len(clusters), storage=storage)
+    values = {"hosts": hosts, "count": len(clusters), "storage": storage}
+    if key == "stretched" and all(site.buildings):
+        places = enumeration(building_names(site, context.language), context.language)
+        key, values["places"] = "buildings", escape(places)
+    text = context.text(f"front_page.{key}", **values)
     return context.text("report.foremost", option=text) if "platform" in first.undecided else text
 
 
@@ -153,6 +159,8 @@ def _recovery(context: Context, event: Event) -> str:
     required = [name for name in fates if (name, event) in context.rows]
     if not required:
         return ""
+    if len(fates) == len(context.workloads) and len({*map(_way, fates.values())}) == 1:
+        required = [*fates]  # naming only some would suggest that the others stay down
     ways = grouped((_way(fates[name]), name) for name in required)
     order = [way for way in ("automatic", "manual", "none") if way in ways]
     whom = {way: _with_examples(context, ways[way], event) for way in order}

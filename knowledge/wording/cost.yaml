@@ -2,7 +2,7 @@
 variant: {en: "variant {number}", ja: "案 {number}"}
 recommended: {en: this design, ja: 本設計}
 times: {en: "about {times} times {other}", ja: "{other}の約 {times} 倍"}
-times-close: {en: "about {times} times {other}, a close call", ja: "{other}の約 {times} 倍 (僅差)"}
+times-close: {en: "about {times} times {other}, within the uncertainty of the estimate", ja: "{other}の約 {times} 倍 (概算の誤差の範囲内)"}
 same: {en: "about the same as {other}, a close call", ja: "{other}とほぼ同じ (僅差)"}
 little-more: {en: "a little more than {other}", ja: "{other}よりわずかに高い"}
 little-less: {en: "a little less than {other}", ja: "{other}よりわずかに安い"}

@@ -10,6 +10,7 @@ next: {en: "{one}; {other}", ja: "{one}、{other}"}
 and: {en: "{one}, and {other}", ja: "{one}、{other}"}
 cluster: {en: "a cluster of {hosts} hosts on {storage}", ja: "ホスト {hosts} 台のクラスター ({storage})"}
 clusters: {en: "{count} clusters ({hosts} hosts in all) on {storage}", ja: "クラスター {count} 組 (ホスト計 {hosts} 台、{storage})"}
+buildings: {en: "one cluster of {hosts} hosts across {places} on {storage}", ja: "ホスト {hosts} 台を{places}に分けたクラスター ({storage})"}
 stretched: {en: "one cluster of {hosts} hosts across two locations on {storage}", ja: "ホスト {hosts} 台を 2 か所に分けたクラスター ({storage})"}
 cluster.uncounted: {en: "a cluster on {storage}", ja: "クラスター ({storage})"}
 standalone: {en: "{hosts} standalone hosts", ja: "スタンドアロン ホスト {hosts} 台"}
@@ -96,7 +97,8 @@ question.guest-support-ended: {en: "Accept {whom} without security updates?", ja
 question.guest-too-old: &unsupported {en: "What becomes of {whom}? The hosts do not support this guest OS.", ja: "ホストがサポートしないゲスト OS ({whom}) の扱い"}
 question.guest-not-listed: *unsupported
 staying: {en: "What becomes of the {vms} left out of the move?", ja: "移行しない{vms}の扱い"}
-staying.advice: {en: "Keep a platform for them until they are upgraded or retired.", ja: 更改または廃止するまで、そのための基盤を維持する。}
+staying.named: {en: "What becomes of {names}, left out of the move?", ja: "移行しない{names}の扱い"}
+staying.advice: {en: "Keep the present platform until the upgrade or retirement.", ja: "更改または廃止するまで、現行の基盤で稼働させる。"}
 open.advice: {en: "Have this confirmed; until then the design is not final.", ja: "発注前に確認する。確認できるまで、設計は確定しない。"}
 open.release: {en: "Have the owners state it; an old release may be out of support.", ja: "システムの所管部署に確認する。古いバージョンは、サポートが終了しているおそれがある。"}
 second-array: {en: "Buy a second storage system beside the existing one?", ja: 2 台目のストレージ装置の購入}
@@ -119,6 +121,7 @@ site-loss: {en: "Accept that losing a site stops all its VMs?", ja: "サイト�
 site-loss.advice: {en: "If not, add copies at another site or off site to the design.", ja: "受容できない場合は、復旧サイトまたは遠隔地の複製を設計に加える。"}
 risk: {en: "{what}: accept this for {whom}?", ja: "{whom}: {what}"}
 risks: {en: "{what}: accept these for {whom}?", ja: "{whom}: {what}"}
+risk.host-failure-switched-by-hand: {en: "Accept an outage of {whom} after a host failure, until an operator starts the replica?", ja: "ホストの故障時に、{whom}を担当者の操作で復旧することの可否"}
 risk.small-pool: {en: "Buy a fourth host for {whom}?", ja: "{whom}への 4 台目のホストの追加"}
 risk.no-host-to-spare: {en: "Buy a further host, so that {whom} stays redundant while one is down?", ja: "{whom}の冗長性を保つための、ホストの追加"}
 risk.recovery-site-of-one-host: {en: "Is one host enough to run {whom} after a disaster?", ja: "被災後に{whom}をホスト 1 台で稼働させることの可否"}

@@ -58,4 +58,4 @@ tools: {en: "Remove snapshots and VMware Tools from each VM before converting it
 step.try: {en: "**Try.** Move a few uncritical VMs of each kind before fixing dates.", ja: "**試行**　日程を決める前に、種類ごとに重要度の低い数台で試す。"}
 step.move: {en: "**Move** the others in small groups, and set the VLAN on each network adapter.", ja: "**移行**　残りを少数ずつ移行し、各 NIC に VLAN を設定する。"}
 clusters: {en: "VMs of the vSphere clusters {names} will share hosts; check whether security or licences require them to stay apart.", ja: "移行元のクラスター ({names}) の仮想マシンは、同じホストに同居する。セキュリティやライセンスの理由で分離が必要でないか確認する。"}
-not-stated.old-hosts: {en: "Waves can be planned once the memory of the vSphere hosts is known.", ja: "段階移行の計画には、現行の vSphere ホストのメモリ容量の情報が必要である。"}
+not-stated.old-hosts: {en: "The move is not divided into waves here, because the memory of the vSphere hosts is not stated.", ja: "現行の vSphere ホストのメモリ容量が未確認のため、段階移行の計画は本書に含まない。"}

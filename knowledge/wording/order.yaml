@@ -181,6 +181,7 @@ note.pool: {en: "The drives of {cluster} hold {raw} TB raw and {usable} TB usabl
 note.switches: {en: "Switches are assumed to have up to {ports} ports, of which a storage system takes {array}.", ja: "スイッチは最大{ports}ポート、ストレージ装置の接続は 1 台あたり{array}ポートと想定する。"}
 note.switches-alone: {en: "Switches are assumed to have up to {ports} ports.", ja: "スイッチは最大{ports}ポートと想定する。"}
 note.line-suffices: {en: "Copies to {site} need {needed}; the stated line has {stated} Mbps and is not ordered.", ja: "{site}への複製には{needed}が必要である。記入された回線 ({stated} Mbps) で足りるため、調達しない。"}
+note.own-line: {en: "Copies to {site} take a new line of their own; they are not routed through another site.", ja: "{site}への複製には回線を新設する。ほかのサイトを経由させない。"}
 note.line-short: {en: "Copies to {site} need {needed} in all; the stated line has only {stated} Mbps.", ja: "{site}への複製には合計{needed}が必要であるが、記入された回線は {stated} Mbps である。"}
 note.peak.free: {en: "Any host may come to run all Windows Server guests and replicas ({guests}), so its peak is {peak}.", ja: "Windows Server のゲストとレプリカ ({guests}台) はどのホストでも稼働しうるため、ホストあたりの最大数は{peak}台である。"}
 note.peak.memory: {en: "The {guests} Windows Server guests and replicas move freely; a host's memory limits its peak to {peak}.", ja: "Windows Server のゲストとレプリカ ({guests}台) は自由に移動する。メモリ容量から、ホストあたりの最大数は{peak}台である。"}

@@ -1,9 +1,9 @@
 # What a design covers of the machines that were found, and the table of all machines.
 lead: {en: "**Scope.** {text}", ja: "**対象範囲**　{text}"}
 partly: {en: "The inventory lists **{found}** virtual machines (VMs), of which the design takes **{n}**.", ja: "台帳の仮想マシン **{found} 台**のうち、**{n} 台**を対象とする。"}
-stay: {en: "The other **{n}** stay, {reasons}.", ja: "**{n} 台**は、{reasons}移行しない。"}
-stay.one: {en: "The remaining **one** stays, {reasons}.", ja: "**1 台**は、{reasons}移行しない。"}
-ignored: {en: "It leaves out {what}.", ja: "{what}は対象外とする。"}
+stay: {en: "Of the rest, **{n}** stay, {reasons}.", ja: "**{n} 台**は、{reasons}移行しない。"}
+stay.one: {en: "Of the rest, **one** stays, {reasons}.", ja: "**1 台**は、{reasons}移行しない。"}
+ignored: {en: "The design leaves out {what}.", ja: "{what}は対象外とする。"}
 listed: {en: "The design takes all **{n}** listed virtual machines (VMs).", ja: "一覧の仮想マシン **{n} 台**をすべて対象とする。"}
 listed.one: &one {en: "The design is for **one** virtual machine (VM).", ja: "対象の仮想マシンは **1 台**である。"}
 stated: {en: "The design is for **{n}** virtual machines (VMs).", ja: "対象の仮想マシンは **{n} 台**である。"}
@@ -11,9 +11,9 @@ stated.one: *one
 added: {en: "It adds {vms} for redundancy.", ja: "冗長化のため、{vms}を追加する。"}
 desktops: {en: "This is a desktop estate: {count} VMs run a client release of Windows. They are sized like servers; the broker, its pools and images, and the licences for desktops are not designed here.", ja: "{count} 台がクライアント版の Windows であり、仮想デスクトップ (VDI) が中心の環境である。サイジングはサーバーと同じ方法で行っており、接続ブローカー、プール、マスター イメージ、デスクトップのライセンスは本設計に含まない。"}
 about.systems: {en: "The table {table} lists the systems, with their number of VMs in parentheses. The appendix lists each VM.", ja: "対象システムを表 {table} に示す。括弧内は台数であり、記載のないものは 1 台である。仮想マシンごとの内訳は付録に示す。"}
-about.kinds: {en: "No purpose is recorded for the VMs, so the table {table} gives their names or kinds. The appendix lists each one.", ja: "用途が登録されていないため、名前または種類で表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
+about.kinds: {en: "The design does not say what the VMs are for, so the table {table} gives their names or kinds. The appendix lists each one.", ja: "本設計には用途を登録していないため、名前または種類で表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
 by-site: {en: "There are {what}.", ja: "サイト別では、{what}である。"}
-about.unnamed: {en: "No purpose or importance is recorded for the VMs, so the table {table} groups them by operating system. The appendix lists each one.", ja: "用途と重要度が登録されていないため、OS で分類して表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
+about.unnamed: {en: "The design does not say what the VMs are for or how important they are, so the table {table} groups them by operating system. The appendix lists each one.", ja: "本設計には用途と重要度を登録していないため、OS で分類して表 {table} に示す。仮想マシンごとの内訳は付録に示す。"}
 systems: {en: Systems, ja: 対象システム}
 by-system: {en: Operating systems, ja: OS 別の台数とサポート状況}
 no-tier: {en: No tier, ja: 区分なし}

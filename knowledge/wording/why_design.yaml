@@ -76,7 +76,7 @@ but: {en: "For {whom}: **{word}**.", ja: "ただし、{whom}は「{word}」。"}
 wait: {en: "{own}; with the wait for {whom}: {total}", ja: "{own} ({whom}の復旧待ちを含めると、{total})"}
 needs-disks: {en: Needs shared storage., ja: 共有ストレージが必要である。}
 write-order: {en: These hosts always keep the write order., ja: 本設計のホストでは、書き込み順序は常に保持される。}
-combined: {en: "on a host cluster", ja: "ホスト クラスターとの併用になる"}
+combined: {en: "it would run on a host cluster", ja: "ホスト クラスターとの併用になる"}
 adds.nothing: {en: adds no VM, ja: 追加の構成が不要}
 adds.machines: {en: "{vms}", ja: "仮想マシン{vms}"}
 adds.more-machines: {en: further VMs, ja: 仮想マシン}
@@ -104,7 +104,7 @@ combining.against: {en: "This design avoids a guest cluster on a host cluster.",
 combining.unused: {en: "No VM runs in a guest cluster. One would need shared storage of one of these kinds:", ja: 本設計では併用しない。将来併用する場合は、次のいずれかの共有ストレージが必要である。}
 combining.unused.but-groups:
   en: "No VM runs in a guest cluster with shared disks; availability groups share none. One would need storage of one of these kinds:"
-  ja: 本設計には、ディスクを共有するゲスト クラスターはない (可用性グループや DAG はディスクを共有しない)。将来併用する場合は、次のいずれかの共有ストレージが必要である。
+  ja: 本設計には、ディスクを共有するゲスト クラスターはない (データを複製する方式はディスクを共有しない)。将来併用する場合は、次のいずれかの共有ストレージが必要である。
 combining.used.specified: {en: "For {whom}, the two are combined as specified.", ja: "{whom}は、指定に従って併用する。"}
 combining.used.slow-restart: {en: "For {whom}, the two are combined because a restart can take too long.", ja: "{whom}は、再起動では間に合わないおそれがあるため併用する。"}
 combining.used.best: {en: "For {whom}, the two are combined because no other method suits the requirements better.", ja: "{whom}は、ほかに要件に適した方式がないため併用する。"}
@@ -133,7 +133,7 @@ copy.storage-replica: {en: "Storage Replica copies the volumes, and an operator 
 copy.array-replication: {en: "The storage systems copy the volumes, and an operator starts the VMs from the copy.", ja: ストレージ装置がボリュームを複製し、被災時は担当者が複製先で仮想マシンを起動する。}
 copy.stretched-cluster: {en: "The cluster has hosts and storage in both locations, so VMs can restart in the one that remains.", ja: クラスターのホストとストレージを 2 か所に置くため、被災していない側で仮想マシンを再起動できる。}
 copy.azure-site-recovery: {en: "Azure Site Recovery copies whole VMs to Azure, where an operator starts them.", ja: Azure Site Recovery は仮想マシン全体を Azure に複製し、被災時は担当者が切り替える。}
-copy.backup-restore: {en: "For {whom}, an off-site backup is restored to replacement hosts.", ja: "{whom}は、被災後に遠隔地バックアップから代替のホストへ復元する。"}
+copy.backup-restore: {en: "For {whom}, an off-site backup is restored to replacement hosts. These are not on the order list; the recovery time holds only if they and their storage are ready when the restore is due to start.", ja: "{whom}は、被災後に遠隔地バックアップから代替のホストへ復元する。代替のホストとストレージは調達品に含まない。復旧時間は、復元の開始までにこれらを用意できることを前提とする。"}
 proposed-target:
   en: "We propose to recover {sources} at {target}, whose hosts are sized for that; say so if another site suits better."
   ja: "{sources}の復旧先には {target} を提案する。そのホストは受け入れ分を含む構成である。別のサイトが適切であれば変更する。"
@@ -153,9 +153,9 @@ rto.not-met: {en: "too slow", ja: "復旧が間に合わない"}
 rto.at-risk: {en: "may be too slow", ja: "復旧が間に合わないおそれ"}
 rpo.not-met: {en: "loses more data than allowed", ja: "データ損失が要件を超える"}
 rpo.at-risk: {en: "may lose more data than allowed", ja: "データ損失が要件を超えるおそれ"}
-rules-out.site-loss: {en: "It rules out the present second copy: {method}.", ja: "現在の複製方式「{method}」とは併用できない。"}
-rules-out.host-loss: {en: "It rules out the present protection within the site: {method}.", ja: "ホスト故障に備える「{method}」とは併用できない。"}
-instead: {en: "If it were chosen, that would become: {method}.", ja: "採用する場合は、これを{method}に変更することになる。"}
+rules-out.site-loss: {en: "It cannot be combined with {method}.", ja: "現在の複製方式「{method}」とは併用できない。"}
+rules-out.host-loss: {en: "It cannot be combined with {method}.", ja: "ホスト故障に備える「{method}」とは併用できない。"}
+instead: {en: "That would have to change to {method}.", ja: "採用する場合は、これを{method}に変更することになる。"}
 with-guests: {en: "{hosts} with {guests}", ja: "{hosts}と{guests}の併用"}
 further-copy: {en: a further copy at another site, ja: 別サイトにも複製}
 other-controller: {en: "The times are those of the directory: another domain controller answers meanwhile.", ja: "表の時間は、残るドメイン コントローラーが応答するまでのものである。"}

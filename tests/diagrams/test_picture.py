@@ -283,3 +283,17 @@ def test_a_farm_that_waits_for_the_only_controller_says_so():
     failure = next(failure for failure in assessment.failures if failure.id == "host")
     canvas = Picture(assessment, "en").after(failure)
     assert "waits for DC, 2 to 6 min" in words(canvas, "status")
+
+
+def test_bands_have_distinct_names_without_the_only_tier():
+    kinds = [("other", 40), ("sql-server", 9), ("file-server", 8), ("exchange", 7)]
+    kinds += [("ad-domain-controller", 2), ("web-server", 3), ("other", 2), ("other", 1)]
+    workloads = "".join(
+        f"- {{name: W{n}, generated_name: W{n}, site: Main, product: {product}, instances: {count},"
+        " tier: Standard}\n"
+        for n, (product, count) in enumerate(kinds)
+    )
+    design = f"tiers: [{{name: Standard}}]\nsites: [{SAN % ''}]\nworkloads:\n{workloads}"
+    texts = words(Picture(assessed(design), "en").canvas(), "band")
+    assert sum("General servers" in text for text in texts) == 1
+    assert not any("Standard" in text for text in texts)

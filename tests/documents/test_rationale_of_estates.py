@@ -146,3 +146,64 @@ def test_page_one_buys_witnesses_and_no_virtual_machines():
     (line,) = (it for it in report(branch(), "en").splitlines() if it.startswith("**To buy"))
     assert "2 file shares as witnesses" in line
     assert "VM" not in line
+
+
+@cache
+def depot_that_recovers_elsewhere():
+    return proposed(f"""
+tiers:
+- {{name: All, survive: {{site: yes, isolation: yes}}, tolerated: {{loss: 15 min, outage: 4 h}}}}
+sites:
+- {{name: Bristol, host_release: 2025}}
+- {{name: Swindon, host_release: 2025, role: dr}}
+- {{name: Cardiff, host_release: 2025}}
+links:
+- {{between: [Bristol, Cardiff], replica_mbps: 53}}
+- {{between: [Bristol, Swindon], replica_mbps: 200}}
+workloads:
+- {{name: Directory, site: Bristol, tier: All, {DIRECTORY}}}
+- {{name: ERP, site: Bristol, tier: All, product: other, {SIZE}, tolerated: {{loss: 0}}}}
+- {{name: Depot, site: Cardiff, tier: All, product: other, {SIZE}, second_copy: {{site: Swindon}}}}
+""")
+
+
+def test_a_branch_that_recovers_at_another_site_gets_no_idle_second_host():
+    assessment = assessment_of(depot_that_recovers_elsewhere())
+    assert assessment.status == "met"
+    assert [own.hosts for own in assessment.blueprint.clusters_at("Cardiff")] == [1]
+
+
+def test_a_stated_line_without_copies_is_shown_and_told_from_the_one_to_order():
+    text = report(depot_that_recovers_elsewhere(), "en")
+    assert "Copies to Swindon take a new line" in chapter(text, "Order list")
+    assert "53" in [row["Stated"] for row in rows(text, "Item", "Stated")]
+
+
+def test_a_disaster_at_both_buildings_spares_no_machine_and_one_building_stops_none():
+    advice = proposed(f"""
+sites: [{{name: Clinic, host_release: 2025, witness: {{two_places: yes}}}}]
+workloads:
+- {{name: Records, site: Clinic, product: other, instances: 9, {SIZE}, survive: {{site: yes}}}}
+- {{name: Mail, site: Clinic, product: other, instances: 9, {SIZE}, survive: {{site: no}}}}
+""")
+    text = report(advice, "en")
+    assert "locations is lost, service resumes automatically for Mail and Records" in text
+    (line,) = (it for it in text.splitlines() if "disaster can hit both" in it)
+    assert "Records" not in line
+
+
+def test_no_backup_is_restored_while_a_host_is_only_in_maintenance():
+    advice = proposed(f"""
+sites:
+- {{name: Leeds, host_release: 2025, host_count: 2, shared_storage: {{iscsi: yes}},
+   offsite: {{backup: yes}}}}
+workloads:
+- {{name: Apps, site: Leeds, product: other, {SIZE}, survive: {{site: yes}},
+   disaster: {{loss: 1 d, outage: 3 d}}}}
+""")
+    fates = {
+        failure.id: {fate.from_image for fate in failure.fates}
+        for failure in assessment_of(advice).failures
+    }
+    assert fates["site"] == {"restore-backup"}
+    assert "restore-backup" not in fates["host-in-maintenance"]

@@ -152,6 +152,11 @@ def _line_notes(assessment: Assessment, site: str) -> Iterator[Note]:
             key = "line-suffices" if line.line >= line.line_needed else "line-short"
             least, most = line.least_needed, line.line_needed
             yield _note(key, site=line.target, stated=line.line, least_mbps=least, mbps=most)
+    lines = [own for own in assessment.blueprint.parts_of(site) if own.kind is PartKind.LINE]
+    new = (own for own in lines if own.state is Ownership.NEW and own.workloads)
+    if any(own.state is Ownership.OWNED and own.of and own.to and own.to.site for own in lines):
+        for target in (own.to.site for own in new if own.to and own.to.site):
+            yield _note("own-line", site=target)
 
 
 def windows_notes(blueprint: Blueprint, cluster: Cluster) -> Iterator[Note]:

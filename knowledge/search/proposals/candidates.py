@@ -176,11 +176,27 @@ def _needs_no_cluster(design: Design, site: Entity) -> bool:
 def _nothing_moves(design: Design, site: Entity) -> bool:
     own = [workload.answers for workload in design.workloads_at(site.name)]
     return bool(own) and all(
-        answers.get("survive.host") == "no"
-        and all(answers.get(question, "no") == "no" for question in _OTHER_EVENTS)
+        answers.get("survive.host") == "no" and _is_plain(answers) for answers in own
+    )
+
+
+def _moves_away(design: Design, site: Entity) -> bool:
+    """Whether a second standalone host would take nothing over: all recover at other sites."""
+    own = design.workloads_at(site.name)
+    return bool(own) and all(
+        copied_to(design, workload) not in (None, UNKNOWN, site.name)
+        and _is_plain(answers_with_proposals(design, "workload", workload))
+        and (workload.machines or workload.answers.get("instances", 1) in (1, UNKNOWN))
+        for workload in own
+    )
+
+
+def _is_plain(answers: Mapping[str, Value]) -> bool:
+    """Whether nothing but the loss of its host or site has to be survived, by whatever method."""
+    return (
+        all(answers.get(question, "no") == "no" for question in _OTHER_EVENTS)
         and answers.get("deployment", "standalone") == "standalone"
         and not any(key.startswith("wishes.") and answers[key] != "none" for key in answers)
-        for answers in own
     )
 
 
@@ -361,7 +377,7 @@ def _fits(site: Entity, pattern: DesignPattern) -> bool:
 def _answers(design: Design, site: Entity, pattern: DesignPattern) -> dict[str, Value]:
     """The pattern's answers to the questions that are open at a site."""
     hosts = pattern.host_count
-    if pattern.id == STANDALONE and not _has_work(design, site):
+    if pattern.id == STANDALONE and (not _has_work(design, site) or _moves_away(design, site)):
         hosts = figure(RECOVERY_SITE, "hosts")
     elif pattern.id == "s2d" and is_small_site(design, site) and _allows_two_hosts(design, site):
         hosts = figure(SMALL_ESTATE, "hosts")

@@ -57,8 +57,10 @@ def _by_tier(blueprint: Blueprint, workloads: Sequence[Workload], kind: str, lan
         for name, workload in blueprint.workloads.items()
         if blueprint.entities[name].answers.get(TIER) == tier
     )
-    if _count(whole) == _count(workloads):
+    if (count := _count(whole)) == _count(workloads):
         return tier
+    if count == _count(blueprint.workloads.values()):
+        return ""  # the only tier tells nothing apart
     return phrase("systems.of-tier", language, kind=kind, tier=tier)
 
 

@@ -168,8 +168,11 @@ class Estate:
 
     def _copies_left(self, workload: Workload, failure: Failure, total: bool) -> Iterator[str]:
         copy = workload.copy
-        if workload.offsite and (total or "host-down" in failure.causes):
-            yield workload.offsite.kind
+        # the host in maintenance is back long before a backup would be restored
+        kind = workload.offsite.kind if workload.offsite else ""
+        waits = (failure.id, kind) == ("host-in-maintenance", "backup-restore")
+        if kind and not waits and (total or "host-down" in failure.causes):
+            yield kind
         if copy is None or copy.kind == "stretched-cluster":
             return
         # a manual failover answers neither a fault in the guest nor maintenance
