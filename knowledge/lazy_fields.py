@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
+from operator import itemgetter
 from typing import Any, TypeVar, cast
 
 _T = TypeVar("_T")
@@ -11,6 +12,10 @@ _T = TypeVar("_T")
 
 class _Later(partial[Any]):
     """The work that gives the value of a field."""
+
+    def __reduce__(self) -> tuple[Callable[[list[object]], object], tuple[list[object]]]:
+        # Work cannot be pickled, so a copy gets its result.
+        return itemgetter(0), ([self()],)
 
 
 def later(work: Callable[..., _T], *arguments: object) -> _T:

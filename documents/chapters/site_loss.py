@@ -42,8 +42,8 @@ def section(context: Context) -> Iterator[str]:
             texts.append(context.cite(text, *records))
         if alike.keys() <= {"nothing", "same-site", "peers"}:
             texts += _what_replica_takes(context)
-    blueprint, names = context.blueprint, {workload.name for workload in workloads}
-    added = (vm for vm in blueprint.added_controllers if vm.workload in names)
+    blueprint, shown = context.blueprint, {workload.name for workload in workloads}
+    added = (vm for vm in blueprint.added_controllers if vm.workload in shown)
     if sites := [blueprint.clusters[vm.cluster].site for vm in added]:
         texts.append(context.text("why_design.controllers", sites=context.whom(sites, "site")))
     yield context.sentences([*_chosen_targets(context), *texts])

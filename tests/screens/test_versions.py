@@ -47,7 +47,7 @@ def test_a_version_is_signed_and_the_overview_tells_later_what_is_different() ->
     at.session_state["design"] = changed(design, site="Main", answers={"host_count": 4})
     show_tab(at, "overview")
     assert "Changes since “1.0, K. Abe” was signed" in plain(markdown(at))
-    assert "Number of hosts: from “3” to “4”" in plain(markdown(at))
+    assert "Number of hosts: from 3 to 4" in plain(markdown(at))
     at.button(key="since-signed-details").click().run()
     assert "| Number of hosts (Main) | 3 | 4 |" in plain(markdown(at))
 

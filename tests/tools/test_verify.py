@@ -13,6 +13,7 @@ from facts.design import Design, Entity
 from facts.design_file import parse, write
 from facts.question_bank import questions
 from knowledge.reasoning.advisor import advise
+from knowledge.reasoning.engine.balance import Balance
 from knowledge.reasoning.premises import premise_of
 from knowledge.rules import (
     NO,
@@ -31,7 +32,7 @@ from knowledge.rules import (
     subject,
 )
 from knowledge.tables.product_support import SupportRow
-from knowledge.verdicts import Judgement
+from knowledge.verdicts import Judgement, judge
 from tests.knowledge.test_rule_base import WIDE
 from tools.verify_rules.combinations import covering_rows
 from tools.verify_rules.corpus_checks import (
@@ -423,13 +424,11 @@ def test_a_verdict_that_is_not_what_the_reasons_say(monkeypatch: pytest.MonkeyPa
     )
     assert list(disagreements(advise(shown, AS_OF))) == []
 
-    def first(weights: object, *_: object, **__: object) -> Judgement:
-        from knowledge.verdicts import judge
-
-        right = judge(weights)  # type: ignore[arg-type]
+    def last(balance: Balance, topic: str, *_: object) -> Judgement:
+        right = judge(balance.all_weights(topic))
         return replace(right, chosen=right.options[-1].option)
 
-    monkeypatch.setattr("knowledge.reasoning.inference.stages.judge", first)
+    monkeypatch.setattr(Balance, "judged", last)
     seen = Tried()
     with in_place(present()):
         seen.see(shown)
