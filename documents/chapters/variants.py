@@ -54,6 +54,7 @@ def section(context: Context) -> Iterator[str]:
     storages = [cluster.storage for cluster in context.blueprint.clusters.values()]
     kinds = ["s2d"] * any(own.kind == "s2d" for own in storages)
     kinds += ["array"] * any(own.array and not own.replication for own in storages)
+    kinds += ["slowest"] * (len({own.guest_layer for own in context.workloads}) > 1)
     yield context.sentences(
         [
             context.introduce("why_design.variants", count=len(variants)),

@@ -44,7 +44,7 @@ objection.refs_on_a_san_is_redirected: {en: "On this storage, ReFS would send th
 objection.not-converged-below-10-gbps: {en: "The adapters are not known to reach 10 Gbps, and one live migration could fill a slower one.", ja: "10 Gbps 以上の NIC を前提にできず、低速な NIC では、1 件のライブ マイグレーションが帯域を使い切るおそれがある。"}
 objection.replica_needs_a_broker_at_a_clustered_site: {en: "A cluster cannot receive replicas without a broker.", ja: "ブローカーがなければ、クラスターはレプリケーションを受信できない。"}
 objection.two_way_mirror_is_for_two_servers: {en: "It would survive only one failure at a time, where a three-way mirror survives two.", ja: "3 方向ミラーは同時に 2 件の障害に耐えるが、この案では 1 件までしか耐えられない。"}
-objection.standalone_hosts_leave_a_need_unmet: {en: "As the VMs here are protected, a cluster has to restart them when their host fails.", ja: "本設計の保護方式は、ホストの障害時にクラスターが仮想マシンを再起動することを前提としている。"}
+objection.standalone_hosts_leave_a_need_unmet: {en: "Unless the VMs were protected in another way, some would stay down after a host failure: only a cluster restarts them.", ja: "保護方式を変更しない限り、ホストの障害時に復旧しない仮想マシンがある。自動の再起動にはクラスターが必要である。"}
 objection.standalone_hosts_are_what_is_left_of_a_cluster: {en: "It lacks the cluster that moves the VMs of a failed host to another one automatically.", ja: "障害が起きたホストの仮想マシンを、別のホストへ自動で移す仕組みがない。"}
 objection.host_cluster_has_no_storage_that_it_could_share: {en: "These hosts have no shared storage that a cluster could use. Every host of a cluster has to reach the same storage.", ja: "このホストには、クラスターで使用できる共有ストレージがない。クラスターでは、全ホストが同じストレージに接続する必要がある。"}
 objection.replica_within_one_cluster_gains_nothing: {en: "No other site is named for these VMs, so the replica would be in the same cluster, which restarts them anyway.", ja: "複製先のサイトを指定していないため、同じクラスター内の複製になり、クラスターによる再起動と役割が重複する。"}

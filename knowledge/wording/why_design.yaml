@@ -37,6 +37,7 @@ variants: {en: "We sized the {count} designs {table} for the same VMs.", ja: "�
 variants.s2d:
   en: Storage Spaces Direct (S2D) pools the drives of the hosts and needs no storage system. In return, the team that runs the hosts also runs the storage.
   ja: 記憶域スペース ダイレクト (S2D) はホストの内蔵ドライブを束ねるため、ストレージ装置が不要である。その代わり、ホストの担当者がストレージも運用することになる。
+variants.slowest: {en: "The outage is that of the slowest system.", ja: 停止時間は、復旧が最も遅いシステムの値である。}
 variants.cheaper-if: {en: "{reason} The one that costs still less has a condition.", ja: "{reason} (さらに安価な案は条件付き)"}
 variants.close: {en: "The cost is a close call. {reason}", ja: "{reason} (費用は僅差)"}
 variants.manual: {en: no automatic restart, ja: 自動では再起動しない}
