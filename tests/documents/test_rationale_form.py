@@ -222,7 +222,9 @@ def test_machines_that_the_list_keeps_out_of_scope_stay_and_are_named():
     lines = [f"{line},{'No' if ',Low' in line else 'Yes'}" for line in LEDGER.splitlines()[1:]]
     design = design_of("\n".join([LEDGER.splitlines()[0] + ",In scope", *lines]))
     text = report(recommended(design, AS_OF), "en")
-    assert any("2 VMs" in row["Question"] for row in decisions(text))
+    assert any(
+        "Maps" in row["Question"] and "Library" in row["Question"] for row in decisions(text)
+    )
     assert "GIS (Maps), LIB (Library)" in chapter(text, "What the design covers")
 
 
@@ -425,7 +427,9 @@ def test_a_part_of_a_tier_is_not_called_by_the_name_of_the_tier():
     workloads:
     - {name: a, generated_name: a, site: HQ, tier: Critical, product: sql-server, instances: 3}
     - {name: b, generated_name: b, site: HQ, tier: Critical, product: other, instances: 5}
+    - {name: c, generated_name: c, site: HQ, product: other}
     """).design
     blueprint = blueprint_of(recommended(design, AS_OF))
-    assert system_name(blueprint, [blueprint.workloads["a"]], "en") == "SQL Server (Critical)"
-    assert system_name(blueprint, blueprint.workloads.values(), "en") == "Critical"
+    critical = [blueprint.workloads[name] for name in "ab"]
+    assert system_name(blueprint, critical[:1], "en") == "SQL Server (Critical)"
+    assert system_name(blueprint, critical, "en") == "Critical"
