@@ -181,8 +181,9 @@ def _miss(context: Context, rows: Sequence[Row]) -> str:
 def _staying(context: Context) -> Iterator[Decision]:
     left_out = context.advice.design.left_out
     if staying := [entry.machine for entry in left_out if entry.reason in STILL_RUNNING]:
-        question = context.text("front_page.staying", vms=context.vms(len(staying)))
-        if not staying[MAX_NAMED:]:
+        if staying[MAX_NAMED:]:
+            question = context.text("front_page.staying", vms=context.vms(len(staying)))
+        else:
             names = context.names(vm.purpose or vm.name for vm in staying)
             question = context.text("front_page.staying.named", names=names)
         yield Decision(question, context.text("front_page.staying.advice"), "scope")

@@ -71,7 +71,7 @@ def _is_shown(context: Context, name: str, answer: Answer) -> bool:
         return any(row.required == answer.value for row in rows)
     if key in _SIZING or key in _COPYING:
         measure = Measure.BANDWIDTH if key in _COPYING else _SIZING[key]
-        rows = (row for row in context.assessment.rows if key != _COPYING[0] or row.link == name)
+        rows = (row for row in context.assessment.rows if key != "replica_mbps" or row.link == name)
         return any(row.measure is measure and row.achieved for row in rows)
     if key == "witness.two_places":
         return any(cluster.stretched for cluster in blueprint.clusters_at(name))

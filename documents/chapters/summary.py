@@ -168,7 +168,7 @@ def _recovery(context: Context, event: Event) -> str:
     rest = ways[last]
     is_rest = before and len(required) == len(context.workloads) and len(rest) > _MAX_NAMED
     if is_rest and whom[last] == context.whom(rest):
-        whom[last] = context.text("front_page.others", vms=context.vms(context.count(rest)))
+        whom[last] = context.the_others(rest)
     parts = [
         context.text(f"front_page.recovery.{way}{'' if way == last else '.more'}", whom=whom[way])
         for way in order

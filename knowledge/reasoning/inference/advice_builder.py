@@ -178,7 +178,7 @@ class _Part:
             fallback = self.subject.judgements[topic].fallback
             alone = DECISIONS[topic].parent is None and topic not in PARTNER
             if alone and fallback not in ("", "none"):
-                option = next(option for option in self.options[topic] if option.id == fallback)
+                option = self._option(topic, fallback)
                 yield Noted(
                     id="best-reachable",
                     subject=self.subject.fact.kind,
@@ -237,9 +237,12 @@ class _Part:
             wish=wish_for(self.subject.fact, topic),
         )
 
+    def _option(self, topic: str, name: str) -> Option:
+        return next(option for option in self.options[topic] if option.id == name)
+
     def _gap(self, topic: str, fallback: str) -> tuple[str, ...]:
         """The requirements that an option misses, in order."""
-        option = next(option for option in self.options[topic] if option.id == fallback)
+        option = self._option(topic, fallback)
         missed = [
             missed_by(self.subject.claims[objection].slots) for objection in option.objections
         ]
