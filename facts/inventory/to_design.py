@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from statistics import fmean
@@ -80,9 +81,11 @@ def add_workloads(
     needed = dict.fromkeys(
         sites[site] for proposal in proposals for site in proposal.sites if site in sites
     )
+    # the first site of a design is its main one, whichever the list happens to begin with
+    sizes = Counter(sites.get(machine.site) for machine in machines)
     new = [
         Entity(name, site_answers(name, sites, machines, hosts))
-        for name in needed
+        for name in sorted(needed, key=lambda name: -sizes[name])
         if name not in existing
     ]
     names = workload_names(

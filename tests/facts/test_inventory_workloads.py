@@ -161,4 +161,11 @@ def test_thousands_of_machines_keep_their_releases_in_few_workloads() -> None:
     assert sum(len(one.machines) for one in found) == 3000
     design = to_design(found, "ja")
     assert parse(write(design)).design == design
-    assert [one.name for one in design.sites] == sorted({"Tokyo", "Osaka"})
+    assert {site.name for site in design.sites} == {"Tokyo", "Osaka"}
+
+
+@pytest.mark.parametrize(("large", "small"), [("York", "Bath"), ("Bath", "York")])
+def test_the_site_with_most_machines_comes_first(large, small):
+    table = f"VM,CPUs,Memory (GB),Datacenter\na,2,8,{small}\nb,2,8,{large}\nc,2,8,{large}\n"
+    design = to_design(propose(read([("list.csv", table.encode())])), "en")
+    assert [site.name for site in design.sites] == [large, small]
