@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import streamlit as st
 
-from screens.session import open_tab, state
-from screens.session.design_edits import is_blank
+from screens.session import open_tab, selection, state
+from screens.session.design_edits import is_blank, places_of
 from screens.session.tier_edits import with_initial_tiers
 from screens.steps import fixed, follow_up, locations, machines, needs
 from screens.streamlit_support.language import current, ui_text
@@ -48,7 +48,8 @@ def show(step: str) -> None:
 
 def jump_to(screen: str) -> None:
     """Callback: open a screen as Next would, but leave a design that was merely opened as it is."""
-    if screen == "needs" and state.is_edited() and not is_blank(state.design()):
+    is_edited = state.is_edited() and not is_blank(state.design())
+    if screen == "fixed" or (screen == "needs" and is_edited):
         _advance(screen)
     else:
         open_tab.go_to(screen)
@@ -57,6 +58,8 @@ def jump_to(screen: str) -> None:
 def _advance(step: str) -> None:
     if step == "needs":
         state.commit(with_initial_tiers(state.design(), current()))
+    elif step == "fixed" and (sites := places_of(state.design(), "site")):
+        selection.select(sites[0])  # not the recovery site or branch that was edited last
     elif step == open_tab.FIRST:
         state.forget_last_change()  # nobody has seen the result before it
     open_tab.go_to(step)

@@ -157,6 +157,11 @@ def test_a_site_added_later_inherits_the_release_and_is_used():
     assert design.workloads[0].answers["survive.site"] == "yes"
 
 
+def test_the_fourth_step_opens_on_the_main_site():
+    at = press(at_needs(), "step-back", "add-branch", "step-next", "step-next")
+    assert at.selectbox(key="focusmain\nsite\nen").value == Place("site", ("A",))
+
+
 def test_follow_up_questions_are_three_and_stay_when_answered():
     at = opened("en", LISTED, "follow-up", answers=False)
 
