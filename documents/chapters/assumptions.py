@@ -59,6 +59,13 @@ class _Assumed(NamedTuple):
     rank: int = 0
 
 
+class _Whom(NamedTuple):
+    """Empty for all whom a statement could concern. Two sets may have one text, as "8 VMs"."""
+
+    text: str
+    names: frozenset[str]
+
+
 def section(context: Context) -> Iterator[str]:
     """A row for each part of the design that would change; then what was stated besides."""
     assumed = sorted(
@@ -69,7 +76,7 @@ def section(context: Context) -> Iterator[str]:
     rows = [
         [context.sentences(statements), whom, context.text(f"limits.area.{area}")]
         for area in _ROWS
-        for whom, statements in grouped(_statements(context, areas.get(area, ()))).items()
+        for (whom, _), statements in grouped(_statements(context, areas.get(area, ()))).items()
     ]
     yield context.introduce("limits.assumed" if rows else "documents.checks.none-assumed")
     if rows:
@@ -79,17 +86,17 @@ def section(context: Context) -> Iterator[str]:
     yield from stated.table(context)
 
 
-def _statements(context: Context, assumed: Sequence[_Assumed]) -> Iterator[tuple[str, str]]:
-    """Each once, after whom it is about; that is empty if it is about all whom it could concern."""
+def _statements(context: Context, assumed: Sequence[_Assumed]) -> Iterator[tuple[_Whom, str]]:
+    """Each once, after whom it is about."""
     for (statement, entity, area), names in grouped(
         ((own.statement, own.entity, own.area), own.name) for own in assumed
     ).items():
+        text = ""
         if entity == "workload":
-            yield _workloads(context, names), statement
+            text = _workloads(context, names)
         elif entity == "site" and not set(names) >= _sites_with(context, area):
-            yield context.whom(names, entity, start=True), statement
-        else:
-            yield "", statement
+            text = context.whom(names, entity, start=True)
+        yield _Whom(text, frozenset(names if text else ())), statement
 
 
 def _workloads(context: Context, names: Sequence[str]) -> str:

@@ -52,3 +52,4 @@ the.remote-desktop-session-host.many: {en: "the Remote Desktop session hosts", j
 pair: {en: "{one} and {other}", ja: "{one}と{other}"}
 tier-but: {en: "the {vms} of the {name}", ja: "{name}の{vms}"}
 some-at: {en: "{vms} at {name}", ja: "{name}の{vms}"}
+product-on: {en: "{name} on {system}", ja: "{system} 上の {name}"}

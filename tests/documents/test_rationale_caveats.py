@@ -3,7 +3,9 @@
 import pytest
 
 from documents.report import appendices, report
+from facts.design import Design, Entity
 from facts.design_file import parse
+from facts.machines import Machine
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import Event
@@ -143,3 +145,24 @@ def test_a_restart_that_cannot_keep_the_limit_is_not_hedged(outage, words):
         f"  - {{name: DB, site: S, product: sql-server, {SIZE}, tolerated: {{outage: {outage}}}}}"
     )
     assert f"(2 to 6 min) {words} long" in proposed(CLUSTER % "" + server)
+
+
+def listed_databases(name, system, **answers):
+    machines = tuple(Machine(f"{name}{number}", 2, 8, 100) for number in range(13))
+    answers |= {"site": "S", "product": "sql-server", "guest_system": system}
+    return Entity(name, answers, machines).named_by_advisor(name)
+
+
+@pytest.mark.parametrize("system_tells_apart", [True, False])
+def test_assumptions_about_two_sets_of_one_size_keep_their_own_rows(system_tells_apart):
+    systems = ("2012", "2016")
+    workloads = [listed_databases(f"a{system}-", system) for system in systems]
+    if not system_tells_apart:
+        workloads += (listed_databases(f"b{it}-", it, product_release="2016") for it in systems)
+    design = Design(sites=(Entity("S", {"host_release": "2025"}),), workloads=tuple(workloads))
+    assumed = rows(report(recommended(design, AS_OF), "en"), "We assume")
+    releases = [row for row in assumed if "SQL Server 20" in row["We assume"]]
+    assert [row["We assume"].count("SQL Server 20") for row in releases] == [1, 1]
+    for system, row in zip(systems, releases, strict=True):
+        assert "13 VMs" in row["Applies to"]
+        assert (f"Windows Server {system}" in row["Applies to"]) == system_tells_apart

@@ -145,7 +145,19 @@ def _description(
         return "names", enumeration(names, language)
     if in_tiers and (in_tiers[0] == "tier-but" or not product):
         return in_tiers
-    return ("product", kind_name(own, language)) if product else _counted(own, others)
+    return _of_product(own, others, language) if product else _counted(own, others)
+
+
+def _of_product(
+    own: Sequence[Workload], others: Sequence[Workload], language: str
+) -> tuple[str, str]:
+    """Some machines of a product, with the system that tells them from its other machines."""
+    name, (system, *further) = kind_name(own, language), {it.guest_system for it in own}
+    rest = {other.guest_system for other in others if other.product == own[0].product}
+    if rest and system in WINDOWS_SERVER and system not in rest and not further:
+        release = release_words(system, language)
+        name = phrase("machine_sets.product-on", language, name=name, system=release)
+    return "product", name
 
 
 def _counted(own: Sequence[Workload], others: Sequence[Workload]) -> tuple[str, str]:
