@@ -15,9 +15,10 @@ from facts.cluster_plan import GENERAL
 from facts.question_bank import by_id
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row, Status, worst
+from knowledge.estate.assessment.provisos import Proviso, binding_provisos
 from knowledge.estate.blueprint import model
-from knowledge.estate.blueprint.model import Blueprint, Event
-from knowledge.estate.blueprint.parts import AZURE, PartKind, mirroring_sites
+from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.blueprint.parts import AZURE, PartKind
 from knowledge.estate.capacity.replication import Replication
 from knowledge.estate.capacity.site_capacity import Space
 from knowledge.tables.storage_space import TB
@@ -58,19 +59,21 @@ def topology(assessment: Assessment, language: str) -> Topology:
 
 
 def _stamp(assessment: Assessment, language: str) -> str:
-    """The status of the design, and what is open: first the vendor's support of a mirror."""
-    status, is_asked = assessment.status, any(it.event is Event.SITE for it in assessment.rows)
-    is_mirrored = is_asked and bool(mirroring_sites(assessment.blueprint.infrastructure))
-    mirror = texts("stamp.mirror", language) * is_mirrored
+    """The status of the design, and what is open: first the provisos that are not drawn."""
+    status, provisos = assessment.status, binding_provisos(assessment)
+    is_mirrored = Proviso.MIRROR in provisos
     doubted = {row.measure for row in assessment.rows if row.status is not Status.MET}
-    if status is Status.AT_RISK and doubted == {Measure.SUPPORT} and not mirror:
+    if status is Status.AT_RISK and doubted == {Measure.SUPPORT} and not is_mirrored:
         return text("stamp.at-risk.support", language)
     if status in MISSED:
         return text(f"stamp.{status}" + ".mirror" * is_mirrored, language)
-    if status is Status.MET and not mirror:
+    # a short stamp leaves room for the headline, and one that is open warns already
+    shown = provisos if status is Status.MET else [Proviso.MIRROR] * is_mirrored
+    points = [form for proviso in shown for form in texts(f"stamp.{proviso}", language)]
+    if status is Status.MET and not points:
         return text("stamp.met", language)
     rows = (row for row in assessment.rows if row.status is Status.UNKNOWN)
-    points = [*mirror, *dict.fromkeys(_open_point(row, language) for row in rows)]
+    points += dict.fromkeys(_open_point(row, language) for row in rows)
     what = text("comma", language).join(points[:2]) + "…" * bool(points[2:])
     return text("stamp.unknown", language, what=what or text("stamp.recovery", language))
 

@@ -17,9 +17,10 @@ from facts.releases import WINDOWS_SERVER
 from knowledge.estate.assessment.denials import is_denied
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.assessment.of_advice import leaving
+from knowledge.estate.assessment.provisos import Proviso, provisos
 from knowledge.estate.assessment.risks import MAX_NAMED, Risk
 from knowledge.estate.blueprint.model import AnswerKey, Event
-from knowledge.estate.blueprint.parts import Area, Ownership, PartKind, mirroring_sites
+from knowledge.estate.blueprint.parts import Area, Ownership, PartKind
 from knowledge.search.cures import cure_of, waits_for_refusal
 from knowledge.search.proposals.regrouping import TWO_SITES
 from knowledge.search.proposals.variants import variants_of
@@ -45,7 +46,7 @@ _FINDINGS = {"guest-support-ended": "guest-out-of-support"}
 _OF_VENDORS = (Consequence.COST, Consequence.SUPPORT)
 _GRAVE = (Consequence.DATA_LOSS, Consequence.OUTAGE, *_OF_VENDORS, Consequence.SECURITY)
 _CLOSEST = "best-reachable"
-_BASIC_GROUP, _BACKUP = "basic-group", "backup-restore"
+_BASIC_GROUP = "basic-group"
 _BOTH_PLACES = "one-place-of-two"
 
 
@@ -53,16 +54,14 @@ _BOTH_PLACES = "one-place-of-two"
 class Decision:
     """A question and its recommendation as Markdown, with the key of the section that tells more.
 
-    It deals with the ``findings``. Surviving a disaster at the ``sites`` rests on it, and
-    ``condition`` is the key of the words for that.
+    It deals with the ``findings``. It may settle a ``proviso`` of the verdict.
     """
 
     question: str
     advice: str
     section: str = ""
     findings: frozenset[str] = frozenset()
-    condition: str = ""
-    sites: frozenset[str] = frozenset()
+    proviso: Proviso | None = None
 
 
 def decisions_of(context: Context) -> Sequence[Decision]:
@@ -250,36 +249,37 @@ def _unanswered(context: Context) -> Iterator[Decision]:
 
 def _mirrors(context: Context) -> Iterator[Decision]:
     """Storage systems that copy each other: a second one to buy, and their maker's word."""
-    parts = context.blueprint.infrastructure
-    sites = mirroring_sites(parts)
-    states = {part.state for part in parts if part.kind is PartKind.ARRAY and part.site in sites}
-    if {Ownership.OWNED, Ownership.NEW} <= states:
-        question, advice = _worded(context, "second-array")
+    arising = provisos(context.assessment)
+    if Proviso.SECOND_ARRAY in arising:
+        question, advice = _worded(context, Proviso.SECOND_ARRAY)
         if any(variant.condition == TWO_SITES for variant in variants_of(context.advice)):
             advice = context.sentences([advice, context.text("front_page.second-array.instead")])
         section = "variants" if context.section("variants") else "order"
-        yield Decision(question, advice, section, condition="second-array", sites=sites)
-    if sites:
-        key = "front_page.mirror.owned" if Ownership.OWNED in states else "front_page.mirror"
-        advice_text = context.text("front_page.mirror.advice")
-        yield Decision(context.text(key), advice_text, "order", condition="mirror", sites=sites)
+        yield Decision(question, advice, section, proviso=Proviso.SECOND_ARRAY)
+    if sites := arising.get(Proviso.MIRROR):
+        is_owned = any(_owns_array(context, site) for site in sites)
+        question = context.text("front_page.mirror" + ".owned" * is_owned)
+        advice = context.text("front_page.mirror.advice")
+        yield Decision(question, advice, "order", proviso=Proviso.MIRROR)
+
+
+def _owns_array(context: Context, site: str) -> bool:
+    parts = context.blueprint.parts_of(site)
+    return any((part.kind, part.state) == (PartKind.ARRAY, Ownership.OWNED) for part in parts)
 
 
 def _provisions(context: Context) -> Iterator[Decision]:
     """What the design counts on, and nobody has said to exist."""
-    parts, language = context.blueprint.infrastructure, context.language
-    witnesses = (part for part in parts if part.kind is PartKind.WITNESS)
-    if sites := frozenset(part.site for part in witnesses if part.place.area is Area.THIRD):
-        yield Decision(
-            *_worded(context, "third-place"), "platform", condition="third-place", sites=sites
-        )
+    if Proviso.THIRD_PLACE in provisos(context.assessment):
+        question, advice = _worded(context, Proviso.THIRD_PLACE)
+        yield Decision(question, advice, "platform", proviso=Proviso.THIRD_PLACE)
     yield from _replacement_hosts(context)
     yield from _doubtful(context)
     yield from _owned_storage(context)
     for variant in variants_of(context.advice)[:1]:
         if _BASIC_GROUP in condition_keys(variant):
             yield Decision(*_worded(context, _BASIC_GROUP), "methods")
-        if what := context.series(conditions(variant, language, ("witness", _BASIC_GROUP))):
+        if what := context.series(conditions(variant, context.language, ("witness", _BASIC_GROUP))):
             question = context.text("front_page.provide", what=escape(what))
             section = "variants" if variant.condition else "unchecked"
             yield Decision(question, context.text("front_page.provide.advice"), section)
@@ -304,11 +304,9 @@ def _doubtful(context: Context) -> Iterator[Decision]:
 def _owned_storage(context: Context) -> Iterator[Decision]:
     """An existing storage system whose size nobody has stated."""
     for site in context.sites:
-        parts = context.blueprint.parts_of(site)
-        is_owned = any((own.kind, own.state) == (PartKind.ARRAY, Ownership.OWNED) for own in parts)
         clusters = context.blueprint.clusters_at(site)
         most = sum(context.assessment.capacities[own.name].space.needed.most for own in clusters)
-        if is_owned and most and "volume_gb" not in context.given("site", site):
+        if _owns_array(context, site) and most and "volume_gb" not in context.given("site", site):
             key = "front_page.owned-storage" + ".at" * bool(context.sites[1:])
             advice = context.text("front_page.owned-storage.advice", tb=f"{most / TB:,.1f}")
             yield Decision(context.text(key, site=escape(site)), advice, "capacity")
@@ -316,19 +314,13 @@ def _owned_storage(context: Context) -> Iterator[Decision]:
 
 def _replacement_hosts(context: Context) -> Iterator[Decision]:
     """A restore needs hosts, which nobody buys before the disaster."""
-    backups = [
-        own.site
-        for own in context.workloads
-        if own.offsite and own.offsite.kind == _BACKUP and not (own.copy and own.copy.remote)
-        if (own.name, Event.SITE) in context.rows
-    ]
-    if sites := frozenset(backups):
-        question, advice = _worded(context, "restore-hosts")
+    if sites := provisos(context.assessment).get(Proviso.RESTORE_HOSTS):
+        question, advice = _worded(context, Proviso.RESTORE_HOSTS)
         hours, *others = {context.answers.sites[site]["offsite.lead_hours"].value for site in sites}
         if isinstance(hours, int) and hours != NO_LIMIT and not others:
             within = context.text("front_page.restore-hosts.within", hours=hours)
             advice = context.sentences([advice, within])
-        yield Decision(question, advice, "site-loss", condition="restore-hosts", sites=sites)
+        yield Decision(question, advice, "site-loss", proviso=Proviso.RESTORE_HOSTS)
 
 
 def _support_ending(context: Context) -> Iterator[Decision]:

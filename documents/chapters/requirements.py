@@ -12,6 +12,7 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import Tone, escape, heading, status
 from knowledge.estate.assessment.model import Measure, Row, Status, worst
+from knowledge.estate.assessment.provisos import provisos
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.capacity.failures import DOWN, EVENTS, FATES, SITE_LOSSES, Fate, Span
 from knowledge.guidance import guidance
@@ -277,8 +278,9 @@ def _status(context: Context, rows: Sequence[Row]) -> str:
     verdict = worst(row.status for row in rows)
     if verdict is Status.MET and rows[0].event is Event.SITE:
         sites = {context.blueprint.workloads[row.workload].site for row in rows}
+        own = [key for key, where in provisos(context.assessment).items() if where & sites]
         numbered = enumerate(decisions_of(context), 1)
-        if numbers := [number for number, decision in numbered if decision.sites & sites]:
+        if numbers := [number for number, decision in numbered if decision.proviso in own]:
             word = context.text("front_page.met-if")
             in_verdict = context.assessment.status is Status.MET  # by the verdict above
             return status(

@@ -14,14 +14,13 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape, heading, prose
 from facts.question_bank import UNKNOWN
-from knowledge.estate.assessment.model import Status
 from knowledge.estate.assessment.of_advice import leaving
-from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Event, Role
+from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Role
 from knowledge.text.catalogue import LANGUAGES, listed, phrase
 from knowledge.text.estate.machine_sets import enumeration
 from knowledge.text.estate.places import building_names
 from knowledge.text.estate.protection import guest_label
-from knowledge.text.estate.verdict import status_text, wishes_text
+from knowledge.text.estate.verdict import provisos_text, status_text, wishes_text
 
 _MAX_METHODS = 2
 
@@ -150,12 +149,8 @@ def _in_guests(context: Context) -> str:
 def _verdict(context: Context) -> str:
     assessment = context.assessment
     texts = [escape(status_text(assessment, context.language))]
-    decisions = decisions_of(context)
-    conditions = {number: own.condition for number, own in enumerate(decisions, 1) if own.condition}
-    required = any(event is Event.SITE for _, event in context.rows)
-    if conditions and required and assessment.status is Status.MET:
-        words = (context.text(f"front_page.condition.{key}") for key in conditions.values())
-        what = enumeration(words, context.language)
-        reference = numbers_text(context, [*conditions])
+    if what := provisos_text(assessment, context.language):
+        numbered = enumerate(decisions_of(context), 1)
+        reference = numbers_text(context, [number for number, own in numbered if own.proviso])
         texts.append(context.text("front_page.conditional", what=what, decisions=reference))
     return f"**{context.sentences(texts)}**"

@@ -358,3 +358,8 @@ others.outdated: {en: "Support has also ended for the operating system of {subje
 others.release: {en: "For {subject}, the release has yet to be confirmed.", ja: "また、{subject}は、製品のバージョンがサポート対象かどうかを確認する必要がある。"}
 others.unknown: {en: "{count} other requirements cannot be judged yet.", ja: "このほかに、判定できない要件が {count} 件ある。"}
 verdict.too-old: {en: "This design meets the availability requirements, but the hosts do not support the operating system of {subject}.", ja: "本設計は可用性の要件を満たすが、{subject}のゲスト OS はホストのサポート対象外である。"}
+verdict.provided: {en: "Recovery from a disaster depends on {what}.", ja: "ただし、被災時の要件は、{what}が前提となる。"}
+proviso.second-array: {en: "a second storage system", ja: "2 台目のストレージ装置の購入"}
+proviso.mirror: {en: "the vendor's confirmation of the mirror", ja: "筐体間ミラーについてのベンダーの確認"}
+proviso.third-place: {en: "a witness at a third location", ja: "第 3 の拠点へのクォーラム監視の設置"}
+proviso.restore-hosts: {en: "replacement hosts being ready in time", ja: "復元先となる代替のホストの確保"}

@@ -47,10 +47,6 @@ recovery.restored.more: {en: "an operator will restore {whom} from the off-site 
 recovery.but-controllers: {en: "{what} (Active Directory fails over automatically)", ja: "{what} (Active Directory は自動で切り替わる)"}
 recovery.in-azure: {en: "in Azure", ja: "Azure 上で"}
 conditional: {en: "Recovery from a disaster depends on {what} ({decisions}).", ja: "ただし、被災時の要件は、{what}が前提となる ({decisions})。"}
-condition.second-array: {en: a second storage system, ja: 2 台目のストレージ装置の購入}
-condition.mirror: {en: "the vendor's confirmation of the mirror", ja: 筐体間ミラーについてのベンダーの確認}
-condition.third-place: {en: a witness at a third location, ja: 第 3 の拠点へのクォーラム監視の設置}
-condition.restore-hosts: {en: "replacement hosts being ready in time", ja: "復元先となる代替のホストの確保"}
 
 requirements: {en: Requirements, ja: 要件の達成状況}
 column.event: {en: Event, ja: 事象}

@@ -584,3 +584,4 @@ verdict.unusable.2: {en: "{count} unusable", ja: "{count} 台は利用不可"}
 verdict.strictest: {en: "strictest limit {time}", ja: "最も厳しい要件 {time}"}
 verdict.strictest.2: {en: "strictest {time}", ja: "最短要件 {time}"}
 stamp.both: {en: "{first} / {second}", ja: "{first} / {second}"}
+stamp.restore-hosts: {en: "replacement hosts", ja: "代替ホストの確保"}

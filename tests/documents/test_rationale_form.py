@@ -19,6 +19,7 @@ from knowledge.tables.risk_consequences import consequences
 from knowledge.text.catalogue import LANGUAGES, catalogue
 from knowledge.text.estate.machine_sets import subjects_name
 from knowledge.text.estate.systems import system_name
+from knowledge.text.estate.verdict import verdict_text
 from knowledge.text.sentences import taken_apart
 from tests.support.example_advice import AS_OF, designed
 from tests.support.random_estates import TOPOLOGIES, random_estate
@@ -109,6 +110,8 @@ def test_a_verdict_that_rests_on_a_purchase_and_a_vendor_says_so():
     asked = " ".join(row["Question"] for row in decisions(text)[:3])
     assert all(word in asked for word in ("second storage", "replicate", "witness"))
     assert assessment_of(city()).status == "met"
+    on_screen = verdict_text(assessment_of(city()), "en")
+    assert all(word in on_screen for word in ("second storage", "mirror", "witness"))
 
 
 def test_one_that_rests_on_nothing_is_plainly_met():

@@ -4,10 +4,13 @@ from functools import cache
 
 import pytest
 
+from diagrams.picture.topology import topology
 from documents.report import appendices, engineer_notes, report
 from facts.design_file import parse
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.search.proposals.variants import recommended
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate.verdict import verdict_text
 from tests.support.example_advice import AS_OF
 from tests.support.rationale import chapter, decisions, effects, requirements, rows
 
@@ -214,13 +217,26 @@ workloads:
     assert "restore-backup" not in fates["host-in-maintenance"]
 
 
-def offsite(answers):
-    advice = proposed(f"""
+def offsite_advice(answers):
+    return proposed(f"""
 sites: [{{name: Leeds, host_release: 2025, offsite: {{{answers}}}}}]
 workloads:
 - {{name: Apps, site: Leeds, product: other, {SIZE}, disaster: {{loss: 1 d, outage: 3 d}}}}
 """)
-    return report(advice, "en")
+
+
+def offsite(answers):
+    return report(offsite_advice(answers), "en")
+
+
+@pytest.mark.parametrize("language", ["en", "ja"])
+def test_screen_and_picture_name_the_proviso_of_a_restore(language):
+    backup = "backup: yes, backup_hours: 24, restore_mb_s: 200, lead_hours: 12"
+    for answers, is_named in ((backup, True), ("azure: yes, azure_mbps: 100", False)):
+        assessment = assessment_of(offsite_advice(answers))
+        verdict, stamp = verdict_text(assessment, language), topology(assessment, language).stamp
+        assert (phrase("assessment.proviso.restore-hosts", language) in verdict) == is_named
+        assert (phrase("picture.stamp.restore-hosts", language) in stamp) == is_named
 
 
 def test_a_restore_is_met_only_with_replacement_hosts_and_asks_for_them():

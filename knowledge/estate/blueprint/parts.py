@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from enum import StrEnum
 
 from facts.value_class import value_class
@@ -85,8 +84,3 @@ class Part:
     to: Place | None = None
     ports: int = 0
     interval_s: int | None = None
-
-
-def mirroring_sites(parts: Iterable[Part]) -> frozenset[str]:
-    """The sites whose storage systems copy each other, which their vendor has to support."""
-    return frozenset(part.site for part in parts if part.kind is PartKind.REPLICATION_LICENCE)

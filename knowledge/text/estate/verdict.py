@@ -8,6 +8,7 @@ from functools import partial
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.grouping import group_rows
 from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.assessment.provisos import binding_provisos
 from knowledge.estate.blueprint.model import Blueprint, Event
 from knowledge.search.trials import MISSED
 from knowledge.text.catalogue import first_phrase, phrase
@@ -20,7 +21,7 @@ from knowledge.text.estate.assessment import (
     requirement_text,
     subjects_text,
 )
-from knowledge.text.estate.machine_sets import subjects_name
+from knowledge.text.estate.machine_sets import enumeration, subjects_name
 from knowledge.text.explanation import decision_label, option_label
 from knowledge.text.sentences import sentences, series
 
@@ -29,9 +30,20 @@ _OF_GUESTS = {_OUTDATED: "outdated", _TOO_OLD: "too-old"}
 
 
 def verdict_text(assessment: Assessment, language: str) -> str:
-    """The first sentence of the report and of the screen, and what to know about the wishes."""
-    parts = (status_text(assessment, language), wishes_text(assessment.blueprint, language))
+    """The report's verdict, what it rests on, and what to know about the wishes."""
+    what = provisos_text(assessment, language)
+    parts = (
+        status_text(assessment, language),
+        what and phrase("assessment.verdict.provided", language, what=what),
+        wishes_text(assessment.blueprint, language),
+    )
     return sentences(filter(None, parts), language)
+
+
+def provisos_text(assessment: Assessment, language: str) -> str:
+    """What a verdict of "met" rests on; empty for another verdict, or without any."""
+    binding = binding_provisos(assessment) if assessment.status is Status.MET else ()
+    return enumeration((phrase(f"assessment.proviso.{key}", language) for key in binding), language)
 
 
 def wishes_text(blueprint: Blueprint, language: str) -> str:
