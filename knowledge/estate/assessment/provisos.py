@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from enum import StrEnum
 
+from knowledge.decisions import BACKUP_RESTORE
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.blueprint.parts import Area, Ownership, PartKind
-
-_BACKUP = "backup-restore"
 
 
 class Proviso(StrEnum):
@@ -35,7 +34,8 @@ def provisos(assessment: Assessment) -> Mapping[Proviso, frozenset[str]]:
     restored = (
         workload
         for workload in assessment.blueprint.workloads.values()
-        if workload.name in required and workload.offsite and workload.offsite.kind == _BACKUP
+        if workload.name in required
+        if workload.offsite and workload.offsite.kind == BACKUP_RESTORE
         if not (workload.copy and workload.copy.remote)
     )
     sites = {
