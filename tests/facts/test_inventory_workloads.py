@@ -161,7 +161,8 @@ def test_thousands_of_machines_keep_their_releases_in_few_workloads() -> None:
     assert sum(len(one.machines) for one in found) == 3000
     design = to_design(found, "ja")
     assert parse(write(design)).design == design
-    assert {site.name for site in design.sites} == {"Tokyo", "Osaka"}
+    largest_first = sorted(("Tokyo", "Osaka"), key=table.getvalue().count, reverse=True)
+    assert [site.name for site in design.sites] == largest_first
 
 
 @pytest.mark.parametrize(("large", "small"), [("York", "Bath"), ("Bath", "York")])
