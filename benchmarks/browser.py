@@ -29,10 +29,11 @@ from pathlib import Path
 if __name__ == "__main__":
     sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks import clicks, crowd, machine, pages, servers, starts
-from benchmarks.clicks import Compared, Series
-from benchmarks.crowd import Crowd
+from benchmarks import machine, starts
 from benchmarks.figures import Figure
+from benchmarks.harness import clicks, crowd, pages, servers
+from benchmarks.harness.clicks import Compared, Series
+from benchmarks.harness.crowd import Crowd
 from benchmarks.starts import Starts
 from knowledge.reasoning.rule_base import knowledge_version
 

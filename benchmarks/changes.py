@@ -23,8 +23,8 @@ from pathlib import Path
 
 from playwright.sync_api import Locator, Page
 
-from benchmarks import clicked_designs, clicks, pages, servers
 from benchmarks.figures import Figure
+from benchmarks.harness import clicked_designs, clicks, pages, servers
 from facts.design import Design, Entity
 from facts.design_file import load
 from knowledge.text.catalogue import phrase

@@ -26,9 +26,10 @@ from typing import TypeVar
 if __name__ == "__main__":
     sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks import clicked_designs, estates, machine
-from benchmarks.clicks import percentile
+from benchmarks import estates, machine
 from benchmarks.figures import Figure
+from benchmarks.harness import clicked_designs
+from benchmarks.harness.clicks import percentile
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import Point, changeable, changed

@@ -5,8 +5,8 @@ from __future__ import annotations
 import statistics
 from collections.abc import Iterator
 
-from benchmarks import pages, servers
 from benchmarks.figures import Figure
+from benchmarks.harness import pages, servers
 from knowledge.text.catalogue import LANGUAGE_NAMES
 from tests.browser import driver
 

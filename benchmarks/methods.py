@@ -11,7 +11,7 @@ from collections.abc import Iterator
 
 from benchmarks import commands
 from benchmarks.figures import Figure
-from knowledge.search.proposals.methods import METHODS, MethodTable, alike
+from knowledge.search.methods.table import METHODS, MethodTable, alike
 from knowledge.search.proposals.variants import recommended
 from tests.support.random_estates import random_estate
 

@@ -8,7 +8,7 @@ from time import process_time
 from benchmarks.figures import Figure
 from knowledge.estate.assessment.evaluate import evaluate
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.proposals.hosts_to_buy import fitted
+from knowledge.search.proposals.answers.hosts_to_buy import fitted
 from knowledge.search.proposals.variants import recommended
 from tests.support.random_estates import random_estate
 

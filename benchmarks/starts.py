@@ -9,7 +9,7 @@ from pathlib import Path
 
 from playwright.sync_api import Browser
 
-from benchmarks import pages, servers
+from benchmarks.harness import pages, servers
 
 
 @dataclass

@@ -8,27 +8,16 @@ from itertools import chain
 from operator import attrgetter
 from string import ascii_uppercase
 
-from documents.chapters import (
-    assumptions,
-    capacity,
-    changes,
-    effects,
-    methods,
-    purchase,
-    refused,
-    risks,
-    scope,
-    settings,
-    summary,
-    unchecked,
-    vsphere,
-    why,
-)
+from documents.chapters import capacity, changes, effects, purchase, scope, vsphere
 from documents.chapters.appendices import calculations, inputs, licences, machines, notes
 from documents.chapters.appendices.cables import cables
 from documents.chapters.appendices.sources import source_list
+from documents.chapters.caveats import assumptions, refused, risks, unchecked
+from documents.chapters.choices import methods, why
+from documents.chapters.configuration import settings
 from documents.chapters.figures import failure_figures, figure, view_figures
 from documents.chapters.options import alternatives, every_alternative, other_solutions
+from documents.chapters.page_one import summary
 from documents.writing.context import Context
 from documents.writing.markdown import document, heading
 from documents.writing.outline import Section, chapters

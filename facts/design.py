@@ -10,12 +10,12 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
-from facts.left_out import LeftOut
-from facts.machines import Machine
-from facts.overrides import Override
-from facts.prices import Prices
 from facts.question_bank import Value
-from facts.signatures import Signature
+from facts.sections.left_out import LeftOut
+from facts.sections.machines import Machine
+from facts.sections.overrides import Override
+from facts.sections.prices import Prices
+from facts.sections.signatures import Signature
 from facts.visible_text import folded
 
 SCHEMA = 1

@@ -14,13 +14,13 @@ from facts import adoption, dependencies, generated_names, host_catalogue, tiers
 from facts.answer_text import read_flag, read_scalar
 from facts.design import SCHEMA, Design, Entity, Link, same_name
 from facts.files.strict_yaml import Node, StrictReader, written_as
-from facts.left_out import read_left_out
-from facts.machines import MAX_MACHINES, MachineProblem, read_table
-from facts.overrides import read_overrides
-from facts.prices import read_prices
 from facts.question_bank import UNKNOWN, Question, Value, by_id, questions
 from facts.scalars import narrow, nearest, several
-from facts.signatures import MAX_SIGNATURES, read_signatures
+from facts.sections.left_out import read_left_out
+from facts.sections.machines import MAX_MACHINES, MachineProblem, read_table
+from facts.sections.overrides import read_overrides
+from facts.sections.prices import read_prices
+from facts.sections.signatures import MAX_SIGNATURES, read_signatures
 from facts.visible_text import excerpt
 
 MAX_SITES, MAX_WORKLOADS = 60, 1000

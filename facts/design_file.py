@@ -21,11 +21,11 @@ from facts.design import SCHEMA, Design, Entity, Link
 from facts.design_builder import TYPICAL_KEY, Builder
 from facts.files.strict_yaml import MAX_BYTES, StrictReader, text_node
 from facts.files.text_edit import append_item, set_block
-from facts.left_out import LeftOut, write_left_out
-from facts.machines import write_table
 from facts.problems import Problem
 from facts.question_bank import Value, questions
-from facts.signatures import MAX_SIGNATURES, Signature, write_results
+from facts.sections.left_out import LeftOut, write_left_out
+from facts.sections.machines import write_table
+from facts.sections.signatures import MAX_SIGNATURES, Signature, write_results
 from facts.tiers import ASSUMED_KEY, condense
 
 __all__ = [

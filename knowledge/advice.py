@@ -16,8 +16,8 @@ from functools import cache, cached_property
 from typing import Any, TypeVar
 
 from facts.design import Design
-from facts.overrides import Override
 from facts.question_bank import Value
+from facts.sections.overrides import Override
 from facts.value_class import value_class
 from knowledge.incremental_cache import IncrementalCache
 from knowledge.lazy_fields import lazy_fields

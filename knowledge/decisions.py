@@ -8,8 +8,8 @@ from functools import cache, cached_property
 from itertools import product
 from types import MappingProxyType
 
-from facts.overrides import Override
 from facts.question_bank import field_of
+from facts.sections.overrides import Override
 from knowledge.rules import (
     YES,
     Chosen,

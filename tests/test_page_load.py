@@ -2,8 +2,8 @@
 
 from contextlib import closing
 
-from benchmarks.remote_user import RemoteUser
-from benchmarks.servers import ADVISOR, running
+from benchmarks.harness.remote_user import RemoteUser
+from benchmarks.harness.servers import ADVISOR, running
 from knowledge.text.catalogue import phrase
 
 

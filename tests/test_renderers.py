@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from documents.handover.build.plan import PARTLY_SCRIPTED
-from facts.prices import Kind
+from facts.sections.prices import Kind
 from knowledge.text.catalogue import catalogue
 from knowledge.text.estate.order import MINOR_KINDS
 

@@ -11,9 +11,9 @@ from facts import tiers
 from facts.design import Design, Entity
 from facts.design_file import parse, within_limits, write
 from facts.files import strict_yaml
-from facts.machines import Machine
 from facts.question_bank import questions
-from facts.signatures import Signature
+from facts.sections.machines import Machine
+from facts.sections.signatures import Signature
 from screens.session.draft_format import as_text
 from tests.documents.test_workbooks import with_names
 from tests.support.hostile_texts import HOSTILE_TEXTS

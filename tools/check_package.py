@@ -18,8 +18,8 @@ from contextlib import closing
 from pathlib import Path
 from tempfile import TemporaryDirectory, mkdtemp
 
-from benchmarks.remote_user import RemoteUser
-from benchmarks.servers import wait_for
+from benchmarks.harness.remote_user import RemoteUser
+from benchmarks.harness.servers import wait_for
 from knowledge.guidance import guidance
 from start import INTERRUPTED
 

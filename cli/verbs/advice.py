@@ -35,7 +35,7 @@ def _propose(call: Invocation) -> Result:
 def _methods(call: Invocation) -> Result:
     advice = judge(call)
     from documents.summaries.methods import methods_json, methods_markdown
-    from knowledge.search.proposals.methods import alike
+    from knowledge.search.methods.table import alike
 
     names = [_workload(call, advice.design, name) for name in call.options.workload]
     groups = [(name,) for name in dict.fromkeys(names)] or alike(advice)

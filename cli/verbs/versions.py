@@ -13,7 +13,7 @@ from facts.design import Design
 from facts.design_file import insert_signature, parse, write
 from facts.files.safe_write import same_file
 from facts.scalars import MAX_NAME_LENGTH, ScalarProblem, check_text
-from facts.signatures import MAX_SIGNATURES
+from facts.sections.signatures import MAX_SIGNATURES
 from facts.visible_text import visible
 from knowledge.text.catalogue import phrase
 

@@ -10,7 +10,7 @@ from diagrams.picture.content.words import Words
 from diagrams.picture.layout.page import Page
 from diagrams.picture.picture import Picture
 from facts.visible_text import visible
-from knowledge.briefing.fates import shared_fate
+from knowledge.briefing.outcomes.fates import shared_fate
 from knowledge.estate.capacity.failures import Failure
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.failures import acts_text

@@ -22,8 +22,8 @@ from diagrams.picture.drawing.page import (
 from diagrams.picture.layout.page import Page
 from diagrams.picture.layout.paging import pages_of
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.fates import shared_fate
-from knowledge.briefing.recoveries import Recovery
+from knowledge.briefing.outcomes.fates import shared_fate
+from knowledge.briefing.outcomes.recoveries import Recovery
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.capacity.failures import Failure

@@ -10,21 +10,21 @@ from documents.chapters.sizing_table import as_stated, host_size, kept_reserve
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
-from facts.prices import Kind
+from facts.sections.prices import Kind
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.load import NEARLY_FULL_PERCENT, is_nearly_full, line_loads, tightest_doubt
 from knowledge.estate.assessment.model import Measure
-from knowledge.estate.assessment.order_hardware import usable
+from knowledge.estate.assessment.ordering.hardware import usable
 from knowledge.estate.assessment.utilisation import Usage, Utilisation, utilisation
 from knowledge.estate.blueprint.model import Cluster, Event
 from knowledge.estate.capacity.measured_use import ratio_value
 from knowledge.estate.capacity.packing import PACKED
 from knowledge.estate.capacity.site_capacity import planned_ratio
-from knowledge.search.sizings import sizings
+from knowledge.search.sizing_comparison import sizings
 from knowledge.tables.storage_space import GIB, TB
 from knowledge.text.estate.capacity import case_text, mbps_text, remedy_text
 from knowledge.text.estate.machine_sets import enumeration
-from knowledge.text.search.sizings import comparison, measured_texts
+from knowledge.text.search.sizing_comparison import comparison, measured_texts
 
 _COLUMNS = ("cluster", "resource", "needed", "available", "use")
 _ORDER = (Measure.PROCESSORS, Measure.MEMORY, Measure.DISK)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from documents.chapters.requirements import entry_cell, standing_cell
+from documents.chapters.page_one.requirements import entry_cell, standing_cell
 from documents.writing.context import Context
 from documents.writing.markdown import escape, prose
 from knowledge.briefing.briefing import briefing_of

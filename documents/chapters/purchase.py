@@ -9,11 +9,11 @@ from documents.chapters.options import remarks
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
-from facts.prices import Kind, price_of
 from facts.question_bank import NO_LIMIT
-from knowledge.estate.assessment.order_item import Item, summed
+from facts.sections.prices import Kind, price_of
 from knowledge.estate.assessment.order_notes import Note, hardware_notes
-from knowledge.estate.assessment.prices import amount, subtotal, unpriced
+from knowledge.estate.assessment.ordering.item import Item, summed
+from knowledge.estate.assessment.ordering.prices import amount, subtotal, unpriced
 from knowledge.guidance import figure, guidance
 from knowledge.search.proposals.candidates import SMALL_ESTATE, lacks_sizes_for_two_hosts
 from knowledge.tables.storage_space import GIB, TB

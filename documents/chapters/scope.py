@@ -9,15 +9,15 @@ from documents.chapters import division
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import Tone, escape, status
-from facts.inventory.guest_systems import is_unsupported
-from facts.inventory.scope_words import RETIRED
-from facts.left_out import REASONS, STILL_RUNNING, LeftOut
-from facts.machines import Machine as Listed
+from facts.inventory.cells.guest_systems import is_unsupported
+from facts.inventory.cells.scope_words import RETIRED
 from facts.question_bank import UNKNOWN, by_id
 from facts.releases import WINDOWS_SERVER
+from facts.sections.left_out import REASONS, STILL_RUNNING, LeftOut
+from facts.sections.machines import Machine as Listed
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.misses import unsupported_guests
 from knowledge.briefing.names import labels_of
+from knowledge.briefing.outcomes.misses import unsupported_guests
 from knowledge.estate.blueprint.model import CONTROLLER, UNLISTED, Machine, Role, Workload
 from knowledge.estate.planning.scope import is_desktop_estate, scope_of
 from knowledge.guidance import guidance

@@ -18,10 +18,10 @@ from knowledge.estate.capacity.site_capacity import (
     ratio_for,
     reserve_of,
 )
-from knowledge.search.sizings import sizings
+from knowledge.search.sizing_comparison import sizings
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.places import cluster_name
-from knowledge.text.search.sizings import comparison, measured_texts
+from knowledge.text.search.sizing_comparison import comparison, measured_texts
 from knowledge.text.sentences import comma_list, sentences
 
 _COLUMNS = ("cluster", "hosts", "basis", "use", "limit")

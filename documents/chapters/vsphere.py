@@ -9,7 +9,7 @@ from documents.chapters import options
 from documents.writing.context import Context
 from documents.writing.markdown import escape
 from documents.writing.outline import Section
-from facts.machines import OBSTACLES
+from facts.sections.machines import OBSTACLES
 from knowledge.estate.assessment.of_advice import leaving
 from knowledge.estate.capacity.migration_waves import Wave
 from knowledge.estate.planning.leaving_vsphere import (

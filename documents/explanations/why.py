@@ -15,7 +15,7 @@ from knowledge.estate.assessment.grouping import group_rows
 from knowledge.estate.assessment.model import Row, Status
 from knowledge.guidance import guidance
 from knowledge.reasoning.explain.rejected_options import lost
-from knowledge.search.proposals.deployments import is_deployment_open
+from knowledge.search.proposals.answers.deployments import is_deployment_open
 from knowledge.text.chains import row_of, row_summary
 from knowledge.text.estate import assessment
 from knowledge.text.explanation import (

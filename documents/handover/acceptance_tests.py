@@ -10,7 +10,7 @@ from documents.writing.grouping import grouped
 from documents.writing.markdown import visible
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.recoveries import Figure, Recovery
+from knowledge.briefing.outcomes.recoveries import Figure, Recovery
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.worst_cases import recoveries_in_trial
 from knowledge.estate.assessment.failures.ways import Incident, Way

@@ -8,7 +8,7 @@ from math import ceil, inf
 from typing import Any
 
 from knowledge.advice import Advice
-from knowledge.briefing.misses import cure_groups
+from knowledge.briefing.outcomes.misses import cure_groups
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row

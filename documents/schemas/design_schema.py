@@ -9,13 +9,13 @@ from typing import Any
 from facts import adoption, generated_names, twin_names
 from facts.design import SCHEMA
 from facts.design_builder import LISTS, TYPICAL_KEY
-from facts.left_out import OWN_COLUMNS, REASONS
-from facts.machines import DETAIL_COLUMNS, HEADING
-from facts.overrides import MAX_OVERRIDES, OVERRIDE_KEYS, REQUIRED_OVERRIDE_KEYS
-from facts.prices import CODE_PATTERN
 from facts.question_bank import UNKNOWN, Question, by_id, questions
 from facts.scalars import MAX_NAME_LENGTH, MAX_TEXT_LENGTH
-from facts.signatures import KEYS, REQUIRED_KEYS
+from facts.sections.left_out import OWN_COLUMNS, REASONS
+from facts.sections.machines import DETAIL_COLUMNS, HEADING
+from facts.sections.overrides import MAX_OVERRIDES, OVERRIDE_KEYS, REQUIRED_OVERRIDE_KEYS
+from facts.sections.prices import CODE_PATTERN
+from facts.sections.signatures import KEYS, REQUIRED_KEYS
 from facts.tiers import ASSUMED_KEY, OBJECTIVES
 
 _DURATION = r"^\s*(0|[aA][nN][yY]|[0-9]{1,6}\s*([sS]|[mM][iI][nN]|[hH]|[dD]))\s*$"

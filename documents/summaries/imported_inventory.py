@@ -24,9 +24,9 @@ from facts.inventory.selection import excluding, left_out, matching, named, take
 from facts.inventory.to_design import exceeds_limits, to_design
 from facts.inventory.updating import update, with_known_exclusions, with_known_machines
 from facts.inventory.workloads import propose
-from facts.left_out import CHOSEN
 from facts.problems import Problem
 from facts.scalars import several
+from facts.sections.left_out import CHOSEN
 from facts.sizing_basis import Basis, basis_of, possible_basis, with_basis
 from facts.visible_text import visible
 from knowledge.text.catalogue import LANGUAGES, phrase

@@ -6,8 +6,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from facts.design import Design
+from facts.inventory.cells.guest_systems import is_desktop
 from facts.inventory.doubts import doubts
-from facts.inventory.guest_systems import is_desktop
 from facts.inventory.records import (
     LEFT_OUT,
     ColumnQuestion,
@@ -19,9 +19,9 @@ from facts.inventory.records import (
 from facts.inventory.selection import left_out
 from facts.inventory.updating import Change, Update
 from facts.inventory.workloads import Evidence, Hint, ProposedWorkload
-from facts.machines import FIGURES, OBSTACLES
 from facts.problems import Problem
 from facts.question_bank import by_id
+from facts.sections.machines import FIGURES, OBSTACLES
 from facts.visible_text import excerpt, visible
 from knowledge.estate.planning.scope import is_desktop_estate, scope_of
 from knowledge.text.catalogue import phrase

@@ -13,10 +13,9 @@ from documents.writing.markdown import bullets, document, escape, heading, prose
 from knowledge.advice import Advice
 from knowledge.estate.capacity.failures import Span
 from knowledge.guidance import Guidance
-from knowledge.search.proposals.methods import METHODS, Method, MethodTable
+from knowledge.search.methods.table import METHODS, Method, MethodTable
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import primary_text
-from knowledge.text.search.method_remedies import remedy_text
 from knowledge.text.search.methods import (
     COLUMNS,
     MethodText,
@@ -28,6 +27,7 @@ from knowledge.text.search.methods import (
     not_applicable_text,
 )
 from knowledge.text.search.support import support_conditions
+from knowledge.text.search.unblocking import remedy_text
 
 SCHEMA = 1
 Groups = Sequence[tuple[str, ...]]

@@ -22,7 +22,7 @@ from knowledge.text.search.proposals import (
     cost_basis_text,
     lead_text,
 )
-from knowledge.text.search.sizings import overcommitment_text
+from knowledge.text.search.sizing_comparison import overcommitment_text
 from knowledge.text.search.trade_offs import growth_warning, outages, shortcomings
 
 

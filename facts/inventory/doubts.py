@@ -9,11 +9,11 @@ from statistics import median_low
 
 from facts.design import Design
 from facts.design_builder import MAX_SITES
-from facts.inventory.guest_systems import is_server_or_client, is_unrecognised
+from facts.inventory.cells.guest_systems import is_server_or_client, is_unrecognised
 from facts.inventory.namesakes import counted_apart
 from facts.inventory.records import ListedHost, ListedMachine
 from facts.inventory.selection import named
-from facts.machines import FIGURES
+from facts.sections.machines import FIGURES
 
 LIKELY = {
     "processors": ((1, 256), (1, 64)),

@@ -8,9 +8,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from math import isclose
 
+from facts.inventory.cells.system_names import is_only_a_role
 from facts.inventory.columns.headings import Layout
 from facts.inventory.records import Column, ListedMachine, Origin, best_measured
-from facts.inventory.system_names import is_only_a_role
 from facts.inventory.tables import Table
 from facts.visible_text import folded
 

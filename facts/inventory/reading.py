@@ -22,9 +22,6 @@ from facts.inventory.columns.meanings import named
 from facts.inventory.columns.measurement_columns import LOAD, MORE_IOPS
 from facts.inventory.columns.specifications import with_split_sizes
 from facts.inventory.doubts import with_doubts
-from facts.inventory.hosts import collected_hosts, hosts_of, with_loads
-from facts.inventory.machine_rows import MAX_ROWS, MachineRows
-from facts.inventory.measurements import with_host_load
 from facts.inventory.namesakes import (
     column_of_names,
     completed,
@@ -32,6 +29,12 @@ from facts.inventory.namesakes import (
     earlier_listings,
     short_name,
 )
+from facts.inventory.readers.hosts import collected_hosts, hosts_of, with_loads
+from facts.inventory.readers.machine_rows import MAX_ROWS, MachineRows
+from facts.inventory.readers.measurements import with_host_load
+from facts.inventory.readers.repeated_rows import ROW_NUMBER
+from facts.inventory.readers.rows import Row, Rows
+from facts.inventory.readers.side_tables import SideTables
 from facts.inventory.records import (
     LOSING_ROWS,
     Inventory,
@@ -40,14 +43,11 @@ from facts.inventory.records import (
     SizeQuestion,
     TablePreview,
 )
-from facts.inventory.repeated_rows import ROW_NUMBER
-from facts.inventory.rows import Row, Rows
 from facts.inventory.running_estate import as_running
-from facts.inventory.side_tables import SideTables
 from facts.inventory.tables import RVTOOLS_TABS, Cell, Table, tables
 from facts.inventory.unlikely_sizes import questioned
-from facts.machines import FIGURES, MAX_MACHINES
 from facts.problems import Problem
+from facts.sections.machines import FIGURES, MAX_MACHINES
 from facts.visible_text import folded, visible
 
 _PREVIEW_ROWS = 10

@@ -6,9 +6,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from facts.machines import DOUBTS, FIGURES, MEASUREMENT_KINDS, OBSTACLES, Machine
 from facts.problems import Problem
 from facts.scalars import MAX_NAME_LENGTH
+from facts.sections.machines import DOUBTS, FIGURES, MEASUREMENT_KINDS, OBSTACLES, Machine
 
 LEFT_OUT = (
     "template",

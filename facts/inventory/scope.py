@@ -15,10 +15,10 @@ from facts.inventory.to_design import machine_answers
 from facts.inventory.updating import entry_of, with_machines
 from facts.inventory.workload_names import workload_names
 from facts.inventory.workloads import OTHER, ProposedWorkload
-from facts.left_out import CHOSEN, LeftOut
-from facts.machines import Machine
 from facts.question_bank import NO_LIMIT, UNKNOWN, by_id
 from facts.scalars import MAX_NAME_LENGTH
+from facts.sections.left_out import CHOSEN, LeftOut
+from facts.sections.machines import Machine
 
 
 def leave_out(

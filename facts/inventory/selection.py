@@ -9,7 +9,7 @@ from fnmatch import translate
 from typing import TypeVar
 
 from facts.inventory.records import Inventory, ListedMachine, Origin
-from facts.left_out import REASONS, LeftOut
+from facts.sections.left_out import REASONS, LeftOut
 from facts.visible_text import folded
 
 _Named = TypeVar("_Named")

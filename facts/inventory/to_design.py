@@ -20,16 +20,16 @@ from facts.design import Design, Entity, same_name
 from facts.design_builder import MAX_SITES, MAX_WORKLOADS
 from facts.design_file import within_limits
 from facts.environments import ENVIRONMENT, TESTING
-from facts.inventory.guest_systems import common_system
-from facts.inventory.products import CONTROLLER
+from facts.inventory.cells.guest_systems import common_system
+from facts.inventory.cells.products import CONTROLLER
 from facts.inventory.records import ListedHost, ListedMachine
 from facts.inventory.selection import for_design
 from facts.inventory.workload_names import workload_names
 from facts.inventory.workloads import OTHER, ProposedWorkload, identified, merged
-from facts.left_out import REASONS
-from facts.machines import MAX_MACHINES, Machine
 from facts.question_bank import UNKNOWN, Value, by_id
 from facts.scalars import MAX_NAME_LENGTH
+from facts.sections.left_out import REASONS
+from facts.sections.machines import MAX_MACHINES, Machine
 from facts.tiers import expand
 
 _RESERVED = ("none", UNKNOWN)

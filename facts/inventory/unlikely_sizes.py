@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 from statistics import median_low
 
+from facts.inventory.cells.figures import GIB, UNIT_NAMES
 from facts.inventory.doubts import LIKELY, is_usual
-from facts.inventory.figures import GIB, UNIT_NAMES
+from facts.inventory.readers.rows import Rows
 from facts.inventory.records import Column, ListedMachine, SizeQuestion
-from facts.inventory.rows import Rows
 
 
 def questioned(

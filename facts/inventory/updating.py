@@ -12,16 +12,16 @@ from facts.dependencies import resolve_dependencies
 from facts.design import Design, Entity, same_name
 from facts.design_builder import MAX_WORKLOADS
 from facts.environments import ENVIRONMENT, PRODUCTION, TESTING
+from facts.inventory.cells.products import CONTROLLER
 from facts.inventory.columns.measurement_columns import IOPS, LOAD
 from facts.inventory.customer_tiers import with_known_tiers
-from facts.inventory.products import CONTROLLER
 from facts.inventory.records import Inventory, ListedMachine
 from facts.inventory.selection import excluding, for_design, left_out, take_back
 from facts.inventory.to_design import add_workloads, machine_answers, site_answers, site_names
 from facts.inventory.workloads import OTHER, identified, kind_of, propose, series_of
-from facts.left_out import CHOSEN, OFF, UNSUPPORTED, LeftOut
-from facts.machines import COLUMNS, DETAIL_COLUMNS, OBSTACLES, Machine
 from facts.question_bank import UNKNOWN, Value
+from facts.sections.left_out import CHOSEN, OFF, UNSUPPORTED, LeftOut
+from facts.sections.machines import COLUMNS, DETAIL_COLUMNS, OBSTACLES, Machine
 
 SIZES = COLUMNS[1:]
 _IMPORTED = {"site", "product", "guest_system", "product_release", "sql_edition"}

@@ -10,8 +10,8 @@ from itertools import pairwise
 
 from facts.design_builder import MAX_SITES, MAX_WORKLOADS
 from facts.environments import TESTING
-from facts.inventory import products
-from facts.inventory.guest_systems import common_system
+from facts.inventory.cells import products
+from facts.inventory.cells.guest_systems import common_system
 from facts.inventory.records import Inventory, ListedMachine
 
 MAX_UNGROUPED = 40

@@ -12,7 +12,7 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.estate.capacity.failures import Failure
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.host_counts import HostCount
-from knowledge.search.proposals.methods import Method
+from knowledge.search.methods.table import Method
 from knowledge.search.proposals.ranking import requirement_key
 from knowledge.search.proposals.variants import Variant
 from knowledge.search.trials import MISSED, worse_than

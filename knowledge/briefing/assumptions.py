@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 from facts.answers import ASSUMED
-from facts.prices import Kind
 from facts.question_bank import NO_LIMIT, NOT_STATED, UNKNOWN, Value, by_id
+from facts.sections.prices import Kind
 from facts.tiers import LIMITS
 from knowledge.advice import Advice, DecisionTaken, Fact
 from knowledge.briefing.grouping import grouped
 from knowledge.decisions import WISHES, decisions_of
-from knowledge.estate.assessment.assumed_changes import guessed_lines
+from knowledge.estate.assessment.checks.assumed_changes import guessed_lines
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.choices import choice_of

@@ -7,13 +7,13 @@ from functools import cached_property
 from math import inf
 
 from knowledge.advice import Advice
-from knowledge.briefing.classes import SystemClass, classes_of, is_replicated
-from knowledge.briefing.misses import Miss, misses_of
-from knowledge.briefing.recoveries import Recovery, recovery_of
-from knowledge.briefing.site_losses import SiteLoss, site_loss_of
+from knowledge.briefing.outcomes.classes import SystemClass, classes_of, is_replicated
+from knowledge.briefing.outcomes.misses import Miss, misses_of
+from knowledge.briefing.outcomes.recoveries import Recovery, recovery_of
+from knowledge.briefing.outcomes.site_losses import SiteLoss, site_loss_of
+from knowledge.briefing.outcomes.table import Table, table_of
 from knowledge.briefing.standing import Standing, worst_standing
 from knowledge.briefing.systems import Method, System, added_machines, method_of
-from knowledge.briefing.table import Table, table_of
 from knowledge.estate.assessment.evaluate import Assessment, assessment_of
 from knowledge.estate.assessment.failures.effects import Effect
 from knowledge.estate.assessment.failures.ways import Incident

@@ -16,8 +16,8 @@ from knowledge.reasoning.explain.causes import cause_of, causes, is_not_offered
 from knowledge.reasoning.explain.fact_origins import FactOrigins
 from knowledge.reasoning.resolved_answers import answers_of
 from knowledge.rules import LEVELS, Stage
-from knowledge.search.proposals.method_changes import HOST_CLUSTER
-from knowledge.search.proposals.methods import METHODS, Method, chosen_method, method_table
+from knowledge.search.methods.designs import HOST_CLUSTER
+from knowledge.search.methods.table import METHODS, Method, chosen_method, method_table
 
 MAX_DECIDING = 3
 """A chain starts from so many reasons at most; the full text has the others."""

@@ -7,7 +7,7 @@ from math import inf
 
 from facts.question_bank import Value
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.misses import cure_groups
+from knowledge.briefing.outcomes.misses import cure_groups
 from knowledge.briefing.standing import Standing, worst_standing
 from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.failures.ways import Incident

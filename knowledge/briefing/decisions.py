@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence, Set
 
-from facts.left_out import STILL_RUNNING
 from facts.releases import WINDOWS_SERVER
+from facts.sections.left_out import STILL_RUNNING
 from knowledge.advice import Advice
 from knowledge.briefing import decision_kinds as kinds
 from knowledge.briefing.briefing import briefing_of
@@ -13,7 +13,7 @@ from knowledge.briefing.decision_kinds import Decision
 from knowledge.briefing.grouping import grouped
 from knowledge.briefing.load import line_loads, only_just_suffices
 from knowledge.briefing.miss_decisions import miss_decisions
-from knowledge.estate.assessment.denials import is_denied
+from knowledge.estate.assessment.checks.denials import is_denied
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.assessment.model import Status

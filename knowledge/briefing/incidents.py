@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.recoveries import Cell, Recovery
+from knowledge.briefing.outcomes.recoveries import Cell, Recovery
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.assessment.model import TIMES

@@ -8,7 +8,7 @@ from math import ceil
 
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.grouping import grouped
-from knowledge.estate.assessment.load import required_cases
+from knowledge.estate.assessment.checks.load import required_cases
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.utilisation import Usage
 from knowledge.estate.blueprint.model import Cluster

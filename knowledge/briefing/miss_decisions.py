@@ -7,7 +7,7 @@ from collections.abc import Hashable, Iterator, Mapping, Sequence
 from knowledge.advice import Advice
 from knowledge.briefing.decision_kinds import Decision, Missed, Refused, Remedy
 from knowledge.briefing.grouping import grouped
-from knowledge.briefing.misses import cure_groups, distinct_misses, is_self_explaining
+from knowledge.briefing.outcomes.misses import cure_groups, distinct_misses, is_self_explaining
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import TIMES, Row, Status
 from knowledge.estate.assessment.risks import restated_by

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.recoveries import Recovery
+from knowledge.briefing.outcomes.recoveries import Recovery
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.model import Row

@@ -17,7 +17,7 @@ from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event, Role,
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.estate.capacity.failures import Span
 from knowledge.search.changes import answer_at
-from knowledge.search.proposals.method_remedies import HOUSE_RULE
+from knowledge.search.methods.unblocking import HOUSE_RULE
 
 _CURED_BY_GUEST_CLUSTER = (Incident.HOST, Incident.GUEST, Incident.SERVICE, Incident.MAINTENANCE)
 

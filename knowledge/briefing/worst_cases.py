@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from math import inf
 
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.recoveries import Cell, Recovery
+from knowledge.briefing.outcomes.recoveries import Cell, Recovery
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.blueprint.model import Event

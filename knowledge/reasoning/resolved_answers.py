@@ -17,8 +17,8 @@ from facts.cluster_plan import (
     read_plan,
 )
 from facts.design import Design, Entity
-from facts.overrides import Override
 from facts.question_bank import NO_LIMIT, UNKNOWN, Value, questions
+from facts.sections.overrides import Override
 from knowledge.advice import Advice, Fact
 from knowledge.decisions import is_known
 from knowledge.incremental_cache import IncrementalCache

@@ -14,7 +14,7 @@ from knowledge.decisions import DECISIONS
 from knowledge.guidance import Guidance, guidance
 from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.rule_base import knowledge_version
-from knowledge.search.proposals.deployments import with_implied_deployments
+from knowledge.search.proposals.answers.deployments import with_implied_deployments
 from knowledge.tables.method_support import Support, support_of
 from knowledge.terms import Verdict
 from knowledge.text.explanation import worst_first

@@ -9,7 +9,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.workloads import limit_question
-from knowledge.search.remedies import achievable_limit
+from knowledge.search.candidate_changes import achievable_limit
 from knowledge.search.what_if.search import Lift
 
 

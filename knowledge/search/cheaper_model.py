@@ -9,8 +9,8 @@ from facts.cluster_plan import QUESTION
 from facts.design import Design
 from facts.question_bank import Value
 from knowledge.advice import Advice
-from knowledge.estate.assessment.cost import RelativeCost, relative_cost
 from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.ordering.cost import RelativeCost, relative_cost
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import at_site, changed

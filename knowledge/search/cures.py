@@ -12,20 +12,20 @@ from operator import attrgetter
 
 from knowledge.advice import Advice, Noted
 from knowledge.estate.assessment.causes import Cause
-from knowledge.estate.assessment.denials import is_denied
+from knowledge.estate.assessment.checks.denials import is_denied
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.capacity.failures import Span
 from knowledge.estate.planning.workloads import limit_question
 from knowledge.reasoning.advisor import advise
-from knowledge.search.backup_remedies import limit_met_in_turn
+from knowledge.search.candidate_backups import limit_met_in_turn
+from knowledge.search.candidate_changes import Changes, achievable_limit, is_shortage, remedies
+from knowledge.search.candidate_methods import MethodUse, methods_after_a_change, possible_methods
 from knowledge.search.changes import Change, Point, answer_at, changed
 from knowledge.search.effort import METHOD, effort_of
-from knowledge.search.method_cures import MethodUse, methods_after_a_change, possible_methods
 from knowledge.search.proposals.variant_search import OneCluster, one_cluster_for
 from knowledge.search.proposals.variants import adopted, recommended
-from knowledge.search.remedies import Changes, achievable_limit, is_shortage, remedies
 from knowledge.search.trials import MISSED, advice_after, excerpt, is_small, worse_than
 from knowledge.tables.worthwhile_answers import is_ruled_out
 from knowledge.terms import ReasonStatus, Severity

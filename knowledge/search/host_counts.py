@@ -9,24 +9,24 @@ from dataclasses import dataclass, field, replace
 from facts.cluster_plan import FIGURES, QUESTION, PlannedCluster, read_plan, write_plan
 from facts.design import Design
 from facts.host_catalogue import catalogue_of
-from facts.prices import Kind
 from facts.question_bank import Value, by_id
+from facts.sections.prices import Kind
 from knowledge.advice import Advice, Noted
-from knowledge.estate.assessment.cost import RelativeCost, relative_cost
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
+from knowledge.estate.assessment.ordering.cost import RelativeCost, relative_cost
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.capacity.limits import CLUSTER
 from knowledge.guidance import figure
 from knowledge.search.changes import at_site, changed
 from knowledge.search.cures import firm_warnings
+from knowledge.search.host_sizing.local_disks import hosts_for_disks
 from knowledge.search.proposals.advice_pool import AdvicePool
+from knowledge.search.proposals.answers.hosts_to_buy import MEDIA
 from knowledge.search.proposals.candidates import SPARES
 from knowledge.search.proposals.completion import completed
-from knowledge.search.proposals.hosts_to_buy import MEDIA
 from knowledge.search.proposals.open_points import proposed_for
 from knowledge.search.proposals.taking import adopted
-from knowledge.search.sizing.local_disks import hosts_for_disks
 
 _ROWS = 3
 _OF_THE_SIZE = (

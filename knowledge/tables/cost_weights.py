@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from decimal import Decimal
 from functools import cache
 
-from facts.prices import Kind
+from facts.sections.prices import Kind
 from knowledge.guidance import figure, guidance
 
 WEIGHTS = (

@@ -10,7 +10,7 @@ from knowledge.briefing.chains import Chain, chain_of_method, chain_of_option, m
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.rejected_options import lost
-from knowledge.search.proposals.methods import Method
+from knowledge.search.methods.table import Method
 from knowledge.terms import ReasonStatus
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import step_text

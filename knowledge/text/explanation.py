@@ -10,10 +10,10 @@ from string import Formatter
 
 from facts.answer_text import DurationError, format_duration
 from facts.answers import ASSUMED
-from facts.overrides import Override
 from facts.problems import Problem
 from facts.question_bank import NO_LIMIT, NOT_STATED, Question, Value, by_id, field_of
 from facts.scalars import nearest, several
+from facts.sections.overrides import Override
 from knowledge.advice import Fact, Noted, Reason
 from knowledge.decisions import DECISIONS, FAILURES, RESTARTING
 from knowledge.decisions import network_of as network_of

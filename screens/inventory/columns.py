@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import streamlit as st
 
+from facts.inventory.cells.figures import UNITS
 from facts.inventory.columns.assignments import is_enough
 from facts.inventory.columns.headings import FIELDS
-from facts.inventory.figures import UNITS
 from facts.inventory.records import TablePreview
 from screens.common.native_features import require_tables
 from screens.inventory import intake

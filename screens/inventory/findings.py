@@ -16,9 +16,9 @@ from documents.summaries.inventory_summary import (
     tiers_text,
 )
 from documents.writing.markdown import bullets
+from facts.inventory.cells.figures import UNITS
 from facts.inventory.columns.assignments import ADD, IGNORE, field_of
 from facts.inventory.customer_tiers import offered
-from facts.inventory.figures import UNITS
 from facts.inventory.records import ColumnQuestion, ListedMachine, SizeQuestion, TablePreview
 from facts.inventory.selection import left_out, take_back
 from screens.inventory import intake

@@ -7,8 +7,8 @@ from functools import partial
 import streamlit as st
 
 from documents.summaries.inventory_summary import evidence_text, hint_line
-from facts.machines import MAX_MACHINES
 from facts.question_bank import by_id
+from facts.sections.machines import MAX_MACHINES
 from facts.visible_text import visible
 from knowledge.text.sentences import comma_list
 from screens.common.summary_text import name_list

@@ -13,7 +13,7 @@ from facts.inventory.records import Inventory
 from facts.inventory.selection import excluding, left_out, take_back
 from facts.inventory.to_design import to_design
 from facts.inventory.workloads import OTHER, Evidence, Hint, confirmed, propose
-from facts.left_out import CHOSEN
+from facts.sections.left_out import CHOSEN
 from facts.visible_text import folded
 from screens.session.tier_edits import with_default_tiers
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from documents.summaries.inventory_summary import obstacles_text
 from facts.design import Entity
-from facts.machines import Machine, columns_of
+from facts.sections.machines import Machine, columns_of
 from knowledge.text.sentences import comma_list
 from screens.questionnaire.sections import MACHINES, details
 from screens.session.design_edits import Place

@@ -10,14 +10,14 @@ from streamlit.delta_generator import DeltaGenerator
 
 from facts.design import Design, Entity
 from facts.inventory.scope import leave_out
-from facts.left_out import UNSUPPORTED
 from facts.question_bank import by_id
+from facts.sections.left_out import UNSUPPORTED
 from knowledge.advice import Advice
 from knowledge.briefing import checks
 from knowledge.briefing.briefing import Briefing, briefing_of
-from knowledge.briefing.misses import cure_groups
+from knowledge.briefing.outcomes.misses import cure_groups
 from knowledge.briefing.standing import Standing
-from knowledge.estate.assessment.denials import is_denied
+from knowledge.estate.assessment.checks.denials import is_denied
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row, Status
 from knowledge.estate.blueprint.model import DAILY_CHANGE

@@ -13,8 +13,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.estate.blueprint.model import Event
 from knowledge.guidance import Guidance
 from knowledge.search.cures import cure_of
-from knowledge.search.proposals.method_remedies import advice_after_way, house_rule_way, remedy_of
-from knowledge.search.proposals.methods import (
+from knowledge.search.methods.table import (
     MAIN_COPIES,
     METHODS,
     Method,
@@ -22,8 +21,8 @@ from knowledge.search.proposals.methods import (
     alike,
     method_table,
 )
+from knowledge.search.methods.unblocking import advice_after_way, house_rule_way, remedy_of
 from knowledge.text.chains import method_chain
-from knowledge.text.search.method_remedies import remedy_text, way_words
 from knowledge.text.search.methods import (
     MethodText,
     caveats,
@@ -32,6 +31,7 @@ from knowledge.text.search.methods import (
     monitoring_note,
     not_applicable_text,
 )
+from knowledge.text.search.unblocking import remedy_text, way_words
 from knowledge.text.sentences import capitalised, sentences
 from screens.common.advice_index import Index, current_index
 from screens.common.reasons import primary_link

@@ -15,7 +15,7 @@ from facts.design_file import within_limits
 from facts.inventory.doubts import without_doubt
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.order_doubts import reservations
+from knowledge.estate.assessment.ordering.doubts import reservations
 from knowledge.estate.licensing.windows import EDITIONS
 from knowledge.text.estate.order import (
     SiteOrder,

@@ -7,9 +7,9 @@ import streamlit as st
 from documents.writing.markdown import bullets, table
 from facts.sizing_basis import Basis, with_basis
 from knowledge.advice import Advice
-from knowledge.search.sizings import sizings
+from knowledge.search.sizing_comparison import sizings
 from knowledge.text.estate.measurements import basis_text
-from knowledge.text.search.sizings import (
+from knowledge.text.search.sizing_comparison import (
     comparison,
     measured_texts,
     overcommitment_text,

@@ -7,8 +7,8 @@ from dataclasses import replace
 from facts.dependencies import resolve_dependencies
 from facts.design import Design, Entity, Link, same_name
 from facts.design_builder import MAX_SITES, MAX_WORKLOADS
-from facts.machines import MAX_MACHINES
 from facts.question_bank import UNKNOWN
+from facts.sections.machines import MAX_MACHINES
 from facts.twin_names import name_at, plain_name
 from knowledge.search.changes import edited
 from knowledge.text.catalogue import phrase

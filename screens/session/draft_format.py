@@ -9,8 +9,8 @@ from typing import Any
 
 from facts.design import Design
 from facts.design_file import Problem, parse, write
-from facts.design_migration import salvaged
 from facts.question_bank import questions
+from facts.versions.design_migration import salvaged
 from screens.session.design_edits import (
     completed,
     entity_places,

@@ -14,9 +14,9 @@ from facts.answer_text import parse_duration
 from facts.dependencies import resolve_dependencies
 from facts.design import Design, Entity, same_name
 from facts.design_builder import MAX_WORKLOADS
-from facts.machines import Machine
 from facts.question_bank import NO_LIMIT, Value
 from facts.scalars import MAX_NAME_LENGTH
+from facts.sections.machines import Machine
 from knowledge.estate.blueprint.model import CONTROLLER
 from knowledge.search.proposals.open_points import TWO_PLACES
 from knowledge.text.catalogue import phrase

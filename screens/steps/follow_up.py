@@ -17,7 +17,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.model import DAILY_CHANGE
 from knowledge.search.changes import edited
-from knowledge.search.method_questions import NEEDS, SHARED_DISKS
+from knowledge.search.methods.questions import NEEDS, SHARED_DISKS
 from knowledge.search.proposals.open_points import STORAGE, TWO_PLACES, are_to_be_bought
 from knowledge.text.explanation import areas
 from knowledge.text.fields import in_words

@@ -8,7 +8,7 @@ from functools import partial
 import streamlit as st
 
 from facts.visible_text import visible
-from knowledge.search.method_questions import (
+from knowledge.search.methods.questions import (
     NEEDS,
     SHARED_DISKS,
     to_ask_about_disks,

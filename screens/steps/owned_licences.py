@@ -8,7 +8,7 @@ from functools import partial
 import streamlit as st
 
 from facts.question_bank import by_id
-from knowledge.estate.assessment.order_doubts import LICENCES, licences_in_use
+from knowledge.estate.assessment.ordering.doubts import LICENCES, licences_in_use
 from knowledge.estate.planning.build import blueprint_of
 from screens.session import selection, state
 from screens.session.design_edits import Place, with_answers

@@ -8,9 +8,9 @@ import streamlit as st
 
 from facts.answer_text import read_scalar
 from facts.design import Design, Entity
-from facts.overrides import Override
 from facts.question_bank import by_id
 from facts.scalars import MAX_TEXT_LENGTH, ScalarProblem
+from facts.sections.overrides import Override
 from knowledge.advice import DecisionTaken, Option
 from knowledge.reasoning.decisive import ground
 from knowledge.reasoning.explain.overridden import override_of

@@ -14,7 +14,7 @@ from documents.writing.markdown import bullets, table
 from facts.design_file import parse, within_limits
 from facts.releases import HOST_RELEASES
 from facts.scalars import MAX_NAME_LENGTH
-from facts.signatures import MAX_SIGNATURES
+from facts.sections.signatures import MAX_SIGNATURES
 from knowledge.advice import Advice
 from knowledge.search.comparison import signing
 from knowledge.search.comparison.advices import compared

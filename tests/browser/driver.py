@@ -18,7 +18,7 @@ from playwright.sync_api import (
     expect,
 )
 
-from benchmarks.servers import wait_for
+from benchmarks.harness.servers import wait_for
 from facts.design import Design
 from facts.design_file import parse
 from facts.question_bank import by_id
@@ -47,7 +47,7 @@ _QUIET = """(long_enough) => {
   return quiet && now - window.quietSince > long_enough;
 }"""
 # A busy server begins a run late: until then the page looks as if nothing were under way.
-LISTENING = (ROOT / "benchmarks" / "run_ended.js").read_text(encoding="utf-8")
+LISTENING = (ROOT / "benchmarks" / "harness" / "run_ended.js").read_text(encoding="utf-8")
 LISTENING += """(() => {
   const Plain = window.WebSocket;
   window.WebSocket = class extends Plain {

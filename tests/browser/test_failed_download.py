@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from benchmarks import servers
+from benchmarks.harness import servers
 from knowledge.text.catalogue import phrase
 from tests.browser import driver
 

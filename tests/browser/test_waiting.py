@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from benchmarks import servers
 from benchmarks.estates import alike
+from benchmarks.harness import servers
 from facts.design_file import write
 from knowledge.text.catalogue import phrase
 from tests.browser import driver

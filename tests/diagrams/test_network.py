@@ -16,7 +16,7 @@ from documents.handover.build.manual_steps import manual_steps
 from documents.handover.build.values import cluster_values
 from documents.writing.context import Context
 from facts.design import Design, Entity
-from facts.prices import Kind
+from facts.sections.prices import Kind
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.cable_plan import Port
 from knowledge.estate.blueprint.choices import Choice, Firmness

@@ -9,7 +9,7 @@ import pytest
 from documents.handover.questionnaire.reading import read_questionnaire
 from documents.handover.questionnaire.workbook import hearing_workbook
 from facts.design_file import load, parse, write
-from facts.machines import Machine
+from facts.sections.machines import Machine
 from tests.support.edited_workbook import RELEASED, EditedWorkbook, Formatted, Formula
 from tests.support.screen_driver import opened
 

@@ -7,7 +7,7 @@ import pytest
 from documents.handover.questionnaire.reading import read_questionnaire
 from documents.handover.questionnaire.workbook import hearing_workbook
 from facts.design_file import parse, write
-from facts.design_migration import salvaged
+from facts.versions.design_migration import salvaged
 from tests.knowledge.test_compare import one_site
 
 

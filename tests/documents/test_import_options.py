@@ -12,7 +12,7 @@ from facts.inventory.reading import read_text
 from facts.inventory.to_design import to_design
 from facts.inventory.updating import update
 from facts.inventory.workloads import propose
-from facts.machines import Machine
+from facts.sections.machines import Machine
 
 HEAD = "VM,CPU,Memory (GB),OS,Site\n"
 DESIGN = """# agreed with the customer

@@ -11,9 +11,9 @@ from documents.handover.questionnaire.reading import read_questionnaire
 from documents.handover.questionnaire.workbook import hearing_workbook
 from documents.report import in_one, report
 from facts.design_file import IncrementalWriter, load, parse, write
-from facts.inventory.products import by_name, by_role, platform_reason
+from facts.inventory.cells.products import by_name, by_role, platform_reason
+from facts.inventory.cells.system_names import system_names
 from facts.inventory.scope import bring_back, leave_out
-from facts.inventory.system_names import system_names
 from knowledge.reasoning.advisor import advise
 from tests.support.rationale import rows
 

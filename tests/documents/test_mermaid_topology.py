@@ -11,7 +11,7 @@ import pytest
 
 from diagrams.picture.content.model import Topology
 from diagrams.views import picture_of
-from documents.chapters.topology import flowchart, mermaid
+from documents.chapters.page_one.topology import flowchart, mermaid
 from documents.report import report
 from facts.design import Design, Entity
 from knowledge.estate.assessment.evaluate import assessment_of

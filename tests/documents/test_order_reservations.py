@@ -7,9 +7,9 @@ import pytest
 from documents.report import report
 from documents.summaries.imported_inventory import ImportOptions, imported
 from facts.design_file import parse
-from facts.prices import Kind
+from facts.sections.prices import Kind
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.order_doubts import reservations
+from knowledge.estate.assessment.ordering.doubts import reservations
 from knowledge.reasoning.advisor import advise
 
 MEGABYTES = (

@@ -10,7 +10,8 @@ import docx
 import pytest
 from docx.oxml.ns import qn
 
-from documents.chapters import effects, summary
+from documents.chapters import effects
+from documents.chapters.page_one import summary
 from documents.handover.word import layout
 from documents.handover.word.document import WordDocument
 from documents.writing.context import Context

@@ -5,7 +5,7 @@ import pytest
 from documents.report import appendices, report
 from facts.design import Design, Entity
 from facts.design_file import parse
-from facts.machines import Machine
+from facts.sections.machines import Machine
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import Event

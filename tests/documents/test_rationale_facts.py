@@ -6,8 +6,8 @@ import pytest
 
 from documents.report import appendices, report
 from facts.design_file import parse, write
-from facts.left_out import LeftOut
-from facts.machines import Machine
+from facts.sections.left_out import LeftOut
+from facts.sections.machines import Machine
 from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals.variants import adopted, recommended, variants_of
 from tests.documents.test_report import SITE, advised, example

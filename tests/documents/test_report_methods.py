@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from documents.chapters import methods
+from documents.chapters.choices import methods
 from documents.report import engineer_notes, in_one, report
 from documents.summaries.imported_inventory import imported
 from documents.summaries.methods import methods_json
@@ -109,7 +109,7 @@ def test_each_system_has_one_row_with_its_protection_and_its_copy():
 
 
 def test_many_combinations_are_listed_by_method(monkeypatch):
-    monkeypatch.setattr("documents.chapters.protection.MAX_ROWS", 3)
+    monkeypatch.setattr("documents.chapters.choices.protection.MAX_ROWS", 3)
     table = rows(report(example("reference-design-2022"), "en"), "Failure", "Method", "VMs")
     for name, methods_used in {
         "WEB-PORTAL": ["Guest NLB", "None"],

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from documents.chapters.setting_rows import DETAILS
+from documents.chapters.configuration.setting_rows import DETAILS
 from documents.report import in_one, report
 from facts.design_file import parse
 from knowledge.guidance import guidance

@@ -10,7 +10,7 @@ from documents.chapters import changes
 from documents.writing.context import Context
 from documents.writing.plain_text import plain
 from facts.design_file import parse, write
-from facts.left_out import LeftOut
+from facts.sections.left_out import LeftOut
 from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.signing import signed, since_signed
 from knowledge.search.proposals.variants import recommended

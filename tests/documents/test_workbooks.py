@@ -15,8 +15,8 @@ from documents.summaries.imported_inventory import imported
 from documents.writing.markdown import visible
 from facts.design import Design, Entity
 from facts.design_file import parse
-from facts.machines import Machine
 from facts.question_bank import all_questions
+from facts.sections.machines import Machine
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES, phrase
 from tests.support.example_advice import AS_OF, advised, designed

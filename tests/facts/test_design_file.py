@@ -12,10 +12,10 @@ from hypothesis import strategies as st
 
 from facts.design import Design, Entity, Link, same_name
 from facts.design_file import IncrementalWriter, load, parse, with_signature, write
-from facts.machines import HEADING, Machine
-from facts.overrides import Override
 from facts.question_bank import NO_LIMIT, UNKNOWN, Question, Value, questions
-from facts.signatures import Signature
+from facts.sections.machines import HEADING, Machine
+from facts.sections.overrides import Override
+from facts.sections.signatures import Signature
 from facts.tiers import define_missing
 from tests.conftest import FULL
 from tests.support.bad_input import small

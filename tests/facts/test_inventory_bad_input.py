@@ -7,8 +7,8 @@ import pytest
 
 from facts.inventory import reading, tables
 from facts.inventory.reading import read
-from facts.machines import MAX_MACHINES
 from facts.problems import Problem
+from facts.sections.machines import MAX_MACHINES
 from knowledge.text.catalogue import LANGUAGES
 from knowledge.text.explanation import problem_text
 from tests.support.workbooks import workbook

@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from facts.host_catalogue import HostModel, parse_catalogue
+from facts.inventory.cells.products import by_name, of_platform
 from facts.inventory.columns.assignments import column_mapping
 from facts.inventory.customer_tiers import offered, with_tiers
-from facts.inventory.products import by_name, of_platform
 from facts.inventory.reading import read, read_text
 from facts.inventory.to_design import to_design
 from facts.inventory.updating import update

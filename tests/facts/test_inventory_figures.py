@@ -2,10 +2,10 @@
 
 import pytest
 
+from facts.inventory.cells.figures import NumberError, number, split_unit
+from facts.inventory.cells.guest_systems import guest_system
+from facts.inventory.cells.products import by_name
 from facts.inventory.columns.headings import named
-from facts.inventory.figures import NumberError, number, split_unit
-from facts.inventory.guest_systems import guest_system
-from facts.inventory.products import by_name
 
 
 @pytest.mark.parametrize(

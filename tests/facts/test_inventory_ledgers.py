@@ -2,9 +2,9 @@
 
 import pytest
 
+from facts.inventory.cells.products import by_name
 from facts.inventory.columns.assignments import column_mapping
 from facts.inventory.doubts import doubts
-from facts.inventory.products import by_name
 from facts.inventory.reading import read, read_text
 from facts.inventory.selection import excluding
 from facts.inventory.to_design import to_design

@@ -8,9 +8,9 @@ import pytest
 import xlsxwriter
 
 from facts.files.decoding import decoded
+from facts.inventory.cells.guest_systems import guest_system, is_unsupported
+from facts.inventory.cells.products import by_name, of_platform
 from facts.inventory.doubts import doubts
-from facts.inventory.guest_systems import guest_system, is_unsupported
-from facts.inventory.products import by_name, of_platform
 from facts.inventory.reading import read, read_text
 from facts.inventory.tables import tables
 from tests.support.workbooks import workbook

@@ -5,9 +5,9 @@ import random
 
 import pytest
 
-from facts.inventory.figures import NumberError, count
+from facts.inventory.cells.figures import NumberError, count
+from facts.inventory.cells.scope_words import scope_of_cell
 from facts.inventory.reading import read_text
-from facts.inventory.scope_words import scope_of_cell
 from tests.facts.test_inventory_counting import asked, totals
 
 HEAD = "Name;vCPU;Memory (GB);Disk (GB)\n"

@@ -12,7 +12,7 @@ from facts.inventory.reading import read, read_text
 from facts.inventory.records import ListedHost
 from facts.inventory.to_design import to_design
 from facts.inventory.workloads import Evidence, ProposedWorkload, confirmed, propose
-from facts.machines import Machine
+from facts.sections.machines import Machine
 from tests.support.bad_input import small
 
 ESTATE = """\

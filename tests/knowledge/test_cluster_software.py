@@ -4,11 +4,11 @@ import pytest
 
 from documents.report import report
 from facts.design_file import parse
-from facts.prices import Kind
+from facts.sections.prices import Kind
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import Event
-from knowledge.search.proposals.deployments import support_by_deployment
+from knowledge.search.proposals.answers.deployments import support_by_deployment
 from knowledge.search.proposals.variants import recommended
 from knowledge.tables.cluster_software import PRODUCTS
 

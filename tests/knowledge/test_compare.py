@@ -8,8 +8,8 @@ import pytest
 
 from facts import tiers
 from facts.design import Design, Entity, Link
-from facts.machines import Machine
 from facts.question_bank import UNKNOWN, Value, by_id
+from facts.sections.machines import Machine
 from knowledge.advice import Advice
 from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.edits import Edit, edits

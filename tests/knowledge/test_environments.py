@@ -7,7 +7,7 @@ import pytest
 
 from documents.report import report
 from facts.design_file import parse
-from facts.prices import Kind
+from facts.sections.prices import Kind
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.advisor import advise
 

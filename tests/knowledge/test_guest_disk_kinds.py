@@ -8,7 +8,7 @@ import yaml
 from facts.design_file import parse
 from facts.releases import HOST_RELEASES
 from knowledge.reasoning.advisor import advise, facts_of
-from knowledge.search.proposals.shared_disks import shared_disks
+from knowledge.search.proposals.answers.shared_disks import shared_disks
 from knowledge.tables.method_support import shared_disks_for
 from knowledge.terms import BARRING
 from knowledge.topics.guests.guest_storage import KINDS

@@ -12,7 +12,7 @@ from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.rule_base import all_rules
 from knowledge.rules import Tag
-from knowledge.search.proposals.methods import METHODS
+from knowledge.search.methods.table import METHODS
 from knowledge.tables.method_support import DISKS, support_of
 from knowledge.text.catalogue import LANGUAGES
 from knowledge.text.search.support import support_conditions, support_text

@@ -10,7 +10,7 @@ import pytest
 from diagrams.views import picture_of
 from documents.report import in_one, report
 from facts.design import Design
-from facts.overrides import Override
+from facts.sections.overrides import Override
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.advisor import advise

@@ -9,7 +9,7 @@ from knowledge.decisions import DECISIONS
 from knowledge.estate.blueprint.model import Event
 from knowledge.reference import overviews
 from knowledge.reference.search import products
-from knowledge.search.proposals.methods import MethodTable
+from knowledge.search.methods.table import MethodTable
 from knowledge.search.proposals.variants import recommended
 from knowledge.tables.method_support import DISKS
 

@@ -10,7 +10,7 @@ import pytest
 from documents.report import in_one, report
 from documents.summaries import comparison
 from facts.design_file import parse, write
-from facts.machines import Machine
+from facts.sections.machines import Machine
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.advices import compared

@@ -14,7 +14,7 @@ from knowledge.estate.assessment.risks import risks_of
 from knowledge.estate.blueprint.model import Event
 from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import Point, answers_in, changed, owners
-from knowledge.search.proposals.method_changes import chosen_method
+from knowledge.search.methods.designs import chosen_method
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import first_phrase
 from knowledge.text.explanation import answer_text

@@ -4,7 +4,7 @@ import pytest
 
 from facts.dependencies import resolve_dependencies
 from facts.design_file import parse, write
-from facts.design_migration import salvaged
+from facts.versions.design_migration import salvaged
 from screens.session.design_edits import (
     Place,
     completed,

@@ -12,8 +12,8 @@ from hypothesis import strategies as st
 
 from facts.design import Design, Entity
 from facts.design_file import parse, write
-from facts.design_migration import salvaged
 from facts.question_bank import by_id
+from facts.versions.design_migration import salvaged
 from screens.inventory import intake
 from screens.inventory.review import ticked, with_product
 from screens.session import draft, draft_format

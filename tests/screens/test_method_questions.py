@@ -4,7 +4,7 @@ import pytest
 
 from facts.design_file import parse
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.method_questions import to_ask_about_disks, to_ask_about_need
+from knowledge.search.methods.questions import to_ask_about_disks, to_ask_about_need
 from knowledge.search.proposals.variants import recommended
 from screens.session.branch_edits import with_branch
 from screens.session.design_edits import Place

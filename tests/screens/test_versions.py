@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 
 from facts.design_file import parse, write
-from facts.overrides import Override
+from facts.sections.overrides import Override
 from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.signing import signed
 from knowledge.search.proposals.variants import recommended

@@ -1,7 +1,7 @@
 """Estates of listed machines at a site A whose hosts are left to be sized."""
 
 from facts.design import Design, Entity
-from facts.machines import Machine
+from facts.sections.machines import Machine
 from hyperv_ha_advisor import assess
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.advisor import advise

@@ -10,7 +10,7 @@ from diagrams.picture.picture import Picture
 from diagrams.table_looks import looks_of
 from facts.design_file import parse
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.fates import Result
+from knowledge.briefing.outcomes.fates import Result
 from knowledge.briefing.systems import method_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.ways import Incident, Way

@@ -5,8 +5,8 @@ from __future__ import annotations
 import random
 
 from facts.design import Design, Entity, Link
-from facts.machines import Machine
 from facts.question_bank import Value
+from facts.sections.machines import Machine
 
 TOPOLOGIES = ("one-room", "two-rooms", "near-site", "far-site")
 _SINGLE = ("sql-server", "ad-domain-controller", "exchange", "file-server")

@@ -8,12 +8,13 @@ from pathlib import Path
 import pytest
 from streamlit.testing.v1 import AppTest
 
-from benchmarks import bare_app, browser, clicked_designs, estates, inquiry
-from benchmarks.clicks import Compared, Series, percentile
-from benchmarks.crowd import Crowd
+from benchmarks import browser, estates, inquiry
 from benchmarks.figures import Figure, put
+from benchmarks.harness import bare_app, clicked_designs
+from benchmarks.harness.clicks import Compared, Series, percentile
+from benchmarks.harness.crowd import Crowd
+from benchmarks.harness.pages import Click
 from benchmarks.inference import forget, in_a_process_of_its_own, runs
-from benchmarks.pages import Click
 from benchmarks.starts import Starts
 from facts.design import Design, Entity
 from knowledge.reasoning.advisor import advise
@@ -119,7 +120,7 @@ def _bare(told: str) -> None:
     import json
     from pathlib import Path
 
-    from benchmarks import bare_app
+    from benchmarks.harness import bare_app
 
     what = json.loads(Path(told).read_text(encoding="utf-8"))
     bare_app.show(what["widgets"], what["picture"], picture_follows=what["picture_follows"])

@@ -9,11 +9,12 @@ from pathlib import Path
 import yaml
 
 from documents.writing.markdown import document, heading, link, prose, table
-from facts import answer_text, machines, overrides, tiers
+from facts import answer_text, tiers
 from facts.design import SCHEMA
 from facts.design_builder import LISTS, OTHER_KEYS
 from facts.host_catalogue import HostModel
 from facts.question_bank import NO_LIMIT, NOT_STATED, UNKNOWN, Question, by_id, questions
+from facts.sections import machines, overrides
 from knowledge.text.catalogue import LANGUAGE_NAMES
 
 PAGES = {"en": "design-keys.md", "ja": "design-keys.ja.md"}

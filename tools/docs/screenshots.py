@@ -12,7 +12,7 @@ from pathlib import Path
 from PIL import Image
 from playwright.sync_api import ViewportSize, expect
 
-from benchmarks import pages, servers
+from benchmarks.harness import pages, servers
 from knowledge.text.catalogue import LANGUAGES
 from tests.browser.draft_of import PATIENCE_S
 from tests.browser.driver import LISTENING, LOCALES, at_rest, popover, settle, tab, widget

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from diagrams.picture.content.model import AZURE, OFF_SITE, Arrow, Band, Chip, State
 from diagrams.picture.content.words import Label, Words
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.classes import Route, SystemClass
-from knowledge.briefing.fates import goes_on_by
+from knowledge.briefing.outcomes.classes import Route, SystemClass
+from knowledge.briefing.outcomes.fates import goes_on_by
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.systems import Method
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY

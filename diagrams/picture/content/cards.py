@@ -13,7 +13,7 @@ from diagrams.picture.content.notes import Notes, owned_hosts
 from diagrams.picture.content.words import Words
 from facts.question_bank import UNKNOWN, by_id
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.fates import Result, results_of
+from knowledge.briefing.outcomes.fates import Result, results_of
 from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Cluster

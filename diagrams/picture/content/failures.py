@@ -9,7 +9,7 @@ from diagrams.picture.content.bands import counted, route_texts
 from diagrams.picture.content.model import Band, Card, Chip, Damage, Headline, State, Topology
 from diagrams.picture.content.words import Label, Words
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.fates import (
+from knowledge.briefing.outcomes.fates import (
     Result,
     SharedFate,
     goes_on_by,
@@ -17,7 +17,7 @@ from knowledge.briefing.fates import (
     results_of,
     shared_fate,
 )
-from knowledge.briefing.recoveries import Recovery
+from knowledge.briefing.outcomes.recoveries import Recovery
 from knowledge.briefing.standing import Standing, worst_standing
 from knowledge.briefing.systems import Method
 from knowledge.estate.capacity.failures import Failure

@@ -5,7 +5,7 @@ from __future__ import annotations
 from diagrams.picture.content.model import NEEDS_SITE, Headline
 from diagrams.picture.content.words import Label, Words
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.misses import Miss
+from knowledge.briefing.outcomes.misses import Miss
 from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import Blueprint

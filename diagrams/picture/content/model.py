@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 
 from diagrams.picture.content.words import Label
-from knowledge.briefing.classes import Route
-from knowledge.briefing.fates import SharedFate
+from knowledge.briefing.outcomes.classes import Route
+from knowledge.briefing.outcomes.fates import SharedFate
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.systems import Method
 from knowledge.estate.blueprint.model import Machine

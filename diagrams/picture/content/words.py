@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from facts.visible_text import visible
-from knowledge.briefing.fates import Result
 from knowledge.briefing.names import labels_of
+from knowledge.briefing.outcomes.fates import Result
 from knowledge.estate.assessment.failures.ways import Way
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.text.catalogue import phrase

@@ -13,8 +13,8 @@ from documents.chapters.sizing_table import as_stated
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
-from facts.prices import Kind
-from knowledge.estate.assessment.offsite import azure_lines
+from facts.sections.prices import Kind
+from knowledge.estate.assessment.checks.offsite import azure_lines
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.capacity.measured_use import LOAD, USED_SPACE
 from knowledge.estate.capacity.product_ratios import product_ratio

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from math import inf
 
-from documents.chapters.stated import who_stated
-from documents.chapters.unchecked import entered_and_ignored
+from documents.chapters.caveats.stated import who_stated
+from documents.chapters.caveats.unchecked import entered_and_ignored
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import Caption, bullets, escape, heading, table

@@ -9,10 +9,10 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import Status as StatusCell
 from documents.writing.markdown import escape, status
-from facts.inventory.guest_systems import is_unsupported
-from facts.left_out import LeftOut
+from facts.inventory.cells.guest_systems import is_unsupported
 from facts.question_bank import by_id
 from facts.releases import WINDOWS_SERVER
+from facts.sections.left_out import LeftOut
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.model import Measure

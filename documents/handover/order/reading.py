@@ -14,7 +14,7 @@ from documents.handover.workbooks.filled_workbook import (
 )
 from documents.writing.markdown import visible
 from facts.design import Design
-from facts.prices import is_code, parse_price
+from facts.sections.prices import is_code, parse_price
 from facts.visible_text import excerpt
 from knowledge.text.catalogue import LANGUAGES, phrase
 

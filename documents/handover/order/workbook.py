@@ -9,11 +9,11 @@ from typing import TYPE_CHECKING
 
 from documents.handover.workbooks.spreadsheet import HEAD, MUTED, NOTE, TITLE, Book, Cell, user_cell
 from documents.writing.markdown import visible
-from facts.prices import Kind, price_of
+from facts.sections.prices import Kind, price_of
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.order_item import Item
-from knowledge.estate.assessment.prices import NEEDS_PRICE, amount, subtotal, unpriced
+from knowledge.estate.assessment.ordering.item import Item
+from knowledge.estate.assessment.ordering.prices import NEEDS_PRICE, amount, subtotal, unpriced
 from knowledge.guidance import guidance, sources
 from knowledge.search.proposals.variants import proposal_of
 from knowledge.tables.cost_weights import LIST_PRICES, list_prices

@@ -22,8 +22,8 @@ from documents.handover.questionnaire.words import (
 from documents.handover.workbooks.filled_workbook import Position, Sheet, address, addresses
 from documents.handover.workbooks.spreadsheet import COLUMN_KEY
 from documents.writing.grouping import grouped
-from facts.machines import COLUMNS, DETAIL_COLUMNS
 from facts.question_bank import ENTITIES, by_id
+from facts.sections.machines import COLUMNS, DETAIL_COLUMNS
 from facts.visible_text import excerpt, folded, visible
 from knowledge.text.catalogue import LANGUAGES, catalogue, phrase
 

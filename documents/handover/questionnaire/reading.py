@@ -28,10 +28,10 @@ from facts import dependencies, generated_names, tiers
 from facts.answer_text import read_scalar
 from facts.design import Design, Entity, Link
 from facts.design_builder import MAX_SITES, MAX_WORKLOADS
-from facts.left_out import LeftOut, left_out_from
-from facts.machines import MAX_MACHINES, Machine, MachineProblem, from_cells
 from facts.question_bank import UNKNOWN, Question, Value, by_id
 from facts.scalars import MAX_TEXT_LENGTH, ScalarProblem, several
+from facts.sections.left_out import LeftOut, left_out_from
+from facts.sections.machines import MAX_MACHINES, Machine, MachineProblem, from_cells
 from facts.visible_text import excerpt
 
 _COPY_SITE = "second_copy.site"

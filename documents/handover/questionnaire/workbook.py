@@ -41,8 +41,8 @@ from documents.handover.workbooks.spreadsheet import (
 from documents.hearing_sheet import depends_on, when_asked
 from documents.writing.plain_text import plain
 from facts.design import Design, Entity, Link
-from facts.machines import Machine, cell_text, columns_of
 from facts.question_bank import ENTITIES, Question, by_id, questions
+from facts.sections.machines import Machine, cell_text, columns_of
 from facts.tiers import LIMITS
 from facts.visible_text import visible
 from knowledge.search.proposals.taking import taken

@@ -19,7 +19,7 @@ from documents.handover.slides.shapes import draw, emu, fill_xml
 from documents.handover.slides.text import runs_xml, write_notes
 from facts.visible_text import visible
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.table import MAX_ROWS
+from knowledge.briefing.outcomes.table import MAX_ROWS
 from knowledge.text.briefing.what_happens import Entry, column_texts, incident_text, notes
 from knowledge.text.briefing.worded_table import SIGNS, WordedRow, legend, worded_rows
 from knowledge.text.catalogue import phrase

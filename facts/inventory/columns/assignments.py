@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Mapping, Sequence
 
+from facts.inventory.cells.figures import UNITS
 from facts.inventory.columns.headings import ADDED, AMOUNTS, FIELDS, SETTLED
-from facts.inventory.figures import UNITS
 from facts.inventory.records import Inventory, SizeQuestion, TablePreview
 from facts.inventory.tables import column_number
 from facts.visible_text import folded

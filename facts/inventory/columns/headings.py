@@ -10,6 +10,7 @@ from itertools import zip_longest
 from pathlib import Path
 
 from facts.files.own_yaml import read_own
+from facts.inventory.cells.guest_systems import guest_system
 from facts.inventory.columns import user_columns
 from facts.inventory.columns.meanings import MAX_HEADING, REMARK, meaning, named
 from facts.inventory.columns.measurement_columns import (
@@ -26,7 +27,6 @@ from facts.inventory.columns.processor_columns import PER_SOCKET, with_processor
 from facts.inventory.columns.quantity_columns import quantity_questions, row_totals
 from facts.inventory.columns.size_columns import SizeColumns, holds_a_disk
 from facts.inventory.columns.value_columns import columns_by_values, scope_questions
-from facts.inventory.guest_systems import guest_system
 from facts.inventory.records import Column, ColumnQuestion
 from facts.inventory.tables import RVTOOLS_TABS, Cell, Table
 from facts.once import Once

@@ -10,7 +10,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from facts.files.own_yaml import read_own
-from facts.inventory.figures import UNITS
+from facts.inventory.cells.figures import UNITS
 from facts.once import Once
 from facts.visible_text import folded
 

@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 
-from facts.inventory import figures
+from facts.inventory.cells import figures
 from facts.inventory.columns.meanings import meaning, named
 from facts.inventory.records import Column, ColumnQuestion
 from facts.inventory.tables import Cell

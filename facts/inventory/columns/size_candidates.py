@@ -10,9 +10,9 @@ from functools import cached_property, lru_cache
 from itertools import islice
 from statistics import median_low
 
-from facts.inventory import cell_sizes, figures
+from facts.inventory.cells import cell_sizes, figures
+from facts.inventory.cells.figures import GIB, MIB, NumberError
 from facts.inventory.columns.meanings import meaning
-from facts.inventory.figures import GIB, MIB, NumberError
 from facts.inventory.records import Column
 from facts.inventory.tables import Cell
 from facts.visible_text import folded

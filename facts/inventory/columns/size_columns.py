@@ -9,9 +9,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from itertools import islice
 
+from facts.inventory.cells.figures import GIB, MIB
+from facts.inventory.cells.guest_systems import guest_system, is_server_or_client
 from facts.inventory.columns.size_candidates import MAX_DISKS, TOLERANCE, Candidate, is_round
-from facts.inventory.figures import GIB, MIB
-from facts.inventory.guest_systems import guest_system, is_server_or_client
 from facts.inventory.records import Column, ColumnQuestion
 from facts.inventory.tables import Cell
 from facts.visible_text import folded

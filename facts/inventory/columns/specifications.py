@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 
-from facts.inventory.cell_sizes import sizes_in
+from facts.inventory.cells.cell_sizes import sizes_in
+from facts.inventory.cells.figures import UNIT_NAMES
 from facts.inventory.columns.meanings import MAX_HEADING, meaning
-from facts.inventory.figures import UNIT_NAMES
 from facts.inventory.tables import Table
 from facts.visible_text import folded
 

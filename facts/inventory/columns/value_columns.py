@@ -6,14 +6,14 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import zip_longest
 
-from facts.inventory import products
+from facts.inventory.cells import products
+from facts.inventory.cells.guest_systems import guest_system, names_a_family
+from facts.inventory.cells.hypervisors import is_hardware_maker, is_platform_name
+from facts.inventory.cells.scope_words import is_refusal, is_yes_or_no, names_a_move, stated_reason
+from facts.inventory.cells.windows_numbers import SERVER_BUILDS
 from facts.inventory.columns.meanings import meaning, named
-from facts.inventory.guest_systems import guest_system, names_a_family
-from facts.inventory.hypervisors import is_hardware_maker, is_platform_name
 from facts.inventory.records import Column, ColumnQuestion
-from facts.inventory.scope_words import is_refusal, is_yes_or_no, names_a_move, stated_reason
 from facts.inventory.tables import Cell
-from facts.inventory.windows_numbers import SERVER_BUILDS
 from facts.scalars import MAX_NAME_LENGTH
 
 _MAX_VALUES = 20

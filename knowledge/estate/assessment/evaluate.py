@@ -8,32 +8,37 @@ from functools import cached_property, partial
 
 from facts import releases
 from knowledge.advice import Advice
-from knowledge.estate.assessment.as_found import found_rows
-from knowledge.estate.assessment.assumed_changes import with_assumed_changes
 from knowledge.estate.assessment.causes import BY_COPY, BY_HOST_CLUSTER, Cause, Mechanism
-from knowledge.estate.assessment.cluster_limits import cluster_limit_rows
-from knowledge.estate.assessment.corruption.effects import corruption_failures, restore_effect
-from knowledge.estate.assessment.corruption.restores import Restores
-from knowledge.estate.assessment.denials import denial_rows, with_denials
-from knowledge.estate.assessment.domains import domain_rows
-from knowledge.estate.assessment.extended_copies import extension_rows
-from knowledge.estate.assessment.failures.drill import Trial, trials, with_fates
-from knowledge.estate.assessment.failures.effects import Effects
-from knowledge.estate.assessment.failures.recovery import Recoveries
-from knowledge.estate.assessment.failures.situation import Estate
-from knowledge.estate.assessment.failures.ways import Incident
-from knowledge.estate.assessment.load import cluster_rows, line_row
-from knowledge.estate.assessment.model import Measure, Row, Status, Unchecked, worst
-from knowledge.estate.assessment.offsite import MAX_NAMED, offsite_rows, recoveries, with_gaps
-from knowledge.estate.assessment.order import order_list
-from knowledge.estate.assessment.order_item import Item
-from knowledge.estate.assessment.reachability import reachability_rows
-from knowledge.estate.assessment.support import (
+from knowledge.estate.assessment.checks.as_found import found_rows
+from knowledge.estate.assessment.checks.assumed_changes import with_assumed_changes
+from knowledge.estate.assessment.checks.cluster_limits import cluster_limit_rows
+from knowledge.estate.assessment.checks.denials import denial_rows, with_denials
+from knowledge.estate.assessment.checks.domains import domain_rows
+from knowledge.estate.assessment.checks.extended_copies import extension_rows
+from knowledge.estate.assessment.checks.load import cluster_rows, line_row
+from knowledge.estate.assessment.checks.offsite import (
+    MAX_NAMED,
+    offsite_rows,
+    recoveries,
+    with_gaps,
+)
+from knowledge.estate.assessment.checks.reachability import reachability_rows
+from knowledge.estate.assessment.checks.support import (
     CANNOT_START,
     lifecycle_rows,
     release_needed,
     support_rows,
 )
+from knowledge.estate.assessment.corruption.effects import corruption_failures, restore_effect
+from knowledge.estate.assessment.corruption.restores import Restores
+from knowledge.estate.assessment.failures.drill import Trial, trials, with_fates
+from knowledge.estate.assessment.failures.effects import Effects
+from knowledge.estate.assessment.failures.recovery import Recoveries
+from knowledge.estate.assessment.failures.situation import Estate
+from knowledge.estate.assessment.failures.ways import Incident
+from knowledge.estate.assessment.model import Measure, Row, Status, Unchecked, worst
+from knowledge.estate.assessment.ordering.item import Item
+from knowledge.estate.assessment.ordering.order import order_list
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Event, Origin, Requirement
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.estate.capacity.failures import FAILURES, Failure

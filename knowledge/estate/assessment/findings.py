@@ -12,9 +12,9 @@ from math import ceil
 
 from knowledge.advice import Advice, Noted, in_order
 from knowledge.estate.assessment.causes import Cause
+from knowledge.estate.assessment.checks.load import required_cases
 from knowledge.estate.assessment.evaluate import Assessment, assessment_of
 from knowledge.estate.assessment.failures.ways import Incident, Way
-from knowledge.estate.assessment.load import required_cases
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Event
 from knowledge.estate.capacity import packing

@@ -7,11 +7,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from math import ceil
 
-from facts.prices import Kind
 from facts.releases import is_release
+from facts.sections.prices import Kind
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Values
-from knowledge.estate.assessment.order_item import HARD_DISKS
+from knowledge.estate.assessment.ordering.item import HARD_DISKS
 from knowledge.estate.blueprint.client_access import CLIENT_ACCESS
 from knowledge.estate.blueprint.listed import lacks_sizes
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Origin, Role

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
+from knowledge.estate.assessment.checks.load import required_cases
 from knowledge.estate.assessment.evaluate import Assessment
-from knowledge.estate.assessment.load import required_cases
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import Event
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from facts.prices import Prices
+from facts.sections.prices import Prices
 from knowledge.estate.blueprint.answer_key import AnswerKey
 
 OWNABLE = ("servers", "storage", "switches", "windows_licences", "sql_licences")

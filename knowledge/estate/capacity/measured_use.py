@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from fractions import Fraction
 
-from facts.machines import Machine as ListedMachine
+from facts.sections.machines import Machine as ListedMachine
 from facts.value_class import value_class
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Size
 from knowledge.guidance import figure

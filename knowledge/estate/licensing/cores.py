@@ -5,7 +5,7 @@ from __future__ import annotations
 from decimal import Decimal
 from math import ceil
 
-from facts.prices import Kind, Prices
+from facts.sections.prices import Kind, Prices
 from knowledge.guidance import figure
 from knowledge.tables.cost_weights import list_prices
 

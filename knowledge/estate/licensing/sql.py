@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from math import ceil
 
-from facts.prices import Kind
 from facts.releases import is_release, within
+from facts.sections.prices import Kind
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Origin, Role, Workload
 from knowledge.estate.blueprint.purchase_terms import SqlTerms
 from knowledge.estate.licensing.cores import edition_prices, in_packs

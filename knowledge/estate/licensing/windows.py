@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from itertools import accumulate
 from math import ceil
 
-from facts.prices import Kind
 from facts.releases import WINDOWS_SERVER, order, possible_releases
+from facts.sections.prices import Kind
 from knowledge.estate.blueprint.kinds import Role
 from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,

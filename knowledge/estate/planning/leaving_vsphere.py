@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from facts.answers import Answer
 from facts.cluster_plan import GENERAL, group_name
 from facts.design import Entity, same_name
-from facts.machines import OBSTACLES, Machine
 from facts.releases import is_release, possible_releases, within
+from facts.sections.machines import OBSTACLES, Machine
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.model import Machine as PlannedMachine
 from knowledge.estate.capacity import migration_waves, packing

@@ -7,9 +7,9 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from facts.machines import Machine as ListedMachine
 from facts.question_bank import UNKNOWN, by_id
 from facts.releases import RELEASE_RANGES
+from facts.sections.machines import Machine as ListedMachine
 from facts.value_class import with_fields
 from knowledge.decisions import RESTARTING
 from knowledge.estate.blueprint.model import (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from facts.design import Design
-from facts.machines import MEASUREMENT_KINDS
+from facts.sections.machines import MEASUREMENT_KINDS
 from knowledge.estate.capacity.measured_use import planned_load
 from knowledge.estate.planning.reader import number
 

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from facts.design import Design
-from facts.inventory.guest_systems import is_desktop
-from facts.left_out import REASONS
+from facts.inventory.cells.guest_systems import is_desktop
+from facts.sections.left_out import REASONS
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from facts.machines import Machine as ListedMachine
+from facts.sections.machines import Machine as ListedMachine
 from knowledge.estate.blueprint.model import Cluster, Machine, Role, Workload
 from knowledge.guidance import figure
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from facts.overrides import Override
+from facts.sections.overrides import Override
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.reasoning.inference.layer_verdicts import PARTNER
 

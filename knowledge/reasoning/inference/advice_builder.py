@@ -9,7 +9,7 @@ from functools import cached_property, partial
 from typing import TypeVar
 
 from facts.design import Design
-from facts.overrides import Override
+from facts.sections.overrides import Override
 from facts.value_class import with_fields
 from knowledge.advice import (
     Advice,

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 
-from facts.overrides import Override
-from facts.signatures import Signature
+from facts.sections.overrides import Override
+from facts.sections.signatures import Signature
 from knowledge.advice import Noted, Option, decision_id
 from knowledge.decisions import is_known, layer_of
 from knowledge.reasoning.decisive import ground

@@ -12,7 +12,7 @@ from facts.answers import ASSUMED, NOT_ASKED, Answer
 from knowledge.advice import Advice, DecisionTaken, Noted, Reason
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
-from knowledge.estate.assessment.order_item import Item
+from knowledge.estate.assessment.ordering.item import Item
 from knowledge.reasoning.explain.standing import standing
 from knowledge.rules import LEVELS
 from knowledge.search.changes import Owner, answers_in

@@ -7,12 +7,12 @@ from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping
 from dataclasses import dataclass
 
-from facts import machines
-from facts.prices import Kind
+from facts.sections import machines
+from facts.sections.prices import Kind
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
-from knowledge.estate.assessment.order_item import Item
+from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.blueprint.model import Machine
 from knowledge.estate.planning.build import blueprint_of
 

@@ -9,13 +9,13 @@ from itertools import pairwise
 
 from facts.answers import GIVEN, Answer, resolve
 from facts.cluster_plan import FIGURES, RDMA_ANSWERS
-from facts.signatures import Signature
-from facts.signed_versions import signed_design
+from facts.sections.signatures import Signature
+from facts.versions.signed_versions import signed_design
 from knowledge.advice import Advice
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status, worst
-from knowledge.estate.assessment.order_item import Item
+from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.blueprint.model import Event, Machine
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise

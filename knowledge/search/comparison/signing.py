@@ -11,8 +11,8 @@ from facts.answers import GIVEN, Answer
 from facts.design import Design, Entity
 from facts.design_file import write
 from facts.question_bank import Value
-from facts.signatures import Signature
-from facts.signed_versions import signed_design
+from facts.sections.signatures import Signature
+from facts.versions.signed_versions import signed_design
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.decisive import decisive

@@ -15,6 +15,7 @@ from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.advice_pool import AdvicePool
+from knowledge.search.proposals.answers.head_office import head_office
 from knowledge.search.proposals.candidates import (
     STANDALONE,
     Candidate,
@@ -28,7 +29,6 @@ from knowledge.search.proposals.candidates import (
     prepared,
     takes,
 )
-from knowledge.search.proposals.head_office import head_office
 from knowledge.search.proposals.open_points import are_to_be_bought, is_open, storage_is_open
 from knowledge.search.proposals.ranking import NEEDS, measured, standing, wins_by_cost
 from knowledge.search.proposals.search import Completer

@@ -13,10 +13,13 @@ from facts.releases import is_release, within
 from knowledge.estate.blueprint.model import CONTROLLER
 from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure, guidance
-from knowledge.search.proposals import hosts_to_buy
-from knowledge.search.proposals.controllers import with_running_controllers
-from knowledge.search.proposals.deployments import with_implied_deployments
-from knowledge.search.proposals.head_office import copies_at_head_office
+from knowledge.search.proposals.answers import hosts_to_buy
+from knowledge.search.proposals.answers.controllers import with_running_controllers
+from knowledge.search.proposals.answers.deployments import with_implied_deployments
+from knowledge.search.proposals.answers.head_office import copies_at_head_office
+from knowledge.search.proposals.answers.site_loss import TARGET, copies_proposed
+from knowledge.search.proposals.answers.site_size import load_of, machines_at
+from knowledge.search.proposals.answers.standby_farms import with_feeding_databases
 from knowledge.search.proposals.open_points import (
     STORAGE,
     TWO_PLACES,
@@ -30,9 +33,6 @@ from knowledge.search.proposals.open_points import (
     storage_is_open,
     with_proposed,
 )
-from knowledge.search.proposals.site_loss import TARGET, copies_proposed
-from knowledge.search.proposals.site_size import load_of, machines_at
-from knowledge.search.proposals.standby_farms import with_feeding_databases
 from knowledge.tables.design_patterns import DesignPattern, design_patterns
 
 RECOVERY_SITE = "recovery-site-is-sized-for-its-role"

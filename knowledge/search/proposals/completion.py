@@ -24,10 +24,12 @@ from knowledge.estate.planning.guest_groups import supports
 from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure, guidance
 from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
-from knowledge.search.proposals import hosts_to_buy
 from knowledge.search.proposals.advice_pool import AdvicePool
+from knowledge.search.proposals.answers import hosts_to_buy
+from knowledge.search.proposals.answers.controllers import third_sites_to_serve
+from knowledge.search.proposals.answers.shared_disks import shared_disks
+from knowledge.search.proposals.answers.tiny_sites import ordinary_network, without_ordinary_network
 from knowledge.search.proposals.candidates import SMALL_ESTATE, main_sites
-from knowledge.search.proposals.controllers import third_sites_to_serve
 from knowledge.search.proposals.open_points import (
     STORAGE,
     TWO_PLACES,
@@ -38,8 +40,6 @@ from knowledge.search.proposals.open_points import (
     is_open,
     runs_alone,
 )
-from knowledge.search.proposals.shared_disks import shared_disks
-from knowledge.search.proposals.tiny_sites import ordinary_network, without_ordinary_network
 
 _ALONE = "two-hosts-alone-have-no-other-server"
 RDMA = "s2d-rdma-from-4-servers"

@@ -9,9 +9,9 @@ from facts.design import Design, Entity
 from facts.question_bank import Value, by_id
 from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
+from knowledge.estate.assessment.checks.offsite import azure_lines, deadlines, throughput_needed
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
-from knowledge.estate.assessment.offsite import azure_lines, deadlines, throughput_needed
 from knowledge.estate.blueprint.model import Blueprint, Event, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import AGE, BANDWIDTH, HOUR_S, LEAD_TIME, THROUGHPUT

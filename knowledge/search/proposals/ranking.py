@@ -8,14 +8,14 @@ from functools import cached_property
 from math import inf
 from typing import TypeVar
 
-from facts.prices import Prices
+from facts.sections.prices import Prices
 from knowledge.advice import Advice
 from knowledge.decisions import RESTARTING
 from knowledge.estate.assessment.causes import Cause
-from knowledge.estate.assessment.cost import RelativeCost, relative_cost
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Row, Status
-from knowledge.estate.assessment.order_item import Item
+from knowledge.estate.assessment.ordering.cost import RelativeCost, relative_cost
+from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.blueprint.listed import lacks_sizes
 from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Event, Workload
 from knowledge.estate.planning.build import blueprint_of

@@ -9,18 +9,18 @@ from facts.design import Design
 from facts.question_bank import UNKNOWN, Value
 from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE
+from knowledge.estate.assessment.checks.offsite import deadlines
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
-from knowledge.estate.assessment.offsite import deadlines
 from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Event, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import AGE, HOUR_S, LEAD_TIME
 from knowledge.estate.planning.reader import number
 from knowledge.search.changes import Point, at_site, changed
+from knowledge.search.proposals.answers.protection import preferred_copies
+from knowledge.search.proposals.answers.site_loss import TARGET
 from knowledge.search.proposals.offers import DAY_HOURS, backup_figures
-from knowledge.search.proposals.protection import preferred_copies
 from knowledge.search.proposals.ranking import requirement_key, shortfall
-from knowledge.search.proposals.site_loss import TARGET
 from knowledge.search.trials import advice_after, worse_than
 
 MAX_TRIALS = 3

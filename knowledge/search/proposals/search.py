@@ -9,7 +9,8 @@ from facts.design import Design
 from knowledge.advice import Advice
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.advice_pool import AdvicePool
-from knowledge.search.proposals.azure_instead import with_azure
+from knowledge.search.proposals.answers.azure_instead import with_azure
+from knowledge.search.proposals.answers.protection import may_propose, needed_protection
 from knowledge.search.proposals.candidates import (
     STANDALONE,
     Candidate,
@@ -23,7 +24,6 @@ from knowledge.search.proposals.open_points import (
     proposed_for,
     with_proposed,
 )
-from knowledge.search.proposals.protection import may_propose, needed_protection
 from knowledge.search.proposals.ranking import shortfall, unmanaged_sites
 from knowledge.tables.design_patterns import DesignPattern
 from knowledge.terms import Verdict

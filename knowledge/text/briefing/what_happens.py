@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from math import inf
 
-from knowledge.briefing.recoveries import Cell, Figure
+from knowledge.briefing.outcomes.recoveries import Cell, Figure
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.blueprint.model import Blueprint

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from knowledge.briefing.outcomes.table import Table, TableRow
 from knowledge.briefing.standing import Standing
-from knowledge.briefing.table import Table, TableRow
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.text.briefing.what_happens import Entry, entries, standing_text
 from knowledge.text.estate.machine_sets import subjects_name

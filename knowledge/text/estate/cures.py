@@ -9,17 +9,17 @@ from knowledge.advice import Advice
 from knowledge.estate.assessment.model import TIMES, Measure, Row
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.machines import ROLE_WISH
+from knowledge.search.candidate_methods import MethodUse
 from knowledge.search.changes import Change, Point
 from knowledge.search.cures import Cure, cure_of, waits_for_refusal
-from knowledge.search.method_cures import MethodUse
-from knowledge.search.proposals.method_rows import Method
+from knowledge.search.methods.rows import Method
 from knowledge.search.trials import MISSED
+from knowledge.text.answer_changes import exact_remedy_words, joined_actions, remedy_words
 from knowledge.text.catalogue import first_phrase, listed, phrase
 from knowledge.text.estate.assessment import Naming, span_text
 from knowledge.text.estate.method_names import additions_words, method_label
 from knowledge.text.estate.one_cluster import joining_action, joining_conditions
 from knowledge.text.explanation import answer_text, noted_name
-from knowledge.text.remedies import exact_remedy_words, joined_actions, remedy_words
 from knowledge.text.sentences import capitalised, comma_list, sentences, series
 
 

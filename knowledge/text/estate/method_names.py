@@ -7,11 +7,11 @@ from dataclasses import replace
 
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.proposals.method_changes import (
+from knowledge.search.methods.designs import (
     HOST_CLUSTER,
     STRETCHED,
 )
-from knowledge.search.proposals.methods import (
+from knowledge.search.methods.table import (
     Method,
 )
 from knowledge.text.catalogue import phrase

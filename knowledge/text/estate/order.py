@@ -6,14 +6,14 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
-from facts.prices import Kind, Prices, price_of
 from facts.scalars import several
+from facts.sections.prices import Kind, Prices, price_of
 from facts.visible_text import visible
 from knowledge.estate.assessment.evaluate import Assessment
-from knowledge.estate.assessment.order_doubts import reservations
-from knowledge.estate.assessment.order_item import Item, summed
 from knowledge.estate.assessment.order_notes import Note, hardware_notes, sql_notes, windows_notes
-from knowledge.estate.assessment.prices import amount, subtotal, unpriced
+from knowledge.estate.assessment.ordering.doubts import reservations
+from knowledge.estate.assessment.ordering.item import Item, summed
+from knowledge.estate.assessment.ordering.prices import amount, subtotal, unpriced
 from knowledge.estate.blueprint.model import Blueprint, Site
 from knowledge.estate.blueprint.parts import ALTERNATE, Ownership, Part, PartKind
 from knowledge.estate.licensing.sql import instances_by_cluster

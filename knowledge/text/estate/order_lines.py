@@ -7,9 +7,9 @@ from dataclasses import replace
 from math import ceil
 from typing import NamedTuple
 
-from facts.prices import Kind
-from knowledge.estate.assessment.order_hardware import servers
-from knowledge.estate.assessment.order_item import Item
+from facts.sections.prices import Kind
+from knowledge.estate.assessment.ordering.hardware import servers
+from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.parts import ALTERNATE, PartKind
 from knowledge.estate.licensing import sql, windows

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from facts.machines import Machine as Listed
 from facts.question_bank import by_id
+from facts.sections.machines import Machine as Listed
 from knowledge.estate.blueprint.model import Blueprint, Machine, Workload
 from knowledge.text.catalogue import first_phrase, phrase
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from functools import partial
 
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.misses import Miss, is_load_unchecked
+from knowledge.briefing.outcomes.misses import Miss, is_load_unchecked
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.text.catalogue import first_phrase, phrase

@@ -14,9 +14,9 @@ from knowledge.advice import Advice, DecisionTaken
 from knowledge.search.changes import Change, Point, answer_at, fitting_words
 from knowledge.search.what_if.search import Lift, SearchResult
 from knowledge.search.what_if.sensitivity import Flip
+from knowledge.text.answer_changes import exact_remedy_words, joined_actions, remedy_words
 from knowledge.text.catalogue import listed, phrase
 from knowledge.text.explanation import answer_text, option_label
-from knowledge.text.remedies import exact_remedy_words, joined_actions, remedy_words
 from knowledge.text.values import some_words, value_words
 
 

@@ -11,7 +11,7 @@ from typing import TypeVar
 from facts.answers import ASSUMED, NOT_ASKED, Answer
 from knowledge.advice import DecisionTaken, Noted, Reason
 from knowledge.decisions import DECISIONS
-from knowledge.estate.assessment.order_item import Item
+from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.overridden import override_of

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Sequence
 
 from knowledge.briefing.alternatives import worse_failures
 from knowledge.briefing.briefing import briefing_of
-from knowledge.estate.assessment.cost import Basis, RelativeCost
 from knowledge.estate.assessment.model import Status
+from knowledge.estate.assessment.ordering.cost import Basis, RelativeCost
 from knowledge.guidance import guidance
 from knowledge.search.host_counts import HostCount
 from knowledge.tables.cost_weights import WEIGHTS

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from facts.machines import COLUMNS, DETAIL_COLUMNS, cell_text
+from facts.sections.machines import COLUMNS, DETAIL_COLUMNS, cell_text
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row, Status
 from knowledge.estate.blueprint.model import Blueprint

@@ -9,7 +9,7 @@ from facts.answers import ASSUMED
 from knowledge.advice import Advice, Reason
 from knowledge.briefing.checks import is_late_only_by_waiting
 from knowledge.decisions import SITE_RECOVERY
-from knowledge.estate.assessment.denials import is_denied
+from knowledge.estate.assessment.checks.denials import is_denied
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
 from knowledge.guidance import Guidance, guidance
@@ -18,16 +18,16 @@ from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.causes import ONLY_ISCSI, cause_of
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
+from knowledge.search.candidate_changes import is_shortage
 from knowledge.search.changes import answer_at
-from knowledge.search.proposals.method_changes import (
+from knowledge.search.methods.designs import (
     HOST_CLUSTER,
 )
-from knowledge.search.proposals.method_remedies import HOUSE_RULE, house_rule_way
-from knowledge.search.proposals.method_rows import Need, level_of
-from knowledge.search.proposals.methods import (
+from knowledge.search.methods.rows import Need, level_of
+from knowledge.search.methods.table import (
     Method,
 )
-from knowledge.search.remedies import is_shortage
+from knowledge.search.methods.unblocking import HOUSE_RULE, house_rule_way
 from knowledge.search.trials import MISSED
 from knowledge.tables.method_support import BY_EDITION
 from knowledge.terms import BARRING, Verdict

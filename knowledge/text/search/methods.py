@@ -14,19 +14,19 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance, guidance
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
-from knowledge.search.proposals.deployments import BALANCERS
-from knowledge.search.proposals.method_changes import (
+from knowledge.search.methods.designs import (
     HOST_CLUSTER,
     MAX_SERVERS_TRIED,
     STRETCHED,
     is_in_guests,
 )
-from knowledge.search.proposals.methods import (
+from knowledge.search.methods.table import (
     MAIN_COPIES,
     Method,
     MethodTable,
     chosen_method,
 )
+from knowledge.search.proposals.answers.deployments import BALANCERS
 from knowledge.tables.method_support import SupportLevel
 from knowledge.terms import Verdict
 from knowledge.text.catalogue import phrase

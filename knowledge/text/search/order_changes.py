@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
-from facts.prices import Kind
-from knowledge.estate.assessment.order_item import Item
+from facts.sections.prices import Kind
+from knowledge.estate.assessment.ordering.item import Item
 from knowledge.text.catalogue import catalogue, phrase
 from knowledge.text.estate.order import description_parts, quantity, unit
 from knowledge.text.search.estate_changes import NOTHING

@@ -10,9 +10,9 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.worst_cases import WorstCase, worst_cases
 from knowledge.decisions import DECISIONS
-from knowledge.estate.assessment.cost import RelativeCost
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.ways import Incident, Way
+from knowledge.estate.assessment.ordering.cost import RelativeCost
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint
 from knowledge.estate.capacity.failures import FAILURES
 from knowledge.estate.planning.build import blueprint_of

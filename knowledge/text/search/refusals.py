@@ -22,6 +22,7 @@ from knowledge.search.trials import Progress, advice_after, excerpt, is_small
 from knowledge.search.what_if.analysis import inquiries
 from knowledge.search.what_if.search import ANY_OPTION, Lift, SearchResult
 from knowledge.terms import BARRING, ReasonStatus, Verdict
+from knowledge.text.answer_changes import joined_actions, remedy_words
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.protection import own_copy_words
 from knowledge.text.explanation import (
@@ -33,7 +34,6 @@ from knowledge.text.explanation import (
     worst_first,
 )
 from knowledge.text.grounds import facts_sentence, is_unanswered, objection_sentence, with_proposals
-from knowledge.text.remedies import joined_actions, remedy_words
 from knowledge.text.search.changes import cure_words
 from knowledge.text.sentences import comma_list, sentences
 from knowledge.verdicts import VERDICTS

@@ -8,8 +8,8 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from facts import tiers
-from facts.prices import Kind
 from facts.question_bank import NO_LIMIT
+from facts.sections.prices import Kind
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import Blueprint, Event, Machine

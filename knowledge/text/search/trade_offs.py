@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
 
-from facts.prices import Kind
 from facts.question_bank import by_id
+from facts.sections.prices import Kind
 from knowledge.briefing.alternatives import missed_rows, worse_rows
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.worst_cases import longest_outages
 from knowledge.decisions import OFFSITE
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
-from knowledge.estate.assessment.prices import total
+from knowledge.estate.assessment.ordering.prices import total
 from knowledge.estate.assessment.utilisation import utilisation
 from knowledge.estate.capacity.site_capacity import RESERVE, reserve_of
 from knowledge.estate.planning.build import blueprint_of

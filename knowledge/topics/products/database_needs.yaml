@@ -1,4 +1,4 @@
-# What products ask of the SQL Server that holds their databases (knowledge/estate/assessment/databases.py).
+# What products ask of the SQL Server that holds their databases (knowledge/estate/assessment/checks/databases.py).
 # values are releases of SQL Server: one before `first` or after `last` is not supported. `listed` ends a closed list
 # that Microsoft may have extended since. A product with neither end has a page that allows future releases.
 - id: sharepoint-needs-a-full-edition

@@ -9,7 +9,7 @@ import streamlit as st
 from knowledge.advice import DecisionTaken, Option
 from knowledge.decisions import DECISIONS
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.proposals.deployments import is_deployment_open
+from knowledge.search.proposals.answers.deployments import is_deployment_open
 from knowledge.terms import Verdict
 from knowledge.text.chains import option_chain, row_of
 from knowledge.text.explanation import decision_label, option_label

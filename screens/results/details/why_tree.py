@@ -16,7 +16,7 @@ from facts.answers import NOT_ASKED
 from knowledge.advice import DecisionTaken, Fact, Option, Reason
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.explain.reason_links import Because, Decided, Link, More, Nothing
-from knowledge.search.proposals.methods import Method
+from knowledge.search.methods.table import Method
 from knowledge.text.estate.assessment import step_text
 from knowledge.text.explanation import decision_label, fact_text, option_label
 from knowledge.text.reasons import (

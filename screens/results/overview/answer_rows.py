@@ -7,13 +7,13 @@ from dataclasses import replace
 from html import escape
 
 from documents.writing.grouping import grouped
-from facts.prices import Kind
 from facts.question_bank import by_id
+from facts.sections.prices import Kind
 from facts.visible_text import shortened
 from knowledge.briefing import checks
 from knowledge.briefing.briefing import Briefing
 from knowledge.estate.assessment.failures.ways import Incident
-from knowledge.estate.assessment.order_item import Item, summed
+from knowledge.estate.assessment.ordering.item import Item, summed
 from knowledge.estate.assessment.utilisation import RESOURCES, utilisation
 from knowledge.estate.blueprint.listed import lacks_sizes
 from knowledge.estate.blueprint.model import Cluster, Event

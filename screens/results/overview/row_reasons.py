@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 
-from documents.chapters import methods, platform, protection, site_loss
+from documents.chapters.choices import methods, protection, site_loss
+from documents.chapters.configuration import platform
 from documents.writing.context import Context
 from documents.writing.plain_text import plain
 from knowledge.advice import Advice

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from documents.writing.grouping import grouped
 from facts.visible_text import columns
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.classes import Route
+from knowledge.briefing.outcomes.classes import Route
 from knowledge.briefing.outlook import Alike, outlook
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.systems import Method

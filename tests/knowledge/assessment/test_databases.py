@@ -7,9 +7,9 @@ from facts.design_file import parse
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure
 from knowledge.reasoning.advisor import advise
+from knowledge.search.candidate_changes import remedies
 from knowledge.search.changes import Point
 from knowledge.search.proposals.variants import recommended
-from knowledge.search.remedies import remedies
 from knowledge.text.estate.verdict import verdict_text
 
 AS_OF = "2026-12-25"

@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 
 from knowledge.estate.assessment.evaluate import assessment_of, evaluate
-from knowledge.estate.assessment.prices import total
+from knowledge.estate.assessment.ordering.prices import total
 from knowledge.search.proposals.variants import recommended, taken, variants
 from knowledge.text.estate.order import site_orders
 from tests.support.sized_designs import AS_OF, sized_design

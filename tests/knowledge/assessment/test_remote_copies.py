@@ -8,7 +8,7 @@ from facts.design_file import parse
 from hyperv_ha_advisor import assess, report
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import Event
-from knowledge.search.proposals.methods import method_table
+from knowledge.search.methods.table import method_table
 from knowledge.text.estate.assessment import achieved_text
 from tests.support.sized_designs import AS_OF
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from facts.machines import Machine
+from facts.sections.machines import Machine
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.order_notes import hardware_notes
 from knowledge.search.proposals.variants import recommended

@@ -7,9 +7,9 @@ import pytest
 
 from facts.design_file import parse
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.recoveries import Figure
+from knowledge.briefing.outcomes.recoveries import Figure
+from knowledge.briefing.outcomes.table import MAX_ROWS
 from knowledge.briefing.standing import Standing
-from knowledge.briefing.table import MAX_ROWS
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.assessment.model import TIMES, Measure, Status
 from knowledge.estate.blueprint.model import Role

@@ -5,7 +5,7 @@ import random
 import pytest
 
 from facts.design import Design, Entity
-from facts.machines import Machine
+from facts.sections.machines import Machine
 from knowledge.briefing.names import Form, labels_of, name_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise

@@ -12,7 +12,7 @@ from documents.explanations.why import why
 from knowledge.briefing.chains import chain_of_option
 from knowledge.estate.blueprint.model import Event
 from knowledge.guidance import guidance
-from knowledge.search.proposals.methods import method_table
+from knowledge.search.methods.table import method_table
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import phrase
 from knowledge.text.chains import decision_chain, option_chain

@@ -6,7 +6,7 @@ from math import ceil
 import pytest
 
 from facts.design_file import parse
-from facts.prices import Kind
+from facts.sections.prices import Kind
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.advisor import advise
 from knowledge.search.host_counts import host_counts

@@ -11,10 +11,10 @@ import pytest
 
 from documents.summaries.proposals import proposals
 from facts.design_file import parse
-from facts.prices import Kind
-from knowledge.estate.assessment.cost import Basis, relative_cost
+from facts.sections.prices import Kind
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.order_item import HARD_DISKS, Item
+from knowledge.estate.assessment.ordering.cost import Basis, relative_cost
+from knowledge.estate.assessment.ordering.item import HARD_DISKS, Item
 from knowledge.estate.assessment.utilisation import utilisation
 from knowledge.search.host_counts import host_counts, with_host_count
 from knowledge.search.proposals.ranking import ranked

@@ -2,7 +2,7 @@
 
 import pytest
 
-from knowledge.search.proposals.method_remedies import remedy_of
+from knowledge.search.methods.unblocking import remedy_of
 from knowledge.text.search.method_reasons import row_reason
 from tests.knowledge.proposals.test_methods import HOST, SITE, table
 from tests.knowledge.proposals.test_smallest_cure import estate

@@ -8,12 +8,12 @@ import pytest
 
 from documents.report import report
 from facts.design_file import parse, write
-from facts.prices import Kind
+from facts.sections.prices import Kind
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.host_counts import host_counts, with_host_count
-from knowledge.search.proposals.methods import method_table
+from knowledge.search.methods.table import method_table
 from knowledge.search.proposals.variants import propose, recommended, taken
 from knowledge.text.search.proposals import name_of
 from tests.support.sized_designs import AS_OF

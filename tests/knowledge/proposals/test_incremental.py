@@ -13,7 +13,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.model import Event
 from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import Point, at_site, changed
-from knowledge.search.proposals.methods import method_table
+from knowledge.search.methods.table import method_table
 from knowledge.search.proposals.variant_search import with_offers
 from knowledge.search.proposals.variants import proposal_of, propose, recommended
 from tests.support.long_proofs import groups

@@ -3,7 +3,7 @@
 import pytest
 
 from knowledge.estate.blueprint.model import Event
-from knowledge.search.proposals.methods import method_table
+from knowledge.search.methods.table import method_table
 from knowledge.text.catalogue import phrase
 from tests.support.open_estates import proposed
 from tests.support.sized_designs import sized_design

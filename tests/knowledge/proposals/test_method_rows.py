@@ -13,15 +13,15 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import Point, changed
-from knowledge.search.proposals.method_changes import is_in_guests
-from knowledge.search.proposals.method_remedies import advice_after_way, remedy_of
-from knowledge.search.proposals.methods import METHODS, chosen_method
+from knowledge.search.methods.designs import is_in_guests
+from knowledge.search.methods.table import METHODS, chosen_method
+from knowledge.search.methods.unblocking import advice_after_way, remedy_of
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import phrase
 from knowledge.text.search.method_reasons import COMBINING
-from knowledge.text.search.method_remedies import remedy_text
 from knowledge.text.search.methods import method_text
 from knowledge.text.search.refusals import refusals
+from knowledge.text.search.unblocking import remedy_text
 from tests.knowledge.proposals.test_methods import (
     AS_OF,
     HOST,

@@ -13,8 +13,8 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import facts_of
-from knowledge.search.proposals import method_changes
-from knowledge.search.proposals.methods import (
+from knowledge.search.methods import designs as method_designs
+from knowledge.search.methods.table import (
     MAIN_COPIES,
     METHODS,
     MethodTable,
@@ -199,7 +199,7 @@ def test_of_many_servers_one_is_tried_and_the_row_is_that_of_all(event, monkeypa
     assert any("largest" in caveat for caveat in caveats(methods, "en"))
     assert sampled.adds.licences or event is HOST  # there a passive partner may be covered
     assert_row_comes_true(methods, sampled)
-    monkeypatch.setattr(method_changes, "MAX_SERVERS_TRIED", 6)
+    monkeypatch.setattr(method_designs, "MAX_SERVERS_TRIED", 6)
     whole = table(advice).method(event, "application")
     assert not whole.sampled
     assert (sampled.verdict, sampled.figures, sampled.adds) == (

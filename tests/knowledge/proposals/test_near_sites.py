@@ -7,11 +7,11 @@ from facts.design_file import parse, write
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.cures import cure_of
-from knowledge.search.proposals.methods import MethodTable
+from knowledge.search.methods.table import MethodTable
 from knowledge.search.proposals.variants import adopted, recommended, variants_of
 from knowledge.search.trials import advice_after
 from knowledge.text.estate.cures import cure_text
-from knowledge.text.search.method_remedies import remedy_text
+from knowledge.text.search.unblocking import remedy_text
 from tests.support.rationale import rows
 from tests.support.stated_designs import AS_OF, advice_on
 

@@ -11,7 +11,7 @@ import pytest
 from diagrams.views import picture_of
 from facts import tiers
 from facts.design import Design, Entity
-from facts.machines import Machine
+from facts.sections.machines import Machine
 from hyperv_ha_advisor import assess, load, report
 from knowledge.search.changes import Point, changed, edited
 from knowledge.text.catalogue import phrase

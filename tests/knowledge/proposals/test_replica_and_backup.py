@@ -12,7 +12,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.explain.obstacles import obstacles
 from knowledge.reasoning.explain.unfollowed import unfollowed
 from knowledge.search.changes import Point
-from knowledge.search.proposals.methods import MethodTable, chosen_method
+from knowledge.search.methods.table import MethodTable, chosen_method
 from knowledge.search.proposals.variants import recommended
 from knowledge.search.trials import advice_after
 from knowledge.text.search.methods import method_text

@@ -9,11 +9,11 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import changed
 from knowledge.search.cures import cure_of
-from knowledge.search.proposals.method_remedies import advice_after_way, house_rule_way
+from knowledge.search.methods.unblocking import advice_after_way, house_rule_way
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.trials import MISSED
 from knowledge.text.estate.cures import cure_text
-from knowledge.text.search.method_remedies import remedy_text
+from knowledge.text.search.unblocking import remedy_text
 from tests.knowledge.proposals.test_methods import AS_OF, HOST, SITE, advice_on, table
 from tests.support.each import each
 

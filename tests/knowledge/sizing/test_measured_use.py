@@ -19,7 +19,7 @@ from knowledge.estate.assessment.model import Measure, Status
 from knowledge.estate.assessment.of_advice import leaving
 from knowledge.search.cures import cure_of
 from knowledge.search.proposals.variants import recommended
-from knowledge.search.sizings import sizings
+from knowledge.search.sizing_comparison import sizings
 from knowledge.text.estate.order import site_orders
 
 LISTS = Path(__file__).parents[2] / "facts" / "inventories"

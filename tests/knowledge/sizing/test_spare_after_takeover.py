@@ -6,7 +6,7 @@ import pytest
 
 from documents.report import report
 from knowledge.estate.capacity.site_capacity import Shortage
-from knowledge.search.remedies import remedies
+from knowledge.search.candidate_changes import remedies
 from tests.support.open_estates import SAN, estate, machines, proposed, with_recovery_site
 
 SPARE = {"wishes.platform": "host-cluster", "spare_hosts": 1}

@@ -8,6 +8,7 @@ from functools import cached_property
 from math import inf
 
 from knowledge.estate.assessment.causes import Cause
+from knowledge.estate.assessment.checks.offsite import MAX_NAMED
 from knowledge.estate.assessment.corruption.coverage import Coverage, coverages
 from knowledge.estate.assessment.corruption.rules import conclude
 from knowledge.estate.assessment.corruption.schedule import (
@@ -17,7 +18,6 @@ from knowledge.estate.assessment.corruption.schedule import (
     schedule,
 )
 from knowledge.estate.assessment.model import TIMES, Measure, Row, Status
-from knowledge.estate.assessment.offsite import MAX_NAMED
 from knowledge.estate.blueprint.backup import INTERVAL, ISOLATED, RETENTION, Backup
 from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,

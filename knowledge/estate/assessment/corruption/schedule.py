@@ -8,7 +8,7 @@ from itertools import groupby
 from math import inf
 
 from facts.question_bank import UNKNOWN
-from knowledge.estate.assessment.offsite import MAX_NAMED, MB_PER_GB, restore_time
+from knowledge.estate.assessment.checks.offsite import MAX_NAMED, MB_PER_GB, restore_time
 from knowledge.estate.blueprint.backup import RESTORE_RATE
 from knowledge.estate.blueprint.model import (
     CONTROLLER,

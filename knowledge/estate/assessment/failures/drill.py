@@ -7,11 +7,11 @@ from dataclasses import dataclass, replace
 from math import inf
 
 from knowledge.estate.assessment.causes import BY_COPY, FROM_IMAGE, Mechanism
+from knowledge.estate.assessment.checks.offsite import OFFSITE_WAYS
 from knowledge.estate.assessment.failures import timing
 from knowledge.estate.assessment.failures.outcomes import Aftermath, Lines, Outcome, OwnOutcomes
 from knowledge.estate.assessment.failures.situation import Estate
 from knowledge.estate.assessment.model import Measure
-from knowledge.estate.assessment.offsite import OFFSITE_WAYS
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
     Blueprint,

@@ -8,12 +8,12 @@ from math import inf
 
 from facts.value_class import value_class, with_fields
 from knowledge.estate.assessment.causes import BY_COPY, Mechanism
+from knowledge.estate.assessment.checks.offsite import OFFSITE_WAYS
 from knowledge.estate.assessment.failures import timing
 from knowledge.estate.assessment.failures.consequences import REQUIREMENTS, derive, is_down, step_of
 from knowledge.estate.assessment.failures.isolation import is_served_at
 from knowledge.estate.assessment.failures.situation import IN_GUEST, Estate
 from knowledge.estate.assessment.model import Step
-from knowledge.estate.assessment.offsite import OFFSITE_WAYS
 from knowledge.estate.blueprint.model import CONTROLLER, Dependency, Event, Workload
 from knowledge.estate.capacity.failures import Failure
 from knowledge.estate.capacity.replication import Replication

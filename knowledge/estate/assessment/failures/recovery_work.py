@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from itertools import accumulate
 from math import ceil
 
-from knowledge.estate.assessment.offsite import deadlines
+from knowledge.estate.assessment.checks.offsite import deadlines
 from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Role, Workload
 
 

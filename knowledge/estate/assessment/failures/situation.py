@@ -8,13 +8,13 @@ from functools import cached_property
 
 from facts.releases import possible_releases, within
 from knowledge.decisions import RESTARTING
-from knowledge.estate.assessment.as_found import on_one_host
+from knowledge.estate.assessment.checks.as_found import on_one_host
+from knowledge.estate.assessment.checks.offsite import Recovery
 from knowledge.estate.assessment.failures.consequences import SERVICE_MONITORING
 from knowledge.estate.assessment.failures.isolation import situation_alone
 from knowledge.estate.assessment.failures.parts_left import PLACES as PLACES
 from knowledge.estate.assessment.failures.parts_left import PartsLeft
 from knowledge.estate.assessment.failures.recovery_work import Work, recovery_work
-from knowledge.estate.assessment.offsite import Recovery
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
     NOT_WINDOWS_SERVER,

@@ -1,0 +1,1 @@
+"""Starts servers and browsers, and times what they do."""

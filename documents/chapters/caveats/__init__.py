@@ -1,0 +1,1 @@
+"""What to know before signing: risks, assumptions, and what was refused or not checked."""

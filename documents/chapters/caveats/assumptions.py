@@ -1,0 +1,67 @@
+"""The assumptions to check before signing."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from documents.chapters.caveats import stated
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from documents.writing.markdown import escape, table
+from facts.question_bank import by_id
+from knowledge.briefing.assumptions import Affects, Assumption, assumptions_for
+from knowledge.decisions import DECISIONS, WISHES
+from knowledge.text.briefing.assumptions import assumption_text
+from knowledge.text.grounds import is_proposed
+
+
+def section(context: Context) -> Iterator[str]:
+    """Yield a row for each part of the design that would change; then what was stated besides."""
+    # The questions of a family share one sentence.
+    said = grouped(
+        (assumption_text(context.blueprint, assumed, context.language), assumed)
+        for assumed in assumptions_for(context.advice)
+    )
+    alike = grouped((_place(assumptions), text) for text, assumptions in said.items())
+    rows = []
+    for (affects, entity, names), texts in alike.items():
+        whom = context.whom(names, entity, start=True) if names else ""
+        rows.append(
+            [escape(context.sentences(texts)), whom, context.text(f"limits.area.{affects}")]
+        )
+    yield context.introduce("limits.assumed" if rows else "documents.checks.none-assumed")
+    if rows:
+        head = context.columns("assumption", "whom", "changes", area="limits")
+        title = context.text("rationale.section.assumptions")
+        yield from context.table_for_some(title, head, rows, 1)
+    yield from stated.table(context)
+
+
+def _place(assumptions: Sequence[Assumption]) -> tuple[Affects, str, tuple[str, ...]]:
+    """Return what the assumptions of one sentence affect, and whom it has to name."""
+    first = assumptions[0]
+    if any(assumed.is_general for assumed in assumptions):
+        return first.affects, "", ()
+    names = {name for assumed in assumptions for name in assumed.names}
+    return first.affects, first.entity, tuple(sorted(names))
+
+
+def in_full(context: Context) -> Iterator[str]:
+    """For the engineer: every default that the rules may read."""
+    topics = {decision.id: decision.topic for decision in context.advice.decisions}
+    alike = grouped(
+        ((answer.entity, answer.question, answer.value), answer)
+        for answer in context.advice.assumptions
+        if answer.question not in WISHES
+        if not is_proposed(context.advice, answer.entity, answer.name, answer.question)
+    )
+    rows = []
+    for (entity, key, value), answers in alike.items():
+        touched = {topics[decision] for answer in answers for decision in answer.decisions}
+        areas = context.areas(topic for topic in DECISIONS if topic in touched)
+        question, whom = by_id(entity)[key], context.whom((own.name for own in answers), entity)
+        label, answer_text = context.question(question), context.answer(question, value)
+        rows.append([whom, label, answer_text, context.join(areas) or "–"])
+    if rows:
+        yield context.text("limits.all-assumed")
+        yield table(context.columns("whom", "item", "assumption", "turns"), rows)

@@ -1,0 +1,73 @@
+"""The one list of what was not checked."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from documents.writing.markdown import bullets, escape
+from facts.sections.prices import Kind
+from facts.tiers import tier_of
+from knowledge.briefing.briefing import briefing_of
+from knowledge.estate.assessment.model import Measure, Unchecked
+from knowledge.estate.planning.set_aside import SetAside, set_aside
+from knowledge.text.sentences import capitalised
+from knowledge.text.set_aside import lines_of
+
+_MAX_IGNORED = 10
+_RESOURCES = (Measure.PROCESSORS, Measure.MEMORY, Measure.DISK)
+_CAPACITIES = (Kind.ARRAY_CAPACITY, Kind.HOST_CAPACITY)
+
+
+def section(context: Context) -> Iterator[str]:
+    """Checks that lacked figures, answers without effect, and what no design covers."""
+    skipped = (own for own in context.assessment.unchecked if not _is_ordered(context, own))
+    checks = grouped((own.check, own.subject) for own in skipped)
+    if all(checks.get(measure) == checks.get(Measure.MEMORY, ()) for measure in _RESOURCES):
+        others = {check: own for check, own in checks.items() if check not in _RESOURCES}
+        checks = {"capacity": checks[Measure.MEMORY], **others}
+    lines = [_line(context, check, subjects) for check, subjects in checks.items()]
+    ignored = entered_and_ignored(context)
+    if len(ignored) > _MAX_IGNORED:
+        lines.append(context.text("limits.ignored", count=f"{len(ignored):,}"))
+    else:
+        lines += map(escape, lines_of(ignored, context.language, context.plain_names))
+    briefing = briefing_of(context.advice)
+    keys = ["times"]
+    if briefing.has_manual_failover:
+        keys.append("operator")
+    if any(one.offsite or (one.copy and one.copy.remote) for one in context.workloads):
+        keys.append("access")
+    keys += ["licences", "absent", "others"]
+    yield bullets([*lines, *(context.text(f"limits.{key}") for key in keys)])
+
+
+def _line(context: Context, check: str, subjects: list[str]) -> str:
+    what = capitalised(context.label(f"assessment.unchecked.{check}"))
+    if check == "guest":
+        return context.text("limits.unchecked.guest", vms=context.vms(context.count(subjects)))
+    if set(subjects) == set(context.sites):
+        return context.text("limits.unchecked.everywhere", what=what)
+    return context.text("limits.unchecked", what=what, whom=context.whom(subjects))
+
+
+def _is_ordered(context: Context, skipped: Unchecked) -> bool:
+    """Storage that is ordered by the sum of the disks needs no check."""
+    return skipped.check == Measure.DISK and any(
+        item.site == skipped.subject and item.kind in _CAPACITIES and not item.at_least
+        for item in context.assessment.order
+    )
+
+
+def entered_and_ignored(context: Context) -> list[SetAside]:
+    """The answers without effect that somebody entered, unlike those that came with a tier."""
+    design = context.advice.design
+
+    def is_entered(answer: SetAside) -> bool:
+        tiers = (tier_of(design, design.workload(name)) for name in answer.names)
+        key, value = answer.question.id, answer.value
+        return any(not tier or tier.answers.get(key) != value for tier in tiers)
+
+    ignored = set_aside(design, context.answers)
+    return [answer for answer in ignored if answer.entity != "workload" or is_entered(answer)]

@@ -1,0 +1,92 @@
+"""A guest cluster on top of a host cluster: both views, the house rule, and shared storage."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+
+from documents.chapters import options
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from documents.writing.markdown import escape
+from knowledge.briefing.protection import (
+    guest_cluster_candidates,
+    protections_of,
+    windows_on_clusters,
+)
+from knowledge.estate.blueprint.model import Origin, Workload
+from knowledge.guidance import guidance
+from knowledge.reasoning.explain.overridden import override_of
+from knowledge.search.changes import answer_at
+from knowledge.search.methods.unblocking import HOUSE_RULE
+from knowledge.tables.method_support import first_guest_for, shared_disks_on
+from knowledge.text.search.method_reasons import COMBINING
+from knowledge.text.sentences import capitalised
+
+
+def arises(context: Context) -> bool:
+    """Whether Windows guests run on a host cluster."""
+    return bool(windows_on_clusters(context.blueprint))
+
+
+def section(context: Context) -> Iterator[str]:
+    """The views; then who combines the two and why, or which storage it would take."""
+    views = (context.cite(context.text(f"why_design.{key}"), guidance()[key]) for key in COMBINING)
+    rule = context.text(f"why_design.combining.{answer_at(context.advice, HOUSE_RULE).value}")
+    yield context.sentences([context.text("why_design.combining"), *views, rule])
+    clusters = context.blueprint.clusters
+    hosted = [workload for workload in context.workloads if clusters[workload.cluster].clustered]
+    causes = grouped(
+        (_cause(context, workload), workload.name)
+        for workload in hosted
+        if workload.guest_layer == "guest-cluster"
+    )
+    if causes:
+        texts = (
+            context.text(f"why_design.combining.used.{cause}", whom=context.whom(names))
+            for cause, names in causes.items()
+        )
+        storage = context.see(context.text("why_design.combining.storage"), "platform")
+        yield context.sentences([*texts, storage])
+        return
+    unused = context.text("why_design.combining.unused")
+    candidates = guest_cluster_candidates(context.advice)
+    if not candidates:
+        yield unused
+        return
+    yield context.sentences([unused, context.text("why_design.combining.would-need")])
+    yield from context.table(
+        context.text("why_design.disks"),
+        context.columns("shared-storage", "guests", "condition", area="why_design"),
+        _storage(context, candidates),
+    )
+
+
+def _cause(context: Context, workload: Workload) -> str:
+    decision = context.advice.decision("guest_layer", workload.name)
+    stated = workload.origins.get("deployment") in (Origin.GIVEN, Origin.IMPORTED)
+    wish = options.stated_wish(context, decision)
+    asked_for = (wish and wish.id == "guest-cluster") or override_of(context.advice, decision)
+    if asked_for or (stated and workload.deployment != "standalone"):
+        return "specified"
+    restart = protections_of(context.advice)[workload.name].restart_standing
+    return "slow-restart" if restart.is_exception else "best"
+
+
+def _storage(context: Context, hosted: list[Workload]) -> Iterator[list[str]]:
+    """The kinds that the busiest cluster could offer.
+
+    Virtual Fibre Channel needs a SAN, which nobody buys for it where virtual disks can be shared.
+    """
+    ((name, _),) = Counter(workload.cluster for workload in hosted).most_common(1)
+    cluster = context.blueprint.clusters[name]
+    kinds = shared_disks_on(cluster.host.release)
+    by_san = cluster.storage.kind == "fc-san" or {"shared-vhdx", "vhd-set"}.isdisjoint(kinds)
+    for kind in kinds:
+        if kind != "s2d" and (by_san or kind != "virtual-fibre-channel"):
+            record = "vhd-set-in-older-guests" if kind == "vhd-set" else f"guest-storage-{kind}"
+            condition = context.cite(context.text(f"why_design.disks.{kind}"), guidance()[record])
+            name = capitalised(escape(context.text(f"option.guest_storage.{kind}")))
+            first = first_guest_for(kind, cluster.host.release)
+            guests = context.text(f"why_design.guests.{'from' if first else 'any'}", first=first)
+            yield [name, guests, condition]

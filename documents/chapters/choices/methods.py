@@ -1,0 +1,496 @@
+"""The methods compared for the most critical systems; VMs of one product share a table."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from documents.chapters.choices.protection import has
+from documents.chapters.options import verdict_cell
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from documents.writing.markdown import escape, prose
+from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.checks import statuses_in
+from knowledge.briefing.protection import Safeguard, guest_cluster_candidates, protections_of
+from knowledge.estate.assessment.failures.ways import Incident
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.model import (
+    CONTROLLER,
+    HYPER_V_REPLICA,
+    Event,
+    Requirement,
+    Workload,
+)
+from knowledge.guidance import Guidance, guidance
+from knowledge.reasoning.decisive import decisive
+from knowledge.rules import applies_to
+from knowledge.search.candidate_changes import is_shortage
+from knowledge.search.methods.designs import (
+    HOST_CLUSTER,
+    STRETCHED,
+    chosen_method,
+    is_in_guests,
+)
+from knowledge.search.methods.rows import Need, rank, support_for, values_of
+from knowledge.search.methods.table import (
+    MAIN_COPIES,
+    METHODS,
+    Method,
+    MethodTable,
+    alike,
+    method_table,
+)
+from knowledge.search.proposals.answers.deployments import BALANCERS
+from knowledge.tables.method_support import DISKS, SupportLevel
+from knowledge.terms import Verdict
+from knowledge.text.catalogue import first_phrase
+from knowledge.text.estate.assessment import requirement_text, span_text
+from knowledge.text.estate.machine_sets import enumeration
+from knowledge.text.estate.method_names import method_label
+from knowledge.text.estate.protection import guest_label
+from knowledge.text.estate.systems import kind_name
+from knowledge.text.explanation import duration_text, option_label
+from knowledge.text.search.method_reasons import COMBINING
+from knowledge.text.search.methods import method_text
+from knowledge.text.search.support import support_conditions, support_text
+from knowledge.text.search.unblocking import remedy_text
+from knowledge.text.sentences import before_stop, capitalised
+
+MAX_TABLES, MAX_CASES = 3, 2
+MANY_WORKLOADS, MANY_SITES = 100, 10
+"""Each case of a table costs an assessment for each row, so a larger design gets only one."""
+_DATABASES = ("sql-server", "exchange", "oracle-database")
+_NAMED_BY_THE_LABEL = ("sql-availability-group", "sql-failover-cluster-instance", "exchange-dag")
+_WRITE_ORDER, _ALWAYS_ORDERED = "sql-write-order-flag", "sql-write-order-always-on"
+_VERDICTS = {
+    Verdict.RECOMMENDED: "recommended",
+    Verdict.SUITABLE: "possible",
+    Verdict.DISCOURAGED: "discouraged",
+    Verdict.INSUFFICIENT: "insufficient",
+    Verdict.UNDETERMINED: "open",
+}
+
+
+class _Case(NamedTuple):
+    """Workloads for which every method fares alike, and the table of the slowest to restart."""
+
+    names: list[str]
+    table: MethodTable
+
+
+def section(context: Context) -> Iterator[str]:
+    """The methods against the failure of a host."""
+    tables = _compared(context, Event.HOST)
+    for cases in tables:
+        yield from _table(context, cases, Event.HOST)
+    yield context.sentences(_notes(context, [case for cases in tables for case in cases]))
+
+
+def for_the_site(context: Context) -> Iterator[str]:
+    """The main methods against the loss of the site, for systems that have to survive it."""
+    tables = _compared(context, Event.SITE)
+    for cases in tables:
+        yield from _table(context, cases, Event.SITE)
+    if tables and len(context.sites) <= 1:
+        yield context.text("why_design.methods.distant")
+
+
+def remedies(context: Context) -> Iterator[str]:
+    """What would make each refused method of the tables possible."""
+    if _is_large(context):
+        return
+    rows = [
+        [
+            context.whom(case.names, start=True),
+            context.text(f"methods.event.{event}"),
+            capitalised(prose(method_label(method, context.language))),
+            escape(text),
+        ]
+        for event in METHODS
+        for case, *_ in _compared(context, event)
+        for method in _shown(case.table, event)
+        if (
+            text := remedy_text(
+                case.table, method, context.language, brief=True, naming=context.plain_names
+            )
+        )
+    ]
+    if rows:
+        head = context.columns("vms", "event", "method", "remedy", area="why_design")
+        yield from context.table(context.text("rationale.section.remedies"), head, rows)
+
+
+def _is_large(context: Context) -> bool:
+    return len(context.workloads) > MANY_WORKLOADS or len(context.sites) > MANY_SITES
+
+
+def _need(workload: Workload, event: Event) -> Requirement | None:
+    return next((need for need in workload.requirements if need.event is event), None)
+
+
+def _compared(context: Context, event: Event) -> list[list[_Case]]:
+    """For the most critical products, the workloads with the strictest limits."""
+    workloads = (context.blueprint.workloads[name] for own in alike(context.advice) for name in own)
+    products = grouped(
+        (workload.product, workload)
+        for workload in workloads
+        # a controller is not copied: it has partners
+        if event is Event.HOST or (_need(workload, event) and workload.product != CONTROLLER)
+    )
+    # no vendor has said anything of an unnamed application
+    named = [product for product in products if product != "other"]
+    if not named and not _is_large(context):
+        named = [*products]
+    databases = [product for product in named if product in _DATABASES]
+    others = [product for product in named if product not in databases][:1]
+    if databases and others and not _is_telling(context, products[others[0]][0], event):
+        others = []
+    tables, cases = (1, 1) if _is_large(context) else (MAX_TABLES, MAX_CASES)
+    leading = [*databases, *others][:tables]
+    return [_cases(context, products[product], event, cases) for product in leading]
+
+
+def _is_telling(context: Context, workload: Workload, event: Event) -> bool:
+    """Whether it has a limit, and no server at another site evens out the methods' times."""
+    need, copy = _need(workload, event), workload.copy
+    relieved = has(context, workload, Safeguard.PEERS) or (copy and copy.remote and copy.automatic)
+    if workload.product == CONTROLLER:
+        homes = {vm.cluster for vm in context.blueprint.controllers_of(workload.site)}
+        relieved = relieved or homes != {workload.cluster}
+    return need is not None and need.rto is not None and not relieved
+
+
+def _cases(context: Context, workloads: Sequence[Workload], event: Event, most: int) -> list[_Case]:
+    def terms(workload: Workload) -> object:
+        need = _need(workload, event)
+        return need and (need.rto, need.rpo), chosen_method(workload, event), workload.deployment
+
+    def situation(workload: Workload) -> object:
+        return (
+            *(support_for(context.advice, workload.name, event, own) for own in METHODS[event]),
+            *(chosen_method(workload, own) for own in METHODS),
+            statuses_in(briefing_of(context.advice), workload.name, event),
+            workload.stateful,
+            context.blueprint.clusters[workload.cluster].clustered,
+        )
+
+    strictest = (workload for workload in workloads if terms(workload) == terms(workloads[0]))
+    protections, cases = protections_of(context.advice), []
+    for group in [*grouped((situation(own), own) for own in strictest).values()][:most]:
+        slowest = max(group, key=lambda own: (protections[own.name].restart[1], _memory(own)))
+        table = method_table(context.advice, slowest.name, context.text("methods.new-site"))
+        cases.append(_Case([workload.name for workload in group], table))
+    return cases
+
+
+def _memory(workload: Workload) -> float:
+    return max(vm.size.memory or 0 for vm in workload.machines)
+
+
+def _table(context: Context, cases: Sequence[_Case], event: Event) -> Iterator[str]:
+    first, names = cases[0].table, [name for case in cases for name in case.names]
+    product = escape(kind_name([first.workload], context.language))
+    title = whom = context.whom(names)
+    is_named = product.split()[0].casefold() in whom.casefold()  # "ERP DB (Oracle 19c)"
+    if first.workload.product != "other" and not is_named:
+        title = context.of(whom, product)
+    is_plain = first.workload.product == "other"
+    limits = limits_text(context, first.workload, event)
+    yield context.introduce(f"why_design.methods.{event}", whom=title, limits=limits)
+    rows = _method_rows(context, cases, event)
+    vendor = "vendor" if first.workload.product in ("other", "oracle-database") else "microsoft"
+    head = context.columns("method", "outage", "loss", f"support.{vendor}", area="why_design")
+    caption = context.text(
+        f"why_design.methods.{event}.caption", whom=whom if is_plain else product
+    )
+    yield from context.table(caption, [*head, *context.columns("verdict")], rows)
+
+
+def _method_rows(context: Context, cases: Sequence[_Case], event: Event) -> list[list[str]]:
+    """Return a row for each method that is shown, in the order of their standing."""
+    first = cases[0].table
+    tried = [
+        sorted(((case.table.method(event, row.id), case) for case in cases), key=_standing)
+        for row in _shown(first, event)
+    ]
+    tried.sort(key=lambda trials: _standing(trials[0]))
+    has_peers = first.workload.product == CONTROLLER and _has_peers(context, first.workload)
+    if has_peers:  # where a peer answers, a restart decides nothing
+        tried = [
+            trials for trials in tried if trials[0][0].id != HOST_CLUSTER or trials[0][0].chosen
+        ]
+    rows = [_row(context, trials) for trials in tried]
+    for row, ((method, _), *_) in zip(rows, tried, strict=True):
+        is_outdone = method.verdict is Verdict.DISCOURAGED and not method.chosen
+        if has_peers and is_outdone and method.workload and method.id == HYPER_V_REPLICA:
+            row[4] = verdict_cell(context, "discouraged", context.text("why_design.peer-answers"))
+    return rows
+
+
+def _has_peers(context: Context, workload: Workload) -> bool:
+    """Whether a controller of its domain runs on another host."""
+    controllers = context.blueprint.controllers_of(workload.site)
+    clusters = {context.blueprint.clusters[vm.cluster].name for vm in controllers}
+    several_hosts = len(clusters) > 1 or context.blueprint.clusters[workload.cluster].hosts != 1
+    return len(controllers) > 1 and several_hosts
+
+
+def _shown(table: MethodTable, event: Event) -> list[Method]:
+    """The methods that are meant for the product."""
+    return [
+        method
+        for method in table.methods(event, MAIN_COPIES if event is Event.SITE else ())
+        if method.workload or not (method.cannot_apply or method.id in BALANCERS)
+    ]
+
+
+def _standing(entry: tuple[Method, _Case]) -> tuple[bool, bool, float]:
+    method, _ = entry
+    return not method.chosen, method.workload is None, -rank(method.verdict)
+
+
+def limits_text(context: Context, workload: Workload, event: Event) -> str:
+    """The outage and the loss that are allowed, as a phrase."""
+    need = _need(workload, event)
+    limits = [
+        context.text(
+            f"why_design.limit.{measure}" if seconds else f"why_design.limit.{measure}.none",
+            time=duration_text(seconds, context.language),
+        )
+        for measure, seconds in (("rto", need and need.rto), ("rpo", need and need.rpo))
+        if isinstance(seconds, int)
+    ]
+    return context.join(limits) or context.text("why_design.limit.none")
+
+
+def _row(context: Context, tried: Sequence[tuple[Method, _Case]]) -> list[str]:
+    """One method for all cases: the best of them, then for whom it fares worse."""
+    (best, own), *others = tried
+    built = [method for method, _ in tried if method.workload]
+    slowest = max(built, key=lambda method: (method.figures[0] or (0, 0))[1], default=best)
+    words = method_text(slowest, context.language)
+    support = [_support(context, best, own.table.workload)]
+    verdict, reason, more = _verdict(context, tried)
+    for other, case in others:
+        whom, worse = context.whom(case.names), _verdict_key(other)
+        if worse == "not-supported" != verdict:
+            conditions = escape(
+                context.sentences(support_conditions(other.support, context.language))
+            )
+            support.append(context.cite(conditions, *_records(other)))
+            support.append(context.text("why_design.excludes", whom=whom))
+            if best.workload:
+                only = context.text("why_design.only-for", whom=context.whom(own.names))
+                reason = (
+                    context.text("why_design.clauses", one=only, other=reason) if reason else only
+                )
+            continue
+        levels = best.support.level, other.support.level
+        if levels == (SupportLevel.SUPPORTED, SupportLevel.CONDITIONAL):
+            support[0] = _support(
+                context, other, case.table.workload
+            )  # its conditions hold for all
+        elif levels[0] is not levels[1]:
+            support.append(
+                context.text(
+                    "why_design.for", whom=whom, text=_support(context, other, case.table.workload)
+                )
+            )
+        if worse != verdict:
+            word = context.text(f"why_design.verdict.{worse}")
+            more = context.sentences([more, context.text("why_design.but", whom=whom, word=word)])
+    return [
+        _label(context, best, own.table.workload),
+        _outage(context, slowest, words.outage),
+        capitalised(words.loss) or "–",
+        context.sentences(support),
+        verdict_cell(context, verdict, reason, more),
+    ]
+
+
+def _label(context: Context, method: Method, present: Workload) -> str:
+    """In two locations, the figures of the host cluster are those of the guests' group on it."""
+    label, built = prose(method_text(method, context.language).label), method.workload
+    if method.event is not Event.SITE:
+        return label
+    if method.id == STRETCHED and built and built.guest_layer not in ("", "nothing"):
+        guests = prose(guest_label(built, context.language))
+        return context.text("why_design.with-guests", hosts=label, guests=guests)
+    spans = has(context, present, Safeguard.STRETCHED_CLUSTER)
+    if method.id == "application" == present.guest_layer and spans:
+        return context.of(label, context.text("why_design.further-copy"))
+    return label
+
+
+def _outage(context: Context, method: Method, own: str) -> str:
+    if not (method.wait and method.outage):
+        return capitalised(own) or "–"
+    span, whom = method.outage.achieved, context.whom([method.wait.provider])
+    total = span_text(span, context.language) if span else context.text("methods.outage.unbounded")
+    return context.text("why_design.wait", own=own, total=total, whom=whom)
+
+
+def _support(context: Context, method: Method, workload: Workload) -> str:
+    """The vendor's statement; the kinds of shared storage have their own section."""
+    support, shortened = method.support, bool(context.section("combining"))
+    disks = [key for key in support.conditions if key.startswith(DISKS) and shortened]
+    obvious = [*_NAMED_BY_THE_LABEL] if method.workload else []
+    standalone = workload.deployment == "standalone"
+    if standalone and _WRITE_ORDER in support.conditions:
+        obvious.append("sql-replica-standalone-only")
+    kept = tuple(key for key in support.conditions if key not in (*disks, *obvious))
+    text = escape(support_text(replace(support, conditions=kept), context.language))
+    texts = [context.cite(text, *_records(method))]
+    if disks:
+        needs = context.text("why_design.needs-disks")
+        if guest_cluster_candidates(context.advice):
+            needs = context.see(needs, "combining")
+        texts.append(needs)
+    if standalone and _WRITE_ORDER in kept:
+        record = guidance()[_ALWAYS_ORDERED]
+        if applies_to(record, "own", values_of(context.advice, workload.name)) == "yes":
+            texts.append(context.cite(context.text("why_design.write-order"), record))
+    return context.sentences(texts)
+
+
+def _records(method: Method) -> list[Guidance]:
+    return [guidance()[key] for key in [method.support.record] if key]
+
+
+def _is_only_manual(method: Method) -> bool:
+    """The rules refuse Replica alone; its figures say whether it also misses a limit."""
+    objection = None if method.miss else method.objection
+    is_pair = objection is not None and objection.slots["decision"] == "pair"
+    return method.id == HYPER_V_REPLICA and is_pair
+
+
+def _verdict_key(method: Method) -> str:
+    if method.chosen:
+        is_open = method.verdict is Verdict.UNDETERMINED
+        return "chosen" if method.holds else "chosen-open" if is_open else "chosen-despite"
+    if _is_only_manual(method):
+        statuses = {row.status for row in (method.outage, method.loss) if row}
+        if statuses <= {Status.MET, Status.AT_RISK}:
+            return "at-risk" if Status.AT_RISK in statuses else "discouraged"
+    if method.miss and method.verdict is Verdict.DISCOURAGED:
+        return "at-risk"
+    refused = method.support.level is SupportLevel.NOT_SUPPORTED
+    if method.workload is None and method.verdict is not Verdict.UNDETERMINED:
+        return "not-supported" if refused else "impossible"
+    return _VERDICTS.get(method.verdict, "not-supported" if refused else "impossible")
+
+
+def _verdict(context: Context, tried: Sequence[tuple[Method, _Case]]) -> tuple[str, str, str]:
+    """The key of the best verdict, its reason as a clause, and further sentences."""
+    method = tried[0][0]
+    key, objection = _verdict_key(method), method.objection
+    excluded = objection and decisive(objection).id in method.support.conditions
+    if key == "not-supported" or (key == "impossible" and excluded):
+        return key, "", ""  # the cell before it says why
+    if method.miss:
+        return key, *_missed(context, method, method.miss)
+    if method.verdict is Verdict.UNDETERMINED:
+        return key, "", context.text("methods.undetermined")
+    if _is_only_manual(method):
+        return key, context.text("why_design.by-hand"), ""
+    combined = objection is not None and decisive(objection).id in COMBINING
+    special = method.remote_first or method.preferred_to or method.need is Need.SECOND_CONTROLLER
+    if special or not method.holds or (objection and not combined):
+        words = method_text(method, context.language, views=False)
+        return key, "", context.cite(escape(words.reason), *words.records)
+    if combined and not method.chosen:
+        return key, context.see(context.text("why_design.combined"), "combining"), ""
+    if method.chosen and method.event is Event.SITE:
+        return key, "", ""  # the order list has what it takes
+    return key, _adds(context, tried), _conflict(context, method)
+
+
+def _missed(context: Context, method: Method, miss: Row) -> tuple[str, str]:
+    """Which requirement is missed; and why, unless the figures of the row show it."""
+    limited = miss.event is method.event and miss.measure in (Measure.RTO, Measure.RPO)
+    if limited and miss.achieved and miss.required is not None and not is_shortage(miss):
+        return context.text(f"why_design.{miss.measure}.{miss.status}"), ""
+    level = "insufficient" if miss.status is Status.NOT_MET else "at-risk"
+    what = escape(requirement_text(miss, context.language))
+    if miss.event in METHODS and miss.event is not method.event and method.conflict:
+        leaves = context.text(f"why_design.leaves.{miss.event}")
+        return "", context.sentences([_conflict(context, method), leaves])
+    return context.text(f"why_design.misses.{level}", what=what), context.reason(miss)
+
+
+def _conflict(context: Context, method: Method) -> str:
+    """That the method for the other event would have to change, and to which."""
+    if not (conflict := method.conflict):
+        return ""
+    lost, instead = (
+        prose(method_label(own, context.language)) if own else ""
+        for own in (conflict.chosen, conflict.instead)
+    )
+    if conflict.chosen.id == HYPER_V_REPLICA:  # at any interval
+        lost = context.option("second_copy", HYPER_V_REPLICA)
+    key = f"why_design.{'instead' if instead else 'rules-out'}.{conflict.chosen.event}"
+    objection = conflict.refused and conflict.refused.objection
+    marks = context.citations.marks([decisive(objection)]) if objection else ""
+    return context.text(key, method=before_stop(lost, marks), instead=instead)
+
+
+def _adds(context: Context, tried: Sequence[tuple[Method, _Case]]) -> str:
+    """What a method takes. It was tried on one workload of each case, so only that is counted."""
+    (method, case), *others = tried
+    adds, language = method.adds, context.language
+    machines = adds.machines + adds.local_machines
+    counted = "more-machines"
+    if not others and len(case.names) <= 1:
+        counted = "machines"
+    elif not others and machines == context.count([case.table.workload.name]):
+        counted = "each"
+    things = [
+        context.text(f"why_design.adds.{key}", vms=context.vms(machines))
+        for key, needed in (
+            (counted, machines),
+            ("replicas", adds.replicas),
+            ("site", adds.site),
+            ("disks", adds.shared_storage),
+            ("witness", adds.witness),
+            ("licences", adds.licences),
+        )
+        if needed
+    ]
+    things += [option_label("host_storage", kind, language) for kind in [adds.host_storage] if kind]
+    things += dict.fromkeys(
+        first_phrase((f"why_design.adds.part.{part.kind}", f"order.part.{part.kind}"), language)
+        for part in adds.parts
+        if not part.to
+    )
+    if not things:
+        is_extra = not method.chosen and is_in_guests(method.id)
+        return context.text(
+            "why_design.adds.nothing.unneeded" if is_extra else "why_design.adds.nothing"
+        )
+    return context.text("why_design.takes", what=escape(enumeration(things, language)))
+
+
+def _notes(context: Context, cases: Sequence[_Case]) -> Iterator[str]:
+    """Yield the notes that are needed to read the tables."""
+    if context.blueprint.guests_out_of_support & {name for case in cases for name in case.names}:
+        yield context.see(context.text("why_design.support-of-method"), "risks")
+    rows = (method for case in cases for method in case.table.methods(Event.HOST))
+    if any(case.table.on_excerpt for case in cases) or any(method.sampled for method in rows):
+        yield context.text("why_design.room-unchecked")
+    recoveries = briefing_of(context.advice).recoveries(Incident.HOST)
+    compared = (name for case in cases for name in case.names)
+    if unknown := [name for name in compared if recoveries[name].cell.outage.worst is None]:
+        yield context.text("why_design.times-of-methods", whom=context.whom(unknown))
+    yield from _balancing_note(context)
+
+
+def _balancing_note(context: Context) -> Iterator[str]:
+    """Say why load balancing is not compared, if every workload keeps state."""
+    workloads = context.workloads
+    unnamed = [workload for workload in workloads if workload.product == "other"]
+    balanced = any(workload.guest_layer in BALANCERS for workload in workloads)
+    if unnamed and not balanced and all(workload.stateful for workload in workloads):
+        text = context.text("why_design.balancing")
+        yield context.cite(text, guidance()["guest-nlb-balances-stateless"])

@@ -1,0 +1,219 @@
+"""How each system is protected; those protected alike share a row."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from documents.chapters import options
+from documents.writing.context import Context
+from documents.writing.markdown import prose
+from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.protection import Safeguard, protections_of
+from knowledge.briefing.standing import Standing
+from knowledge.estate.assessment.failures.ways import Incident, Way
+from knowledge.estate.blueprint.model import Event, Role, Workload
+from knowledge.guidance import Guidance, guidance
+from knowledge.reasoning.decisive import decisive
+from knowledge.search.methods.designs import STRETCHED, chosen_method
+from knowledge.search.methods.table import METHODS
+from knowledge.text.catalogue import first_phrase
+from knowledge.text.estate.assessment import span_text
+from knowledge.text.estate.protection import copy_label, copy_option_label, partners_label
+from knowledge.text.sentences import capitalised
+from knowledge.verdicts import FIRM
+
+MAX_ROWS = 15
+_MAX_TARGETS = 3
+"""Up to so many sites that receive copies get rows of their own."""
+_TOPICS = {Event.HOST: ("platform", "guest_layer", "second_copy"), Event.SITE: ("second_copy",)}
+"""The decisions whose options name the methods against an event."""
+_SLOW_RESTARTS = {
+    Standing.AT_RISK: "why_design.partners.needed",
+    Standing.NOT_MET: "why_design.partners.needed.certain",
+}
+_LIVE = "restart-and-live-migration"
+_RESTART, _MOVES = "host-cluster-restarts-machines", "live-migration-moves-without-outage"
+
+
+def section(context: Context) -> Iterator[str]:
+    """The table of protection, unless a sentence says it all, and what it rests on."""
+    protections = protections_of(context.advice)
+    copied = any(protection.is_copied for protection in protections.values())
+    targets = {protection.target for protection in protections.values()} - {""}
+    alike: dict[tuple[str, str, str], list[Workload]] = {}
+    for system in briefing_of(context.advice).systems:
+        workload = context.blueprint.workloads[system.workload]
+        copy = copy_kind(context, workload) if copied else ""
+        target = protections[workload.name].target if len(targets) <= _MAX_TARGETS else ""
+        alike.setdefault((local_label(context, workload), copy, target), []).append(workload)
+    if len(alike) > MAX_ROWS:
+        yield from _table(context, ("event", "method", "vms"), _by_method(context))
+    elif len(alike) > 1 or copied or protections[context.workloads[0].name].by_guests:
+        head = ["vms", "local"]
+        if copied:
+            head.append("remote")
+        if targets:
+            head.append("target")
+        rows = (
+            [
+                context.whom([workload.name for workload in group], start=True),
+                context.cite(local, *stated_source(context, group, "guest_layer")),
+                capitalised(copy),
+                _targets(context, group),
+            ][: len(head)]
+            for (local, copy, _), group in alike.items()
+        )
+        yield from _table(context, head, rows)
+    yield from reasons(context)
+
+
+def _table(context: Context, head: Sequence[str], rows: Iterable[list[str]]) -> Iterator[str]:
+    if context.has_captions:
+        yield context.introduce("why_design.protection.lead")
+    columns = context.columns(*head, area="why_design")
+    yield from context.table(context.text("why_design.protection"), columns, rows)
+
+
+def _by_method(context: Context) -> Iterator[list[str]]:
+    """A row for each method, where a row for each combination would be too many."""
+    for event, methods in METHODS.items():
+        alike: dict[str, list[str]] = {}
+        for workload in context.workloads:
+            method = chosen_method(workload, event)
+            if event is Event.SITE and has(context, workload, Safeguard.STRETCHED_CLUSTER):
+                method = STRETCHED
+            alike.setdefault(method, []).append(workload.name)
+        for method in (method for method in (*methods, "") if method in alike):
+            keys = (f"option.{topic}.{method}" for topic in _TOPICS[event])
+            label = first_phrase((*keys, "methods.none"), context.language)
+            whom = context.whom(alike[method], start=True)
+            yield [context.text(f"methods.event.{event}"), capitalised(label), whom]
+
+
+def has(context: Context, workload: Workload, safeguard: Safeguard) -> bool:
+    """Return whether the briefing lists a safeguard for a workload."""
+    return safeguard in protections_of(context.advice)[workload.name].safeguards
+
+
+def local_label(context: Context, workload: Workload) -> str:
+    """Return the protection within the site as a noun phrase."""
+    protection = protections_of(context.advice)[workload.name]
+    guests = hosts = ""
+    if protection.by_guests:
+        guests = prose(partners_label(workload, context.language))
+    if protection.by_hosts:
+        hosts = context.option("platform", "host-cluster")
+        if workload.host_layer != _LIVE:
+            hosts = context.of(hosts, context.option("host_layer", workload.host_layer))
+    label = guests or hosts or context.text("methods.none")
+    if guests and hosts:
+        label = context.text("why_design.on-cluster", guests=guests, hosts=hosts)
+    pair = context.advice.decision("pair", workload.name)
+    return capitalised(options.marked(context, label, pair))
+
+
+def copy_kind(context: Context, workload: Workload) -> str:
+    """Return what keeps the second copy, without its place."""
+    protection = protections_of(context.advice)[workload.name]
+    if Safeguard.PEERS in protection.safeguards:
+        return context.text("why_design.copy.peers.label")
+    label = context.text("methods.none")
+    if Safeguard.STRETCHED_CLUSTER in protection.safeguards:
+        label = prose(copy_option_label(context.blueprint, workload, STRETCHED, context.language))
+    elif protection.is_copied:
+        label = prose(copy_label(context.blueprint, workload, context.language))
+    elif Safeguard.PARTNERS_IN_BOTH_PLACES in protection.safeguards:
+        label = context.text("why_design.copy.in-both-places")
+    if workload.copy and workload.offsite:
+        label = context.text("rationale.copy.with-backup", what=label)
+    if workload.extension and workload.extension.site:
+        site = context.names([workload.extension.site])
+        label = context.text("why_design.copy.extended", what=label, site=site)
+    return options.marked(context, label, context.advice.decision("second_copy", workload.name))
+
+
+def _targets(context: Context, group: Sequence[Workload]) -> str:
+    protections = protections_of(context.advice)
+    sites = [site for workload in group if (site := protections[workload.name].target)]
+    return context.whom(sites, "site", start=True) if sites else "–"
+
+
+def reasons(context: Context) -> Iterator[str]:
+    """What the host cluster does, who needs more, and what holds only for some."""
+    workloads = context.workloads
+    texts = []
+    if any(workload.host_layer == _LIVE for workload in workloads):
+        records = guidance()[_RESTART], guidance()[_MOVES]
+        texts.append(context.cite(context.text(f"why_design.host.{_LIVE}"), *records))
+    yield context.sentences([*texts, *_takeovers(context)])
+    remarks = {workload.name: _remarks(context, workload) for workload in workloads}
+    yield from options.remarks(context, remarks)
+
+
+def _takeovers(context: Context) -> Iterator[str]:
+    """Say for whom another server takes over from a failed host, and for whom it has to."""
+    protections = protections_of(context.advice)
+    recoveries = briefing_of(context.advice).recoveries(Incident.HOST)
+    alike: dict[tuple[str, str], list[str]] = {}
+    for name, recovery in recoveries.items():
+        if recovery.own_way is Way.TAKEOVER:
+            protection, key, span = protections[name], "why_design.partners", ""
+            if protection.restart_standing.is_exception:
+                key = _SLOW_RESTARTS[protection.restart_standing]
+                span = span_text(protection.restart, context.language)
+            alike.setdefault((key, span), []).append(name)
+    for (key, span), names in sorted(alike.items()):
+        yield context.text(key, whom=context.whom(names), span=span)
+
+
+def _limits_of_hosts(context: Context, workload: Workload) -> Iterator[str]:
+    """Yield what limits the protection that the hosts give to a workload."""
+    if workload.host_layer in ("restart-only", "restart-alone"):
+        text = context.text(f"why_design.host.{workload.host_layer}")
+        yield context.cite(text, guidance()[_RESTART])
+    elif (
+        workload.host_layer != _LIVE and not protections_of(context.advice)[workload.name].by_guests
+    ):
+        way = briefing_of(context.advice).recoveries(Incident.HOST)[workload.name].own_way
+        if way.is_manual:
+            yield context.text("why_design.host.copy")
+        elif way.stays_down:
+            yield context.text("why_design.host.nothing")
+    elif context.blueprint.clusters[workload.cluster].hosts == 1:
+        if workload.group and workload.group.members > 1:
+            yield context.text("why_design.host.one-host")
+    elif workload.host_layer == _LIVE:
+        processors = context.answers.sites[workload.site]["host_processors"]
+        if processors.value == "other-makers":
+            yield context.text("why_design.host.one-maker")
+
+
+def _remarks(context: Context, workload: Workload) -> Iterator[str]:
+    yield from _limits_of_hosts(context, workload)
+    pair, *layers = (
+        context.advice.decision(topic, workload.name)
+        for topic in ("pair", "guest_layer", "host_layer")
+    )
+    yield options.unsettled(context, pair)
+    reservations = [options.reservation(context, layer) for layer in layers]
+    yield from reservations if any(reservations) else [options.reservation(context, pair)]
+    for layer in layers:
+        yield options.displaced(context, layer)
+        yield options.preferred(context, layer)
+    standby = workload.machines_as(Role.STANDBY)
+    if workload.deployment == "fci" and workload.edition == "standard" and standby:
+        yield context.text("why_design.saves-enterprise")
+
+
+def stated_source(context: Context, group: Sequence[Workload], topic: str) -> list[Guidance]:
+    """A record that states the chosen mechanism, if one speaks for the whole group."""
+    cited = []
+    for workload in group:
+        decision = context.advice.decision(topic, workload.name)
+        taken = decision.chosen not in ("", "nothing")
+        merits = context.reasons(decision.option(decision.chosen).merits if taken else ())
+        own = (
+            merit for merit in merits if merit.status == FIRM and merit.slots["decision"] == topic
+        )
+        cited.append([record for record in map(decisive, own) if record.certainty == "stated"])
+    return [record for record in cited[0] if all(record in records for records in cited)][:1]

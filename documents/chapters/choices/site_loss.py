@@ -1,0 +1,141 @@
+"""The loss of a site: how each kind of copy works, or what one would take."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from documents.chapters import options
+from documents.chapters.choices import protection
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from knowledge.briefing.protection import Safeguard, protections_of
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Workload
+from knowledge.estate.blueprint.parts import PartKind
+from knowledge.guidance import figure, guidance
+from knowledge.search.methods.rows import support_for
+from knowledge.tables.method_support import Support, SupportLevel
+from knowledge.text.estate.assessment import span_text
+from knowledge.text.explanation import duration_text
+
+_RECORDS = {
+    HYPER_V_REPLICA: "replica-copies-to-another-host",
+    "log-shipping": "log-shipping-sends-backups",
+    "dfs-replication": "dfs-replication-keeps-copies",
+    "storage-replica": "storage-replica-between-clusters",
+    "stretched-cluster": "stretched-cluster-survives-a-place",
+    "azure-site-recovery": "site-recovery-to-azure",
+}
+_WITHOUT_RECOVERY_SITE = {
+    Safeguard.NOTHING,
+    Safeguard.UNASSESSED_BACKUP,
+    Safeguard.COPY_AT_SAME_SITE,
+    Safeguard.PEERS,
+}
+_LOSS = "replica-may-lose-two-intervals"
+
+
+def section(context: Context) -> Iterator[str]:
+    """A sentence for each kind of copy, and what holds only for some systems."""
+    protections = protections_of(context.advice)
+    alike = grouped(
+        (safeguard, workload)
+        for workload in context.workloads
+        for safeguard in protections[workload.name].safeguards
+    )
+    if alike.keys() == {Safeguard.NOTHING}:
+        texts = [context.text("why_design.copy.nothing.at-all")]
+    else:
+        texts = [_safeguard(context, kind, alike[kind]) for kind in Safeguard if kind in alike]
+    yield context.sentences([*texts, *_chosen_targets(context)])
+    if alike.keys() <= _WITHOUT_RECOVERY_SITE:
+        yield context.sentences(_what_replica_takes(context))
+    remarks = {workload.name: _remarks(context, workload) for workload in context.workloads}
+    yield from options.remarks(context, remarks)
+
+
+def _safeguard(context: Context, kind: Safeguard, group: Sequence[Workload]) -> str:
+    protections = protections_of(context.advice)
+    whom = context.whom(workload.name for workload in group)
+    targets = (protections[workload.name].target or workload.site for workload in group)
+    text = context.text(f"why_design.copy.{kind}", whom=whom, sites=context.whom(targets, "site"))
+    if kind is Safeguard.APPLICATION:
+        return context.cite(text, *protection.stated_source(context, group, "second_copy"))
+    if kind is Safeguard.UNASSESSED_BACKUP:
+        return context.sentences([text, *_age_of_backup(context, group)])
+    return context.cite(text, guidance()[_RECORDS[kind]]) if kind in _RECORDS else text
+
+
+def _age_of_backup(context: Context, group: Sequence[Workload]) -> Iterator[str]:
+    sites = {workload.site for workload in group}
+    parts = (part for site in sites for part in context.blueprint.parts_of(site))
+    ages = [part.interval_s or 0 for part in parts if part.kind is PartKind.BACKUP]
+    if all(ages):
+        time = duration_text(max(ages), context.language)
+        yield context.text("why_design.copy.backup.age", time=time)
+    yield context.text("why_design.copy.backup.unassessed")
+
+
+def _chosen_targets(context: Context) -> Iterator[str]:
+    """Where the copies go, if the advisor has picked that among several sites."""
+    blueprint, answers = context.blueprint, context.answers.workloads
+    proposed = grouped(
+        (blueprint.clusters[own.copy.target].site, own.site)
+        for own in context.workloads
+        if own.copy and own.copy.remote and answers[own.name]["second_copy.site"].proposed
+    )
+    for target, sources in proposed.items() if len(blueprint.sites) > 2 else ():
+        if context.given("site", target).get("role") == "dr":
+            continue  # the customer has named it for that
+        yield context.text(
+            "why_design.proposed-target",
+            sources=context.whom(dict.fromkeys(sources), "site"),
+            target=context.whom([target], "site"),
+        )
+
+
+def _remarks(context: Context, workload: Workload) -> Iterator[str]:
+    decision = context.advice.decision("second_copy", workload.name)
+    required = any(need.event is Event.SITE for need in workload.requirements)
+    if decision.fallback == "nothing" and not required:
+        yield options.displaced(context, decision)  # what it misses is the failure of a host
+    else:
+        yield from options.departures(context, decision)
+        yield options.preferred(context, decision)
+
+
+def _what_replica_takes(context: Context) -> Iterator[str]:
+    """The usual way to a second site, or that the hosts or all the products rule it out."""
+    statements = {
+        names: support_for(context.advice, names[0], Event.SITE, HYPER_V_REPLICA)
+        for names in context.groups
+    }
+    refused = {
+        name: support
+        for names, support in statements.items()
+        for name in names
+        if _rules_out(support, context.blueprint.workloads[name])
+    }
+    records = [guidance()[own.record] for own in refused.values() if own.record]
+    if len(refused) == len(context.blueprint.workloads):
+        if refused:
+            yield context.cite(context.text("why_design.replica.ruled-out"), *records)
+        return
+    loss = (figure(_LOSS, "five_minutes_s"), figure(_LOSS, "five_minutes_twice_s"))
+    sites = ".sites" if len(context.sites) > 1 else ""
+    text = context.text(f"why_design.replica.would{sites}", loss=span_text(loss, context.language))
+    yield context.cite(text, guidance()[_RECORDS[HYPER_V_REPLICA]])
+    broker = guidance()["replica-broker-per-clustered-site"]
+    if any(cluster.clustered for cluster in context.blueprint.clusters.values()):
+        yield context.cite(context.text(f"why_design.replica.takes{sites}"), broker)
+    elif not sites:
+        yield context.text("why_design.replica.takes.standalone")
+    if refused:
+        text = context.text("why_design.replica.not-for", whom=context.whom(refused))
+        yield context.cite(text, *records)
+
+
+def _rules_out(support: Support, workload: Workload) -> bool:
+    """The statement is about the product; its conditions exclude servers that form a group."""
+    is_grouped = workload.guest_layer in ("application", "guest-cluster")
+    is_conditional = support.level is SupportLevel.CONDITIONAL
+    return support.level is SupportLevel.NOT_SUPPORTED or (is_grouped and is_conditional)

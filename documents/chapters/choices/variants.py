@@ -1,0 +1,196 @@
+"""The designs that were compared, in one table."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from documents.chapters.options import verdict_cell
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from documents.writing.markdown import escape
+from facts.sections.prices import Kind
+from knowledge.briefing.alternatives import worse_rows
+from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.worst_cases import longest_outages
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.assessment.ordering.cost import RelativeCost
+from knowledge.estate.blueprint.model import Event
+from knowledge.search.proposals.open_points import leaves_architecture_open
+from knowledge.search.proposals.ranking import manual_workloads, standing
+from knowledge.search.proposals.variants import Variant, variants_of
+from knowledge.text.briefing.what_happens import outage_text
+from knowledge.text.catalogue import first_phrase, listed
+from knowledge.text.estate.assessment import event_key, requirement_text
+from knowledge.text.estate.machine_sets import enumeration
+from knowledge.text.search import trade_offs
+from knowledge.text.search.costs import ratio_text
+from knowledge.text.search.proposals import cost_basis_text, differing_sites, name_of
+from knowledge.text.sentences import capitalised
+
+_IN_OTHER_COLUMNS = ("hosts", "cores", "price")
+_EVENTS = (Event.HOST, Event.SITE)
+_MAY_CHANGE = "why_design.chosen.may-change"
+
+
+def compared(context: Context) -> Sequence[Variant]:
+    """The design of the document, then its rivals; none if it has none."""
+    design = context.advice.design
+    if not design.proposed and leaves_architecture_open(design):
+        return ()  # it is judged as it stands, and is none of the proposals
+    found = variants_of(context.advice)
+    if found[0].design != design:
+        return ()
+    # a rival that would read like an earlier one gets no row
+    alike = grouped(
+        ((name_of(variant, context.language), *_quantities(variant)), variant)
+        for variant in sorted(found, key=lambda variant: bool(variant.condition))
+    )
+    return [first for first, *_ in alike.values()] if len(alike) > 1 else ()
+
+
+def section(context: Context) -> Iterator[str]:
+    """What each design takes, how it recovers, and why it is chosen or not."""
+    variants = compared(context)
+    chosen, *others = variants
+    sites = differing_sites(variants, context.language)
+    busy = {own.site for own in context.workloads}
+    differences = context.whom(sites, "site") if sites and not busy <= set(sites) else ""
+    measured = sites if differences and busy & set(sites) else ()
+    figures = _outages(context, variants, measured)
+    yield context.sentences(
+        [
+            context.introduce("why_design.variants", count=len(variants)),
+            differences and context.text("why_design.variants.only-at", sites=differences),
+            *_notes(context, has_outages=bool(figures)),
+        ]
+    )
+    verdicts = [_chosen(context, chosen, others[0]), *(_rival(context, chosen, v) for v in others)]
+    is_mixed = len({edition for variant in variants for edition in _licences(variant)}) > 1
+    rows = [
+        [
+            context.text(
+                "why_design.variants.name",
+                number=place + 1,
+                name=escape(name_of(variant, context.language, sites)),
+            ),
+            *_quantities(variant, with_editions=is_mixed),
+            verdicts[place],
+        ]
+        for place, variant in enumerate(variants)
+    ]
+    head = [
+        *context.columns("design", "hosts", "licences", area="why_design"),
+        *context.columns("verdict"),
+    ]
+    if figures:
+        events = (event_key(event, context.blueprint) for event in figures)
+        after = context.series(context.text(f"why_design.after.{event}") for event in events)
+        key = "why_design.column.outage-after.at" if measured else "why_design.column.outage-after"
+        head.insert(-1, context.text(key, events=after, sites=differences))
+        for place, row in enumerate(rows):
+            row.insert(-1, capitalised(context.series(texts[place] for texts in figures.values())))
+    yield from context.table(context.text("rationale.section.variants"), head, rows, (1, 2))
+    if basis := cost_basis_text(variants, context.language):
+        yield escape(basis) if chosen.design.prices else context.text("why_design.variants.costs")
+
+
+def _notes(context: Context, *, has_outages: bool) -> list[str]:
+    storages = [cluster.storage for cluster in context.blueprint.clusters.values()]
+    notes = {
+        "s2d": any(storage.kind == "s2d" for storage in storages),
+        "array": any(storage.array and not storage.replication for storage in storages),
+        "slowest": has_outages and len({one.guest_layer for one in context.workloads}) > 1,
+    }
+    return [context.text(f"why_design.variants.{kind}") for kind, holds in notes.items() if holds]
+
+
+def _licences(variant: Variant) -> Counter[str]:
+    """The core licences of Windows Server by edition."""
+    cores = Counter[str]()
+    for item in assessment_of(variant.advice).order:
+        if item.kind is Kind.WINDOWS_LICENCE:
+            cores[item.of.title()] += item.count
+    return +cores
+
+
+def _quantities(variant: Variant, *, with_editions: bool = False) -> tuple[str, str]:
+    clusters = assessment_of(variant.advice).blueprint.clusters.values()
+    hosts, cores = sum(cluster.hosts or 0 for cluster in clusters), _licences(variant)
+    figures = [f"{edition} {count:,}" for edition, count in sorted(cores.items())]
+    licences = " + ".join(figures) if with_editions else f"{cores.total():,}"
+    return f"{hosts:,}" if hosts else "–", licences if cores else "–"
+
+
+def _outages(
+    context: Context, variants: Sequence[Variant], sites: Sequence[str]
+) -> dict[Event, list[str]]:
+    """Return each design's longest outage for the events that differ, or else the first known."""
+    longest = [longest_outages(briefing_of(variant.advice), sites) for variant in variants]
+    known = {}
+    for event in _EVENTS:
+        cells = [outages.get(event) for outages in longest]
+        if any(cell and cell.outage.worst is not None for cell in cells):
+            known[event] = [outage_text(cell, context.language) if cell else "–" for cell in cells]
+    differing = {event: texts for event, texts in known.items() if len(set(texts)) > 1}
+    return differing or dict(list(known.items())[:1])
+
+
+def _chosen(context: Context, chosen: Variant, rival: Variant) -> str:
+    lead = None if rival.condition else standing(chosen.measures, rival.measures)
+    if lead is None:
+        return verdict_cell(context, "chosen")
+    reason = context.text(f"why_design.chosen.{lead.measure}")
+    return verdict_cell(context, "chosen", reason, "" if lead.firm else context.text(_MAY_CHANGE))
+
+
+def _rival(context: Context, chosen: Variant, rival: Variant) -> str:
+    """What it misses, else what it lacks or adds; then its conditions and its cost."""
+    language = context.language
+    missed = worse_rows(rival, chosen)
+    refused = [row for row in missed if row.status is Status.NOT_MET]
+    manual = manual_workloads(rival.advice) - manual_workloads(chosen.advice)
+    if missed:
+        verdict = "insufficient" if refused else "at-risk"
+        reason = _misses(context, refused or missed, verdict)
+    elif manual and manual <= context.blueprint.workloads.keys():
+        verdict = "discouraged"
+        reason = context.text("why_design.variants.manual.for", whom=context.whom(sorted(manual)))
+    elif manual or rival.measures["by_hand"] > chosen.measures["by_hand"]:
+        verdict, reason = "discouraged", context.text("why_design.variants.manual")
+    else:
+        extra = [*trade_offs.extra_cost(rival, chosen, language, without=_IN_OTHER_COLUMNS)]
+        what = escape(enumeration(extra, language))
+        verdict, reason = "possible", context.text("why_design.takes", what=what) if what else ""
+    more = []
+    if rival.condition:
+        what = context.text(f"proposals.takes.{rival.condition}")
+        keys = (f"why_design.variants.condition{own}" for own in (f".{rival.condition}", ""))
+        more.append(first_phrase(keys, language, what=what))
+    if cost := rival.measures.cost_against(chosen.measures):
+        more.append(_cost(context, cost))
+    return verdict_cell(context, verdict, reason, context.sentences(more))
+
+
+def _misses(context: Context, rows: Sequence[Row], verdict: str) -> str:
+    """Limits in plain words, after the first failure that breaks them; the rest by name."""
+    if not all(row.measure in (Measure.RTO, Measure.RPO) and row.event in _EVENTS for row in rows):
+        names = dict.fromkeys(requirement_text(row, context.language) for row in rows)
+        return context.text(f"why_design.misses.{verdict}", what=context.names(names))
+    event = min((row.event for row in rows), key=_EVENTS.index)
+    limits = sorted({row.measure for row in rows if row.event is event}, reverse=True)
+    texts = (context.text(f"why_design.{limit}.{rows[0].status}") for limit in limits)
+    what = listed(texts, context.language, "why_design.clauses")
+    after = context.text(f"why_design.after.{event_key(event, context.blueprint)}")
+    return context.text("why_design.misses.after", what=what, event=after)
+
+
+def _cost(context: Context, cost: RelativeCost) -> str:
+    times = f"{cost.ratio or 0:.1f}"
+    if times == "1.0":
+        return context.text("why_design.variants.cost.same")
+    if times == "0.0":
+        ratio = ratio_text(cost, context.text("cost.recommended"), context.language)
+        return context.text("why_design.variants.cost.other", ratio=ratio)
+    return context.text("why_design.variants.cost", times=times)

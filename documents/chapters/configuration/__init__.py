@@ -1,0 +1,1 @@
+"""The settings that complete a design: clusters, storage, networks and upgrades."""

@@ -1,0 +1,206 @@
+"""The networks of the hosts: how the traffic is divided, and the table of networks."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterator, Sequence
+from functools import partial
+from typing import TypeVar
+
+from documents.chapters import options
+from documents.chapters.configuration import setting_rows
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from documents.writing.markdown import bullets
+from facts.question_bank import NO_LIMIT
+from knowledge.advice import DecisionTaken
+from knowledge.decisions import CONVERGING
+from knowledge.guidance import figure
+from knowledge.reasoning.decisive import decisive
+from knowledge.reasoning.explain.shared_ports import (
+    OWN,
+    PATTERN,
+    may_be_on_their_own,
+    role_on_shared_ports,
+    shared_ports,
+    sharing,
+)
+from knowledge.search.proposals.answers.tiny_sites import ORDINARY, SPEED, TINY_SITE
+from knowledge.search.proposals.candidates import SMALL_ESTATE
+from knowledge.search.proposals.completion import RDMA
+from knowledge.search.proposals.open_points import proposed_for
+from knowledge.text.catalogue import first_phrase
+from knowledge.text.grounds import is_proposed
+from knowledge.text.sentences import capitalised
+
+_T = TypeVar("_T", bound=Hashable)
+_Describe = Callable[[Context, str], Iterator[_T]]
+_CABLED = ("fc-san", "shared-sas")
+"""Storage that hosts reach over cables of its own."""
+_ASPECTS = ("network_redundancy", "virtual_switch", "network_role")
+
+
+def section(context: Context) -> Iterator[str]:
+    """What holds for the ports of the hosts, a row for each network, and what is amiss."""
+    yield from options.remarks(context, _by_name(context, _sentences), "site")
+    rows = [[context.of(name, whom), *cells] for (name, *cells), whom in _merged(context, _rows)]
+    head = context.columns("network", "ports", "redundancy", "switch", "role", area="settings")
+    if rows:
+        used = 4 if all(row[4] == "–" for row in rows) else 5
+        title = context.text("settings.title.networks")
+        yield from context.table(title, head[:used], [row[:used] for row in rows])
+    yield bullets(
+        context.text("settings.remark", whom=whom, text=text) if whom else text
+        for text, whom in _merged(context, _departures)
+    )
+
+
+def _by_name(context: Context, describe: _Describe[_T]) -> dict[str, tuple[_T, ...]]:
+    """The entries of each site, or of its clusters where those differ."""
+
+    def entries(site: str, own: Context) -> tuple[_T, ...]:
+        return tuple(describe(own, site))
+
+    return {
+        name: own
+        for site in context.sites
+        for own, names in context.by_cluster(site, partial(entries, site)).items()
+        for name in names
+    }
+
+
+def _merged(context: Context, describe: _Describe[_T]) -> Iterator[tuple[_T, str]]:
+    """Each entry once, with the sites that have it unless all do."""
+    by_name = _by_name(context, describe)
+    for entry, names in grouped((own, name) for name in by_name for own in by_name[name]).items():
+        yield entry, context.whom(names, "site") if len(names) < len(by_name) else ""
+
+
+def _sentences(context: Context, site: str) -> Iterator[str]:
+    choice, decision = context.blueprint.choice, context.advice.decision(PATTERN, site)
+    pattern = choice(PATTERN, site).settled
+    if pattern and choice("platform", site).settled == "host-cluster":
+        lacking = [
+            kind for kind in CONVERGING if choice(f"network.{kind}", site).settled == "nothing"
+        ]
+        if pattern == "separate" and lacking:
+            yield context.text("settings.networks.partly-separate", kinds=_name(context, lacking))
+        else:
+            yield _cited(context, context.text(f"settings.networks.{pattern}"), decision)
+    yield _adapters(context, site)
+    cluster = context.blueprint.clusters_at(site)[0]
+    if direct := sum(not port.switch for port in cluster.host.ports):
+        yield context.text("settings.ports.direct", count=direct)
+    yield _why_this_speed(context, site)
+    if "networks" in cluster.unobserved:
+        yield context.label("assessment.recommended.networks")
+    yield from options.departures(context, decision)
+    yield from setting_rows.details(context, "networks", "site", site, "why")
+
+
+def _why_this_speed(context: Context, site: str) -> str:
+    """The rule behind a proposed speed, which a small change of the load can tip."""
+    if proposed_for(context.advice.design, "site", site).get(SPEED) == ORDINARY:
+        return context.text("settings.ports.ordinary", machines=figure(TINY_SITE, "machines"))
+    limits = {"hosts": figure(RDMA, "hosts"), "gb": figure(SMALL_ESTATE, "memory_gb")}
+    for question, key in (("s2d.network", "s2d"), ("adapters_speed", "iscsi")):
+        if is_proposed(context.advice, "site", site, question):
+            return context.text(f"settings.ports.fast.{key}", **limits)
+    return ""
+
+
+def _departures(context: Context, site: str) -> Iterator[str]:
+    """Where single networks are not as planned, or have a drawback."""
+    for kind in may_be_on_their_own(context.advice, site):
+        for family in ("network", *_ASPECTS):
+            own = context.advice.decision(f"{family}.{kind}", site)
+            texts = options.departures(context, own) if own.in_force and own.chosen else ()
+            if text := context.sentences(texts):
+                yield context.text("settings.about", what=context.topic(own.topic), text=text)
+
+
+def _cited(context: Context, text: str, decision: DecisionTaken) -> str:
+    """A text on the chosen option, with the page that speaks for it."""
+    taken = decision.chosen and context.built(decision).option == decision.chosen
+    reason = options.best_merit(context, decision) if taken else None
+    return context.cite(text, decisive(reason)) if reason and decisive(reason).primary else text
+
+
+def _adapters(context: Context, site: str) -> str:
+    least, most = context.blueprint.sites[site].adapters
+    there = context.answers.sites[site]["adapters"].value
+    if there == NO_LIMIT or not isinstance(there, int):
+        key = "needed"
+    else:
+        key = "enough" if there >= most else "too-few" if there < least else "open"
+    needed = context.count_range(least, most)
+    return context.text(f"settings.ports.{key}", needed=needed, there=there)
+
+
+def _rows(context: Context, site: str) -> Iterator[tuple[str, ...]]:
+    """A row for each network that is, or may be, needed; those alike on shared ports have one."""
+    advice, cluster = context.advice, context.blueprint.clusters_at(site)[0]
+    for group in shared_ports(advice, site):
+        roles = grouped(
+            ((role_on_shared_ports(advice, site, kind), kind in group.open), kind)
+            for kind in group.kinds
+        )
+        for place, ((role, is_open), kinds) in enumerate(roles.items()):
+            name = _name(context, kinds)
+            if cluster.storage.kind == "s2d" and "csv" in kinds:
+                name = context.join(["S2D", name])
+            repeated = place > 0 and "guest-service" in group.kinds
+            yield (
+                context.text("report.foremost", option=name) if is_open else name,
+                context.text("settings.ports.shared")
+                if repeated
+                else _ports(context, site, kinds[0]),
+                context.text("settings.set")
+                if repeated and group.redundancy == "set"
+                else _short(context, "network_redundancy", group.redundancy),
+                _short(context, "virtual_switch", group.switch),
+                _short(context, "network_role", role) if role and cluster.clustered else "–",
+            )
+    shared = sharing(advice, site)
+    for kind in may_be_on_their_own(advice, site):
+        own = advice.decision(f"network.{kind}", site)
+        if kind not in shared and OWN in (*own.racing, context.built(own).option):
+            cells = [
+                _taken(context, advice.decision(f"{key}.{kind}", site)) for key in _ASPECTS[:2]
+            ]
+            of_role = advice.decision(f"network_role.{kind}", site)
+            yield (
+                options.marked(context, _name(context, [kind]), own),
+                _ports(context, site, kind),
+                *cells,
+                _taken(context, of_role) if cluster.clustered else "–",
+            )
+    if cluster.storage.kind in _CABLED:
+        mpio = _short(context, "network_redundancy", "mpio")
+        ports = context.text(f"settings.ports.{cluster.storage.kind}")
+        none = _short(context, "virtual_switch", "no-switch")
+        yield context.text("settings.networks.storage"), ports, mpio, none, "–"
+
+
+def _name(context: Context, kinds: Sequence[str]) -> str:
+    return capitalised(context.join(context.text(f"settings.network.{kind}") for kind in kinds))
+
+
+def _ports(context: Context, site: str, kind: str) -> str:
+    host = context.blueprint.clusters_at(site)[0].host
+    ports = [port for port in host.ports if kind in port.networks]
+    if not ports or ports[0].speed in ("", "not-stated", "unknown"):
+        return str(len(ports) or "–")
+    return f"{len(ports)} × {context.text(f'cables.speed.{ports[0].speed}')}"
+
+
+def _short(context: Context, family: str, option: str) -> str:
+    keys = (f"settings.option.{family}.{option}", f"option.{family}.{option}")
+    return capitalised(first_phrase(keys, context.language))
+
+
+def _taken(context: Context, decision: DecisionTaken) -> str:
+    option = context.built(decision).option
+    if not option:
+        return capitalised(context.label("option.none"))
+    label = _short(context, decision.topic.partition(".")[0], option)
+    return _cited(context, options.marked(context, label, decision), decision)

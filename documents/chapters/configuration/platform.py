@@ -1,0 +1,215 @@
+"""The settings of clusters, storage and VMs, as one table."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from functools import partial
+
+from documents.chapters import options
+from documents.chapters.configuration import setting_rows
+from documents.chapters.configuration.setting_rows import Cells, Row, detailed
+from documents.writing.context import Context
+from documents.writing.markdown import escape
+from knowledge.advice import DecisionTaken
+from knowledge.estate.blueprint.model import Cluster, Location, Role, Witness
+from knowledge.guidance import figure, guidance
+from knowledge.terms import BARRING
+from knowledge.text.estate.assessment import witness_text
+from knowledge.text.estate.places import building_names
+from knowledge.text.grounds import is_proposed
+
+_SERVICES = "heartbeat-and-services"
+_WITNESS_RECORDS = {
+    "tie": "guest-witness-breaks-a-tie",
+    "two-places": "witness-at-a-third-place",
+    "not-with-s2d": "disk-witness-not-with-s2d",
+    "disk-is-lost": "disk-witness-lies-at-one-place",
+}
+
+
+def title(context: Context) -> str:
+    """The heading, which speaks of a cluster only if there is one."""
+    clustered = any(cluster.clustered for cluster in context.blueprint.clusters.values())
+    return context.text("rationale.section.platform" if clustered else "settings.title.standalone")
+
+
+def section(context: Context) -> Iterator[str]:
+    """The table, and the preferences that no row could show."""
+    clusters = context.blueprint.clusters.values()
+    # why the hosts are clustered stands with the methods
+    obvious = all(cluster.clustered for cluster in clusters) and not any(
+        any(options.departures(context, context.advice.decision("platform", site)))
+        for site in context.sites
+    )
+    rows = [] if obvious else [*decided(context, "platform")]
+    for topic in ("witness", "host_storage", "pool_resiliency"):
+        rows += decided(context, topic)
+    rows += setting_rows.of_sites(context, "mirror", _mirror)
+    for topic in ("machine_storage", "csv_file_system", "disk_format"):
+        rows += decided(context, topic)
+    rows += setting_rows.of_sites(context, "space", _space)
+    rows += decided(context, "placement")
+    rows += setting_rows.of_workloads(context, "apart", partial(_apart, _kept_apart(context)))
+    rows += decided(context, "guest_storage")
+    rows += setting_rows.of_workloads(context, "guest_quorum", _guest_quorum)
+    rows += setting_rows.of_workloads(context, "nlb", _nlb)
+    rows += _monitoring(context)
+    yield from setting_rows.table(
+        context, context.text("settings.title", what=title(context)), rows
+    )
+    yield options.without_effect(context)
+    yield context.text("settings.engineer-notes")
+
+
+def decided(context: Context, topic: str) -> Iterator[Row]:
+    """The rows of one decision."""
+    explain = {"platform": _platform, "witness": _witness, "host_storage": _storage}
+    return setting_rows.of_decision(context, topic, explain.get(topic))
+
+
+def _platform(context: Context, decision: DecisionTaken) -> Cells:
+    site, blueprint = decision.name, context.blueprint
+    has_own = any(workload.site == site for workload in blueprint.workloads.values())
+    if decision.chosen == "host-cluster":
+        case = "cluster" if has_own or not blueprint.machines_at(site) else "recovery"
+    elif context.answers.sites[site]["host_count"].value == 1:
+        return Cells(context.text("settings.one-host"), context.text("settings.platform.single"))
+    elif has_own:
+        cluster = decision.option("host-cluster")
+        return Cells("", "" if cluster.wished else options.why_not(context, decision, cluster))
+    else:
+        case = "copies-only"
+    return Cells("", context.text(f"settings.platform.{case}"))
+
+
+def _witness(context: Context, decision: DecisionTaken) -> Cells:
+    cluster = context.blueprint.clusters_at(decision.name)[0]
+    if cluster.witness is None or decision.chosen == "nothing":
+        share = decision.option("file-share")
+        return Cells(
+            "", options.merit(context, decision) or options.why_not(context, decision, share)
+        )
+    kind, site, why = decision.chosen, context.blueprint.sites[decision.name], []
+    if "witness" in cluster.unobserved:
+        why.append(context.label("assessment.recommended.witness"))
+    if cluster.stretched and any(site.buildings) and not all(site.buildings):  # else on page one
+        first, second = map(escape, building_names(site, context.language))
+        why.append(context.text("settings.witness.buildings", first=first, second=second))
+    for key in _witness_reasons(context, cluster, cluster.witness):
+        records = [guidance()[_WITNESS_RECORDS[key]]] if key in _WITNESS_RECORDS else []
+        why.append(context.cite(context.text(f"settings.witness.{key}"), *records))
+    place = f"settings.witness.share.{cluster.witness.location}"
+    return Cells(context.text(place) if kind == "file-share" else "", context.sentences(why))
+
+
+def _witness_reasons(context: Context, cluster: Cluster, witness: Witness) -> Iterator[str]:
+    """Why there is one, what speaks for its kind, and why a share is neither disk nor cloud."""
+    yield "two-places" if cluster.stretched else "tie"
+    if witness.kind != "file-share":
+        yield witness.kind
+    if witness.kind in ("disk", "cloud"):
+        return
+    if cluster.storage.kind == "s2d":
+        yield "not-with-s2d"
+    elif cluster.stretched:
+        yield "disk-is-lost"
+    if cluster.runs_alone and witness.location is Location.SITE:
+        yield "at-the-site"
+    elif context.answers.sites[cluster.site]["witness.azure"].value == "no":
+        yield "no-azure"
+
+
+def _storage(context: Context, decision: DecisionTaken) -> Cells:
+    kind = decision.chosen
+    proposed = is_proposed(context.advice, "site", decision.name, f"shared_storage.{kind}")
+    origin = context.text("settings.storage.proposed" if proposed else "settings.storage.stated")
+    origin = context.see(origin, "variants") if proposed else origin
+    return Cells("", context.sentences([origin, context.text(f"settings.storage.{kind}")]))
+
+
+def _mirror(context: Context, site: str) -> Cells | None:
+    """How the volumes of a cluster in two locations are kept in both."""
+    cluster = context.blueprint.clusters_at(site)[0]
+    if not (cluster.stretched and cluster.storage.replication):
+        return None
+    answer = context.answers.sites[site]["places.replication"]
+    value = context.answer(answer.question, answer.value)
+    key, record = "hosts", "stretched-cluster-survives-a-place"
+    if cluster.storage.replication.startswith("array"):
+        key, record = "arrays", "array-replication-is-the-vendors"
+    return Cells(value, context.cite(context.text(f"settings.mirror.{key}"), guidance()[record]))
+
+
+def _space(context: Context, site: str) -> Cells:
+    storage = context.blueprint.clusters_at(site)[0].storage
+    percent = storage.free_percent
+    if percent is None:
+        percent = figure("csv-capacity-sum", "percent")
+    value = context.text("settings.space", percent=percent)
+    # early releases keep a memory file whatever the stop action is
+    saved = (
+        storage.saves_memory or ("site", site, "plan-space-for-memory-images") in context.firm_notes
+    )
+    cells = detailed(context, "space", "site", site, Cells(value, ""))
+    not_saved = "" if saved else context.text("settings.space.not-saved")
+    return cells._replace(why=context.sentences([cells.why, not_saved]))
+
+
+def _kept_apart(context: Context) -> set[str]:
+    """Workloads with a machine whose partner runs on the same group of several hosts."""
+    running = [
+        vm
+        for workload in context.workloads
+        for vm in workload.machines_as(Role.MEMBER, Role.STANDBY)
+        if vm.apart and context.blueprint.clusters[vm.cluster].hosts != 1
+    ]
+    partners = Counter((vm.cluster, vm.apart) for vm in running)
+    return {vm.workload for vm in running if partners[vm.cluster, vm.apart] > 1}
+
+
+def _apart(names: set[str], context: Context, name: str) -> Cells | None:
+    if name not in names:
+        return None
+    cells = Cells(context.text("settings.apart"), context.text("settings.apart.why"))
+    return detailed(context, "apart", "workload", name, cells)
+
+
+def _guest_quorum(context: Context, name: str) -> Cells | None:
+    workload = context.blueprint.workloads[name]
+    group = workload.group
+    if not (group and group.votes):
+        return None
+    value = context.text(
+        "settings.members.two-sites" if group.remote_votes else "settings.members",
+        votes=group.votes,
+        remote=group.remote_votes,
+        witness=witness_text(workload, context.language),
+    )
+    standbys = sum(vm.cluster != workload.cluster for vm in workload.machines_as(Role.STANDBY))
+    if standbys and not group.remote_votes and workload.deployment == "ag":
+        value = context.text("settings.members.voteless", members=value, count=standbys)
+    why = context.text("settings.members.why")
+    return Cells(value, context.cite(why, guidance()["guest-quorum-needs-a-majority"]))
+
+
+def _nlb(context: Context, name: str) -> Cells | None:
+    if context.blueprint.workloads[name].guest_layer != "guest-nlb":
+        return None
+    mode = context.answers.workloads[name]["farm.mode"]
+    value = context.answer(mode.question, mode.value)
+    return detailed(context, "nlb", "workload", name, Cells(value, ""))
+
+
+def _monitoring(context: Context) -> Iterator[Row]:
+    """Where no VM has its services watched, the reason says what that would take."""
+    decisions = [own for own, _ in context.decided if own.topic == "monitoring"]
+    unwatched = all(own.chosen == "heartbeat" for own in decisions) and any(
+        own.option(_SERVICES).verdict not in BARRING for own in decisions
+    )
+    clusters = context.blueprint.clusters
+    clustered = [own.name for own in context.workloads if clusters[own.cluster].clustered]
+    for name, value, why in setting_rows.of_decision(context, "monitoring", everyone=clustered):
+        record = guidance()["service-monitoring-needs-trust"]
+        more = unwatched and context.cite(context.text("settings.services-would-need"), record)
+        yield name, value, context.sentences([why, more or ""])

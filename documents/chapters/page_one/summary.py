@@ -1,0 +1,149 @@
+"""Page one: the proposal, its scope, the picture, the requirements, what to buy and to decide."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from documents.chapters import purchase, scope
+from documents.chapters.decisions import decisions_of
+from documents.chapters.figures import figure
+from documents.chapters.page_one import requirements
+from documents.chapters.page_one.topology import mermaid
+from documents.writing.context import Context
+from documents.writing.grouping import grouped
+from documents.writing.markdown import escape, heading, prose
+from facts.question_bank import UNKNOWN
+from knowledge.briefing.briefing import briefing_of
+from knowledge.estate.assessment.of_advice import leaving
+from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Role
+from knowledge.text.catalogue import LANGUAGES, listed, phrase
+from knowledge.text.estate.machine_sets import enumeration
+from knowledge.text.estate.places import building_names
+from knowledge.text.estate.protection import guest_label
+from knowledge.text.estate.verdict import status_text, wishes_text
+
+_MAX_METHODS = 2
+
+
+def title(context: Context) -> str:
+    """The title: the project's name, if it has one."""
+    project, name = str(context.answers.design["project"].value), context.text("report.title")
+    if not project:
+        moving = len(context.sites) == 1 and leaving(context.advice)
+        site = context.names(context.sites)
+        return context.text("front_page.title.move", site=site) if moving else name
+    return context.text("report.title.project", project=escape(project), name=name)
+
+
+def summary(context: Context) -> Iterator[str]:
+    """What somebody who reads nothing else has to know."""
+    wishes = escape(wishes_text(context.blueprint, context.language))
+    verdict = escape(status_text(briefing_of(context.advice), context.language))
+    yield context.sentences([_proposal(context), _in_guests(context), f"**{verdict}**", wishes])
+    yield scope.paragraph(context)
+    if "physical" in context.drawings:
+        yield from figure(context, context.drawings, "physical")
+    elif context.sites:
+        yield mermaid(briefing_of(context.advice), context.language)
+    yield from requirements.what_happens(context)
+    yield from requirements.misses(context)
+    yield purchase.paragraph(context)
+    if decisions := decisions_of(context):
+        rows = (
+            [str(number), decision.question, decision.advice, context.section(decision.section)]
+            for number, decision in enumerate(decisions, 1)
+        )
+        name = context.text("front_page.decisions")
+        yield "" if context.has_captions else heading(3, name)
+        head = context.columns("number", "question", "advice", "section", area="front_page")
+        yield from context.table(name, head, ([cell or "–" for cell in row] for row in rows))
+
+
+def _proposal(context: Context) -> str:
+    """The hosts of each site in one sentence; sites that are built alike are named together."""
+    blueprint = context.blueprint
+    if not context.sites:
+        return ""
+    releases = {site: _release(context, site) for site in context.sites}
+    common = set(releases.values()) if len(set(releases.values())) == 1 else set()
+    machines = Counter(own.site for own in context.workloads for _ in own.own_machines)
+    targets = {blueprint.clusters[own.copy.target].site for own in context.workloads if own.copy}
+    alike = grouped(
+        (
+            (
+                context.of(
+                    _hosts(context, blueprint.clusters_at(site)), "" if common else releases[site]
+                ),
+                site in targets and not machines[site],
+            ),
+            site,
+        )
+        for site in sorted(context.sites, key=lambda site: -machines[site])
+    )
+    places = [
+        _at(context, what, sites, is_standby=is_standby)
+        for (what, is_standby), sites in alike.items()
+    ]
+    existing = all(cluster.existing for cluster in blueprint.clusters.values())
+    last = "front_page.and.many" if len(places) > 2 else "front_page.and"
+    what = listed(places, context.language, last, "front_page.next")
+    texts = [context.text("front_page.assesses" if existing else "front_page.proposes", what=what)]
+    if release := "".join(common):
+        texts.append(context.text("front_page.release", release=release))
+    return context.sentences(texts)
+
+
+def _at(context: Context, what: str, sites: Sequence[str], *, is_standby: bool) -> str:
+    """An only site goes without saying if nobody has named it, or if its buildings are named."""
+    if len(context.sites) == 1:
+        unnamed = (phrase("screens.new-site", language, number=1) for language in LANGUAGES)
+        if sites[0] in unnamed or all(context.blueprint.sites[sites[0]].buildings):
+            return what
+    key = "at-standby" if is_standby else "at"
+    if len(sites) > 1:
+        key = "at-each"
+    return context.text(f"front_page.{key}", what=what, site=context.whom(sites, "site"))
+
+
+def _release(context: Context, site: str) -> str:
+    release = context.answers.sites[site]["host_release"]
+    return "" if release.value == UNKNOWN else context.answer(release.question, release.value)
+
+
+def _hosts(context: Context, clusters: Sequence[Cluster]) -> str:
+    first, hosts = clusters[0], sum(cluster.hosts or 0 for cluster in clusters)
+    site = context.blueprint.sites[first.site]
+    storage = context.outcome(context.advice.decision("host_storage", first.site))
+    if not all(cluster.hosts for cluster in clusters):
+        key = "cluster.uncounted" if first.clustered else "standalone.uncounted"
+    elif not first.clustered:
+        key = "single" if hosts == 1 else "standalone"
+    elif len(clusters) > 1:
+        key = "clusters"
+    else:
+        key = "stretched" if first.stretched else "cluster"
+    if first.clustered and not first.undecided:
+        storage = context.text(f"front_page.storage.{first.storage.kind}")
+    values = {"hosts": hosts, "count": len(clusters), "storage": storage}
+    if key == "stretched" and all(site.buildings):
+        places = enumeration(building_names(site, context.language), context.language)
+        key = "buildings" if hosts % 2 or hosts == 2 else "buildings.halved"
+        values |= {"places": escape(places), "half": hosts // 2}
+    text = context.text(f"front_page.{key}", **values)
+    return context.text("report.foremost", option=text) if "platform" in first.undecided else text
+
+
+def _in_guests(context: Context) -> str:
+    """The methods inside the guests that the design adds, if they are few; chapter 3 has all."""
+    methods = grouped(
+        (guest_label(own, context.language), own.name)
+        for own in context.workloads
+        if own.guest_layer not in ("", "nothing")
+        and own.product != CONTROLLER
+        and any(vm.new for vm in own.machines_as(Role.MEMBER))
+    )
+    return context.sentences(
+        context.text("front_page.in-guests", whom=context.whom(names), method=prose(method))
+        for method, names in (methods.items() if len(methods) <= _MAX_METHODS else ())
+    )

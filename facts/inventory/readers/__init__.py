@@ -1,0 +1,1 @@
+"""Reads the rows of a table with known columns into VMs, disks, hosts and measurements."""

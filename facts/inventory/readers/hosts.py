@@ -1,0 +1,83 @@
+"""Hosts that an inventory lists."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from facts.inventory.cells.figures import GIB
+from facts.inventory.cells.guest_systems import guest_system
+from facts.inventory.cells.windows_numbers import SERVER_BUILDS
+from facts.inventory.readers.machine_rows import is_collected
+from facts.inventory.readers.measurements import MeasuredRows
+from facts.inventory.readers.rows import Rows
+from facts.inventory.records import ListedHost
+from facts.inventory.tables import Cell
+from facts.releases import HOST_RELEASES
+
+_MIN_GB, _MAX_GB = 8, 65_536
+_AZURE_LOCAL_SKU = "406"
+"""``OperatingSystemSKU`` of Azure Stack HCI and Azure Local, which share some of those builds."""
+_UNITS = (2**20, 2**10, 1, GIB)
+"""RVTools writes MiB under most names of the column, and has written KiB and bytes."""
+
+
+def hosts_of(rows: Rows) -> Iterator[ListedHost]:
+    """The hosts of one table."""
+    measured = MeasuredRows(rows)
+    for line, row in rows:
+        name = rows.text(row, "name")
+        if name:
+            build = SERVER_BUILDS.get(rows.text(row, "build"), "")
+            system = rows.text(row, "system")
+            release = guest_system(system) or build
+            yield ListedHost(
+                name,
+                rows.text(row, "cluster"),
+                rows.text(row, "site"),
+                rows.count(line, row, "cores"),
+                _memory(rows, line, row),
+                release if release in HOST_RELEASES else "",
+                "esx" in system.casefold(),
+                load=measured.load(line, row),
+            )
+
+
+def with_loads(hosts: Sequence[ListedHost], loads: Sequence[ListedHost]) -> list[ListedHost]:
+    """The hosts with the load that a separate table gives for their names."""
+    by_name = {host.name.casefold(): host.load for host in loads}
+    return [replace(host, load=host.load or by_name.get(host.name.casefold())) for host in hosts]
+
+
+def collected_hosts(rows: Rows) -> Iterator[ListedHost]:
+    """The hosts named in a file of our script; one that it could not reach is reported."""
+    reported = set()
+    for line, row in rows:
+        name = rows.text(row, "host")
+        if name and is_collected(rows, row):
+            if rows.text(row, "power") == "HostUnreachable":
+                rows.report("inventory-unreachable", line, "host", name)
+            azure_local = rows.text(row, "host_sku") == _AZURE_LOCAL_SKU
+            if azure_local and name not in reported:
+                rows.report("inventory-azure-local", line, "host", name)
+                reported.add(name)
+            yield ListedHost(
+                name,
+                rows.text(row, "cluster"),
+                rows.text(row, "site"),
+                rows.count(line, row, "host_cores"),
+                rows.gigabytes(line, row, "host_memory"),
+                "" if azure_local else SERVER_BUILDS.get(rows.text(row, "host_build"), ""),
+                hyper_v=True,
+                storage=tuple(rows.text(row, "cluster_storage").split()),
+            )
+
+
+def _memory(rows: Rows, line: int, row: Sequence[Cell]) -> float | None:
+    """Memory in GB; without a unit in the heading, the first unit that gives a plausible size."""
+    column = rows.layout.columns.get("memory")
+    if column is None:
+        return None
+    units = (column.unit,) if column.unit else _UNITS
+    sizes = (rows.amount(line, row, column, unit) for unit in units)
+    return next((size for size in sizes if size and _MIN_GB <= size <= _MAX_GB), None)

@@ -1,0 +1,436 @@
+"""Reads the machines of one table and marks the rows to exclude."""
+
+from __future__ import annotations
+
+import math
+import re
+from collections import Counter
+from dataclasses import replace
+from functools import lru_cache
+from itertools import chain
+
+from facts.inventory.cells import products
+from facts.inventory.cells.environments import is_for_test
+from facts.inventory.cells.figures import GIB, NOTHING, UNITS
+from facts.inventory.cells.guest_systems import guest_system, is_unsupported
+from facts.inventory.cells.hypervisors import is_other_hypervisor
+from facts.inventory.cells.quantities import numbered_names, spelled_names
+from facts.inventory.cells.scope_words import (
+    OUT_OF_SCOPE,
+    RETIRED,
+    explains_leaving_out,
+    stated_reason,
+)
+from facts.inventory.cells.system_names import system_names
+from facts.inventory.columns.meanings import named
+from facts.inventory.readers.disk_rows import capacity, guest_sees_more, sum_of, used_space
+from facts.inventory.readers.measurements import MeasuredRows
+from facts.inventory.readers.repeated_rows import RepeatedRows
+from facts.inventory.readers.row_kinds import RowKinds
+from facts.inventory.readers.rows import MAX_COUNT, Row, Rows
+from facts.inventory.readers.system_cells import system_of
+from facts.inventory.records import ListedMachine, SharedDisk
+from facts.scalars import MAX_NAME_LENGTH, MAX_TEXT_LENGTH
+from facts.sections.machines import MAX_MACHINES
+from facts.visible_text import folded, visible
+
+MAX_ROWS = 3 * MAX_MACHINES
+"""The limit for machines and excluded rows together."""
+_ON = re.compile(
+    r"(power(ed)?|パワー|電源)?(on|オン)|running.*|started|paused|up|online|active|true|yes|1|[○〇]"
+    r"|(実行|稼働|稼動|起動|運用|使用|利用)中?|.*予定|live|inuse|installed|operational|inservice|normal|正常|production|本番"
+)
+_OFF = re.compile(
+    r"(power(ed)?|パワー|電源)?(off|オフ|断)(line|critical)?|suspended|saved|stopped|halted|shutoff|nonactive|(shut)?down"
+    r"|retired|decomm?(issioned)?|inactive|deallocated|notrunning|nonoperational|false|no|0|×|サスペンド中?"
+    r"|(停止|休止|廃止|廃棄|撤去|削除|シャットダウン)(中|済み?)?|保存完了|[未非]稼[働動]|未使用"
+)
+_POSSIBLE_TOTAL = re.compile(r"全? ?\d+ ?(台|件|vms?|servers?|machines?)|.*[^会設統時集]計|全体")
+"""Labels that mark a total if the figures add up; 会計 (accounting) and its like are machines."""
+_VSPHERE_HEADING = re.compile(r"vmware|vcenter|esx|^guestid$|provisioned ?space|srm placeholder")
+_VSPHERE_VALUE = re.compile(r"vmware|vsphere|\besx|\.vmx\b|(or later|以降) \(")
+_APPLICATION = re.compile("application|service|アプリケーション")
+_ROLES = ("role", "role_else", "software")
+_NOTES = ("description", "notes")
+_SUMMED = {"processors": "processors", "memory": "memory_gb", "disk": "disk_gb"}
+_MAX_TOTALS = 1000
+"""Allowance for rows that look like machines until their figures show them to be totals."""
+_MIN_SUMMED = 3
+"""With this many rows, their sum is unlikely to equal the next machine's size by chance."""
+_SECONDS_A_DAY = 86_400
+
+
+class MachineRows:
+    """Reads a list of machines from top to bottom."""
+
+    def __init__(self, rows: Rows) -> None:
+        self.rows = rows
+        self.columns = rows.layout.columns
+        self.machines: list[ListedMachine] = []
+        self._sums: Counter[str] = Counter()
+        self._sums_at_subtotal: Counter[str] = Counter()
+        self._kinds = RowKinds(rows)
+        self._summed: set[tuple[str, str, float]] = set()
+        """The name, field and value of each figure so far."""
+        self._numbered = 0
+        self._quantities: dict[int, int] = {}
+        """The number of machines, by line, where a row stands for several."""
+        self._further_machines = 0
+        self.measured = MeasuredRows(rows)
+        below = rows.table.lines[rows.layout.row + 1 :]
+        for question in rows.layout.questions:
+            for index in question.rows:
+                rows.doubt(below[index], *question.doubted)
+        headings = [heading.lower() for heading in rows.layout.headings]
+        self._vsphere = rows.from_rvtools or any(map(_VSPHERE_HEADING.search, headings))
+        self._has_powerstate = "powerstate" in headings
+        self._hyper_v = "memorystartup" in headings
+
+    def read(self) -> list[ListedMachine]:
+        """Every row that is or may be a machine."""
+        rows = self.rows
+        heading = " ".join(self.columns["name"].heading.split())
+        names: set[str | int] = set()
+        for line, row in rows:
+            name = rows.text(row, "name")[:MAX_NAME_LENGTH].strip()
+            if not name and (is_collected(rows, row) or not self._has_values(row)):
+                continue
+            if name and name == heading and not rows.text(row, "processors").isdecimal():
+                self._check_repeated_headings(line, row)
+                continue
+            if rows.layout.headings and any(row[len(rows.layout.headings) :]):
+                rows.report("inventory-extra-cells", line, "name", name)
+                rows.doubt(line)
+            has_power = _is_on(rows.text(row, "power")) is not None
+            reason = self._kinds.reason(row, name, has_power=has_power)
+            with rows.quietly(reason in ("total", "bare", "host", "physical")):
+                machine = self._machine(line, row, name, reason)
+                if not reason and (line, self.columns["name"].place) in rows.table.struck:
+                    rows.report("inventory-struck", line, "name", name)
+                if reason not in ("total", "bare", "example", "unnamed"):
+                    self._count_machines(line, row, name)
+            self._add(machine)
+            names.update(() if reason else (name or line,))
+            if (
+                len(self.machines) + self._further_machines > MAX_ROWS
+                or len(names) > MAX_MACHINES + _MAX_TOTALS
+            ):
+                break
+        members = [member for machine in self.machines for member in self._members(machine)]
+        self.machines = RepeatedRows(rows).merged(members)
+        return [*map(self._with_doubts, self._with_systems())]
+
+    def _with_systems(self) -> list[ListedMachine]:
+        """Without a column of systems, the purposes name them."""
+        if "role" not in self.columns or any(machine.group for machine in self.machines):
+            return self.machines
+        names = system_names(machine.purpose for machine in self.machines)
+        return [replace(vm, group=names[vm.purpose], group_derived=True) for vm in self.machines]
+
+    def _with_doubts(self, machine: ListedMachine) -> ListedMachine:
+        doubts = self.rows.doubts[0].union(self.rows.doubts.get(machine.line, ()))
+        return replace(machine, doubts=frozenset(doubts)) if doubts else machine
+
+    def _count_machines(self, line: int, row: Row, name: str) -> None:
+        """Note a row that stands for several machines, by its quantity or by its names."""
+        rows = self.rows
+        stated = rows.count(line, row, "quantity")
+        spelled = len(spelled_names(name, stated))
+        unreadable = stated is None and _label(rows.text(row, "quantity"))
+        if unreadable or (stated and spelled not in (1, stated)):
+            rows.doubt(line)
+        quantity = min(max(stated or 1, spelled), MAX_ROWS + 1)
+        if quantity > 1:
+            self._quantities[line] = quantity
+            self._further_machines += quantity - 1
+            if quantity != stated:
+                rows.report("inventory-quantity", line, "name", name)
+
+    def _members(self, machine: ListedMachine) -> list[ListedMachine]:
+        """The machines for which a row stands, each of the row's size."""
+        quantity = self._quantities.get(machine.line)
+        if not quantity or machine.left_out == "total":
+            return [machine]
+        names = spelled_names(machine.name, quantity)
+        names = names if len(names) == quantity else numbered_names(machine.name, quantity)
+        return [replace(machine, name=name, member=index) for index, name in enumerate(names)]
+
+    def _add_disk(self, index: int, row: ListedMachine) -> None:
+        owner = self.machines[index]
+        self.rows.report("inventory-further-disk", row.line, "name", owner.name)
+        self.rows.doubts[owner.line] |= self.rows.doubts.get(row.line, set())
+        self.machines[index] = replace(
+            owner,
+            disk_gb=sum_of(owner.disk_gb, row.disk_gb),
+            used_gb=sum_of(owner.used_gb, row.used_gb),
+            datastores=(*owner.datastores, *row.datastores),
+        )
+
+    def _check_repeated_headings(self, line: int, row: Row) -> None:
+        for field, column in self.columns.items():
+            text = self.rows.text(row, field)
+            if field in _SUMMED and folded(text) not in folded(column.heading):
+                self.rows.report("inventory-other-headings", line, column, text)
+                self.rows.doubt(0, field)
+
+    def _has_values(self, row: Row) -> bool:
+        """Whether a row describes a machine by more than the units below the headings."""
+        units = (folded(self.rows.text(row, field)).strip("()[]") for field in _SUMMED)
+        return self._kinds.describes(row) and UNITS.keys().isdisjoint(units)
+
+    def _add(self, machine: ListedMachine) -> None:
+        """Take in a row, either as a total of the rows above or as a machine."""
+        reason = machine.left_out
+        figures = {key: value for key, name in _SUMMED.items() if (value := getattr(machine, name))}
+        may_sum = reason == "total" or not (machine.system or machine.on is not None)
+        differing = [key for key in figures if not (may_sum and self._is_sum(key, figures[key]))]
+        is_sum = bool(figures and machine.name) and not differing
+        unlabelled = reason == "unnamed" or _POSSIBLE_TOTAL.fullmatch(machine.name.lower())
+        if reason == "total" or (is_sum and unlabelled and len(self.machines) > 1):
+            self._add_total(machine, figures, differing)
+            return
+        if is_sum and len(figures) > 1 and len(self.machines) >= _MIN_SUMMED:
+            self.rows.report("inventory-like-total", machine.line, "name", machine.name)
+            self.rows.doubt(machine.line)
+        self._add_to_sums(machine, figures)
+        self._list_machine(machine, figures)
+
+    def _add_total(
+        self, machine: ListedMachine, figures: dict[str, float], differing: list[str]
+    ) -> None:
+        """Keep a row of totals, and report its figures that differ from the sums so far."""
+        if self._sums and not re.search("average|平均", machine.name.lower()):
+            for field in differing:
+                column = self.columns.get(field) or self.rows.layout.disks[0]
+                both = f"{figures[field]:,.0f} / {self._sums[field]:,.0f}"
+                self.rows.report("inventory-total", machine.line, column, both)
+                self.rows.doubt(0, field)
+        self._sums_at_subtotal = self._sums.copy()
+        self.machines.append(replace(machine, left_out="total"))
+
+    def _add_to_sums(self, machine: ListedMachine, figures: dict[str, float]) -> None:
+        """Add the figures of a row to the sums that later totals are compared with."""
+        quantity = self._quantities.get(machine.line, 1)
+        figures = {field: value * quantity for field, value in figures.items()}
+        if machine.left_out != "example":
+            self._sums.update(figures)
+        if machine.left_out in ("host", "physical"):
+            self._sums.update({f"host {field}": value for field, value in figures.items()})
+        for field, value in figures.items():
+            if machine.name and (machine.name, field, value) in self._summed:
+                self._sums.update({f"repeated {field}": value})
+            self._summed.add((machine.name, field, value))
+
+    def _list_machine(self, machine: ListedMachine, figures: dict[str, float]) -> None:
+        """List a row as a machine, or as a further disk of the machine above it."""
+        reason = machine.left_out
+        nameless = reason == "unnamed" or (self.rows.layout.numbered and not reason)
+        if nameless and {*figures} == {"disk"} and not machine.system and self.machines:
+            self._add_disk(len(self.machines) - 1, machine)
+        elif self.rows.layout.numbered and not reason:
+            self._numbered += 1
+            self.machines.append(replace(machine, name=f"VM{self._numbered:03}"))
+        else:
+            self.machines.append(machine)
+
+    def _is_sum(self, field: str, value: float) -> bool:
+        """Whether a figure sums the rows, or those since a subtotal, less any hosts or repeats."""
+        sums = [self._sums, self._sums - self._sums_at_subtotal]
+        totals = (
+            part[field] - less
+            for part in sums
+            for less in (0, part[f"host {field}"], part[f"repeated {field}"])
+        )
+        return any(math.isclose(value, total, rel_tol=0.005) for total in totals)
+
+    def _machine(self, line: int, row: Row, name: str, reason: str) -> ListedMachine:
+        rows = self.rows
+        system = system_of(rows, row, name)
+        product, because = self._stated_product(row, name, guest_system(system))
+        startup = rows.gigabytes(line, row, "memory")
+        assigned = rows.gigabytes(line, row, "assigned_memory") or 0
+        disk_gb, with_overhead = capacity(rows, line, row)
+        elsewhere = is_other_hypervisor(rows.text(row, "hypervisor"))
+        other_hypervisor = self._hyper_v or elsewhere or self._kinds.is_physical(row)
+        obstacles = {
+            "snapshot": rows.yes(row, "snapshots"),
+            "raw-disk": rows.yes(row, "raw"),
+            "unsupported-guest": is_unsupported(system),
+        }
+        return ListedMachine(
+            name=name or f"#{line}",
+            id=rows.text(row, "id"),
+            on=self._power(line, row),
+            processors=self._processors(line, row) or None,
+            memory_gb=max(startup or 0, assigned) or None,
+            disk_gb=disk_gb,
+            used_gb=used_space(rows, line, row, disk_gb),
+            guest_system=guest_system(system),
+            system=system[:MAX_NAME_LENGTH].strip(),
+            host=rows.text(row, "host"),
+            cluster=_label(rows.text(row, "cluster")),
+            site=_label(rows.text(row, "site")),
+            product=product,
+            because=because,
+            apart=_split_list(rows.text(row, "apart")),
+            shared_disks=self._shared_disks(row, name),
+            description=self._description(row),
+            center=rows.text(row, "center"),
+            vsphere=not other_hypervisor and self._on_vsphere(row, system),
+            other_hypervisor=other_hypervisor,
+            load=self.measured.load(line, row),
+            iops=self.measured.iops(line, row),
+            guest_sees_more=guest_sees_more(rows, line, row, disk_gb),
+            datastores=(
+                *datastore_of(rows.text(row, "path")),
+                *_split_list(rows.text(row, "datastore")),
+            ),
+            obstacles=frozenset(word for word, present in obstacles.items() if present),
+            memory_grown=assigned > (startup or assigned),
+            disk_with_overhead=with_overhead,
+            changed_gb=self._daily_change(line, row),
+            group=self._group(row),
+            purpose=self._purpose(row),
+            has_notes=bool(_label(rows.text(row, "notes"))),
+            importance=_label(rows.text(row, "importance")),
+            environment=_label(rows.text(row, "environment")),
+            for_test=is_for_test(_label(rows.text(row, "environment")), self._purpose(row)),
+            unclustered=rows.text(row, "clustered").lower() in ("false", "no"),
+            replicating=rows.text(row, "replica").lower() == "primary",
+            replica_seconds=rows.count(line, row, "replication_seconds"),
+            left_out=reason,
+            perhaps_out=self._kinds.perhaps_out(row, name, system),
+            remark=self._remark(row) if reason in (RETIRED, OUT_OF_SCOPE) else "",
+            table=rows.table.place,
+            line=line,
+        )
+
+    def _group(self, row: Row) -> str:
+        role = self.columns.get("role")
+        by_role = (
+            role and "group" not in self.columns and _APPLICATION.match(named(role.heading)[0])
+        )
+        return _label(self.rows.text(row, "role" if by_role else "group"))
+
+    def _purpose(self, row: Row) -> str:
+        """What it is for. Remarks and annotations are not used: they may hold anything."""
+        if "role" not in self.columns:
+            return _label(self.rows.text(row, "description"))
+        texts = (_label(self.rows.text(row, field)) for field in ("role", "role_else"))
+        return _label(" / ".join(dict.fromkeys(filter(None, texts))))
+
+    def _remark(self, row: Row) -> str:
+        """Only a text on staying or retiring is kept, and not one that a word would say."""
+        texts = (_label(self.rows.text(row, field)) for field in ("notes", "scope", "lifecycle"))
+        cells = (row[place] for place in self.rows.unread_remarks if place < len(row))
+        further = (_label(visible(" ".join(str(cell).split()))) for cell in cells)
+        return next(filter(explains_leaving_out, chain(texts, further)), "")
+
+    def _power(self, line: int, row: Row) -> bool | None:
+        text = self.rows.text(row, "power")
+        on = _is_on(text)
+        if on is None and _label(text) and not stated_reason(text):
+            self.rows.report("inventory-power", line, "power", text)
+        return on
+
+    def _processors(self, line: int, row: Row) -> int | None:
+        rows = self.rows
+        if count := rows.count(line, row, "processors") or rows.count(line, row, "cores"):
+            return count
+        sockets = rows.count(line, row, "sockets") or 0
+        per_socket = self.columns.get("cores_per_socket")
+        if per_socket and per_socket.heading == "cores":  # Proxmox leaves out a single socket
+            sockets = sockets or 1
+        cores = sockets * (rows.count(line, row, "cores_per_socket") or 0)
+        return min(MAX_COUNT, cores * (rows.count(line, row, "threads") or 1))
+
+    def _stated_product(self, row: Row, name: str, system: str) -> tuple[str, str]:
+        """The product and its evidence. Columns take precedence over the name, notes come last."""
+        rows = self.rows
+        for field in ("sql_found", "sql_count"):
+            if rows.yes(row, field):
+                return products.SQL_SERVER, self.columns[field].heading
+        for field in ("sql_release", "sql_edition"):
+            if _label(rows.text(row, field)):
+                return products.SQL_SERVER, self.columns[field].heading
+        if rows.yes(row, "web_found") and products.runs_on("web-server", system):
+            return "web-server", self.columns["web_found"].heading
+        role = ";".join(rows.text(row, field) for field in _ROLES)[:MAX_TEXT_LENGTH]
+        stated = products.by_role(role, "" if system == "other" else system)
+        note = "; ".join(filter(None, (rows.text(row, field) for field in _NOTES)))
+        group = "" if role.strip(";") else rows.text(row, "group")
+        if stated[0] or not (note or group):
+            return stated
+        noted = products.by_note(note[:MAX_TEXT_LENGTH], system)
+        noted = noted if noted[0] else products.by_note(group[:MAX_NAME_LENGTH], system)
+        # a note that agrees with the name confirms it
+        return noted if products.by_name(name, system)[0] in ("", noted[0]) else stated
+
+    def _description(self, row: Row) -> str:
+        texts = [
+            f"SQL {text}"
+            for field in ("sql_release", "sql_edition")
+            if (text := self.rows.text(row, field))
+        ]
+        texts += [
+            self.rows.text(row, field) for field in ("software", "role", "role_else", *_NOTES)
+        ]
+        return "; ".join(filter(None, texts))[:MAX_TEXT_LENGTH]
+
+    def _on_vsphere(self, row: Row, system: str) -> bool:
+        text = self.rows.text
+        hypervisor = text(row, "hypervisor").lower()
+        return bool(
+            self._vsphere
+            or (self._has_powerstate and text(row, "power").lower().startswith("powered"))
+            or _VSPHERE_VALUE.search(
+                f"{hypervisor} {system} {text(row, 'host')} {text(row, 'path')}".lower()
+            )
+            or re.fullmatch(r"(VirtualMachine-)?vm-[1-9][0-9]*", text(row, "id"))
+        )
+
+    def _shared_disks(self, row: Row, name: str) -> tuple[SharedDisk, ...]:
+        """Disks shared with other machines, by path if the inventory gives more than a count."""
+        text = self.rows.text(row, "shared_disks")
+        if self.rows.yes(row, "shared_disks"):
+            return (SharedDisk(name),)
+        if text.lower() in ("0", "no", "false") or not _label(text):
+            return ()
+        sizes, files = (
+            map(float, re.findall(r"[0-9]{1,9}(?:\.[0-9]+)?", self.rows.text(row, field)))
+            for field in ("shared_sizes", "shared_files")
+        )
+        return tuple(
+            SharedDisk(path.strip(), next(sizes, 0), next(files, 0)) for path in text.split("|")
+        )
+
+    def _daily_change(self, line: int, row: Row) -> float | None:
+        """GB a day, from the average size of a replication and its interval."""
+        size = self.rows.text(row, "replicated")[:18]
+        seconds = self.rows.count(line, row, "replication_seconds")
+        return int(size) / GIB * _SECONDS_A_DAY / seconds if size.isdecimal() and seconds else None
+
+
+def is_collected(rows: Rows, row: Row) -> bool:
+    """Whether our script for Hyper-V hosts wrote the row."""
+    return rows.text(row, "schema").startswith("hv-inventory/")
+
+
+def datastore_of(path: str) -> tuple[str, ...]:
+    """The datastore in a path such as ``[store1] APP01/APP01.vmx``, if there is one."""
+    return (path[1:].partition("]")[0],) if path.startswith("[") else ()
+
+
+@lru_cache(1024)
+def _label(text: str) -> str:
+    return "" if folded(text) in NOTHING - {"na"} else text[:MAX_NAME_LENGTH].strip()
+
+
+@lru_cache(256)
+def _is_on(text: str) -> bool | None:
+    plain = re.sub(r"[ ._-]|\(.*", "", folded(text))
+    return True if _ON.fullmatch(plain) else False if _OFF.fullmatch(plain) else None
+
+
+def _split_list(text: str) -> tuple[str, ...]:
+    return tuple(part.strip() for part in text.replace(";", ",").split(",") if part.strip(" {}"))

@@ -1,0 +1,151 @@
+"""Reads the measured load and IOPS of a table, and shares the load of hosts among machines."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import replace
+
+from facts.inventory.cells import figures
+from facts.inventory.columns.measurement_columns import (
+    IOPS,
+    LOAD,
+    LOAD_ELSE,
+    is_idle_share,
+    is_proxmox_load,
+    measurement_kind,
+)
+from facts.inventory.readers.rows import Row, Rows
+from facts.inventory.records import ListedHost, ListedMachine, Measured
+from facts.scalars import narrow
+
+_MOMENT = "moment"
+_EXPONENT = re.compile(r"[0-9]([.,][0-9]{1,20})?e[-+]?[0-9]{1,2}")
+_AROUND = re.compile(
+    r"^(約|~|<|about|approx\.?|[0-9.]+ ?%? ?[~〜-](?= ?[0-9]))|(前後|程度|以下|未満|iops)$"
+)
+"""Words around a figure, and the lower end of a range."""
+_MAX_IOPS = 999_999_999
+_RUNNING = ("", "platform", "controller", "clone", "out-of-scope")
+"""Machines that load their hosts, by the reason for leaving them out."""
+
+
+class MeasuredRows:
+    """The measurements in the rows of one table. Zero counts as not measured."""
+
+    def __init__(self, rows: Rows) -> None:
+        self.rows, columns = rows, rows.layout.columns
+        self._iops_fields = [field for field in columns if field.startswith(IOPS)]
+        unstated = _MOMENT if rows.from_rvtools or rows.table.tab == "vHost" else ""
+        self._kinds = {
+            field: measurement_kind(columns[field].heading, rows.layout.headings) or unstated
+            for field in (LOAD, LOAD_ELSE, IOPS)
+            if field in columns
+        }
+        self._in_megahertz = {"mhz_used", "mhz_most"} <= columns.keys()
+        self.fields = {*self._kinds} - {LOAD_ELSE}
+        """Which of load and IOPS the table holds."""
+        if self._in_megahertz:
+            self.fields.add(LOAD)
+        fraction = LOAD in columns and is_proxmox_load(columns[LOAD].heading, rows.layout.headings)
+        self._scale = 100 if fraction else 1
+        if LOAD in columns and not fraction:
+            self._check_scale()
+
+    def load(self, line: int, row: Row) -> Measured | None:
+        """The percentage of the processors that is busy."""
+        for field in filter(self._kinds.__contains__, (LOAD, LOAD_ELSE)):
+            if percent := round(self._number(line, row, field, 100) * self._scale, 3):
+                idle = is_idle_share(self.rows.layout.columns[field].heading)
+                busy = round(100 - percent, 3) if idle else min(100, percent)
+                return Measured(busy, self._kinds[field]) if busy else None
+        if self._in_megahertz:
+            used, most = (self._number(line, row, name) for name in ("mhz_used", "mhz_most"))
+            if most and (percent := round(100 * used / most, 3)):
+                return Measured(min(100, percent), _MOMENT)
+        return None
+
+    def iops(self, line: int, row: Row) -> Measured | None:
+        """The reads and writes of all disks in a second."""
+        total = round(sum(self._number(line, row, field) for field in self._iops_fields), 3)
+        return Measured(min(total, _MAX_IOPS), self._kinds.get(IOPS, "")) if total else None
+
+    def _number(self, line: int, row: Row, field: str, most: float = _MAX_IOPS) -> float:
+        value = self._value(row, field)
+        if value is not None and 0 <= value <= most:
+            return value
+        if field.startswith(LOAD):
+            self.rows.report("inventory-load", line, field, self.rows.text(row, field))
+        else:
+            self.rows.report("inventory-number", line, field, self.rows.text(row, field))
+        return 0
+
+    def _value(self, row: Row, field: str) -> float | None:
+        """The number in a cell; 0 for an empty one, None for an unreadable one."""
+        cell = row[self.rows.layout.columns[field].place]
+        if isinstance(cell, (int, float)):
+            return cell
+        text = _AROUND.sub("", narrow(self.rows.text(row, field)).lower())
+        if _EXPONENT.fullmatch(text):
+            return float(text.replace(",", "."))
+        thousands = "." if self.rows.table.separator == ";" else ","
+        with suppress(figures.NumberError):
+            return figures.number(text, whole=not field.startswith(LOAD) and thousands in text) or 0
+        return None
+
+    def _check_scale(self) -> None:
+        """Question a column in which 0.5 may mean 50 %."""
+        first = None
+        for line, row in self.rows:
+            value = self._value(row, LOAD) or 0
+            if value > 1 or "%" in narrow(self.rows.text(row, LOAD)):
+                return
+            first = first or (line if 0 < value < 1 else None)
+        if first:
+            self.rows.report("inventory-load-fraction", first, LOAD, "")
+
+
+def with_host_load(
+    machines: Sequence[ListedMachine], hosts: Sequence[ListedHost]
+) -> Sequence[ListedMachine]:
+    """Share the busy cores of each cluster among its running machines by their processors.
+
+    That replaces single readings of the machines where these add up to less.
+    """
+    pools: defaultdict[tuple[str, str], list[ListedHost]] = defaultdict(list)
+    for host in dict.fromkeys(hosts):
+        if host.busy_cores:
+            pools[host.site, (host.cluster or host.name).casefold()].append(host)
+    if not pools:
+        return machines
+    by_name = {name: (site, name) for site, name in pools}
+    by_name |= {host.name.casefold(): key for key, own in pools.items() for host in own}
+    running: defaultdict[tuple[str, str], list[int]] = defaultdict(list)
+    for index, vm in enumerate(machines):
+        key = (vm.site, (vm.cluster or vm.host).casefold())
+        pool = key if key in pools else by_name.get(key[1])
+        if pool and pool[0] and vm.site and pool[0] != vm.site:  # a namesake at another site
+            continue
+        if pool and vm.on is not False and vm.left_out in _RUNNING:
+            running[pool].append(index)
+    shared = list(machines)
+    for pool, indices in running.items():
+        if load := _share([machines[index] for index in indices], pools[pool]):
+            for index in indices:
+                shared[index] = replace(machines[index], load=load, load_of_hosts=True)
+    return shared
+
+
+def _share(machines: Sequence[ListedMachine], hosts: Sequence[ListedHost]) -> Measured | None:
+    """The load of each machine by its hosts; None where the machines' own figures tell more."""
+    busy = sum(host.busy_cores for host in hosts)
+    processors = sum(vm.processors or 0 for vm in machines)
+    own = [(vm.processors or 0, vm.load) for vm in machines if vm.load]
+    if not processors or any(load.kind != _MOMENT for _, load in own):
+        return None
+    if sum(count * load.value for count, load in own) >= 100 * busy:
+        return None
+    kind = next(host.load.kind for host in hosts if host.load)
+    return Measured(min(100, max(0.001, round(100 * busy / processors, 3))), kind)

@@ -1,0 +1,188 @@
+"""Makes one machine of the rows that a table has for each of its applications or disks."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from itertools import chain
+from operator import attrgetter
+from typing import Any
+
+from facts.inventory.cells import products
+from facts.inventory.columns.meanings import meaning, named
+from facts.inventory.customer_tiers import rank
+from facts.inventory.namesakes import MAX_NAMESAKES, full_name, split_name
+from facts.inventory.readers.disk_rows import sum_of
+from facts.inventory.readers.rows import Rows
+from facts.inventory.records import ListedMachine, best_measured
+from facts.scalars import MAX_NAME_LENGTH, MAX_TEXT_LENGTH
+from facts.sections.left_out import REASONS
+from facts.visible_text import folded
+
+ROW_NUMBER = re.compile("no|#|項番|番号|連番")
+_PLACE = ("site", "cluster", "center", "host", "id")
+_STATED_ONCE = (*_PLACE, "on", "processors", "memory_gb", "guest_system", "system", "group")
+_identity = attrgetter("name", *_PLACE, "processors", "memory_gb")
+_DISK_ADDRESS = re.compile(r"scsi|^lun|letter|^mount|^controller(number|location)|マウント")
+_DISK_DETAIL = re.compile(r"path|^file|format|thin|controller|^bus$|パス|形式")
+_Group = list[ListedMachine]
+
+
+class RepeatedRows:
+    """Merges the rows of one table that agree in name, place and size."""
+
+    def __init__(self, rows: Rows) -> None:
+        self._rows, self._cells = rows, dict(rows)
+        layout = rows.layout
+        read = {column.place for column in (*layout.columns.values(), *layout.disks)}
+        self._disk_labels = [
+            column.place
+            for field, column in layout.columns.items()
+            if field in ("disk_label", "path")
+        ]
+        self._remarks = []
+        for place, heading in enumerate(layout.headings):
+            name, unit = named(heading)
+            if place in read or unit or ROW_NUMBER.fullmatch(name):
+                continue
+            if _DISK_ADDRESS.search(name):
+                self._disk_labels.append(place)
+            elif not (meaning(heading).has("disk", "size", "use") or _DISK_DETAIL.search(name)):
+                self._remarks.append(place)
+
+    def merged(self, machines: Sequence[ListedMachine]) -> list[ListedMachine]:
+        """Return each machine at its first row; rows that add no disk become duplicates."""
+        by_name: defaultdict[object, _Group] = defaultdict(list)
+        for vm in machines:
+            if not vm.left_out or vm.left_out in REASONS:
+                by_name[full_name(vm), vm.left_out].append(vm)
+        result = {vm.origin: vm for vm in machines}
+        repeated = (namesakes for namesakes in by_name.values() if len(namesakes) > 1)
+        alike = (group for namesakes in repeated for group in _alike(namesakes))
+        for group in (own for listed in alike for own in self._by_disks(listed) if len(own) > 1):
+            first, *others = sorted(group, key=lambda vm: vm.origin)
+            disks = [same[0] for same in self._disks([first, *others]).values()]
+            result[first.origin] = _joined([first, *others], disks)
+            result |= {vm.origin: replace(vm, left_out="duplicate") for vm in others}
+            for vm in disks[1:]:
+                self._rows.report("inventory-further-disk", vm.line, "name", first.name)
+                del result[vm.origin]
+            if _contradict(group) and not first.left_out:
+                self._rows.report("inventory-rows-differ", first.line, "name", first.name)
+                self._rows.doubt(first.line)
+            for vm in others:
+                self._rows.doubts[first.line] |= self._rows.doubts.get(vm.line, set())
+        return [*result.values()]
+
+    def _texts(self, vm: ListedMachine, places: Iterable[int]) -> str:
+        row = self._cells[vm.line]
+        return "\n".join(str(row[place]).strip() for place in places if place < len(row)).strip()
+
+    def _disks(self, group: _Group) -> dict[tuple[str, float], _Group]:
+        """Return the rows for each disk, by its label and size."""
+        disks: dict[tuple[str, float], _Group] = {}
+        has_memory = any(vm.memory_gb for vm in group)
+        for vm in group:
+            label = self._texts(vm, self._disk_labels)
+            if not label and has_memory and not (vm.processors or vm.memory_gb):
+                label = f"#{vm.line}"  # the row is there for nothing but its disk
+            if vm.disk_gb:
+                disks.setdefault((label, vm.disk_gb), []).append(vm)
+        return disks
+
+    def _by_disks(self, group: _Group) -> list[_Group]:
+        """Divide a group whose sizes of disks belong to different machines."""
+        disks = self._disks(group)
+        labels = {label for label, _ in disks}
+        if len(labels) == len(disks):
+            return [group]
+        # Without labels, rows are the disks of one machine only if they agree in all else.
+        remarks = [
+            {
+                (self._texts(vm, self._remarks), vm.description, vm.group, vm.environment)
+                for vm in own
+            }
+            for own in disks.values()
+        ]
+        if labels == {""} and set.intersection(*remarks):
+            self._rows.doubt(group[0].line)
+            return [group]
+        return [*disks.values()]
+
+
+def _alike(namesakes: _Group) -> list[_Group]:
+    """Group rows by place, identifier, processors and memory; an empty cell agrees with any."""
+    if len({*map(_identity, namesakes)}) == 1:
+        return [namesakes]
+    exact: defaultdict[tuple[str, ...], _Group] = defaultdict(list)
+    for vm in namesakes:
+        name, *values = _identity(vm)
+        exact[(split_name(name)[1], *(folded(str(value or "")) for value in values))].append(vm)
+    if len(exact) > MAX_NAMESAKES:
+        return [*exact.values()]
+    groups: dict[tuple[str, ...], _Group] = {}
+    for key in sorted(exact, key=lambda key: (key.count(""), key)):
+        fuller = (
+            other
+            for other in groups
+            if all(own in ("", theirs) for own, theirs in zip(key, other, strict=True))
+        )
+        groups.setdefault(next(fuller, key), []).extend(exact[key])
+    return [*groups.values()]
+
+
+def _contradict(group: _Group) -> bool:
+    """Return whether the rows name several environments or systems, as two machines would."""
+    return any(
+        len({*map(folded, _distinct(group, field))}) > 1
+        for field in ("environment", "guest_system")
+    )
+
+
+def _joined(group: _Group, disks: _Group) -> ListedMachine:
+    """Return one machine with the purposes of all its rows and the strictest of their demands."""
+    first = group[0]
+    lead = min(
+        group, key=lambda vm: (vm.product != products.SQL_SERVER, not vm.product, vm.product)
+    )
+    uses = {vm.for_test for vm in group if vm.environment or vm.purpose}
+    joined = {
+        "disk_gb": sum_of(*(vm.disk_gb for vm in disks)),
+        "used_gb": sum_of(*(vm.used_gb for vm in disks or [first])),
+        "datastores": tuple(chain(*_distinct(group, "datastores"))),
+        "obstacles": first.obstacles.union(*_distinct(group, "obstacles")),
+        "load": best_measured(*_distinct(group, "load")),
+        "iops": best_measured(*_distinct(group, "iops")),
+        "product": lead.product,
+        "because": lead.because,
+        "purpose": _purposes(group),
+        "description": "; ".join(_distinct(group, "description"))[:MAX_TEXT_LENGTH],
+        "importance": min(_distinct(group, "importance"), key=rank, default=""),
+        "environment": min(_distinct(group, "environment"), key=rank, default=""),
+        "for_test": uses == {True},
+    }
+    return replace(first, **(_first_stated(group) | joined))
+
+
+def _first_stated(group: _Group) -> dict[str, Any]:
+    """Return the first value of each field that some rows may leave empty."""
+    return {
+        field: value
+        for vm in reversed(group)
+        for field in _STATED_ONCE
+        if (value := getattr(vm, field))
+    }
+
+
+def _purposes(group: _Group) -> str:
+    """Return the joined purposes, or else the systems if the machine serves several."""
+    purposes, systems = _distinct(group, "purpose"), _distinct(group, "group")
+    if not purposes and len(systems) > 1:
+        purposes = systems
+    return " / ".join(purposes)[:MAX_NAME_LENGTH].strip()
+
+
+def _distinct(group: _Group, field: str) -> list[Any]:
+    return [*dict.fromkeys(filter(None, map(attrgetter(field), group)))]

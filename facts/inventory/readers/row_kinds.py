@@ -1,0 +1,266 @@
+"""Detects rows that are not virtual machines: totals, examples, labels and physical servers."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from facts.inventory.cells import products
+from facts.inventory.cells.figures import NOTHING
+from facts.inventory.cells.guest_systems import guest_system, is_server_or_client, is_unrecognised
+from facts.inventory.cells.hypervisors import is_hardware_maker, is_public_cloud
+from facts.inventory.cells.scope_words import (
+    IN_SCOPE,
+    is_yes,
+    mentions_retirement,
+    scope_of_cell,
+    stated_reason,
+)
+from facts.inventory.columns.meanings import named
+from facts.inventory.columns.value_columns import distinct_cells
+from facts.inventory.readers.rows import Row, Rows
+from facts.scalars import MAX_NAME_LENGTH, MAX_TEXT_LENGTH
+from facts.sections.machines import FIGURES
+from facts.visible_text import folded
+
+DESCRIBING = (*FIGURES, "sockets", "system", "system_else", "power")
+_TOTAL_WORD = r"(grand ?|sub[ -]?)?totals?|sum|総? ?[合総小] ?計|計|average|平均"
+_TOTAL = re.compile(rf"\W*({_TOTAL_WORD})\W*")
+_LABELLED_TOTAL = re.compile(
+    rf"(.*[\s(【\[])?({_TOTAL_WORD})([\s:()】\]].*|\d+台)?|.*[合総小]計(値|台数|[\W\d].*)?"
+)
+_ROW_COUNT = re.compile(r"(全? ?\d+ ?(台|件|vms?|servers?|machines?)?|-)?")
+_EXAMPLE = re.compile(r"\W*((記入|記載|入力)?例|e\.g\.|example|sample|サンプル)\W*\d?\W*")
+_EXAMPLE_NAME = re.compile(r"\W*((記入|記載|入力)?例 ?[):】]|e\.g\.).*")
+_HOST = re.compile(
+    r"(物理|physical)?((hyper-?v|hv|esxi?|vmware|vsphere|kvm|proxmox|vm|仮想化?(基盤)?|virtuali[sz]ation)"
+    r"(cluster|クラスター?)?(host|ホスト|node|ノード)|hyper-?v(server|サーバー?)?|hypervisor|esxi"
+    r"|ハイパーバイザー?|host|ホスト|仮想化?基盤)(server|サーバー?|機|os|用)?#?\d*(号機)?"
+)
+_HOST_SYSTEM = re.compile(r"hyper-v server|azure (stack hci|local)|proxmox ve|xenserver|xcp-ng")
+_PHYSICAL = re.compile(
+    r"(物理|physical|baremetal|ベアメタル|実機)(server|machine|サーバー?|マシン|機)?|p"
+)
+_VIRTUAL = re.compile(r"(仮想|virtual|guest|ゲスト)(server|machine|サーバー?|マシン|機|os)?|vm?")
+_KIND_HEADING = re.compile(
+    r"(server|machine|device|asset)?(type|kind|class|category)|physical(or)?virtual|pv"
+    r"|.*(区分|種別|形態|分類)|物理仮想|仮想物理"
+)
+_YES_NO_HEADING = re.compile(r"(?:is)?(?:(virtual|vm|仮想化?)|physical|物理)")
+_MAKER_HEADING = re.compile("manufacturer|vendor|make|メーカー?|製造元|ベンダー?")
+_COPY = re.compile(
+    r"(?<![a-z])(replica|template|te?mpl|tpl|golden|gold|clone)(?![a-z])|テンプレート"
+)
+_NO = {"no", "n", "false", "0", "×", "いいえ"}
+_PURPOSES = ("role", "role_else", "description", "group", "software", "notes")
+_MAX_KINDS = 12
+"""The limit of distinct values in a column that gives the kind of server."""
+
+
+class RowKinds:
+    """Classifies the rows of one table, by their own cells and by the other rows."""
+
+    def __init__(self, rows: Rows) -> None:
+        self.rows = rows
+        self._kinds = dict(self._kind_columns())
+        pairs = ((rows.text(row, "host"), rows.text(row, "name")) for _, row in rows)
+        self._hosts = {
+            _short_host_name(host)
+            for host, name in pairs
+            if _short_host_name(host) != _short_host_name(name)
+        } - {""}
+        self._ticks_only = not any(is_yes(rows.text(row, "scope")) for _, row in rows)
+        self._purposes = [field for field in _PURPOSES if field in rows.layout.columns]
+        self._hinting = dict(self._hinting_columns())
+        # a list of physical servers alone is one of servers to be virtualised
+        self._has_virtual = bool(self._kinds) and any(
+            self._kind(row) in ("", "virtual") and self.describes(row)
+            for _, row in rows
+            if self._reason_from_label(row, rows.text(row, "name"), "") != "total"
+        )
+
+    def describes(self, row: Row) -> bool:
+        """Whether a row says anything of a machine besides its name."""
+        return any(self.rows.text(row, field) for field in DESCRIBING) or any(
+            row[disk.place] != "" for disk in self.rows.layout.disks
+        )
+
+    def reason(self, row: Row, name: str, *, has_power: bool) -> str:
+        """One of ``records.LEFT_OUT``, or empty for a machine."""
+        rows = self.rows
+        system = rows.text(row, "system") or rows.text(row, "system_else")
+        if reason := self._reason_from_label(row, name, system, has_power=has_power):
+            return reason
+        kind, known = self._kind(row), has_power or guest_system(system) not in ("", "other")
+        reasons = {
+            "unnamed": not (name or rows.layout.numbered),
+            "hidden": rows.table.hidden,
+            "template": rows.yes(row, "template"),
+            "placeholder": rows.yes(row, "placeholder"),
+            "replica": rows.text(row, "replica").lower().endswith("replica"),
+            "bare": not known and self._is_label(row, name),
+            "host": kind == "host" or (kind != "virtual" and self._is_host(row, name, system)),
+            "physical": kind == "physical" and self._has_virtual and not self._is_to_move(row),
+            "controller": rows.yes(row, "controller_vm"),
+        }
+        reason = next((reason for reason, applies in reasons.items() if applies), "")
+        return (
+            reason
+            or products.platform_reason(name, system)
+            or products.platform_purpose([rows.text(row, field) for field in self._purposes])
+            or ("" if name.isascii() else products.platform_purpose([name]))
+            or self._stated_reason(row)
+        )
+
+    def is_physical(self, row: Row) -> bool:
+        """Whether a row is marked as a physical server."""
+        return self._kind(row) == "physical"
+
+    def perhaps_out(self, row: Row, name: str, system: str) -> str:
+        """Why a row may not have to be moved, as in ``ListedMachine.perhaps_out``."""
+        rows, scope = self.rows, self._scope(row)
+        fields = (*self._purposes, "power", "lifecycle")
+        text = "; ".join(rows.text(row, field) for field in fields)[:MAX_TEXT_LENGTH]
+        ends = rows.text(row, "end_date") not in NOTHING or mentions_retirement(f"{name}; {text}")
+        ends = ends or any(at < len(row) and row[at] in own for at, own in self._hinting.items())
+        if scope not in (None, IN_SCOPE) or (ends and not self._is_to_move(row)):
+            return "scope"
+        places = (rows.text(row, field) for field in ("hypervisor", "site", "environment"))
+        if any(map(is_public_cloud, places)) and not self._is_to_move(row):
+            return "cloud"
+        if _COPY.search(name.lower()):
+            return "copy"
+        return "platform" if products.mentions_platform(f"{name}; {text}", system) else ""
+
+    def _hinting_columns(self) -> Iterator[tuple[int, set[str]]]:
+        """The unread columns that speak of retiring a machine, each with the cells that do."""
+        rows = [row for _, row in self.rows]
+        for place, cells in distinct_cells(rows, self.rows.unread_remarks).items():
+            texts = (cell for cell in cells if isinstance(cell, str))
+            if hints := {text for text in texts if mentions_retirement(text[:MAX_TEXT_LENGTH])}:
+                yield place, hints
+
+    def _scope(self, row: Row) -> str | None:
+        """What the column on the scope says; None without one."""
+        column = self.rows.layout.columns.get("scope")
+        text = self.rows.text(row, "scope")
+        return scope_of_cell(column.heading, text, ticks_only=self._ticks_only) if column else None
+
+    def _is_to_move(self, row: Row) -> bool:
+        """Whether the list expressly includes it in the migration."""
+        column = self.rows.layout.columns.get("scope")
+        if column is None or scope_of_cell(column.heading, "yes", ticks_only=False) != IN_SCOPE:
+            return False
+        return self._scope(row) == IN_SCOPE
+
+    def _stated_reason(self, row: Row) -> str:
+        """Whether the list calls it retired or out of scope."""
+        if self._is_to_move(row):
+            return ""
+        fields = ("lifecycle", "power", "environment", "notes")
+        reasons = [stated_reason(self.rows.text(row, field)) for field in fields]
+        reasons += [
+            self._scope(row) or "",
+            "out-of-scope" if self.rows.text(row, "quantity") == "0" else "",
+        ]
+        return next((reason for reason in reasons if reason not in ("", IN_SCOPE)), "")
+
+    def _reason_from_label(
+        self, row: Row, name: str, system: str, *, has_power: bool = False
+    ) -> str:
+        if _TOTAL.fullmatch(folded(system)):  # the label stands next to the figures
+            return "total"
+        if not (
+            guest_system(system)
+            or is_unrecognised(system)
+            or is_server_or_client(system)
+            or has_power
+        ):
+            label = folded(name)
+            labels = (folded(str(cell)) for cell in row) if _ROW_COUNT.fullmatch(label) else [label]
+            if any(_LABELLED_TOTAL.fullmatch(text[:MAX_NAME_LENGTH]) for text in labels):
+                return "total"
+        if guest_system(system) in ("", "other") and _TOTAL.fullmatch(name.lower()):
+            return "total"
+        first = folded(str(row[0])[:20]) if self.rows.layout.columns["name"].place else ""
+        return (
+            "example" if _EXAMPLE_NAME.fullmatch(folded(name)) or _EXAMPLE.fullmatch(first) else ""
+        )
+
+    def _is_label(self, row: Row, name: str) -> bool:
+        """Whether the size columns hold words; placeholders such as "TBD" do not count."""
+        rows = self.rows
+        if not self.describes(row):
+            return not rows.layout.columns.keys().isdisjoint(DESCRIBING)
+        texts = [rows.text(row, field) for field in FIGURES]
+        texts += [str(row[disk.place]) for disk in rows.layout.disks]
+        if any(re.match(r"\W*(約|[c-z]:|approx)?\W*\d", text.lower()) for text in texts):
+            return False
+        words = any(folded(text) not in NOTHING for text in texts)
+        return words or folded(name) in NOTHING
+
+    def _is_host(self, row: Row, name: str, system: str) -> bool:
+        if _short_host_name(name) in self._hosts or _HOST_SYSTEM.search(system.lower()):
+            return True
+        texts = (self.rows.text(row, field) for field in ("role", "group", "description", "notes"))
+        return any(_HOST.fullmatch(_plain(text)) for text in texts if text)
+
+    def _kind(self, row: Row) -> str:
+        kinds = {
+            values.get(str(row[place]), "")
+            for place, values in self._kinds.items()
+            if place < len(row)
+        }
+        return next((kind for kind in ("virtual", "host", "physical") if kind in kinds), "")
+
+    def _kind_columns(self) -> Iterator[tuple[int, dict[str, str]]]:
+        """Columns that tell physical from virtual, under any heading, with each cell's kind."""
+        layout = self.rows.layout
+        read = {column.place: field for field, column in layout.columns.items()}
+        for place, heading in enumerate(() if self.rows.from_rvtools else layout.headings):
+            if read.get(place) not in (None, "hypervisor", "environment", "lifecycle"):
+                continue
+            name, cells = named(heading)[0], self._few_values(place)
+            if yes_no := _YES_NO_HEADING.fullmatch(name):
+                yes, no = ("virtual", "physical") if yes_no[1] else ("physical", "virtual")
+                answers = {
+                    cell for cell in cells if not _kind_of(cell) and folded(cell) not in NOTHING
+                }
+                if answers:
+                    yield place, {cell: no if folded(cell) in _NO else yes for cell in answers}
+                    continue
+            kinds = {cell: _kind_of(cell) for cell in cells}
+            if read.get(place) == "hypervisor" and _MAKER_HEADING.search(name):
+                kinds |= dict.fromkeys(filter(is_hardware_maker, cells), "physical")
+            if place in read:  # "Hyper-V" there is what a machine runs on
+                kinds = {cell: kind for cell, kind in kinds.items() if kind != "host"}
+            elif "virtual" not in kinds.values() and not _KIND_HEADING.fullmatch(name):
+                continue
+            if {"host", "physical"} & {*kinds.values()}:
+                yield place, kinds
+
+    def _few_values(self, place: int) -> set[str]:
+        values: set[str] = set()
+        for _, row in self.rows:
+            values.add(str(row[place]) if place < len(row) else "")
+            if len(values) > _MAX_KINDS:
+                return set()
+        return values
+
+
+def _kind_of(cell: str) -> str:
+    text = _plain(cell)
+    if _VIRTUAL.fullmatch(text):
+        return "virtual"
+    if _HOST.fullmatch(text) and not re.fullmatch("hyper-?v|esxi", text):
+        return "host"
+    return "physical" if _PHYSICAL.fullmatch(text) else ""
+
+
+def _plain(text: str) -> str:
+    return re.sub(r"[\s_]|\(.*", "", folded(text[:MAX_NAME_LENGTH]))
+
+
+def _short_host_name(name: str) -> str:
+    """A host name without its domain; an address stays whole."""
+    return name.casefold() if name[:1].isdecimal() else name.partition(".")[0].casefold()

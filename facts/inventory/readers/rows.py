@@ -1,0 +1,258 @@
+"""Reads the cells of one table and reports the first few problems of each column."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
+from functools import cached_property
+from statistics import median_low
+
+from facts.inventory.cells import cell_sizes, figures
+from facts.inventory.cells.figures import GIB, MIB, NumberError
+from facts.inventory.columns.headings import Layout
+from facts.inventory.columns.value_columns import may_hold_remarks
+from facts.inventory.records import Column
+from facts.inventory.tables import RVTOOLS_TABS, Cell, Table
+from facts.problems import Problem
+from facts.scalars import narrow
+from facts.sections.machines import FIGURES
+from facts.visible_text import visible
+
+Row = Sequence[Cell]
+_YES = {"true", "yes", "y", "x", "はい", "有", "有り", "あり", "○", "〇", "●", "✓", "wahr", "vrai"}
+_DITTO = {"〃", "同上", "上に同じ", "仝", "々", "↑", '"', "″", "”", "''", "ditto", "same as above"}
+_ERRORS = {"#N/A", "#REF!", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#NULL!"}
+_COUNTS = ("processors", "cores", "sockets", "cores_per_socket", "threads", "quantity")
+"""Fields in which an Excel error is reported, as in amounts. Elsewhere it counts as empty."""
+_MAX_REPORTS = 3
+"""Problems of one kind in one column that are reported singly; the others are counted."""
+MAX_COUNT, _MAX_GB = 999_999, 999_999_999
+"""The largest values that the machine table of a design file holds."""
+_MEMORY_BOUNDS, _DISK_BOUNDS = (256, 2048), (8192, 32768)
+"""The fewest MB and the most GB that a typical machine has, for columns without a unit."""
+_RVTOOLS_HEADING = re.compile(r"vinfo|os according|vm uuid|vi sdk|(provisioned|in use) mi?b")
+
+
+class Rows:
+    """A table and how to read it, with merged cells and ditto marks filled in."""
+
+    def __init__(self, table: Table, layout: Layout) -> None:
+        self.table = table
+        self.layout = layout
+        self._problems: list[Problem] = []
+        self._reports: Counter[tuple[str, str]] = Counter()
+        self._quiet = False
+        self.doubts: defaultdict[int, set[str]] = defaultdict(set)
+        """The figures that may be wrong or incomplete, by line; 0 stands for all lines."""
+        self._units: dict[int, int | None] = {}
+        self._signs: dict[int, str] = {}
+        self._places = {field: column.place for field, column in layout.columns.items()}
+        self._rows = [*self._filled_rows()]
+        self.from_rvtools = any(_RVTOOLS_HEADING.match(text.lower()) for text in layout.headings)
+
+    def __iter__(self) -> Iterator[tuple[int, Row]]:
+        """The rows below the headings that hold anything, each with its line."""
+        return iter(self._rows)
+
+    def _filled_rows(self) -> Iterator[tuple[int, Row]]:
+        places = [*self._places.values(), *(disk.place for disk in self.layout.disks)]
+        places += [question.place for question in self.layout.questions]
+        width, name = max(places) + 1, self._places["name"]
+        merged_until = {start: end[0] for start, end in self.table.merged}
+        until = dict.fromkeys(places, -1)
+        above: dict[int, Cell] = dict.fromkeys(places, "")
+        values = {row[place] for place in until for row in self.table.rows if place < len(row)}
+        dittos = {*filter(_is_ditto, values)}
+        for index in range(self.layout.row + 1, len(self.table.rows)):
+            cells = self.table.rows[index]
+            if cells.count("") == len(cells):
+                continue
+            row = [*cells, *[""] * (width - len(cells))]
+            # a further row of the same machine must not repeat its figures
+            continues = index <= until[name] or row[name] in dittos
+            for place in until:
+                if index <= until[place] or row[place] in dittos:
+                    row[place] = "" if continues else above[place]
+                else:
+                    if merged_until:
+                        until[place] = merged_until.get((index, place), -1)
+                    if row[place] != "":
+                        above[place] = row[place]
+            yield self.table.lines[index], row
+
+    @cached_property
+    def unread_remarks(self) -> list[int]:
+        """The places of the columns that are not read and may speak of the machine itself."""
+        read = {column.place for column in self.layout.columns.values()}
+        headings = enumerate(self.layout.headings)
+        return [place for place, text in headings if place not in read and may_hold_remarks(text)]
+
+    def text(self, row: Row, field: str) -> str:
+        """The text of a field, on one line."""
+        place = self._places.get(field)
+        if place is None:
+            return ""
+        cell = row[place]
+        if isinstance(cell, float) and cell.is_integer():
+            return str(int(cell))
+        text = " ".join(str(cell).split())
+        if text in _ERRORS and field not in _COUNTS:
+            return ""
+        return text if text.isprintable() else visible(text)
+
+    def yes(self, row: Row, field: str) -> bool:
+        """Whether a field is true; a count above zero is too."""
+        if field not in self._places:
+            return False
+        text = narrow(self.text(row, field)).lower()
+        return text in _YES or (text.isdecimal() and bool(text.strip("0")))
+
+    def count(self, line: int, row: Row, field: str) -> int | None:
+        """A field as a count; None if it is empty or invalid."""
+        text = self.text(row, field)
+        if not text:
+            return None
+        with suppress(NumberError):
+            count = figures.count(text)
+            if count is None or count <= MAX_COUNT:
+                return count
+        self.report("inventory-number", line, field, text)
+        return None
+
+    def gigabytes(self, line: int, row: Row, field: str) -> float | None:
+        """An amount of memory or space in GB of 2**30 bytes."""
+        column = self.layout.columns.get(field)
+        if column is None:
+            return None
+        return self.amount(line, row, column, self.unit(column, memory="memory" in field))
+
+    def amount(self, line: int, row: Row, column: Column, unit: int | None) -> float | None:
+        """An amount in GB; a unit in the cell counts before that of the column."""
+        cell = _cell(row, column)
+        with suppress(NumberError):
+            if isinstance(cell, (int, float)) and not isinstance(cell, bool):
+                size = None if unit is None else float(cell) * unit
+            else:
+                size = self._bytes(line, str(cell), column, unit)
+            if size is None or 0 <= size <= _MAX_GB * GIB:
+                return None if size is None else round(size / GIB, 3)
+        self.report("inventory-number", line, column, str(cell))
+        return None
+
+    def _bytes(self, line: int, cell: str, column: Column, default: int | None) -> float | None:
+        total = 0.0
+        for text, own_unit, times in cell_sizes.terms(cell):
+            unit = own_unit or default
+            whole = unit is None or unit < GIB
+            if not whole and re.fullmatch(r"\d{2,3} \d{3}", text):  # "100 200" may be two disks
+                self.report("inventory-sign", line, column, text)
+                return None
+            if not whole and figures.is_unclear(text):
+                sign = self._sign(column)
+                if not sign:
+                    self.report("inventory-sign", line, column, text)
+                    return None
+                whole = sign in text
+            value = figures.number(text, whole=whole)
+            if value is None or unit is None:
+                return None
+            total += value * unit * times
+        return total
+
+    def _sign(self, column: Column) -> str:
+        """The thousands separator of a column that may hold fractions."""
+        if column.place not in self._signs:
+            texts = (
+                term[0] for _, row in self for term in cell_sizes.terms(str(row[column.place]))
+            )
+            self._signs[column.place] = figures.sign_of_thousands(texts, self.table.separator)
+        return self._signs[column.place]
+
+    def unit(self, column: Column, *, memory: bool = False) -> int | None:
+        """The bytes in the unit of a column: by its heading, else by the size of its numbers."""
+        if column.place not in self._units:
+            self._units[column.place] = column.unit or self._guess_unit(column, memory)
+        return self._units[column.place]
+
+    def _guess_unit(self, column: Column, memory: bool) -> int | None:
+        values = [*self.bare_numbers(column)]
+        if not values:
+            return GIB
+        if min(values) >= 2**26:
+            return 1
+        min_mb, max_gb = _MEMORY_BOUNDS if memory else _DISK_BOUNDS
+        typical = median_low(values)
+        if (self.from_rvtools or self.table.tab in RVTOOLS_TABS) and 2 * typical >= min_mb:
+            return MIB
+        # the largest of many may be a total row
+        largest = sorted(values)[-2] if 2 * max(values) == sum(values) else max(values)
+        if (
+            min(values) < min_mb
+            and typical < 2 * min_mb
+            and largest <= max_gb * (1 if memory else 8)
+        ):
+            return GIB
+        exported = any(heading.lower() == "powerstate" for heading in self.layout.headings)
+        if typical >= min_mb and (exported or (largest > max_gb and 4 * min(values) >= min_mb)):
+            return MIB
+        self._problem("inventory-unit", self._rows[0][0], column, "")
+        return None
+
+    def bare_numbers(self, column: Column) -> Iterator[float]:
+        """Yield the numbers of a column that have no unit in their cell."""
+        for _, row in self:
+            cell = _cell(row, column)
+            for text, unit, _ in cell_sizes.terms(str(cell)):
+                with suppress(NumberError):
+                    if not unit and (value := figures.number(text, whole=isinstance(cell, str))):
+                        yield value
+
+    @contextmanager
+    def quietly(self, quiet: bool) -> Iterator[None]:
+        """Suppress reports of bad cells, for a row that is not a machine."""
+        self._quiet = quiet
+        yield
+        self._quiet = False
+
+    def report(self, code: str, line: int, field: str | Column, text: str) -> None:
+        """Note a problem with a cell, given by its field or its column."""
+        if not self._quiet:
+            column = self.layout.columns[field] if isinstance(field, str) else field
+            self._problem(code, line, column, text)
+
+    def doubt(self, line: int, *figures: str) -> None:
+        """Note that some figures of a line, by default all, may be wrong."""
+        self.doubts[line].update(figures or FIGURES)
+
+    def _problem(self, code: str, line: int, column: Column, text: str) -> None:
+        heading = column.heading or str(column.place + 1)
+        self._reports[code, heading] += 1
+        if self._reports[code, heading] <= _MAX_REPORTS:
+            turned = self.table.turned
+            cell = (turned[column.place], line) if turned else (line, column.place + 1)
+            self._problems.append(Problem(code, *cell, heading, text, self.table.place))
+
+    def all_problems(self) -> Iterator[Problem]:
+        """The reported problems, then a count of the further ones for each column."""
+        yield from self._problems
+        for (_, heading), times in self._reports.items():
+            if times > _MAX_REPORTS:
+                more = str(times - _MAX_REPORTS)
+                yield Problem("inventory-more", 1, 1, heading, more, self.table.place)
+
+
+def _cell(row: Row, column: Column) -> Cell:
+    cell = row[column.place]
+    if column.half is None:
+        return cell
+    used, _, capacity = str(cell).rpartition("/")
+    if column.half:
+        return capacity if re.search(r"\d|^\s*-\s*$", used) else cell
+    unit = re.search(r"[^\d.,\s]*\s*$", capacity)  # "35 / 100 GB" names it once
+    return used + unit[0] if unit and used.strip()[-1:].isdecimal() else used
+
+
+def _is_ditto(cell: Cell) -> bool:
+    return isinstance(cell, str) and cell.strip().lower() in _DITTO

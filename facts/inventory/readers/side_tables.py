@@ -1,0 +1,167 @@
+"""Tables beside that of the machines: disks, partitions, sizes, load, snapshots and datastores."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+
+from facts.inventory.columns.headings import DATASTORES, DISKS, PARTITIONS, SNAPSHOTS
+from facts.inventory.namesakes import short_name
+from facts.inventory.readers.machine_rows import datastore_of
+from facts.inventory.readers.measurements import MeasuredRows
+from facts.inventory.readers.rows import Row, Rows
+from facts.inventory.records import ListedMachine, Measured, SharedDisk, best_measured
+
+_NOT_SHARED = {"", "none", "nosharing", "sharingnone", "false", "no", "0"}
+_Key = tuple[str, str, str]
+"""Name, id and site of a machine, as far as a table states them."""
+
+
+@dataclass(slots=True)
+class _Details:
+    """The side tables' data on a machine. Sizes are keyed, so a repeated export counts once."""
+
+    disks: dict[object, float] = field(default_factory=dict)
+    used: dict[object, float] = field(default_factory=dict)
+    shared: tuple[SharedDisk, ...] = ()
+    datastores: frozenset[str] = frozenset()
+    obstacles: frozenset[str] = frozenset()
+    processors: int | None = None
+    memory_gb: float | None = None
+    host: str = ""
+    cluster: str = ""
+    load: Measured | None = None
+    iops: Measured | None = None
+
+
+class SideTables:
+    """Collects the side tables and adds their data to the machines."""
+
+    def __init__(self) -> None:
+        self.checked: set[str] = set()
+        """The obstacles that the tables would show."""
+        self._details: defaultdict[_Key, _Details] = defaultdict(_Details)
+        self._is_vsan: dict[str, bool] = {}
+
+    def take(self, rows: Rows) -> None:
+        """Read one such table."""
+        kind, columns = rows.layout.kind, rows.layout.columns
+        detectable = {
+            "snapshot": kind == SNAPSHOTS,
+            "vsan": "type" in columns,
+            "raw-disk": "raw" in columns or "raw_mode" in columns,
+            "ide-disk": "controller" in columns,
+            "shared-disk": not columns.keys().isdisjoint(("sharing", "bus", "shared")),
+        }
+        self.checked |= {obstacle for obstacle, present in detectable.items() if present}
+        measured = MeasuredRows(rows)
+        self.checked |= measured.fields
+        for line, row in rows:
+            name = rows.text(row, "name")
+            if kind == DATASTORES:
+                is_vsan = "vsan" in (rows.text(row, "type") or name).lower()
+                self._is_vsan[name] = is_vsan or self._is_vsan.get(name, False)
+                continue
+            details = self._details[name, rows.text(row, "id"), rows.text(row, "site")]
+            if kind == DISKS:
+                _take_disk(details, rows, line, row)
+            elif kind == PARTITIONS:
+                partition = rows.text(row, "label") or line
+                details.used[partition] = rows.gigabytes(line, row, "used") or 0
+            elif kind == SNAPSHOTS:
+                details.obstacles |= {"snapshot"}
+            else:
+                details.processors = rows.count(line, row, "processors") or details.processors
+                details.memory_gb = rows.gigabytes(line, row, "memory") or details.memory_gb
+                details.host = rows.text(row, "host") or details.host
+                details.cluster = rows.text(row, "cluster") or details.cluster
+                if size := rows.gigabytes(line, row, "disk"):
+                    details.disks[line] = size
+                details.load = best_measured(details.load, measured.load(line, row))
+                details.iops = best_measured(details.iops, measured.iops(line, row))
+
+    def added_to(self, machines: Sequence[ListedMachine]) -> Iterator[ListedMachine]:
+        """Fill in the machines' missing values; a shared disk counts for its first machine only."""
+        originals = (vm for vm in machines if vm.left_out not in ("duplicate", "hidden"))
+        owners = Counter(key for vm in originals for key in _keys(vm))
+        by_name = defaultdict(list)
+        spellings = defaultdict(list)
+        for name in {key[0] for key in owners} if self._details else ():
+            spellings[short_name(name)].append(name)
+        for key in self._details:
+            # another tool may write the name in capitals, or with its domain
+            alike = () if (key[0], "", "") in owners else spellings.get(short_name(key[0]), ())
+            by_name[alike[0] if len(alike) == 1 else key[0]].append(key)
+        counted: set[tuple[str, str]] = set()
+        for listed in machines:
+            machine = listed
+            unique = owners[machine.name, "", ""] == 1
+            for key in by_name.get(machine.name, ()) if unique else _keys(machine):
+                if details := self._details.get(key):
+                    # of namesakes that cannot be told apart, each may have the obstacle
+                    if not unique and owners[key] != 1:
+                        details = _Details(
+                            obstacles=details.obstacles, datastores=details.datastores
+                        )
+                    machine = _with_details(machine, details)
+            if any(self._is_vsan.get(name, "vsan" in name.lower()) for name in machine.datastores):
+                machine = replace(machine, obstacles=machine.obstacles | {"vsan"})
+            yield _count_shared_once(machine, counted) if machine.shared_disks else machine
+
+
+def _keys(machine: ListedMachine) -> list[_Key]:
+    return sorted(
+        {(machine.name, id_, site) for id_ in (machine.id, "") for site in (machine.site, "")}
+    )
+
+
+def _take_disk(details: _Details, rows: Rows, line: int, row: Row) -> None:
+    path, size = rows.text(row, "path"), rows.gigabytes(line, row, "size") or 0
+    details.disks[rows.text(row, "label") + path or line] = size
+    details.datastores |= {*datastore_of(path)}
+    modes = (rows.text(row, name).replace(" ", "").lower() for name in ("sharing", "bus", "shared"))
+    if not _NOT_SHARED.issuperset(modes):
+        details.shared += (SharedDisk(path, size) if path else SharedDisk(rows.text(row, "name")),)
+    mode = rows.text(row, "raw_mode").lower()
+    if rows.yes(row, "raw") or mode.startswith(("physical", "virtualmode", "raw")):
+        details.obstacles |= {"raw-disk"}
+    if rows.text(row, "controller").upper().startswith("IDE") and path.endswith(".vmdk"):
+        details.obstacles |= {"ide-disk"}
+
+
+def _with_details(machine: ListedMachine, details: _Details) -> ListedMachine:
+    disks = round(sum(details.disks.values()), 3)
+    better = bool(disks) and (not machine.disk_gb or machine.disk_with_overhead)
+    return replace(
+        machine,
+        processors=machine.processors or details.processors,
+        memory_gb=machine.memory_gb or details.memory_gb,
+        disk_gb=disks if better else machine.disk_gb,
+        disk_with_overhead=machine.disk_with_overhead and not better,
+        used_gb=round(sum(details.used.values()), 3) or machine.used_gb,
+        host=machine.host or details.host,
+        cluster=machine.cluster or details.cluster,
+        shared_disks=tuple(dict.fromkeys((*machine.shared_disks, *details.shared))),
+        datastores=(*machine.datastores, *sorted(details.datastores)),
+        obstacles=machine.obstacles | details.obstacles,
+        load=best_measured(machine.load, details.load),
+        iops=best_measured(machine.iops, details.iops),
+    )
+
+
+def _count_shared_once(machine: ListedMachine, counted: set[tuple[str, str]]) -> ListedMachine:
+    scope = f"{machine.center}\n{machine.site}\n{machine.cluster}"
+    repeated = [disk for disk in machine.shared_disks if (scope, disk.path) in counted]
+    if not machine.left_out and machine.on is not False:
+        counted.update((scope, disk.path) for disk in machine.shared_disks)
+    return replace(
+        machine,
+        disk_gb=_subtract(machine.disk_gb, sum(disk.size_gb for disk in repeated)),
+        used_gb=_subtract(machine.used_gb, sum(disk.used_gb for disk in repeated)),
+        obstacles=machine.obstacles | {"shared-disk"},
+    )
+
+
+def _subtract(size: float | None, part: float) -> float | None:
+    return size if size is None or part > size else round(size - part, 3)

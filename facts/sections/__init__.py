@@ -1,0 +1,1 @@
+"""What a design holds besides its answers: VMs, overrides, prices and signatures."""

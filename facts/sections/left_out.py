@@ -1,0 +1,86 @@
+"""Machines that a design knows and does not plan for, and their table in the design file."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from facts.question_bank import by_id
+from facts.sections.machines import (
+    COLUMNS,
+    DETAIL_COLUMNS,
+    Machine,
+    cell_text,
+    checked_name,
+    checked_word,
+    columns_of,
+    from_cells,
+    table_rows,
+    table_text,
+)
+
+CHOSEN, UNSUPPORTED, OFF = "chosen", "unsupported", "off"
+REASONS = (
+    *(CHOSEN, UNSUPPORTED, OFF, "retired", "out-of-scope", "physical"),
+    *("template", "placeholder", "platform", "controller", "clone"),
+)
+"""Why a machine is left out: by the architect's decision, or for what it is."""
+STILL_RUNNING = (CHOSEN, UNSUPPORTED, "out-of-scope")
+"""The reasons of servers that the customer goes on using, so that they need another home."""
+OWN_COLUMNS = ("reason", "site", "workload", "product", "tier", "remark")
+
+
+@dataclass(frozen=True, slots=True)
+class LeftOut:
+    """A machine that is not sized, with one of REASONS and what is needed to bring it back.
+
+    Its ``site``, ``workload`` and ``tier`` need not exist in the design. ``remark`` is what the
+    list says of its staying or retiring.
+    """
+
+    machine: Machine
+    reason: str
+    site: str = ""
+    workload: str = ""
+    product: str = ""
+    tier: str = ""
+    remark: str = ""
+
+
+def write_left_out(entries: Sequence[LeftOut]) -> str:
+    """The table as text; ``read_left_out`` is its inverse."""
+    details = columns_of([entry.machine for entry in entries])[len(COLUMNS) :]
+    own = [name for name in OWN_COLUMNS if any(getattr(entry, name) for entry in entries)]
+    columns = (*COLUMNS, *own, *details)
+    rows = (
+        [
+            getattr(entry, name) if name in own else cell_text(entry.machine, name)
+            for name in columns
+        ]
+        for entry in entries
+    )
+    return table_text(columns, rows)
+
+
+def read_left_out(text: str) -> tuple[LeftOut, ...]:
+    """Parse the table; raises MachineProblem for the first invalid line."""
+    rows = table_rows(text, (*OWN_COLUMNS, *DETAIL_COLUMNS))
+    return tuple(left_out_from(cells, line) for line, cells in rows)
+
+
+def left_out_from(cells: Mapping[str, str], line: int = 0) -> LeftOut:
+    """The entry of one row, given by column; raises MachineProblem."""
+    site, workload, tier, remark = (
+        checked_name(text, line) if (text := cells.get(name, "")).strip() else ""
+        for name in ("site", "workload", "tier", "remark")
+    )
+    products = by_id("workload")["product"].words
+    return LeftOut(
+        from_cells(cells, line),
+        checked_word(cells.get("reason", "").strip(), REASONS, line) or CHOSEN,
+        site,
+        workload,
+        checked_word(cells.get("product", "").strip(), products, line),
+        tier,
+        remark,
+    )

@@ -1,0 +1,1 @@
+"""Designs that were stored earlier: by another release, or in a signature."""

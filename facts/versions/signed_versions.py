@@ -1,0 +1,46 @@
+"""Reads the design that a signature holds."""
+
+from __future__ import annotations
+
+from weakref import WeakKeyDictionary
+
+from facts.design import Design, Entity
+from facts.design_file import parse
+from facts.sections.signatures import Signature
+from facts.versions.design_migration import salvaged
+
+_SITES: WeakKeyDictionary[Signature, tuple[Entity, ...]] = WeakKeyDictionary()
+"""Every trial of a search asks for the signed sites, and a large design is slow to parse."""
+
+
+def signed_design(signature: Signature) -> Design | None:
+    """Return the signed design, less any answers that the question bank no longer knows."""
+    design = parse(signature.design).design
+    if design is not None:
+        return design
+    result = salvaged(signature.design)
+    return result.design if result else None
+
+
+def signed_site(design: Design, name: str) -> Entity | None:
+    """Return a site as it was signed last. A renamed site is known by its position and role."""
+    if not design.signed:
+        return None
+    sites = _signed_sites(design.signed[-1])
+    for site in sites:
+        if site.name == name:
+            return site
+    names = {site.name for site in design.sites}
+    for was, now in zip(sites, design.sites, strict=False):
+        same_role = was.answers.get("role") == now.answers.get("role")
+        if now.name == name and was.name not in names and same_role:
+            return was
+    return None
+
+
+def _signed_sites(signature: Signature) -> tuple[Entity, ...]:
+    sites = _SITES.get(signature)
+    if sites is None:
+        design = signed_design(signature)
+        sites = _SITES[signature] = design.sites if design else ()
+    return sites

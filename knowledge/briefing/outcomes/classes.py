@@ -1,0 +1,105 @@
+"""Classes of systems: those that are equal in all that a picture says of them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from knowledge.briefing.outcomes.recoveries import Recovery
+from knowledge.briefing.standing import Standing, worst_standing
+from knowledge.briefing.systems import Method, System, method_of
+from knowledge.decisions import BACKUP_RESTORE
+from knowledge.estate.assessment.failures.ways import Way
+from knowledge.estate.blueprint.model import Blueprint, Role, Workload
+
+
+@dataclass(frozen=True, slots=True)
+class Route:
+    """A copy from one cluster to another, or with no ``target`` to Azure or an off-site backup."""
+
+    kind: str
+    """An option of the decision ``second_copy``."""
+    source: str
+    target: str
+    interval_s: int = 0
+    synchronous: bool = False
+    product: str = ""
+    """The product, if it makes the copy itself."""
+    extends: bool = False
+    """Whether it sends replicas on to a third site."""
+
+
+@dataclass(frozen=True, slots=True)
+class Traits:
+    """What all systems of a class have in common."""
+
+    cluster: str
+    method: Method
+    shared_disk: str
+    """For a guest cluster, an option of the decision ``guest_storage``."""
+    routes: tuple[Route, ...]
+    ways: tuple[Way | None, ...]
+    """How their own VMs come back in each of the main incidents that they can meet."""
+    standing: Standing
+    needed_sites: tuple[str, ...]
+    endings: tuple[tuple[bool, bool, Standing] | None, ...]
+    """For the same incidents, whether they surely come back or stay down, and their mark."""
+
+
+@dataclass(frozen=True, slots=True)
+class SystemClass:
+    """Systems with equal traits. A system that is spread over clusters has a part in each."""
+
+    traits: Traits
+    parts: tuple[Workload, ...]
+
+
+def classes_of(
+    blueprint: Blueprint, systems: Iterable[System], recoveries: Sequence[Mapping[str, Recovery]]
+) -> tuple[SystemClass, ...]:
+    """Return the classes in the order of their first systems."""
+    alike: dict[Traits, list[Workload]] = {}
+    for system in systems:
+        found = [of_incident.get(system.workload) for of_incident in recoveries]
+        endings = tuple(_ending(recovery) if recovery else None for recovery in found)
+        ways = tuple(recovery.own_way if recovery else None for recovery in found)
+        for part in blueprint.parts[system.workload]:
+            method, disk = method_of(blueprint, part), ""
+            if method is Method.GUEST_CLUSTER:
+                disk = blueprint.choice("guest_storage", part.name).option
+            routes = tuple(_routes(part))
+            traits = Traits(
+                part.cluster,
+                method,
+                disk,
+                routes,
+                ways,
+                system.standing,
+                system.needed_sites,
+                endings,
+            )
+            alike.setdefault(traits, []).append(part)
+    return tuple(SystemClass(traits, tuple(parts)) for traits, parts in alike.items())
+
+
+def is_replicated(workload: Workload) -> bool:
+    """Return whether a system has a copy other than a backup."""
+    return any(route.kind != BACKUP_RESTORE for route in _routes(workload))
+
+
+def _ending(recovery: Recovery) -> tuple[bool, bool, Standing]:
+    mark = worst_standing([Standing.MET, recovery.cell.standing])
+    return recovery.is_sure, recovery.cell.way.stays_down, mark
+
+
+def _routes(workload: Workload) -> Iterator[Route]:
+    copy = workload.copy
+    if copy and workload.machines_as(Role.STANDBY, Role.REPLICA):
+        product = workload.product if copy.kind == "application" else ""
+        yield Route(copy.kind, copy.source, copy.target, copy.interval_s, copy.synchronous, product)
+        extended = workload.machines_as(Role.EXTENDED)
+        if workload.extension and extended:
+            interval = workload.extension.interval_s
+            yield Route(copy.kind, copy.target, extended[0].cluster, interval, extends=True)
+    if workload.offsite:
+        yield Route(workload.offsite.kind, workload.cluster, "", workload.offsite.interval_s or 0)

@@ -1,0 +1,101 @@
+"""What several systems have in common after a failure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+
+from knowledge.briefing.outcomes.classes import Route
+from knowledge.briefing.outcomes.recoveries import Recovery
+from knowledge.briefing.standing import Standing, worst_standing
+from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
+from knowledge.estate.assessment.failures.ways import Incident, Way
+from knowledge.estate.blueprint.model import Blueprint, Role
+
+
+class Result(StrEnum):
+    """How a failure ends for a system."""
+
+    RUNS = "runs"
+    RECOVERS = "recovers"
+    IN_DOUBT = "in-doubt"
+    NO_ROOM = "no-room"
+    """Not all VMs fit, and nothing says which of them are left out."""
+    DOWN = "down"
+
+
+@dataclass(frozen=True, slots=True)
+class SharedFate:
+    """What holds for each of some systems. ``outage`` is a time within which all are back."""
+
+    result: Result
+    way: Way
+    providers: tuple[str, ...]
+    standing: Standing
+    outage: int | None
+
+
+def result_of(recovery: Recovery) -> Result:
+    """Return how a failure ends for one system in the worst case."""
+    if recovery.cell.way is Way.NO_ROOM:
+        return Result.NO_ROOM
+    if recovery.cell.way.stays_down:
+        return Result.DOWN
+    if not recovery.is_sure:
+        return Result.IN_DOUBT
+    return Result.RUNS if recovery.cell.way is Way.UNAFFECTED else Result.RECOVERS
+
+
+def results_of(recoveries: Iterable[Recovery]) -> dict[Result, list[str]]:
+    """Return the workloads that have each result."""
+    results: dict[Result, list[str]] = {result: [] for result in Result}
+    for recovery in recoveries:
+        results[result_of(recovery)].append(recovery.workload)
+    return results
+
+
+def shared_fate(found: Sequence[Recovery | None]) -> SharedFate | None:
+    """Return the fate of some systems, or None if the failure parts them or misses one.
+
+    Systems that come back in the same way share it, even if some then wait for another system.
+    """
+    recoveries = [recovery for recovery in found if recovery]
+    results = set(map(result_of, recoveries))
+    cells = [recovery.cell for recovery in recoveries]
+    marks = {worst_standing([Standing.MET, cell.standing]) for cell in cells}
+    ways = {cell.way for cell in cells}
+    if len(ways) > 1:
+        ways = {Way.DOWN} if results == {Result.DOWN} else {one.own_way for one in recoveries}
+    if len(recoveries) < len(found) or {len(results), len(marks), len(ways)} != {1}:
+        return None
+    result, outage = results.pop(), None
+    times = [cell.outage.worst for cell in cells if cell.outage.worst is not None]
+    if result is Result.RECOVERS and len(times) == len(cells):
+        outage = int(max(times))
+    providers = tuple(dict.fromkeys(cell.provider for cell in cells if cell.provider))
+    return SharedFate(result, ways.pop(), providers, marks.pop(), outage)
+
+
+def is_damaged(recovery: Recovery | None, route: Route | None) -> bool:
+    """Whether the data of a system is destroyed in its VMs, or in the copy that a route makes."""
+    if recovery is None or recovery.incident is not Incident.CORRUPTION:
+        return False
+    return route is None or route.kind != BACKUP_RESTORE
+
+
+def goes_on_by(blueprint: Blueprint, recovery: Recovery | None, route: Route) -> bool:
+    """Whether a system goes on with the copy that a route makes."""
+    if recovery is None or not recovery.cell.way.recovers or route.extends:
+        return False
+    if recovery.incident is Incident.CORRUPTION:
+        return False  # It is restored to its own hosts.
+    way, workload = recovery.own_way, blueprint.workloads[recovery.workload]
+    if not route.target:
+        return way is (Way.AZURE_FAILOVER if route.kind == SITE_RECOVERY else Way.RESTORE)
+    if way is Way.TAKEOVER and Role.STANDBY not in workload.roles:
+        return False  # a controller's peers take over, and its replica stays off
+    site = blueprint.clusters[route.target].site
+    if site == workload.site:
+        return way in (Way.REPLICA_START, Way.SWITCHOVER)
+    return site == recovery.site

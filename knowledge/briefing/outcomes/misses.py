@@ -1,0 +1,152 @@
+"""The requirements that are not met, each with all whom it concerns, in one order."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from knowledge.briefing.standing import Standing
+from knowledge.estate.assessment.causes import Cause
+from knowledge.estate.assessment.checks.denials import is_denied
+from knowledge.estate.assessment.evaluate import Assessment
+from knowledge.estate.assessment.grouping import group_rows
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.search.trials import MISSED
+
+
+@dataclass(frozen=True, slots=True)
+class Miss:
+    """What a reader counts as one requirement, with a row for each system or place that misses it.
+
+    The rows agree in status, event and measure. Their figures may differ.
+    """
+
+    standing: Standing
+    event: Event
+    measure: Measure
+    rows: tuple[Row, ...]
+
+    @property
+    def workloads(self) -> tuple[str, ...]:
+        """The systems that miss the requirement; none if it is about a cluster or a line."""
+        return tuple(dict.fromkeys(row.workload for row in self.rows if row.workload))
+
+    @property
+    def is_refusal(self) -> bool:
+        """Whether the rules refuse what is stated or found, for the same causes in each row."""
+        return self.rows[0].is_refusal
+
+    @property
+    def has_common_reason(self) -> bool:
+        """Whether the rows share a reason without which the miss cannot be understood."""
+        return is_self_explaining(self.rows[0])
+
+    @property
+    def turns_on_daily_change(self) -> bool:
+        """Whether only the assumed daily change puts each row at risk."""
+        return all(row.turns_on_daily_change for row in self.rows)
+
+
+def misses_of(assessment: Assessment) -> tuple[Miss, ...]:
+    """Return the misses, the gravest first."""
+    alike: dict[object, list[Row]] = {}
+    for group in _ranked_groups(distinct_misses(assessment), assessment.blueprint):
+        for row in group:
+            alike.setdefault(_kind_of_miss(row), []).append(row)
+    return tuple(
+        Miss(Standing(rows[0].status), rows[0].event, rows[0].measure, tuple(rows))
+        for rows in alike.values()
+    )
+
+
+def is_load_unchecked(assessment: Assessment) -> bool:
+    """Whether a design without a miss may still be too small, because sizes are not given."""
+    return any(skipped.check == Measure.MEMORY for skipped in assessment.unchecked)
+
+
+def unsupported_guests(assessment: Assessment) -> set[str]:
+    """Return the operating systems that are too old or too new for their hosts."""
+    return {
+        assessment.blueprint.workloads[row.workload].guest_system
+        for row in assessment.rows
+        if row.status is Status.NOT_MET and row.reason in (Cause.GUEST_TOO_OLD, Cause.GUEST_TOO_NEW)
+    }
+
+
+def is_self_explaining(row: Row) -> bool:
+    """Whether only the reason of a row, and not its measure, says what is wrong."""
+    checked = row.measure is Measure.SUPPORT or bool(row.doubt) or row.has_partners_on_one_host
+    return (checked or is_denied(row)) and not row.missing
+
+
+def distinct_misses(assessment: Assessment) -> list[Row]:
+    """Return the rows that are not met, without those that only repeat a graver miss."""
+    missed = [row for row in assessment.rows if row.status is not Status.MET]
+    too_old = {
+        row.workload
+        for row in missed
+        if row.reason == Cause.GUEST_TOO_OLD and _is_whole(row, assessment)
+    }
+    missed = [
+        row
+        for row in missed
+        if row.reason != Cause.GUEST_SUPPORT_ENDED or row.workload not in too_old
+    ]
+    short = {row.workload for row in missed if row.chain and row.status is Status.NOT_MET}
+    obstacles = assessment.blueprint.obstacles
+    short -= {obstacle.name for obstacle in obstacles if obstacle.kind != "none"}
+    return [row for row in missed if not row.is_refusal or row.workload not in short]
+
+
+def _is_whole(row: Row, assessment: Assessment) -> bool:
+    """Whether a row is about every machine of its workload."""
+    machines = assessment.blueprint.workloads[row.workload].own_machines
+    return not row.machines or {vm.name for vm in machines} <= set(row.machines)
+
+
+def _kind_of_miss(row: Row) -> tuple[object, ...]:
+    """Return what rows share that a reader counts as one requirement."""
+    cause = (row.reason, row.values) if row.is_refusal or is_self_explaining(row) else ()
+    failure = row.event, row.lost_sites, row.one_location, row.further_hosts_down
+    return row.status, row.measure, failure, cause
+
+
+def _ranked_groups(rows: Sequence[Row], blueprint: Blueprint) -> list[tuple[Row, ...]]:
+    return sorted(group_rows(rows), key=lambda group: _precedence(group, blueprint))
+
+
+def _precedence(rows: Sequence[Row], blueprint: Blueprint) -> tuple[object, ...]:
+    """Order misses by their status and the machines that they hit, and never by a name."""
+    first = rows[0]
+    machines = sum(
+        len(row.machines or blueprint.workloads[row.workload].machines)
+        for row in rows
+        if row.workload
+    )
+    # a machine that cannot run at all is the cause of whatever else it misses
+    kind = (first.measure is not Measure.SUPPORT, not first.workload, first.is_refusal)
+    place = (list(Event).index(first.event), list(Measure).index(first.measure))
+    return (first.status.rank, *kind, -machines, *place, first.reason)
+
+
+def cure_groups(assessment: Assessment) -> Iterator[tuple[Row, ...]]:
+    """Missed rows of like workloads: the cure of the first is that of each.
+
+    They begin with the miss that the verdict names.
+    """
+    missed = [row for row in assessment.rows if row.status in MISSED]
+    for group in _ranked_groups(missed, assessment.blueprint):
+        alike: dict[object, list[Row]] = {}
+        for row in group:
+            workload = assessment.blueprint.workloads.get(row.workload)
+            kind = workload and (
+                workload.product,
+                workload.deployment,
+                workload.guest_system,
+                workload.group,
+                workload.copy,
+                len(workload.machines),
+            )
+            alike.setdefault(kind, []).append(row)
+        yield from map(tuple, alike.values())

@@ -1,0 +1,56 @@
+"""Rows on what an inventory found in an estate, and on what it did not observe."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from facts.sections.machines import FIGURES
+from knowledge.estate.assessment.causes import DOUBTS, Cause
+from knowledge.estate.assessment.model import Measure, Row, Status, Unchecked
+from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event, Machine, Workload
+from knowledge.estate.capacity.guest_votes import most_on_one
+
+_CONTROLLERS, _NODES = "dc-several-controllers", "guest-nodes-on-different-hosts"
+
+
+def on_one_host(machines: Iterable[Machine]) -> list[Machine]:
+    """The largest group of these machines that was found on the same host."""
+    by_host: dict[tuple[str, str], list[Machine]] = {}
+    for vm in machines:
+        if vm.host:
+            by_host.setdefault((vm.cluster, vm.host.casefold()), []).append(vm)
+    return max(by_host.values(), key=len, default=[])
+
+
+def found_rows(blueprint: Blueprint) -> Iterator[Row | Unchecked]:
+    """Partners that share a host, figures in doubt, and parts that are only recommended."""
+    for cluster in blueprint.clusters.values():
+        machines = blueprint.machines_on(cluster.name)
+        partners: dict[str, list[Machine]] = {}
+        for vm in machines:
+            if vm.apart and vm.host:
+                partners.setdefault(vm.apart, []).append(vm)
+        for group in partners.values():
+            yield from _crowded(blueprint.workloads[group[0].workload], group, cluster.hosts or 1)
+        for figure in FIGURES:
+            if names := [vm.name for vm in machines if figure in vm.doubts and not vm.copied]:
+                about = ("", cluster.name, Event.NORMAL, Measure.CONFIGURATION, Status.UNKNOWN)
+                yield Row(*about, DOUBTS[figure], machines=tuple(filter(None, names)))
+        for part in cluster.unobserved:
+            yield Unchecked(f"unobserved-{part}", cluster.site)
+
+
+def _crowded(workload: Workload, partners: list[Machine], hosts: int) -> Iterator[Row]:
+    """Voting members must be spread evenly; of other partners one has to be left."""
+    together = on_one_host(partners)
+    voting = workload.group is not None and workload.group.votes > 0
+    if len(together) > most_on_one(hosts, len(partners)) and (voting or together == partners):
+        about = (workload.name, together[0].cluster, Event.HOST, Measure.CONFIGURATION)
+        yield Row(
+            *about,
+            status=Status.AT_RISK,
+            reason=Cause.PARTNERS_ON_ONE_HOST,
+            values=(("host", together[0].host),),
+            machines=tuple(vm.name for vm in together),
+            records=(_CONTROLLERS if workload.product == CONTROLLER else _NODES,),
+        )

@@ -1,0 +1,235 @@
+"""Outage and data loss of a restore from an off-site backup, and of a failover to Azure."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import accumulate
+from math import ceil, inf
+
+from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
+from knowledge.estate.assessment.causes import Cause, Mechanism
+from knowledge.estate.assessment.checks.load import bandwidth_row
+from knowledge.estate.assessment.model import Measure, Row, Status, Unchecked
+from knowledge.estate.blueprint.model import (
+    AnswerKey,
+    Blueprint,
+    Event,
+    OffsiteCopy,
+    Origin,
+    Role,
+    Workload,
+)
+from knowledge.estate.capacity.failures import Span
+from knowledge.estate.capacity.replica_changes import sent_of
+from knowledge.estate.capacity.replica_line import backlog
+from knowledge.estate.capacity.replication import Replication, replication_over
+from knowledge.estate.planning.offsite import AGE, AZURE_DISKS, BANDWIDTH, LEAD_TIME, THROUGHPUT
+from knowledge.guidance import figure
+from knowledge.tables.storage_space import GIB
+
+RESTORE_TIME = "restore-time-follows-size-and-throughput"
+AZURE_TIME = "site-recovery-within-two-hours"
+OFFSITE_WAYS = {Mechanism.RESTORE_BACKUP: RESTORE_TIME, Mechanism.START_IN_AZURE: AZURE_TIME}
+"""The off-site mechanisms, with the record on their times."""
+MAX_NAMED = 5
+MB_PER_GB = GIB / 10**6
+_Protected = Sequence[tuple[Workload, OffsiteCopy]]
+
+
+@dataclass(frozen=True, slots=True)
+class Recovery:
+    """How a workload comes back. Where figures are ``missing``, its ranges are lower bounds.
+
+    ``restored_mb`` is all that has been restored when it is back, with growth.
+    """
+
+    outage: Span
+    loss: Span
+    missing: Mapping[Measure, tuple[AnswerKey, ...]]
+    restored_mb: float = 0
+
+
+def recoveries(blueprint: Blueprint) -> dict[str, Recovery]:
+    """The recovery of each workload with an off-site copy."""
+    result: dict[str, Recovery] = {}
+    for site, protected in _by_site(blueprint, BACKUP_RESTORE).items():
+        result.update(_restores(blueprint, site, protected))
+    for site, protected in _by_site(blueprint, SITE_RECOVERY).items():
+        result.update(_failovers(_line(blueprint, site, protected), protected))
+    return result
+
+
+def azure_lines(blueprint: Blueprint) -> Iterator[Replication]:
+    """The line to Azure of each site that replicates there."""
+    for site, protected in _by_site(blueprint, SITE_RECOVERY).items():
+        yield _line(blueprint, site, protected)
+
+
+def deadlines(blueprint: Blueprint) -> dict[str, float]:
+    """When each workload has to be back after a disaster, for itself or for a dependant."""
+    result = dict.fromkeys(blueprint.workloads, inf)
+    for name, workload in reversed(list(blueprint.workloads.items())):
+        for need in workload.requirements:
+            if need.event is Event.SITE and need.rto is not None:
+                result[name] = min(result[name], need.rto)
+        for dependency in blueprint.dependencies[name]:
+            for provider in dependency.providers:
+                result[provider] = min(result[provider], result[name])
+    return result
+
+
+def restore_time(size_mb: float, growth: float, mb_s: int | None, lead_s: int | None) -> Span:
+    """Return the seconds until restored VMs run; a missing figure adds nothing."""
+    lead, transfer = lead_s or 0, size_mb / mb_s if mb_s else 0
+    return (
+        lead + ceil(transfer) + figure(RESTORE_TIME, "shortest_s"),
+        lead + ceil(transfer * growth) + figure(RESTORE_TIME, "longest_s"),
+    )
+
+
+def throughput_needed(blueprint: Blueprint, site: str, lead_s: int) -> int | None:
+    """The MB/s with which every restore is in time; None where none suffices or is required."""
+    due, fixed = deadlines(blueprint), lead_s + figure(RESTORE_TIME, "longest_s")
+    restores = _restores(blueprint, site, _by_site(blueprint, BACKUP_RESTORE).get(site, ()))
+    rates = [
+        recovery.restored_mb / (due[name] - fixed) if due[name] > fixed else inf
+        for name, recovery in restores
+    ]
+    rate = max(rates, default=0)
+    return ceil(rate) if 0 < rate < inf else None
+
+
+def offsite_rows(blueprint: Blueprint) -> Iterator[Row | Unchecked]:
+    """Whether each line to Azure keeps up, and what cannot be checked."""
+    for line in azure_lines(blueprint):
+        if line.line is None or not line.line_needed:
+            yield Unchecked(Measure.BANDWIDTH, f"{line.source} → {line.target}")
+        else:
+            yield bandwidth_row(blueprint, line)
+    for site in _by_site(blueprint, BACKUP_RESTORE):
+        yield Unchecked("restore-hosts", site)
+
+
+def with_gaps(
+    blueprint: Blueprint, plans: Mapping[str, Recovery], rows: Sequence[Row]
+) -> Iterator[Row]:
+    """Mark a row as unknown while its own off-site recovery or a provider's lacks a figure.
+
+    A limit that even the lower bound misses stays missed, but nothing is known of the upper one.
+    """
+    of_all, of_lost = (
+        _inherited_gaps(blueprint, plans, lost_only=lost_only) if plans else {}
+        for lost_only in (False, True)
+    )
+    for row in rows:
+        restored = any(step.mechanism in OFFSITE_WAYS for step in row.chain)
+        gaps = of_all if restored else of_lost
+        missing = gaps.get((row.workload, row.measure), ())
+        concerned = missing and (row.event is Event.SITE or restored)
+        if concerned and row.status in (Status.MET, Status.AT_RISK):
+            yield replace(
+                row,
+                status=Status.UNKNOWN,
+                reason=Cause.FIGURE_MISSING,
+                achieved=None,
+                missing=missing,
+            )
+        elif (concerned and row.achieved) or (
+            row.measure is Measure.SURVIVAL
+            and row.event is Event.SITE
+            and row.achieved
+            and gaps.get((row.workload, Measure.RTO))
+        ):
+            yield replace(row, achieved=(row.achieved[0], inf))
+        else:
+            yield row
+
+
+def _inherited_gaps(
+    blueprint: Blueprint, plans: Mapping[str, Recovery], *, lost_only: bool
+) -> dict[tuple[str, Measure], tuple[AnswerKey, ...]]:
+    """With ``lost_only``, a provider that outlasts the disaster passes on no gap."""
+    gaps: dict[tuple[str, Measure], tuple[AnswerKey, ...]] = {}
+    for name, workload in blueprint.workloads.items():
+        for measure in (Measure.SURVIVAL, Measure.RTO, Measure.RPO):
+            timed = measure is Measure.RTO and Event.SITE in workload.measured
+            keys = list(plans[name].missing.get(measure, ())) if name in plans and not timed else []
+            for dependency in blueprint.dependencies[name]:
+                # the loss of a named provider's site has to be survived too
+                named = dependency.origin is Origin.GIVEN and dependency.kind != "directory"
+                theirs = [
+                    gaps[provider, measure]
+                    if named or not lost_only or blueprint.workloads[provider].site == workload.site
+                    else ()
+                    for provider in dependency.providers
+                ]
+                passed_on = measure is not Measure.RPO or dependency.kind == "database"
+                if passed_on and (dependency.kind != "directory" or all(theirs)):
+                    keys += [key for gap in theirs for key in gap]
+            gaps[name, measure] = tuple(dict.fromkeys(keys))[:MAX_NAMED]
+    return gaps
+
+
+def _by_site(blueprint: Blueprint, kind: str) -> Mapping[str, _Protected]:
+    sites = defaultdict(list)
+    for workload in blueprint.workloads.values():
+        if workload.offsite and workload.offsite.kind == kind:
+            sites[workload.site].append((workload, workload.offsite))
+    return dict(sorted(sites.items()))
+
+
+def _restores(
+    blueprint: Blueprint, site: str, protected: _Protected
+) -> Iterator[tuple[str, Recovery]]:
+    """Workloads share the throughput: each waits for all that are due as soon or sooner."""
+    due, growth = deadlines(blueprint), 1 + blueprint.growth_at(site) / 100
+    queue = sorted((workload for workload, _ in protected), key=lambda workload: due[workload.name])
+    disks = {
+        workload.name: [vm.size.disk for vm in workload.machines_as(*Role) if not vm.copied]
+        for workload in queue
+    }
+    totals = accumulate(sum(filter(None, sizes)) * MB_PER_GB for sizes in disks.values())
+    restored_by = {due[name]: total for name, total in zip(disks, totals, strict=True)}
+    unsized = [name for name, sizes in disks.items() if None in sizes][:MAX_NAMED]
+    for workload, copy in protected:
+        size_mb = restored_by[due[workload.name]]
+        outage = restore_time(size_mb, growth, copy.restore_mb_s, copy.lead_s)
+        figures = {THROUGHPUT: copy.restore_mb_s, LEAD_TIME: copy.lead_s}
+        missing = {
+            Measure.RTO: (
+                *(AnswerKey("site", site, key) for key, value in figures.items() if value is None),
+                *(
+                    AnswerKey("workload", name, "disk_gb")
+                    for name in unsized
+                    if due[name] <= due[workload.name]
+                ),
+            ),
+            Measure.RPO: () if copy.interval_s else (AnswerKey("site", site, AGE),),
+        }
+        age = copy.interval_s or figure(RESTORE_TIME, "shortest_loss_s")
+        yield workload.name, Recovery(outage, (age, age), missing, size_mb * growth)
+
+
+def _line(blueprint: Blueprint, site: str, protected: _Protected) -> Replication:
+    sent = [
+        sent_of(vm, copy, blueprint.clusters[workload.cluster])
+        for workload, copy in protected
+        for vm in workload.machines
+    ]
+    return replication_over(site, "Azure", protected[0][1].mbps, sent, blueprint.growth_at(site))
+
+
+def _failovers(line: Replication, protected: _Protected) -> Iterator[tuple[str, Recovery]]:
+    outage = figure(AZURE_TIME, "shortest_s"), figure(AZURE_TIME, "longest_s")
+    gaps = []
+    if line.line is not None or line.line_needed:
+        gaps = [AnswerKey("site", line.source, BANDWIDTH)] if line.line is None else []
+        gaps += [AnswerKey("workload", name, "disk_gb") for name in line.left_out[:MAX_NAMED]]
+    for workload, copy in protected:
+        interval = copy.interval_s or 0
+        loss = interval + backlog(line.best), 2 * interval + backlog(line.worst)
+        disks = (AnswerKey("workload", workload.name, AZURE_DISKS),) if copy.disks_in_doubt else ()
+        missing = {Measure.SURVIVAL: disks, Measure.RTO: disks, Measure.RPO: (*disks, *gaps)}
+        yield workload.name, Recovery(outage, loss, missing)

@@ -1,0 +1,347 @@
+"""Support checks: machines against their hosts, clusters and guest groups against their limits."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from math import ceil
+from typing import NamedTuple
+
+from facts.question_bank import UNKNOWN
+from facts.releases import HOST_RELEASES, WINDOWS_SERVER, is_release, order, possible_releases
+from knowledge.estate.assessment.causes import Cause
+from knowledge.estate.assessment.checks.databases import database_rows
+from knowledge.estate.assessment.model import Measure, Row, Status, Values
+from knowledge.estate.blueprint.model import (
+    UNLISTED,
+    AnswerKey,
+    Blueprint,
+    Cluster,
+    Event,
+    Machine,
+    Origin,
+    Role,
+    Size,
+    Workload,
+)
+from knowledge.estate.capacity.limits import scale_record
+from knowledge.estate.capacity.site_capacity import LOGICAL_PROCESSORS, cores_to_start, growth_of
+from knowledge.estate.licensing import sql
+from knowledge.estate.planning.guest_groups import KINDS_BY_RELEASE, supports
+from knowledge.estate.planning.machines import DHCP_PAIR
+from knowledge.guidance import applies_to_host, figure, guidance
+from knowledge.rules import applies_to
+from knowledge.tables.windows_releases import span_of
+
+_OLDEST = "oldest-supported-guest"
+_NEWEST = "newer-guests-need-newer-hosts"
+_ON_OLD_HOSTS = "old-hosts-run-the-next-release"
+_OF_GUEST = "processors-by-guest-release"
+_OF_HOST = "processors-by-host-release"
+_DAG = "dag-has-a-witness-server"
+_CATALOG = "exchange-needs-a-controller-at-its-site"
+_EDITION = "sql-standard-has-two-members"
+_SQL_COPIES = "sql-express-keeps-no-copies"
+_ONE_VOLUME = "storage-replica-standard-from-2019"
+_NO_VOLUME = "storage-replica-2016-datacenter"
+_LIKE_WITH_LIKE = "storage-replica-joins-like-with-like"
+_SKYPE_GUESTS = "skype-newest-listed-guest"
+_FITS_A_HOST = "machine-fits-a-host"
+_MEMORY_LIMITS = (
+    "machine-memory-2008r2",
+    "machine-memory-2012-and-2012r2",
+    "machine-memory-2016-and-2019",
+)
+_WITHOUT_COPIES = {"express": ("log-shipping", "mirroring"), "web": ("mirroring",)}
+_GB_PER_TB = 1024
+CANNOT_START = (Cause.MACHINE_TOO_LARGE, Cause.MACHINE_TOO_WIDE)
+
+
+class _Fault(NamedTuple):
+    reason: str
+    record: str
+    values: Values = ()
+    status: Status = Status.NOT_MET
+    missing: str = ""
+
+
+def _exceeded(
+    reason: str, record: str, needed: int, limit: int, status: Status = Status.NOT_MET
+) -> _Fault:
+    return _Fault(reason, record, (("needed", needed), ("limit", limit)), status)
+
+
+def support_rows(blueprint: Blueprint) -> Iterator[Row]:
+    """A row for each fault; a passed check makes none."""
+    for _, workload in sorted(blueprint.workloads.items()):
+        yield from _machine_rows(blueprint, workload)
+        for fault in (
+            *_group_faults(workload),
+            *_pair_faults(workload),
+            *_product_guest_faults(workload),
+            *_sql_edition_faults(blueprint, workload),
+            *_copy_faults(blueprint, workload),
+        ):
+            yield _row(workload.name, workload.cluster, fault)
+        if workload.product == "exchange":
+            yield from _without_controller(blueprint, workload)
+    yield from database_rows(blueprint)
+    for cluster in blueprint.clusters.values():
+        for fault in (
+            *_cluster_faults(blueprint, cluster),
+            *_host_edition_faults(blueprint, cluster),
+        ):
+            yield _row("", cluster.name, fault)
+
+
+def lifecycle_rows(blueprint: Blueprint) -> Iterator[Row]:
+    """Nothing is met on a release whose support has ended; the rules refuse a stated product."""
+    for name, workload in sorted(blueprint.workloads.items()):
+        if name in blueprint.guests_out_of_support:
+            latest = span_of(possible_releases(workload.guest_system)[-1])
+            fault = _Fault(Cause.GUEST_SUPPORT_ENDED, latest.record, (), Status.AT_RISK)
+            yield _row(name, workload.cluster, fault)
+
+
+def release_needed(row: Row) -> str:
+    """The release of the hosts that a row asks for; empty for other rows."""
+    if row.reason in (Cause.GUEST_TOO_NEW, Cause.GUEST_UNCONFIRMED):
+        return str(dict(row.values).get("needed", ""))
+    return HOST_RELEASES[-1] if row.reason == Cause.GPU_NEEDS_RELEASE else ""
+
+
+def _row(workload: str, cluster: str, fault: _Fault) -> Row:
+    return Row(
+        workload,
+        cluster,
+        Event.NORMAL,
+        Measure.SUPPORT,
+        fault.status,
+        fault.reason,
+        values=fault.values,
+        records=(fault.record,),
+        missing=(AnswerKey("workload", workload, fault.missing),) if fault.missing else (),
+    )
+
+
+def _machine_rows(blueprint: Blueprint, workload: Workload) -> Iterator[Row]:
+    alike: dict[tuple[str, str, float | None, int | None], list[Machine]] = {}
+    for vm in workload.machines_as(*Role):
+        kind = (vm.cluster, vm.guest_system, vm.size.memory, vm.size.processors)
+        alike.setdefault(kind, []).append(vm)
+    faults: dict[tuple[str, str], list[_Fault]] = {}
+    names: dict[tuple[str, str], list[str]] = {}
+    # a release that nobody stated is only assumed to be that of the workload's own hosts
+    assumed = workload.origins.get("guest_system") is Origin.ASSUMED and workload.guest_system
+    of_release = {
+        (name, system): [
+            *_release_faults(
+                system, blueprint.clusters[name].host.release, assumed=system == assumed
+            )
+        ]
+        for name, system in {kind[:2] for kind in alike}
+    }
+    for (name, system, *_), machines in alike.items():
+        cluster = blueprint.clusters[name]
+        for fault in (
+            *of_release[name, system],
+            *_size_faults(machines[0].size, system, cluster),
+            *_gpu_faults(workload, cluster),
+        ):
+            faults.setdefault((name, fault.reason), []).append(fault)
+            names.setdefault((name, fault.reason), []).extend(vm.name for vm in machines if vm.name)
+    for key, same in faults.items():
+        gravest = max(same, key=lambda fault: (-fault.status.rank, fault.values))
+        yield replace(_row(workload.name, key[0], gravest), machines=tuple(sorted({*names[key]})))
+
+
+def _release_faults(system: str, host: str, *, assumed: bool) -> Iterator[_Fault]:
+    if not is_release(host):
+        return
+    if system == UNLISTED:
+        yield _Fault(Cause.GUEST_NOT_LISTED, _OLDEST)
+    guests = WINDOWS_SERVER if system == UNKNOWN else possible_releases(system)
+    faults = [fault for guest in guests if (fault := _release_fault(guest, host))]
+    if faults and len(faults) == len(guests) and not assumed:
+        yield faults[0]
+    elif faults:
+        yield _Fault(Cause.ANSWER_MISSING, faults[0].record, (), Status.UNKNOWN, "guest_system")
+
+
+def _release_fault(guest: str, host: str) -> _Fault | None:
+    values = (("guest", guest), ("host", host))
+    oldest = str(guidance()[_OLDEST].values["guest"])
+    if applies_to_host(_OLDEST, host) and order(guest) < order(oldest):
+        return _Fault(Cause.GUEST_TOO_OLD, _OLDEST, values)
+    needed = guidance()[_NEWEST].values.get(f"host_for_{guest}")
+    if needed and order(host) < order(str(needed)):
+        return _Fault(Cause.GUEST_TOO_NEW, _NEWEST, (*values, ("needed", str(needed))))
+    before = WINDOWS_SERVER[max(0, WINDOWS_SERVER.index(guest) - 1)]
+    if order(host) < order(before):
+        return _Fault(
+            Cause.GUEST_UNCONFIRMED, _ON_OLD_HOSTS, (*values, ("needed", before)), Status.AT_RISK
+        )
+    return None
+
+
+def _size_faults(size: Size, system: str, cluster: Cluster) -> Iterator[_Fault]:
+    host = cluster.host
+    memory, processors = ceil(size.memory or 0), size.processors or 0
+    if host.memory_gb and memory > host.memory_gb:
+        yield _exceeded(Cause.MACHINE_TOO_LARGE, _FITS_A_HOST, memory, host.memory_gb)
+    if host.cores and cores_to_start(processors) > host.cores:
+        threads = host.cores * figure(LOGICAL_PROCESSORS, "threads")
+        yield _exceeded(Cause.MACHINE_TOO_WIDE, LOGICAL_PROCESSORS, processors, threads)
+    for record, release in ((_OF_GUEST, system), (_OF_HOST, host.release)):
+        limits = [
+            guidance()[record].values.get(f"on_{candidate.lower()}")
+            for candidate in possible_releases(release)
+        ]
+        exceeded = [int(limit) for limit in limits if limit and processors > int(limit)]
+        if exceeded:
+            status = Status.NOT_MET if len(exceeded) == len(limits) else Status.AT_RISK
+            yield _exceeded("too-many-processors", record, processors, min(exceeded), status)
+    for record in _MEMORY_LIMITS:
+        limit = figure(record, "gigabytes")
+        if memory > limit and applies_to_host(record, host.release):
+            yield _exceeded(Cause.TOO_MUCH_MEMORY, record, memory, limit)
+
+
+def _gpu_faults(workload: Workload, cluster: Cluster) -> Iterator[_Fault]:
+    release = cluster.host.release
+    if workload.gpu == UNKNOWN:
+        for fault in _gpu_faults(replace(workload, gpu="shared"), cluster):
+            yield _Fault(Cause.ANSWER_MISSING, fault.record, (), Status.UNKNOWN, "gpu")
+    if workload.gpu != "shared" or not is_release(release):
+        return
+    if applies_to_host("shared-gpu-from-2025", release):
+        yield _Fault(Cause.GPU_NEEDS_RELEASE, "shared-gpu-from-2025")
+    elif cluster.clustered and cluster.host.edition == "standard":
+        yield _Fault(Cause.GPU_NEEDS_DATACENTER, "shared-gpu-in-a-cluster")
+
+
+def _product_guest_faults(workload: Workload) -> Iterator[_Fault]:
+    """Yield a fault for a guest system that is newer than its product's list."""
+    facts = {"product": workload.product, "guest_system": workload.guest_system}
+    if applies_to(guidance()[_SKYPE_GUESTS], "own", facts) == "yes":
+        yield _Fault("guest-not-listed-for-product", _SKYPE_GUESTS, (), Status.AT_RISK)
+
+
+def _pair_faults(workload: Workload) -> Iterator[_Fault]:
+    servers, limit = len(workload.group_machines), figure(DHCP_PAIR, "servers")
+    if workload.deployment == "dhcp-failover" and servers > limit:
+        yield _exceeded("too-many-partners", DHCP_PAIR, servers, limit)
+
+
+def _group_faults(workload: Workload) -> Iterator[_Fault]:
+    group = workload.group
+    if group is None:
+        return
+    nodes = group.members if group.kind == "fci" else len(workload.group_machines)
+    if group.kind == "dag" and nodes > (limit := figure(_DAG, "members")):
+        yield _exceeded("too-many-members", _DAG, nodes, limit)
+    if group.kind == "ag" and nodes > (limit := figure(_EDITION, "replicas")):
+        yield _exceeded("too-many-members", _EDITION, nodes, limit)
+    if group.kind in ("ag", "fci"):
+        limit = {"standard": figure(_EDITION, "members"), "web": 1, "express": 1}.get(
+            workload.edition, nodes
+        )
+        if nodes > limit:
+            yield _exceeded(Cause.EDITION_TOO_SMALL, _EDITION, nodes, limit)
+        elif workload.edition == UNKNOWN:
+            yield _Fault(Cause.ANSWER_MISSING, _EDITION, (), Status.UNKNOWN, "sql_edition")
+    kind = group.witness.kind if group.witness else ""
+    if group.kind == "dag" and kind in ("cloud", "disk"):
+        yield _Fault(Cause.WITNESS_UNSUPPORTED, _DAG)
+    elif (
+        kind == "cloud"
+        and is_release(workload.guest_system)
+        and not supports(workload.guest_system, kind)
+    ):
+        yield _Fault(Cause.WITNESS_UNSUPPORTED, KINDS_BY_RELEASE)
+    elif group.witness and not group.witness.available:
+        yield _Fault(Cause.WITNESS_UNAVAILABLE, KINDS_BY_RELEASE)
+
+
+def _sql_edition_faults(blueprint: Blueprint, workload: Workload) -> Iterator[_Fault]:
+    """Features that a stated edition lacks; the number of members is checked with the group."""
+    terms = blueprint.terms.sql.get(workload.name)
+    if terms is None:
+        return
+    copied_by = workload.copy.kind if workload.copy else ""
+    if {workload.deployment, copied_by}.intersection(_WITHOUT_COPIES.get(workload.edition, ())):
+        yield _Fault(Cause.EDITION_WITHOUT_COPIES, _SQL_COPIES)
+    if workload.edition not in ("standard", "web", "express"):
+        return
+    if (reason := sql.enterprise_reason(workload, terms)) in ("readable", "release"):
+        yield _Fault(f"enterprise-for-{reason}", sql.ENTERPRISE_REASONS[reason])
+    # it runs, but not with what it was sized for
+    for resource, (needed, limit) in sql.beyond_standard(workload, terms).items():
+        record = sql.ENTERPRISE_REASONS[resource]
+        yield _exceeded(f"enterprise-for-{resource}", record, needed, limit, Status.AT_RISK)
+
+
+def _host_edition_faults(blueprint: Blueprint, cluster: Cluster) -> Iterator[_Fault]:
+    """Standard edition replicates one small volume, which has to hold all these machines."""
+    if cluster.host.edition != "standard":
+        return
+    whole_cluster = cluster.storage.replication.startswith("storage-replica")
+    disks = [
+        (vm.size.disk or 0) * growth_of(blueprint, cluster, vm.workload) / 100
+        for vm in blueprint.machines_on(cluster.name)
+        if whole_cluster or _uses_storage_replica(blueprint.workloads[vm.workload])
+    ]
+    release, limit = cluster.host.release, figure(_ONE_VOLUME, "volume_tb") * _GB_PER_TB
+    if disks and applies_to_host(_NO_VOLUME, release):
+        yield _Fault(Cause.REPLICA_NOT_ON_STANDARD, _NO_VOLUME)
+    elif sum(disks) > limit:
+        yield _exceeded(Cause.REPLICA_NEEDS_DATACENTER, _ONE_VOLUME, ceil(sum(disks)), limit)
+
+
+def _uses_storage_replica(workload: Workload) -> bool:
+    return workload.copy is not None and workload.copy.kind == "storage-replica"
+
+
+def _copy_faults(blueprint: Blueprint, workload: Workload) -> Iterator[_Fault]:
+    if workload.copy and _uses_storage_replica(workload):
+        ends = (blueprint.clusters[name] for name in (workload.copy.source, workload.copy.target))
+        if len({end.clustered for end in ends}) > 1:
+            yield _Fault("replica-joins-unlike", _LIKE_WITH_LIKE, (), Status.AT_RISK)
+
+
+def _without_controller(blueprint: Blueprint, workload: Workload) -> Iterator[Row]:
+    controllers = [blueprint.workloads[name] for name in blueprint.directories[workload.site]]
+    if not controllers:
+        return
+    running = (Role.MEMBER, Role.STANDBY)
+    in_doubt = any(
+        controller.outside_controller or controller.undecided for controller in controllers
+    )
+    for cluster in sorted({vm.cluster for vm in workload.machines_as(*running)}):
+        if not blueprint.has_controller(blueprint.clusters[cluster].site, workload.site):
+            status = Status.AT_RISK if in_doubt else Status.NOT_MET
+            yield _row(
+                workload.name, cluster, _Fault(Cause.NO_CONTROLLER_AT_SITE, _CATALOG, (), status)
+            )
+
+
+def _cluster_faults(blueprint: Blueprint, cluster: Cluster) -> Iterator[_Fault]:
+    release = cluster.host.release
+    if not cluster.hosts or not is_release(release):
+        return
+    machines = [
+        vm
+        for vm in blueprint.machines_on(cluster.name)
+        if vm.certain and not (vm.copied and blueprint.workloads[vm.workload].site == cluster.site)
+    ]
+    left = max(1, cluster.hosts - cluster.clustered)
+    record = scale_record(release)
+    limit = left * figure(record, "machines_per_host")
+    if cluster.clustered:
+        limit = min(limit, figure(record, "most_machines"))
+    if len(machines) > limit:
+        yield _exceeded(Cause.TOO_MANY_MACHINES, record, len(machines), limit)
+    processors = sum(vm.size.processors or 0 for vm in machines)
+    limit = left * figure(_OF_HOST, "in_use")
+    if processors > limit:
+        yield _exceeded(Cause.TOO_MANY_IN_USE, _OF_HOST, processors, limit)

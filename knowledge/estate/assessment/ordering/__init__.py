@@ -1,0 +1,1 @@
+"""The order list of a blueprint, and what it costs."""

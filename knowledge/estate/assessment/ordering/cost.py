@@ -1,0 +1,209 @@
+"""One estimate of cost for an order list: the user's prices, else relative weights with ranges."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+
+from facts.sections.prices import Kind, Prices, price_key
+from knowledge.estate.assessment.ordering.item import Item
+from knowledge.estate.assessment.ordering.prices import amount, total
+from knowledge.guidance import figure
+from knowledge.tables import cost_weights
+from knowledge.tables.cost_weights import OVERHEAD, Amounts, typical, weight_range
+
+_PLAIN = {
+    Kind.GPU: "gpu",
+    Kind.REPLICATION_LICENCE: "replication-licence",
+    Kind.HOST_PORT: "port",
+    Kind.HBA_PORT: "port",
+    Kind.SWITCH: "switch",
+    Kind.SWITCH_PORT: "port",
+    Kind.STORAGE_SYSTEM: "array",
+    Kind.LOAD_BALANCER: "load-balancer",
+    Kind.USB_SERVER: "usb-server",
+    Kind.WITNESS: "witness",
+    Kind.LINE: "line-mbps",
+    Kind.CAMPUS_LINK: "campus-link",
+    Kind.BACKUP_CAPACITY: "backup-tb",
+    Kind.AZURE_INSTANCE: "azure-instance",
+    Kind.AZURE_CAPACITY: "azure-tb",
+}
+"""The weight of kinds that have no size. A cache counts with its hard disks, a new machine as 0."""
+_BY_TYPE = {
+    (Kind.STORAGE_SYSTEM, "shared-sas"): "sas-array",
+    (Kind.HBA_PORT, "fc"): "fc-port",
+    (Kind.SWITCH, "fc"): "fc-switch",
+}
+_GROUPS = {
+    **dict.fromkeys((Kind.DRIVE, Kind.CACHE_DRIVE, Kind.HOST_CAPACITY), "drives"),
+    **dict.fromkeys((Kind.STORAGE_SYSTEM, Kind.ARRAY_CAPACITY, Kind.REPLICATION_LICENCE), "array"),
+    Kind.FILE_SERVER: "array",
+    **dict.fromkeys((Kind.HOST_PORT, Kind.HBA_PORT, Kind.SWITCH, Kind.SWITCH_PORT), "network"),
+    **dict.fromkeys((Kind.LINE, Kind.CAMPUS_LINK), "lines"),
+    **dict.fromkeys((Kind.AZURE_INSTANCE, Kind.AZURE_CAPACITY), "azure"),
+}
+"""Kinds that a difference names together."""
+_NEGLIGIBLE = 0.1
+"""A group is named from this share of the largest difference."""
+_ROUNDING = 1e-6
+
+
+class Basis(StrEnum):
+    """What two lists were compared by."""
+
+    PRICES = "prices"
+    MIXED = "mixed"
+    WEIGHTS = "weights"
+
+
+@dataclass(frozen=True, slots=True)
+class RelativeCost:
+    """The cost of one order list against another.
+
+    ``ratio`` lies in the middle of the ranges; it is None if the other list costs nothing.
+    ``sign`` is -1 if it is cheaper and 1 if it is dearer across the ranges; 0 is a close call.
+    ``more`` and ``less`` are the groups of items that make the difference, the largest first.
+    """
+
+    ratio: float | None
+    sign: int
+    basis: Basis
+    more: tuple[str, ...]
+    less: tuple[str, ...]
+
+    @property
+    def is_lower(self) -> bool:
+        """Whether the list costs less than the other in the middle of the ranges."""
+        return self.sign < 0 or (self.ratio or 1) < 1
+
+
+def relative_cost(order: Sequence[Item], other: Sequence[Item], prices: Prices) -> RelativeCost:
+    """Compare two lists. A higher price never favours the one that has more of that item."""
+    if total(order, prices) is not None and total(other, prices) is not None:
+        return _Scale(prices, 1, weighs=False).compare(order, other, Basis.PRICES)
+    priced = [[item for item in own if amount(item, prices) is not None] for own in (order, other)]
+    # Prices and weights have no common unit. Only what both lists have equally often may give
+    # one: any other price would also change the value of everything else.
+    if rate := _rate(_in_common(priced[0], priced[1], prices), prices):
+        return _Scale(prices, rate).compare(order, other, Basis.MIXED)
+    weighed = _Scale({}, 1).compare(order, other, Basis.WEIGHTS)
+    if rate := _rate([*priced[0], *priced[1]], prices):
+        scale = _Scale(prices, rate)
+        rest = [[item for item in own if amount(item, prices) is None] for own in (order, other)]
+        mixed = scale.compare(order, other, Basis.MIXED)
+        if not any(_difference(rest[0], rest[1]).values()):
+            return mixed
+        agree = scale.sign(priced[0], priced[1]) == scale.sign(rest[0], rest[1]) != 0
+        # A lead that prices narrowed would widen again once they disagree and the weights decide.
+        if agree and not _narrows(mixed, weighed):
+            return mixed
+    return weighed
+
+
+def _narrows(cost: RelativeCost, other: RelativeCost) -> bool:
+    """Say whether an estimate finds the same list cheaper as another does, but by less."""
+    if cost.sign != other.sign or cost.ratio is None or other.ratio is None:
+        return False
+    return abs(cost.ratio - 1) < abs(other.ratio - 1)
+
+
+def amounts_of(item: Item) -> Amounts:
+    """What one unit of an item consists of."""
+    hard_disks = item.on_hard_disks
+    match item.kind:
+        case Kind.SERVER | Kind.FILE_SERVER:
+            return cost_weights.of_server(item.cores, item.size_gb)
+        case Kind.DRIVE:
+            return cost_weights.of_drive(item.size_gb, hard_disk=hard_disks)
+        case Kind.HOST_CAPACITY | Kind.ARRAY_CAPACITY:
+            raw = figure(OVERHEAD, "pool" if item.of == "s2d" else "raid") / 100
+            premium = "array-hdd-tb" if hard_disks else "array-flash-tb"
+            in_array = {premium: 1} if item.kind is Kind.ARRAY_CAPACITY else {}
+            return {**cost_weights.of_capacity(raw, hard_disks=hard_disks), **in_array}
+        case Kind.WINDOWS_LICENCE | Kind.SQL_LICENCE:
+            return cost_weights.of_licence(item.kind, item.of)
+    name = _BY_TYPE.get((item.kind, item.of), _PLAIN.get(item.kind))
+    return {name: 1} if name else {}
+
+
+def _weight(item: Item) -> float:
+    return item.count * typical(amounts_of(item))
+
+
+def _difference(order: Iterable[Item], other: Iterable[Item]) -> Amounts:
+    """Equal things are netted first, because they cost the same in both lists."""
+    net: dict[str, float] = defaultdict(float)
+    for factor, items in ((1, order), (-1, other)):
+        for item in items:
+            for name, each in amounts_of(item).items():
+                net[name] += factor * item.count * each
+    return {name: value for name, value in net.items() if abs(value) > _ROUNDING}
+
+
+def _in_common(order: Sequence[Item], other: Sequence[Item], prices: Prices) -> list[Item]:
+    balance: Counter[str] = Counter()
+    for factor, items in ((1, order), (-1, other)):
+        for item in items:
+            balance[price_key(item.code, prices)] += factor * item.count
+    return [item for item in (*order, *other) if not balance[price_key(item.code, prices)]]
+
+
+def _open_ended(order: Iterable[Item]) -> set[tuple[Kind, str]]:
+    """What missing figures may raise faster than its alternative: a mirror, or Standard."""
+    growing = {(Kind.HOST_CAPACITY, "s2d"), (Kind.WINDOWS_LICENCE, "standard")}
+    return growing & {(item.kind, item.of) for item in order if item.at_least}
+
+
+def _rate(items: Sequence[Item], prices: Prices) -> float:
+    """The price of one unit of weight; 0 if the items do not tell."""
+    weighed = [item for item in items if _weight(item)]
+    price = sum(float(amount(item, prices) or 0) for item in weighed)
+    return price and price / sum(map(_weight, weighed))
+
+
+@dataclass(frozen=True, slots=True)
+class _Scale:
+    """Values items by price over ``rate``; those without one by weight, if it ``weighs``."""
+
+    prices: Prices
+    rate: float
+    weighs: bool = True
+
+    def value(self, item: Item) -> float:
+        price = amount(item, self.prices)
+        return self.weighs * _weight(item) if price is None else float(price) / self.rate
+
+    def sign(self, order: Sequence[Item], other: Sequence[Item]) -> int:
+        priced = [sum(amount(item, self.prices) or 0 for item in own) for own in (order, other)]
+        low = high = float(priced[0] - priced[1]) / self.rate
+        unpriced = (
+            [item for item in own if self.weighs and amount(item, self.prices) is None]
+            for own in (order, other)
+        )
+        for name, net in _difference(*unpriced).items():
+            ends = [net * end for end in weight_range(name)]
+            low, high = low + min(ends), high + max(ends)
+        return (low > 0) - (high < 0)
+
+    def compare(self, order: Sequence[Item], other: Sequence[Item], basis: Basis) -> RelativeCost:
+        groups: dict[str, float] = defaultdict(float)
+        for factor, items in ((1, order), (-1, other)):
+            for item in items:
+                groups[_GROUPS.get(item.kind, item.kind.value)] += factor * self.value(item)
+        least = max([_ROUNDING, *(abs(net) * _NEGLIGIBLE for net in groups.values())])
+        named = sorted(groups, key=lambda group: (-abs(groups[group]), group))
+        base = sum(map(self.value, other))
+        sign = self.sign(order, other)
+        cheaper, dearer = (order, other) if sign < 0 else (other, order)
+        if self.weighs and _open_ended(cheaper) - _open_ended(dearer):
+            sign = 0
+        return RelativeCost(
+            sum(map(self.value, order)) / base if base else None,
+            sign,
+            basis,
+            more=tuple(group for group in named if groups[group] >= least),
+            less=tuple(group for group in named if groups[group] <= -least),
+        )

@@ -1,0 +1,156 @@
+"""Servers, their drives and the Ethernet switches of a site that its owner does not have yet."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from math import ceil
+
+from facts.sections.prices import Kind
+from knowledge.estate.assessment.ordering.item import HARD_DISKS, Item
+from knowledge.estate.blueprint.model import Blueprint, Cluster
+from knowledge.estate.blueprint.parts import Part, PartKind
+from knowledge.estate.blueprint.storage_traffic import smb_ports
+from knowledge.estate.capacity.bulk_data import keeps_bulk_data
+from knowledge.estate.capacity.site_capacity import SiteCapacity, reserve_of
+from knowledge.estate.planning.storage_parts import PATHS
+from knowledge.guidance import figure
+from knowledge.tables.storage_space import TB
+
+_SWITCH_SPEEDS = {
+    "below-10": "1g",
+    "from-10": "10g",
+    "rdma": "10g",
+    "from-25": "25g",
+    "rdma-25": "25g",
+}
+_ADAPTER_SPEEDS = {**_SWITCH_SPEEDS, "rdma": "10g-rdma", "rdma-25": "25g-rdma"}
+_ON_ETHERNET = ("iscsi", "smb3")
+_ISCSI_NETWORKS = {"iscsi-host", "iscsi-guest"}
+_HBAS = {"fc-san": "fc", "shared-sas": "sas"}
+_Usable = tuple[int, bool]
+"""Bytes to order, and whether missing figures may raise them."""
+
+
+def hardware(
+    blueprint: Blueprint, site: str, capacities: Mapping[str, SiteCapacity]
+) -> Iterator[Item]:
+    """The hardware of all clusters of a site; they share switches."""
+    terms, clusters = blueprint.terms.at(site), blueprint.clusters_at(site)
+    reusable, new_storage = terms.reused_hosts, "storage" not in terms.owned
+    arrays = [part for part in blueprint.parts_of(site) if part.kind is PartKind.ARRAY]
+    guests_use_fc = any(array.of == "fc-san" and array.workloads for array in arrays)
+    for cluster in clusters:
+        hosts = cluster.hosts or 1
+        new = 0 if "servers" in terms.owned else max(0, hosts - reusable)
+        reusable = max(0, reusable - hosts)
+        yield from servers(cluster, new)
+        attached = hosts if new_storage else new
+        array, paths = cluster.storage.array, figure(PATHS, "paths")
+        for kind, hba in _HBAS.items():
+            if kind == array or (kind == "fc-san" and guests_use_fc):
+                yield Item(site, Kind.HBA_PORT, attached * paths, hba)
+        if cluster.storage.attached in _ON_ETHERNET:  # the networks are planned for clusters only
+            yield Item(site, Kind.HOST_PORT, new * paths, details=(("for-storage", ""),))
+        if not array and cluster.storage.kind in ("s2d", "local"):
+            space = usable(blueprint, cluster, capacities[cluster.name])
+            yield from _drives(blueprint, cluster, attached, space)
+    if "switches" not in terms.owned:
+        yield from _ethernet(site, clusters, arrays)
+
+
+def servers(cluster: Cluster, count: int) -> Iterator[Item]:
+    """Some hosts of a cluster, then their ports."""
+    site, host = cluster.site, cluster.host
+    details: dict[str, int | str] = {}
+    model = []
+    if host.cores and host.sockets and host.cores % host.sockets == 0:
+        details["processors"] = f"{host.sockets} × {host.cores // host.sockets}"
+        model.append(f"{host.sockets}x{host.cores // host.sockets}c")
+    elif host.cores:
+        details["processors"] = host.cores
+        model.append(f"{host.cores}c")
+    if host.installed_memory_gb:
+        details["installed"] = host.installed_memory_gb
+        model.append(f"{host.installed_memory_gb}gb")
+    elif host.memory_gb:
+        details["for-machines"] = host.memory_gb
+        model.append(f"over-{host.memory_gb}gb")
+    open_count = cluster.hosts is None
+    server = Item(site, Kind.SERVER, count, "", open_count, "/".join(model), tuple(details.items()))
+    memory = host.installed_memory_gb or host.memory_gb
+    yield replace(server, cores=host.cores or 0, size_gb=memory or 0)
+    for port in (*host.ports, *smb_ports(cluster)):
+        speed = _ADAPTER_SPEEDS.get(port.speed, "")
+        yield Item(site, Kind.HOST_PORT, count, speed, open_count or not host.ports_settled)
+
+
+def _drives(blueprint: Blueprint, cluster: Cluster, hosts: int, space: _Usable) -> Iterator[Item]:
+    site, host, kind = cluster.site, cluster.host, cluster.storage.kind
+    terms = blueprint.terms.at(site)
+    if host.drives and host.drive_gb:
+        media = "hdd" if terms.media.startswith("hdd") else "flash"
+        details = (("drive-tb", f"{host.drive_gb / 1000:g}"), ("per-host", host.drives))
+        model = f"{host.drive_gb}gb"
+        drives = Item(site, Kind.DRIVE, hosts * host.drives, media, model=model, details=details)
+        yield replace(drives, size_gb=host.drive_gb)
+    elif hosts:
+        size, at_least = space
+        terabytes = max(1, ceil(size * hosts / (cluster.hosts or 1) / TB))
+        slow = terms.media.startswith("hdd") if kind == "s2d" else keeps_bulk_data(blueprint, site)
+        yield Item(
+            site,
+            Kind.HOST_CAPACITY,
+            terabytes,
+            kind,
+            at_least,
+            details=(HARD_DISKS,) if slow else (),
+        )
+    if kind == "s2d" and terms.media == "hdd-and-cache":
+        yield Item(site, Kind.CACHE_DRIVE, hosts * figure(PATHS, "cache_drives"), at_least=True)
+
+
+def usable(blueprint: Blueprint, cluster: Cluster, capacity: SiteCapacity) -> _Usable:
+    """The size that was assessed, else the need with all reserves."""
+    space = capacity.space
+    if space.offered:
+        return space.offered, False
+    reserve = reserve_of(blueprint, cluster, blueprint.machines_on(cluster.name))
+    incomplete = bool(space.left_out) or not space.needed.disks
+    return space.needed.most * 100 // (100 - reserve), incomplete
+
+
+def _ethernet(site: str, clusters: Sequence[Cluster], arrays: Sequence[Part]) -> Iterator[Item]:
+    ports: Counter[str] = Counter()
+    sides = 0
+    for cluster in clusters:
+        for port in (*cluster.host.ports, *smb_ports(cluster)):
+            if port.switch:
+                ports[_SWITCH_SPEEDS.get(port.speed, "")] += cluster.hosts or 1
+                sides = max(sides, port.switch)
+    if not ports:
+        return
+    fastest = max(ports, key=["", *_SWITCH_SPEEDS.values()].index)
+    iscsi = (
+        _SWITCH_SPEEDS.get(port.speed, "")
+        for cluster in clusters
+        for port in cluster.host.ports
+        if not _ISCSI_NETWORKS.isdisjoint(port.networks)
+    )
+    speeds = {"iscsi": next(iscsi, fastest), "smb3": fastest}
+    for array in arrays:
+        if array.of in _ON_ETHERNET:
+            ports[speeds[array.of]] += figure(PATHS, "array_ports")
+    attached = (cluster for cluster in clusters if cluster.storage.attached in _ON_ETHERNET)
+    ports[fastest] += sum(cluster.hosts or 1 for cluster in attached) * figure(PATHS, "paths")
+    at_least = not all(cluster.host.ports_settled and cluster.hosts for cluster in clusters)
+    count = _switches(ports.total(), sides, clusters)
+    yield Item(site, Kind.SWITCH, count, fastest, at_least)
+    yield from (Item(site, Kind.SWITCH_PORT, ports[speed], speed, at_least) for speed in ports)
+
+
+def _switches(ports: int, sides: int, clusters: Sequence[Cluster]) -> int:
+    """Equally many switches for each redundant side in each location."""
+    groups = sides * (2 if any(cluster.stretched for cluster in clusters) else 1)
+    return groups * ceil(ports / groups / figure(PATHS, "switch_ports"))

@@ -1,0 +1,65 @@
+"""A line of the order list."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import field, replace
+
+from facts.sections.prices import Kind
+from facts.value_class import value_class
+from knowledge.estate.assessment.model import Values
+
+HARD_DISKS = ("hard-disks", "")
+"""The detail of a capacity that need not be flash."""
+_POSITION = {kind: position for position, kind in enumerate(Kind)}
+
+
+@value_class
+class Item:
+    """Something to buy or provide for a site.
+
+    ``of`` is the edition, speed or type, and ``model`` whatever else sets the price. ``details``
+    only describe it. ``at_least`` marks a count that missing figures may raise.
+    Where the count is the high end of an assumption, it is ``above_least`` more than the low end.
+    ``cores`` and ``size_gb`` are those of one server, with its memory, or of one drive.
+    ``doubts`` are the figures of an import that the count rests on and nobody has confirmed.
+    """
+
+    site: str
+    kind: Kind
+    count: int
+    of: str = ""
+    at_least: bool = False
+    model: str = ""
+    details: Values = ()
+    above_least: int = 0
+    cores: int = 0
+    size_gb: int = 0
+    doubts: frozenset[str] = field(default=frozenset(), compare=False)
+
+    @property
+    def on_hard_disks(self) -> bool:
+        """Whether it is a hard disk, or space on hard disks."""
+        return self.of == "hdd" or HARD_DISKS in self.details
+
+    @property
+    def code(self) -> str:
+        """The key of its unit price, the same in every language, site and variant."""
+        return "/".join(filter(None, (self.kind, self.of, self.model)))
+
+
+def summed(items: Iterable[Item]) -> tuple[Item, ...]:
+    """Equal things of a site as one line, in the order of their kinds; none with a count of 0."""
+    lines: dict[tuple[str, str, Values], Item] = {}
+    for item in items:
+        key = (item.site, item.code, item.details)
+        if earlier := lines.get(key):
+            at_least = earlier.at_least or item.at_least
+            count, above = earlier.count + item.count, earlier.above_least + item.above_least
+            doubts = earlier.doubts | item.doubts
+            lines[key] = replace(
+                item, count=count, at_least=at_least, above_least=above, doubts=doubts
+            )
+        elif item.count:
+            lines[key] = item
+    return tuple(sorted(lines.values(), key=lambda item: _POSITION[item.kind]))

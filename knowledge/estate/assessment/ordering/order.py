@@ -1,0 +1,108 @@
+"""What has to be bought or provided for a blueprint, site by site."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+from math import ceil
+
+from facts.sections.prices import Kind
+from knowledge.estate.assessment.model import Values
+from knowledge.estate.assessment.ordering.doubts import with_doubts
+from knowledge.estate.assessment.ordering.hardware import hardware
+from knowledge.estate.assessment.ordering.item import Item, summed
+from knowledge.estate.assessment.ordering.parts import line_items, part_items
+from knowledge.estate.blueprint.listed import lacks_sizes
+from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Role
+from knowledge.estate.capacity.measured_use import Iops, iops_at
+from knowledge.estate.capacity.replication import Replication
+from knowledge.estate.capacity.site_capacity import SiteCapacity
+from knowledge.estate.licensing import sql, windows
+
+_CAPACITIES = (Kind.DRIVE, Kind.HOST_CAPACITY, Kind.ARRAY_CAPACITY)
+
+
+def order_list(
+    blueprint: Blueprint, capacities: Mapping[str, SiteCapacity], lines: Sequence[Replication]
+) -> Iterator[Item]:
+    """The items of each site; other ways to license appear only in the notes."""
+    instances = sql.instances_by_cluster(blueprint)
+    for site in blueprint.sites:
+        sized = not lacks_sizes(blueprint, site)
+        items = [*hardware(blueprint, site, capacities)] if sized else []
+        items += part_items(blueprint, site, capacities, sized=sized)
+        items += line_items(blueprint, site, lines)
+        for cluster in blueprint.clusters_at(site) if sized else ():
+            items += _new_machines(blueprint, cluster)
+            items += _licences(blueprint, cluster, instances.get(cluster.name, []))
+        yield from _with_iops(with_doubts(blueprint, site, summed(items)), iops_at(blueprint, site))
+
+
+def _with_iops(items: Sequence[Item], iops: Iops | None) -> Iterator[Item]:
+    """The first line of storage tells the supplier what the whole site asks of it."""
+    first = next((item for item in items if item.kind in _CAPACITIES), None)
+    for item in items:
+        if iops and item is first:
+            yield replace(item, details=(*item.details, ("iops", iops.total)))
+        else:
+            yield item
+
+
+def licences_added(blueprint: Blueprint, machines: Collection[Machine]) -> tuple[Item, ...]:
+    """The licences that a blueprint orders only because of these machines."""
+    if not machines:
+        return ()
+    workloads, added = dict(blueprint.workloads), set(machines)
+    for name in {vm.workload for vm in machines}:
+        kept = tuple(vm for vm in workloads[name].machines if vm not in added)
+        workloads[name] = replace(workloads[name], machines=kept)
+    clusters = [blueprint.clusters[name] for name in sorted({vm.cluster for vm in machines})]
+
+    def licences(built: Blueprint) -> tuple[Item, ...]:
+        instances = sql.instances_by_cluster(built)
+        return summed(
+            replace(licence, site="", details=())
+            for cluster in clusters
+            for licence in _licences(built, cluster, instances.get(cluster.name, []))
+        )
+
+    before = {old.code: old.count for old in licences(replace(blueprint, workloads=workloads))}
+    more = (replace(new, count=new.count - before.get(new.code, 0)) for new in licences(blueprint))
+    return tuple(licence for licence in more if licence.count > 0)
+
+
+def _new_machines(blueprint: Blueprint, cluster: Cluster) -> Iterator[Item]:
+    for vm in blueprint.machines_on(cluster.name):
+        if vm.new and vm.certain:
+            sizes = {"vcpus": vm.size.processors, "memory": vm.size.memory, "disk": vm.size.disk}
+            known = ((name, ceil(size)) for name, size in sizes.items() if size)
+            role = "witness" if vm.role is Role.WITNESS else ""
+            details: Values = (("workload", vm.workload), *known)
+            yield Item(cluster.site, Kind.NEW_MACHINE, 1, role, details=details)
+
+
+def _windows_licences(blueprint: Blueprint, cluster: Cluster) -> Iterator[Item]:
+    if "windows_licences" in blueprint.terms.at(cluster.site).owned:
+        return
+    assurance = blueprint.terms.windows_assurance
+    needed = windows.windows_licences(blueprint, cluster)
+    if not (assurance and needed.replicas_only):
+        yield Item(
+            cluster.site,
+            Kind.WINDOWS_LICENCE,
+            needed.cores(needed.edition),
+            needed.edition,
+            needed.at_least,
+            "sa" if assurance else "",
+            (("release", needed.release),),
+        )
+
+
+def _licences(
+    blueprint: Blueprint, cluster: Cluster, instances: Sequence[sql.Instance]
+) -> Iterator[Item]:
+    yield from _windows_licences(blueprint, cluster)
+    needed = sql.to_order(blueprint, cluster, instances)
+    model = "sa" if blueprint.terms.sql_assurance else ""
+    for edition, cores in sorted(needed.cores.items()):
+        yield Item(cluster.site, Kind.SQL_LICENCE, cores, edition, needed.at_least, model)

@@ -1,0 +1,146 @@
+"""The new parts of a site as items of its order list."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from math import ceil
+
+from facts.sections.prices import Kind
+from knowledge.estate.assessment.model import Values
+from knowledge.estate.assessment.ordering.hardware import usable
+from knowledge.estate.assessment.ordering.item import HARD_DISKS, Item
+from knowledge.estate.blueprint.model import Blueprint, Role
+from knowledge.estate.blueprint.parts import THIRD_PLACE, Ownership, Part, PartKind
+from knowledge.estate.capacity.bulk_data import keeps_bulk_data
+from knowledge.estate.capacity.replication import Replication, is_to_be_ordered
+from knowledge.estate.capacity.site_capacity import SiteCapacity, growth_of
+from knowledge.estate.licensing import windows
+from knowledge.estate.planning.storage_parts import NODES, PATHS
+from knowledge.guidance import figure
+from knowledge.tables.storage_space import GIB, TB
+
+_WITH_HOSTS = (
+    *(PartKind.ARRAY, PartKind.STORAGE_SWITCH, PartKind.REPLICATION_LICENCE),
+    *(PartKind.FILE_SERVER, PartKind.GPU, PartKind.WITNESS),
+)
+"""Parts that are listed only where the hosts can be sized."""
+
+
+def part_items(
+    blueprint: Blueprint, site: str, capacities: Mapping[str, SiteCapacity], *, sized: bool
+) -> Iterator[Item]:
+    """Every new part of a site except its lines to other sites, which follow from their load."""
+    new = [
+        part
+        for part in blueprint.parts_of(site)
+        if part.state is Ownership.NEW and (sized or part.kind not in _WITH_HOSTS)
+    ]
+    for part in new:
+        if part.kind is PartKind.ARRAY:
+            alike = sum((other.kind, other.of) == (part.kind, part.of) for other in new)
+            yield from _array(blueprint, part, capacities, alike)
+        elif part.kind is PartKind.FILE_SERVER:
+            yield from _file_server(blueprint, part)
+        elif part.kind in (PartKind.BACKUP, PartKind.AZURE):
+            yield from _offsite(blueprint, part)
+        else:
+            yield from _counted(part)
+
+
+def _counted(part: Part) -> Iterator[Item]:
+    """The parts that have no size to work out."""
+    site = part.site
+    match part.kind:
+        case PartKind.STORAGE_SWITCH:
+            yield Item(site, Kind.SWITCH, part.count, "fc")
+            yield Item(site, Kind.SWITCH_PORT, part.ports, "fc")
+        case PartKind.USB_SERVER:
+            kept = (("with-backup", ""),) if part.place == THIRD_PLACE else _building(part)
+            yield Item(site, Kind.USB_SERVER, part.count, details=kept)
+        case PartKind.REPLICATION_LICENCE:
+            yield Item(site, Kind.REPLICATION_LICENCE, part.count)
+        case PartKind.LOAD_BALANCER:
+            yield Item(site, Kind.LOAD_BALANCER, part.count, part.of, details=_building(part))
+        case PartKind.GPU:
+            yield Item(site, Kind.GPU, part.count, part.of, at_least=part.of == "shared")
+        case PartKind.WITNESS:
+            kind = "third-place" if part.place == THIRD_PLACE else part.of
+            purpose = "for-hosts" if part.clusters else "for-guests"
+            yield Item(site, Kind.WITNESS, 1, kind, details=((purpose, ""),))
+        case PartKind.LINE if part.clusters:
+            yield Item(site, Kind.CAMPUS_LINK, 1)
+
+
+def line_items(blueprint: Blueprint, site: str, lines: Sequence[Replication]) -> Iterator[Item]:
+    """A line serves both directions, so the site that sends more lists it."""
+    for line in lines:
+        if line.source != site:
+            continue
+        both = [other for other in lines if {other.source, other.target} == {site, line.target}]
+        busier = line is max(both, key=lambda other: other.line_needed)
+        if busier and is_to_be_ordered(blueprint, line):
+            at_least = any(other.left_out for other in both)
+            item = Item(site, Kind.LINE, max(1, line.line_needed), "", at_least)
+            above = line.line_needed - max(other.least_needed for other in both)
+            yield replace(item, details=(("to", line.target),), above_least=above)
+
+
+def _building(part: Part) -> Values:
+    return (("building", part.place.building),) if part.place.building else ()
+
+
+def _file_server(blueprint: Blueprint, part: Part) -> Iterator[Item]:
+    """The nodes with their ports and licences, and the witness of their cluster."""
+    site, nodes, cluster = part.site, part.count, blueprint.clusters[part.clusters[0]]
+    cores, memory = figure(NODES, "cores"), figure(NODES, "memory_gb")
+    size = (("processors", cores), ("installed", memory), *_building(part))
+    yield Item(site, Kind.FILE_SERVER, nodes, details=size, cores=cores, size_gb=memory)
+    purpose: Values = (("for-file-server", ""),)
+    yield Item(site, Kind.HOST_PORT, nodes * figure(PATHS, "paths"), details=purpose)
+    if nodes > 1:
+        yield Item(site, Kind.HBA_PORT, nodes * figure(PATHS, "paths"), details=purpose)
+        yield Item(site, Kind.WITNESS, 1, "disk", details=purpose)
+    if "windows_licences" not in blueprint.terms.at(site).owned:
+        release = (("release", windows.release_to_buy(cluster.host.release)), *purpose)
+        licensed = nodes * windows.licensed_cores(1, cores)
+        model = "sa" if blueprint.terms.windows_assurance else ""
+        yield Item(site, Kind.WINDOWS_LICENCE, licensed, windows.STANDARD, False, model, release)
+
+
+def _array(
+    blueprint: Blueprint, array: Part, capacities: Mapping[str, SiteCapacity], alike: int
+) -> Iterator[Item]:
+    """An array with its capacity; ``alike`` are bought. Of guests, only shared disks are known."""
+    site, clusters = array.site, [blueprint.clusters[name] for name in array.clusters]
+    spaces = [usable(blueprint, cluster, capacities[cluster.name]) for cluster in clusters]
+    direct = sum(
+        vm.size.direct * GIB * growth_of(blueprint, blueprint.clusters[vm.cluster], name) / 100
+        for name in array.workloads
+        for vm in blueprint.workloads[name].machines
+    )
+    terabytes = max(1, ceil((direct + sum(size for size, _ in spaces)) / TB))
+    at_least = not spaces or any(minimum for _, minimum in spaces)
+    purpose: Values = () if clusters else (("for-guests", ""),)
+    where = _building(array) if alike == 1 else ()
+    replicating = any(cluster.storage.replication.startswith("array") for cluster in clusters)
+    feature: Values = (("replicating", ""),) if replicating else ()
+    if array.of != "smb3":  # a cluster reserves its disks on every kind of block storage
+        feature += (("reservations", ""),)
+    yield Item(site, Kind.STORAGE_SYSTEM, 1, array.of, details=(*purpose, *feature, *where))
+    per_array = (("per-array", terabytes),) if alike > 1 else ()
+    media = (HARD_DISKS,) if clusters and keeps_bulk_data(blueprint, site) else ()
+    details = (*purpose, *media, *per_array, *where)
+    yield Item(site, Kind.ARRAY_CAPACITY, terabytes, array.of, at_least, details=details)
+
+
+def _offsite(blueprint: Blueprint, part: Part) -> Iterator[Item]:
+    disks = [
+        (vm.size.disk or 0) * GIB * (100 + blueprint.clusters[vm.cluster].growth_percent) / 100
+        for name in part.workloads
+        for vm in blueprint.workloads[name].machines_as(Role.MEMBER)
+    ]
+    kind = Kind.AZURE_CAPACITY if part.kind is PartKind.AZURE else Kind.BACKUP_CAPACITY
+    yield Item(part.site, kind, max(1, ceil(sum(disks) / TB)), at_least=not all(disks))
+    if part.kind is PartKind.AZURE:
+        yield Item(part.site, Kind.AZURE_INSTANCE, len(disks), details=(("azure-needs", ""),))

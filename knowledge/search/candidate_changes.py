@@ -1,0 +1,408 @@
+"""Changes of answers that may cure a missed requirement; ``cures`` tries them."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from math import ceil, inf
+
+from facts.cluster_plan import FIGURES, QUESTION, inherited, read_plan, write_plan
+from facts.question_bank import Value, by_id
+from facts.releases import is_release, order
+from knowledge.decisions import BACKUP_RESTORE, RESTARTING
+from knowledge.estate.assessment.causes import (
+    LACK_OF_PROVIDER,
+    LACK_OF_ROOM,
+    PLATFORM_STOPS,
+    Cause,
+    Mechanism,
+)
+from knowledge.estate.assessment.checks.offsite import throughput_needed
+from knowledge.estate.assessment.checks.support import CANNOT_START, release_needed
+from knowledge.estate.assessment.evaluate import Assessment
+from knowledge.estate.assessment.model import Measure, Row
+from knowledge.estate.blueprint.model import (
+    HYPER_V_REPLICA,
+    Blueprint,
+    Cluster,
+    Event,
+    Link,
+    Role,
+    Workload,
+)
+from knowledge.estate.capacity.site_capacity import cores_to_start
+from knowledge.estate.planning.machines import ROLE_WISH
+from knowledge.estate.planning.offsite import AGE, AZURE_DISKS, BANDWIDTH, HOUR_S, THROUGHPUT
+from knowledge.guidance import guidance
+from knowledge.search.candidate_backups import backup_changes
+from knowledge.search.changes import Point
+from knowledge.search.trials import MISSED
+from knowledge.tables.recovery_classes import RESILIENCY_PERIOD, SHORT_PERIOD
+from knowledge.tables.storage_space import GIB
+
+Changes = dict[Point, Value]
+_REDUNDANT = ("ag", "dag", "dhcp-failover", "farm", "pool", "clustered", "multi-master")
+_SIZES = (Measure.MEMORY, Measure.PROCESSORS, Measure.DISK, Measure.BANDWIDTH)
+_MINUTE_S = 60
+_CORE_STEP = 4
+"""Hosts have a multiple of this many cores."""
+
+
+def remedies(assessment: Assessment, row: Row) -> Iterator[Changes]:
+    """The changes worth trying for a row, without those that exceed a question's range."""
+    for changes in _remedies(assessment, row):
+        if all(
+            not isinstance(value, int) or value <= point.asks.most
+            for point, value in changes.items()
+        ):
+            yield changes
+
+
+def is_shortage(row: Row) -> bool:
+    """Whether a row is missed for want of a resource that all workloads share."""
+    no_room = any(step.cause in LACK_OF_ROOM for step in row.chain)
+    return row.measure in _SIZES or no_room or row.reason == Cause.COPY_FALLS_BEHIND
+
+
+def achievable_limit(row: Row) -> int | None:
+    """The RTO or RPO that a row would meet, in whole minutes or hours; None if there is none."""
+    if row.measure not in (Measure.RTO, Measure.RPO) or not row.achieved or row.achieved[1] == inf:
+        return None
+    step = HOUR_S if row.achieved[1] > 3 * HOUR_S else _MINUTE_S
+    return ceil(row.achieved[1] / step) * step
+
+
+def _remedies(assessment: Assessment, row: Row) -> Iterator[Changes]:
+    blueprint = assessment.blueprint
+    if row.measure in _SIZES:
+        yield from _sizes(assessment, blueprint.clusters[row.cluster], row)
+    elif row.measure is Measure.SUPPORT:
+        yield from _common_release(assessment, row)
+        yield from _support(blueprint, row)
+    elif row.event is Event.CORRUPTION:
+        yield dict(backup_changes(assessment.restores, row))
+    elif row.event is Event.ISOLATION:
+        yield from _isolation(blueprint, row)
+    elif row.reason == Cause.SPARE_NEEDS_CLUSTER:
+        yield from _platform(blueprint.clusters[row.cluster], row)
+    elif row.reason == Cause.NO_ALTERNATE_WITNESS:
+        yield _site(blueprint.clusters[row.cluster], "witness.share", "outside")
+    elif row.reason == Cause.THIRD_SITE_WITHOUT_CONTROLLER:
+        yield _site(blueprint.clusters[row.cluster], "local_controller", "add")
+    elif row.measure is not Measure.CONFIGURATION:
+        yield from _recovery(assessment, row)
+
+
+def blamed_workload(row: Row) -> str:
+    """Return the workload that causes a miss: the provider at the far end of the chain, if any."""
+    for step in reversed(row.chain):
+        if step.provider and step.cause not in LACK_OF_PROVIDER:
+            return step.provider
+    return row.workload
+
+
+def _waits_for_isolated_host(workload: Workload, row: Row) -> bool:
+    """Tell whether the resiliency period is part of an outage that could be within its limit."""
+    if row.measure is not Measure.RTO or not row.achieved:
+        return False
+    if row.achieved[0] > (row.required or 0):
+        return False
+    restarts = any(step.mechanism is Mechanism.RESTART for step in row.chain)
+    return restarts and any(way.outage == "isolation" for way in workload.recovery["host_layer"])
+
+
+def _recovery(assessment: Assessment, row: Row) -> Iterator[Changes]:
+    blueprint, name = assessment.blueprint, blamed_workload(row)
+    workload = blueprint.workloads[name]
+    # it loses what its databases lose, and one without a copy loses everything
+    databases = _databases(blueprint, workload) if row.measure is Measure.RPO else []
+    uncopied = [db for db in databases if not (row.achieved or db.copy or db.offsite)]
+    for database in uncopied:
+        yield from _protection(blueprint, database, row)
+    if is_shortage(row) or row.measure is Measure.RPO:
+        yield from _room(assessment, workload, line=row.measure is Measure.RPO)
+    elif row.event is Event.SITE and row.achieved is None:
+        yield from _room(assessment, workload, line=False)  # a standby that cannot start
+    cluster = blueprint.clusters[workload.cluster]
+    if cluster.existing and workload.host_layer == "nothing" and row.event is not Event.SITE:
+        if cluster.clustered:
+            yield _workload(name, ROLE_WISH, RESTARTING[0])
+        yield _workload(name, "wishes.second_copy", HYPER_V_REPLICA)
+    if not is_shortage(row):
+        if _waits_for_isolated_host(workload, row):
+            yield _site(cluster, RESILIENCY_PERIOD, SHORT_PERIOD)
+        yield from _platform(cluster, row)
+        yield from _protection(blueprint, workload, row)
+        for database in databases:
+            if database not in uncopied:
+                yield from _protection(blueprint, database, row)
+
+
+def _databases(blueprint: Blueprint, workload: Workload) -> list[Workload]:
+    needed = (need for need in blueprint.dependencies[workload.name] if need.kind == "database")
+    return [blueprint.workloads[name] for need in needed for name in need.providers]
+
+
+def _site(cluster: Cluster, question: str, value: Value) -> Changes:
+    key = next((key for key, asked in FIGURES.items() if asked == question), "")
+    if cluster.plan and key and isinstance(value, int) and value <= by_id("site")[question].most:
+        return _replanned(cluster, key, value)
+    return {Point("site", (cluster.site,), question): value}
+
+
+def _replanned(cluster: Cluster, key: str, value: int) -> Changes:
+    """More hosts in one cluster of a divided site, or larger ones in its whole group."""
+    plan, host = list(inherited(cluster.plan)), cluster.host
+    for position, planned in enumerate(plan):
+        if position == cluster.position or (key != "hosts" and planned.group == cluster.purpose):
+            figures = planned.figures
+            if host.drives and host.drive_gb:
+                figures = {"drives": host.drives, "drive_gb": host.drive_gb} | figures
+            figures[key] = max(value, figures.get(key, 0))
+            plan[position] = planned.with_figures(figures)
+    changes = _site(cluster, QUESTION, write_plan(plan))
+    if cluster.site_hosts and key == "hosts":
+        changes[Point("site", (cluster.site,), "host_count")] = sum(
+            planned.hosts for planned in plan
+        )
+    return changes
+
+
+def _larger(first: Value, second: Value) -> Value:
+    """The larger of two figures; of two plans, the larger of each figure."""
+    if isinstance(first, int):
+        return max(first, int(second))
+    pairs = zip(read_plan(first), read_plan(str(second)), strict=True)
+    return write_plan(
+        left.with_figures(Counter(left.figures) | Counter(right.figures)) for left, right in pairs
+    )
+
+
+def _workload(workload: str, question: str, value: Value) -> Changes:
+    return {Point("workload", (workload,), question): value}
+
+
+def _link(link: Link, question: str, value: Value) -> Changes:
+    return {Point("link", tuple(sorted(link.between)), question): value}
+
+
+def _sizes(assessment: Assessment, cluster: Cluster, row: Row) -> Iterator[Changes]:
+    values, hosts = dict(row.values), cluster.hosts or 0
+    if row.measure is Measure.BANDWIDTH and not row.link:
+        yield _site(cluster, BANDWIDTH, row.required or 1)
+    elif row.measure is Measure.BANDWIDTH:
+        link = next(link for link in assessment.blueprint.links.values() if link.name == row.link)
+        yield _link(link, "replica_mbps", row.required or 1)
+    elif row.measure is Measure.PROCESSORS:
+        yield _site(cluster, "host_cores", _orderable_cores(int(values["cores"])))
+    elif row.measure is Measure.MEMORY:
+        if int(values["per_host"]) > (cluster.host.memory_gb or 0):
+            yield _site(cluster, "host_memory", values["per_host"])
+        more = int(values.get("more_hosts", 1)) * (1 + cluster.stretched)
+        yield _site(cluster, "host_count", hosts + more)
+    elif cluster.storage.kind != "s2d":
+        sharing = assessment.blueprint.clusters_at(cluster.site)
+        needed = sum(assessment.capacities[other.name].space.needed.most for other in sharing)
+        yield _site(cluster, "volume_gb", ceil(needed / GIB))
+    elif row.achieved and row.achieved[0] and cluster.host.drives and cluster.host.drive_gb:
+        factor = int(values["with_reserve"]) / row.achieved[0]
+        yield _site(cluster, "s2d.drives", ceil(cluster.host.drives * factor))
+        yield _site(cluster, "s2d.drive_gb", ceil(cluster.host.drive_gb * factor))
+
+
+def _orderable_cores(cores: int) -> int:
+    return ceil(cores / _CORE_STEP) * _CORE_STEP
+
+
+def _room(assessment: Assessment, workload: Workload, *, line: bool) -> Iterator[Changes]:
+    """The changes that cure all shortages of a workload's clusters, or of its ``line``."""
+    clusters = {vm.cluster for vm in workload.machines}
+    measures = (Measure.BANDWIDTH,) if line else (Measure.MEMORY, Measure.DISK)
+    changes: Changes = {}
+    for row in assessment.rows:
+        own = row.workload == workload.name and row.reason in CANNOT_START and not line
+        if row.status in MISSED and row.cluster in clusters and (own or row.measure in measures):
+            for key, value in next(remedies(assessment, row), {}).items():
+                changes[key] = _larger(value, changes.get(key, value))
+    if changes:
+        yield changes
+
+
+def _common_release(assessment: Assessment, row: Row) -> Iterator[Changes]:
+    """The one release that serves all machines of a cluster, if this row asks for an older one."""
+    own = release_needed(row)
+    if own and (newest := assessment.releases_needed.get(row.cluster, own)) != own:
+        yield _site(assessment.blueprint.clusters[row.cluster], "host_release", newest)
+
+
+def _support(blueprint: Blueprint, row: Row) -> Iterator[Changes]:
+    cluster, values = blueprint.clusters[row.cluster], dict(row.values)
+    needed, database = values.get("needed", 0), str(values.get("name", ""))
+    simple: dict[str, Changes] = {
+        Cause.TOO_FEW_HOSTS: _site(cluster, "host_count", needed),
+        Cause.TOO_FEW_DRIVES: _site(cluster, "s2d.drives", needed),
+        Cause.MACHINE_TOO_LARGE: _site(cluster, "host_memory", needed),
+        Cause.GPU_NEEDS_DATACENTER: _site(cluster, "host_edition", "datacenter"),
+        Cause.EDITION_TOO_SMALL: _workload(row.workload, "sql_edition", "enterprise"),
+        Cause.EDITION_WITHOUT_COPIES: _workload(row.workload, "sql_edition", "standard"),
+        Cause.DEVELOPER_IN_PRODUCTION: _workload(row.workload, "sql_edition", "standard"),
+        Cause.DATABASE_EDITION: _workload(database, "sql_edition", "standard"),
+        Cause.DATABASE_EDITION_UNSURE: _workload(database, "sql_edition", "standard"),
+        Cause.DATABASE_TOO_OLD: _workload(database, "product_release", needed),
+        Cause.DATABASE_MIRRORED: _workload(database, "deployment", "ag"),
+        Cause.STANDBY_FARM_NOT_FED: _workload(row.workload, "wishes.second_copy", "log-shipping"),
+        Cause.ENTERPRISE_FOR_READABLE: _workload(row.workload, "sql_edition", "enterprise"),
+        Cause.ENTERPRISE_FOR_RELEASE: _workload(row.workload, "sql_edition", "enterprise"),
+        Cause.ENTERPRISE_FOR_CORES: _workload(row.workload, "sql_edition", "enterprise"),
+        Cause.ENTERPRISE_FOR_MEMORY: _workload(row.workload, "sql_edition", "enterprise"),
+        Cause.REPLICA_NEEDS_DATACENTER: _site(cluster, "host_edition", "datacenter"),
+        Cause.REPLICA_NOT_ON_STANDARD: _site(cluster, "host_edition", "datacenter"),
+        Cause.CAMPUS_TOO_FAR: _site(cluster, "places.round_trip", "up-to-1"),
+        Cause.SYNCHRONOUS_TOO_FAR: _site(cluster, "places.round_trip", "up-to-5"),
+        Cause.WITNESS_UNSUPPORTED: _workload(row.workload, "guest_witness", "third-place"),
+        Cause.WITNESS_UNAVAILABLE: _workload(row.workload, "guest_witness", "file-share"),
+    }
+    if row.reason in simple:
+        yield simple[row.reason]
+    elif release := release_needed(row):
+        yield _site(cluster, "host_release", release)
+    elif row.reason == Cause.MACHINE_TOO_WIDE:
+        yield _site(cluster, "host_cores", _orderable_cores(cores_to_start(int(needed))))
+    elif row.reason == Cause.NO_CONTROLLER_AT_SITE:
+        controller = blueprint.directories[blueprint.workloads[row.workload].site][0]
+        yield _copied_to(controller, cluster.site) | _workload(
+            controller, "deployment", "multi-master"
+        )
+
+
+def _copied_to(workload: str, site: str) -> Changes:
+    return _workload(workload, "survive.site", "yes") | _workload(
+        workload, "second_copy.site", site
+    )
+
+
+def _platform(cluster: Cluster, row: Row) -> Iterator[Changes]:
+    causes, replication = {step.cause for step in row.chain}, cluster.storage.replication
+    if Cause.CLUSTER_STOPS in causes:
+        if cluster.existing and cluster.witness is None:
+            on_disk = cluster.storage.kind not in ("s2d", "smb3") and not cluster.stretched
+            yield _site(cluster, "wishes.witness", "disk" if on_disk else "file-share")
+        yield _site(cluster, "witness.share", "outside") | _site(cluster, "wishes.witness", "none")
+    if causes & PLATFORM_STOPS or (Cause.QUORUM_IS_LOST in causes and row.event is Event.HOST):
+        yield _site(cluster, "host_count", (cluster.hosts or 0) + 1)
+    if Cause.STORAGE_STOPS in causes:
+        yield _site(cluster, "places.replication", "array")
+    if row.event is Event.SITE and replication.endswith("asynchronous"):
+        synchronous = _site(
+            cluster, "places.replication", replication.removesuffix("-asynchronous")
+        )
+        yield synchronous
+        yield synchronous | _site(cluster, "places.round_trip", "up-to-5")
+    if not cluster.clustered and row.event is not Event.SITE:
+        hosts = _site(cluster, "host_count", max(2, cluster.hosts or 0))
+        hosts |= _site(cluster, "wishes.platform", "none")
+        yield _site(cluster, "shared_storage.iscsi", "yes") | hosts
+        pool = _site(cluster, "shared_storage.s2d", "yes")
+        pool |= _site(cluster, "host_edition", "datacenter")
+        first = str(guidance()["s2d-from-2016"].values["from_release"])
+        if is_release(cluster.host.release) and order(cluster.host.release) < order(first):
+            pool |= _site(cluster, "host_release", first)
+        yield pool | hosts
+
+
+def _protection(blueprint: Blueprint, workload: Workload, row: Row) -> Iterator[Changes]:
+    """Yield the changes to a workload's protection that may meet a missed requirement."""
+    name, group, copy = workload.name, workload.group, workload.copy
+    if row.measure is Measure.RPO and copy and copy.kind == HYPER_V_REPLICA:
+        yield _workload(name, "wishes.replica_interval", "30-seconds")
+    if group and group.votes and any(step.cause is Cause.QUORUM_IS_LOST for step in row.chain):
+        witness = _workload(
+            name, "guest_witness", "third-place" if row.event is Event.SITE else "file-share"
+        )
+        yield witness
+        yield witness | _workload(name, "instances", group.members + 1)
+    if row.event is Event.SITE:
+        yield from _second_site(blueprint, workload, row)
+    elif row.event is Event.HOST:
+        yield _workload(name, "survive.host", "yes") | _workload(name, "wishes.host_layer", "none")
+    elif row.event is Event.MAINTENANCE:
+        yield _workload(name, "survive.maintenance", "yes")
+    yield from _redundancy(workload, row)
+
+
+def _redundancy(workload: Workload, row: Row) -> Iterator[Changes]:
+    """Yield the changes that run a workload on several machines."""
+    name = workload.name
+    alone = len(workload.machines_as(Role.MEMBER)) == 1
+    if alone and row.event is not Event.SITE and workload.deployment in _REDUNDANT:
+        yield _workload(name, "instances", 2)
+    # Nobody knows whether another vendor's product can run on several machines.
+    choices = by_id("workload")["deployment"].choices_for["product"].get(workload.product, ())
+    deployment = next((word for word in _REDUNDANT if word in choices), workload.deployment)
+    if workload.product != "other" and deployment != workload.deployment:
+        changes = _workload(name, "deployment", deployment)
+        if (
+            sum(vm.cluster == workload.cluster for vm in workload.machines) == 1
+            and "instances" in workload.origins
+        ):
+            changes |= _workload(name, "instances", 2)
+        yield changes | (
+            _workload(name, "guest_storage.vhd-set", "yes") if deployment == "clustered" else {}
+        )
+
+
+def _isolation(blueprint: Blueprint, row: Row) -> Iterator[Changes]:
+    """What brings the directory or a majority of the votes to a site that is cut off."""
+    cluster = blueprint.clusters[row.cluster]
+    causes = {step.cause: step.provider or row.workload for step in row.chain}
+    if row.reason == Cause.GUEST_VOTES_ARE_CUT_OFF:
+        causes[Cause.QUORUM_IS_CUT_OFF] = str(dict(row.values)["name"])
+    if Cause.DIRECTORY_IS_CUT_OFF in causes:
+        yield _site(cluster, "local_controller", "add")
+    if name := causes.get(Cause.QUORUM_IS_CUT_OFF):
+        witness = _workload(name, "guest_witness", "file-share")
+        members = len(blueprint.workloads[name].machines_as(Role.MEMBER))
+        yield witness
+        yield witness | _workload(name, "instances", members + 1)
+    if row.reason == Cause.HOST_WITNESS_IS_CUT_OFF:
+        if not cluster.stretched:
+            if cluster.storage.kind not in ("s2d", "smb3"):
+                yield _site(cluster, "wishes.witness", "disk")
+            share = _site(cluster, "witness.share", "outside")
+            yield share | _site(cluster, "wishes.witness", "file-share")
+        yield _site(cluster, "host_count", (cluster.hosts or 0) + 1 + cluster.stretched)
+
+
+def _second_site(blueprint: Blueprint, workload: Workload, row: Row) -> Iterator[Changes]:
+    name, group = workload.name, workload.group
+    link = blueprint.link_of(workload.copy) if workload.copy else None
+    if link is None:
+        others = [site for site in blueprint.sites.values() if site.name != workload.site]
+        for site in sorted(others, key=lambda site: site.role != "dr")[:1]:
+            yield _copied_to(name, site.name)
+        if workload.offsite or not others:
+            yield from _offsite(blueprint, workload, row)
+        return
+    near = _link(link, "round_trip", "up-to-5")
+    if row.measure is Measure.RPO:
+        yield near
+        yield near | _workload(name, "wishes.second_copy", "storage-replica")
+    elif group and group.votes:
+        even = _workload(name, "second_copy.instances", group.members) | _workload(
+            name, "guest_witness", "third-place"
+        )
+        yield even if group.kind == "dag" else even | near
+
+
+def _offsite(blueprint: Blueprint, workload: Workload, row: Row) -> Iterator[Changes]:
+    cluster, copy = blueprint.clusters[workload.cluster], workload.offsite
+    if workload.disks_bar_azure:
+        yield _workload(workload.name, AZURE_DISKS, "within")
+    if copy is None:
+        if row.required is None:
+            yield _site(cluster, "offsite.backup", "yes")
+    elif copy.kind == BACKUP_RESTORE and row.measure is Measure.RPO:
+        yield _site(cluster, AGE, max(1, (row.required or 0) // HOUR_S))
+    elif throughput := throughput_needed(blueprint, cluster.site, copy.lead_s or 0):
+        yield _site(cluster, THROUGHPUT, throughput)
+    yield _site(cluster, "offsite.azure", "yes")

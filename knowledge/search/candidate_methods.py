@@ -1,0 +1,181 @@
+"""The rows of the methods table that may cure a missed requirement; ``cures`` confirms them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from facts.design import Design
+from facts.question_bank import Value
+from knowledge.advice import Advice
+from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Event, Workload
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.guidance import figure
+from knowledge.search.candidate_changes import blamed_workload, is_shortage
+from knowledge.search.changes import Change, Point, answer_at, changed
+from knowledge.search.effort import effort_of
+from knowledge.search.methods.designs import Other, chosen_method, with_method
+from knowledge.search.methods.rows import Method, level_of
+from knowledge.search.methods.table import METHODS, MethodTable, method_table
+from knowledge.search.methods.unblocking import ways_of
+from knowledge.search.proposals.search import VOLUME_COPIES
+from knowledge.tables.worthwhile_answers import is_ruled_out
+from knowledge.terms import BARRING, Verdict
+
+_TRIAL_SITE = "Recovery site"
+"""No cure mentions this name: whoever applies one names the site in the user's language."""
+_STARTED_BY_HAND = (HYPER_V_REPLICA, *VOLUME_COPIES, "log-shipping", SITE_RECOVERY, BACKUP_RESTORE)
+_RECOVERY = (Measure.SURVIVAL, Measure.RTO, Measure.RPO)
+
+
+@dataclass(frozen=True, eq=False)
+class MethodUse:
+    """A row of a table that is taken, once the changes that it ``needs`` are made."""
+
+    table: MethodTable
+    row: Method
+    needs: tuple[Change, ...] = ()
+
+    @property
+    def effort(self) -> int:
+        """The effort of the method and of what it needs."""
+        return self.row.effort + effort_of(point for point, _ in self.needs)
+
+    @cached_property
+    def advice(self) -> Advice:
+        """The advice once the row is taken; for a large design, that on the table's excerpt."""
+        if self.table.on_excerpt:
+            return self.row.advice
+        return self.table.advice_with(self.row, self.needs)
+
+    def is_built_in(self, advice: Advice) -> bool:
+        """Tell whether a design gets the method that it prefers, and drops no requirement."""
+        before, workloads = blueprint_of(self.table.base).workloads, blueprint_of(advice).workloads
+        others = before.keys() - {self.table.name}
+        for name in others & workloads.keys():
+            kept = {need.event for need in workloads[name].requirements}
+            if any(need.event not in kept for need in before[name].requirements):
+                return False
+        names = {self.table.name, self.row.name} & workloads.keys()
+        return all(chosen_method(workloads[name], self.row.event) == self.row.id for name in names)
+
+    def names_new_site(self, changes: Iterable[Change]) -> bool:
+        """Tell whether further changes are about the site that the row adds, which is proposed."""
+        new = blueprint_of(self.advice).sites.keys() - blueprint_of(self.table.advice).sites.keys()
+        return any(new & {*point.names, value} for point, value in changes)
+
+    def answers(self) -> Iterator[tuple[Point, Value | None]]:
+        """Yield the answers that taking the row changes; None takes one back.
+
+        Answers alone cannot add a site or divide a workload, so such a row yields none.
+        """
+        if self.row.adds.site or self.row.servers > 1:
+            return
+        yield from self.needs
+        before, after = changed(self.table.base.design, self.needs), self.advice.design
+        pairs = [("site", site, after.site(site.name)) for site in before.sites]
+        pairs += [("workload", old, after.workload(old.name)) for old in before.workloads]
+        for kind, old, new in pairs:
+            for question in sorted({*old.answers, *new.answers}):
+                if old.answers.get(question) != new.answers.get(question):
+                    yield Point(kind, (old.name,), question), new.answers.get(question)
+
+    def design(self, new_site: str, alike: Iterable[str] = ()) -> Design:
+        """Return the whole design with the method, which the workloads ``alike`` get too."""
+        table, row = method_table(self.table.advice, self.table.name, new_site), self.row
+        after = table.advice_with(row, self.needs)
+        design, other = after.design, Other.DROPPED if row.conflict else Other.KEPT
+        for name in alike:
+            needs = [
+                (replace(point, names=(name,)), value)
+                for point, value in self.needs
+                if (point.entity, point.label) == ("workload", table.name)
+            ]
+            proposed = dict(design.proposed)
+            proposed.pop(f"workload:{name}", None)
+            change = with_method(
+                changed(design, needs),
+                blueprint_of(after),
+                name,
+                row.event,
+                row.id,
+                new_site,
+                other=other,
+            )
+            design = replace(change.design, proposed=proposed)
+        return design
+
+
+def possible_methods(advice: Advice, target: Row) -> list[MethodUse]:
+    """Return the rows that meet a requirement as the design stands, the smallest first."""
+    uses = [MethodUse(table, row) for table, row in _other_rows(advice, target)]
+    return _promising(uses, target)
+
+
+def methods_after_a_change(advice: Advice, target: Row) -> list[MethodUse]:
+    """Return the refused rows that meet a requirement with what the table says would work."""
+    uses = [
+        MethodUse(table, way.row, way.changes)
+        for table, row in _other_rows(advice, target)
+        if not table.on_excerpt
+        for way in ways_of(table, row)
+        if not any(is_ruled_out(answer_at(advice, point)) for point, _ in way.changes)
+    ]
+    return _promising(uses, target)
+
+
+def _other_rows(advice: Advice, target: Row) -> Iterator[tuple[MethodTable, Method]]:
+    """Yield the methods that the workload, or the provider that holds it up, does not use."""
+    if not target.workload or target.measure not in _RECOVERY:
+        return
+    if target.event in (Event.ISOLATION, Event.CORRUPTION):
+        return
+    event = Event.SITE if target.event is Event.SITE else Event.HOST
+    for name in dict.fromkeys((target.workload, blamed_workload(target))):
+        table = method_table(advice, name, _TRIAL_SITE)
+        if table.on_excerpt and (name != target.workload or is_shortage(target)):
+            continue  # An excerpt has neither the dependants nor the load of the others.
+        for method in METHODS[event]:
+            if method in _STARTED_BY_HAND and _is_too_urgent_for_an_operator(
+                table.workload, target
+            ):
+                continue
+            if method != chosen_method(table.workload, event):
+                yield table, table.judged(event, method)
+
+
+def _is_too_urgent_for_an_operator(workload: Workload, target: Row) -> bool:
+    """Tell whether copies that are started by hand need no trial; a controller may have peers."""
+    if target.measure is not Measure.RTO or target.required is None:
+        return False
+    by_hand = figure("manual-failover-within-an-hour", "longest_s")
+    return target.required < by_hand and workload.product != CONTROLLER
+
+
+def _promising(uses: Iterable[MethodUse], target: Row) -> list[MethodUse]:
+    meeting = [use for use in uses if _meets(use, target)]
+    return sorted(meeting, key=lambda use: (not use.row.holds, use.effort))
+
+
+def _meets(use: MethodUse, target: Row) -> bool:
+    """Tell whether a row can be built and meets the requirement, given enough capacity."""
+    row = use.row
+    refused = row.objection is not None and level_of(row.objection) in BARRING
+    if row.workload is None or row.remote_first or refused:
+        return False
+    name = row.name if use.table.name == target.workload else target.workload
+    assessment = assessment_of(row.advice)
+    for found in assessment.rows:
+        if (found.workload, found.event, found.measure) != (name, target.event, target.measure):
+            continue
+        if found.status is Status.UNKNOWN:
+            # The hosts of a trial have no size yet; the figures of its row suppose room.
+            if target.measure is Measure.SURVIVAL:
+                return row.verdict is not Verdict.UNDETERMINED
+            return assessment.recovery(name, target.event, target.measure).status is Status.MET
+        return found.status is Status.MET or (is_shortage(found) and not is_shortage(target))
+    return row.holds

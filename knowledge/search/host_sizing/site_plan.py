@@ -1,0 +1,151 @@
+"""Which clusters a site gets: the groups that are kept apart, each with its hosts."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from facts.cluster_plan import (
+    EXCHANGE,
+    GENERAL,
+    MAX_CLUSTERS,
+    SKYPE,
+    SQL,
+    Plan,
+    PlannedCluster,
+    inherited,
+)
+from facts.question_bank import Value
+from knowledge.estate.blueprint.model import Role
+from knowledge.estate.blueprint.placement import Batch, grouped, pieces, spread
+from knowledge.estate.capacity import limits
+from knowledge.guidance import figure
+from knowledge.search.host_sizing.demand import MB, Terms
+from knowledge.search.host_sizing.search import GroupSearch, Sized
+
+DIVISION = "site-is-divided-into-clusters"
+_BOUNDARY = re.compile(
+    r"dmz|sql|oracle|perimeter|extranet|database|公開|データベース|(?<![a-z])(pci(dss)?|db|ora)(?![a-z])"
+)
+"""Names of source clusters that suggest a security or licence boundary."""
+
+
+def proposed_plan(batches: Sequence[Batch], terms: Terms, answers: Mapping[str, Value]) -> Plan:
+    """The clusters of a site whose number of hosts is open."""
+    names = _kept_apart(batches, terms, answers, count_is_open=True)
+    several = _for_several(terms)
+    databases = grouped(batches, [*names, SQL]).get(SQL, [])
+    if SQL not in names and _saves_licences(databases, several):
+        names.append(SQL)
+    groups, apart = _groups(batches, names), _groups(batches, [*names, EXCHANGE, SKYPE])
+    options = [_best(apart, terms)]
+    # These products lower the ratio of their whole cluster: among several they get their own
+    general = sum(cluster.group == GENERAL for cluster in options[0].plan)
+    if apart.keys() != groups.keys() and general <= 1:
+        options.insert(0, _best(groups, terms))
+    return min(options, key=lambda option: (not option.sufficient, option.weight)).plan
+
+
+def plan_for_count(
+    batches: Sequence[Batch], terms: Terms, answers: Mapping[str, Value], count: int
+) -> Plan:
+    """A stated number of hosts: one cluster, unless an answer asks for more."""
+    groups = _groups(batches, _kept_apart(batches, terms, answers, count_is_open=False))
+    if len(groups) > count:
+        groups = _groups(batches, [GENERAL])
+    terms = _for_several(terms) if len(groups) > 1 else terms
+    hosts = {GroupSearch(name, own, terms): 1 for name, own in groups.items()}
+
+    def urgency(search: GroupSearch) -> tuple[bool, bool, float]:
+        total, host = search.total, search.hosts[-1]
+        processors = total.processors / (host.cores * total.best_ratios[1])
+        load = max(total.memory_mb / (host.memory_gb * MB), processors) or total.count / MB
+        left = sum(map(total.left, search.layout(hosts[search])))
+        too_few = hosts[search] < search.fewest * search.fewest_clusters
+        return hosts[search] % terms.step > 0, too_few, load / left
+
+    for _ in range(count - len(hosts)):
+        hosts[max(hosts, key=urgency)] += 1
+    sized = (search.for_layout(search.layout(own)) for search, own in hosts.items())
+    return tuple(cluster for group in sized for cluster in group.plan)
+
+
+def completed_plan(batches: Sequence[Batch], terms: Terms, stated: Plan) -> Plan:
+    """Stated clusters with the sizes that they leave open."""
+    plan = list(inherited(stated))
+    for name, own in grouped(batches, [cluster.group for cluster in plan]).items():
+        positions = [index for index, cluster in enumerate(plan) if cluster.group == name]
+        members = [plan[index] for index in positions]
+        if not members[0].memory_gb:
+            # the memory decides the placement, so it is chosen once for the whole group
+            search = GroupSearch(name, own, _stating(terms, members[0]))
+            memory = search.for_layout(tuple(member.hosts for member in members)).plan[0].memory_gb
+            members = [replace(member, memory_gb=memory) for member in members]
+        capacities = [terms.working(member.hosts) * (member.memory_gb or 1) for member in members]
+        shares = spread(pieces(own, len(members)), capacities)
+        for index, cluster, share in zip(positions, members, shares, strict=True):
+            (sized,) = (
+                GroupSearch(name, share, _stating(terms, cluster)).for_layout((cluster.hosts,)).plan
+            )
+            plan[index] = cluster.with_figures(sized.figures | cluster.figures)
+    return tuple(plan)
+
+
+def _stating(terms: Terms, cluster: PlannedCluster) -> Terms:
+    sizes = {key: size for key, size in cluster.figures.items() if key != "hosts"}
+    return replace(terms, wanted=replace(terms.wanted, **sizes))
+
+
+def _for_several(terms: Terms) -> Terms:
+    """Two hosts are proposed for a small site only, which has one cluster."""
+    mirror = figure(limits.RESILIENCY["three-way-mirror"], "hosts")
+    return replace(terms, fewest=max(terms.fewest, min(mirror, terms.most) * terms.pooled))
+
+
+def _best(groups: Mapping[str, Sequence[Batch]], terms: Terms) -> Sized:
+    pinned = any(batch.pinned > 1 for batch in groups.get(GENERAL, ()))
+    terms = _for_several(terms) if pinned or len(groups) > 1 else terms
+    parts = [GroupSearch(name, own, terms).best() for name, own in groups.items()]
+    return Sized(
+        tuple(cluster for part in parts for cluster in part.plan)[:MAX_CLUSTERS],
+        sum(part.weight for part in parts),
+        all(part.sufficient for part in parts),
+    )
+
+
+def _groups(batches: Sequence[Batch], names: Sequence[str]) -> dict[str, list[Batch]]:
+    return {name: own for name, own in grouped(batches, names).items() if own} or {GENERAL: []}
+
+
+def _kept_apart(
+    batches: Sequence[Batch], terms: Terms, answers: Mapping[str, Value], *, count_is_open: bool
+) -> list[str]:
+    mode, databases = answers.get("clusters.by_source"), answers.get("clusters.databases")
+    names = {SQL} if databases == "separate" else set()
+    for batch in batches:
+        at_home = terms.blueprint.workloads[batch.workload].site == terms.cluster.site
+        if count_is_open or at_home:
+            names.add(batch.asked)
+        boundary = _BOUNDARY.search(batch.source.lower())
+        merged = boundary and boundary[0] == "sql" and databases == "shared"
+        if mode == "all" or (boundary and not merged and (count_is_open or mode == "boundaries")):
+            names.add(batch.source)
+    return [GENERAL, *sorted(names - {"", GENERAL})]
+
+
+def _saves_licences(databases: Sequence[Batch], terms: Terms) -> bool:
+    """Whether a dedicated cluster has fewer cores than the active Enterprise machines."""
+    by_machine = 0
+    for batch in databases:
+        workload = terms.blueprint.workloads[batch.workload]
+        members = [vm.size.processors or 0 for vm in batch.machines if vm.role is Role.MEMBER]
+        if workload.edition == "enterprise":
+            by_machine += sum(members[:1] if workload.group else members)
+    if not by_machine:
+        return False
+    sized = GroupSearch(SQL, databases, terms).best()
+    by_host = sum(
+        cluster.hosts * (cluster.cores or terms.wanted.cores or 0) for cluster in sized.plan
+    )
+    return sized.sufficient and by_host < by_machine

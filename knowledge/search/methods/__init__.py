@@ -1,0 +1,1 @@
+"""The table of the methods that could protect one workload, each built and assessed."""

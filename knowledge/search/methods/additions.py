@@ -1,0 +1,173 @@
+"""What a method adds to a design: machines, licences, storage, a site."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from knowledge.estate.assessment.ordering.item import Item
+from knowledge.estate.assessment.ordering.order import licences_added
+from knowledge.estate.blueprint.model import (
+    HYPER_V_REPLICA,
+    Blueprint,
+    Event,
+    Machine,
+    Role,
+    Workload,
+)
+from knowledge.estate.blueprint.parts import BUILDINGS, Ownership, Part, PartKind
+from knowledge.search.methods.designs import HOST_CLUSTER, MethodDesign, is_in_guests
+
+
+@dataclass(frozen=True)
+class Additions:
+    """What a method takes beyond the machines that the user has listed.
+
+    ``local_machines`` are partners at the first site that a copy at another one brings with it.
+    ``cluster_at`` is the site of its copy, if the hosts there have to become a cluster.
+    """
+
+    machines: int = 0
+    local_machines: int = 0
+    replicas: int = 0
+    licences: tuple[Item, ...] = ()
+    witness: bool = False
+    shared_storage: str = ""
+    host_storage: str = ""
+    cluster_at: str = ""
+    site: bool = False
+    parts: tuple[Part, ...] = ()
+
+
+def additions(
+    present: Blueprint,
+    before: Workload,
+    built: Blueprint,
+    change: MethodDesign,
+    event: Event,
+    method: str,
+) -> Additions:
+    """Return what the blueprint ``built`` with a method adds to a workload of ``present``."""
+    names, storage = change.names, built.choice("guest_storage", change.names[0]).option
+    parts = _parts(built, built.workloads[names[0]], event, method)
+    if change.left_out:
+        built, names = _repeated(built, before)
+    workload = built.workloads[names[0]]
+    home = built.clusters[workload.cluster]
+    added = _serving_machines(built, names, event, method)
+    local = _new_local_machines(built, names, before) if event is Event.SITE else []
+    # licences follow the present hosts and all their machines, which a trial may leave out
+    whole = _whole_estate(present, before, built)
+    in_guests = method == "application" or (event is Event.HOST and is_in_guests(method))
+    grouped_here = event is Event.SITE and before.group is not None
+    clustered_anew = home.clustered and not present.clusters[before.cluster].clustered
+    return Additions(
+        machines=sum(vm.new for vm in added),
+        local_machines=len(local),
+        replicas=sum(vm.copied for vm in added),
+        licences=licences_added(whole, [*added, *local]),
+        witness=bool(in_guests and not grouped_here and workload.group and workload.group.witness),
+        shared_storage=storage if method == "guest-cluster" else "",
+        host_storage=home.storage.kind if clustered_anew else "",
+        cluster_at=_newly_clustered_target(present, built, workload),
+        site=len(built.sites) > len(present.sites),
+        parts=tuple(replace(part, workloads=(before.name,)) for part in parts),
+    )
+
+
+def _serving_machines(
+    built: Blueprint, names: Sequence[str], event: Event, method: str
+) -> list[Machine]:
+    """Return the new machines and replicas with which a method covers an event."""
+    if event is Event.HOST and method == HOST_CLUSTER:
+        return []
+    workload = built.workloads[names[0]]
+
+    def serves(vm: Machine) -> bool:
+        away = built.clusters[vm.cluster].site != workload.site
+        if method == HYPER_V_REPLICA:
+            return vm.copied
+        # the only partner may stand at the other site, and serve both events
+        remote = event is Event.SITE or len(workload.machines_as(Role.MEMBER)) == 1
+        return (vm.new or vm.copied) and away == remote and vm.certain
+
+    return [vm for name in names for vm in built.workloads[name].machines if serves(vm)]
+
+
+def _new_local_machines(built: Blueprint, names: Sequence[str], before: Workload) -> list[Machine]:
+    """Return the new machines on the workloads' own clusters, beyond those planned before."""
+    home = built.workloads[names[0]].cluster
+    planned = sum(vm.new and vm.cluster == home for vm in before.machines)
+    local = [
+        vm
+        for name in names
+        for vm in built.workloads[name].machines
+        if vm.new and vm.cluster == built.workloads[name].cluster
+    ]
+    return local[planned:]
+
+
+def _whole_estate(present: Blueprint, before: Workload, built: Blueprint) -> Blueprint:
+    """Return the blueprint of a trial with the present hosts and the other workloads."""
+    others = {
+        name: other
+        for name, other in present.workloads.items()
+        if name != before.name and all(vm.cluster in built.clusters for vm in other.machines)
+    }
+    clusters = {name: present.clusters.get(name, new) for name, new in built.clusters.items()}
+    return replace(built, workloads={**others, **built.workloads}, clusters=clusters)
+
+
+def _newly_clustered_target(present: Blueprint, built: Blueprint, workload: Workload) -> str:
+    if not (workload.copy and workload.copy.remote):
+        return ""
+    target = built.clusters[workload.copy.target]
+    before = present.clusters.get(target.name)
+    return target.site if before and target.clustered and not before.clustered else ""
+
+
+def _parts(built: Blueprint, workload: Workload, event: Event, method: str) -> tuple[Part, ...]:
+    """The parts that the owner lacks, and that the workload would not use without the method."""
+    stretched = workload.copy is not None and workload.copy.kind == "stretched-cluster"
+    in_guests = event is Event.HOST and method not in (HOST_CLUSTER, HYPER_V_REPLICA)
+    copy = workload.copy
+    volumes_to = copy.target if copy and copy.kind == "array-replication" else ""
+
+    def is_added(part: Part) -> bool:
+        if part.kind in (PartKind.WITNESS, PartKind.GPU):
+            return False
+        receives = (
+            part.kind in (PartKind.ARRAY, PartKind.FILE_SERVER) and volumes_to in part.clusters
+        )
+        serves = workload.name in part.workloads or receives
+        mirrors = part.kind is PartKind.REPLICATION_LICENCE or part.to is not None
+        if mirrors or part.place.site != workload.site or part.place.building == BUILDINGS[1]:
+            in_both = stretched and workload.cluster in part.clusters
+            return event is Event.SITE and (serves or in_both)
+        return in_guests and serves and not part.clusters and part.kind is not PartKind.USB_SERVER
+
+    lacking = (part for part in built.infrastructure if part.state is not Ownership.OWNED)
+    return tuple(filter(is_added, lacking))
+
+
+def _repeated(built: Blueprint, servers: Workload) -> tuple[Blueprint, tuple[str, ...]]:
+    """What was built for one of a workload's servers, for each of them; fit only for counting."""
+    workloads, terms = dict(built.workloads), dict(built.terms.sql)
+    sample, names = workloads.pop(servers.name), []
+    for server in servers.machines_as(Role.MEMBER):
+        name = f"{sample.name}\n{server.number}"  # no user can give this name
+        home = server.cluster if server.cluster in built.clusters else sample.cluster
+        machines = tuple(
+            replace(
+                vm,
+                workload=name,
+                size=server.size,
+                cluster=home if vm.cluster == sample.cluster else vm.cluster,
+            )
+            for vm in sample.machines
+        )
+        workloads[name] = replace(sample, name=name, cluster=home, machines=machines)
+        if sample.name in terms:
+            terms[name] = terms[sample.name]
+        names.append(name)
+    return replace(built, workloads=workloads, terms=replace(built.terms, sql=terms)), tuple(names)

@@ -1,0 +1,487 @@
+"""The design in which a workload is protected by another method: its answers and proposals."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, replace
+from enum import Enum
+from itertools import count
+
+from facts import cluster_plan, dependencies
+from facts.cluster_plan import FIGURES, read_plan, write_plan
+from facts.dependencies import join_names, resolve_dependencies
+from facts.design import Design, Entity, same_name
+from facts.question_bank import UNKNOWN, Value
+from facts.scalars import MAX_NAME_LENGTH
+from facts.sections.overrides import Override
+from knowledge.advice import Advice
+from knowledge.decisions import BACKUP_RESTORE, ON_HOST_CLUSTER, RESTARTING, SITE_RECOVERY
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Status
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Event, Role, Workload
+from knowledge.estate.capacity.limits import CLUSTER
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.workloads import MEASURED
+from knowledge.guidance import figure
+from knowledge.search.changes import Change, Point, at_site, changed, edited
+from knowledge.search.proposals.advice_pool import AdvicePool
+from knowledge.search.proposals.answers.deployments import (
+    DEPLOYMENT,
+    deployments_for,
+    deployments_with_own_copy,
+    support_by_deployment,
+)
+from knowledge.search.proposals.answers.protection import (
+    WITH_OWN_DATA,
+    are_unrelated,
+    needed_protection,
+)
+from knowledge.search.proposals.answers.site_loss import SURVIVE, TARGET
+from knowledge.search.proposals.candidates import STANDALONE, prepared, with_pattern_at
+from knowledge.search.proposals.completion import completed
+from knowledge.search.proposals.open_points import (
+    STORAGE,
+    Proposed,
+    proposed_for,
+    storage_is_open,
+    with_proposed,
+)
+from knowledge.search.proposals.search import VOLUME_COPIES
+
+HOST_CLUSTER = "host-cluster"
+STRETCHED = "stretched-cluster"
+MAX_SERVERS_TRIED = 4
+"""Of more unrelated servers in one workload, the largest stands for all in a trial."""
+_GUEST_WISH, _HOST_WISH, _COPY_WISH = (
+    f"wishes.{topic}" for topic in ("guest_layer", "host_layer", "second_copy")
+)
+_OFFSITE_ANSWERS = {SITE_RECOVERY: "offsite.azure", BACKUP_RESTORE: "offsite.backup"}
+_OF_A_DEPLOYMENT = (DEPLOYMENT, "wishes.guest_storage", "guest_witness", "second_copy.instances")
+_OF_A_REPLICA = ("wishes.replica_interval", "wishes.replica_authentication")
+_OF_PARTNERS = (DEPLOYMENT, "instances", "guest_storage.", "stateful", "cluster_aware")
+_OF_A_COPY = ("second_copy", "replica_interval", "replica_authentication")
+_DECIDING = {
+    Event.HOST: ("platform", "pair", "guest_layer", "host_layer", "guest_storage", *_OF_A_COPY),
+    Event.SITE: _OF_A_COPY,
+}
+"""The decisions in which a preference can change the method for an event."""
+_SIZES = set(FIGURES.values()) - {"host_count"}
+Edits = dict[str, Value | None]
+"""Answers by question; None takes one back."""
+
+
+class Other(Enum):
+    """What a change of method does with the method for the other event."""
+
+    OPEN = "what is stated stays, and what was proposed is proposed anew"
+    KEPT = "answers hold it"
+    DROPPED = "the answers that ask for it are taken back"
+
+
+@dataclass(frozen=True)
+class MethodDesign:
+    """A design that prefers a method, and the names of the protected workload in it.
+
+    ``left_out`` counts the servers that a sample lacks.
+    """
+
+    design: Design
+    names: tuple[str, ...]
+    left_out: int = 0
+
+
+def chosen_method(workload: Workload, event: Event) -> str:
+    """The method by which a workload recovers; empty for none."""
+    copy = workload.copy
+    if event is Event.SITE:
+        if copy and (copy.remote or copy.kind == STRETCHED):
+            return copy.kind
+        return workload.offsite.kind if workload.offsite else ""
+    restarts = workload.host_layer in RESTARTING
+    if workload.guest_layer != "nothing" and not (restarts and _has_no_partner_here(workload)):
+        return workload.guest_layer
+    if restarts:
+        return HOST_CLUSTER
+    return HYPER_V_REPLICA if copy and copy.kind == HYPER_V_REPLICA else ""
+
+
+def _has_no_partner_here(workload: Workload) -> bool:
+    """Whether its only partner waits at another site for an operator."""
+    copy = workload.copy
+    alone = len(workload.machines_as(Role.MEMBER)) == 1
+    return alone and copy is not None and copy.remote and not copy.automatic
+
+
+def is_in_guests(method: str) -> bool:
+    """Whether a method for the failure of a host takes a second machine that runs."""
+    return method not in (HOST_CLUSTER, HYPER_V_REPLICA, "")
+
+
+def with_method(
+    design: Design,
+    blueprint: Blueprint,
+    name: str,
+    event: Event,
+    method: str,
+    new_site: str,
+    *,
+    other: Other = Other.OPEN,
+    trial: bool = False,
+) -> MethodDesign:
+    """Prefer a method, and take back the answers that belong to the one that it replaces.
+
+    ``blueprint`` is that of the design. A copy that has nowhere to go gets a recovery site called
+    ``new_site``. Unrelated servers that each get a partner become workloads of their own.
+
+    ``other`` says what becomes of the method for the other event.
+
+    A ``trial`` keeps only the largest of many such servers, and builds the method even if it
+    misses a requirement, to learn by how much.
+    """
+    proposed, workload = proposed_for(design, "workload", name), blueprint.workloads[name]
+    design = replace(design, proposed={})
+    entity, forced = design.workload(name), _forcing(event, method)
+    if event is Event.HOST:
+        edits, decisions = _host_edits(design, entity, workload, method), _decided_anew(method)
+        if method == HOST_CLUSTER and not blueprint.clusters[workload.cluster].clustered:
+            design = changed(design, at_site(workload.site, {"wishes.platform": HOST_CLUSTER}))
+        if other is Other.KEPT:
+            edits |= _keeping_the_copy(workload, method)
+            forced = [] if edits[_GUEST_WISH] is None else forced
+        elif other is Other.DROPPED and method != HYPER_V_REPLICA:
+            edits |= dict.fromkeys((_COPY_WISH, *_OF_A_REPLICA))
+            decisions = (*decisions, "second_copy")
+    else:
+        edits, decisions = _site_edits(design, entity, workload, method), ("second_copy",)
+        design = _surviving_the_site(design, blueprint, workload, method, new_site)
+        if method == BACKUP_RESTORE and _may_need_a_replica(blueprint, workload):
+            forced = []  # an override would take the backup alone
+        if other is Other.KEPT:
+            edits |= _keeping_the_partners(workload, proposed, method)
+        elif other is Other.DROPPED:
+            edits = _host_edits(design, entity, workload, HOST_CLUSTER) | edits
+            edits[_GUEST_WISH] = None
+            decisions = (*decisions, *_decided_anew(HOST_CLUSTER))
+    # a time that was measured belongs to the method that it replaces
+    protected = edited(design.workload(name), edits | {MEASURED[event]: None})
+    kept = tuple(override for override in entity.overrides if override.decision not in decisions)
+    protected = replace(protected, overrides=(*kept, *forced) if trial else kept)
+    partners = method == "application" or (event is Event.HOST and method == "guest-cluster")
+    standalone = protected.answers.get(DEPLOYMENT, "standalone") == "standalone"
+    divide = partners and standalone and not workload.group and are_unrelated(protected)
+    parts = tuple(_single_servers(design, protected)) if divide else (protected,)
+    if trial and len(parts) > MAX_SERVERS_TRIED:
+        largest = replace(max(parts, key=_size), name=name)
+        return MethodDesign(_replaced(design, name, (largest,)), (name,), len(parts) - 1)
+    return MethodDesign(_replaced(design, name, parts), tuple(part.name for part in parts))
+
+
+def _may_need_a_replica(blueprint: Blueprint, workload: Workload) -> bool:
+    cluster = blueprint.clusters[workload.cluster]
+    asked = any(need.event is Event.HOST for need in workload.requirements)
+    return asked and not (cluster.clustered or cluster.hosts == 1 or workload.group)
+
+
+def _forcing(event: Event, method: str) -> list[Override]:
+    if event is Event.SITE:
+        options = {"second_copy": method}
+    elif method == HYPER_V_REPLICA:
+        options = {"second_copy": method, "guest_layer": "nothing", "host_layer": "nothing"}
+    else:
+        options = {"guest_layer": "nothing" if method == HOST_CLUSTER else method}
+    return [Override(topic, option, "", "") for topic, option in options.items()]
+
+
+def _size(server: Entity) -> list[tuple[float, float]]:
+    return [(vm.memory_gb or 0, vm.disk_gb or 0) for vm in server.machines]
+
+
+def _decided_anew(method: str) -> Collection[str]:
+    layers = ("pair", "guest_layer", "guest_storage")
+    if method == HYPER_V_REPLICA:
+        return (*layers, "host_layer", "second_copy")
+    return (*layers, "host_layer") if method == HOST_CLUSTER else layers
+
+
+def _host_edits(design: Design, entity: Entity, workload: Workload, method: str) -> Edits:
+    answers = entity.answers
+    in_guests = is_in_guests(method)
+    edits: Edits = {_GUEST_WISH: method if in_guests else "nothing"}
+    if not any(need.event is Event.HOST for need in workload.requirements):
+        edits["survive.host"] = "yes"
+    if method != "guest-cluster":
+        edits["wishes.guest_storage"] = None
+    stated = str(answers.get(DEPLOYMENT))
+    if in_guests:
+        replaces = stated not in deployments_for(design, entity, method)
+        edits |= {"instances": None} if answers.get("instances") == 1 else {}
+    else:
+        support = support_by_deployment(design, entity).get(stated, {})
+        replaces = support.get("product_settled_layer", "silent") != "silent"
+        if replaces and workload.product in (*WITH_OWN_DATA, "exchange"):
+            edits["instances"] = None  # they were partners, with the same data
+    if replaces:
+        edits |= dict.fromkeys(_OF_A_DEPLOYMENT)
+    in_site = workload.copy is not None and not workload.copy.remote
+    copy_goes = in_site or (not in_guests and answers.get(_COPY_WISH) == "application")
+    if method == HYPER_V_REPLICA:
+        edits |= {_COPY_WISH: method, "second_copy.other_host": None}
+    elif copy_goes and answers.get(_COPY_WISH) != STRETCHED:
+        edits |= dict.fromkeys((_COPY_WISH, *_OF_A_REPLICA))
+    if method == HYPER_V_REPLICA:
+        edits[_HOST_WISH] = "nothing"
+    elif method == HOST_CLUSTER and answers.get(_HOST_WISH) == "nothing":
+        edits[_HOST_WISH] = None
+    return edits
+
+
+def _keeping_the_copy(workload: Workload, method: str) -> Edits:
+    """Answers that hold the copy at another site while the protection at this one changes."""
+    copy = chosen_method(workload, Event.SITE)
+    if not copy or method == HYPER_V_REPLICA:
+        return {}
+    if (method, copy) == (HOST_CLUSTER, "application"):
+        # one server here, whose partner stays at the other site
+        alone: Edits = {DEPLOYMENT: workload.deployment, "instances": 1, _GUEST_WISH: None}
+        return {_COPY_WISH: copy, **alone}
+    return {_COPY_WISH: copy}
+
+
+def _site_edits(design: Design, entity: Entity, workload: Workload, method: str) -> Edits:
+    edits: Edits = {_COPY_WISH: method}
+    local = workload.copy is not None and not workload.copy.remote
+    if method != HYPER_V_REPLICA and not (method == BACKUP_RESTORE and local):
+        edits |= dict.fromkeys(_OF_A_REPLICA)
+    if method == BACKUP_RESTORE and chosen_method(workload, Event.HOST) == HOST_CLUSTER:
+        edits["second_copy.site"] = None  # it belongs to the copy that the restore replaces
+    if is_in_guests(chosen_method(workload, Event.HOST)):
+        return edits
+    if method == "application" and (capable := deployments_with_own_copy(design, entity)):
+        if entity.answers.get(DEPLOYMENT) not in capable:
+            edits[DEPLOYMENT] = None
+        if entity.answers.get(_GUEST_WISH) == "nothing":
+            edits[_GUEST_WISH] = None
+    elif method != "application" and chosen_method(workload, Event.SITE) == "application":
+        edits |= dict.fromkeys(_OF_A_DEPLOYMENT)  # it served the copy alone
+    return edits
+
+
+def _keeping_the_partners(workload: Workload, proposed: Mapping[str, Value], method: str) -> Edits:
+    """Answers that hold the partners at this site while the copy at another one changes."""
+    if not is_in_guests(chosen_method(workload, Event.HOST)):
+        return {}
+    edits: Edits = {key: proposed[key] for key in proposed if key.startswith(_OF_PARTNERS)}
+    if method != "application":
+        edits["second_copy.instances"] = None
+        if len(workload.machines_as(Role.MEMBER)) == 1:
+            edits["instances"] = None  # its partner was the copy, and now runs beside it
+    return edits
+
+
+def without_preferences(design: Design, workload: Workload, event: Event) -> Design:
+    """The design less the preferences and overrides that bear on a workload's method."""
+    topics = _DECIDING[event]
+
+    def plain(entity: Entity) -> Entity:
+        overrides = tuple(own for own in entity.overrides if own.decision not in topics)
+        wishes = {
+            key: None
+            for topic in topics
+            if entity.answers.get(key := f"wishes.{topic}", "none") != "none"
+        }
+        return replace(edited(entity, wishes), overrides=overrides)
+
+    return replace(
+        design,
+        sites=tuple(plain(site) if site.name == workload.site else site for site in design.sites),
+        workloads=tuple(
+            plain(entity) if entity.name == workload.name else entity for entity in design.workloads
+        ),
+    )
+
+
+def _surviving_the_site(
+    design: Design, blueprint: Blueprint, workload: Workload, method: str, new_site: str
+) -> Design:
+    """The design in which a workload, and whatever it needs, has a place to go."""
+    home, target = design.site(workload.site), ""
+    if question := _OFFSITE_ANSWERS.get(method):
+        if home.answers.get(question, UNKNOWN) == UNKNOWN:
+            design = changed(design, at_site(home.name, {question: "yes"}))
+    elif method != STRETCHED:
+        design, target = _with_target(design, blueprint, workload, new_site)
+    changes: list[Change] = []
+    for needed in _with_providers(blueprint, workload):
+        # a copy is proposed for a recovery site only, so an off-site one has to be asked for
+        if not _survives(needed) or (question and needed is workload):
+            changes.append((Point("workload", (needed.name,), SURVIVE), "yes"))
+        if target and not (needed.copy and needed.copy.remote):
+            changes.append((Point("workload", (needed.name,), TARGET), target))
+    return changed(design, changes)
+
+
+def _survives(workload: Workload) -> bool:
+    return any(need.event is Event.SITE for need in workload.requirements)
+
+
+def _with_providers(blueprint: Blueprint, workload: Workload) -> Iterator[Workload]:
+    """The workload, and those at its site that it needs and that would be lost with it."""
+    needed = {workload.name}
+    for name in reversed(list(blueprint.workloads)):
+        if name not in needed:
+            continue
+        yield blueprint.workloads[name]
+        for dependency in blueprint.dependencies[name]:
+            providers = [blueprint.workloads[provider] for provider in dependency.providers]
+            lost = [
+                other.name
+                for other in providers
+                if other.site == workload.site and not _survives(other)
+            ]
+            if dependency.kind != "directory":
+                needed.update(lost)
+            elif len(lost) == len(providers):
+                needed.update(lost[:1])
+
+
+def _with_target(
+    design: Design, blueprint: Blueprint, workload: Workload, new_site: str
+) -> tuple[Design, str]:
+    stated = design.workload(workload.name).answers.get(TARGET, "none")
+    if workload.copy and workload.copy.remote:
+        return design, blueprint.clusters[workload.copy.target].site
+    reachable = [
+        site
+        for site in blueprint.sites.values()
+        if site.name != workload.site
+        and frozenset((site.name, workload.site)) not in blueprint.unconnected
+    ]
+    if stated != "none" or reachable:
+        best = min(reachable, key=lambda site: site.role != "dr").name if reachable else ""
+        return design, best if stated == "none" else str(stated)
+    name = next(_free_names(new_site, {same_name(site.name) for site in design.sites}))
+    release = design.site(workload.site).answers.get("host_release", UNKNOWN)
+    site = Entity(name, {"role": "dr", "host_release": release})
+    return replace(design, sites=(*design.sites, site)), name
+
+
+def _single_servers(design: Design, workload: Entity) -> Iterator[Entity]:
+    answers = {key: value for key, value in workload.answers.items() if key != "instances"}
+    taken = {same_name(other.name) for other in design.workloads if other.name != workload.name}
+    for machine in workload.machines:
+        name = next(_free_names(machine.name or workload.name, taken))
+        yield replace(workload, answers=answers, machines=(machine,)).named_by_advisor(name)
+    if not workload.machines:
+        names = _free_names(workload.name, taken)
+        for _ in range(int(workload.answers["instances"])):
+            yield replace(workload, name=next(names), answers=answers)
+
+
+def _free_names(stem: str, taken: set[str]) -> Iterator[str]:
+    """The name, then the name with a number; each is taken once it is handed out."""
+    for number in count(1):
+        suffix = f" {number}" if number > 1 else ""
+        name = stem[: MAX_NAME_LENGTH - len(suffix)].strip() + suffix
+        if same_name(name) not in taken:
+            taken.add(same_name(name))
+            yield name
+
+
+def _replaced(design: Design, name: str, parts: tuple[Entity, ...]) -> Design:
+    """The design with some workloads in the place of one, also where others depend on it."""
+    providers = resolve_dependencies(design.workloads)[0] if len(parts) > 1 else {}
+    workloads: list[Entity] = []
+    for workload in design.workloads:
+        if workload.name == name:
+            workloads += parts
+        elif name in (needed := providers.get(workload.name, [])):
+            names = [other for other in needed if other != name] + [part.name for part in parts]
+            workloads.append(edited(workload, {dependencies.QUESTION: join_names(names)}))
+        else:
+            workloads.append(workload)
+    return replace(design, workloads=tuple(workloads))
+
+
+def advice_keeping_proposals(design: Design, before: Advice, names: Collection[str]) -> Advice:
+    """The advice on a design that differs from an advised one in the workloads of some names.
+
+    All other proposals are kept. Hosts that are still to be sized get no size: they would be sized
+    anew, so they have room for whatever is added.
+    """
+    design = _with_present_proposals(prepared(design, before.as_of), before, names)
+    pool = AdvicePool(before.as_of, [before])
+
+    def judge(protection: Proposed) -> Advice:
+        return completed(with_proposed(design, protection), pool, sized=False)
+
+    advice = judge({})
+    # Shared disks are proposed only now, and their replica needs a cluster too.
+    without_storage = design
+    for name in names:
+        design = _with_storage_for_copy(design, before, name, advice.design)
+    if design != without_storage:
+        advice = judge({})
+    groups = {name for name in names if blueprint_of(advice).workloads[name].group}
+    if not groups:
+        return advice  # not assessed here: the rules may refuse it anyway
+    groups &= {row.workload for row in assessment_of(advice).rows if row.status is not Status.MET}
+    # a faster method is of use only if what it waits for gets faster too
+    rows = (row for row in assessment_of(advice).rows if row.workload in groups and row.wait)
+    groups |= {row.wait.provider for row in rows if row.wait and row.status is not Status.MET}
+    if groups and (layouts := needed_protection(advice, judge, groups)):
+        return judge(layouts)
+    return advice
+
+
+def _with_present_proposals(design: Design, before: Advice, names: Collection[str]) -> Design:
+    new_sites = frozenset(site.name for site in design.sites[len(before.design.sites) :])
+    design = with_pattern_at(design, new_sites, STANDALONE)
+    kept = {f"site:{site.name}": _unsized(before.design, site.name) for site in before.design.sites}
+    for workload in design.workloads:
+        if workload.name not in names:
+            kept[f"workload:{workload.name}"] = dict(
+                proposed_for(before.design, "workload", workload.name)
+            )
+    design = with_proposed(design, kept)
+    for name in names:
+        design = _with_storage_for_copy(design, before, name, design)
+    return design
+
+
+def _unsized(design: Design, site: str) -> dict[str, Value]:
+    proposed = proposed_for(design, "site", site)
+    answers = {question: proposed[question] for question in proposed if question not in _SIZES}
+    if plan := read_plan(str(answers.get(cluster_plan.QUESTION, ""))):
+        answers[cluster_plan.QUESTION] = write_plan(
+            cluster.with_figures({"hosts": cluster.hosts}) for cluster in plan
+        )
+    return answers
+
+
+def _with_storage_for_copy(design: Design, before: Advice, name: str, tried: Design) -> Design:
+    """Copies of volumes or shared disks need a cluster on like storage at the other site.
+
+    ``tried`` holds what is proposed for the workload so far.
+    """
+    answers = {**proposed_for(tried, "workload", name), **design.workload(name).answers}
+    home = blueprint_of(before).clusters_at(str(answers["site"]))[0]
+    target = str(answers.get("second_copy.site", "none"))
+    shares_a_disk = any(answers.get(f"guest_storage.{kind}") == "yes" for kind in ON_HOST_CLUSTER)
+    copies = (*VOLUME_COPIES, HYPER_V_REPLICA) if shares_a_disk else VOLUME_COPIES
+    if answers.get("wishes.second_copy") not in copies or target == "none":
+        return design
+    if not (home.clustered and storage_is_open(design.site(target))):
+        return design
+    if design.site(target).answers.get("host_count") == 1:
+        return design
+    there = proposed_for(design, "site", target)
+    if answers["wishes.second_copy"] == HYPER_V_REPLICA and any(
+        cluster.clustered
+        for cluster in blueprint_of(before).clusters.values()
+        if cluster.site == target
+    ):
+        return design  # Any cluster can receive a shared disk.
+    hosts = max(int(there.get("host_count", 0)), figure(CLUSTER, "hosts"))
+    storage = {key: "no" for key in there if key.startswith(STORAGE)}
+    storage[STORAGE + home.storage.kind] = "yes"
+    return with_proposed(design, {f"site:{target}": {**storage, "host_count": hosts}})

@@ -1,0 +1,64 @@
+"""The questions that decide between the methods, and the workloads for which they matter."""
+
+from __future__ import annotations
+
+from facts.answers import NOT_ASKED
+from facts.question_bank import by_id
+from knowledge.advice import Advice
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Status
+from knowledge.reasoning.resolved_answers import answers_of
+from knowledge.search.changes import Point
+from knowledge.search.proposals.answers.deployments import deployments_for, is_deployment_open
+from knowledge.search.trials import MISSED, advice_after
+
+NEEDS = ("survive.maintenance", "survive.service")
+SHARED_DISKS = tuple(key for key in by_id("workload") if key.startswith("guest_storage."))
+
+
+def to_ask_about_need(advice: Advice, question: str) -> list[str]:
+    """Return the workloads that state a need, or whose result would change if they did.
+
+    The need is tried for all workloads at once, so that a large design takes one trial.
+    """
+
+    def find() -> list[str]:
+        workloads = advice.design.workloads
+        changes = [(Point("workload", (entity.name,), question), "yes") for entity in workloads]
+        before, after = _results(advice), _results(advice_after(advice, changes))
+        return [
+            entity.name
+            for entity in workloads
+            if entity.answers.get(question) == "yes" or before[entity.name] != after[entity.name]
+        ]
+
+    return advice.once(f"to ask about {question}", find)
+
+
+def _results(advice: Advice) -> dict[str, set[object]]:
+    """Return for each workload the options that are built and the checks that are not met."""
+    assessment = assessment_of(advice)
+    results: dict[str, set[object]] = {entity.name: set() for entity in advice.design.workloads}
+    for decision in advice.decisions:
+        if decision.subject == "workload":
+            built = assessment.blueprint.choice(decision.topic, decision.name).option
+            results[decision.name].add((decision.topic, built))
+    for row in assessment.rows:
+        if row.workload in results and row.status is not Status.MET:
+            results[row.workload].add((row.event, row.measure, row.status))
+    return results
+
+
+def to_ask_about_disks(advice: Advice) -> list[str]:
+    """Return the workloads that state or need shared disks, or that a guest cluster might cure."""
+    design, answers = advice.design, answers_of(advice).workloads
+    missing = {row.workload for row in assessment_of(advice).rows if row.status in MISSED}
+    names = []
+    for workload in design.workloads:
+        name = workload.name
+        stated = any(key in workload.answers for key in SHARED_DISKS)
+        needed = answers[name][SHARED_DISKS[0]].status != NOT_ASKED
+        may_change = name in missing and is_deployment_open(design, name)
+        if stated or needed or (may_change and deployments_for(design, workload, "guest-cluster")):
+            names.append(name)
+    return names

@@ -1,0 +1,414 @@
+"""One row of the table of methods: the verdict on a design that was built with the method."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field, replace
+from enum import StrEnum
+from math import inf
+
+from facts.question_bank import Value
+from knowledge.advice import Advice, Reason
+from knowledge.decisions import BACKUP_RESTORE, RESTARTING, SITE_RECOVERY, pair
+from knowledge.estate.assessment.causes import Cause, Mechanism
+from knowledge.estate.assessment.evaluate import Assessment
+from knowledge.estate.assessment.failures.timing import replica_times, restart_outage
+from knowledge.estate.assessment.model import Measure, Row, Status, Wait
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Workload
+from knowledge.estate.capacity.failures import Span
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.advisor import facts_of
+from knowledge.reasoning.decisive import decisive
+from knowledge.reasoning.rule_base import is_tagged
+from knowledge.rules import Tag
+from knowledge.search.effort import METHOD, PART, PLATFORM, SERVER, SETTING, SITE
+from knowledge.search.methods.additions import Additions
+from knowledge.search.methods.designs import HOST_CLUSTER, MethodDesign
+from knowledge.search.proposals.answers.deployments import deployments_with_own_copy
+from knowledge.search.proposals.ranking import requirement_key
+from knowledge.search.proposals.search import REFUSED, VOLUME_COPIES
+from knowledge.search.trials import MISSED, worse_than
+from knowledge.tables.method_support import Support, support_of
+from knowledge.terms import BARRING, ReasonStatus, Verdict
+from knowledge.verdicts import VERDICTS
+
+_TOO_FEW_HOSTS = (Cause.TOO_MANY_MACHINES, Cause.TOO_MANY_IN_USE)
+_OF_THE_PRODUCT = ("product", "product_release", "deployment", "stateful", "guest_system")
+Choice = tuple[str, str, str]
+"""Topic, subject and option of a decision."""
+
+
+class Need(StrEnum):
+    """What a method that holds is good for; the chosen one may be the ``ONLY`` one."""
+
+    NOT_ASKED = "not-asked"
+    ALREADY_MET = "already-met"
+    CURES = "cures"
+    ONLY = "only"
+    SECOND_CONTROLLER = "second-controller"
+    IN_USE_TOO = "in-use-too"
+
+
+@dataclass(frozen=True)
+class Conflict:
+    """A method does not combine with the one that is ``chosen`` for the other event.
+
+    ``instead`` would cover that event in its place; None if nothing would, or not as well.
+    ``refused`` is the row of whichever of the two the rules refuse beside the other.
+    """
+
+    chosen: Method
+    instead: Method | None
+    refused: Method | None = None
+
+
+@dataclass(frozen=True)
+class Method:
+    """One way to protect a workload against one event.
+
+    ``advice`` is about the design with the method. ``choices`` are its options and ``workload`` is
+    what they build, None if it cannot be built. ``outage`` and ``loss`` are rows of its assessment.
+    ``objection`` or ``miss`` explains a lowered verdict. ``servers`` counts unrelated servers that
+    each get a partner; a ``sampled`` method was tried on one of them. A chosen method may be
+    ``preferred_to`` the recommended one. One that ``ends_host_cluster`` leaves the hosts no
+    machine to restart. With ``remote_first``, a partner at another site would take over before
+    a restart.
+    """
+
+    event: Event
+    id: str
+    name: str
+    verdict: Verdict
+    chosen: bool
+    advice: Advice
+    choices: tuple[Choice, ...]
+    objection: Reason | None = None
+    miss: Row | None = None
+    workload: Workload | None = None
+    outage: Row | None = None
+    loss: Row | None = None
+    adds: Additions = field(default_factory=Additions)
+    servers: int = 1
+    sampled: bool = False
+    ends_host_cluster: bool = False
+    remote_first: bool = False
+    need: Need | None = None
+    conflict: Conflict | None = None
+    preferred_to: Method | None = None
+
+    @property
+    def figures(self) -> tuple[Span | None, ...]:
+        """Its own outage and its loss in seconds, where they are known and bounded."""
+        built = self.workload
+        if self.id == HYPER_V_REPLICA and built and built.copy and self._peer_answers_first:
+            return replica_times(built, built.copy)
+        outage, loss = (row.achieved if row else None for row in (self.outage, self.loss))
+        return self.wait.own if self.wait else outage, loss
+
+    @property
+    def _peer_answers_first(self) -> bool:
+        """Whether the assessed times are those of another server, and not of this method."""
+        steps = self.outage.chain if self.outage else ()
+        peers = (Mechanism.OTHER_CONTROLLER, Mechanism.TAKEOVER)
+        return any(step.mechanism in peers and not step.provider for step in steps)
+
+    @property
+    def wait(self) -> Wait | None:
+        """What the workload depends on and has to wait for, once the method has done its part."""
+        row = self.outage
+        return row.wait if row and row.wait and row.status is not Status.UNKNOWN else None
+
+    @property
+    def support(self) -> Support:
+        """What the vendor says of the method for this product, however it fares here."""
+        return support_for(self.advice, self.name, self.event, self.id)
+
+    @property
+    def effort(self) -> int:
+        """How large a change the method is, on the scale of the cures."""
+        effort = METHOD
+        if self.adds.site:
+            effort += SITE
+        if self.adds.host_storage or self.id in (SITE_RECOVERY, BACKUP_RESTORE):
+            effort += PLATFORM
+        if self.adds.cluster_at:
+            effort += SERVER
+        if self.id in VOLUME_COPIES:
+            effort += PART
+        if self.conflict:
+            effort += SETTING
+        if self.objection:
+            effort += SETTING  # Of two like changes, the one without a drawback comes first.
+        return effort
+
+    @property
+    def is_barred(self) -> bool:
+        """Whether no design that the rules accept has this method."""
+        return (
+            self.remote_first
+            or self.verdict in BARRING
+            or bool(self.objection and level_of(self.objection) in BARRING)
+        )
+
+    @property
+    def misses_only_the_host(self) -> bool:
+        """Whether a copy for the loss of the site is faulted for a limit on a host failure."""
+        missed = self.objection.slots.get("misses") if self.objection else ""
+        return self.event is Event.SITE and missed in ("tolerated-outage", "tolerated-loss")
+
+    @property
+    def holds(self) -> bool:
+        """Whether it can be built and certainly misses nothing."""
+        doubtful = self.miss or self.is_barred or self.verdict is Verdict.UNDETERMINED
+        return self.workload is not None and not doubtful
+
+    @property
+    def usable(self) -> bool:
+        """Whether it can be taken in place of the chosen one."""
+        in_use = self.chosen or self.need is Need.IN_USE_TOO
+        return not (in_use or self.workload is None or self.is_barred)
+
+    @property
+    def cannot_apply(self) -> bool:
+        """Whether it is not meant for this kind of workload, whatever the site has."""
+        if self.verdict is not Verdict.NOT_APPLICABLE or not self.objection or self.conflict:
+            return False
+        if decisive(self.objection).certainty == "unconfirmed":
+            return False  # the reader has to see what is in doubt
+        if is_tagged(self.objection, Tag.PRODUCT) and self.id == "application":
+            design = self.advice.design
+            # it has a standby of its own, and the row says why that is no answer here
+            return not deployments_with_own_copy(design, design.workload(self.name))
+        return all(
+            fact.origin == "knowledge" or fact.field in _OF_THE_PRODUCT
+            for fact in self.objection.facts
+        )
+
+    @property
+    def combines_clusters(self) -> bool:
+        """Whether it puts a guest cluster on top of a host cluster."""
+        if self.id != "guest-cluster" or self.workload is None:
+            return False
+        return blueprint_of(self.advice).clusters[self.workload.cluster].clustered
+
+
+def values_of(advice: Advice, name: str) -> dict[str, Value]:
+    """What the rules know of a workload, by field."""
+    facts = facts_of(advice, "workload", advice.alike("workload", name)[0])
+    return {field: fact.value for field, fact in facts.items()}
+
+
+def support_for(advice: Advice, name: str, event: Event, method: str) -> Support:
+    """What the vendor says of a method for the product of a workload."""
+    return support_of(values_of(advice, name), method, remote=event is Event.SITE)
+
+
+def choices_of(advice: Advice, name: str, event: Event, method: str) -> tuple[Choice, ...]:
+    """The options that make up a method."""
+    blueprint = blueprint_of(advice)
+    workload = blueprint.workloads[name]
+    if event is Event.SITE:
+        return (("second_copy", name, method),)
+    if method == HYPER_V_REPLICA:
+        return ("second_copy", name, method), ("pair", name, pair("nothing", "nothing"))
+    if method != HOST_CLUSTER:
+        return (("guest_layer", name, method),)
+    if not blueprint.clusters[workload.cluster].clustered:
+        return (("platform", workload.site, HOST_CLUSTER),)
+    if workload.host_layer not in RESTARTING:
+        return (("pair", name, pair("nothing", RESTARTING[0])),)
+    # a server whose only partner is at another site has a guest layer, and still is restarted
+    guests = workload.guest_layer if workload.group and workload.group.members == 1 else "nothing"
+    return (("pair", name, pair(guests, workload.host_layer)),)
+
+
+def objection_to(
+    advice: Advice, choices: Iterable[Choice], *, lasting: bool = False
+) -> Reason | None:
+    """The deciding firm objection: a ban by the product's records, else the gravest.
+
+    With ``lasting``, objections to the product come before those to its present deployment.
+    """
+    reasons = [
+        reason
+        for topic, name, option in choices
+        for key in advice.decision(topic, name).option(option).objections
+        if (reason := advice.reasons[key]).status == ReasonStatus.FIRM
+    ]
+    # storage is lacking wherever something more basic is, such as a second host
+    basic = [reason for reason in reasons if not is_tagged(reason, Tag.NO_SHARED_STORAGE)]
+    if any(map(_is_impossible, basic)):
+        reasons = basic
+
+    def weight(reason: Reason) -> tuple[object, ...]:
+        level = level_of(reason)
+        levels = (
+            (Verdict.NOT_SUPPORTED, Verdict.DISCOURAGED) if lasting else (Verdict.NOT_SUPPORTED,)
+        )
+        by_product = is_tagged(reason, Tag.PRODUCT) and level in levels
+        by_deployment = lasting and reason.slots.get("misses") == "deployment"
+        on_copy = reason.slots["decision"] == "second_copy"
+        return not by_product, by_deployment, rank(level), on_copy, len(reason.facts), reason.id
+
+    return min(reasons, key=weight, default=None)
+
+
+def _is_impossible(objection: Reason) -> bool:
+    """Whether it bars an option whatever the requirements are."""
+    level = level_of(objection)
+    return level in REFUSED or (level in BARRING and "misses" not in objection.slots)
+
+
+def level_of(objection: Reason) -> Verdict:
+    """The verdict that an objection leads to."""
+    return Verdict(objection.slots["level"])
+
+
+def by_the_rules(advice: Advice, name: str, event: Event, method: str, *, chosen: bool) -> Method:
+    """The row of a method as far as the rules judge it, without figures."""
+    choices = choices_of(advice, name, event, method)
+    objection = objection_to(advice, choices)
+    verdict = _verdict(advice, choices, objection)
+    return Method(event, method, name, verdict, chosen, advice, choices, objection)
+
+
+def _verdict(advice: Advice, choices: Iterable[Choice], objection: Reason | None) -> Verdict:
+    if objection and level_of(objection) in BARRING:
+        return level_of(objection)
+    options = [advice.decision(topic, name).option(option) for topic, name, option in choices]
+    if any(
+        rank(option.low) < rank(Verdict.SUITABLE) and option.low != option.high
+        for option in options
+    ):
+        return Verdict.UNDETERMINED
+    return level_of(objection) if objection else Verdict.SUITABLE
+
+
+def assessed(
+    row: Method, name: str, change: MethodDesign, before: Assessment, after: Assessment
+) -> Method:
+    """The row with its figures, and its verdict lowered by what the assessment finds missed."""
+    event, verdict = row.event, row.verdict
+    outage, loss = figures_of(after, change.names, event)
+    miss = _miss(before, after, name, change.names, event)
+    # a missed limit says more than a rule that expects one to be missed
+    limit = miss is not None and miss.event is event and miss.required is not None
+    ties = limit and verdict in (Verdict.INSUFFICIENT, Verdict.DISCOURAGED)
+    if miss and miss.measure in (Measure.RTO, Measure.RPO) and verdict is Verdict.DISCOURAGED:
+        ties = True  # A drawback must not hide that a limit of the other event may be missed.
+    if miss and rank(lowered := _verdict_of(miss)) < rank(verdict) + ties:
+        # a doubt that an answer would settle is not held against an option
+        asks = miss.missing and miss.status is Status.AT_RISK and not row.chosen
+        row = replace(row, verdict=Verdict.UNDETERMINED if asks else lowered, miss=miss)
+    elif rank(verdict) > rank(Verdict.UNDETERMINED) and any(
+        figure.status is Status.UNKNOWN
+        and (figure.required is not None or figure.reason == Cause.ANSWER_MISSING)
+        for figure in (outage, loss)
+    ):
+        row = replace(row, verdict=Verdict.UNDETERMINED)
+    elif _is_only_outdone(row, outage, miss):
+        row = replace(row, verdict=Verdict.DISCOURAGED)
+    elif row.misses_only_the_host and _only_the_host_is_missed_anyway(before, name, miss):
+        verdict = Verdict.DISCOURAGED if row.is_barred else Verdict.SUITABLE
+        row = replace(row, verdict=verdict, objection=row.objection if row.is_barred else None)
+    return replace(row, outage=outage, loss=loss)
+
+
+def _only_the_host_is_missed_anyway(before: Assessment, name: str, miss: Row | None) -> bool:
+    if miss is None:
+        return True
+    rows = (row for row in before.rows if (row.workload, row.event) == (name, Event.HOST))
+    of_the_host = miss.event is Event.HOST or miss.is_refusal
+    return of_the_host and any(row.status is Status.NOT_MET for row in rows)
+
+
+def behind_a_remote_partner(row: Method) -> Method:
+    """The row of a restart, judged by its own event although a remote partner comes first."""
+    missed = (figure for figure in (row.outage, row.loss) if figure and figure.status in MISSED)
+    miss = min(missed, key=lambda figure: figure.status.rank, default=None)
+    verdict = _verdict_of(miss) if miss else Verdict.DISCOURAGED
+    return replace(row, verdict=verdict, miss=miss, remote_first=True)
+
+
+def beneath_controllers(chosen: Method, workload: Workload) -> Method:
+    """Return the row of a host cluster that restarts one controller while the others serve."""
+    span, record = restart_outage(workload, host_down=True)
+    restart = chosen.outage and replace(chosen.outage, achieved=span, records=(record,), wait=None)
+    return Method(
+        Event.HOST,
+        HOST_CLUSTER,
+        chosen.name,
+        Verdict.SUITABLE,
+        chosen=False,
+        advice=chosen.advice,
+        choices=(("host_layer", chosen.name, workload.host_layer),),
+        workload=workload,
+        outage=restart,
+        loss=chosen.loss,
+        need=Need.IN_USE_TOO,
+    )
+
+
+def _is_only_outdone(row: Method, outage: Row, miss: Row | None) -> bool:
+    """Whether a replica misses no RTO, and is refused because a cluster restarts anyway."""
+    outdone = row.objection is not None and is_tagged(row.objection, Tag.UNCOVERED)
+    in_time = outage.achieved is not None and (
+        outage.required is None or outage.status is Status.MET
+    )
+    return outdone and in_time and row.id == HYPER_V_REPLICA and (not miss or miss.is_refusal)
+
+
+def rank(verdict: Verdict) -> float:
+    """The place of a verdict, the worst first; an open one lies just above discouraged."""
+    if verdict is Verdict.UNDETERMINED:
+        return VERDICTS.index(Verdict.DISCOURAGED) + 0.5
+    return VERDICTS.index(verdict)
+
+
+def figures_of(assessment: Assessment, names: Iterable[str], event: Event) -> tuple[Row, Row]:
+    """The longest outage and the greatest loss among some workloads."""
+
+    def worst(measure: Measure) -> Row:
+        rows = (assessment.recovery(name, event, measure) for name in names)
+        return max(rows, key=lambda row: (row.achieved or (0, inf))[1])
+
+    return worst(Measure.RTO), worst(Measure.RPO)
+
+
+def _miss(
+    before: Assessment, after: Assessment, name: str, parts: Iterable[str], event: Event
+) -> Row | None:
+    """The worst of the requirements for the event, and of those that the method makes worse.
+
+    ``parts`` are the workloads that ``name`` has become; what it missed before, they may miss too.
+    """
+    own = set(parts)
+
+    def key(row: Row) -> tuple[str, ...]:
+        whole = replace(row, workload=name) if row.workload in own else row
+        return (*requirement_key(whole), row.reason if row.event is Event.NORMAL else "")
+
+    is_worse = worse_than(before.rows, key)
+    misses = (
+        row
+        for row in after.rows
+        if row.status in MISSED
+        # a new site gets as many hosts as it takes
+        and not (row.reason in _TOO_FEW_HOSTS and row.cluster not in before.blueprint.clusters)
+        and (
+            (row.workload in own and row.event is event)
+            or (row.workload in ("", *own) and is_worse(row))
+        )
+    )
+    return min(
+        misses,
+        # a refusal only sums up what other rows say
+        key=lambda row: (rank(_verdict_of(row)), row.event is not event, row.is_refusal),
+        default=None,
+    )
+
+
+def _verdict_of(miss: Row) -> Verdict:
+    if miss.status is Status.AT_RISK:
+        return Verdict.DISCOURAGED
+    return Verdict.NOT_SUPPORTED if miss.measure is Measure.SUPPORT else Verdict.INSUFFICIENT

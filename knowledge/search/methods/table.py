@@ -1,0 +1,459 @@
+"""The methods that could protect a workload, each built and assessed like a variant."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
+from dataclasses import replace
+from functools import cached_property
+from math import inf
+
+from facts.design import Design
+from facts.design_builder import MAX_WORKLOADS
+from knowledge.advice import Advice, Reason
+from knowledge.decisions import DECISIONS, RESTARTING
+from knowledge.estate.assessment.causes import Cause
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Blueprint, Event, Role
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.rule_base import is_tagged
+from knowledge.rules import Tag
+from knowledge.search.changes import Change, changed
+from knowledge.search.methods.additions import additions
+from knowledge.search.methods.designs import (
+    HOST_CLUSTER,
+    MethodDesign,
+    Other,
+    advice_keeping_proposals,
+    is_in_guests,
+    with_method,
+    without_preferences,
+)
+from knowledge.search.methods.designs import chosen_method as chosen_method
+from knowledge.search.methods.rows import (
+    Conflict,
+    Need,
+    assessed,
+    behind_a_remote_partner,
+    beneath_controllers,
+    by_the_rules,
+    choices_of,
+    figures_of,
+    level_of,
+    objection_to,
+    rank,
+)
+from knowledge.search.methods.rows import Method as Method
+from knowledge.search.proposals.answers.deployments import (
+    BALANCERS,
+    deployments_for,
+    deployments_with_own_copy,
+)
+from knowledge.search.proposals.search import REFUSED
+from knowledge.search.proposals.variants import adopted, recommended
+from knowledge.search.trials import MISSED, excerpt, is_small
+from knowledge.terms import BARRING, Verdict
+
+METHODS: Mapping[Event, tuple[str, ...]] = {
+    Event.HOST: (HOST_CLUSTER, "application", "guest-cluster", *BALANCERS, HYPER_V_REPLICA),
+    Event.SITE: (
+        HYPER_V_REPLICA,
+        *(
+            option
+            for option in DECISIONS["second_copy"].options
+            if option not in ("nothing", HYPER_V_REPLICA)
+        ),
+    ),
+}
+_DFS = "dfs-replication"
+MAIN_COPIES = (HYPER_V_REPLICA, "application", _DFS)
+"""The methods for the loss of a site that are shown wherever room is short."""
+_OTHER_EVENT = {Event.HOST: Event.SITE, Event.SITE: Event.HOST}
+_SINGLE_CONTROLLER = "single-domain-controller"
+_Attempt = Callable[[Other], Method]
+
+
+def alike(advice: Advice) -> list[tuple[str, ...]]:
+    """The workloads that share a table; the most critical first."""
+    blueprint = blueprint_of(advice)
+    groups: dict[Hashable, list[str]] = {}
+    for name, workload in sorted(blueprint.workloads.items()):
+        key = (
+            advice.alike("workload", name),
+            tuple((vm.cluster, vm.role, vm.size) for vm in workload.machines),
+            blueprint.dependencies[name],
+            workload.edition,
+            workload.group,
+            workload.copy,
+        )
+        groups.setdefault(key, []).append(name)
+    return sorted(map(tuple, groups.values()), key=lambda names: _urgency(blueprint, names[0]))
+
+
+def _urgency(blueprint: Blueprint, name: str) -> tuple[object, ...]:
+    """The shortest outage allowed; then products with a choice to make, and larger machines."""
+    workload = blueprint.workloads[name]
+    limits = {need.event: need.rto for need in workload.requirements if need.rto is not None}
+    return (
+        limits.get(Event.HOST, inf),
+        limits.get(Event.SITE, inf),
+        workload.product not in ("sql-server", "exchange"),
+        workload.product == "other",
+        -max(vm.size.memory or 0 for vm in workload.machines),
+    )
+
+
+def method_table(advice: Advice, name: str, new_site: str) -> MethodTable:
+    """The table of a workload, shared by all readers of an advice."""
+    return advice.once(f"methods {new_site} {name}", lambda: MethodTable(advice, name, new_site))
+
+
+class MethodTable:
+    """The methods for one workload of an advice; each is tried when it is first asked for.
+
+    ``new_site`` names the recovery site that a copy gets if the design has no second site.
+    """
+
+    def __init__(self, advice: Advice, name: str, new_site: str) -> None:
+        self.advice, self.name, self.new_site = advice, name, new_site
+        self.workload = blueprint_of(advice).workloads[name]
+        self.on_excerpt = not is_small(advice)
+        """Whether methods are tried without the load of unrelated workloads."""
+        self._methods: dict[tuple[Event, str], Method] = {}
+        self._plain_rows: dict[tuple[Event, str], Method] = {}
+        self._advised: dict[Event, str] = {}
+
+    def methods(self, event: Event, ids: Iterable[str] = ()) -> list[Method]:
+        """All methods for an event, or some, the chosen and the recommended one; the best first."""
+        wanted = set(ids or METHODS[event])
+        if event is Event.SITE:
+            wanted -= self._repeated_copies()
+        wanted |= {chosen_method(self.workload, event), self._advised_method(event)}
+        methods = [self.method(event, method) for method in METHODS[event] if method in wanted]
+        return sorted(methods, key=lambda method: (not method.chosen, -rank(method.verdict)))
+
+    def _repeated_copies(self) -> set[str]:
+        """Rows to leave out, because the product's own copy is the same under another name."""
+        if self.workload.deployment == "log-shipping":
+            return {_DFS, "log-shipping"}
+        if self.workload.product != "file-server":
+            return {_DFS}
+        if self.workload.has_cluster_software:
+            return set()
+        rows = (self.method(Event.SITE, method) for method in ("application", _DFS))
+        # other things being equal the standby stays, as files are not locked across servers
+        return {min(rows, key=lambda row: (row.chosen, row.holds, rank(row.verdict))).id}
+
+    def method(self, event: Event, method: str) -> Method:
+        """One row of the table."""
+        if (event, method) not in self._methods:
+            self._methods[event, method] = self._with_advice(self.judged(event, method))
+        return self._methods[event, method]
+
+    def judged(self, event: Event, method: str) -> Method:
+        """Return a row by its own merits, without asking which one is recommended."""
+        if (event, method) not in self._plain_rows:
+            self._plain_rows[event, method] = self._judge(event, method)
+        return self._plain_rows[event, method]
+
+    def missed_by(self, method: Method) -> Row | None:
+        """Return the worst requirement of its event that the chosen method misses."""
+        if not method.chosen:
+            return None
+        rows = (
+            row
+            for row in assessment_of(self.advice).rows
+            if (row.workload, row.event) == (self.name, method.event) and row.status in MISSED
+        )
+        return min(rows, key=lambda row: row.status.rank, default=None)
+
+    def tried_after(self, method: Method, changes: Sequence[Change]) -> Method:
+        """The row of a method if some answers were different."""
+        return self._tried(method.event, method.id, changes)
+
+    def design_with(self, method: Method) -> Design:
+        """The answers that make a method the chosen one."""
+        return replace(self.advice_with(method).design, proposed={})
+
+    def advice_with(self, method: Method, changes: Sequence[Change] = ()) -> Advice:
+        """The advice once a method is the chosen one, with the figures that its row shows.
+
+        ``changes`` are those after which the row was tried.
+        """
+        advice, other = self.advice, _OTHER_EVENT[method.event]
+        built = method.workload or self.workload
+        shown = [row.achieved for row in (method.outage, method.loss) if row]
+        # the fewer answers are written, the more stays open to later proposals
+        for fate in (Other.DROPPED,) if method.conflict else (Other.OPEN, Other.KEPT):
+            change = self._change(advice, method.event, method.id, fate, changes, trial=False)
+            after = recommended(change.design, advice.as_of, advice)
+            fresh = assessment_of(after)
+            figures = [row.achieved for row in figures_of(fresh, change.names, method.event)]
+            workload = fresh.blueprint.workloads[change.names[0]]
+            if figures == shown and chosen_method(workload, other) == chosen_method(built, other):
+                return after
+        # Proposing anew leads to another platform than the one that the method was tried on.
+        tried = self._build(advice, change, method.id, changes)
+        return recommended(adopted(tried.design), advice.as_of, advice)
+
+    @cached_property
+    def base(self) -> Advice:
+        """The advice that methods are tried on: the whole, or an excerpt of a large design."""
+        if not self.on_excerpt:
+            return self.advice
+        design = replace(excerpt(self.advice, self.name), proposed={})
+        return advice_keeping_proposals(design, self.advice, ())
+
+    def _advised_method(self, event: Event) -> str:
+        """The method that would be chosen if nobody preferred one; empty for none."""
+        if event not in self._advised:
+            advice = self.advice
+            if self._has_preferences(event):
+                plain = without_preferences(self.base.design, self.workload, event)
+                advice = recommended(replace(plain, proposed={}), advice.as_of, self.base)
+            method = chosen_method(blueprint_of(advice).workloads[self.name], event)
+            single = event is Event.HOST and _is_single_controller(advice, self.name)
+            method = "application" if single else method
+            if method and _falls_short_by_itself(self.judged(event, method)):
+                # what runs already is not replaced by a proposal, but a cure is recommended
+                rows = (self.judged(event, other) for other in METHODS[event])
+                if suitable := [row for row in rows if row.verdict is Verdict.SUITABLE]:
+                    method = min(suitable, key=lambda row: row.effort).id
+            self._advised[event] = method
+        return self._advised[event]
+
+    def _has_preferences(self, event: Event) -> bool:
+        return without_preferences(self.advice.design, self.workload, event) != self.advice.design
+
+    def _with_advice(self, row: Method) -> Method:
+        """The row as recommended or not, whatever is preferred."""
+        advised = self._advised_method(row.event)
+        if row.verdict is Verdict.SUITABLE and row.id == advised:
+            row = replace(row, verdict=Verdict.RECOMMENDED)
+        if row.chosen and advised not in ("", row.id):
+            better = self.method(row.event, advised)
+            wanted = self._has_preferences(row.event) and better.holds
+            return replace(row, preferred_to=better) if wanted else row
+        if (
+            row.id == advised
+            and row.holds
+            and not row.chosen
+            and row.need not in (Need.CURES, Need.IN_USE_TOO)
+        ):
+            single = row.event is Event.HOST and _is_single_controller(self.advice, self.name)
+            return replace(row, need=Need.SECOND_CONTROLLER if single else None)
+        return row
+
+    def _change(
+        self,
+        base: Advice,
+        event: Event,
+        method: str,
+        other: Other,
+        changes: Sequence[Change],
+        *,
+        trial: bool,
+    ) -> MethodDesign:
+        design, site = changed(base.design, changes), self.new_site
+        blueprint = blueprint_of(base)
+        return with_method(
+            design, blueprint, self.name, event, method, site, other=other, trial=trial
+        )
+
+    def _judge(self, event: Event, method: str) -> Method:
+        if method == chosen_method(self.workload, event):
+            unchanged = MethodDesign(self.advice.design, (self.name,))
+            chosen = self._assessed(self.advice, unchanged, event, method, chosen=True)
+            return replace(chosen, need=Need.ONLY) if self._is_necessary(chosen) else chosen
+        if method == HOST_CLUSTER and self._restarts_one_of_several_controllers():
+            return beneath_controllers(self.judged(event, "application"), self.workload)
+        choices = choices_of(self.advice, self.name, event, method)
+        objection = objection_to(self.advice, choices, lasting=True)
+        if objection and self._nothing_would_lift(event, method, objection):
+            verdict = level_of(objection)
+            return Method(event, method, self.name, verdict, False, self.advice, choices, objection)
+        judged = self._tried(event, method)
+        return replace(judged, need=self._need(event)) if judged.holds else judged
+
+    def _restarts_one_of_several_controllers(self) -> bool:
+        """Tell whether the hosts restart controllers that stay several whatever is chosen here."""
+        workload = self.workload
+        if workload.product != CONTROLLER or workload.host_layer not in RESTARTING:
+            return False
+        if chosen_method(workload, Event.HOST) != "application":
+            return False
+        listed = [vm for vm in workload.machines_as(Role.MEMBER) if not vm.new]
+        several = len(listed) > 1 or chosen_method(workload, Event.SITE) == "application"
+        return several and self.judged(Event.HOST, "application").holds
+
+    def _tried(self, event: Event, method: str, changes: Sequence[Change] = ()) -> Method:
+        """The method beside the one for the other event; without that, if the two conflict."""
+
+        def attempt(other: Other) -> Method:
+            change = self._change(self.base, event, method, other, changes, trial=True)
+            trial = self._build(self.base, change, method, changes)
+            return self._assessed(trial, change, event, method, chosen=False)
+
+        other = _OTHER_EVENT[event]
+        brought = event is Event.SITE and self._copy_brings_the_partners()
+        beside = attempt(Other.OPEN if brought else Other.KEPT)
+        present = chosen_method(self.workload, other)
+        if not present:
+            return beside
+        chosen = replace(
+            by_the_rules(self.advice, self.name, other, present, chosen=True),
+            workload=self.workload,
+        )
+        if event is Event.SITE:
+            return self._at_the_site(beside, chosen, attempt)
+        return self._within_the_site(beside, chosen, attempt)
+
+    def _copy_brings_the_partners(self) -> bool:
+        """Whether partners run at the first site only because the product's copy is preferred."""
+        answers = self.advice.design.workload(self.name).answers
+        return (
+            answers.get("wishes.second_copy") == "application"
+            and answers.get("wishes.guest_layer", "none") == "none"
+            and not is_in_guests(self._advised_method(Event.HOST))
+        )
+
+    def _at_the_site(self, beside: Method, chosen: Method, attempt: _Attempt) -> Method:
+        """A copy never takes the partners at the first site away: it is refused beside them."""
+        if beside.workload is not None and beside.verdict not in BARRING:
+            instead = _of_other_event(beside)
+            # partners that come with a copy add to the host cluster, they do not replace it
+            if instead and (instead.id == chosen.id or chosen.id == HOST_CLUSTER):
+                return beside
+            needed = self._need(Event.HOST) not in (Need.NOT_ASKED, Need.CURES)
+            if needed and not instead and _covers_the_host(beside):
+                instead = beside
+            verdict = Verdict.INSUFFICIENT if needed and not instead else beside.verdict
+            return replace(beside, verdict=verdict, conflict=Conflict(chosen, instead))
+        own_limit = beside.miss is not None and beside.miss.event is beside.event
+        if not is_in_guests(chosen.id) or own_limit:
+            return beside
+        alone = attempt(Other.DROPPED)
+        if alone.workload is None or (alone.objection and level_of(alone.objection) in BARRING):
+            return beside
+        instead = _of_other_event(alone) if alone.usable else None
+        return replace(beside, conflict=Conflict(chosen, instead, beside))
+
+    def _within_the_site(self, beside: Method, chosen: Method, attempt: _Attempt) -> Method:
+        """Partners that do not combine with the present copy are tried with another one."""
+        if beside.verdict in REFUSED and beside.objection and beside.id != HOST_CLUSTER:
+            return beside
+        copy = by_the_rules(beside.advice, beside.name, Event.SITE, chosen.id, chosen=False)
+        kept = beside.workload is not None and copy.verdict not in REFUSED
+        kept &= (built := _of_other_event(beside)) is not None and built.id == chosen.id
+        if kept and not (beside.miss and beside.miss.event is not beside.event):
+            return beside
+        free = attempt(Other.DROPPED)
+        instead = _of_other_event(free)
+        if free.workload is None or (kept and rank(free.verdict) <= rank(beside.verdict)):
+            return beside if kept else free
+        if instead and instead.id == chosen.id:
+            return free
+        worse = free.miss is not None and free.miss.event is Event.SITE
+        stays = blueprint_of(beside.advice).workloads[beside.name].copy
+        if worse and free.id == HOST_CLUSTER and stays and stays.automatic:
+            return behind_a_remote_partner(free)
+        refused = copy if copy.verdict in BARRING and beside.id != HYPER_V_REPLICA else None
+        return replace(free, conflict=Conflict(chosen, None if worse else instead, refused))
+
+    def _is_necessary(self, chosen: Method) -> bool:
+        """Whether a discouraged method is chosen because no other is known to hold."""
+        others = (method for method in METHODS[chosen.event] if method != chosen.id)
+        return (
+            chosen.verdict is Verdict.DISCOURAGED
+            and chosen.holds
+            and not any(self.judged(chosen.event, method).holds for method in others)
+        )
+
+    def _need(self, event: Event) -> Need | None:
+        if not any(need.event is event for need in self.workload.requirements):
+            return Need.NOT_ASKED
+        rows = assessment_of(self.advice).rows
+        statuses = {row.status for row in rows if (row.workload, row.event) == (self.name, event)}
+        if statuses.intersection(MISSED):
+            return Need.CURES
+        return Need.ALREADY_MET if statuses == {Status.MET} else None
+
+    def _nothing_would_lift(self, event: Event, method: str, objection: Reason) -> bool:
+        """Whether an objection rests on what the product is, so that a trial can be saved."""
+        in_guests = event is Event.HOST and is_in_guests(method)
+        if level_of(objection) not in REFUSED and not in_guests:
+            return False
+        design, entity = self.advice.design, self.advice.design.workload(self.name)
+        if self.workload.product == "other" and method in ("application", *BALANCERS):
+            # only the user knows whether it is stateless or can replicate itself
+            standalone = self.workload.deployment == "standalone"
+            return self.workload.stateful if method in BALANCERS else standalone
+        if event is Event.SITE:
+            own = method == "application" and not deployments_with_own_copy(design, entity)
+            return own or all(fact.field in ("product", "guest_system") for fact in objection.facts)
+        if self.workload.product in ("other", "print-server"):
+            # they form guest clusters without a deployment
+            return in_guests and (method != "guest-cluster" or is_tagged(objection, Tag.PRODUCT))
+        return in_guests and not deployments_for(design, entity, method)
+
+    def _build(
+        self, base: Advice, change: MethodDesign, method: str, changes: Sequence[Change]
+    ) -> Advice:
+        clustered = blueprint_of(base).clusters[self.workload.cluster].clustered
+        if (method == HOST_CLUSTER and not clustered) or any(
+            point.entity == "site" for point, _ in changes
+        ):
+            return recommended(change.design, base.as_of, base)  # it may take another platform
+        return advice_keeping_proposals(change.design, base, change.names)
+
+    def _assessed(
+        self, trial: Advice, change: MethodDesign, event: Event, method: str, *, chosen: bool
+    ) -> Method:
+        names, servers = change.names, len(change.names) + change.left_out
+        row = by_the_rules(trial, names[0], event, method, chosen=chosen)
+        workload = blueprint_of(trial).workloads[names[0]]
+        if not chosen and (row.verdict in REFUSED or chosen_method(workload, event) != method):
+            return row if row.verdict in BARRING else replace(row, verdict=Verdict.NOT_APPLICABLE)
+        after = assessment_of(trial)
+        before = assessment_of(self.advice if chosen else self.base)
+        present = blueprint_of(self.advice)
+        fits = len(self.advice.design.workloads) + servers - 1 <= MAX_WORKLOADS
+        return replace(
+            assessed(row, self.name, change, before, after),
+            workload=workload if fits else None,
+            adds=additions(present, self.workload, after.blueprint, change, event, method),
+            servers=servers,
+            sampled=bool(change.left_out),
+            ends_host_cluster=is_in_guests(method)
+            and event is Event.HOST
+            and present.clusters[self.workload.cluster].clustered
+            and not after.blueprint.clusters[workload.cluster].clustered,
+        )
+
+
+def _of_other_event(row: Method) -> Method | None:
+    """The method that covers the other event in the design of a row, without figures."""
+    event = _OTHER_EVENT[row.event]
+    if row.workload is None or not (method := chosen_method(row.workload, event)):
+        return None
+    other = by_the_rules(row.advice, row.name, event, method, chosen=False)
+    return replace(other, workload=row.workload)
+
+
+def _covers_the_host(row: Method) -> bool:
+    """Whether the copy of a row for the loss of the site also answers a host failure."""
+    return not any(
+        other.status is Status.NOT_MET
+        for other in assessment_of(row.advice).rows
+        if (other.workload, other.event) == (row.name, Event.HOST)
+    )
+
+
+def _falls_short_by_itself(row: Method) -> bool:
+    """No other method cures a provider that stays down; trials only seem to, as they copy it."""
+    for_a_provider = row.miss is not None and row.miss.reason == Cause.PROVIDER_IS_DOWN
+    return row.verdict is Verdict.INSUFFICIENT and not for_a_provider
+
+
+def _is_single_controller(advice: Advice, name: str) -> bool:
+    return any((note.id, note.name) == (_SINGLE_CONTROLLER, name) for note in advice.findings)

@@ -1,0 +1,296 @@
+"""What would make a refused method work: single changes, each tried before it is offered."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, replace
+from itertools import chain, islice
+
+from facts.question_bank import UNKNOWN, Value
+from knowledge.advice import Advice, Fact, Reason
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Measure, Status
+from knowledge.estate.blueprint.model import Event
+from knowledge.estate.planning.workloads import limit_question
+from knowledge.guidance import guidance
+from knowledge.reasoning.advisor import facts_of
+from knowledge.reasoning.decisive import decisive
+from knowledge.reasoning.rule_base import is_tagged
+from knowledge.rules import Tag
+from knowledge.search.candidate_changes import achievable_limit, is_shortage, remedies
+from knowledge.search.changes import Change, Point, answer_at, changed, fitting_words
+from knowledge.search.methods.designs import HOST_CLUSTER, STRETCHED
+from knowledge.search.methods.rows import Method, Need
+from knowledge.search.methods.table import METHODS, MethodTable
+from knowledge.search.proposals.open_points import TWO_PLACES
+from knowledge.search.proposals.variant_search import OneCluster, one_cluster_for
+from knowledge.search.proposals.variants import recommended
+from knowledge.tables.method_support import BY_EDITION, DISKS, UNREPLICATED
+from knowledge.tables.worthwhile_answers import LATER, worthwhile, worthwhile_answers
+from knowledge.terms import BARRING, Verdict
+
+MAX_WAYS = 6
+"""Enough for every kind of storage that hosts can share, and a later release."""
+HOUSE_RULE = Point("design", (), "house_rules.combined_clustering")
+SHARED_VHDX = "shared-vhdx-from-2012r2"
+GUEST_STORAGE = "guest_storage."
+_MAX_CURES = _MAX_MEANS = 3
+_MEANS = (
+    *("guest_storage.iscsi", "guest_storage.virtual-fibre-channel", "guest_storage.smb3"),
+    *("guest_storage.vhd-set", "guest_storage.shared-vhdx", "guest_storage.s2d"),
+    *("shared_storage.iscsi", "shared_storage.fc-san", "shared_storage.shared-sas"),
+    *("shared_storage.smb3", "shared_storage.s2d"),
+    *("persistent_reservation.iscsi", "persistent_reservation.fc-san"),
+    *("persistent_reservation.shared-sas", "host_trust", "host_roles", "host_edition"),
+    *("host_count", "connected", "round_trip", "offsite.azure", "offsite.backup"),
+    *("second_copy.data", "second_copy.azure_disks", "machine_backup", "shared_data_backup"),
+    *("farm.addresses", "farm.clustered", "monitoring.firewall", "monitoring.recovery_options"),
+)
+"""What one provides or sets for the sake of a method, the plainest first."""
+_RELEASES = {"host": "host_release", "guest": "guest_system", "product": "product_release"}
+_LIMITS = (Measure.RTO, Measure.RPO)
+
+
+@dataclass(frozen=True)
+class Way:
+    """Changed answers with which a method works, and its ``row`` after them.
+
+    A change to the latest release works from the release ``since`` on, there with the shared
+    ``disks`` of that kind.
+    """
+
+    changes: tuple[Change, ...]
+    row: Method
+    since: Value = ""
+    disks: str = ""
+
+
+@dataclass(frozen=True)
+class Remedy:
+    """The ``ways`` to get a method; without any, another that works ``instead``.
+
+    ``limit`` is the RTO or RPO in seconds with which the method would do. With ``later_disks``, a
+    later release has shared disks of its own. ``one_cluster`` stretches a cluster to a near site.
+    """
+
+    ways: tuple[Way, ...] = ()
+    instead: Method | None = None
+    limit: int | None = None
+    later_disks: bool = False
+    one_cluster: OneCluster | None = None
+
+
+def remedy_of(table: MethodTable, row: Method) -> Remedy:
+    """What would work in place of a refusal; nothing for a method that holds or cannot apply."""
+    key = f"remedy {table.new_site} {table.name} {row.event} {row.id}"
+    return table.advice.once(key, lambda: _remedy(table, row))
+
+
+def ways_of(table: MethodTable, row: Method) -> tuple[Way, ...]:
+    """Return the changes that make a refused method possible."""
+    if row.verdict not in BARRING or row.cannot_apply:
+        return ()
+    key = f"ways {table.new_site} {table.name} {row.event} {row.id}"
+    return table.advice.once(key, lambda: tuple(islice(_ways(table, row), MAX_WAYS)))
+
+
+def house_rule_way(row: Method) -> Way | None:
+    """Allowing both clusters, where the house rule is what discourages a guest cluster."""
+    if not (row.combines_clusters and row.objection and not row.miss):
+        return None
+    if not any(guidance()[record].house_rule for record in row.objection.guidance):
+        return None
+    return Way(((HOUSE_RULE, "allow"),), row)
+
+
+def advice_after_way(table: MethodTable, way: Way) -> Advice:
+    """The advice once a way is taken; allowing both clusters builds them where that cures."""
+    if way.changes[0][0] == HOUSE_RULE and way.row.need is not Need.CURES:
+        advice = table.advice
+        return recommended(changed(advice.design, way.changes), advice.as_of, advice)
+    return table.advice_with(way.row, way.changes)
+
+
+def _remedy(table: MethodTable, row: Method) -> Remedy:
+    if table.missed_by(row):
+        return Remedy()  # The cure of the requirement says what would work.
+    if way := house_rule_way(row):
+        return Remedy((way,))
+    if row.verdict not in BARRING or row.cannot_apply:
+        return Remedy()
+    if row.id == STRETCHED and (joined := _with_a_near_site(table, row)):
+        return Remedy(one_cluster=joined)
+    if ways := ways_of(table, row):
+        return Remedy(ways, later_disks=_lacks_shared_vhdx(row) and not ways[-1].since)
+    chosen = table.methods(row.event, [row.id])
+    others = (table.method(row.event, method) for method in METHODS[row.event])
+    holding = (other for other in chain(chosen, others) if other.holds)
+    instead = next(holding, None)
+    if instead and instead.verdict is Verdict.DISCOURAGED and not instead.chosen:
+        instead = next((other for other in holding if not other.objection), instead)
+    return Remedy(instead=instead, limit=_limit_that_would_do(table, row))
+
+
+def _with_a_near_site(table: MethodTable, row: Method) -> OneCluster | None:
+    for joined in one_cluster_for(table.advice, table.name):
+        rows = assessment_of(joined.variant.advice).rows
+        own = [r.status for r in rows if r.workload == table.name and r.event is row.event]
+        if set(own) == {Status.MET}:
+            return joined
+    return None
+
+
+def _lacks_shared_vhdx(row: Method) -> bool:
+    if row.id != "guest-cluster" or not row.objection:
+        return False
+    option = row.advice.decision("guest_storage", row.name).option("shared-vhdx")
+    too_old = any(SHARED_VHDX in row.advice.reasons[key].guidance for key in option.objections)
+    return too_old and is_tagged(row.objection, Tag.NO_SHARED_STORAGE)
+
+
+def _limit_that_would_do(table: MethodTable, row: Method) -> int | None:
+    miss = row.miss
+    if not (miss and miss.event is row.event and (limit := achievable_limit(miss))):
+        return None
+    point = Point("workload", (table.name,), limit_question(miss.event, miss.measure))
+    return limit if table.tried_after(row, [(point, limit)]).holds else None
+
+
+def _ways(table: MethodTable, row: Method) -> Iterator[Way]:
+    def tried(*changes: Change) -> Way | None:
+        after = table.tried_after(row, changes)
+        return Way(changes, after) if after.usable else None
+
+    if BY_EDITION in row.support.conditions:
+        standard = (Point("workload", (table.name,), "sql_edition"), "standard")
+        yield from filter(None, [tried(standard)])
+        return
+    if row.conflict:
+        return
+    if row.miss:
+        yield from islice(filter(None, (tried(*cure) for cure in _cures(table, row) if cure)), 1)
+        return
+    points = _points_behind(table, row)
+    means = (
+        [(point, value) for point in points[question] for value in _values(table.advice, point)[:1]]
+        for question in _MEANS
+        if not question.startswith(GUEST_STORAGE) or _is_supported_disk(row, question)
+    )
+    if points[TWO_PLACES]:
+        spread = [(point, "yes") for point in points[TWO_PLACES]]
+        mirror = replace(points[TWO_PLACES][0], question="places.replication")
+        kinds = () if UNREPLICATED in row.support.conditions else ("array", "storage-replica")
+        mirrored = (tried(*spread, (mirror, kind)) for kind in kinds)
+        if way := tried(*spread) or next(filter(None, mirrored), None):
+            yield way
+    most = _MAX_MEANS if row.event is Event.HOST else 1
+    if row.id == HOST_CLUSTER:
+        most = MAX_WAYS - 1
+    yield from islice(filter(None, (tried(*changes) for changes in means if changes)), most)
+    yield from _later_releases(table, row, points, tried)
+
+
+def _is_supported_disk(row: Method, question: str) -> bool:
+    return DISKS + question.removeprefix(GUEST_STORAGE) in row.support.conditions
+
+
+def _later_releases(
+    table: MethodTable,
+    row: Method,
+    points: Mapping[str, list[Point]],
+    tried: Callable[..., Way | None],
+) -> Iterator[Way]:
+    applies = decisive(row.objection).applies if row.objection else {}
+    # a later guest OS would only change the release of the product that is assumed
+    of_product = (
+        "guest" not in applies and "any" not in applies.get("product", {"": "any"}).values()
+    )
+    for question in ("product_release",) if of_product else _RELEASES.values():
+        old = {point: _values(table.advice, point) for point in points[question]}
+        later = max(old.values(), key=len, default=[])
+        steps = [[(point, value) for point in old if value in old[point]] for value in later]
+        if steps and (latest := tried(*steps[-1])):
+            first = next(filter(None, (tried(*changes) for changes in steps[:-1])), latest)
+            yield replace(latest, since=first.changes[0][1], disks=first.row.adds.shared_storage)
+        elif steps and of_product:
+            guests = Point("workload", (table.name,), _RELEASES["guest"])
+            system = [(guests, value) for value in _values(table.advice, guests)[-1:]]
+            if system and (way := tried(*steps[-1], *system)):
+                yield way
+
+
+def _cures(table: MethodTable, row: Method) -> Iterator[tuple[Change, ...]]:
+    """The remedies of the assessment that leave the method as it is."""
+    miss = row.miss
+    if miss is None or (miss.measure in _LIMITS and not miss.wait and not is_shortage(miss)):
+        return
+    design = table.advice.design
+    names = {entity.name for entity in (*design.sites, *design.workloads)}
+    for changes in islice(remedies(assessment_of(row.advice), miss), _MAX_CURES):
+        own = [point.question for point in changes if point.names == (row.name,)]
+        another_method = any(key == "deployment" or key.startswith("wishes.") for key in own)
+        if not another_method and all(names.issuperset(point.names) for point in changes):
+            yield tuple(
+                (point, value)
+                for point, value in changes.items()
+                if answer_at(table.advice, point).value != value
+            )
+
+
+def _values(advice: Advice, point: Point) -> list[Value]:
+    """The values worth trying, the nearest first."""
+    present = answer_at(advice, point).value
+    if point.asks.kind != "word":
+        return [present + 1] if isinstance(present, int) and present == 1 else []
+    if present == UNKNOWN and worthwhile_answers()[point.entity].get(point.question) == LATER:
+        return []
+    words = worthwhile(point.asks, present, fitting_words(advice, point))
+    return [word for word in words if word != present]
+
+
+def _points_behind(table: MethodTable, row: Method) -> defaultdict[str, list[Point]]:
+    """The answers that the objections to a method rest on, by question."""
+    advice, site = row.advice, table.workload.site
+    pending = [
+        key
+        for topic, name, option in row.choices
+        for key in advice.decision(topic, name).option(option).objections
+    ]
+    points: set[Point | None] = set()
+    seen = set(pending)
+    while pending:
+        reason = advice.reasons[pending.pop()]
+        for fact in _with_sources(advice, reason):
+            points.add(_point(table, fact))
+            behind = {key for key in fact.reference if key in advice.reasons} - seen
+            seen |= behind
+            pending += behind
+        for record in reason.guidance:
+            for key in guidance()[record].applies.keys() & _RELEASES.keys():
+                owner = ("site", (site,)) if key == "host" else ("workload", (table.name,))
+                points.add(Point(*owner, _RELEASES[key]))
+    by_question = defaultdict(list)
+    for point in sorted(filter(None, points)):
+        by_question[point.question].append(point)
+    return by_question
+
+
+def _with_sources(advice: Advice, reason: Reason) -> list[Fact]:
+    """The facts that a rule read, and those from which they were derived."""
+    known, facts = facts_of(advice, reason.subject, reason.name), list(reason.facts)
+    for fact in facts:
+        facts += (known[key] for key in fact.reference if key in known and known[key] not in facts)
+    return facts
+
+
+def _point(table: MethodTable, fact: Fact) -> Point | None:
+    """The answer behind a fact; None for one that is derived, or about a site of the trial."""
+    entity, _, name = fact.entity.partition(":")
+    design = table.advice.design
+    if entity == "workload":
+        return Point(entity, (table.name,), fact.question)
+    if entity == "site" and any(site.name == name for site in design.sites):
+        return Point(entity, (name,), fact.question)
+    between = next((link.between for link in design.links if link.name == name), None)
+    return Point(entity, between, fact.question) if entity == "link" and between else None

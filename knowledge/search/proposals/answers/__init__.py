@@ -1,0 +1,1 @@
+"""The answers that are proposed for open points, one module for each subject."""

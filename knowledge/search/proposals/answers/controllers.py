@@ -1,0 +1,147 @@
+"""Proposes domain controllers where a place would be without, counting over the whole domain."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from facts.design import Design, Entity
+from facts.environments import TESTING, environment_of
+from facts.question_bank import PROPOSE, Value
+from facts.tiers import SURVIVE_ISOLATION
+from knowledge.advice import Advice
+from knowledge.estate.blueprint.model import CONTROLLER, NOT_WINDOWS_SERVER
+from knowledge.estate.blueprint.third_sites import without_directory
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.dependencies import share_a_domain
+from knowledge.estate.planning.extended_copies import THIRD_COPY
+from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
+from knowledge.search.proposals.answers.protection import agrees, may_propose, preferred_copies
+from knowledge.search.proposals.open_points import (
+    Proposed,
+    answers_with_proposals,
+    are_to_be_bought,
+    is_blank,
+    with_proposed,
+)
+
+_SEVERAL = "multi-master"
+
+
+def with_running_controllers(design: Design) -> Design:
+    """A running partner, not a replica: at the site of the copy, or else on another host."""
+    design, proposed = _with_local_controllers(design), Proposed()
+    for workload in design.workloads:
+        answers = answers_with_proposals(design, "workload", workload)
+        if not (
+            answers.get("product") == CONTROLLER
+            and answers.get("deployment", PROPOSE) == PROPOSE
+            and may_propose(design, workload)
+            and agrees(workload, "application")
+            and preferred_copies(workload) <= {"application", "nothing"}
+        ):
+            continue
+        partners: dict[str, Value] = {"deployment": _SEVERAL}
+        countable = is_blank(answers, "instances")
+        if _is_copied(design, workload):
+            alone = countable and len(workload.machines) <= 1
+            proposed[f"workload:{workload.name}"] = partners | ({"instances": 1} if alone else {})
+        elif _are_several(workload) or (
+            countable and _is_alone(design, workload) and _wants_partner(design, workload)
+        ):
+            proposed[f"workload:{workload.name}"] = partners
+    return with_proposed(design, proposed)
+
+
+def third_sites_to_serve(advice: Advice) -> set[str]:
+    """The planned sites that get a controller so that their extended replicas can be used."""
+    design = advice.design
+    if all(workload.answers.get(THIRD_COPY) != "yes" for workload in design.workloads):
+        return set()
+    sites = (design.site(name) for name, _ in without_directory(blueprint_of(advice)))
+    return {
+        site.name
+        for site in sites
+        if are_to_be_bought(site) and is_blank(site.answers, LOCAL_CONTROLLER)
+    }
+
+
+def _with_local_controllers(design: Design) -> Design:
+    """One for each planned site whose domain members have to keep running while it is cut off."""
+    controllers = [
+        answers_with_proposals(design, "workload", workload)
+        for workload in design.workloads
+        if workload.answers.get("product") == CONTROLLER and "site" in workload.answers
+    ]
+    proposed: Proposed = {}
+    for site in design.sites:
+        if not (are_to_be_bought(site) and is_blank(site.answers, LOCAL_CONTROLLER)):
+            continue
+        if not _signs_in_alone(design, site):
+            continue
+        peers = [
+            peer for peer in controllers if share_a_domain(design, site.name, str(peer["site"]))
+        ]
+        if peers and not any(_runs_at(peer, site.name) for peer in peers):
+            proposed[f"site:{site.name}"] = {LOCAL_CONTROLLER: "add"}
+    return with_proposed(design, proposed)
+
+
+def _signs_in_alone(design: Design, site: Entity) -> bool:
+    """Whether a workload that has to run on needs the directory, itself or through another."""
+    own = [workload.answers for workload in design.workloads_at(site.name)]
+    return any(
+        answers.get(SURVIVE_ISOLATION) == "yes"
+        and (answers.get("guest_system") not in NOT_WINDOWS_SERVER or "depends_on" in answers)
+        for answers in own
+    ) and any(answers.get("guest_system") not in NOT_WINDOWS_SERVER for answers in own)
+
+
+def _runs_at(controller: Mapping[str, Value], site: str) -> bool:
+    running = (
+        controller.get("deployment") != "standalone" and controller.get("survive.site") == "yes"
+    )
+    return controller["site"] == site or (running and controller.get("second_copy.site") == site)
+
+
+def _are_several(workload: Entity) -> bool:
+    """Controllers that are counted together belong to one domain, and replicate it."""
+    count = workload.answers.get("instances")
+    return len(workload.machines) > 1 or (isinstance(count, int) and count > 1)
+
+
+def _is_alone(design: Design, workload: Entity) -> bool:
+    """Whether it is the only controller of its domain."""
+    answers, site = workload.answers, str(workload.answers.get("site", ""))
+    if len(workload.machines) > 1 or answers.get("directory.outside", "no") != "no":
+        return False
+    others = (
+        other.name != workload.name
+        and other.answers.get("product") == CONTROLLER
+        and "site" in other.answers
+        and share_a_domain(design, site, str(other.answers["site"]))
+        for other in design.workloads
+    )
+    beside = (
+        answers_with_proposals(design, "site", other).get(LOCAL_CONTROLLER)
+        in (("outside",) if other.name == site else ("outside", "add"))
+        and share_a_domain(design, site, other.name)
+        for other in design.sites
+    )
+    return not any(others) and not any(beside)
+
+
+def _is_copied(design: Design, workload: Entity) -> bool:
+    answers = answers_with_proposals(design, "workload", workload)
+    return (
+        answers.get("survive.site") == "yes" and answers.get("second_copy.site", "none") != "none"
+    )
+
+
+def _wants_partner(design: Design, workload: Entity) -> bool:
+    """It stays alone on a single host, for tests, or if it need not survive its host."""
+    homes = (site for site in design.sites if site.name == workload.answers.get("site"))
+    return (
+        any(site.answers.get("host_count") != 1 for site in homes)
+        and environment_of(design, workload) != TESTING
+        and workload.answers.get("survive.host") != "no"
+    )

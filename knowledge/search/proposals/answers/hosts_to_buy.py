@@ -1,0 +1,221 @@
+"""Proposes the release, number and size of hosts that are still to be bought."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from facts.answers import site_answers
+from facts.cluster_plan import (
+    FIGURES,
+    GENERAL,
+    QUESTION,
+    Plan,
+    PlannedCluster,
+    inherited,
+    read_plan,
+    write_plan,
+)
+from facts.design import Design, Entity
+from facts.host_catalogue import catalogue_of, with_hard_disks
+from facts.question_bank import UNKNOWN, Value, by_id
+from facts.releases import HOST_RELEASES
+from facts.versions.signed_versions import signed_site
+from knowledge.advice import Advice
+from knowledge.estate.blueprint.listed import lacks_sizes
+from knowledge.estate.blueprint.model import Cluster
+from knowledge.estate.blueprint.placement import batches_at
+from knowledge.estate.capacity import limits
+from knowledge.estate.capacity.bulk_data import keeps_bulk_data
+from knowledge.estate.capacity.configurations import Wanted
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.reader import number
+from knowledge.guidance import figure, guidance
+from knowledge.search.host_sizing.demand import Terms
+from knowledge.search.host_sizing.local_disks import hosts_for_disks
+from knowledge.search.host_sizing.same_models import in_models_of
+from knowledge.search.host_sizing.site_plan import (
+    DIVISION,
+    completed_plan,
+    plan_for_count,
+    proposed_plan,
+)
+from knowledge.search.proposals.open_points import (
+    STORAGE,
+    TWO_PLACES,
+    are_to_be_bought,
+    is_blank,
+    is_open,
+    proposed_for,
+)
+from knowledge.tables.windows_releases import span_of, state_on
+
+RELEASE = "latest-release-is-recommended"
+SIZE = "house-size-of-a-host"
+MAX_HOSTS = "clusters.max_hosts"
+MEDIA, _HARD_DISKS = "s2d.media", "hdd-and-cache"
+_S2D = "s2d-at-most-16-servers"
+_WITHOUT_UPDATES = ("esu", "ended")
+
+
+def release(site: Entity, as_of: str) -> Mapping[str, Value]:
+    """The release of hosts to be bought, or to move to where the present one gets no updates."""
+    given, latest = site.answers.get("host_release", UNKNOWN), HOST_RELEASES[-1]
+    if are_to_be_bought(site):
+        return {"host_release": latest} if is_open(site.answers, "host_release") else {}
+    if given == UNKNOWN or "upgrade_to" in site.answers:
+        return {}
+    ended = state_on(span_of(str(given)), as_of) in _WITHOUT_UPDATES
+    return {"upgrade_to": latest} if ended else {}
+
+
+def fitted(
+    advice: Advice, design: Design, site: Entity, fewest: int, main: Mapping[str, Value]
+) -> Mapping[str, Value]:
+    """Return the number and size of a site's hosts, or its ``clusters.plan`` if it is divided.
+
+    ``fewest`` is the pattern's minimum. ``advice`` supplies the machines and may be about other
+    hosts. A resource for which no machine states a need is not sized. ``main`` are the answers
+    of the site whose models a recovery site should take.
+    """
+    answers = {**site_answers(site), **proposed_for(design, "site", site.name)}
+    stated, bought = read_plan(str(site.answers.get(QUESTION, ""))), are_to_be_bought(site)
+    count = number(site.answers.get("host_count", UNKNOWN))
+    if not bought and (stated or count is None):
+        return {}
+    blueprint = blueprint_of(advice)
+    sized = stated or count or not lacks_sizes(blueprint, site.name)
+    batches = list(batches_at(blueprint, design, site.name)) if sized else []
+    terms = _terms(advice, site, answers, fewest)
+    terms, media = _with_media(terms, site, stated, bought=bought)
+    if stated:
+        plan = completed_plan(batches, terms, stated)
+        return media if plan == inherited(stated) else {**media, QUESTION: write_plan(plan)}
+    if count is None:
+        plan = proposed_plan(batches, terms, answers)
+    else:
+        plan = plan_for_count(batches, terms, answers, count)
+    if bought and len(plan) <= 1 and terms.wanted == Wanted() and (model := _model_of(main)):
+        plan = in_models_of(model, plan[0], batches, terms, fixed=count is not None)
+    if not bought:
+        plan = tuple(PlannedCluster(cluster.group, cluster.hosts) for cluster in plan)
+    if len(plan) > 1 or (plan[0].group != GENERAL and any(batch.asked for batch in batches)):
+        return {**media, QUESTION: write_plan(plan)}
+    return media | _open_figures(site, plan[0], count)
+
+
+def _with_media(
+    terms: Terms, site: Entity, stated: Plan, *, bought: bool
+) -> tuple[Terms, dict[str, Value]]:
+    """Return the terms with hard disks where they apply, and the answer that proposes them."""
+    media: dict[str, Value] = {}
+    if bought and _suits_hard_disks(terms, site, stated):
+        media = {MEDIA: _HARD_DISKS}
+        terms = replace(terms, media=_HARD_DISKS)
+    if terms.media.startswith("hdd"):
+        terms = replace(terms, catalogue=with_hard_disks(terms.catalogue) or terms.catalogue)
+    return terms, media
+
+
+def _open_figures(site: Entity, cluster: PlannedCluster, count: int | None) -> dict[str, Value]:
+    """Return the figures of a site's only cluster that its answers leave open."""
+    figures = {FIGURES[key]: value for key, value in cluster.figures.items()}
+    return {
+        question: value
+        for question, value in figures.items()
+        if is_blank(site.answers, question) or (question == "host_count" and count is None)
+    }
+
+
+def _suits_hard_disks(terms: Terms, site: Entity, stated: Plan) -> bool:
+    """Whether a pool for bulk data has its drives left open; a campus cluster takes only flash."""
+    sized = terms.wanted.drive_gb or any(cluster.drive_gb for cluster in stated)
+    return (
+        terms.pooled
+        and not (terms.cluster.stretched or sized)
+        and is_open(site.answers, MEDIA)
+        and bool(with_hard_disks(terms.catalogue))
+        and keeps_bulk_data(terms.blueprint, site.name)
+    )
+
+
+def _model_of(answers: Mapping[str, Value]) -> PlannedCluster | None:
+    """The hosts of a site, or those of its first cluster."""
+    if plan := read_plan(str(answers.get(QUESTION, ""))):
+        return plan[0]
+    sizes = {key: number(answers.get(question, UNKNOWN)) for key, question in FIGURES.items()}
+    known = {key: size for key, size in sizes.items() if size}
+    return PlannedCluster(GENERAL, 1).with_figures(known) if known else None
+
+
+def _terms(advice: Advice, site: Entity, answers: Mapping[str, Value], fewest: int) -> Terms:
+    blueprint = blueprint_of(advice)
+    cluster = blueprint.clusters_at(site.name)[0]
+    judged = {**site_answers(site), **proposed_for(advice.design, "site", site.name)}
+    pooled = cluster.storage.kind == "s2d"
+    too_many = (cluster.hosts or 0) > figure(_S2D, "most_hosts") and not cluster.clustered
+    if too_many or _platform(judged) != _platform(answers):
+        shared, pooled = _platform(answers) - {TWO_PLACES}, answers.get(f"{STORAGE}s2d") == "yes"
+        stretched = bool(shared) and answers.get(TWO_PLACES) == "yes"
+        cluster = replace(cluster, clustered=bool(shared), stretched=stretched)
+    elif not cluster.clustered:
+        # the minimum of a pool does not hold for hosts that the rules leave standalone
+        fewest = min(fewest, figure(limits.CLUSTER, "hosts"))
+    catalogue = catalogue_of(advice.design)
+    if are_to_be_bought(site) and is_open(site.answers, "host_count"):
+        fewest = max(fewest, hosts_for_disks(blueprint, cluster, catalogue))
+    if cluster.spare_is_stated:
+        fewest = max(fewest, limits.hosts_for_spares(cluster.spare_hosts, pooled=pooled))
+    wishes = [
+        answers.get("wishes.pool_resiliency"),
+        *(override.option for override in site.overrides),
+    ]
+    for kind, record in limits.RESILIENCY.items():
+        if pooled and kind in wishes:
+            fewest = max(fewest, figure(record, "hosts"))
+    sizes = ["host_sockets", "host_cores", "host_memory"]
+    if pooled:
+        sizes += ["s2d.drives", "s2d.drive_gb"]
+    return Terms(
+        blueprint=blueprint,
+        cluster=cluster,
+        catalogue=catalogue,
+        wanted=Wanted(*(number(site.answers.get(question, UNKNOWN)) for question in sizes)),
+        pooled=pooled,
+        resiliency=cluster.storage.resiliency if cluster.storage.resiliency in wishes else "",
+        media=str(answers.get(MEDIA, "all-flash")),
+        fewest=fewest,
+        most=_max_hosts(cluster, site, answers, pooled=pooled),
+        signed=_signed_plan(advice.design, site),
+    )
+
+
+def _signed_plan(design: Design, site: Entity) -> Plan:
+    """Return the clusters that the last signature orders for a site."""
+    signed = signed_site(design, site.name)
+    if signed is None or not are_to_be_bought(signed):
+        return ()
+    if not design.signed[-1].assessed:
+        return ()  # the oldest signatures cover neither machines nor an order
+    if plan := read_plan(str(signed.answers.get(QUESTION, ""))):
+        return inherited(plan)
+    model = _model_of(signed.answers)
+    return (model,) if model else ()
+
+
+def _platform(answers: Mapping[str, Value]) -> set[str]:
+    chosen = (question for question, value in answers.items() if value == "yes")
+    return {question for question in chosen if question.startswith((STORAGE, TWO_PLACES))}
+
+
+def _max_hosts(
+    cluster: Cluster, site: Entity, answers: Mapping[str, Value], *, pooled: bool
+) -> int:
+    """The size above which a cluster is split."""
+    asked, most = number(answers.get(MAX_HOSTS, UNKNOWN)), by_id("site")["host_count"].most
+    if not cluster.clustered or not (asked or is_open(site.answers, "host_count")):
+        return most
+    if pooled:
+        most = figure(limits.CAMPUS if cluster.stretched else _S2D, "most_hosts")
+    nodes = guidance()[limits.scale_record(cluster.host.release)].values.get("nodes", most)
+    return min(asked or figure(DIVISION, "most_hosts"), most, int(nodes))

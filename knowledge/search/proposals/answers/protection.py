@@ -1,0 +1,281 @@
+"""Deployments, members and witnesses that are proposed because a requirement needs them."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Collection, Iterator, Mapping
+
+from facts.design import Design, Entity
+from facts.question_bank import NO_LIMIT, PROPOSE, Value
+from knowledge.advice import Advice
+from knowledge.decisions import DECISIONS
+from knowledge.estate.assessment.causes import Cause, Mechanism
+from knowledge.estate.assessment.evaluate import Assessment, assessment_of
+from knowledge.estate.assessment.failures.timing import restart_outage
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.model import (
+    HYPER_V_REPLICA,
+    NOT_WINDOWS_SERVER,
+    Blueprint,
+    Event,
+    Workload,
+)
+from knowledge.estate.planning.guest_groups import supports
+from knowledge.estate.planning.reader import number
+from knowledge.guidance import figure
+from knowledge.search.candidate_changes import is_shortage
+from knowledge.search.proposals.answers.deployments import (
+    BALANCERS,
+    deployments_for,
+    presupposed_layer,
+    starts_with_local_pair,
+)
+from knowledge.search.proposals.open_points import (
+    Proposed,
+    are_to_be_bought,
+    is_blank,
+    open_sites,
+    proposed_for,
+)
+from knowledge.terms import BARRING
+
+MAX_TRIALS = 6
+"""All workloads are tried together, so the number of trials does not grow with the design."""
+_LAYERS = ("application", "guest-cluster", "guest-nlb")
+"""In the order in which their deployments are tried."""
+WITH_OWN_DATA = (
+    *("sql-server", "oracle-database", "file-server", "application-file-server"),
+    *("message-queuing", "print-server", "other"),
+)
+_PAIR = 2
+_PENALTY = {Status.NOT_MET: 3, Status.AT_RISK: 1}
+_AGAINST_A_WISH = 1_000_000
+"""No requirement is met at the price of a copy that the user asked for."""
+_OF_A_REPLICA = ("replica_interval", "replica_authentication")
+_RECOVERY = (Measure.SURVIVAL, Measure.RTO, Measure.RPO, Measure.QUORUM)
+Answers = dict[str, Value]
+
+
+def needed_protection(
+    advice: Advice, judge: Callable[[Proposed], Advice], only: Collection[str] = ()
+) -> Proposed:
+    """For each workload that causes a miss, the first protection that comes nearest to a cure.
+
+    ``judge`` gives the advice on the same design with more answers proposed. ``only`` limits the
+    search to some workloads.
+    """
+    first = assessment = assessment_of(advice)
+    untried: dict[str, Iterator[Answers]] = {}
+    affected: dict[str, set[str]] = {}
+    current: dict[str, Answers] = {}
+    history = [(current, _penalties(first))]
+    for _ in range(MAX_TRIALS):
+        causes = {
+            name: missing
+            for name, missing in _causes(assessment).items()
+            if name in only or not only
+        }
+        new = [name for name in causes if name not in untried]
+        for name in new:
+            untried[name] = _protections(advice.design, first.blueprint, name)
+        for name, dependants in causes.items():
+            affected.setdefault(name, {name}).update(dependants)
+        # a provider that has only now turned up may be all that its dependants lack
+        changes = _next_of(untried, new) or _next_of(untried, list(causes))
+        if not changes:
+            break
+        current = current | changes
+        trial = judge({f"workload:{name}": current[name] for name in current})
+        penalties = _penalties(assessment := assessment_of(trial))
+        for name in current:
+            if _refused_copies(trial, name) - _refused_copies(advice, name):
+                penalties[name] += _AGAINST_A_WISH
+        history.append((current, penalties))
+    best: Proposed = {}
+    for name in current:
+        totals = [
+            sum(penalties[dependant] for dependant in affected[name]) for _, penalties in history
+        ]
+        if answers := history[totals.index(min(totals))][0].get(name):
+            best[f"workload:{name}"] = answers
+    return best
+
+
+def _next_of(untried: Mapping[str, Iterator[Answers]], names: list[str]) -> dict[str, Answers]:
+    return {name: answers for name in names if (answers := next(untried[name], None))}
+
+
+def _penalties(assessment: Assessment) -> Counter[str]:
+    penalties: Counter[str] = Counter()
+    for row in assessment.rows:
+        penalties[row.workload] += _PENALTY.get(row.status, 0)
+    return penalties
+
+
+def _causes(assessment: Assessment) -> dict[str, set[str]]:
+    """The workloads whose protection falls short, each with the workloads that it affects."""
+    blueprint = assessment.blueprint
+    causes: dict[str, set[str]] = {}
+    for row in assessment.rows:
+        if row.workload and row.status in _PENALTY and not _only_lacks_room(blueprint, row):
+            for name in _blamed(blueprint, row):
+                causes.setdefault(name, set()).add(row.workload)
+    return causes
+
+
+def _only_lacks_room(blueprint: Blueprint, row: Row) -> bool:
+    """Whether larger hosts would cure it: a restart that finds no room may be too slow as well."""
+    if not is_shortage(row):
+        return False
+    restarts = row.measure is Measure.RTO and any(
+        step.mechanism is Mechanism.RESTART for step in row.chain
+    )
+    (_, longest), _ = restart_outage(blueprint.workloads[row.workload], host_down=True)
+    return not (restarts and row.required is not None and row.required < longest)
+
+
+def _blamed(blueprint: Blueprint, row: Row) -> Iterator[str]:
+    workload = blueprint.workloads[row.workload]
+    if row.event in (Event.ISOLATION, Event.CORRUPTION):
+        return  # no further member helps a site that lacks its providers or a backup
+    if row.measure not in _RECOVERY:
+        if workload.group:
+            yield workload.name
+        return
+    one_place = len(blueprint.sites) == 1 and not blueprint.clusters[workload.cluster].stretched
+    if row.event is Event.SITE and one_place:
+        return
+    if not any(step.cause in (Cause.TOO_LATE, Cause.PROVIDER_IS_DOWN) for step in row.chain):
+        yield workload.name
+    yield from (step.provider for step in row.chain if step.provider)
+
+
+def may_propose(design: Design, workload: Entity) -> bool:
+    """Whether its protection is left to the advisor: on request, or where the site is planned."""
+    stated, site = workload.answers.get("deployment"), workload.answers.get("site")
+    if site is not None and not are_to_be_bought(design.site(str(site))):
+        return stated == PROPOSE  # what runs is judged as it is, whatever is planned elsewhere
+    planned = stated is None and site is not None
+    return stated == PROPOSE or planned or bool(open_sites(design))
+
+
+def _wanted(workload: Entity) -> list[tuple[str, str]]:
+    """Topic and option of each override and wish."""
+    return [(override.decision, override.option) for override in workload.overrides] + [
+        (question.removeprefix("wishes."), str(value))
+        for question, value in workload.answers.items()
+        if question.startswith("wishes.") and value != "none"
+    ]
+
+
+def preferred_copies(workload: Entity) -> set[str]:
+    """The kinds of second copy that a workload's wishes and overrides ask for."""
+    wanted = _wanted(workload)
+    replica = any(topic in _OF_A_REPLICA for topic, _ in wanted)
+    copies = {option for topic, option in wanted if topic == "second_copy"}
+    return copies | {HYPER_V_REPLICA} if replica else copies
+
+
+def _refused_copies(advice: Advice, name: str) -> set[str]:
+    decision = advice.decision("second_copy", name)
+    preferred = preferred_copies(advice.design.workload(name))
+    return {
+        option.id
+        for option in decision.options
+        if option.id in preferred and option.high in BARRING
+    }
+
+
+def agrees(workload: Entity, layer: str) -> bool:
+    """Whether a guest layer goes with what is wished for within the site."""
+    wanted = _wanted(workload)
+    if presupposed := presupposed_layer(workload):
+        wanted.append(("guest_layer", presupposed))
+    layers = BALANCERS if layer in BALANCERS else (layer,)
+    allowed = {
+        "guest_layer": layers,
+        "pair": layers,
+        "guest_storage": DECISIONS["guest_storage"].options if layer == "guest-cluster" else (),
+    }
+    # these are asked of standalone machines only, so another deployment would drop them
+    defaults = {"second_copy.back_to": "latest", "second_copy.third_place": "no"}
+    return all(
+        workload.answers.get(key, value) == value for key, value in defaults.items()
+    ) and all(
+        option.partition("+")[0] in allowed[topic] for topic, option in wanted if topic in allowed
+    )
+
+
+def _protections(design: Design, blueprint: Blueprint, name: str) -> Iterator[Answers]:
+    """What could be proposed for a workload, the fewest machines first."""
+    entity, workload = design.workload(name), blueprint.workloads[name]
+    if not may_propose(design, entity):
+        return
+    seen: list[Answers] = [{}]
+    for deployment in _deployments(design, entity, workload):
+        for layout in _layouts(design, workload, deployment):
+            answers = {
+                question: value
+                for question, value in {"deployment": deployment, **layout}.items()
+                if is_blank(entity.answers, question)
+            }
+            if answers not in seen:
+                seen.append(answers)
+                yield answers
+
+
+def are_unrelated(workload: Entity) -> bool:
+    """Whether it stands for several servers with different data, which are no partners."""
+    count = workload.answers.get("instances")
+    several = len(workload.machines) > 1 or (isinstance(count, int) and _PAIR < count < NO_LIMIT)
+    return several and workload.answers.get("product") in WITH_OWN_DATA
+
+
+def _deployments(design: Design, entity: Entity, workload: Workload) -> list[str]:
+    """Those that the publisher recommends, and farms; none needs a change to an application."""
+    if entity.answers.get("deployment", PROPOSE) != PROPOSE:
+        return [workload.deployment]
+    unfit = workload.edition in ("web", "express") or workload.guest_system in NOT_WINDOWS_SERVER
+    if unfit or are_unrelated(entity):
+        return []
+    return [
+        deployment
+        for layer in _LAYERS
+        if agrees(entity, layer)
+        for deployment, says in deployments_for(design, entity, layer).items()
+        # an inventory does not say whether its web servers serve the same site
+        if says == "recommended" or (layer in BALANCERS and len(entity.machines) <= 1)
+    ]
+
+
+def _layouts(design: Design, workload: Workload, deployment: str) -> Iterator[Answers]:
+    """Members here and at the other site, and a witness that lets the other site take over."""
+    entity = design.workload(workload.name)
+    proposed = proposed_for(design, "workload", workload.name)
+    answers = {**entity.answers, **proposed}
+    need = next(
+        (requirement for requirement in workload.requirements if requirement.event is Event.SITE),
+        None,
+    )
+    remote = answers.get("second_copy.site", "none") != "none"
+    if need is None or not remote or deployment not in ("ag", "dag"):
+        yield {"instances": _PAIR} if "instances" in proposed else {}
+        return
+    by_hand = figure("manual-failover-within-an-hour", "longest_s")
+    urgent = need.rto is not None and need.rto < by_hand
+    witness = _neutral_witness(design, workload, deployment) if urgent else {}
+    alone: list[Answers] = [{"instances": 1, **witness}] if len(entity.machines) <= 1 else []
+    members = number(answers.get("instances", "")) or max(_PAIR, len(entity.machines))
+    paired: list[Answers] = [{}]
+    if witness and workload.edition != "standard":
+        paired.append({"second_copy.instances": members, **witness})
+    yield from paired + alone if starts_with_local_pair(design, entity) else alone + paired
+
+
+def _neutral_witness(design: Design, workload: Workload, deployment: str) -> Answers:
+    site = design.site(workload.site).answers
+    cloud = deployment != "dag" and supports(workload.guest_system, "cloud")
+    if cloud and site.get("witness.azure") == "yes":
+        return {"guest_witness": "cloud"}
+    has_share = site.get("witness.share", "outside") == "outside"
+    return {"guest_witness": "third-place"} if has_share else {}

@@ -1,0 +1,55 @@
+"""Proposes that SQL Server itself copies the databases for a standby farm of SharePoint."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from facts.dependencies import resolve_dependencies
+from facts.design import Design, Entity
+from facts.question_bank import Value
+from knowledge.search.proposals.answers.protection import are_unrelated, may_propose
+from knowledge.search.proposals.answers.site_loss import TARGET
+from knowledge.search.proposals.open_points import answers_with_proposals, is_blank, with_proposed
+
+
+def with_feeding_databases(design: Design) -> Design:
+    """Log shipping for each such server; a stricter limit leads to another deployment later."""
+    farms = _copied(design, "sharepoint")
+    if not farms:
+        return design
+    servers = _copied(design, "sql-server")
+    listed, _ = resolve_dependencies(design.workloads)
+    products = {workload.name: workload.answers.get("product") for workload in design.workloads}
+    feeding: set[str] = set()
+    for name, farm in farms.items():
+        named = [other for other in listed.get(name, ()) if products[other] == "sql-server"]
+        feeding.update(named or (key for key in servers if servers[key]["site"] == farm["site"]))
+    return with_proposed(
+        design,
+        {
+            f"workload:{name}": {"deployment": "log-shipping"}
+            for name, answers in servers.items()
+            if name in feeding and _is_free(design, design.workload(name), answers)
+        },
+    )
+
+
+def _copied(design: Design, product: str) -> dict[str, dict[str, Value]]:
+    """The answers of the workloads of a product that have a copy at another site."""
+    answered = {
+        workload.name: answers_with_proposals(design, "workload", workload)
+        for workload in design.workloads
+        if workload.answers.get("product") == product and "site" in workload.answers
+    }
+    return {name: own for name, own in answered.items() if own.get(TARGET, "none") != "none"}
+
+
+def _is_free(design: Design, server: Entity, answers: Mapping[str, Value]) -> bool:
+    """Whether nothing that is stated or preferred speaks against log shipping."""
+    return (
+        may_propose(design, server)
+        and is_blank(answers, "deployment")
+        and answers.get("wishes.second_copy", "none") == "none"
+        and answers.get("sql_edition") != "express"
+        and not (server.overrides or are_unrelated(server))
+    )

@@ -1,0 +1,96 @@
+"""The ordinary network of a site with a few machines on standalone hosts."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from facts.answers import departs
+from facts.design import Entity
+from facts.question_bank import Value
+from knowledge.advice import Advice
+from knowledge.estate.blueprint.cable_plan import SWITCHES
+from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Blueprint
+from knowledge.estate.blueprint.parts import PartKind
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.offsite import HOUR_S
+from knowledge.estate.planning.reader import number
+from knowledge.guidance import figure
+from knowledge.search.proposals.answers.site_size import machines_at
+from knowledge.search.proposals.open_points import (
+    are_to_be_bought,
+    is_blank,
+    is_open,
+    storage_is_open,
+)
+
+TINY_SITE = "tiny-site-takes-an-ordinary-switch"
+SPEED, ORDINARY = "adapters_speed", "below-10"
+_OUTAGE = "tolerated.outage"
+_NETWORK_PLAN = ("networks.", "live_migration.", "s2d.network", "wishes.network")
+
+
+def ordinary_network(advice: Advice, site: Entity) -> dict[str, Value]:
+    """Propose 1 Gbps for a tiny site, and one switch if all can wait for its replacement."""
+    blueprint = blueprint_of(advice)
+    if not (_has_plain_hosts(blueprint, site.name) and _is_tiny(advice, site)):
+        return {}
+    if not _network_is_open(site) or "switches" in blueprint.terms.at(site.name).owned:
+        return {}
+    answers: dict[str, Value] = {SPEED: ORDINARY}
+    hosts = sum(cluster.hosts or 1 for cluster in blueprint.clusters_at(site.name))
+    if hosts > 1 and _can_wait(advice, site):
+        answers[SWITCHES] = 1
+    return {key: value for key, value in answers.items() if is_blank(site.answers, key)}
+
+
+def without_ordinary_network(proposed: Mapping[str, Value]) -> dict[str, Value]:
+    """Return the proposals for a site without those that a change may have outgrown."""
+    ordinary = ((SPEED, ORDINARY), (SWITCHES, 1))
+    return {key: value for key, value in proposed.items() if (key, value) not in ordinary}
+
+
+def _network_is_open(site: Entity) -> bool:
+    """Say whether the hosts are left to be proposed, and nobody has planned their networks."""
+    planned = (key for key in site.answers if key.startswith(_NETWORK_PLAN))
+    return (
+        are_to_be_bought(site)
+        and (storage_is_open(site) or is_open(site.answers, "host_count"))
+        and not any(departs("site", site.answers, key) for key in planned)
+    )
+
+
+def _has_plain_hosts(blueprint: Blueprint, site: str) -> bool:
+    """Say whether the network of a site carries neither a cluster nor storage."""
+    if any(cluster.clustered for cluster in blueprint.clusters_at(site)):
+        return False
+    if any(part.kind is PartKind.ARRAY for part in blueprint.parts_of(site)):
+        return False
+    copies = (blueprint.workloads[vm.workload].copy for vm in blueprint.machines_at(site))
+    return all(copy.kind in (HYPER_V_REPLICA, "application") for copy in copies if copy)
+
+
+def _is_tiny(advice: Advice, site: Entity) -> bool:
+    """Say whether the machines are few and small, and no line is faster than the ports."""
+    sizes = machines_at(advice.design, site)
+    lines = blueprint_of(advice).line_speeds
+    fastest = max((mbps for ends, mbps in lines.items() if site.name in ends), default=0)
+    return (
+        0 < len(sizes) <= figure(TINY_SITE, "machines")
+        and all(memory and disk for memory, disk in sizes)
+        and sum(memory or 0 for memory, _ in sizes) <= figure(TINY_SITE, "memory_gb")
+        and sum(disk or 0 for _, disk in sizes) <= figure(TINY_SITE, "disk_gb")
+        and fastest <= figure(TINY_SITE, "mbps")
+    )
+
+
+def _can_wait(advice: Advice, site: Entity) -> bool:
+    """Say whether every workload states an RTO within which a switch can be replaced."""
+    outages = []
+    for workload in advice.design.workloads_at(site.name):
+        outage = number(workload.answers.get(_OUTAGE, ""))
+        if outage is None and workload.answers.get("product") == CONTROLLER:
+            continue  # it is needed no sooner than those that it serves
+        if outage is None or workload.is_assumed(_OUTAGE):
+            return False
+        outages.append(outage)
+    return min(outages, default=0) >= figure(TINY_SITE, "outage_hours") * HOUR_S

@@ -1,0 +1,77 @@
+"""A design sized by what its machines are given, and by what they were measured to use."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from functools import partial
+
+from facts.sections.prices import Kind
+from facts.sizing_basis import Basis, basis_of, possible_basis, with_basis
+from knowledge.advice import Advice
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Status
+from knowledge.search.proposals.variants import recommended
+from knowledge.tables.storage_space import GB
+
+
+@dataclass(frozen=True, slots=True)
+class Sizing:
+    """What one basis takes at all sites; ``chosen`` marks that of the design.
+
+    ``licences`` are Windows Server cores to order, by edition. ``volume_bytes`` is the need with
+    its reserves, ``drive_bytes`` the raw capacity of the drives of Storage Spaces Direct.
+    """
+
+    basis: Basis
+    chosen: bool
+    status: Status
+    hosts: int
+    cores: int
+    licences: Mapping[str, int]
+    volume_bytes: int
+    drive_bytes: int
+    advice: Advice = field(repr=False, compare=False)
+
+
+def sizings(advice: Advice, *, mixed: bool = True) -> tuple[Sizing, ...]:
+    """One for each basis that the measurements allow, the allocation first; else none.
+
+    Each takes a search. Without ``mixed``, one by load or space alone is given only if chosen.
+    """
+    possible = possible_basis(advice.design)
+    bases = dict.fromkeys(
+        Basis(load and possible.load, used and possible.used)
+        for used in (False, True)
+        for load in (False, True)
+    )
+    stated = basis_of(advice.design)
+    current = Basis(stated.load and possible.load, stated.used and possible.used)
+    return tuple(
+        advice.once(f"sizing by {basis}", partial(_sizing, advice, basis, basis == current))
+        for basis in bases
+        if any(possible) and (mixed or basis in (Basis(), current, possible))
+    )
+
+
+def _sizing(advice: Advice, basis: Basis, chosen: bool) -> Sizing:
+    if not chosen:
+        advice = recommended(with_basis(advice.design, basis), advice.as_of, advice)
+    assessment = assessment_of(advice)
+    clusters = [(own.hosts or 0, own.host) for own in assessment.blueprint.clusters.values()]
+    licences: Counter[str] = Counter()
+    for item in assessment.order:
+        if item.kind is Kind.WINDOWS_LICENCE:
+            licences[item.of] += item.count
+    return Sizing(
+        basis,
+        chosen,
+        assessment.status,
+        hosts=sum(count for count, _ in clusters),
+        cores=sum(count * (host.cores or 0) for count, host in clusters),
+        licences=dict(sorted(licences.items())),
+        volume_bytes=sum(own.space.needed.most for own in assessment.capacities.values()),
+        drive_bytes=GB * sum(n * (host.drives or 0) * (host.drive_gb or 0) for n, host in clusters),
+        advice=advice,
+    )

@@ -1,0 +1,105 @@
+"""The sizings side by side, and what was measured, in words. Nothing is escaped."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from knowledge.advice import Advice
+from knowledge.briefing.briefing import briefing_of
+from knowledge.estate.capacity.measured_use import overcommitted_gb
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.measurements import measurements_of
+from knowledge.search.sizing_comparison import Sizing
+from knowledge.tables.storage_space import GIB, TB
+from knowledge.text.briefing.what_happens import standing_text
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate.measurements import basis_text, kinds_text
+
+_NOTHING = "–"
+
+
+def comparison(sizings: Sequence[Sizing], language: str) -> tuple[list[str], list[list[str]]]:
+    """The head and rows of a table with a column for each sizing."""
+    head = [""]
+    for sizing in sizings:
+        name = basis_text(sizing.basis, language)
+        head.append(phrase("sizing.chosen", language, name=name) if sizing.chosen else name)
+    cells = {
+        "hosts": [_count(own.hosts) for own in sizings],
+        "cores": [_count(own.cores) for own in sizings],
+        "licences": [
+            " + ".join(f"{name.title()} {count:,}" for name, count in own.licences.items())
+            for own in sizings
+        ],
+        "volumes": [_terabytes(own.volume_bytes) for own in sizings],
+        "drives": [_terabytes(own.drive_bytes) for own in sizings],
+        "status": [
+            standing_text(briefing_of(sizing.advice).standing, language) for sizing in sizings
+        ],
+    }
+    rows = [
+        [phrase(f"sizing.row.{key}", language), *(cell or _NOTHING for cell in row)]
+        for key, row in cells.items()
+        if any(row)
+    ]
+    return head, rows
+
+
+def measured_texts(advice: Advice, language: str) -> Iterator[str]:
+    """How much was measured and how, and the old hosts beside the new."""
+    measured = measurements_of(advice.design)
+    if measured.measured_processors:
+        yield phrase(
+            "sizing.measured.load",
+            language,
+            percent=100 * measured.measured_processors // measured.processors,
+            processors=f"{measured.processors:,}",
+            busy=f"{measured.busy_cores:,.1f}",
+            load=f"{measured.load:,.1f}",
+            kinds=kinds_text(measured.kinds, language),
+        )
+    if "moment" in measured.kinds:
+        yield phrase("sizing.measured.moment", language)
+    if measured.used_gb:
+        is_complete = measured.measured_disk_gb >= measured.disk_gb
+        yield phrase(
+            "sizing.measured.used.all" if is_complete else "sizing.measured.used",
+            language,
+            percent=int(100 * measured.measured_disk_gb / measured.disk_gb + 1e-6),
+            used=f"{measured.used_gb:,.0f}",
+            capacity=f"{measured.measured_disk_gb:,.0f}",
+        )
+    for old in measured.old_hosts:
+        clusters = blueprint_of(advice).clusters_at(old.site)
+        new = sum(
+            cluster.hosts * cluster.host.cores
+            for cluster in clusters
+            if cluster.hosts and cluster.host.cores
+        )
+        busy = old.busy_cores or 0
+        yield phrase(
+            "sizing.old-hosts.measured" if old.busy_cores else "sizing.old-hosts",
+            language,
+            site=old.site,
+            cores=f"{old.cores:,}",
+            busy=f"{busy:,}",
+            percent=round(100 * busy / old.cores),
+            new=_count(new) or _NOTHING,
+        )
+
+
+def overcommitment_text(advice: Advice, language: str) -> str:
+    """The risk of volumes that are sized by the used space; empty if they are not."""
+    workloads = blueprint_of(advice).workloads.values()
+    excess = overcommitted_gb(vm for workload in workloads for vm in workload.machines)
+    if not excess:
+        return ""
+    return phrase("sizing.overcommitted", language, gb=f"{excess:,}", tb=_terabytes(excess * GIB))
+
+
+def _count(count: int) -> str:
+    return f"{count:,}" if count else ""
+
+
+def _terabytes(size: int) -> str:
+    return f"{size / TB:,.1f}" if size else ""

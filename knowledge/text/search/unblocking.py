@@ -1,0 +1,88 @@
+"""What would work in place of a refused method, as plain text."""
+
+from __future__ import annotations
+
+from knowledge.search.methods.rows import Method
+from knowledge.search.methods.table import MethodTable
+from knowledge.search.methods.unblocking import HOUSE_RULE, Way, house_rule_way, remedy_of
+from knowledge.terms import Verdict
+from knowledge.text.answer_changes import joined_actions, remedy_words
+from knowledge.text.catalogue import first_phrase, phrase
+from knowledge.text.estate.assessment import Naming
+from knowledge.text.estate.cures import change_actions, cure_text, point_label
+from knowledge.text.estate.method_names import method_label
+from knowledge.text.estate.one_cluster import joining_action, joining_conditions
+from knowledge.text.explanation import answer_text, duration_text, option_label
+from knowledge.text.search.method_reasons import drawback_text
+from knowledge.text.sentences import capitalised, comma_list, sentences
+
+
+def remedy_text(
+    table: MethodTable,
+    row: Method,
+    language: str,
+    *,
+    brief: bool = False,
+    naming: Naming | None = None,
+) -> str:
+    """What would make a method possible, else what works in its place; empty if nothing does.
+
+    ``brief`` does not point from a method that is merely too weak to the chosen one above it.
+    """
+    if miss := table.missed_by(row):
+        return cure_text(table.advice, miss, language, naming)
+    remedy = remedy_of(table, row)
+    if remedy.one_cluster:
+        action = capitalised(joining_action(remedy.one_cluster, language))
+        texts = [phrase("assessment.cure", language, actions=action)]
+        return sentences([*texts, joining_conditions(remedy.one_cluster, language)], language)
+    if ways := remedy.ways:
+        actions = joined_actions(
+            (way_words(way, language, naming=naming) for way in ways), "or", language
+        )
+        texts = [phrase("assessment.cure", language, actions=capitalised(actions))]
+        if not house_rule_way(row) and ways[0].row.verdict is Verdict.DISCOURAGED:
+            reason = drawback_text(ways[0].row, language)
+            texts.append(phrase("methods.remedy.drawback", language, reason=reason))
+        if remedy.later_disks:
+            texts.append(phrase("methods.remedy.later-disks", language))
+        return sentences(texts, language)
+    texts = []
+    if remedy.instead and not (brief and remedy.instead.chosen and row.workload):
+        label = capitalised(method_label(remedy.instead, language))
+        texts.append(phrase("methods.remedy.instead", language, method=label))
+    if remedy.limit and row.miss:
+        time = duration_text(remedy.limit, language)
+        texts.append(
+            phrase(
+                f"methods.remedy.{'or-limit' if texts else 'limit'}",
+                language,
+                time=time,
+                measure=row.miss.measure.upper(),
+            )
+        )
+    if row.conflict and row.conflict.instead and row.workload is None:
+        label = method_label(row.conflict.instead, language)
+        texts.append(phrase("methods.remedy.without", language, method=label))
+    return sentences(texts, language)
+
+
+def way_words(way: Way, language: str, *, exact: bool = False, naming: Naming | None = None) -> str:
+    """A way as an instruction without a full stop; ``exact`` names the release that is taken."""
+    point, value = way.changes[0]
+    if point == HOUSE_RULE:
+        return phrase("methods.remedy.house-rule", language)
+    if provide := first_phrase([f"methods.remedy.{point.question}"], language):
+        return provide
+    if not way.since:
+        actions = change_actions(way.changes, way.row.name, language, naming=naming)
+        return joined_actions(actions, "and", language)
+    release = answer_text(point.asks, value if exact else way.since, language)
+    if way.since != value and not exact:
+        release = phrase("remedies.or-later", language, value=release)
+    who = comma_list((point_label(own, naming) for own, _ in way.changes), language)
+    action = remedy_words(point.question, "", who, release, language)
+    if way.disks and not exact:
+        kind = option_label("guest_storage", way.disks, language)
+        return phrase("methods.remedy.for-disks", language, action=action, kind=kind)
+    return action
