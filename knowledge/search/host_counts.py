@@ -82,7 +82,7 @@ def varied_cluster(advice: Advice) -> Cluster | None:
         for cluster in assessment.blueprint.clusters.values()
         if cluster.site in buying and cluster.hosts and _size_is_open(advice.design, cluster)
     ]
-    return max(clusters, key=lambda own: (own.hosts or 0) * (own.host.memory_gb or 0), default=None)
+    return max(clusters, key=lambda cluster: cluster.total_memory_gb, default=None)
 
 
 def _host_counts(advice: Advice) -> Iterator[HostCount]:

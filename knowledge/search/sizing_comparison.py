@@ -59,7 +59,9 @@ def _sizing(advice: Advice, basis: Basis, chosen: bool) -> Sizing:
     if not chosen:
         advice = recommended(with_basis(advice.design, basis), advice.as_of, advice)
     assessment = assessment_of(advice)
-    clusters = [(own.hosts or 0, own.host) for own in assessment.blueprint.clusters.values()]
+    clusters = [
+        (cluster.hosts or 0, cluster.host) for cluster in assessment.blueprint.clusters.values()
+    ]
     licences: Counter[str] = Counter()
     for item in assessment.order:
         if item.kind is Kind.WINDOWS_LICENCE:
@@ -69,9 +71,9 @@ def _sizing(advice: Advice, basis: Basis, chosen: bool) -> Sizing:
         chosen,
         assessment.status,
         hosts=sum(count for count, _ in clusters),
-        cores=sum(count * (host.cores or 0) for count, host in clusters),
+        cores=sum(count * host.cores for count, host in clusters if host.cores),
         licences=dict(sorted(licences.items())),
         volume_bytes=sum(own.space.needed.most for own in assessment.capacities.values()),
-        drive_bytes=GB * sum(n * (host.drives or 0) * (host.drive_gb or 0) for n, host in clusters),
+        drive_bytes=GB * sum(count * host.raw_gb for count, host in clusters),
         advice=advice,
     )

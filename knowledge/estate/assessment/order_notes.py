@@ -97,7 +97,7 @@ def _owned_notes(blueprint: Blueprint, site: str, hosted: set[str]) -> Iterator[
 def _pool_notes(clusters: Sequence[Cluster]) -> Iterator[Note]:
     """Yield the raw and the usable size of each cluster's pool."""
     for cluster in clusters:
-        raw = (cluster.hosts or 0) * (cluster.host.drives or 0) * (cluster.host.drive_gb or 0) * GB
+        raw = cluster.hosts * cluster.host.raw_gb * GB if cluster.hosts else 0
         if raw and (usable := cluster.storage.usable_bytes):
             yield _note("pool", cluster=cluster.label, raw=_tb(raw), usable=_tb(usable))
 

@@ -103,6 +103,11 @@ def working_hosts(hosts: int, spare: int, *, stretched: bool) -> int:
     return max(1, min(hosts - spare, hosts // 2 if stretched else hosts))
 
 
+def placement_weight(hosts: int, memory_gb: int | None) -> int:
+    """Return a cluster's weight when machines are spread: its memory, or its hosts if unsized."""
+    return hosts * memory_gb if memory_gb else hosts
+
+
 def spread(batches: Sequence[Batch], capacities: Sequence[int]) -> list[list[Batch]]:
     """Put each batch on the cluster that is least full of the resources that it takes."""
     if len(capacities) == 1:

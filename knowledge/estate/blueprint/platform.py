@@ -90,6 +90,11 @@ class Host:
     installed_memory_gb: int | None = None
     model: str = ""
 
+    @property
+    def raw_gb(self) -> int:
+        """Return the size of all capacity drives of one host, or 0 if it is unknown."""
+        return self.drives * self.drive_gb if self.drives and self.drive_gb else 0
+
 
 @dataclass(frozen=True, slots=True)
 class Storage:
@@ -172,6 +177,11 @@ class Cluster:
     """Of a cluster in operation, whether its ``witness`` and ``networks`` are only recommended."""
     runs_alone: bool = False
     """Whether a workload at its site has to keep running while the site is cut off."""
+
+    @property
+    def total_memory_gb(self) -> int:
+        """Return the memory for virtual machines on all hosts, or 0 if it is unknown."""
+        return self.hosts * self.host.memory_gb if self.hosts and self.host.memory_gb else 0
 
     @property
     def spare_after_takeover(self) -> int:

@@ -22,7 +22,14 @@ from knowledge.advice import Advice
 from knowledge.decisions import RESTARTING
 from knowledge.estate.blueprint.choices import Choice, Firmness
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Origin, Role, Workload
-from knowledge.estate.blueprint.placement import batches_at, grouped, pieces, spread, working_hosts
+from knowledge.estate.blueprint.placement import (
+    batches_at,
+    grouped,
+    pieces,
+    placement_weight,
+    spread,
+    working_hosts,
+)
 from knowledge.estate.capacity.site_capacity import space_needed
 from knowledge.estate.planning.clusters import build_cluster, with_model
 from knowledge.estate.planning.reader import number
@@ -120,14 +127,16 @@ def _clusters(
 def _places(blueprint: Blueprint, design: Design, clusters: list[Cluster]) -> _Places:
     batches = batches_at(blueprint, design, clusters[0].site)
     places: _Places = {}
-    for group, own in grouped(batches, [cluster.purpose for cluster in clusters]).items():
+    for group, group_batches in grouped(batches, [cluster.purpose for cluster in clusters]).items():
         members = [cluster for cluster in clusters if cluster.purpose == group]
         capacities = [
-            working_hosts(cluster.hosts or 1, cluster.spare_hosts, stretched=cluster.stretched)
-            * (cluster.host.memory_gb or 1)
+            placement_weight(
+                working_hosts(cluster.hosts or 1, cluster.spare_hosts, stretched=cluster.stretched),
+                cluster.host.memory_gb,
+            )
             for cluster in members
         ]
-        shares = spread(pieces(own, len(members)), capacities)
+        shares = spread(pieces(group_batches, len(members)), capacities)
         for cluster, share in zip(members, shares, strict=True):
             machines = (vm for batch in share for vm in batch.machines)
             places |= {(vm.workload, vm.number, vm.role): cluster.name for vm in machines}

@@ -182,9 +182,7 @@ def _sides(advice: Advice, site: str) -> tuple[Side, Side]:
     clusters = blueprint_of(advice).clusters_at(site)
     if clusters[0].plan and new.hosts:
         # waves are planned for the site as a whole, on hosts of its average size
-        memory_gb = sum(
-            (cluster.hosts or 0) * (cluster.host.memory_gb or 0) for cluster in clusters
-        )
+        memory_gb = sum(cluster.total_memory_gb for cluster in clusters)
         new = Side(new.hosts, memory_gb * _MB // new.hosts)
     return old, new
 

@@ -136,24 +136,30 @@ def load_of(batch: Batch, terms: Terms, max_memory_gb: int) -> Load:
     )
 
 
+def _processor_use_of(loads: Sequence[Load]) -> ProcessorUse:
+    return sum((load.processors for load in loads), ProcessorUse())
+
+
+def _widest_licensed_by_core(loads: Sequence[Load]) -> int:
+    """Return the processors of the widest machine whose product is licensed by the core."""
+    return max((load.widest for load in loads if load.product in _LICENSED_BY_CORE), default=0)
+
+
 class Demand:
     """Loads together on one cluster."""
 
     def __init__(self, loads: Sequence[Load], terms: Terms) -> None:
         self.loads, self.terms = loads, terms
-        own = [load for load in loads if not load.arriving]
-        self.running = [vm for load in own for vm in load.machines]
+        resident = [load for load in loads if not load.arriving]
+        self.running = [vm for load in resident for vm in load.machines]
         self.machines = [vm for load in loads for vm in load.machines]
         self.running_mb = sum(vm.size for vm in self.running)
         self.memory_mb = sum(vm.size for vm in self.machines)
-        self._uses = [
-            sum((load.processors for load in part), ProcessorUse()) for part in (own, loads)
-        ]
+        self._uses = [_processor_use_of(resident), _processor_use_of(loads)]
         self.running_processors, self.processors = (ceil(use.allocated / 100) for use in self._uses)
         self.count = sum(load.count for load in loads)
         self.least_cores = cores_to_start(max((load.widest for load in loads), default=0))
-        licensed = (load.widest for load in own if load.product in _LICENSED_BY_CORE)
-        self.licensed_cores = max(licensed, default=0)
+        self.licensed_cores = _widest_licensed_by_core(resident)
         self._limit = ratio_for(terms.cluster, strictest_ratio(load.product for load in loads))
         self._ratios = [use.per_core(terms.cluster, self._limit) for use in self._uses]
         self._fails_over = terms.cluster.clustered or any(load.replicated_here for load in loads)

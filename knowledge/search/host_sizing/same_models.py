@@ -20,36 +20,43 @@ SAME_MODELS = "recovery-site-takes-the-same-models"
 
 def in_models_of(
     main: PlannedCluster,
-    own: PlannedCluster,
+    planned: PlannedCluster,
     batches: Sequence[Batch],
     terms: Terms,
     *,
     fixed: bool,
 ) -> Plan:
-    """One cluster with the main site's host and drive, or with one of them; else ``own``.
+    """Return one cluster with the main site's host, its drive or both; else ``planned``.
 
     The number of hosts stays if it is ``fixed``. A model that was signed for this site stays too.
     """
-    if is_signed_model(own, terms.signed):
-        return (own,)
-    largest = max((vm.size.memory or 0 for batch in batches for vm in batch.machines), default=0)
-    if not (main.cores and own.cores and own.memory_gb and largest <= (main.memory_gb or -1)):
-        return (own,)
-    limit = _weight(own, terms) * (100 + figure(SAME_MODELS, "percent")) / 100
-    for host, drive_gb in _wanted(main, own):
-        if (host, drive_gb) == (_host(own), own.drive_gb):
+    if is_signed_model(planned, terms.signed) or not _may_share_models(main, planned, batches):
+        return (planned,)
+    limit = _weight(planned, terms) * (100 + figure(SAME_MODELS, "percent")) / 100
+    for host, drive_gb in _wanted(main, planned):
+        if (host, drive_gb) == (_host(planned), planned.drive_gb):
             break
         if not (catalogue := _only(terms.catalogue, host, drive_gb)):
             continue
-        search = GroupSearch(own.group, batches, replace(terms, catalogue=catalogue))
-        sized = search.for_layout((own.hosts,)) if fixed else search.best()
+        search = GroupSearch(planned.group, batches, replace(terms, catalogue=catalogue))
+        sized = search.for_layout((planned.hosts,)) if fixed else search.best()
         first, *others = sized.plan
         # more standalone hosts could turn the site into a cluster
-        manageable = not others and (terms.cluster.clustered or first.hosts <= own.hosts)
+        manageable = not others and (terms.cluster.clustered or first.hosts <= planned.hosts)
         starts = (first.cores or 0) >= search.total.least_cores
         if sized.sufficient and manageable and starts and _weight(first, terms) <= limit:
             return sized.plan
-    return (own,)
+    return (planned,)
+
+
+def _may_share_models(
+    main: PlannedCluster, planned: PlannedCluster, batches: Sequence[Batch]
+) -> bool:
+    """Tell whether both clusters are sized and the main site's host holds the largest machine."""
+    if not (main.cores and main.memory_gb and planned.cores and planned.memory_gb):
+        return False
+    largest = max((vm.size.memory or 0 for batch in batches for vm in batch.machines), default=0)
+    return largest <= main.memory_gb
 
 
 def _host(cluster: PlannedCluster) -> Wanted:

@@ -18,7 +18,7 @@ from facts.cluster_plan import (
 )
 from facts.question_bank import Value
 from knowledge.estate.blueprint.model import Role
-from knowledge.estate.blueprint.placement import Batch, grouped, pieces, spread
+from knowledge.estate.blueprint.placement import Batch, grouped, pieces, placement_weight, spread
 from knowledge.estate.capacity import limits
 from knowledge.guidance import figure
 from knowledge.search.host_sizing.demand import MB, Terms
@@ -82,7 +82,9 @@ def completed_plan(batches: Sequence[Batch], terms: Terms, stated: Plan) -> Plan
             search = GroupSearch(name, own, _stating(terms, members[0]))
             memory = search.for_layout(tuple(member.hosts for member in members)).plan[0].memory_gb
             members = [replace(member, memory_gb=memory) for member in members]
-        capacities = [terms.working(member.hosts) * (member.memory_gb or 1) for member in members]
+        capacities = [
+            placement_weight(terms.working(member.hosts), member.memory_gb) for member in members
+        ]
         shares = spread(pieces(own, len(members)), capacities)
         for index, cluster, share in zip(positions, members, shares, strict=True):
             (sized,) = (
@@ -100,7 +102,8 @@ def _stating(terms: Terms, cluster: PlannedCluster) -> Terms:
 def _for_several(terms: Terms) -> Terms:
     """Two hosts are proposed for a small site only, which has one cluster."""
     mirror = figure(limits.RESILIENCY["three-way-mirror"], "hosts")
-    return replace(terms, fewest=max(terms.fewest, min(mirror, terms.most) * terms.pooled))
+    for_mirror = min(mirror, terms.most) if terms.pooled else 0
+    return replace(terms, fewest=max(terms.fewest, for_mirror))
 
 
 def _best(groups: Mapping[str, Sequence[Batch]], terms: Terms) -> Sized:
@@ -145,7 +148,8 @@ def _saves_licences(databases: Sequence[Batch], terms: Terms) -> bool:
     if not by_machine:
         return False
     sized = GroupSearch(SQL, databases, terms).best()
-    by_host = sum(
-        cluster.hosts * (cluster.cores or terms.wanted.cores or 0) for cluster in sized.plan
-    )
+    by_host = 0
+    for cluster in sized.plan:
+        if cores := cluster.cores or terms.wanted.cores:
+            by_host += cluster.hosts * cores
     return sized.sufficient and by_host < by_machine

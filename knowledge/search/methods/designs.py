@@ -166,14 +166,21 @@ def with_method(
     protected = edited(design.workload(name), edits | {MEASURED[event]: None})
     kept = tuple(override for override in entity.overrides if override.decision not in decisions)
     protected = replace(protected, overrides=(*kept, *forced) if trial else kept)
-    partners = method == "application" or (event is Event.HOST and method == "guest-cluster")
-    standalone = protected.answers.get(DEPLOYMENT, "standalone") == "standalone"
-    divide = partners and standalone and not workload.group and are_unrelated(protected)
-    parts = tuple(_single_servers(design, protected)) if divide else (protected,)
+    parts = _protected_separately(design, protected, workload, event, method)
     if trial and len(parts) > MAX_SERVERS_TRIED:
         largest = replace(max(parts, key=_size), name=name)
         return MethodDesign(_replaced(design, name, (largest,)), (name,), len(parts) - 1)
     return MethodDesign(_replaced(design, name, parts), tuple(part.name for part in parts))
+
+
+def _protected_separately(
+    design: Design, entity: Entity, workload: Workload, event: Event, method: str
+) -> tuple[Entity, ...]:
+    """Return a workload for each unrelated server that gets a partner; else the whole workload."""
+    partners = method == "application" or (event is Event.HOST and method == "guest-cluster")
+    standalone = entity.answers.get(DEPLOYMENT, "standalone") == "standalone"
+    divide = partners and standalone and not workload.group and are_unrelated(entity)
+    return tuple(_single_servers(design, entity)) if divide else (entity,)
 
 
 def _may_need_a_replica(blueprint: Blueprint, workload: Workload) -> bool:

@@ -287,24 +287,15 @@ def _verdict(advice: Advice, choices: Iterable[Choice], objection: Reason | None
 def assessed(
     row: Method, name: str, change: MethodDesign, before: Assessment, after: Assessment
 ) -> Method:
-    """The row with its figures, and its verdict lowered by what the assessment finds missed."""
+    """Return the row with its figures, and its verdict lowered by what is found missed."""
     event, verdict = row.event, row.verdict
     outage, loss = figures_of(after, change.names, event)
     miss = _miss(before, after, name, change.names, event)
-    # a missed limit says more than a rule that expects one to be missed
-    limit = miss is not None and miss.event is event and miss.required is not None
-    ties = limit and verdict in (Verdict.INSUFFICIENT, Verdict.DISCOURAGED)
-    if miss and miss.measure in (Measure.RTO, Measure.RPO) and verdict is Verdict.DISCOURAGED:
-        ties = True  # A drawback must not hide that a limit of the other event may be missed.
-    if miss and rank(lowered := _verdict_of(miss)) < rank(verdict) + ties:
+    if miss and _decides_the_verdict(miss, row):
         # a doubt that an answer would settle is not held against an option
         asks = miss.missing and miss.status is Status.AT_RISK and not row.chosen
-        row = replace(row, verdict=Verdict.UNDETERMINED if asks else lowered, miss=miss)
-    elif rank(verdict) > rank(Verdict.UNDETERMINED) and any(
-        figure.status is Status.UNKNOWN
-        and (figure.required is not None or figure.reason == Cause.ANSWER_MISSING)
-        for figure in (outage, loss)
-    ):
+        row = replace(row, verdict=Verdict.UNDETERMINED if asks else _verdict_of(miss), miss=miss)
+    elif rank(verdict) > rank(Verdict.UNDETERMINED) and any(map(_awaits_an_answer, (outage, loss))):
         row = replace(row, verdict=Verdict.UNDETERMINED)
     elif _is_only_outdone(row, outage, miss):
         row = replace(row, verdict=Verdict.DISCOURAGED)
@@ -312,6 +303,24 @@ def assessed(
         verdict = Verdict.DISCOURAGED if row.is_barred else Verdict.SUITABLE
         row = replace(row, verdict=verdict, objection=row.objection if row.is_barred else None)
     return replace(row, outage=outage, loss=loss)
+
+
+def _decides_the_verdict(miss: Row, row: Method) -> bool:
+    """Tell whether a missed requirement takes the place of what the rules say of a method."""
+    # a missed limit says more than a rule that expects one to be missed
+    is_limit = miss.event is row.event and miss.required is not None
+    wins_ties = is_limit and row.verdict in (Verdict.INSUFFICIENT, Verdict.DISCOURAGED)
+    if miss.measure in (Measure.RTO, Measure.RPO) and row.verdict is Verdict.DISCOURAGED:
+        wins_ties = True  # A drawback must not hide that a limit of the other event may be missed.
+    if wins_ties:
+        return rank(_verdict_of(miss)) < rank(row.verdict) + 1
+    return rank(_verdict_of(miss)) < rank(row.verdict)
+
+
+def _awaits_an_answer(figure: Row) -> bool:
+    """Tell whether an outage or a loss is unknown, and has a limit or lacks an answer."""
+    matters = figure.required is not None or figure.reason == Cause.ANSWER_MISSING
+    return figure.status is Status.UNKNOWN and matters
 
 
 def _only_the_host_is_missed_anyway(before: Assessment, name: str, miss: Row | None) -> bool:

@@ -348,17 +348,9 @@ class MethodTable:
         if kept and not (beside.miss and beside.miss.event is not beside.event):
             return beside
         free = attempt(Other.DROPPED)
-        instead = _of_other_event(free)
         if free.workload is None or (kept and rank(free.verdict) <= rank(beside.verdict)):
             return beside if kept else free
-        if instead and instead.id == chosen.id:
-            return free
-        worse = free.miss is not None and free.miss.event is Event.SITE
-        stays = blueprint_of(beside.advice).workloads[beside.name].copy
-        if worse and free.id == HOST_CLUSTER and stays and stays.automatic:
-            return behind_a_remote_partner(free)
-        refused = copy if copy.verdict in BARRING and beside.id != HYPER_V_REPLICA else None
-        return replace(free, conflict=Conflict(chosen, None if worse else instead, refused))
+        return _with_copy_conflict(free, beside, chosen, copy)
 
     def _is_necessary(self, chosen: Method) -> bool:
         """Whether a discouraged method is chosen because no other is known to hold."""
@@ -429,6 +421,22 @@ class MethodTable:
             and present.clusters[self.workload.cluster].clustered
             and not after.blueprint.clusters[workload.cluster].clustered,
         )
+
+
+def _with_copy_conflict(free: Method, beside: Method, chosen: Method, copy: Method) -> Method:
+    """Return the row ``free``, tried without the ``chosen`` copy, with what that gives up.
+
+    ``beside`` was tried with that copy, and ``copy`` is what the rules said of the copy there.
+    """
+    instead = _of_other_event(free)
+    if instead and instead.id == chosen.id:
+        return free
+    worse = free.miss is not None and free.miss.event is Event.SITE
+    stays = blueprint_of(beside.advice).workloads[beside.name].copy
+    if worse and free.id == HOST_CLUSTER and stays and stays.automatic:
+        return behind_a_remote_partner(free)
+    refused = copy if copy.verdict in BARRING and beside.id != HYPER_V_REPLICA else None
+    return replace(free, conflict=Conflict(chosen, None if worse else instead, refused))
 
 
 def _of_other_event(row: Method) -> Method | None:

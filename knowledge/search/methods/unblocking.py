@@ -177,18 +177,26 @@ def _ways(table: MethodTable, row: Method) -> Iterator[Way]:
         for question in _MEANS
         if not question.startswith(GUEST_STORAGE) or _is_supported_disk(row, question)
     )
-    if points[TWO_PLACES]:
-        spread = [(point, "yes") for point in points[TWO_PLACES]]
-        mirror = replace(points[TWO_PLACES][0], question="places.replication")
-        kinds = () if UNREPLICATED in row.support.conditions else ("array", "storage-replica")
-        mirrored = (tried(*spread, (mirror, kind)) for kind in kinds)
-        if way := tried(*spread) or next(filter(None, mirrored), None):
-            yield way
+    if points[TWO_PLACES] and (way := _over_two_places(row, points[TWO_PLACES], tried)):
+        yield way
     most = _MAX_MEANS if row.event is Event.HOST else 1
     if row.id == HOST_CLUSTER:
         most = MAX_WAYS - 1
     yield from islice(filter(None, (tried(*changes) for changes in means if changes)), most)
     yield from _later_releases(table, row, points, tried)
+
+
+def _over_two_places(
+    row: Method, points: list[Point], tried: Callable[..., Way | None]
+) -> Way | None:
+    """Return the way that spreads the hosts over two places, with mirrored storage if need be."""
+    spread = [(point, "yes") for point in points]
+    if way := tried(*spread):
+        return way
+    if UNREPLICATED in row.support.conditions:
+        return None
+    mirror = replace(points[0], question="places.replication")
+    return tried(*spread, (mirror, "array")) or tried(*spread, (mirror, "storage-replica"))
 
 
 def _is_supported_disk(row: Method, question: str) -> bool:

@@ -202,23 +202,8 @@ def _is_name(text: str) -> bool:
 
 
 def _with_recovery_building(design: Design, site: Entity, copied: set[str]) -> Design:
-    taken = {same_name(entity.name) for entity in (*design.sites, *design.workloads)}
-    stated = str(site.answers.get(BUILDING_NAMES[1], "")).strip()
-    numbered = (f"{site.name} {number}" for number in count(2))
-    names = chain([stated] if _is_name(stated) else [], numbered)
-    name = next(name for name in names if same_name(name) not in taken)
-    first = {key: value for key, value in site.answers.items() if not key.startswith("places.")}
-    first[TWO_PLACES] = "no"
-    second = {"role": "dr", **{key: first[key] for key in _OF_BOTH_BUILDINGS if key in first}}
-    if isinstance(hosts := first.get("host_count"), int):
-        first["host_count"] = hosts - hosts // 2
-        local = {key: "no" for key in by_id("site") if key.startswith(STORAGE)}
-        second |= {"host_count": hosts // 2, **local}
-    if first.pop(SECOND_STORAGE, None) == "yes":
-        second |= {
-            "existing.storage": "yes",
-            **{key: first[key] for key in _ARRAYS if key in first},
-        }
+    name = _second_building_name(design, site)
+    first, second = _answers_by_building(site)
     near = site.answers.get("places.round_trip", "up-to-5") in ("up-to-1", "up-to-5")
     line: Mapping[str, Value] = {"round_trip": "up-to-5"} if near else {}
     sites = (replace(site, answers=first) if other is site else other for other in design.sites)
@@ -231,3 +216,29 @@ def _with_recovery_building(design: Design, site: Entity, copied: set[str]) -> D
             for workload in design.workloads
         ),
     )
+
+
+def _second_building_name(design: Design, site: Entity) -> str:
+    """Return the stated name of the second building if it is free, else a numbered one."""
+    taken = {same_name(entity.name) for entity in (*design.sites, *design.workloads)}
+    stated = str(site.answers.get(BUILDING_NAMES[1], "")).strip()
+    numbered = (f"{site.name} {number}" for number in count(2))
+    names = chain([stated] if _is_name(stated) else [], numbered)
+    return next(name for name in names if same_name(name) not in taken)
+
+
+def _answers_by_building(site: Entity) -> tuple[dict[str, Value], dict[str, Value]]:
+    """Divide a site's answers, hosts and storage between its first and its second building."""
+    first = {key: value for key, value in site.answers.items() if not key.startswith("places.")}
+    first[TWO_PLACES] = "no"
+    second = {"role": "dr", **{key: first[key] for key in _OF_BOTH_BUILDINGS if key in first}}
+    if isinstance(hosts := first.get("host_count"), int):
+        first["host_count"] = hosts - hosts // 2
+        local = {key: "no" for key in by_id("site") if key.startswith(STORAGE)}
+        second |= {"host_count": hosts // 2, **local}
+    if first.pop(SECOND_STORAGE, None) == "yes":
+        second |= {
+            "existing.storage": "yes",
+            **{key: first[key] for key in _ARRAYS if key in first},
+        }
+    return first, second

@@ -92,5 +92,5 @@ def _faults(cluster: Cluster, hosts: int) -> Iterator[tuple[str, str, int]]:
     if cluster.plan and pooled and host.drives:
         if host.drives < (fewest := figure(limits.DRIVES, "drives")):
             yield Cause.TOO_FEW_DRIVES, limits.DRIVES, fewest
-        if host.drives * (host.drive_gb or 0) > (most := limits.max_raw_gb(host.release, hosts)):
+        if host.raw_gb > (most := limits.max_raw_gb(host.release, hosts)):
             yield "pool-too-large", limits.pool_record(host.release), most

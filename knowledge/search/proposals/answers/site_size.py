@@ -40,5 +40,6 @@ def _sizes(workloads: Iterable[Entity]) -> list[Size]:
             number(workload.answers.get(key, UNKNOWN)) for key in ("instances", "memory", "disk_gb")
         )
         listed = [(vm.memory_gb or memory, vm.disk_gb or disk) for vm in workload.machines]
-        sizes += listed or [(memory, disk)] * (count or 1)
+        instances = count or 1
+        sizes += listed or [(memory, disk)] * instances
     return sizes
