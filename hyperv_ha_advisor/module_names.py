@@ -61,7 +61,7 @@ class _AliasFinder:
         self, name: str, path: Sequence[str] | None = None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
         short_name = name.removeprefix(QUALIFIER)
-        if short_name.partition(".")[0] not in PARTS:
+        if short_name.partition(".")[0] not in PARTS and short_name not in _PLACES:
             return None
         if _INSTALLED and name == short_name and not self._is_free(name, path):
             return None

@@ -2,6 +2,7 @@
 
 import ast
 import sys
+from collections import Counter
 from collections.abc import Iterator
 from functools import cache
 from importlib.util import find_spec
@@ -21,6 +22,7 @@ PUBLIC = (
 )
 """Imported by programs of users, under these names."""
 LONGEST = 500
+MAX_MODULES = 24
 
 
 @cache
@@ -52,8 +54,11 @@ def test_there_are_files_to_look_at():
         "facts.answers.resolve",
         "facts.inventory.reading.read",
         "facts.inventory.reading.read_text",
+        "facts.inventory.scope.bring_back",
+        "facts.inventory.scope.leave_out",
         "facts.inventory.to_design.to_design",
         "facts.inventory.workloads.propose",
+        "facts.sizing_basis.with_basis",
         "knowledge.calculations.of_advice.capacity",
         "knowledge.calculations.of_advice.drill",
         "knowledge.calculations.of_advice.replication",
@@ -65,6 +70,8 @@ def test_there_are_files_to_look_at():
         "knowledge.proposals.variants.recommended",
         "knowledge.proposals.variants.taken",
         "knowledge.proposals.variants.variants",
+        "knowledge.search.proposals.variants.propose",
+        "knowledge.search.sizings.sizings",
     ],
 )
 def test_released_functions_stay_importable(name):
@@ -83,6 +90,12 @@ def test_what_runs_before_anything_is_installed_needs_nothing_installed():
 def test_no_file_is_too_long():
     lines = {one: (ROOT / one).read_text(encoding="utf-8").count("\n") for one in product_files()}
     assert {one: count for one, count in lines.items() if count > LONGEST} == {}
+
+
+def test_no_folder_holds_too_many_modules():
+    packages = (*PACKAGES, "hyperv_ha_advisor", "benchmarks")
+    counts = Counter(path.parent for name in packages for path in (ROOT / name).rglob("*.py"))
+    assert {folder: count for folder, count in counts.items() if count > MAX_MODULES} == {}
 
 
 def test_there_is_no_folder_that_switches_on_the_old_multipage_mode():

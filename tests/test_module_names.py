@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from hyperv_ha_advisor.module_names import PARTS, current_name
 from hyperv_ha_advisor.moved_modules import MOVED
 
 ROOT = Path(__file__).parents[1]
@@ -38,6 +39,35 @@ import knowledge.proposals.variants
 print(of_advice.drill.__name__, advise.__name__, knowledge.proposals.variants.adopted.__name__)
 """
     assert python("-c", program).split() == ["drill", "advise", "adopted"]
+
+
+CHAINED = {
+    "knowledge.assessment.order": "knowledge.estate.assessment.ordering.order",
+    "knowledge.proposals.methods": "knowledge.search.methods.table",
+    "knowledge.sizing.search": "knowledge.search.host_sizing.search",
+    "knowledge.calculations.cable_plan": "knowledge.estate.blueprint.cable_plan",
+    "knowledge.inquiry.generation": "tools.verify_rules.generate_combinations",
+}
+
+
+@pytest.mark.parametrize(
+    "statement",
+    [
+        "import {}.{} as module",
+        "from {} import {} as module",
+        "from hyperv_ha_advisor.{} import {} as module",
+    ],
+)
+def test_a_module_is_found_after_its_package_moved_and_it_moved_again(statement):
+    lines = (statement.format(*old.rsplit(".", 1)) + "; print(module.__name__)" for old in CHAINED)
+    assert python("-c", "\n".join(lines)).split() == [*CHAINED.values()]
+
+
+def test_no_released_name_hides_a_module_of_today():
+    for folder in (*PARTS, "tools"):
+        for path in (ROOT / folder).rglob("*.py"):
+            name = ".".join(path.relative_to(ROOT).with_suffix("").parts)
+            assert current_name(name) == name
 
 
 def test_a_released_maintainer_command_still_runs():
