@@ -10,6 +10,7 @@ from typing import Any
 
 from facts.files.own_yaml import read_own
 from facts.once import Once
+from facts.products import products
 from facts.releases import RELEASE_RANGES
 
 UNKNOWN = "unknown"
@@ -163,6 +164,18 @@ def _question(entity: str, raw: Mapping[str, Any]) -> Question:
     return Question(entity=entity, **values)
 
 
+def _from_products(question_id: str) -> dict[str, Any]:
+    """Return the keys of a question that the table of products supplies."""
+    if question_id == "product":
+        return {"words": {key: product.name for key, product in products().items()}}
+    if question_id == "deployment":
+        choices = {
+            key: product.deployments for key, product in products().items() if product.deployments
+        }
+        return {"choices_for": {"product": choices}, "ask_when": {"product": list(choices)}}
+    return {}
+
+
 def _with_tuples(data: Any) -> Any:
     if isinstance(data, dict):
         return {key: _with_tuples(value) for key, value in data.items()}
@@ -184,7 +197,7 @@ def _bank() -> Mapping[str, tuple[Question, ...]]:
 
 def _read(entity: str) -> tuple[Question, ...]:
     bank = tuple(
-        _question(entity, raw)
+        _question(entity, raw | _from_products(raw["id"]))
         for name in _FILES[entity]
         for raw in read_own(_FOLDER / f"{name}.yaml")
     )

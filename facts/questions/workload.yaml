@@ -11,27 +11,7 @@
 - id: product
   kind: word
   required: true
-  words:
-    sql-server: {en: Microsoft SQL Server, ja: Microsoft SQL Server}
-    exchange: {en: Microsoft Exchange Server, ja: Microsoft Exchange Server}
-    ad-domain-controller: {en: Active Directory domain controller, ja: Active Directory ドメイン コントローラー}
-    print-server: {en: Windows print server, ja: Windows プリント サーバー}
-    dns-server: {en: Windows DNS server, ja: Windows DNS サーバー}
-    dhcp-server: {en: Windows DHCP server, ja: Windows DHCP サーバー}
-    file-server: {en: File server for users, ja: ユーザー用ファイル サーバー}
-    application-file-server: {en: File server for application data, ja: アプリケーション データ用ファイル サーバー}
-    web-server: {en: Web server (IIS), ja: Web サーバー (IIS)}
-    remote-desktop-broker: {en: Remote Desktop Connection Broker, ja: リモート デスクトップ接続ブローカー}
-    remote-desktop-session-host: {en: Remote Desktop Session Host, ja: リモート デスクトップ セッション ホスト}
-    message-queuing: {en: Message Queuing (MSMQ) or DTC, ja: メッセージ キュー (MSMQ) または DTC}
-    sharepoint: {en: Microsoft SharePoint Server, ja: Microsoft SharePoint Server}
-    skype-for-business: {en: Skype for Business Server or Lync Server, ja: Skype for Business Server または Lync Server}
-    operations-manager: {en: System Center Operations Manager, ja: System Center Operations Manager}
-    virtual-machine-manager: {en: System Center Virtual Machine Manager (VMM), ja: System Center Virtual Machine Manager (VMM)}
-    configuration-manager: {en: Microsoft Configuration Manager, ja: Microsoft Configuration Manager}
-    dynamics: {en: Microsoft Dynamics, ja: Microsoft Dynamics}
-    oracle-database: {en: Oracle Database, ja: Oracle Database}
-    other: {en: Another application, ja: その他のアプリケーション}
+  # words come from facts/products.yaml
   label: {en: "Product", ja: "製品"}
   title: {en: "Which product is it?", ja: "製品は何ですか"}
   help:
@@ -158,50 +138,9 @@
     passive-server: {en: With a server in passive mode, ja: パッシブ モードのサーバーを追加}
     vendor: {en: Another vendor's cluster software or high availability, ja: 他社製のクラスター ソフトウェアまたは高可用性機能}
   formerly: {vendor: [The vendor's own high availability, ベンダー独自の高可用性機能]}
-  choices_for:
-    product:
-      sql-server: [standalone, fci, ag, ag-asynchronous, ag-read-scale, mirroring, log-shipping, replication, vendor]
-      exchange: [standalone, dag]
-      ad-domain-controller: [standalone, multi-master]
-      dns-server: [standalone, multi-master]
-      dhcp-server: [standalone, clustered, pool, dhcp-failover, vendor]
-      file-server: [standalone, clustered, scale-out, multi-master, vendor]
-      application-file-server: [standalone, clustered, scale-out, vendor]
-      web-server: [standalone, farm, vendor]
-      remote-desktop-broker: [standalone, clustered, pool]
-      remote-desktop-session-host: [standalone, pool]
-      message-queuing: [standalone, clustered]
-      sharepoint: [standalone, farm]
-      skype-for-business: [standalone, pool]
-      operations-manager: [standalone, pool]
-      virtual-machine-manager: [standalone, clustered]
-      configuration-manager: [standalone, passive-server]
-      dynamics: [standalone, farm]
-      oracle-database: [standalone, vendor]
-      other: [standalone, multi-master, vendor]
+  # choices_for and ask_when come from facts/products.yaml
   synonyms: [[farm, pool], [fci, clustered]]
   default: standalone
-  ask_when:
-    product:
-      - sql-server
-      - exchange
-      - ad-domain-controller
-      - dns-server
-      - dhcp-server
-      - file-server
-      - application-file-server
-      - web-server
-      - remote-desktop-broker
-      - remote-desktop-session-host
-      - message-queuing
-      - sharepoint
-      - skype-for-business
-      - operations-manager
-      - virtual-machine-manager
-      - configuration-manager
-      - dynamics
-      - oracle-database
-      - other
   label: {en: "Deployment", ja: "導入構成"}
   title: {en: "How is it deployed?", ja: "どのような構成で導入しますか"}
   help:

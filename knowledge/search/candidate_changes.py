@@ -282,7 +282,7 @@ def _copied_to(workload: str, site: str) -> Changes:
 
 
 def _platform(cluster: Cluster, row: Row) -> Iterator[Changes]:
-    causes, replication = {step.cause for step in row.chain}, cluster.storage.replication
+    causes = {step.cause for step in row.chain}
     if Cause.CLUSTER_STOPS in causes:
         if cluster.existing and cluster.witness is None:
             on_disk = cluster.storage.kind not in ("s2d", "smb3") and not cluster.stretched
@@ -292,10 +292,8 @@ def _platform(cluster: Cluster, row: Row) -> Iterator[Changes]:
         yield _site(cluster, "host_count", (cluster.hosts or 0) + 1)
     if Cause.STORAGE_STOPS in causes:
         yield _site(cluster, "places.replication", "array")
-    if row.event is Event.SITE and replication.endswith("asynchronous"):
-        synchronous = _site(
-            cluster, "places.replication", replication.removesuffix("-asynchronous")
-        )
+    if row.event is Event.SITE and cluster.storage.asynchronous:
+        synchronous = _site(cluster, "places.replication", cluster.storage.replicated_by)
         yield synchronous
         yield synchronous | _site(cluster, "places.round_trip", "up-to-5")
     if not cluster.clustered and row.event is not Event.SITE:

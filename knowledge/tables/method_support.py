@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from functools import partial
 
+from facts.products import Trait, has_trait
 from facts.question_bank import UNKNOWN, Value
 from knowledge.guidance import guidance
 from knowledge.rules import FromRecord, ReleaseBefore, applies_to
@@ -26,12 +27,6 @@ STATELESS = "stateless"
 _AZURE = "azure-site-recovery"
 _FIELDS = ("product_release", "guest_system", "host_release", "host_edition", "sql_edition")
 _NOT_WINDOWS = ("linux", "other")
-_OTHER_VENDORS = ("other", "oracle-database")
-_WINDOWS_ROLES = (
-    *("print-server", "dns-server", "dhcp-server", "file-server", "application-file-server"),
-    *("web-server", "remote-desktop-broker", "remote-desktop-session-host", "message-queuing"),
-)
-"""Parts of Windows Server: what it supports for any machine holds, unless a row says otherwise."""
 _KINDS = "guest-storage-kinds-by-release"
 _SHARING_GUESTS = FromRecord("shared-disk-guests-from-2012", "from_release")
 _DISKS_FROM: Mapping[str, tuple[FromRecord | None, FromRecord | None]] = {
@@ -196,9 +191,12 @@ def _settling_on(facts: Facts, layer: str) -> list[Facts]:
 def _of_the_platform(facts: Facts, method: str) -> Support:
     """The statement for a product of which no row speaks."""
     record = _OF_THE_PLATFORM[method]
-    if facts["product"] in _OTHER_VENDORS:
+    if has_trait(facts["product"], Trait.THIRD_PARTY):
         return Support(SupportLevel.CONDITIONAL, record, (VENDOR_CONFIRMS,))
-    if facts["product"] in _WINDOWS_ROLES or method == "host-cluster":
+    # What Windows Server supports for any VM holds for its roles; a controller has stricter terms.
+    is_controller = facts["product"] == "ad-domain-controller"
+    is_plain_role = has_trait(facts["product"], Trait.WINDOWS_ROLE) and not is_controller
+    if is_plain_role or method == "host-cluster":
         return Support(SupportLevel.SUPPORTED, record)
     return Support(SupportLevel.NOT_DOCUMENTED, record, (NO_STATEMENT,))
 
@@ -228,7 +226,7 @@ def _backup(facts: Facts) -> Support:
 def _site_recovery(facts: Facts) -> Support:
     alone = {**facts, "deployment": "standalone"}
     tested = _of_whole_machines(_AZURE, ("site-recovery", "replica-statement"), alone)
-    in_groups = facts["product"] in ("sql-server", "exchange")
+    in_groups = has_trait(facts["product"], Trait.AVAILABILITY_GROUPS)
     return _provided(tested, SINGLE_SERVERS) if in_groups else tested
 
 
@@ -320,7 +318,7 @@ def _not_on_shared_disks(facts: Facts) -> Support:
             return _said(deployed, "application") or _NOTHING_FOUND
     if aware := _said(facts, "cluster-aware"):
         return _provided(aware, *_shared_disks(facts))
-    return said if said and facts["product"] in _OTHER_VENDORS else _NOTHING_FOUND
+    return said if said and has_trait(facts["product"], Trait.THIRD_PARTY) else _NOTHING_FOUND
 
 
 def _shared_disks(facts: Facts) -> list[str]:

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from facts.once import Once
+from facts.products import Trait, products_with
 from facts.question_bank import UNKNOWN, Value
 from knowledge.guidance import Guidance, guidance, read_list
 from knowledge.rules import applies_to, range_conditions
@@ -19,12 +20,8 @@ _FILES = tuple(
 )
 SILENT = "silent"
 """No record says anything about the product and this option."""
-MAY_BE_STATELESS = ("web-server", "other")
-"""Products for which a second machine can be all that load balancing lacks."""
-USES_A_SHARE = ("sql-server",)
-"""Products whose guest cluster is known to run with its data on an SMB share."""
-MAY_USE_A_SHARE = (*USES_A_SHARE, "other")
-"""For another application the design has to say so. All remaining products need a cluster disk."""
+MAY_USE_A_SHARE = (*products_with(Trait.CLUSTERS_ON_A_SHARE), "other")
+"""Products whose guest cluster may do without a cluster disk; for ``other`` the design says so."""
 OPTIONS = (
     *("guest-cluster", "application", "guest-nlb", "host-cluster", "hyper-v-replica"),
     *("own-copy", "other-deployment", "settled-layer", "stateful", "cluster-aware"),

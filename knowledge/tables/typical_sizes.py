@@ -6,32 +6,12 @@ They are our judgement for a small or medium estate, not a vendor's sizing.
 from __future__ import annotations
 
 from facts.design import SIZES, Entity
+from facts.products import products
 
 QUESTIONS = SIZES
-COMMON = {
-    "ad-domain-controller": (2, 4, 80),
-    "file-server": (2, 8, 500),
-    "sql-server": (4, 32, 300),
-    "exchange": (8, 128, 1000),
-    "web-server": (2, 8, 100),
-    "other": (2, 8, 100),
-}
-TYPICAL = COMMON | {
-    "print-server": (2, 4, 100),
-    "dns-server": (2, 4, 80),
-    "dhcp-server": (2, 4, 80),
-    "application-file-server": (4, 16, 1000),
-    "remote-desktop-broker": (4, 8, 100),
-    "remote-desktop-session-host": (8, 32, 200),
-    "message-queuing": (2, 8, 100),
-    "sharepoint": (4, 24, 200),
-    "skype-for-business": (12, 64, 300),
-    "operations-manager": (4, 16, 100),
-    "virtual-machine-manager": (8, 16, 200),
-    "configuration-manager": (8, 16, 500),
-    "dynamics": (4, 16, 150),
-    "oracle-database": (4, 32, 500),
-}
+TYPICAL = {key: product.size for key, product in products().items()}
+COMMON = ("ad-domain-controller", "file-server", "sql-server", "exchange", "web-server", "other")
+"""The products that have a button of their own, in the order of the buttons."""
 
 
 def has_typical_size(workload: Entity) -> bool:
@@ -41,6 +21,6 @@ def has_typical_size(workload: Entity) -> bool:
     application server stay behind if its product is changed among the other answers.
     """
     sizes = tuple(workload.answers.get(question) for question in QUESTIONS)
-    own = TYPICAL.get(str(workload.answers.get("product")), COMMON["other"])
-    is_left_over = sizes == COMMON["other"] != tuple(map(max, own, COMMON["other"]))
+    own = TYPICAL.get(str(workload.answers.get("product")), TYPICAL["other"])
+    is_left_over = sizes == TYPICAL["other"] != tuple(map(max, own, TYPICAL["other"]))
     return workload.typical_size and not workload.machines and (sizes == own or is_left_over)

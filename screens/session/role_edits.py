@@ -6,9 +6,10 @@ from dataclasses import replace
 
 from facts import tiers
 from facts.design import Design, Entity
-from facts.question_bank import Value, by_id
+from facts.products import product_of
+from facts.question_bank import Value
 from knowledge.tables.typical_sizes import QUESTIONS, TYPICAL
-from knowledge.text.catalogue import phrase
+from knowledge.text.catalogue import first_phrase
 from screens.session.design_edits import (
     Place,
     blank,
@@ -34,12 +35,17 @@ def with_role(design: Design, product: str, language: str, site: str = "") -> De
         answers[tiers.QUESTION] = tier.name
     for placeholder in filter(is_placeholder, design.workloads):
         design = without(design, Place("workload", (placeholder.name,)))
-    name = unused_name(phrase(f"screens.role.{product}", language), design.workloads)
+    name = unused_name(_role_name(product, language), design.workloads)
     added = Entity(name, answers, role_name=name, typical_size=True)
     extended = replace(design, sites=sites, workloads=(*design.workloads, added))
     if design.workloads:
         return tiers.expand(extended)
     return with_initial_tiers(extended, language)
+
+
+def _role_name(product: str, language: str) -> str:
+    """Return the name of a new workload: the product's, unless the wording has a shorter one."""
+    return first_phrase([f"screens.role.{product}"], language) or product_of(product).name[language]
 
 
 def with_product(design: Design, name: str, product: str, language: str) -> tuple[Design, str]:
@@ -57,7 +63,7 @@ def with_product(design: Design, name: str, product: str, language: str) -> tupl
     resized = replace(workload, answers={**workload.answers, **untouched})
     new_name = name
     if workload.has_role_name:
-        new_name = unused_name(phrase(f"screens.role.{product}", language), design.workloads)
+        new_name = unused_name(_role_name(product, language), design.workloads)
         resized = replace(resized, role_name=new_name)
     workloads = (resized if other.name == name else other for other in design.workloads)
     design = replace(design, workloads=tuple(workloads))
@@ -69,8 +75,7 @@ def may_share_load(workload: Entity) -> bool:
     answers = workload.answers
     count = len(workload.machines) or answers.get("instances")
     several = isinstance(count, int) and count > 1
-    deployments = by_id("workload")["deployment"].choices_for["product"]
-    possible = FARM in deployments.get(str(answers.get("product")), ())
+    possible = FARM in product_of(answers.get("product")).deployments
     return possible and (several or answers.get("deployment") == FARM)
 
 

@@ -17,7 +17,6 @@ from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Machine, Rol
 from knowledge.text.explanation import duration_text
 
 _PLACES = {SITE_RECOVERY: AZURE, BACKUP_RESTORE: OFF_SITE}
-_NAMED_PRODUCTS = (CONTROLLER, "sql-server", "exchange", "web-server")
 _ONE_ACTIVE = (Method.AVAILABILITY_GROUP, Method.GUEST_CLUSTER)
 _HOUR = 3600
 
@@ -52,7 +51,7 @@ def bands_and_arrows(briefing: Briefing, words: Words) -> tuple[dict[int, Band],
 
 def route_texts(route: Route, words: Words) -> tuple[str, str]:
     """Return the method of a copy, and how often it is made."""
-    kind = route.product if route.product in _NAMED_PRODUCTS else route.kind
+    kind = route.product if words.has(f"copy.{route.product}") else route.kind
     method = words.text("copy.extended" if route.extends else f"copy.{kind}")
     if route.interval_s % _HOUR:
         time = duration_text(route.interval_s, words.language)

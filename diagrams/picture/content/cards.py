@@ -11,7 +11,7 @@ from diagrams.picture.content.bands import bands_and_arrows
 from diagrams.picture.content.model import AZURE, OFF_SITE, Card, Link, Mirror, Storage, Topology
 from diagrams.picture.content.notes import Notes, owned_hosts
 from diagrams.picture.content.words import Words
-from facts.question_bank import UNKNOWN, by_id
+from facts.question_bank import by_id
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.outcomes.fates import Result, results_of
 from knowledge.decisions import SITE_RECOVERY
@@ -155,12 +155,11 @@ def _bytes(size: int) -> str:
 
 
 def _mirror(cluster: Cluster, words: Words) -> Mirror | None:
-    kind = "s2d" if cluster.campus else cluster.storage.replication
-    if not cluster.stretched or kind in ("", UNKNOWN):
+    if not cluster.mirrored_by:
         return None
-    method = kind.removesuffix("-asynchronous")
-    mode = words.text("copy.synchronous" if method == kind else "copy.asynchronous")
-    return Mirror(words.text(f"mirror.{method}"), mode, synchronous=method == kind)
+    synchronous = not cluster.storage.asynchronous
+    mode = words.text("copy.synchronous" if synchronous else "copy.asynchronous")
+    return Mirror(words.text(f"mirror.{cluster.mirrored_by}"), mode, synchronous=synchronous)
 
 
 def _links(briefing: Briefing, words: Words) -> dict[frozenset[str], Link]:

@@ -6,7 +6,6 @@ from collections.abc import Iterator, Sequence
 
 from diagrams.picture.content.model import Note, Tag
 from diagrams.picture.content.words import Words
-from facts.question_bank import UNKNOWN
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.grouping import grouped
 from knowledge.briefing.standing import Standing
@@ -170,6 +169,6 @@ def _wording(part: Part, cluster: Cluster) -> str:
             return f"{key}.{part.of}"
         case PartKind.FILE_SERVER:
             return f"{key}.{cluster.storage.file_server}"
-        case PartKind.LINE if cluster.round_trip not in ("", UNKNOWN):
+        case PartKind.LINE if cluster.round_trip_is_known:
             return f"{key}.{cluster.round_trip}"
     return key

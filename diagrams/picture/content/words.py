@@ -10,7 +10,7 @@ from knowledge.briefing.names import labels_of
 from knowledge.briefing.outcomes.fates import Result
 from knowledge.estate.assessment.failures.ways import Way
 from knowledge.estate.blueprint.model import Blueprint
-from knowledge.text.catalogue import phrase
+from knowledge.text.catalogue import catalogue, phrase
 from knowledge.text.estate.machine_sets import system_list
 
 _MAX_NAMES = 8
@@ -55,6 +55,10 @@ class Words:
     def text(self, key: str, **values: object) -> str:
         """Return a text that holds no name."""
         return phrase(f"picture.{key}", self.language, **values)
+
+    def has(self, key: str) -> bool:
+        """Return whether the picture has a text for a key."""
+        return f"picture.{key}" in catalogue()
 
     def count(self, key: str, count: int) -> str:
         """Return a text in the singular or the plural."""

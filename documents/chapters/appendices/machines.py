@@ -10,6 +10,7 @@ from documents.writing.grouping import grouped
 from documents.writing.markdown import Status as StatusCell
 from documents.writing.markdown import escape, status
 from facts.inventory.cells.guest_systems import is_unsupported
+from facts.products import Trait, has_trait
 from facts.question_bank import by_id
 from facts.releases import WINDOWS_SERVER
 from facts.sections.left_out import LeftOut
@@ -23,19 +24,6 @@ from knowledge.text.releases import release_words
 
 _MAX_COLUMNS = 5
 _COLUMNS = ("name", "purpose", "tier", "software", "size", "source", "target")
-_ROLES = (
-    "other",
-    "ad-domain-controller",
-    "file-server",
-    "application-file-server",
-    "print-server",
-    "web-server",
-    "dns-server",
-    "dhcp-server",
-    "remote-desktop-broker",
-    "remote-desktop-session-host",
-)
-"""Products that say what a machine is for, rather than what is installed on it."""
 
 
 @dataclass(slots=True)
@@ -170,11 +158,15 @@ def _software(
     context: Context, workload: Workload, vm: Machine, guest_system: str, purpose: str
 ) -> str:
     """Return the operating system with the product or role, unless the purpose tells that."""
-    if workload.product not in _ROLES:
+    # MSMQ comes with Windows, but does not say what a VM is for
+    is_role = (
+        has_trait(workload.product, Trait.WINDOWS_ROLE) and workload.product != "message-queuing"
+    )
+    if not is_role and workload.product != "other":
         product = kind_name([workload], context.language)
         parts = [guest_system] if product in purpose else [guest_system, product]
         return context.join(filter(None, parts))
-    if vm.name and not purpose and workload.product != "other":
+    if vm.name and not purpose and is_role:
         role_word = context.text(f"screens.role.{workload.product}")
         return context.of(guest_system, role_word) if guest_system else role_word
     return guest_system

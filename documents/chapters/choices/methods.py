@@ -11,6 +11,7 @@ from documents.chapters.options import verdict_cell
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape, prose
+from facts.products import Trait, has_trait
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.checks import statuses_in
 from knowledge.briefing.protection import Safeguard, guest_cluster_candidates, protections_of
@@ -61,7 +62,6 @@ from knowledge.text.sentences import before_stop, capitalised
 MAX_TABLES, MAX_CASES = 3, 2
 MANY_WORKLOADS, MANY_SITES = 100, 10
 """Each case of a table costs an assessment for each row, so a larger design gets only one."""
-_DATABASES = ("sql-server", "exchange", "oracle-database")
 _NAMED_BY_THE_LABEL = ("sql-availability-group", "sql-failover-cluster-instance", "exchange-dag")
 _WRITE_ORDER, _ALWAYS_ORDERED = "sql-write-order-flag", "sql-write-order-always-on"
 _VERDICTS = {
@@ -143,7 +143,7 @@ def _compared(context: Context, event: Event) -> list[list[_Case]]:
     named = [product for product in products if product != "other"]
     if not named and not _is_large(context):
         named = [*products]
-    databases = [product for product in named if product in _DATABASES]
+    databases = [product for product in named if has_trait(product, Trait.TRANSACTION_LOG)]
     others = [product for product in named if product not in databases][:1]
     if databases and others and not _is_telling(context, products[others[0]][0], event):
         others = []
@@ -200,7 +200,7 @@ def _table(context: Context, cases: Sequence[_Case], event: Event) -> Iterator[s
     limits = limits_text(context, first.workload, event)
     yield context.introduce(f"why_design.methods.{event}", whom=title, limits=limits)
     rows = _method_rows(context, cases, event)
-    vendor = "vendor" if first.workload.product in ("other", "oracle-database") else "microsoft"
+    vendor = "vendor" if has_trait(first.workload.product, Trait.THIRD_PARTY) else "microsoft"
     head = context.columns("method", "outage", "loss", f"support.{vendor}", area="why_design")
     caption = context.text(
         f"why_design.methods.{event}.caption", whom=whom if is_plain else product

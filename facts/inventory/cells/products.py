@@ -11,6 +11,7 @@ from typing import Any
 
 from facts.files.own_yaml import read_own
 from facts.once import Once
+from facts.products import Trait, has_trait, products
 from facts.question_bank import by_id
 from facts.scalars import MAX_NAME_LENGTH, narrow
 from facts.visible_text import folded
@@ -78,7 +79,7 @@ def by_name(name: str, guest_system: str) -> tuple[str, str]:
     if guest_system == "linux":
         plain = re.sub("(?i)psql", "-db", plain)
     for part in _hinting_parts(_parts(plain)):
-        product = _by_word("name_parts")[part]
+        product = _by_name_part()[part]
         if runs_on(product, guest_system):
             return product, part
     return ("", "") if name.isascii() else by_role(name, guest_system)
@@ -86,12 +87,12 @@ def by_name(name: str, guest_system: str) -> tuple[str, str]:
 
 def runs_on(product: str, guest_system: str) -> bool:
     """Whether the product can run on that guest system."""
-    return guest_system not in ("linux", "other") or product in _words("on_linux")
+    return guest_system not in ("linux", "other") or has_trait(product, Trait.ON_LINUX)
 
 
 def _hinting_parts(parts: _Parts) -> Iterator[str]:
     """The words of ``name_parts`` in a name, the most reliable first."""
-    known, weak = _by_word("name_parts"), _words("ambiguous")
+    known, weak = _by_name_part(), _words("ambiguous")
     words = [word for word, _ in parts]
     whole = (*(first + second for first, second in pairwise(words)), *words)
     yield from (word for word in whole if word in known and word not in weak)
@@ -111,7 +112,7 @@ def _joined_role(word: str, numbered: bool) -> str:
     """The role in a word that may begin with a site code and end with "srv" or the like."""
     stems = [word, *(word[: -len(end)] for end in _tables()["qualifiers"] if word.endswith(end))]
     for stem in stems:
-        if stem in _by_word("name_parts"):
+        if stem in _by_name_part():
             return stem
         if numbered and not stem.endswith(tuple(_tables()["no_roles"])):
             for role in _tables()["after_site"]:
@@ -146,8 +147,8 @@ def by_role(role: str, guest_system: str = "") -> tuple[str, str]:
     for word in re.findall(
         r"(?:^|[;/,])\s*([a-z]+) ?(?:server|サーバー?)?[ #0-9]*(?=$|[;/,(])", text
     ):
-        if word in _words("alone") and runs_on(_by_word("name_parts")[word], guest_system):
-            return _by_word("name_parts")[word], word
+        if word in _words("alone") and runs_on(_by_name_part()[word], guest_system):
+            return _by_name_part()[word], word
     return "", ""
 
 
@@ -249,7 +250,7 @@ def of_platform(name: str, system: str) -> bool:
 
 
 def _is_application(word: str) -> bool:
-    return word in _by_word("name_parts") or word in _words("other_roles")
+    return word in _by_name_part() or word in _words("other_roles")
 
 
 def _parts(name: str) -> _Parts:
@@ -262,14 +263,14 @@ def _parts(name: str) -> _Parts:
 def _role_patterns() -> Sequence[tuple[re.Pattern[str], str, str]]:
     return [
         (re.compile(rf"(?<![a-z]){' ?'.join(map(re.escape, word.split()))}(?![a-z])"), word, name)
-        for word, name in _by_word("roles").items()
+        for name, product in products().items()
+        for word in map(folded, product.purposes)
     ]
 
 
 @cache
-def _by_word(table: str) -> Mapping[str, str]:
-    words: Mapping[str, Sequence[str]] = _tables()[table]
-    return {folded(word): product for product, known in words.items() for word in known}
+def _by_name_part() -> Mapping[str, str]:
+    return {folded(part): key for key, product in products().items() for part in product.name_parts}
 
 
 @cache

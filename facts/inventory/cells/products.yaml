@@ -1,23 +1,5 @@
-# Products that the parts of a machine's name hint at. A part is what stands between signs, digits
-# and changes of case: not a piece of a word, for "db" is in "feedback" and "ad" in "admin".
-name_parts:
-  sql-server: [sql, mssql, sqlserver]
-  exchange: [exch, exchange, mbx]
-  ad-domain-controller: [dc, ad, pdc, rodc, adds, addc]
-  print-server: [prn, prt, print, printer]
-  dns-server: [dns]
-  dhcp-server: [dhcp]
-  file-server: [fs, file, files, fileserver, nas]
-  web-server: [web, iis, www]
-  remote-desktop-broker: [rdcb, rdscb]
-  remote-desktop-session-host: [rdsh, rdssh, rds, ts]
-  message-queuing: [msmq]
-  sharepoint: [sp, sharepoint]
-  skype-for-business: [sfb, lync]
-  operations-manager: [scom]
-  virtual-machine-manager: [scvmm, vmm]
-  configuration-manager: [sccm, mecm]
-  oracle-database: [ora, oracle]
+# How the name_parts of facts/products.yaml are read. A piece of a word is no part, for "db" is in
+# "feedback" and "ad" in "admin".
 # Parts that count inside a word too, as in wsqltest2.
 anywhere: [sql, exch, dhcp, sccm, mecm, scvmm, rdsh, rdcb, msmq, oracle, sharepoint]
 # Parts that count at the end of a numbered word, as in NYCDC01, unless it ends like one of no_roles.
@@ -28,30 +10,8 @@ ambiguous: [dc, ad, pdc, sp, ts]
 other_roles: [app, ap, db, erp, crm, sap, mail, backup, mon, proxy, vdi, jump, wsus, connect]
 # What may follow a role without changing it.
 qualifiers: [server, srv, svr, sv, vm, prod, prd, test, tst, dev, stg, qa, uat, dr, new, old, wfe]
-# Words in a column that says what a machine is for; the spaces in them are optional.
-roles:
-  sql-server: [sql server, ms sql, sql express, sql]
-  exchange: [exchange server, exchange]
-  ad-domain-controller: [domain controller, domain controllers, ドメイン サーバ, active directory, ad ds, ad, ドメイン コントローラ, ドメコン, アクティブ ディレクトリ]
-  print-server: [print server, print services, プリント サーバ, プリンタ サーバ, 印刷サーバ]
-  dns-server: [dns]
-  dhcp-server: [dhcp]
-  file-server: [file server, file share, file shares, file services, 共有フォルダ, ファイル サーバ, ファイル共有]
-  web-server: [iis, web server, web サーバ]
-  remote-desktop-broker: [connection broker, 接続ブローカー]
-  remote-desktop-session-host: [session host, セッション ホスト, remote desktop, terminal server, terminal services, remoteapp, rdsh, リモート デスクトップ, ターミナル サーバ, ターミナル サービス]
-  message-queuing: [msmq, message queuing]
-  sharepoint: [sharepoint]
-  skype-for-business: [skype for business, lync]
-  operations-manager: [operations manager, scom]
-  virtual-machine-manager: [virtual machine manager, scvmm]
-  configuration-manager: [configuration manager, sccm, mecm]
-  dynamics: [dynamics]
-  oracle-database: [oracle database, oracle db, oracle, オラクル]
 # Words of name_parts that name a role if they are all that a purpose says.
 alone: [dc, rodc, rds, file, print]
-# Products that also run on Linux; any other one is not meant by the name of a Linux machine.
-on_linux: [sql-server, oracle-database]
 # Machines of the platform that is left behind.
 platform: [vcls, vcsa, vcenter, nsxmgr, vrops, vrli, vrslcm]
 # Names that customers use too: they count on Photon OS, or with no other word than platform_roles.

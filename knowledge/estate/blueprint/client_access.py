@@ -2,24 +2,16 @@
 
 from __future__ import annotations
 
+from facts.products import product_of
 from knowledge.estate.blueprint.model import Role, Workload
 
 CLIENT_ACCESS = "members-need-a-load-balancer"
-_BALANCED = {
-    ("sharepoint", "farm"),
-    ("exchange", "dag"),
-    ("remote-desktop-broker", "pool"),
-    ("skype-for-business", "pool"),
-    ("dynamics", "farm"),
-    ("web-server", "farm"),
-}
-"""Products and deployments that this record is about."""
 
 
 def needs_balancer(workload: Workload) -> bool:
     """Whether its method includes one; with NLB the members share an address themselves."""
     if workload.guest_layer in ("load-balancer", "guest-nlb"):
         return workload.guest_layer == "load-balancer"
-    if (workload.product, workload.deployment) not in _BALANCED:
+    if workload.deployment != product_of(workload.product).balanced_deployment:
         return False
     return len(workload.machines_as(Role.MEMBER, Role.STANDBY)) > 1

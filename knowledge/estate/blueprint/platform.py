@@ -6,11 +6,15 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from facts.cluster_plan import GENERAL, Plan
+from facts.question_bank import UNKNOWN
 from knowledge.estate.blueprint.answer_key import AnswerKey
 from knowledge.estate.blueprint.backup import Backup
 from knowledge.estate.blueprint.cable_plan import Cable, Port
 from knowledge.estate.blueprint.kinds import Location, Origin
 from knowledge.estate.blueprint.parts import ARRAYS
+
+_ASYNCHRONOUS = {"array-asynchronous": "array", "storage-replica-asynchronous": "storage-replica"}
+"""The asynchronous answers to ``places.replication``, each with its method."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,6 +129,18 @@ class Storage:
         return self.kind if self.kind in ARRAYS else self.attached
 
     @property
+    def asynchronous(self) -> bool:
+        """Whether the copy at the other location lags behind."""
+        return self.replication in _ASYNCHRONOUS
+
+    @property
+    def replicated_by(self) -> str:
+        """The method of replication without its mode; empty if there is none or it is unknown."""
+        if self.replication == UNKNOWN:
+            return ""
+        return _ASYNCHRONOUS.get(self.replication, self.replication)
+
+    @property
     def has_nodes(self) -> bool:
         """Whether Windows servers besides the hosts stand in front of the array."""
         return self.file_server in ("sofs", "general-use", "single")
@@ -192,6 +208,18 @@ class Cluster:
     def campus(self) -> bool:
         """Whether one pool of Storage Spaces Direct spans two locations."""
         return self.stretched and self.storage.kind == "s2d" and not self.storage.replication
+
+    @property
+    def mirrored_by(self) -> str:
+        """The method that keeps the data at both locations; empty if none is known."""
+        if not self.stretched:
+            return ""
+        return "s2d" if self.campus else self.storage.replicated_by
+
+    @property
+    def round_trip_is_known(self) -> bool:
+        """Whether the design states the round trip between the two locations."""
+        return self.round_trip not in ("", UNKNOWN)
 
     @property
     def label(self) -> str:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from facts.products import Trait, has_trait
 from knowledge.estate.blueprint.model import Blueprint, Machine
 from knowledge.guidance import figure
 
 BULK = "bulk-data-goes-on-hard-disks"
-_DATABASES = ("sql-server", "oracle-database")
 
 
 def keeps_bulk_data(blueprint: Blueprint, site: str) -> bool:
@@ -21,6 +21,8 @@ def keeps_bulk_data(blueprint: Blueprint, site: str) -> bool:
 
 def _is_bulk(blueprint: Blueprint, vm: Machine) -> bool:
     product, size = blueprint.workloads[vm.workload].product, vm.size
-    if product == "file-server" or product in _DATABASES:
-        return product == "file-server"
+    if product == "file-server":
+        return True
+    if has_trait(product, Trait.DATABASE):
+        return False
     return bool(size.memory and (size.disk or 0) >= size.memory * figure(BULK, "disk_per_memory"))

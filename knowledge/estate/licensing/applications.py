@@ -2,23 +2,20 @@
 
 from __future__ import annotations
 
-from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Machine, Role
+from facts.products import Trait, has_trait
+from knowledge.estate.blueprint.model import Blueprint, Machine, Role
 
-_IN_ORDER_LIST = frozenset(
-    {
-        *(CONTROLLER, "print-server", "dns-server", "dhcp-server", "web-server"),
-        *("file-server", "application-file-server", "message-queuing"),
-        *("remote-desktop-broker", "remote-desktop-session-host", "sql-server"),
-    }
-)
-"""The roles of Windows Server, and SQL Server. Any other product has terms of its own."""
+
+def _is_in_order_list(product: str) -> bool:
+    """Return whether the licences of Windows Server or SQL Server cover a product."""
+    return has_trait(product, Trait.WINDOWS_ROLE) or product == "sql-server"
 
 
 def added_application_servers(blueprint: Blueprint) -> list[Machine]:
     """Return the running VMs that the design adds for products that are licensed separately."""
     added: list[Machine] = []
     for _, workload in sorted(blueprint.workloads.items()):
-        if workload.product not in _IN_ORDER_LIST:
+        if not _is_in_order_list(workload.product):
             listed = workload.own_machines
             running = workload.machines_as(Role.MEMBER, Role.STANDBY)
             added += (vm for vm in running if vm.new and vm not in listed)

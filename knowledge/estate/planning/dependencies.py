@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from facts.design import Design
 from facts.environments import TESTING, environment_of
+from facts.products import Trait, has_trait
 from facts.question_bank import UNKNOWN
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
@@ -18,13 +19,13 @@ from knowledge.estate.blueprint.model import (
     Workload,
 )
 
-_DATABASE = "sql-server"
+_SQL_SERVER = "sql-server"
 _BROKER, _SESSION_HOST = "remote-desktop-broker", "remote-desktop-session-host"
 
 
 def needed_products(product: str, *, needs_database: bool) -> tuple[str, ...]:
     """Return the products that a workload is taken to need, besides the directory."""
-    database = (_DATABASE,) if needs_database else ()
+    database = (_SQL_SERVER,) if needs_database else ()
     broker = (_BROKER,) if product == _SESSION_HOST else ()
     return (*database, *broker)
 
@@ -127,7 +128,7 @@ def _assume_providers(
     """Return the databases and brokers that are needed but not named, and add them to ``graph``."""
     assumed = []
     tests = _test_systems(design)
-    for product in (_DATABASE, _BROKER):
+    for product in (_SQL_SERVER, _BROKER):
         servers = [workload for workload in workloads.values() if workload.product == product]
         below = _reachable(graph, (server.name for server in servers))
         for name, workload in workloads.items():
@@ -175,7 +176,7 @@ def runs_windows(workload: Workload) -> bool:
 def _kind(provider: Workload) -> str:
     if provider.product == CONTROLLER:
         return "directory"
-    return "database" if provider.product in (_DATABASE, "oracle-database") else "workload"
+    return "database" if has_trait(provider.product, Trait.DATABASE) else "workload"
 
 
 def _reachable(graph: Mapping[str, Sequence[str]], starts: Iterable[str]) -> set[str]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
+from facts.products import product_of
 from facts.question_bank import UNKNOWN, Value, field_of
 from knowledge.advice import Advice
 from knowledge.decisions import OFFSITE
@@ -154,7 +155,8 @@ def _copy(reader: Reader, cluster: Cluster, target: str, link: Link | None) -> C
     own = reader.value("deployment") if kind == "application" else ""
     near = link is None or link.low_latency
     can_wait = kind in ("storage-replica", "array-replication") or own in ("ag", "mirroring", "fci")
-    can_wait |= bool(own) and reader.value("product") == "oracle-database"  # by Data Guard
+    if own and product_of(reader.value("product")).synchronous_standby:
+        can_wait = True
     if link and can_wait:
         reader.unknown.update(dict.fromkeys(link.unknown))
     synchronous = near and can_wait
@@ -163,7 +165,7 @@ def _copy(reader: Reader, cluster: Cluster, target: str, link: Link | None) -> C
     automatic |= own == "clustered" and reader.value("product") == "dhcp-server"
     if kind == "stretched-cluster":
         target = cluster.name
-        automatic = synchronous = not cluster.storage.replication.endswith("asynchronous")
+        automatic = synchronous = not cluster.storage.asynchronous
     interval = 0
     if kind == HYPER_V_REPLICA:
         key = _INTERVALS.get(reader.option("replica_interval"), "five_minutes_s")

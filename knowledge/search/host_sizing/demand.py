@@ -9,6 +9,7 @@ from math import ceil
 
 from facts.cluster_plan import Plan
 from facts.host_catalogue import Catalogue
+from facts.products import Trait, has_trait
 from knowledge.estate.blueprint.listed import sure_product
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.placement import Batch, working_hosts
@@ -29,7 +30,6 @@ from knowledge.tables.resiliency import usable_bytes
 from knowledge.tables.storage_space import GIB, VolumeSpace
 
 MB = 1024
-_LICENSED_BY_CORE = ("sql-server", "oracle-database")
 
 
 @dataclass(frozen=True)
@@ -142,7 +142,10 @@ def _processor_use_of(loads: Sequence[Load]) -> ProcessorUse:
 
 def _widest_licensed_by_core(loads: Sequence[Load]) -> int:
     """Return the processors of the widest machine whose product is licensed by the core."""
-    return max((load.widest for load in loads if load.product in _LICENSED_BY_CORE), default=0)
+    return max(
+        (load.widest for load in loads if has_trait(load.product, Trait.LICENSED_BY_CORE)),
+        default=0,
+    )
 
 
 class Demand:

@@ -11,6 +11,7 @@ from facts import cluster_plan, dependencies
 from facts.cluster_plan import FIGURES, read_plan, write_plan
 from facts.dependencies import join_names, resolve_dependencies
 from facts.design import Design, Entity, same_name
+from facts.products import Trait, product_of
 from facts.question_bank import UNKNOWN, Value
 from facts.scalars import MAX_NAME_LENGTH
 from facts.sections.overrides import Override
@@ -32,7 +33,6 @@ from knowledge.search.proposals.answers.deployments import (
     support_by_deployment,
 )
 from knowledge.search.proposals.answers.protection import (
-    WITH_OWN_DATA,
     are_unrelated,
     needed_protection,
 )
@@ -225,7 +225,8 @@ def _host_edits(design: Design, entity: Entity, workload: Workload, method: str)
     else:
         support = support_by_deployment(design, entity).get(stated, {})
         replaces = support.get("product_settled_layer", "silent") != "silent"
-        if replaces and workload.product in (*WITH_OWN_DATA, "exchange"):
+        traits = product_of(workload.product).traits
+        if replaces and traits & {Trait.OWN_DATA, Trait.TRANSACTION_LOG}:
             edits["instances"] = None  # they were partners, with the same data
     if replaces:
         edits |= dict.fromkeys(_OF_A_DEPLOYMENT)

@@ -9,6 +9,7 @@ from math import inf
 
 from facts.design import Design
 from facts.design_builder import MAX_WORKLOADS
+from facts.products import Trait, has_trait
 from knowledge.advice import Advice, Reason
 from knowledge.decisions import DECISIONS, RESTARTING
 from knowledge.estate.assessment.causes import Cause
@@ -97,7 +98,7 @@ def _urgency(blueprint: Blueprint, name: str) -> tuple[object, ...]:
     return (
         limits.get(Event.HOST, inf),
         limits.get(Event.SITE, inf),
-        workload.product not in ("sql-server", "exchange"),
+        not has_trait(workload.product, Trait.AVAILABILITY_GROUPS),
         workload.product == "other",
         -max(vm.size.memory or 0 for vm in workload.machines),
     )
@@ -383,8 +384,7 @@ class MethodTable:
         if event is Event.SITE:
             own = method == "application" and not deployments_with_own_copy(design, entity)
             return own or all(fact.field in ("product", "guest_system") for fact in objection.facts)
-        if self.workload.product in ("other", "print-server"):
-            # they form guest clusters without a deployment
+        if has_trait(self.workload.product, Trait.CLUSTERS_WITHOUT_DEPLOYMENT):
             return in_guests and (method != "guest-cluster" or is_tagged(objection, Tag.PRODUCT))
         return in_guests and not deployments_for(design, entity, method)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from facts.products import Trait, products_with
 from knowledge.decisions import GUEST_NLB
 from knowledge.rules import (
     YES,
@@ -15,7 +16,7 @@ from knowledge.rules import (
     rule,
     when,
 )
-from knowledge.tables.product_support import MAY_BE_STATELESS, SILENT, field_of
+from knowledge.tables.product_support import SILENT, field_of
 from knowledge.terms import DISCOURAGED, INAPPLICABLE
 
 _MACHINES = FromRecord("guest-nlb-balances-stateless", "machines")
@@ -37,7 +38,7 @@ POSSIBLE = in_stage(
     ),
     rule(
         "nlb_needs_two_machines",
-        when(instances=Below(_MACHINES), product=one_of(*MAY_BE_STATELESS)),
+        when(instances=Below(_MACHINES), product=one_of(*products_with(Trait.MAY_BE_STATELESS))),
         then=GUEST_NLB.objection(INAPPLICABLE),
         cites="guest-nlb-stateless-only",
     ),

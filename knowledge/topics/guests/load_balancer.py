@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from facts.products import Trait, products_with
 from knowledge.decisions import GUEST_NLB, LOAD_BALANCER
 from knowledge.rules import (
     YES,
@@ -18,7 +19,7 @@ from knowledge.rules import (
     unlike,
     when,
 )
-from knowledge.tables.product_support import MAY_BE_STATELESS, SILENT, field_of, record_field_of
+from knowledge.tables.product_support import SILENT, field_of, record_field_of
 from knowledge.terms import INAPPLICABLE
 
 _OUTSIDE = "load-balancer-outside-the-guests"
@@ -35,7 +36,7 @@ POSSIBLE = in_stage(
     ),
     rule(
         "load_balancer_does_not_serve_one_machine",
-        when(instances=Below(_MACHINES), product=one_of(*MAY_BE_STATELESS)),
+        when(instances=Below(_MACHINES), product=one_of(*products_with(Trait.MAY_BE_STATELESS))),
         then=LOAD_BALANCER.objection(INAPPLICABLE),
         cites=_OUTSIDE,
     ),

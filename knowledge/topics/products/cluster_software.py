@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from knowledge.rules import Finding, Stage, in_stage, one_of, rule, when
-from knowledge.tables.cluster_software import PRODUCTS
 from knowledge.terms import WARNING
+
+PRODUCTS = ("sql-server", "file-server", "application-file-server", "web-server", "dhcp-server")
+"""The products with the trait ``cluster-software``, in the order in which the rule names them."""
 
 RULES = in_stage(
     Stage.OPTIONS,

@@ -74,7 +74,6 @@ role.operations-manager: {en: Operations Manager, ja: Operations Manager}
 role.virtual-machine-manager: {en: Virtual Machine Manager, ja: Virtual Machine Manager}
 role.configuration-manager: {en: Configuration Manager, ja: Configuration Manager}
 role.dynamics: {en: Dynamics, ja: Dynamics}
-role.oracle-database: {en: Oracle Database, ja: Oracle Database}
 role.more: {en: Add another product, ja: ほかの製品を追加}
 shared-load: {en: "{name}: do these servers share the load?", ja: "{name}: これらのサーバーで負荷を分散しますか"}
 shared-load.farm: {en: "Yes, they serve the same application", ja: はい (同じアプリケーションを提供)}

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from math import inf
 
+from facts.products import Trait, has_trait
 from facts.value_class import value_class, with_fields
 from knowledge.estate.assessment.causes import BY_COPY, Mechanism
 from knowledge.estate.assessment.checks.offsite import OFFSITE_WAYS
@@ -14,7 +15,7 @@ from knowledge.estate.assessment.failures.consequences import REQUIREMENTS, deri
 from knowledge.estate.assessment.failures.isolation import is_served_at
 from knowledge.estate.assessment.failures.situation import IN_GUEST, Estate
 from knowledge.estate.assessment.model import Step
-from knowledge.estate.blueprint.model import CONTROLLER, Dependency, Event, Workload
+from knowledge.estate.blueprint.model import Dependency, Event, Workload
 from knowledge.estate.capacity.failures import Failure
 from knowledge.estate.capacity.replication import Replication
 from knowledge.estate.capacity.votes import Loss
@@ -243,7 +244,7 @@ def _merges_changes(workload: Workload) -> bool:
     A directory merges single attributes. A database cannot, and of a file that users have changed
     on the partner meanwhile, one version is dropped.
     """
-    return workload.product in (CONTROLLER, "dns-server")
+    return has_trait(workload.product, Trait.DIRECTORY)
 
 
 def _mechanism_without_partners(facts: frozenset[str]) -> Mechanism | None:

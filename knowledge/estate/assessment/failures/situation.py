@@ -125,7 +125,7 @@ class Estate:
         pooled = cluster.storage.kind == "s2d"
         if failure.id in PLACES and not pooled:
             yield "hosts-can-be-forced"
-        lags = failure.id in PLACES and cluster.storage.replication.endswith("asynchronous")
+        lags = failure.id in PLACES and cluster.storage.asynchronous
         one_copy = failure.id == "host" or (failure.id == "place" and cluster.campus)
         if not lags and (one_copy or not pooled):
             yield "disks-left"
@@ -162,8 +162,8 @@ class Estate:
         reacts = (
             failure.id in workload.guests_cover if in_guest else workload.guest_layer != "nothing"
         )
-        replication = self.blueprint.clusters[workload.cluster].storage.replication
-        if failure.id in (*PLACES, "storage") and replication.endswith("asynchronous"):
+        storage = self.blueprint.clusters[workload.cluster].storage
+        if failure.id in (*PLACES, "storage") and storage.asynchronous:
             yield "volumes-offline"
             if workload.guest_layer == "guest-cluster":
                 reacts = False  # its shared disks are among them

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from math import ceil
 
+from facts.products import Trait, has_trait, product_of
 from knowledge.estate.assessment.causes import BY_COPY, BY_HOST_CLUSTER, Mechanism
 from knowledge.estate.assessment.failures.recovery_work import Work
 from knowledge.estate.assessment.failures.situation import IN_GUEST, PLACES
@@ -36,8 +37,6 @@ _LAYERS = "manual-failover-grows-with-the-layers"
 MEASURED = "measured-time-replaces-the-range"
 
 _AUTOMATIC = (Mechanism.OTHER_CONTROLLER, Mechanism.TAKEOVER, Mechanism.COPY_TAKEOVER)
-_ORACLE = "oracle-database"
-_DATABASES = ("sql-server", _ORACLE, "exchange")
 _TESTED = {"host": Event.HOST, **dict.fromkeys(SITE_LOSSES, Event.SITE)}
 _NONE: Span = (0, 0)
 
@@ -96,16 +95,19 @@ def _takeover(mechanism: Mechanism | None, workload: Workload) -> tuple[Span, st
     for row in workload.recovery["guest_layer"] if mechanism is Mechanism.TAKEOVER else ():
         if row.outage == "within":
             return (dict(row.numbers)["time"],) * 2, row.records[0]
-    if workload.product in _DATABASES and workload.guest_layer == "guest-cluster":
+    if (
+        has_trait(workload.product, Trait.TRANSACTION_LOG)
+        and workload.guest_layer == "guest-cluster"
+    ):
         return _with_database_recovery(_span(TAKEOVER), workload)
     if workload.has_cluster_software:
         return _with_database_recovery(_span(_UNPUBLISHED), workload)
-    unpublished = workload.stateful and workload.product in ("other", _ORACLE)
+    unpublished = workload.stateful and has_trait(workload.product, Trait.THIRD_PARTY)
     return _span(_UNPUBLISHED if unpublished else TAKEOVER)
 
 
 def _with_database_recovery(time: tuple[Span, str], workload: Workload) -> tuple[Span, str]:
-    if workload.product not in _DATABASES:
+    if not has_trait(workload.product, Trait.TRANSACTION_LOG):
         return time
     memory = max(vm.size.memory or 0 for vm in workload.machines)
     return _scaled(time, _MEMORY, memory)
@@ -141,7 +143,7 @@ def loss(
         return _between_members(workload) if peer_on_site else _span(_SCHEDULE)
     if mechanism not in BY_HOST_CLUSTER and workload.guest_layer == "application":
         return _between_members(workload)
-    if failure.id in (*PLACES, "storage") and cluster.storage.replication.endswith("asynchronous"):
+    if failure.id in (*PLACES, "storage") and cluster.storage.asynchronous:
         return _span(_STREAM)
     return _NONE, "restart-loses-what-was-in-memory"
 
@@ -149,8 +151,8 @@ def loss(
 def _between_members(workload: Workload) -> tuple[Span, str]:
     if workload.deployment == "ag":
         return _NONE, "ag-synchronous-commit-loses-nothing"
-    if workload.product == _ORACLE:
-        return _NONE, "oracle-data-guard-can-lose-nothing"
+    if record := product_of(workload.product).synchronous_standby:
+        return _NONE, record
     if workload.deployment in ("farm", "pool", "clustered"):
         return _NONE, ""  # their data is in a database
     if workload.product == "file-server" and not workload.has_cluster_software:
@@ -162,7 +164,7 @@ def _loss_of_copy(workload: Workload, copy: Copy, line: Replication | None) -> t
     (low, high), record = _lag(workload, copy)
     least, most = (backlog(pace) for pace in ((line.best, line.worst) if line else (None, None)))
     # Synchronous commit is possible at any distance, but may be too slow to use.
-    commits = workload.deployment == "ag" or workload.product == _ORACLE
+    commits = workload.deployment == "ag" or bool(product_of(workload.product).synchronous_standby)
     may_wait = copy.synchronous or (copy.kind == "application" and commits)
     low = 0 if may_wait and not least else low + least
     high = 0 if copy.synchronous and not most else high + most

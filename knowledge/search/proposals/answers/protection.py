@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping
 
 from facts.design import Design, Entity
+from facts.products import Trait, has_trait
 from facts.question_bank import NO_LIMIT, PROPOSE, Value
 from knowledge.advice import Advice
 from knowledge.decisions import DECISIONS
@@ -43,10 +44,6 @@ MAX_TRIALS = 6
 """All workloads are tried together, so the number of trials does not grow with the design."""
 _LAYERS = ("application", "guest-cluster", "guest-nlb")
 """In the order in which their deployments are tried."""
-WITH_OWN_DATA = (
-    *("sql-server", "oracle-database", "file-server", "application-file-server"),
-    *("message-queuing", "print-server", "other"),
-)
 _PAIR = 2
 _PENALTY = {Status.NOT_MET: 3, Status.AT_RISK: 1}
 _AGAINST_A_WISH = 1_000_000
@@ -228,7 +225,7 @@ def are_unrelated(workload: Entity) -> bool:
     """Whether it stands for several servers with different data, which are no partners."""
     count = workload.answers.get("instances")
     several = len(workload.machines) > 1 or (isinstance(count, int) and _PAIR < count < NO_LIMIT)
-    return several and workload.answers.get("product") in WITH_OWN_DATA
+    return several and has_trait(workload.answers.get("product"), Trait.OWN_DATA)
 
 
 def _deployments(design: Design, entity: Entity, workload: Workload) -> list[str]:

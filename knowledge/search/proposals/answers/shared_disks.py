@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from facts.products import Trait, has_trait
 from facts.question_bank import Value
 from facts.releases import is_release
 from knowledge.advice import Advice
 from knowledge.reasoning.advisor import facts_of
 from knowledge.search.proposals.open_points import is_open
 from knowledge.tables.method_support import shared_disks_for
-from knowledge.tables.product_support import USES_A_SHARE
 
 _OF_GUESTS = "guest_storage."
 _KINDS = ("vhd-set", "shared-vhdx")
@@ -48,5 +48,7 @@ def _kinds(facts: Mapping[str, Value]) -> Iterator[str]:
     if facts["host_cluster_workable"] == "yes" and is_release(str(facts["host_release"])):
         yield from (kind for kind in _KINDS if kind in usable)
     for kind in at_site:
-        if kind in usable and (kind != "smb3" or facts["product"] in USES_A_SHARE):
+        if kind in usable and (
+            kind != "smb3" or has_trait(facts["product"], Trait.CLUSTERS_ON_A_SHARE)
+        ):
             yield kind

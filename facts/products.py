@@ -1,0 +1,135 @@
+"""The table of products: their names, deployments, typical sizes and traits."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, fields
+from enum import StrEnum
+from pathlib import Path
+from typing import Any
+
+from facts.files.own_yaml import read_own
+from facts.once import Once
+
+_SIZES = ("processors", "memory", "disk_gb")
+_LISTS = ("deployments", "traits", "name_parts", "purposes")
+
+
+class Trait(StrEnum):
+    """A property that products share, which code asks for instead of listing them."""
+
+    DATABASE = "database"
+    """Applications depend on the product as their database, and its disks are never bulk data."""
+    TRANSACTION_LOG = "transaction-log"
+    """The product replays a log after a crash, and the report compares its methods first."""
+    OWN_DATA = "own-data"
+    """Several servers hold different data unless a deployment makes them partners."""
+    LICENSED_BY_CORE = "licensed-by-core"
+    """Cores are licensed, so a proposed host has at least those of the widest VM."""
+    THIRD_PARTY = "third-party"
+    """The vendor is not Microsoft, and has to confirm each method that no record covers."""
+    ON_LINUX = "on-linux"
+    """An import may recognise the product on a VM that does not run Windows."""
+    WINDOWS_ROLE = "windows-role"
+    """The product is licensed and supported as a part of Windows Server."""
+    DIRECTORY = "directory"
+    """Members merge their changes, so one that returns passes on what it had not replicated."""
+    AVAILABILITY_GROUPS = "availability-groups"
+    """Servers can form an AG or a DAG, and Site Recovery covers only single servers."""
+    CLUSTER_SOFTWARE = "cluster-software"
+    """The deployment ``vendor`` means cluster software that is bought separately."""
+    CLUSTERS_WITHOUT_DEPLOYMENT = "clusters-without-deployment"
+    """The product can form a guest cluster although none of its deployments says so."""
+    CLUSTERS_ON_A_SHARE = "clusters-on-a-share"
+    """A guest cluster of the product is known to run with its data on an SMB share."""
+    MAY_BE_STATELESS = "may-be-stateless"
+    """A second VM can be all that load balancing lacks."""
+
+
+@dataclass(frozen=True)
+class Product:
+    """One entry of ``products.yaml``, whose head explains the fields."""
+
+    name: Mapping[str, str]
+    size: tuple[int, ...]
+    deployments: tuple[str, ...] = ()
+    traits: frozenset[Trait] = frozenset()
+    balanced_deployment: str | None = None
+    synchronous_standby: str | None = None
+    name_parts: tuple[str, ...] = ()
+    purposes: tuple[str, ...] = ()
+
+
+_UNKNOWN_PRODUCT = Product(name={}, size=())
+
+
+@Once
+def products() -> Mapping[str, Product]:
+    """Return the products by their ids, in the order in which they are offered."""
+    return parse_products(read_own(Path(__file__).with_suffix(".yaml")))
+
+
+def product_of(answer: str | int | None) -> Product:
+    """Return the product that an answer names; an unknown product has no traits."""
+    return products().get(str(answer), _UNKNOWN_PRODUCT)
+
+
+def has_trait(answer: str | int | None, trait: Trait) -> bool:
+    """Return whether the product that an answer names has a trait."""
+    return trait in product_of(answer).traits
+
+
+def products_with(trait: Trait) -> tuple[str, ...]:
+    """Return the ids of the products that have a trait."""
+    return tuple(key for key, product in products().items() if trait in product.traits)
+
+
+def parse_products(table: Mapping[str, Mapping[str, Any]]) -> dict[str, Product]:
+    """Return the products of a table, or raise a ValueError that names the faulty entry."""
+    parsed = {}
+    for key, entry in table.items():
+        try:
+            _check_form(entry)
+            parsed[key] = _product(entry)
+            _check_meaning(parsed[key])
+        except ValueError as error:
+            raise ValueError(f"product {key}: {error}") from None
+    return parsed
+
+
+def _check_form(entry: Mapping[str, Any]) -> None:
+    if unexpected := entry.keys() - {field.name for field in fields(Product)}:
+        raise ValueError(f"unexpected keys {sorted(unexpected)}")
+    for key, parts in (("name", ("en", "ja")), ("size", _SIZES)):
+        if not isinstance(entry.get(key), dict) or set(entry[key]) != set(parts):
+            raise ValueError(f"{key} takes {', '.join(parts)}")
+    for key in _LISTS:
+        if not isinstance(entry.get(key, []), list):
+            raise ValueError(f"{key} takes a list")
+    if not all(isinstance(figure, int) and figure > 0 for figure in entry["size"].values()):
+        raise ValueError("size takes whole numbers above 0")
+
+
+def _product(entry: Mapping[str, Any]) -> Product:
+    return Product(
+        name=entry["name"],
+        size=tuple(entry["size"][key] for key in _SIZES),
+        deployments=tuple(entry.get("deployments", ())),
+        traits=frozenset(map(Trait, entry.get("traits", ()))),
+        balanced_deployment=entry.get("balanced_deployment"),
+        synchronous_standby=entry.get("synchronous_standby"),
+        name_parts=tuple(entry.get("name_parts", ())),
+        purposes=tuple(entry.get("purposes", ())),
+    )
+
+
+def _check_meaning(product: Product) -> None:
+    traits = product.traits
+    if Trait.DATABASE in traits and not {Trait.TRANSACTION_LOG, Trait.OWN_DATA} <= traits:
+        raise ValueError("a database also has the traits transaction-log and own-data")
+    if product.deployments and "standalone" not in product.deployments:
+        raise ValueError("deployments lack standalone, which is the default")
+    if product.balanced_deployment not in (None, *product.deployments):
+        raise ValueError("balanced_deployment is none of the deployments")
+    if Trait.CLUSTER_SOFTWARE in traits and "vendor" not in product.deployments:
+        raise ValueError("cluster-software needs the deployment vendor")
