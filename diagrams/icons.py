@@ -47,7 +47,8 @@ def switch(canvas: Canvas, x: float, y: float, path: int) -> None:
 
 def switch_letter(canvas: Canvas, x: float, y: float, path: int) -> None:
     """The letter of a switch; alone, it stands for the switch that is drawn elsewhere."""
-    badge, ink = canvas.shape((x, y), (28, 28), PATHS[path]), (WHITE, "#000000")[path]
+    badge = canvas.shape((x, y), (28, 28), PATHS[path])
+    ink = WHITE if path == 0 else "#000000"
     canvas.text((x, y), 26, "AB"[path], ink, bold=True, align="centre", on=badge)
 
 

@@ -110,7 +110,9 @@ class _Drawing:
         self.host, self.canvas = host, Canvas()
         self.marks: set[Firmness] = set()
         self.disks = host.storage if host.storage and host.storage.detail else None
-        rows = sum(len(group.networks) for group in host.groups) + bool(self.disks)
+        rows = sum(len(group.networks) for group in host.groups)
+        if self.disks:
+            rows += 1
         self.pitch = _ROWS.height / max(rows, 1)
         self.band = min(self.pitch - 8, _BAND)
 
@@ -315,7 +317,7 @@ class _Drawing:
             for (target, switches), card in zip(targets, cards, strict=True):
                 for switch in switches:
                     (x, y), rail = _SWITCHES[switch - 1], _STORAGE_RAILS[switch - 1]
-                    down = card.centre[1] + (14, -14)[switch - 1]
+                    down = card.centre[1] + (14 if switch == 1 else -14)
                     way = [
                         (x + icons.SWITCH_WIDTH / 2, y),
                         (rail, y),

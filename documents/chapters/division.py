@@ -20,13 +20,18 @@ _APART_FOR_ITS_RATIO = {EXCHANGE: "exchange", SKYPE: "skype-for-business"}
 
 
 def table(context: Context) -> Iterator[str]:
-    """A row for each purpose at a site that is divided; nothing if none is."""
-    clusters = (own for own in context.blueprint.clusters.values() if own.plan[1:])
+    """Yield a row for each purpose at a site that is divided; nothing if none is."""
+    clusters = (cluster for cluster in context.blueprint.clusters.values() if len(cluster.plan) > 1)
     rows = []
-    for alike in grouped(((own.site, own.purpose), own) for own in clusters).values():
+    for alike in grouped(
+        ((cluster.site, cluster.purpose), cluster) for cluster in clusters
+    ).values():
         names = {cluster.name for cluster in alike}
         machines = [
-            vm for own in context.workloads for vm in own.own_machines if vm.cluster in names
+            vm
+            for workload in context.workloads
+            for vm in workload.own_machines
+            if vm.cluster in names
         ]
         sources = _sources(context, machines)
         texts = [_reason(context, alike[0], sources)]

@@ -382,37 +382,47 @@ def _refresh(
     sites: Mapping[str, str],
     changes: list[Change],
 ) -> Iterator[Machine]:
-    """The machines that are still listed; what the inventory does not state stays as it was."""
+    """Yield the machines that are still listed, and add what differs to ``changes``."""
     for old, listed in pairs:
         if listed is None:
             changes.append(Change("removed", old.name, workload.name))
             continue
-        settled = checked | ({"unsupported-guest"} if listed.guest_system else set())
-        obstacles = listed.obstacles | ({*old.obstacles} - settled)
-        new = listed.kept
-        confirmed = {"product", "scope"}.difference(old.doubts)
-        new = replace(new, doubts=tuple(word for word in new.doubts if word not in confirmed))
-        new = replace(
-            new,
-            **_unstated(old, new, checked) | ({"hypervisor": ""} if listed.vsphere else {}),
-            power=old.power if listed.on is None else new.power,
-            clustered=new.clustered if listed.on_hyper_v else old.clustered,
-            obstacles=tuple(filter(obstacles.__contains__, OBSTACLES)),
-        )
-        details = [name for name in ("cluster", "guest_system") if getattr(old, name)]
-        for kind, fields in (
-            ("resized", SIZES),
-            ("changed", (*details, "power", "clustered", "obstacles")),
-        ):
-            values = ((name, getattr(old, name), getattr(new, name)) for name in fields)
-            if differing := tuple(value for value in values if value[1] != value[2]):
-                changes.append(Change(kind, new.name, workload.name, differing))
-        if any(getattr(old, name) != getattr(new, name) for name in ("load_percent", "iops")):
-            changes.append(Change("measured", new.name, workload.name))
+        new = _refreshed_machine(old, listed, checked)
+        changes.extend(_machine_changes(old, new, workload.name))
         if listed.site and not listed.site_assumed and sites[listed.site] != _site(workload):
             move = ("site", _site(workload), listed.site)
             changes.append(Change("elsewhere", new.name, workload.name, (move,)))
         yield new
+
+
+def _refreshed_machine(old: Machine, listed: ListedMachine, checked: frozenset[str]) -> Machine:
+    """Return a machine as it is listed now; what the inventory does not state stays as it was."""
+    settled = checked | ({"unsupported-guest"} if listed.guest_system else set())
+    obstacles = listed.obstacles | ({*old.obstacles} - settled)
+    new = listed.kept
+    confirmed = {"product", "scope"}.difference(old.doubts)
+    new = replace(new, doubts=tuple(word for word in new.doubts if word not in confirmed))
+    return replace(
+        new,
+        **_unstated(old, new, checked) | ({"hypervisor": ""} if listed.vsphere else {}),
+        power=old.power if listed.on is None else new.power,
+        clustered=new.clustered if listed.on_hyper_v else old.clustered,
+        obstacles=tuple(filter(obstacles.__contains__, OBSTACLES)),
+    )
+
+
+def _machine_changes(old: Machine, new: Machine, workload: str) -> Iterator[Change]:
+    """Yield the changes in a machine's size, details and measurements."""
+    details = [name for name in ("cluster", "guest_system") if getattr(old, name)]
+    for kind, fields in (
+        ("resized", SIZES),
+        ("changed", (*details, "power", "clustered", "obstacles")),
+    ):
+        values = ((name, getattr(old, name), getattr(new, name)) for name in fields)
+        if differing := tuple(value for value in values if value[1] != value[2]):
+            yield Change(kind, new.name, workload, differing)
+    if any(getattr(old, name) != getattr(new, name) for name in ("load_percent", "iops")):
+        yield Change("measured", new.name, workload)
 
 
 def _product_answers(workload: Entity, machines: Sequence[ListedMachine]) -> dict[str, Value]:

@@ -92,7 +92,10 @@ class Machine:
     @property
     def busy_cores(self) -> float:
         """The processors that were measured as busy; 0 for an unmeasured machine."""
-        return 0 if self.power else (self.processors or 0) * (self.load_percent or 0) / 100
+        if self.power:
+            return 0
+        processors, percent = self.processors or 0, self.load_percent or 0
+        return processors * percent / 100
 
 
 class MachineProblem(ScalarProblem):

@@ -51,7 +51,7 @@ def _show_left_out(title: str) -> None:
     labels = {
         (reason, ""): ui_text("screens.scope.all-of", reason=_reason(reason), count=len(names))
         for reason, names in scope_of(state.design()).left_out.items()
-        if names[1:]
+        if len(names) > 1
     }
     for entry in entries:
         labels[entry.reason, entry.machine.name] = _label(entry.machine.name, _reason(entry.reason))

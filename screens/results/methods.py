@@ -162,7 +162,8 @@ def _show_row(index: Index, table: MethodTable, method: Method) -> None:
     words, key = method_text(method, current()), f"{table.name}\n{method.event}\n{method.id}"
     is_open = st.session_state.get(_OPEN_ROW) == key
     figures = {"outage": words.outage, "loss": words.loss, "inside": words.inside}
-    with st.container(key=f"method-row-{'chosen-' * method.chosen}{key}", gap=None):
+    row_key = f"method-row-chosen-{key}" if method.chosen else f"method-row-{key}"
+    with st.container(key=row_key, gap=None):
         first, verdict, *middle, last = st.columns(
             _widths(method.event), gap="xsmall", vertical_alignment="center"
         )

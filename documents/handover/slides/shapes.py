@@ -151,7 +151,7 @@ def _paint(made: Any, fill: str, stroke: str, pen: float, dashed: bool, tips: st
     """Replace the template's shadow and gradient. The library's setters take half a deck's time."""
     for style in made.element.findall(qn("p:style")):
         made.element.remove(style)
-    dash = '<a:prstDash val="dash"/>' * dashed
+    dash = '<a:prstDash val="dash"/>' if dashed else ""
     line = f'<a:ln w="{emu(pen)}">{fill_xml(stroke)}{dash}{tips}</a:ln>'
     made.element.spPr.extend(parse_xml(f"<a:spPr {nsdecls('a')}>{fill_xml(fill)}{line}</a:spPr>"))
 

@@ -32,17 +32,10 @@ class BadAssignment(ValueError):
 
 
 def column_mapping(inventory: Inventory, assignments: Sequence[str]) -> dict[str, dict[str, int]]:
-    """The mapping for ``read``: the recognised columns, changed by the assignments."""
+    """Return the mapping for ``read``: the recognised columns, changed by the assignments."""
     mapping: dict[str, dict[str, int]] = {}
     for text in assignments:
-        target, equals, column = text.partition("=")
-        scope, _, field = folded(target).rpartition("!")
-        field = _ALIASES.get(field.strip(), field.strip())
-        if not equals or field not in (*FIELDS, ADD, IGNORE):
-            raise BadAssignment("field", text, (*FIELDS, ADD, IGNORE))
-        before, colon, suffix = column.rpartition(":")
-        unit = UNITS.get(folded(suffix)) if colon and field in (*AMOUNTS, ADD) else None
-        column = folded(before if unit else column)
+        scope, field, column, unit = _parse(text)
         tables = _tables(inventory, scope, text)
         places = _places(tables, column)
         if not places and (column or field in (ADD, IGNORE)):
@@ -59,6 +52,19 @@ def column_mapping(inventory: Inventory, assignments: Sequence[str]) -> dict[str
     if nameless := [key for key, fields in mapping.items() if fields and not is_enough(fields)]:
         raise BadAssignment("name", "name=", nameless)
     return mapping
+
+
+def _parse(text: str) -> tuple[str, str, str, int | None]:
+    """Return the sheet, the field, the column and the unit that an assignment names."""
+    target, equals, column = text.partition("=")
+    scope, _, field = folded(target).rpartition("!")
+    field = _ALIASES.get(field.strip(), field.strip())
+    if not equals or field not in (*FIELDS, ADD, IGNORE):
+        raise BadAssignment("field", text, (*FIELDS, ADD, IGNORE))
+    before, colon, suffix = column.rpartition(":")
+    unit = UNITS.get(folded(suffix)) if colon and field in (*AMOUNTS, ADD) else None
+    column = folded(before if unit else column)
+    return scope, field, column, unit
 
 
 def assigned(

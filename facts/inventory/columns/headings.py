@@ -227,11 +227,7 @@ def mapped(table: Table, places: Mapping[str, int]) -> Layout:
     added = user_columns.marked(places, ADDED)
     taken = {places[field] for field in FIELDS if field in places}.union(added)
     settled = set(user_columns.marked(places, SETTLED))
-    columns = {
-        field: column
-        for field, column in base.columns.items()
-        if field not in FIELDS and column.place not in taken
-    }
+    columns = _unassignable_columns(base, taken)
     disks = [disk for disk in base.disks if disk.place not in settled]
     questions = user_columns.open_questions(base.questions, settled, taken)
 
@@ -255,6 +251,15 @@ def mapped(table: Table, places: Mapping[str, int]) -> Layout:
     confirmed = user_columns.confirmed_fields(AMOUNTS, places, settled)
     layout = replace(base, columns=columns, disks=disks, questions=questions, confirmed=confirmed)
     return layout if "name" in columns else _with_row_numbers(layout, table)
+
+
+def _unassignable_columns(base: Layout, taken: set[int]) -> dict[str, Column]:
+    """Return the recognised columns outside FIELDS, less those that the user has taken."""
+    return {
+        field: column
+        for field, column in base.columns.items()
+        if field not in FIELDS and column.place not in taken
+    }
 
 
 def _drop_supplements(columns: dict[str, Column], field: str) -> None:

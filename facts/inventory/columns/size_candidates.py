@@ -124,7 +124,9 @@ def is_round(size: float) -> bool:
 
 def _gb(number: float, unit: int | None) -> float:
     """Without a unit, only bytes can be told by their size."""
-    return number * (unit or (1 if number >= 64 * MIB else GIB)) / GIB
+    if not unit:
+        unit = 1 if number >= 64 * MIB else GIB
+    return number * unit / GIB
 
 
 @lru_cache(4096)

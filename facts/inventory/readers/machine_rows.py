@@ -341,8 +341,9 @@ class MachineRows:
         per_socket = self.columns.get("cores_per_socket")
         if per_socket and per_socket.heading == "cores":  # Proxmox leaves out a single socket
             sockets = sockets or 1
-        cores = sockets * (rows.count(line, row, "cores_per_socket") or 0)
-        return min(MAX_COUNT, cores * (rows.count(line, row, "threads") or 1))
+        cores_per_socket = rows.count(line, row, "cores_per_socket") or 0
+        threads = rows.count(line, row, "threads") or 1
+        return min(MAX_COUNT, sockets * cores_per_socket * threads)
 
     def _stated_product(self, row: Row, name: str, system: str) -> tuple[str, str]:
         """The product and its evidence. Columns take precedence over the name, notes come last."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
@@ -120,8 +120,20 @@ def with_host_load(
             pools[host.site, (host.cluster or host.name).casefold()].append(host)
     if not pools:
         return machines
+    shared = list(machines)
+    for pool, indices in _running_by_pool(machines, pools).items():
+        if load := _share([machines[index] for index in indices], pools[pool]):
+            for index in indices:
+                shared[index] = replace(machines[index], load=load, load_of_hosts=True)
+    return shared
+
+
+def _running_by_pool(
+    machines: Sequence[ListedMachine], pools: Mapping[tuple[str, str], Sequence[ListedHost]]
+) -> dict[tuple[str, str], list[int]]:
+    """Return the indices of the machines that run on each cluster or standalone host."""
     by_name = {name: (site, name) for site, name in pools}
-    by_name |= {host.name.casefold(): key for key, own in pools.items() for host in own}
+    by_name |= {host.name.casefold(): key for key, members in pools.items() for host in members}
     running: defaultdict[tuple[str, str], list[int]] = defaultdict(list)
     for index, vm in enumerate(machines):
         key = (vm.site, (vm.cluster or vm.host).casefold())
@@ -130,12 +142,7 @@ def with_host_load(
             continue
         if pool and vm.on is not False and vm.left_out in _RUNNING:
             running[pool].append(index)
-    shared = list(machines)
-    for pool, indices in running.items():
-        if load := _share([machines[index] for index in indices], pools[pool]):
-            for index in indices:
-                shared[index] = replace(machines[index], load=load, load_of_hosts=True)
-    return shared
+    return running
 
 
 def _share(machines: Sequence[ListedMachine], hosts: Sequence[ListedHost]) -> Measured | None:

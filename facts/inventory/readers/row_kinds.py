@@ -214,21 +214,16 @@ class RowKinds:
         return next((kind for kind in ("virtual", "host", "physical") if kind in kinds), "")
 
     def _kind_columns(self) -> Iterator[tuple[int, dict[str, str]]]:
-        """Columns that tell physical from virtual, under any heading, with each cell's kind."""
+        """Yield the columns that tell physical from virtual, with the kind of each cell."""
         layout = self.rows.layout
         read = {column.place: field for field, column in layout.columns.items()}
         for place, heading in enumerate(() if self.rows.from_rvtools else layout.headings):
             if read.get(place) not in (None, "hypervisor", "environment", "lifecycle"):
                 continue
             name, cells = named(heading)[0], self._few_values(place)
-            if yes_no := _YES_NO_HEADING.fullmatch(name):
-                yes, no = ("virtual", "physical") if yes_no[1] else ("physical", "virtual")
-                answers = {
-                    cell for cell in cells if not _kind_of(cell) and folded(cell) not in NOTHING
-                }
-                if answers:
-                    yield place, {cell: no if folded(cell) in _NO else yes for cell in answers}
-                    continue
+            if kinds := _kinds_by_yes_or_no(name, cells):
+                yield place, kinds
+                continue
             kinds = {cell: _kind_of(cell) for cell in cells}
             if read.get(place) == "hypervisor" and _MAKER_HEADING.search(name):
                 kinds |= dict.fromkeys(filter(is_hardware_maker, cells), "physical")
@@ -264,3 +259,13 @@ def _plain(text: str) -> str:
 def _short_host_name(name: str) -> str:
     """A host name without its domain; an address stays whole."""
     return name.casefold() if name[:1].isdecimal() else name.partition(".")[0].casefold()
+
+
+def _kinds_by_yes_or_no(heading: str, cells: set[str]) -> dict[str, str]:
+    """Return the kind that each answer means, if the heading asks "virtual?" or "physical?"."""
+    question = _YES_NO_HEADING.fullmatch(heading)
+    if not question:
+        return {}
+    yes, no = ("virtual", "physical") if question[1] else ("physical", "virtual")
+    answers = {cell for cell in cells if not _kind_of(cell) and folded(cell) not in NOTHING}
+    return {cell: no if folded(cell) in _NO else yes for cell in answers}

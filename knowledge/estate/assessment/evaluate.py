@@ -205,24 +205,30 @@ def _unknown_if_figures_missing(
     for row in rows:
         missing: tuple[AnswerKey, ...] = ()
         if row.workload and row.status is Status.MET:
-            copy = blueprint.workloads[row.workload].copy
-            steps = [step for step in row.chain if not step.provider]
-            mechanisms = {step.mechanism for step in steps}
-            if row.measure is Measure.RPO:
-                link = blueprint.link_of(copy) if copy and mechanisms & BY_COPY else None
-                missing = gaps.get((link.name, Measure.BANDWIDTH), ()) if link else ()
-            elif copy and mechanisms & BY_COPY:
-                missing = gaps.get((copy.target, Measure.MEMORY), ())
-            elif Mechanism.FORCED_HOSTS in mechanisms or (
-                mechanisms & BY_HOST_CLUSTER
-                and any(step.cause is Cause.MEMBER_STOPS for step in steps)
-            ):
-                missing = gaps.get((row.cluster, Measure.MEMORY), ())
+            resource = _resource_needed(blueprint, row)
+            missing = gaps.get(resource, ()) if resource else ()
         # the row of the cluster or line names them all
         if named := missing[-MAX_NAMED:]:
             yield replace(row, status=Status.UNKNOWN, reason=Cause.FIGURE_MISSING, missing=named)
         else:
             yield row
+
+
+def _resource_needed(blueprint: Blueprint, row: Row) -> tuple[str, Measure] | None:
+    """Return the line or the cluster whose capacity a recovery counts on, with its measure."""
+    copy = blueprint.workloads[row.workload].copy
+    steps = [step for step in row.chain if not step.provider]
+    mechanisms = {step.mechanism for step in steps}
+    if row.measure is Measure.RPO:
+        link = blueprint.link_of(copy) if copy and mechanisms & BY_COPY else None
+        return (link.name, Measure.BANDWIDTH) if link else None
+    if copy and mechanisms & BY_COPY:
+        return copy.target, Measure.MEMORY
+    if Mechanism.FORCED_HOSTS in mechanisms or (
+        mechanisms & BY_HOST_CLUSTER and any(step.cause is Cause.MEMBER_STOPS for step in steps)
+    ):
+        return row.cluster, Measure.MEMORY
+    return None
 
 
 def _configuration_rows(blueprint: Blueprint) -> Iterator[Row]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from enum import StrEnum
 
 from knowledge.decisions import BACKUP_RESTORE
@@ -10,7 +10,7 @@ from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.failures.effects import Effect
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.blueprint.model import Blueprint, Event
-from knowledge.estate.blueprint.parts import Area, Ownership, PartKind
+from knowledge.estate.blueprint.parts import Area, Ownership, Part, PartKind
 
 
 class Proviso(StrEnum):
@@ -26,30 +26,39 @@ _OF_MIRRORS = (Proviso.SECOND_ARRAY, Proviso.MIRROR)
 
 
 def provisos(assessment: Assessment) -> Mapping[Proviso, frozenset[str]]:
-    """Those that arise, each with the sites whose loss it concerns."""
+    """Return the provisos that arise, each with the sites whose loss it concerns."""
     parts = assessment.blueprint.infrastructure
     mirrored = {part.site for part in parts if part.kind is PartKind.REPLICATION_LICENCE}
-    arrays = [part for part in parts if part.kind is PartKind.ARRAY and part.site in mirrored]
+    witnesses = (part for part in parts if part.kind is PartKind.WITNESS)
+    sites = {
+        Proviso.SECOND_ARRAY: mirrored & _sites_adding_an_array(assessment.blueprint),
+        Proviso.MIRROR: mirrored,
+        Proviso.THIRD_PLACE: {part.site for part in witnesses if part.place.area is Area.THIRD},
+        Proviso.RESTORE_HOSTS: _sites_relying_on_restore(assessment),
+    }
+    return {proviso: frozenset(names) for proviso, names in sites.items() if names}
+
+
+def _sites_adding_an_array(blueprint: Blueprint) -> set[str]:
+    """Return the sites that own an array and buy another."""
+    arrays = [part for part in blueprint.infrastructure if part.kind is PartKind.ARRAY]
     owned, new = (
         {array.site for array in arrays if array.state is state}
         for state in (Ownership.OWNED, Ownership.NEW)
     )
-    witnesses = (part for part in parts if part.kind is PartKind.WITNESS)
+    return owned & new
+
+
+def _sites_relying_on_restore(assessment: Assessment) -> set[str]:
+    """Return the sites whose loss a workload has to survive by its backup alone."""
     required = {row.workload for row in assessment.rows if row.event is Event.SITE}
-    restored = (
-        workload
+    return {
+        workload.site
         for workload in assessment.blueprint.workloads.values()
         if workload.name in required
         if workload.offsite and workload.offsite.kind == BACKUP_RESTORE
         if not (workload.copy and workload.copy.remote)
-    )
-    sites = {
-        Proviso.SECOND_ARRAY: owned & new,
-        Proviso.MIRROR: mirrored,
-        Proviso.THIRD_PLACE: {part.site for part in witnesses if part.place.area is Area.THIRD},
-        Proviso.RESTORE_HOSTS: {workload.site for workload in restored},
     }
-    return {proviso: frozenset(names) for proviso, names in sites.items() if names}
 
 
 def provisos_of(
@@ -71,15 +80,22 @@ def provisos_of(
     starts_copies = not is_building or Way.REPLICA_START in effect.needed_ways
     if starts_copies and any(copy and copy.kind == "array-replication" for copy in copies):
         used.update(_OF_MIRRORS)
-    for part in blueprint.parts_of(failure.site):
+    used.update(_provisos_on_parts(blueprint.parts_of(failure.site), needed, is_building))
+    return at_site & used
+
+
+def _provisos_on_parts(
+    parts: Iterable[Part], needed: set[str], is_building: bool
+) -> Iterator[Proviso]:
+    """Yield the provisos on the mirrors and witnesses that serve the needed workloads."""
+    for part in parts:
         # A part that names no workload serves the hosts, which outlive only a building.
         serves_hosts = is_building and bool(needed) and not part.workloads
         if part.kind is PartKind.REPLICATION_LICENCE and serves_hosts:
-            used.update(_OF_MIRRORS)
+            yield from _OF_MIRRORS
         is_far_witness = part.kind is PartKind.WITNESS and part.place.area is Area.THIRD
         if is_far_witness and (serves_hosts or needed.intersection(part.workloads)):
-            used.add(Proviso.THIRD_PLACE)
-    return at_site & used
+            yield Proviso.THIRD_PLACE
 
 
 def _needed_at(blueprint: Blueprint, name: str, site: str) -> set[str]:

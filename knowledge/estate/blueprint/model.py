@@ -139,6 +139,24 @@ class Blueprint:
         hops = ((workload.site, second), (second, third or second))
         return tuple((source, target) for source, target in hops if source != target)
 
+    def unknown_near(self, workload: str, sites: Set[str]) -> tuple[AnswerKey, ...]:
+        """Return the unknown answers that may settle an open choice for a workload, in order.
+
+        These are the answers of the workload and the sites, or all if those have none.
+        """
+        owners = [("workload", workload), *(("site", site) for site in sites)]
+        indices = sorted(
+            index for owner in owners for index in self._unknown_by_owner.get(owner, ())
+        )
+        return tuple(self.unknown[index] for index in indices) or self.unknown
+
+    @cached_property
+    def _unknown_by_owner(self) -> Mapping[tuple[str, str], list[int]]:
+        indices: dict[tuple[str, str], list[int]] = {}
+        for index, key in enumerate(self.unknown):
+            indices.setdefault((key.entity, key.name), []).append(index)
+        return indices
+
     @cached_property
     def known_as(self) -> Mapping[tuple[str, str], Set[str]]:
         """The workloads that a name may mean, by name and site; an empty site stands for all."""

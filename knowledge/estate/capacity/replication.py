@@ -102,10 +102,9 @@ def is_to_be_ordered(blueprint: Blueprint, line: Replication) -> bool:
 def replication_over(
     source: str, target: str, line: int | None, sent: Sequence[Sent], growth: int
 ) -> Replication:
-    """The load that the copies ``sent`` put on a line of that many Mbps."""
+    """Return the load that the copies ``sent`` put on a line of that many Mbps."""
     known = [vm for vm in sent if vm.changed is not None]
     least, most = _total_changes(known, 0, 0), _total_changes(known, 1, 1)
-    logged = [vm for vm in sent if vm.copy.kind == HYPER_V_REPLICA]
     disks = sum(vm.disks or 0 for vm in sent)
     best = worst = None
     if line is not None and most is not None and least is not None:
@@ -122,12 +121,18 @@ def replication_over(
         worst,
         _line_needed(most, growth),
         seconds_for(disks / GB, line) if line is not None and disks else None,
-        sum(vm.disks or 0 for vm in logged) * figure(_LOGS, "percent") // _PERCENT,
+        _log_space(sent),
         (disks + points[0], disks + points[1]),
         tuple(_assumed(known)),
         _CITED,
         _line_needed(_total_changes(known, 0, 1), growth),
     )
+
+
+def _log_space(sent: Sequence[Sent]) -> int:
+    """Return the bytes that the logs of Hyper-V Replica take for the copies."""
+    logged = [vm for vm in sent if vm.copy.kind == HYPER_V_REPLICA]
+    return sum(vm.disks or 0 for vm in logged) * figure(_LOGS, "percent") // _PERCENT
 
 
 def _total_changes(sent: Sequence[Sent], end: int, hours_end: int) -> Changes | None:

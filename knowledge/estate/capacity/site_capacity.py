@@ -192,7 +192,8 @@ def cluster_capacity(blueprint: Blueprint, cluster: Cluster) -> SiteCapacity:
     place = hosts - hosts // 2 if cluster.stretched else 0
     # machines of a standalone host stay there, unless another one holds their replicas
     local_replicas = len(running) + sum(map(len, arriving)) < len(stored)
-    most_missing = 2 if cluster.clustered else local_replicas * cluster.spare_hosts
+    standalone_spares = cluster.spare_hosts if local_replicas else 0
+    most_missing = 2 if cluster.clustered else standalone_spares
     missing = {*range(most_missing + 1), place, hosts - place}
     if cluster.campus:
         missing.add(place + 1)

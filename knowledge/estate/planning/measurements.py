@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from facts.design import Design
-from facts.sections.machines import MEASUREMENT_KINDS
+from facts.sections.machines import MEASUREMENT_KINDS, Machine
 from knowledge.estate.capacity.measured_use import planned_load
 from knowledge.estate.planning.reader import number
 
@@ -42,23 +43,34 @@ class Measurements:
 
 
 def measurements_of(design: Design) -> Measurements:
-    """The measurements in a design."""
+    """Sum up the measurements in a design."""
     machines = [machine for workload in design.workloads for machine in workload.machines]
     loaded = [machine for machine in machines if machine.busy_cores]
     filled = [machine for machine in machines if machine.used_gb and machine.disk_gb]
     kinds = {machine.load_kind for machine in loaded}
     return Measurements(
-        processors=sum(machine.processors or 0 for machine in machines),
-        measured_processors=sum(machine.processors or 0 for machine in loaded),
+        processors=_total_processors(machines),
+        measured_processors=_total_processors(loaded),
         busy_cores=sum(machine.busy_cores for machine in loaded),
         load=sum(planned_load(machine) or 0 for machine in loaded),
         kinds=tuple(kind for kind in (*MEASUREMENT_KINDS, "") if kind in kinds),
-        disk_gb=sum(machine.disk_gb or 0 for machine in machines),
-        measured_disk_gb=sum(machine.disk_gb or 0 for machine in filled),
+        disk_gb=_total_disk_gb(machines),
+        measured_disk_gb=_total_disk_gb(filled),
         used_gb=sum(machine.used_gb or 0 for machine in filled),
-        old_hosts=tuple(
-            OldHosts(site.name, cores, number(site.answers.get("old_hosts.busy_cores", "")))
-            for site in design.sites
-            if (cores := number(site.answers.get("old_hosts.cores", "")))
-        ),
+        old_hosts=tuple(_old_hosts(design)),
     )
+
+
+def _total_processors(machines: Iterable[Machine]) -> int:
+    return sum(machine.processors or 0 for machine in machines)
+
+
+def _total_disk_gb(machines: Iterable[Machine]) -> float:
+    return sum(machine.disk_gb or 0 for machine in machines)
+
+
+def _old_hosts(design: Design) -> Iterator[OldHosts]:
+    """Yield the old hosts of each site that states their cores."""
+    for site in design.sites:
+        if cores := number(site.answers.get("old_hosts.cores", "")):
+            yield OldHosts(site.name, cores, number(site.answers.get("old_hosts.busy_cores", "")))

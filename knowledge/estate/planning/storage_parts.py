@@ -22,33 +22,18 @@ SECOND_STORAGE, GUEST_STORAGE = "existing.second_storage", "existing.guest_stora
 def storage_parts(
     blueprint: Blueprint, site: str, answers: Mapping[str, Answer], workloads: Sequence[Workload]
 ) -> Iterator[Part]:
-    """The storage devices of a site, given its answers and the workloads that have machines there.
+    """Yield the storage devices of a site, given its answers and the workloads with VMs there.
 
     The storage that the owner has is one device, in the first building.
     """
     clusters = blueprint.clusters_at(site)
-    owned = "storage" in blueprint.terms.at(site).owned
-    first = Ownership.OWNED if owned else Ownership.NEW
-    of_hosts = {cluster.storage.array for cluster in clusters} - {""}
-    of_guests = {workload.direct_storage for workload in workloads if workload.site == site}
-    if answers[GUESTS_USE_ISCSI].value == "yes":
-        of_guests.add("iscsi")
-    spare = "" if of_hosts else owned_array(answers)
-    for kind in ARRAYS:
+    for kind, state in _needed_arrays(blueprint, site, answers, workloads):
         hosts = [cluster for cluster in clusters if cluster.storage.array == kind]
         guests = tuple(
             workload.name
             for workload in workloads
             if workload.site == site and workload.direct_storage == kind
         )
-        if hosts:
-            state = first
-        elif kind == spare:
-            state = ownership(answers[GUEST_STORAGE], Ownership.OWNED)
-        elif kind in of_guests:
-            state = ownership(answers[GUEST_STORAGE], _guest_storage(kind, owned=owned))
-        else:
-            continue
         place = Place(Area.SITE, site, int(clusters[0].stretched))
         names = tuple(cluster.name for cluster in hosts)
         arrays = [Part(PartKind.ARRAY, site, place, state, kind, clusters=names, workloads=guests)]
@@ -65,6 +50,26 @@ def storage_parts(
             yield from _file_servers(hosts[0].storage, arrays)
         if mirror.startswith("array"):
             yield from licences(arrays, running=hosts[0].existing)
+
+
+def _needed_arrays(
+    blueprint: Blueprint, site: str, answers: Mapping[str, Answer], workloads: Sequence[Workload]
+) -> Iterator[tuple[str, Ownership]]:
+    """Yield each kind of array that a site has or needs, and whether the first one is owned."""
+    owned = "storage" in blueprint.terms.at(site).owned
+    first = Ownership.OWNED if owned else Ownership.NEW
+    of_hosts = {cluster.storage.array for cluster in blueprint.clusters_at(site)} - {""}
+    of_guests = {workload.direct_storage for workload in workloads if workload.site == site}
+    if answers[GUESTS_USE_ISCSI].value == "yes":
+        of_guests.add("iscsi")
+    spare = "" if of_hosts else owned_array(answers)
+    for kind in ARRAYS:
+        if kind in of_hosts:
+            yield kind, first
+        elif kind == spare:
+            yield kind, ownership(answers[GUEST_STORAGE], Ownership.OWNED)
+        elif kind in of_guests:
+            yield kind, ownership(answers[GUEST_STORAGE], _guest_storage(kind, owned=owned))
 
 
 def _file_servers(storage: Storage, arrays: Sequence[Part]) -> Iterator[Part]:

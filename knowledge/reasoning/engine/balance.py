@@ -129,12 +129,12 @@ def _weigh(*opinions: Opinion) -> Weights:
     for opinion in opinions:
         if opinion.status == OVERRULED:
             continue
-        is_open = opinion.status == OPEN
+        side = 1 if opinion.status == OPEN else 0  # each pair holds the firm, then the open
         if opinion.level:
-            levels[is_open].append(opinion.level)
-            missed[is_open] |= opinion.missed
+            levels[side].append(opinion.level)
+            missed[side] |= opinion.missed
         else:
-            merits[is_open].add(opinion.records)
+            merits[side].add(opinion.records)
     return Weights(
         tuple(levels[0]), tuple(levels[1]), len(merits[0]), len(merits[1]), missed[0], missed[1]
     )

@@ -14,7 +14,7 @@ CRITERIA = ("wished", "verdict", "merits", "order")
 
 
 def lost(advice: Advice, decision: DecisionTaken, option: str) -> Lost | None:
-    """Why an option is not the one; None for one that is built, or foremost while none is."""
+    """Return why an option lost, or None if it is built or leads while none is built."""
     front = decision.leading
     if option in (front, decision.beside):
         return None
@@ -26,6 +26,13 @@ def lost(advice: Advice, decision: DecisionTaken, option: str) -> Lost | None:
         return Lost("barred", front)
     if option in decision.contenders:
         return Lost("open", front)
+    criterion = _deciding_criterion(advice, decision, front, option)
+    planned = criterion == "wished" and DECISIONS[decision.topic].planned
+    return Lost("planned" if planned else criterion, front)
+
+
+def _deciding_criterion(advice: Advice, decision: DecisionTaken, front: str, option: str) -> str:
+    """Return the first criterion by which the leading option is ahead of another."""
     judged, ahead, behind = decision, [front], [option]
     if decision.topic in PARTNER:
         judged = advice.decision("pair", decision.name)
@@ -41,9 +48,7 @@ def lost(advice: Advice, decision: DecisionTaken, option: str) -> Lost | None:
     differing = (
         name for name, ours, theirs in zip(CRITERIA, first, other, strict=True) if ours > theirs
     )
-    criterion = next(differing, "order")
-    planned = criterion == "wished" and DECISIONS[decision.topic].planned
-    return Lost("planned" if planned else criterion, front)
+    return next(differing, "order")
 
 
 def _place(

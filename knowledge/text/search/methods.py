@@ -120,7 +120,8 @@ def not_applicable_text(methods: Sequence[Method], language: str) -> str:
     line = phrase("methods.not-applicable", language, methods=labels)
     workload = blueprint_of(methods[0].advice).workloads[methods[0].name]
     unasked = workload.product == "other" and any(method.id in BALANCERS for method in methods)
-    return sentences([line, phrase("methods.unless-stated", language) * unasked], language)
+    caveat = phrase("methods.unless-stated", language) if unasked else ""
+    return sentences([line, caveat], language)
 
 
 def _comes_with_the_product(method: Method) -> bool:

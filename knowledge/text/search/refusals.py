@@ -381,7 +381,7 @@ def way_out_text(
         return joined_actions(ways, "or", language)
     if answered is _NOT_SEARCHED:
         return ""
-    searched = ("unsearched", "single", "none")[min(answered.searched, 2)]
+    searched = {0: "unsearched", 1: "single"}.get(answered.searched, "none")
     return phrase(f"inquiry.way-out.{'never' if answered.never else searched}", language)
 
 

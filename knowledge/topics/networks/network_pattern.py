@@ -157,7 +157,9 @@ STORAGE_APART = (
 
 SHARED = tuple(
     draft
-    for option, name in zip(PORT_GROUPS, ("storage_ports", "shared_switch"), strict=True)
+    for option, name, lack in zip(
+        PORT_GROUPS, ("storage_ports", "shared_switch"), ("lack", "lacks"), strict=True
+    )
     for draft in (
         rule(
             f"{name}_of_slow_adapters_would_fill",
@@ -166,7 +168,7 @@ SHARED = tuple(
             cites="not-converged-below-10-gbps",
         ),
         rule(
-            f"{name}_lack{'s' * name.endswith('switch')}_adapters",
+            f"{name}_{lack}_adapters",
             when(**{f"{field_of(option)}_adapters_suffice": NO}),
             then=About("network_pattern", option).objection(DISCOURAGED),
             cites=_SHORT,

@@ -44,7 +44,7 @@ _QUESTIONS = {
 def cluster_rows(
     blueprint: Blueprint, cluster: Cluster, capacity: SiteCapacity
 ) -> Iterator[Row | Unchecked]:
-    """Whether a cluster carries its machines in each case that is required of it."""
+    """Check whether a cluster carries its machines in each case that is required of it."""
     machines = blueprint.machines_on(cluster.name)
     if not machines or not cluster.hosts:
         return
@@ -62,19 +62,27 @@ def cluster_rows(
             rows[row.measure].append(_with_lost_sites(blueprint, cluster, case, row))
     yield from _guessed_exchange(blueprint, cluster, [case for _, case, _ in cases])
     for measure, candidates in rows.items():
-        unsized = {vm.workload for vm in machines if getattr(vm.size, measure) is None}
-        missing = [AnswerKey("workload", name, _QUESTIONS[measure][0]) for name in sorted(unsized)]
         offered = all(row.achieved for row in candidates)
         if _is_unchecked(measure, cluster, machines, offered):
             yield Unchecked(measure, cluster.site)
             continue
-        if not offered and (cluster.existing or measure is not Measure.DISK):
-            pool = measure is Measure.DISK and cluster.storage.kind == "s2d"
-            supply = ("s2d.drives", "s2d.drive_gb") if pool else _QUESTIONS[measure][1:]
-            missing += [AnswerKey("site", cluster.site, question) for question in supply]
+        missing = _missing_figures(measure, cluster, machines, offered)
         for event in dict.fromkeys(row.event for row in candidates):
             alike = (row for row in candidates if row.event is event)
             yield _with_missing(min(alike, key=_tightness), missing)
+
+
+def _missing_figures(
+    measure: Measure, cluster: Cluster, machines: Sequence[Machine], offered: bool
+) -> list[AnswerKey]:
+    """Return the open questions on what the machines need and what the hosts offer."""
+    unsized = {vm.workload for vm in machines if getattr(vm.size, measure) is None}
+    missing = [AnswerKey("workload", name, _QUESTIONS[measure][0]) for name in sorted(unsized)]
+    if not offered and (cluster.existing or measure is not Measure.DISK):
+        pool = measure is Measure.DISK and cluster.storage.kind == "s2d"
+        supply = ("s2d.drives", "s2d.drive_gb") if pool else _QUESTIONS[measure][1:]
+        missing += [AnswerKey("site", cluster.site, question) for question in supply]
+    return missing
 
 
 def _with_lost_sites(blueprint: Blueprint, cluster: Cluster, case: Case, row: Row) -> Row:

@@ -78,6 +78,4 @@ def _open_answers(blueprint: Blueprint, workload: Workload) -> Iterator[AnswerKe
             yield AnswerKey("workload", workload.name, question)
     yield from (key for key in workload.unknown if key.question in ("connected", "trust"))
     if {"guest_layer", "guest_storage"}.intersection(workload.undecided):
-        owners = {("workload", workload.name), ("site", workload.site)}
-        near = [key for key in blueprint.unknown if (key.entity, key.name) in owners]
-        yield from near or blueprint.unknown
+        yield from blueprint.unknown_near(workload.name, {workload.site})

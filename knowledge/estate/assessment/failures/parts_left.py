@@ -62,7 +62,7 @@ class PartsLeft:
         return not self._has_storage(workload.cluster, failure)
 
     def denied(self, workload: Workload, failure: Failure) -> set[str]:
-        """The facts about its recovery that do not hold, because a part is gone."""
+        """Return the facts about a workload's recovery that do not hold because a part is gone."""
         site, name, copy = workload.site, workload.name, workload.copy
         denied: set[str] = set()
         balancers = [PartKind.LOAD_BALANCER] if needs_balancer(workload) else []
@@ -83,9 +83,7 @@ class PartsLeft:
             denied.update(_AT_HOME)
         if copy:
             target = self._blueprint.clusters[copy.target].site
-            connected = target == site or at_site(target) in joined_to(at_site(site))
-            stored = self._has_storage(copy.target, failure) and self._is_licensed(copy)
-            if not (connected and stored and is_equipped(target)):
+            if not (self._is_copy_usable(copy, site, failure) and is_equipped(target)):
                 denied.update(_BY_COPY)
         if workload.offsite:
             in_azure = (PartKind.AZURE, PartKind.LINE, *balancers, *devices)
@@ -94,6 +92,12 @@ class PartsLeft:
             if not all(THIRD_PLACE in places(kind) for kind in (PartKind.BACKUP, *devices)):
                 denied.add(BACKUP_RESTORE)
         return denied
+
+    def _is_copy_usable(self, copy: Copy, home: str, failure: Failure) -> bool:
+        """Tell whether a copy has its line from the site ``home``, its storage and its licence."""
+        target = self._blueprint.clusters[copy.target].site
+        connected = target == home or at_site(target) in self._blueprint.joined_to(at_site(home))
+        return connected and self._has_storage(copy.target, failure) and self._is_licensed(copy)
 
     def loses_witness(self, workload: Workload, failure: Failure, *, hosts_stop: bool) -> bool:
         """Whether the members of its group that are left have to do without the witness."""

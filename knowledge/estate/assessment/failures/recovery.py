@@ -167,19 +167,14 @@ def _site_trials(
 
 
 def _unknown_answers(blueprint: Blueprint) -> dict[str, set[AnswerKey]]:
-    """For each workload the unknown answers on which its recovery depends."""
-    deciding: dict[tuple[str, str], set[AnswerKey]] = {}
-    for key in blueprint.unknown:
-        deciding.setdefault((key.entity, key.name), set()).add(key)
+    """Return for each workload the unknown answers on which its recovery depends."""
     result: dict[str, set[AnswerKey]] = {}
     for name, workload in blueprint.workloads.items():
         ends = {workload.cluster, workload.copy.target if workload.copy else workload.cluster}
         clusters = [blueprint.clusters[end] for end in ends]
         keys = {*workload.unknown, *(key for cluster in clusters for key in cluster.unknown)}
         if workload.undecided or any(cluster.undecided for cluster in clusters):
-            owners = [("workload", name), *(("site", cluster.site) for cluster in clusters)]
-            near = {key for owner in owners for key in deciding.get(owner, ())}
-            keys.update(near or blueprint.unknown)
+            keys.update(blueprint.unknown_near(name, {cluster.site for cluster in clusters}))
         for dependency in blueprint.dependencies[name]:
             keys.update(*(result[provider] for provider in dependency.providers))
         result[name] = keys

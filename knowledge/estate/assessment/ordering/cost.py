@@ -174,7 +174,9 @@ class _Scale:
 
     def value(self, item: Item) -> float:
         price = amount(item, self.prices)
-        return self.weighs * _weight(item) if price is None else float(price) / self.rate
+        if price is not None:
+            return float(price) / self.rate
+        return _weight(item) if self.weighs else 0.0
 
     def sign(self, order: Sequence[Item], other: Sequence[Item]) -> int:
         priced = [sum(amount(item, self.prices) or 0 for item in own) for own in (order, other)]
