@@ -16,7 +16,7 @@ from knowledge.estate.assessment.failures.isolation import is_served_at
 from knowledge.estate.assessment.failures.situation import IN_GUEST, Estate
 from knowledge.estate.assessment.model import Step
 from knowledge.estate.blueprint.model import Dependency, Event, Workload
-from knowledge.estate.capacity.failures import Failure
+from knowledge.estate.capacity.failures import Failure, Span
 from knowledge.estate.capacity.replication import Replication
 from knowledge.estate.capacity.votes import Loss
 from knowledge.rules import Tag
@@ -75,9 +75,10 @@ class OwnOutcomes:
         if name not in self._ends:
             self._ends[name] = [*map(self._of_part, self.estate.blueprint.parts[name])]
         parts = self._ends[name]
+        case = 1 if worst else 0
         if len(parts) == 1:
-            return parts[0][worst]
-        outcomes = [ends[worst] for ends in parts]
+            return parts[0][case]
+        outcomes = [ends[case] for ends in parts]
         slowest = max(
             outcomes, key=lambda outcome: (outcome.outage, outcome.loss, bool(outcome.given))
         )
@@ -93,25 +94,10 @@ class OwnOutcomes:
         if not facts:
             return _UNAFFECTED, _UNAFFECTED
         mechanism, down, steps = _concluded(facts, votes and (votes.fewest, votes.before))
-        clusters = self.estate.blueprint.clusters
-        target = clusters[workload.copy.target].site if workload.copy else ""
-        line = self._lines.get((workload.site, target))
-        cluster, work = clusters[workload.cluster], self.estate.work[workload.name]
+        cluster = self.estate.blueprint.clusters[workload.cluster]
+        work = self.estate.work[workload.name]
         outage, outage_record = timing.outage(mechanism, workload, self.failure, work)
-        near = mechanism is Mechanism.OTHER_CONTROLLER and self.estate.keeps_local_controller(
-            workload, self.failure, facts
-        )
-        loss, loss_record = timing.loss(
-            mechanism, workload, cluster, self.failure, line, peer_on_site=near
-        )
-        loss_reason = ""
-        if loss[1] and mechanism in _BY_PARTNER and (later := _mechanism_without_partners(facts)):
-            own = timing.loss(later, workload, cluster, self.failure, line)
-            if own[0][1] < loss[1] and _merges_changes(workload):
-                loss, loss_record = own
-                loss_reason = "" if loss[1] else "changes-arrive-later"
-            elif not own[0][1]:
-                loss_reason = "takeover-forgoes-changes"
+        loss, loss_record, loss_reason = self._data_loss(workload, mechanism, facts)
         if mechanism in OFFSITE_WAYS:
             recovery = self.estate.offsite[workload.name]
             outage, loss = recovery.outage, recovery.loss if workload.stateful else loss
@@ -130,6 +116,30 @@ class OwnOutcomes:
             Outcome(facts, mechanism, times[0], times[0], losses[0], "", *grounds),
             Outcome(facts, mechanism, times[1], times[1], losses[1], "", *grounds),
         )
+
+    def _data_loss(
+        self, workload: Workload, mechanism: Mechanism | None, facts: frozenset[str]
+    ) -> tuple[Span, str, str]:
+        """Return the age of the data that a recovery loses, its record, and any special reason."""
+        clusters = self.estate.blueprint.clusters
+        target = clusters[workload.copy.target].site if workload.copy else ""
+        line = self._lines.get((workload.site, target))
+        cluster = clusters[workload.cluster]
+        near = mechanism is Mechanism.OTHER_CONTROLLER and self.estate.keeps_local_controller(
+            workload, self.failure, facts
+        )
+        loss, loss_record = timing.loss(
+            mechanism, workload, cluster, self.failure, line, peer_on_site=near
+        )
+        loss_reason = ""
+        if loss[1] and mechanism in _BY_PARTNER and (later := _mechanism_without_partners(facts)):
+            later_loss, later_record = timing.loss(later, workload, cluster, self.failure, line)
+            if later_loss[1] < loss[1] and _merges_changes(workload):
+                loss, loss_record = later_loss, later_record
+                loss_reason = "" if loss[1] else "changes-arrive-later"
+            elif not later_loss[1]:
+                loss_reason = "takeover-forgoes-changes"
+        return loss, loss_record, loss_reason
 
 
 class Aftermath(Mapping[str, Outcome]):
