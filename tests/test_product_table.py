@@ -8,6 +8,7 @@ import pytest
 from facts.products import Trait, has_trait, parse_products, products, products_with
 from facts.question_bank import UNKNOWN, by_id
 from knowledge.guidance import guidance
+from knowledge.tables.product_support import rows
 from knowledge.tables.typical_sizes import COMMON
 from knowledge.text.catalogue import catalogue
 from knowledge.topics.products import cluster_software
@@ -83,3 +84,10 @@ def test_each_trait_has_a_product_and_an_unknown_product_has_none():
 
 def test_the_warning_about_cluster_software_covers_the_products_with_that_trait():
     assert set(cluster_software.PRODUCTS) == set(products_with(Trait.CLUSTER_SOFTWARE))
+
+
+@pytest.mark.parametrize("key", products())
+def test_each_deployment_has_a_row_of_support(key):
+    """Without a row, a stated deployment would be built as a single server."""
+    covered = {name for row in rows() if row.product == key for name in row.deployments}
+    assert set(products()[key].deployments) - {"standalone"} <= covered
