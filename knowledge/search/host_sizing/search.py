@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from heapq import heapify, heappop, heappush
 from itertools import chain
 from math import ceil, prod
+from typing import NamedTuple
 
 from facts.cluster_plan import MAX_CLUSTERS, Plan, PlannedCluster
 from knowledge.estate.blueprint.placement import Batch, pieces, spread
@@ -27,8 +28,14 @@ _EVEN_WITHIN = 1.02
 """How far the fullest cluster may lie above the average."""
 Layout = tuple[int, ...]
 """The hosts of each cluster."""
-_Shape = tuple[tuple[tuple[int, int], ...], int]
-"""How many clusters have each size, and the hosts that are left in the worst case."""
+
+
+class _Shape(NamedTuple):
+    """How many clusters have each size, and the hosts that are left in the worst cases."""
+
+    sizes: tuple[tuple[int, int], ...]
+    left: int
+    left_after_takeover: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -174,10 +181,10 @@ class GroupSearch:
         least = max(total.memory_mb / memory, total.processors / processors)
 
         def may_do(count: int) -> bool:
-            sizes, left = self._shape(count)
+            shape = self._shape(count)
             return (
-                least <= sum(total.left_after_takeover(hosts) * n for hosts, n in sizes)
-                and running <= left
+                least <= shape.left_after_takeover
+                and running <= shape.left
                 and (not pool or pool <= self._usable(count, drives))
             )
 
@@ -186,14 +193,18 @@ class GroupSearch:
 
     def _usable(self, count: int, drives: Drives) -> int:
         if (count, drives) not in self._pools:
-            sizes, _ = self._shape(count)
+            sizes = self._shape(count).sizes
             self._pools[count, drives] = sum(self.terms.usable(h, drives) * n for h, n in sizes)
         return self._pools[count, drives]
 
     def _shape(self, count: int) -> _Shape:
         if count not in self._shapes:
             sizes = tuple(Counter(self.layout(count)).items())
-            self._shapes[count] = sizes, sum(self.total.left(hosts) * n for hosts, n in sizes)
+            self._shapes[count] = _Shape(
+                sizes,
+                sum(self.total.left(hosts) * n for hosts, n in sizes),
+                sum(self.total.left_after_takeover(hosts) * n for hosts, n in sizes),
+            )
         return self._shapes[count]
 
     def _demand(self, batches: Sequence[Batch]) -> Demand:

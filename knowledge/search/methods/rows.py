@@ -205,14 +205,14 @@ def support_for(advice: Advice, name: str, event: Event, method: str) -> Support
 
 def choices_of(advice: Advice, name: str, event: Event, method: str) -> tuple[Choice, ...]:
     """The options that make up a method."""
-    blueprint = blueprint_of(advice)
-    workload = blueprint.workloads[name]
     if event is Event.SITE:
         return (("second_copy", name, method),)
     if method == HYPER_V_REPLICA:
         return ("second_copy", name, method), ("pair", name, pair("nothing", "nothing"))
     if method != HOST_CLUSTER:
         return (("guest_layer", name, method),)
+    blueprint = blueprint_of(advice)
+    workload = blueprint.workloads[name]
     if not blueprint.clusters[workload.cluster].clustered:
         return (("platform", workload.site, HOST_CLUSTER),)
     if workload.host_layer not in RESTARTING:

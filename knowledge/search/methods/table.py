@@ -169,7 +169,10 @@ class MethodTable:
         return min(rows, key=lambda row: row.status.rank, default=None)
 
     def tried_after(self, method: Method, changes: Sequence[Change]) -> Method:
-        """The row of a method if some answers were different."""
+        """Return the row of a method if some answers were different.
+
+        A copy that stays barred is not tried again without its partners to name a conflict.
+        """
         return self._tried(method.event, method.id, changes)
 
     def design_with(self, method: Method) -> Design:
@@ -299,7 +302,8 @@ class MethodTable:
         brought = event is Event.SITE and self._copy_brings_the_partners()
         beside = attempt(Other.OPEN if brought else Other.KEPT)
         present = chosen_method(self.workload, other)
-        if not present:
+        stays_barred = changes and event is Event.SITE and beside.verdict in BARRING
+        if stays_barred or not present:
             return beside
         chosen = replace(
             by_the_rules(self.advice, self.name, other, present, chosen=True),
@@ -403,8 +407,10 @@ class MethodTable:
     ) -> Method:
         names, servers = change.names, len(change.names) + change.left_out
         row = by_the_rules(trial, names[0], event, method, chosen=chosen)
+        if not chosen and row.verdict in REFUSED:
+            return row
         workload = blueprint_of(trial).workloads[names[0]]
-        if not chosen and (row.verdict in REFUSED or chosen_method(workload, event) != method):
+        if not chosen and chosen_method(workload, event) != method:
             return row if row.verdict in BARRING else replace(row, verdict=Verdict.NOT_APPLICABLE)
         after = assessment_of(trial)
         before = assessment_of(self.advice if chosen else self.base)

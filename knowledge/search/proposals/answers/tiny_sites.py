@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from facts.answers import departs
-from facts.design import Entity
+from facts.design import Design, Entity
 from facts.question_bank import Value
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.cable_plan import SWITCHES
@@ -31,10 +31,12 @@ _NETWORK_PLAN = ("networks.", "live_migration.", "s2d.network", "wishes.network"
 
 def ordinary_network(advice: Advice, site: Entity) -> dict[str, Value]:
     """Propose 1 Gbps for a tiny site, and one switch if all can wait for its replacement."""
-    blueprint = blueprint_of(advice)
-    if not (_has_plain_hosts(blueprint, site.name) and _is_tiny(advice, site)):
+    if not (_network_is_open(site) and _is_tiny(advice.design, site)):
         return {}
-    if not _network_is_open(site) or "switches" in blueprint.terms.at(site.name).owned:
+    blueprint = blueprint_of(advice)
+    if not _has_plain_hosts(blueprint, site.name) or _has_fast_line(blueprint, site.name):
+        return {}
+    if "switches" in blueprint.terms.at(site.name).owned:
         return {}
     answers: dict[str, Value] = {SPEED: ORDINARY}
     hosts = sum(cluster.hosts or 1 for cluster in blueprint.clusters_at(site.name))
@@ -69,17 +71,20 @@ def _has_plain_hosts(blueprint: Blueprint, site: str) -> bool:
     return all(copy.kind in (HYPER_V_REPLICA, "application") for copy in copies if copy)
 
 
-def _is_tiny(advice: Advice, site: Entity) -> bool:
-    """Say whether the machines are few and small, and no line is faster than the ports."""
-    sizes = machines_at(advice.design, site)
-    lines = blueprint_of(advice).line_speeds
-    fastest = max((mbps for ends, mbps in lines.items() if site.name in ends), default=0)
+def _has_fast_line(blueprint: Blueprint, site: str) -> bool:
+    """Say whether a line of the site is faster than ordinary ports."""
+    speeds = (mbps for ends, mbps in blueprint.line_speeds.items() if site in ends)
+    return max(speeds, default=0) > figure(TINY_SITE, "mbps")
+
+
+def _is_tiny(design: Design, site: Entity) -> bool:
+    """Say whether the machines are few and small."""
+    sizes = machines_at(design, site)
     return (
         0 < len(sizes) <= figure(TINY_SITE, "machines")
         and all(memory and disk for memory, disk in sizes)
         and sum(memory or 0 for memory, _ in sizes) <= figure(TINY_SITE, "memory_gb")
         and sum(disk or 0 for _, disk in sizes) <= figure(TINY_SITE, "disk_gb")
-        and fastest <= figure(TINY_SITE, "mbps")
     )
 
 
