@@ -34,6 +34,7 @@ from knowledge.search.proposals.answers.deployments import (
 )
 from knowledge.search.proposals.answers.protection import (
     are_unrelated,
+    can_improve,
     needed_protection,
 )
 from knowledge.search.proposals.answers.site_loss import SURVIVE, TARGET
@@ -430,7 +431,7 @@ def advice_keeping_proposals(design: Design, before: Advice, names: Collection[s
     if design != without_storage:
         advice = judge({})
     groups = {name for name in names if blueprint_of(advice).workloads[name].group}
-    if not groups:
+    if not (groups and can_improve(advice, groups)):
         return advice  # not assessed here: the rules may refuse it anyway
     groups &= {row.workload for row in assessment_of(advice).rows if row.status is not Status.MET}
     # a faster method is of use only if what it waits for gets faster too

@@ -21,6 +21,7 @@ from knowledge.estate.blueprint.model import (
     Event,
     Workload,
 )
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.guest_groups import supports
 from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure
@@ -96,6 +97,14 @@ def needed_protection(
         if answers := history[totals.index(min(totals))][0].get(name):
             best[f"workload:{name}"] = answers
     return best
+
+
+def can_improve(advice: Advice, names: Collection[str]) -> bool:
+    """Say whether any protection is left to propose for some workloads or for any provider."""
+    blueprint, relevant = blueprint_of(advice), set(names)
+    for dependencies in blueprint.dependencies.values():
+        relevant.update(*(dependency.providers for dependency in dependencies))
+    return any(any(_protections(advice.design, blueprint, name)) for name in relevant)
 
 
 def _next_of(untried: Mapping[str, Iterator[Answers]], names: list[str]) -> dict[str, Answers]:
