@@ -49,6 +49,7 @@ def possible_releases(word: str) -> tuple[str, ...]:
     return RELEASE_RANGES.get(word) or ((word,) if is_release(word) else ())
 
 
+@lru_cache(1024)
 def within(release: str, span: str) -> bool:
     """Whether a release lies in a range: ``any``, ``2012``, ``>=2012R2``, ``2016..2022``.
 

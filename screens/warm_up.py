@@ -17,7 +17,7 @@ from screens.streamlit_support.scheduler import first_page_shown
 
 _SWITCH_INTERVAL_S = 0.0005
 """The thread switch interval: beside a busy thread the server needs a turn for each message."""
-_GC_THRESHOLDS = (30_000, 4, 10)
+_GC_THRESHOLDS = (200_000, 2, 2)
 """Garbage collection thresholds: an advice has many objects and few cycles."""
 _MAX_WAIT_S = 5
 """How long the rest waits for the first page, so as not to compete with it."""

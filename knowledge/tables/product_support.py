@@ -100,7 +100,9 @@ def rows_left(
     option: str, facts: Mapping[str, Value], guidance: Mapping[str, Guidance]
 ) -> list[SupportRow]:
     """The rows on an option that may speak of a workload, up to the first that certainly does."""
-    return _left_of(_rows_on(facts["product"]).get(option, ()), facts, guidance)
+    product = facts["product"]
+    about = [row for row in rows() if row.option == option and product in (row.product, UNKNOWN)]
+    return _left_of(about, facts, guidance)
 
 
 def _rows_on(product: Value) -> dict[str, list[SupportRow]]:

@@ -45,7 +45,8 @@ def test_the_picture_is_large_plays_a_failure_and_stays_in_sight(open_page: Open
     settle(page)
     assert image.bounding_box() == place
     user.press("open-row-order")
-    widget(page, "row-in-full").scroll_into_view_if_needed()
+    # To the end of the open row; further down, the table takes the place of rows and picture.
+    widget(page, "row-in-full").evaluate("button => button.scrollIntoView({block: 'end'})")
     at_rest(page)
     assert page.locator(".stMain").evaluate("main => main.scrollTop") > 200
     expect(image).to_be_in_viewport(ratio=0.99)

@@ -4,15 +4,16 @@ import pytest
 
 from documents.report import report
 from facts.design_file import parse
+from facts.products import Trait, products_with
 from facts.sections.prices import Kind
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.proposals.answers.deployments import support_by_deployment
 from knowledge.search.proposals.variants import recommended
-from knowledge.tables.cluster_software import PRODUCTS
 
 AS_OF = "2026-12-28"
+PRODUCTS = products_with(Trait.CLUSTER_SOFTWARE)
 
 
 def design(product, deployment="vendor", limits="outage: 5 min"):

@@ -48,6 +48,9 @@ def as_found(advice: Advice, decision: DecisionTaken) -> str:
     """
     if decision.subject != "site" or not decision.in_force:
         return ""
+    site = advice.design.site(decision.name)
+    if site.answers.get("standing") != "yes":
+        return ""
     stated = next((option for option in decision.options if option.wished), None)
     if stated is None or stated.id == decision.chosen or stated.high is Verdict.NOT_APPLICABLE:
         return ""
@@ -55,11 +58,8 @@ def as_found(advice: Advice, decision: DecisionTaken) -> str:
         (decision.topic == "witness" or stated.id == "standalone")
         and stated.high is not Verdict.NOT_SUPPORTED
     )
-    site = advice.design.site(decision.name)
     overridden = any(override.decision == decision.topic for override in site.overrides)
-    return (
-        stated.id if possible and site.answers.get("standing") == "yes" and not overridden else ""
-    )
+    return stated.id if possible and not overridden else ""
 
 
 def choice_of(advice: Advice, decision: DecisionTaken) -> Choice:

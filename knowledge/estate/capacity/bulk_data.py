@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from itertools import groupby
+from operator import attrgetter
+
 from facts.products import Trait, has_trait
-from knowledge.estate.blueprint.model import Blueprint, Machine
+from knowledge.estate.blueprint.model import Blueprint
 from knowledge.guidance import figure
 
 BULK = "bulk-data-goes-on-hard-disks"
@@ -15,14 +18,15 @@ def keeps_bulk_data(blueprint: Blueprint, site: str) -> bool:
     disks = sum(vm.size.disk or 0 for vm in machines)
     if disks < figure(BULK, "disk_gb"):
         return False
-    bulk = sum(vm.size.disk or 0 for vm in machines if _is_bulk(blueprint, vm))
+    per_memory, bulk = figure(BULK, "disk_per_memory"), 0.0
+    for name, members in groupby(machines, attrgetter("workload")):
+        product, sizes = blueprint.workloads[name].product, (vm.size for vm in members)
+        if product == "file-server":
+            bulk += sum(size.disk or 0 for size in sizes)
+        elif not has_trait(product, Trait.DATABASE):
+            bulk += sum(
+                size.disk
+                for size in sizes
+                if size.disk and size.memory and size.disk >= size.memory * per_memory
+            )
     return 100 * bulk >= disks * figure(BULK, "percent")
-
-
-def _is_bulk(blueprint: Blueprint, vm: Machine) -> bool:
-    product, size = blueprint.workloads[vm.workload].product, vm.size
-    if product == "file-server":
-        return True
-    if has_trait(product, Trait.DATABASE):
-        return False
-    return bool(size.memory and (size.disk or 0) >= size.memory * figure(BULK, "disk_per_memory"))

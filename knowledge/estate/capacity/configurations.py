@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from itertools import product
-from math import ceil
+from math import ceil, prod
 
 from facts.host_catalogue import Catalogue
 from knowledge.guidance import figure
@@ -27,7 +27,7 @@ class Wanted:
     drive_gb: int | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Configuration:
     """A host with its possible drives, the lightest first. A custom size has no ``model``."""
 
@@ -38,7 +38,12 @@ class Configuration:
     memory_gb: int
     drives: tuple[Drives, ...]
 
-    @property
+    @cached_property
+    def largest_drives(self) -> Drives:
+        """The drives with the most capacity; one of no size where the host takes none."""
+        return max(self.drives, key=prod, default=(1, 0))
+
+    @cached_property
     def weight(self) -> float:
         """What it counts for in a comparison, without its drives."""
         return host_weight(self.cores, self.installed_gb)

@@ -63,6 +63,7 @@ class GroupSearch:
         self._pieces: dict[int, list[Batch]] = {}
         self._demands: dict[Layout, list[Demand]] = {}
         self._shapes: dict[int, _Shape] = {}
+        self._bounds: dict[tuple[int, int, Drives], int | None] = {}
         self._pools: dict[tuple[int, Drives], int] = {}
         self.total = self._demand(batches)
         largest = max((vm.size for vm in self.total.machines), default=0)
@@ -173,12 +174,18 @@ class GroupSearch:
         memory = host.memory_gb * MB
         for_running, processors = (host.cores * ratio for ratio in total.best_ratios)
         # both limits on the drives are left to the verification: they would not grow with the count
-        drives = max(host.drives, key=prod, default=(1, 0))
-
+        drives = host.largest_drives
         running = total.with_reserve(total.running_mb) / memory
         running = max(running, total.with_reserve(total.running_processors) / for_running)
-        pool = total.with_reserve(total.pool_bytes)
         least = max(total.memory_mb / memory, total.processors / processors)
+        needs = (ceil(least), ceil(running), drives)
+        if needs not in self._bounds:
+            self._bounds[needs] = self._first_count(counts, *needs)
+        return self._bounds[needs]
+
+    def _first_count(self, counts: range, least: int, running: int, drives: Drives) -> int | None:
+        """Return the count that leaves so many hosts in the worst cases, and holds the pool."""
+        pool = self.total.with_reserve(self.total.pool_bytes)
 
         def may_do(count: int) -> bool:
             shape = self._shape(count)

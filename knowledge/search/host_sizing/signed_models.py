@@ -20,6 +20,8 @@ def is_signed_model(host: Configuration | PlannedCluster, signed: Plan) -> bool:
 
 def signed_hosts(hosts: Sequence[Configuration], signed: Plan) -> Iterator[list[Configuration]]:
     """Yield the signed model with its drives, then with any number of them, then with any."""
+    if not signed:
+        return
     kept = [host for host in hosts if is_signed_model(host, signed)]
     offered = {drives for host in kept for drives in host.drives}
     same = {(cluster.drives, cluster.drive_gb) for cluster in signed}

@@ -50,6 +50,7 @@ from knowledge.search.proposals.answers.deployments import (
     deployments_for,
     deployments_with_own_copy,
 )
+from knowledge.search.proposals.open_points import open_sites, proposed_for
 from knowledge.search.proposals.search import REFUSED
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.trials import MISSED, excerpt, is_small
@@ -171,7 +172,7 @@ class MethodTable:
     def tried_after(self, method: Method, changes: Sequence[Change]) -> Method:
         """Return the row of a method if some answers were different.
 
-        A copy that stays barred is not tried again without its partners to name a conflict.
+        A copy that stays barred gets neither figures nor a conflict, since nobody is shown it.
         """
         return self._tried(method.event, method.id, changes)
 
@@ -292,18 +293,22 @@ class MethodTable:
 
     def _tried(self, event: Event, method: str, changes: Sequence[Change] = ()) -> Method:
         """The method beside the one for the other event; without that, if the two conflict."""
+        only_if_usable = bool(changes) and event is Event.SITE
 
         def attempt(other: Other) -> Method:
             change = self._change(self.base, event, method, other, changes, trial=True)
             trial = self._build(self.base, change, method, changes)
+            if only_if_usable:
+                row = by_the_rules(trial, change.names[0], event, method, chosen=False)
+                if row.is_barred:
+                    return row
             return self._assessed(trial, change, event, method, chosen=False)
 
         other = _OTHER_EVENT[event]
         brought = event is Event.SITE and self._copy_brings_the_partners()
         beside = attempt(Other.OPEN if brought else Other.KEPT)
         present = chosen_method(self.workload, other)
-        stays_barred = changes and event is Event.SITE and beside.verdict in BARRING
-        if stays_barred or not present:
+        if not present or (only_if_usable and beside.is_barred):
             return beside
         chosen = replace(
             by_the_rules(self.advice, self.name, other, present, chosen=True),
@@ -396,8 +401,9 @@ class MethodTable:
         self, base: Advice, change: MethodDesign, method: str, changes: Sequence[Change]
     ) -> Advice:
         clustered = blueprint_of(base).clusters[self.workload.cluster].clustered
-        if (method == HOST_CLUSTER and not clustered) or any(
-            point.entity == "site" for point, _ in changes
+        changes_site = any(point.entity == "site" for point, _ in changes)
+        if (method == HOST_CLUSTER and not clustered) or (
+            changes_site and _proposes_for_sites(base.design, change.design)
         ):
             return recommended(change.design, base.as_of, base)  # it may take another platform
         return advice_keeping_proposals(change.design, base, change.names)
@@ -443,6 +449,12 @@ def _with_copy_conflict(free: Method, beside: Method, chosen: Method, copy: Meth
         return behind_a_remote_partner(free)
     refused = copy if copy.verdict in BARRING and beside.id != HYPER_V_REPLICA else None
     return replace(free, conflict=Conflict(chosen, None if worse else instead, refused))
+
+
+def _proposes_for_sites(before: Design, after: Design) -> bool:
+    """Tell whether anything about a site was proposed before a change, or is open after it."""
+    proposed = any(proposed_for(before, "site", site.name) for site in before.sites)
+    return proposed or bool(open_sites(after))
 
 
 def _of_other_event(row: Method) -> Method | None:

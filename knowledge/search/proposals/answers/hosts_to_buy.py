@@ -78,6 +78,20 @@ def fitted(
     hosts. A resource for which no machine states a need is not sized. ``main`` are the answers
     of the site whose models a recovery site should take.
     """
+    # A search sizes from the same advice again whenever a change leaves that trial untouched.
+    inputs = (fewest, dict(main), design.proposed, design)
+    kept: list[tuple[object, Mapping[str, Value]]] = advice.once(f"hosts for {site.name}", list)
+    for earlier, hosts in kept:
+        if earlier == inputs:
+            return hosts
+    hosts = _fitted(advice, design, site, fewest, main)
+    kept.append((inputs, hosts))
+    return hosts
+
+
+def _fitted(
+    advice: Advice, design: Design, site: Entity, fewest: int, main: Mapping[str, Value]
+) -> Mapping[str, Value]:
     answers = {**site_answers(site), **proposed_for(design, "site", site.name)}
     stated, bought = read_plan(str(site.answers.get(QUESTION, ""))), are_to_be_bought(site)
     count = number(site.answers.get("host_count", UNKNOWN))
