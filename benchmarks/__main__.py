@@ -1,7 +1,7 @@
 """Measures, and writes docs/figures.md: ``python -m benchmarks [PART ...]``.
 
 Parts: branches, commands, engine, inference, inquiry, large-inputs, methods, pictures, proposals,
-sizing, browser, changes and lookup (these three need Chromium); all without a name.
+release, sizing, browser, changes and lookup (these three need Chromium); all without a name.
 """
 
 from __future__ import annotations
@@ -23,6 +23,7 @@ from benchmarks import (
     methods,
     pictures,
     proposals,
+    release,
     sizing,
 )
 from benchmarks.figures import Figure, put
@@ -37,6 +38,7 @@ PARTS: Mapping[str, Callable[[], Iterable[Figure]]] = {
     "methods": methods.figures,
     "pictures": pictures.figures,
     "proposals": proposals.figures,
+    "release": release.figures,
     "sizing": sizing.figures,
     "browser": browser.figures,
     "changes": changes.figures,

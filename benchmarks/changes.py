@@ -35,6 +35,7 @@ from tests.browser import driver
 EXAMPLE = servers.ROOT / "examples" / "sized-vmware-exit-2025.yaml"
 _ORDINARY, _LARGE = 300, 795
 _TARGET_MS, _LARGE_TARGET_MS = 1000, 3000
+_TARGET_RATIO = 2.5
 _ROUNDS = 5
 _Change = Callable[[int], tuple[Locator, str]]
 """Prepares the change of a round: where to click, or the key to press there."""
@@ -78,6 +79,9 @@ def measured(design: Design) -> Iterator[Figure]:
             what = f"{kind}, {machines:,} VMs"
             shown, complete, plain, *spent = map(statistics.median, zip(*rounds, strict=True))
             yield Figure(f"{what}, to the status and the picture", shown, " ms", target)
+            if machines <= _ORDINARY:
+                ratio = f"{what}, to the status and the picture ÷ a click on a bare page"
+                yield Figure(ratio, shown / plain, " times", _TARGET_RATIO)
             yield Figure(f"{what}, the slowest round", max(rounds)[0], " ms")
             yield Figure(f"{what}, to the complete page", complete, " ms", listed=True)
             yield Figure(f"{what}, the same click on a bare page", plain, " ms", listed=True)
