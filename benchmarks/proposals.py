@@ -1,7 +1,6 @@
 """Processor time and memory of ``propose``, start included: the least of two runs.
 
-The estates leave storage, hosts and deployments open and have a distant recovery site. The baseline
-is the released code, which varies only the storage and assesses nothing.
+The estates leave storage, hosts and deployments open and have a distant recovery site.
 """
 
 from __future__ import annotations
@@ -12,7 +11,6 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-from benchmarks import commands
 from benchmarks.figures import Figure
 from cli.progress import QUIET_SECONDS
 from facts.design_file import write
@@ -37,9 +35,6 @@ def figures() -> Iterator[Figure]:
             seconds, peak, progress = min(_run("propose", file) for _ in range(2))
             what = f"`propose`, {machines:,} VMs"
             yield Figure(what, seconds, " s", target, listed=True)
-            if machines == _ORDINARY:
-                before = commands.seconds("propose", file, commands.released_code(Path(folder)))
-                yield Figure(f"{what}, of the released code's time", seconds / before, " times")
             yield Figure(f"{what}, memory", peak / 10**6 or None, " MB", 300)
             if seconds > QUIET_SECONDS:
                 yield Figure(f"{what}, lines of progress", progress, "")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Callable
 from pathlib import Path
 
 import streamlit as st
@@ -59,16 +60,36 @@ def _show_body() -> None:
     pending = intake.active()
     stage = "inventory" if pending else "welcome" if blank else open_tab.name()
     page_script.show("" if draft.awaited() else stage)
-    next_question_box = search = None
+    if stage == open_tab.FIRST:
+        # The browser takes as long for all answers as for the overview, which is what is awaited.
+        search = _show_main(stage, pending)
+        next_question_box = _show_sidebar(pending)
+    else:
+        next_question_box = _show_sidebar(pending)
+        search = _show_main(stage, pending)
+    goto_question.run_pending_jump()
+    if next_question_box is not None:
+        progress.show_next(next_question_box)
+    if search is not None:
+        search()
+
+
+def _show_sidebar(pending: intake.Intake | None) -> DeltaGenerator | None:
+    """Show all answers or the summary of an import; return the box for the next question."""
     # No fields before the draft arrives: its rerun interrupts this run and would leave them empty.
-    if not draft.awaited() and (pending or open_tab.answers_are_open()):
-        with st.sidebar, st.container(key="questions"):
-            summary_box = _stage_container("inventory-summary", used=pending is not None)
-            if pending is None:
-                next_question_box = questionnaire.show()
-            else:
-                with summary_box:
-                    summary.show(pending)
+    if draft.awaited() or not (pending or open_tab.answers_are_open()):
+        return None
+    with st.sidebar, st.container(key="questions"):
+        summary_box = _stage_container("inventory-summary", used=pending is not None)
+        if pending is None:
+            return questionnaire.show()
+        with summary_box:
+            summary.show(pending)
+    return None
+
+
+def _show_main(stage: str, pending: intake.Intake | None) -> Callable[[], None] | None:
+    """Show the header and the open screen; return the slow work that the screen leaves."""
     _show_header(importing=pending is not None)
     open_design.show_problems()
     summary.show_refusal()
@@ -80,7 +101,7 @@ def _show_body() -> None:
     if pending is not None:
         with inventory:
             steps.show(pending)
-    elif blank:
+    elif stage == "welcome":
         with start_box:
             welcome.show()
     elif stage == open_tab.KNOWLEDGE:
@@ -91,12 +112,8 @@ def _show_body() -> None:
     else:
         from screens import tabs  # late: the start page must not wait for reports and drawings
 
-        search = tabs.show()
-    goto_question.run_pending_jump()
-    if next_question_box is not None:
-        progress.show_next(next_question_box)
-    if search is not None:
-        search()
+        return tabs.show()
+    return None
 
 
 def _toggle_answers() -> None:

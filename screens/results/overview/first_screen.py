@@ -51,6 +51,8 @@ def show() -> Callable[[], None] | None:
             cure.ask_what_is_missing(index)
             search = partial(_offer_changes, index, refusal.show(index.advice), st.empty())
         rows, beside = st.columns([31, 69], gap="small")
+        with beside:
+            picture_panel.show()
         with rows.container(key="result-rows", gap=None):
             for name in answer_rows.ROWS:
                 is_open = name == st.session_state.get(_OPEN_ROW)
@@ -65,8 +67,6 @@ def show() -> Callable[[], None] | None:
                     f"**{ui_text('screens.variants.takes')}**: {escaped(needed)}"
                 )
             _show_risks(index)
-        with beside:
-            picture_panel.show()
         what_happens.show(index.advice)
         decision_list.show(index)
 
