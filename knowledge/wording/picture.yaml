@@ -100,6 +100,7 @@ lane.hosts: {en: "{count} hosts", ja: "{count} 台"}
 lane.drained: {en: "drained", ja: "保守中"}
 lane.one-drained: {en: "1 idle", ja: "1 台保守"}
 platform.cluster: {en: "Failover cluster, {count} hosts", ja: "{count} ノード クラスター"}
+platform.stretched: {en: "Cluster, {count} hosts", ja: "{count} ノード クラスター"}
 platform.cluster.one: {en: "Failover cluster, 1 host", ja: "1 ノード クラスター"}
 platform.cluster.uncounted: {en: "Failover cluster", ja: "フェールオーバー クラスター"}
 platform.standalone: {en: "{count} standalone hosts", ja: "スタンドアロン {count} 台"}

@@ -106,3 +106,18 @@ def test_the_switches_drawn_agree_with_what_their_failure_does(site, switches, f
     assert len(parts(Picture(assessment, "en").canvas(), "switch")) == switches
     (failure,) = (failure for failure in assessment.failures if failure.id == "switch")
     assert [outcome.what for outcome in failure.fates] == [fate]
+
+
+@pytest.mark.parametrize("two_places", ["yes", "no"])
+def test_the_votes_of_the_largest_cluster_fit_beside_another_card(two_places):
+    design = f"""
+sites:
+- {{name: Main, host_release: 2025, host_count: 64, shared_storage: {{fc-san: yes}},
+   witness: {{two_places: {two_places}}}}}
+- {{name: DR, role: dr, host_release: 2025, host_count: 64, shared_storage: {{fc-san: yes}},
+   witness: {{two_places: {two_places}}}}}
+workloads:
+- {{name: APP, site: Main, product: other, survive: {{site: yes}}, second_copy: {{site: DR}}}}
+- {{name: WEB, site: DR, product: other}}
+"""
+    check(assessed(design))

@@ -110,7 +110,8 @@ def _platform(cluster: Cluster, words: Words) -> str:
     if not cluster.hosts:
         return words.text(f"{key}.uncounted")
     if cluster.stretched:
-        return words.text(key, count=" + ".join(map(str, hosts_by_location(cluster))))
+        count = " + ".join(map(str, hosts_by_location(cluster)))
+        return words.text("platform.stretched", count=count)
     return words.count(key, cluster.hosts)
 
 
