@@ -1,0 +1,38 @@
+"""The short cuts of the methods table offer what a whole new proposal would."""
+
+import pytest
+
+from knowledge.search.methods import designs, table
+from knowledge.search.methods.unblocking import ways_of
+from knowledge.search.proposals.open_points import open_sites
+from knowledge.search.proposals.variants import recommended
+from tests.support.scenario_files import AS_OF, scenarios
+
+PARTS = 60
+
+
+def offered(design):
+    methods = table.MethodTable(recommended(design, AS_OF), design.workloads[0].name, "Recovery")
+    return {
+        (event, row.id): (
+            row.verdict,
+            row.figures,
+            [(way.changes, way.row.verdict, way.row.figures) for way in ways_of(methods, row)],
+        )
+        for event in table.METHODS
+        for row in methods.methods(event)
+    }
+
+
+@pytest.mark.parametrize(
+    "part", [0, *(pytest.param(part, marks=pytest.mark.slow) for part in range(1, 4))]
+)
+def test_rows_and_ways_out_are_the_same_without_the_short_cuts(part, monkeypatch):
+    stated = [one for one in scenarios() if one.design.workloads and not open_sites(one.design)]
+    sample = stated[part::PARTS]
+    quickly = [offered(scenario.design) for scenario in sample]
+    assert any(ways for rows in quickly for *_, ways in rows.values())
+    monkeypatch.setattr(table, "_proposes_for_sites", lambda *_: True)
+    monkeypatch.setattr(designs, "can_improve", lambda *_: True)
+    for scenario, rows in zip(sample, quickly, strict=True):
+        assert rows == offered(scenario.design), scenario.name
