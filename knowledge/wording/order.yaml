@@ -204,6 +204,7 @@ share.port: {en: "{n} network ports", ja: "NIC {n} ポート"}
 share.host-port: {en: "{n} × {of} ports", ja: "{of} {n} ポート"}
 share.hba-port: {en: "{n} {of} ports", ja: "{of} {n} ポート"}
 share.switch-port.of-speed: {en: "{n} ports at {of}", ja: "{of} × {n} ポート"}
+share.switch-port.one: {en: "1 port in use on each", ja: "各 1 ポートを使用"}
 share.switch-port: {en: "{n} ports in use on each", ja: "各 {n} ポートを使用"}
 share.array-capacity: {en: "{n} TB usable", ja: "実効 {n} TB"}
 share.array-capacity.at-least: {en: "at least {n} TB usable", ja: "実効 {n} TB 以上"}

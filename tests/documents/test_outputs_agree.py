@@ -170,4 +170,5 @@ def test_outputs_agree_on_hosts_machines_and_copies(seed):
             for item in data["workloads"]
             if item["cluster"] == cluster["name"] and item["copy"] and item["copy"]["certain"]
         }
-    assert (f"{added} new VM" in text) == bool(added)
+    additions = " ".join(re.findall(r"For redundancy, the design adds [^.]+", text))
+    assert sum(map(int, re.findall(r"(\d+) VMs? for", additions))) == added

@@ -26,7 +26,7 @@ PARTS = 96
 CLUSTER = SITE % "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}"
 FAULTS = {
     "stock phrase": r"As above|Possibly:|more advantages|simpler or more common|other ways:"
-    r"|this speaks for|would not meet the requirement \(|\b1 (?:hosts|VMs)"
+    r"|this speaks for|would not meet the requirement \(|\b1 (?:hosts|VMs|ports)"
     r"|\(undetermined\)|closest option and.*restart already meets"
     r"|more favourable|it is the house rule|Not followed:|前掲|利点が多い|より単純または一般的",
     "identifier": r"\b[a-z]+\\?_[a-z]+|\{\w+\}|\bNone\b(?! )|\b(?:site|workload):\w",
@@ -37,6 +37,13 @@ FAULTS = {
     r"|not taken\. ?$|: [.。]|\(\)",
     "tool's word": r"(?i)workload|ワークロード|and \d+ (?:more|other)",
 }
+SHARED_STEPS = {
+    ("repeated sentence", sentence): (
+        "An off-site backup brings back what it holds, for workloads that can wait."
+    )
+    for sentence in ("The outage is then 15 min to 1 h.", "停止時間は 15 分～1 時間になる。")
+}
+"""Two systems reach the same outage by different cures, and each cure has to say so."""
 
 
 def faults(text, language):
@@ -76,7 +83,7 @@ def test_no_scenario_reads_as_assembled(part):
             problems |= dict.fromkeys(
                 faults(options_not_taken(advice, language), language), scenario.name
             )
-    assert problems == {}
+    assert not problems.items() - SHARED_STEPS.items()
 
 
 @pytest.mark.parametrize(
@@ -214,3 +221,12 @@ workloads:
    instances: 2, survive: {host: yes, site: yes}, second_copy: {site: Harbour}}
 """)
     assert rows(report(advice, "en"), "If its site is lost")[0]["System"] == "Mill"
+
+
+def test_a_risk_that_two_cures_share_is_told_once_for_both():
+    name = "Hyper-V Replica came with 2012, so neither end may be older."
+    (scenario,) = (one for one in scenarios() if one.name == name)
+    text = report(dated_advice(scenario.design), "en")
+    (line,) = (line for line in text.splitlines() if "FROM OLD: Provide" in line)
+    assert line.count("New risks") == 1
+    assert line.index("TO OLD: Provide") < line.index("FROM OLD, TO OLD: New risks")

@@ -102,7 +102,7 @@ def beyond_standard(workload: Workload, terms: SqlTerms) -> dict[str, tuple[int,
 
 
 def _limit(record: str, release: str) -> int | None:
-    """The limit of a release, if one is known. An unstated release may not be the latest."""
+    """The limit of a release, if one is known. An unknown release may not be the latest."""
     limits = {key.removeprefix("from_"): int(n) for key, n in guidance()[record].values.items()}
     if not is_release(release):
         return sorted(limits.values())[-2]

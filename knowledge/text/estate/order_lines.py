@@ -305,4 +305,7 @@ def _share_text(item: Item, owners: int, others: Sequence[Item], language: str) 
     speeds = _of_fabric(item, [other for other in others if other.kind is item.kind])
     if item.kind is Kind.SWITCH_PORT and of and len(speeds) > 1:
         key = "switch-port.of-speed"
-    return phrase(f"order.share.{key}", language, n=f"{ceil(item.count / owners):,}", of=of)
+    each = ceil(item.count / owners)
+    if key == Kind.SWITCH_PORT and each == 1:
+        key = "switch-port.one"
+    return phrase(f"order.share.{key}", language, n=f"{each:,}", of=of)

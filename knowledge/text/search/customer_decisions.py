@@ -76,18 +76,33 @@ class _Words:
         if len(said) == 1:
             return next(iter(said))
         split = [taken_apart(text, self.language) for text in said]
-        equal = takewhile(lambda parts: len(set(parts)) == 1, zip(*split, strict=False))
-        texts = [parts[0] for parts in equal]
+        texts = _common_start(split)
         names = [naming(subjects, start=True) for subjects in said.values()]
         rests = grouped(
             (whom, part)
             for whom, parts in zip(names, split, strict=True)
             for part in parts[len(texts) :]
         )
-        for whom, rest in rests.items():
-            what = sentences(dict.fromkeys(rest), self.language)
+        for subjects, rest in _with_shared_endings(rests):
+            whom, what = comma_list(subjects, self.language), sentences(rest, self.language)
             texts.append(self.say("each", whom=whom, what=what) if len(set(names)) > 1 else what)
         return sentences(texts, self.language)
+
+
+def _common_start(texts: Iterable[Iterable[str]]) -> list[str]:
+    equal = takewhile(lambda parts: len(set(parts)) == 1, zip(*texts, strict=False))
+    return [parts[0] for parts in equal]
+
+
+def _with_shared_endings(said: Mapping[str, list[str]]) -> Iterator[tuple[list[str], list[str]]]:
+    """Yield subjects with their sentences; an ending that several share follows them once."""
+    texts = {whom: list(dict.fromkeys(parts)) for whom, parts in said.items()}
+    for alike in grouped((parts[-1], whom) for whom, parts in texts.items()).values():
+        ending = _common_start(reversed(texts[whom]) for whom in alike)[::-1]
+        for whom in alike:
+            if start := texts[whom][: -len(ending)]:
+                yield [whom], start
+        yield alike, ending
 
 
 def _refused(words: _Words, decision: kinds.Refused) -> DecisionText:
