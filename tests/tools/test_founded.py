@@ -87,14 +87,17 @@ def test_a_threshold_of_a_record_is_founded() -> None:
 
 @pytest.mark.slow
 def test_what_bears_on_a_question_is_worked_out_anew_for_other_records() -> None:
-    """The rules are the same; the house rule is read only where two records disagree."""
+    """Without the rule that asks for it, the house rule is read only where records disagree."""
+    field = "house_rules_combined_clustering"
+    rules = [rule for rule in present().rules if field not in rule.given]
+    disputed = replace(present(), rules=tuple(rules))
     names = ("combined-clustering-discouraged", "combined-clustering-recommended")
     agreed = {name: replace(present().records[name], conflicts_with=()) for name in names}
-    base = replace(present(), records={**present().records, **agreed})
+    base = replace(disputed, records={**present().records, **agreed})
     with in_place(base):
         assert "house_rules.combined_clustering" in str(structural_faults(base)[0])
-    with in_place(present()):
-        assert structural_faults(present()) == []
+    with in_place(disputed):
+        assert structural_faults(disputed) == []
 
 
 def test_a_row_without_its_record_is_told_and_does_no_harm() -> None:
