@@ -51,8 +51,10 @@ def bands_and_arrows(briefing: Briefing, words: Words) -> tuple[dict[int, Band],
 
 def route_texts(route: Route, words: Words) -> tuple[str, str]:
     """Return the method of a copy, and how often it is made."""
-    kind = route.product if words.has(f"copy.{route.product}") else route.kind
-    method = words.text("copy.extended" if route.extends else f"copy.{kind}")
+    if route.extends:
+        method = words.text("copy.extended")
+    else:
+        method = words.first(f"copy.{route.product}", f"copy.{route.kind}")
     if route.interval_s % _HOUR:
         time = duration_text(route.interval_s, words.language)
         return method, words.text("copy.interval", time=time)

@@ -10,7 +10,7 @@ from knowledge.briefing.names import labels_of
 from knowledge.briefing.outcomes.fates import Result
 from knowledge.estate.assessment.failures.ways import Way
 from knowledge.estate.blueprint.model import Blueprint
-from knowledge.text.catalogue import catalogue, phrase
+from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.estate.machine_sets import system_list
 
 _MAX_NAMES = 8
@@ -56,9 +56,9 @@ class Words:
         """Return a text that holds no name."""
         return phrase(f"picture.{key}", self.language, **values)
 
-    def has(self, key: str) -> bool:
-        """Return whether the picture has a text for a key."""
-        return f"picture.{key}" in catalogue()
+    def first(self, *keys: str) -> str:
+        """Return the most specific of several wordings of one fact."""
+        return first_phrase((f"picture.{key}" for key in keys), self.language)
 
     def count(self, key: str, count: int) -> str:
         """Return a text in the singular or the plural."""
