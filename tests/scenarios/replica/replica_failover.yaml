@@ -87,15 +87,17 @@
       - {name: SHORT, site: Main, product: other, survive: {site: yes}, disaster: {loss: 10 min}, second_copy: {site: Sub}}
       - {name: LONG, site: Main, product: other, survive: {site: yes}, disaster: {loss: 4 h}, second_copy: {site: Sub}}
       - {name: BRANCH, site: Branch, product: other, tolerated: {loss: 10 min}}
+      - {name: WEB, site: Branch, product: other, stateful: no, instances: 1, tolerated: {loss: 10 min}}
   expect:
     decisions:
+      second_copy of WEB: hyper-v-replica
       second_copy of SHORT: hyper-v-replica
       second_copy of LONG: hyper-v-replica
       second_copy of BRANCH: hyper-v-replica
     severities:
       normal-health-allows-delay of SHORT: info
     findings: [normal-health-allows-delay of SHORT, normal-health-allows-delay of BRANCH]
-    absent_findings: [normal-health-allows-delay of LONG]
+    absent_findings: [normal-health-allows-delay of LONG, normal-health-allows-delay of WEB]
     absent_tasks: [keep-old-primary-off of BRANCH, plan-names-after-failover of BRANCH]
 
 - name: On 2012 R2 the crash that the host cluster heals stops the replication to the other site.

@@ -181,3 +181,16 @@
       hyper-v-replica of second_copy of BOTH: insufficient
       hyper-v-replica of second_copy of FROM OLD: insufficient
       hyper-v-replica of second_copy of TO OLD: insufficient
+
+- name: Only a site that may use Azure is told that Site Recovery cannot be the third copy.
+  covers: [site-recovery-is-not-chained]
+  design: |
+    sites:
+      - {name: Cloud, host_release: 2022, host_count: 2, offsite: {azure: yes}}
+      - {name: Closed, host_release: 2022, host_count: 2, offsite: {azure: no}}
+    workloads:
+      - {name: APP, site: Cloud, product: other, survive: {site: yes}, second_copy: {site: none, third_place: yes}}
+      - {name: ERP, site: Closed, product: other, survive: {site: yes}, second_copy: {site: none, third_place: yes}}
+  expect:
+    findings: [azure-does-not-extend-a-replica of APP]
+    absent_findings: [azure-does-not-extend-a-replica of ERP]
