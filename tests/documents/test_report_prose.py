@@ -9,6 +9,7 @@ import pytest
 from documents.chapters.options import every_alternative
 from documents.report import appendices, engineer_notes, report
 from documents.writing.context import Context
+from facts.design_file import parse
 from hyperv_ha_advisor import api
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.guidance import guidance
@@ -230,3 +231,15 @@ def test_a_risk_that_two_cures_share_is_told_once_for_both():
     (line,) = (line for line in text.splitlines() if "FROM OLD: Provide" in line)
     assert line.count("New risks") == 1
     assert line.index("TO OLD: Provide") < line.index("FROM OLD, TO OLD: New risks")
+
+
+@pytest.mark.parametrize("hosts", [2, 3, 4])
+def test_the_ports_of_a_file_server_are_not_ordered_with_the_hosts(hosts):
+    site = f"{{name: Main, host_release: 2022, host_count: {hosts}, shared_storage: {{smb3: yes}}}}"
+    text = f"schema: 1\nsites: [{site}]\nworkloads: [{{name: APP, site: Main, product: other}}]"
+    lines = report(dated_advice(parse(text).design), "en").splitlines()
+    (server,) = (line for line in lines if line.startswith("| Server |"))
+    assert server.count("ports") == 1
+    # two nodes with two paths each, to the hosts and to their disks
+    ports = [line for line in lines if re.match(r"\| [^|]*port.*file server.*\| 4\b", line)]
+    assert len(ports) == 2

@@ -272,6 +272,8 @@ def _owners(blueprint: Blueprint, item: Item, others: Sequence[Item]) -> list[It
     if item.doubts or (item.at_least and kind is not Kind.STORAGE_SYSTEM) or not owners:
         return []
     if kind is Kind.SERVER:
+        if "for-file-server" in dict(item.details):
+            return []  # they go into the file server's nodes, not into the hosts
         return owners if _is_same_in_every_server(blueprint, item, owners) else []
     if kind is Kind.SWITCH:  # the Ethernet ports of every speed are on the same switches
         owners = _of_fabric(item, owners)
