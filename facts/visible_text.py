@@ -20,8 +20,14 @@ _PLAIN = re.compile(
 """Ordinary English and Japanese text with its punctuation and signs; it needs no further checks."""
 _SPACES = "\t\n\r\v\f\u0085\u2028\u2029"
 _JOINERS = "\u200c\u200d"
-_BLANKS = "\u034f\u115f\u1160\u17b4\u17b5\u180b\u180c\u180d\u180f\u2800\u3164\uffa0"
-"""Characters that render as nothing or as a blank, without being spaces."""
+_BLANKS = re.compile(
+    "[\u034f\u115f\u1160\u17b4\u17b5\u180b-\u180f\u2065\u2800\u3164\ufdd0-\ufdef\uffa0"
+    "\ufff0-\ufff8\U000e0000-\U000e00ff\U000e01f0-\U000e0fff]"
+)
+"""Characters that render as nothing or as a blank, without being spaces.
+
+They include the code points that Unicode reserves as ignorable: unassigned, yet already invisible.
+"""
 _HIDDEN = ("Cc", "Cf", "Cs")
 _VIRAMA = 9
 _MAX_MARKS = 6
@@ -106,8 +112,8 @@ def _code_point(character: str) -> str:
 
 
 def _is_blank(character: str) -> bool:
-    point = ord(character)
-    return character in _BLANKS or point & 0xFFFE == 0xFFFE or 0xFDD0 <= point <= 0xFDEF
+    ends_a_plane = ord(character) & 0xFFFE == 0xFFFE
+    return ends_a_plane or _BLANKS.match(character) is not None
 
 
 def _is_valid_joiner(before: str, after: str) -> bool:

@@ -61,6 +61,26 @@ def test_nothing_harmful_is_left(text: str) -> None:
     assert excerpt(text) == visible(text) or excerpt(text).endswith("…")
 
 
+def test_no_single_character_is_left_harmful() -> None:
+    assert not HARMFUL.search(visible("a".join(map(chr, range(0x10000)))))
+
+
+@pytest.mark.parametrize(
+    ("first", "last"),
+    # Default_Ignorable_Code_Point in Unicode's DerivedCoreProperties.txt, without the variation
+    # selectors that choose the form of a kanji or an emoji
+    [
+        *((0xAD, 0xAD), (0x34F, 0x34F), (0x61C, 0x61C), (0x115F, 0x1160), (0x17B4, 0x17B5)),
+        *((0x180B, 0x180F), (0x200B, 0x200F), (0x202A, 0x202E), (0x2060, 0x206F)),
+        *((0x3164, 0x3164), (0xFEFF, 0xFEFF), (0xFFA0, 0xFFA0), (0xFFF0, 0xFFF8)),
+        *((0x1BCA0, 0x1BCA3), (0x1D173, 0x1D17A), (0xE0000, 0xE00FF), (0xE01F0, 0xE0FFF)),
+    ],
+)
+def test_every_ignorable_code_point_is_spelt_out(first: int, last: int) -> None:
+    for point in range(first, last + 1):
+        assert visible(f"a{chr(point)}b") == f"a[U+{point:04X}]b"
+
+
 @given(st.text(max_size=60))
 def test_a_name_is_the_same_in_any_spacing(text: str) -> None:
     assert same_name(f" {text}\u3000") == same_name(text)
