@@ -93,13 +93,13 @@ def alike(advice: Advice) -> list[tuple[str, ...]]:
 
 
 def _urgency(blueprint: Blueprint, name: str) -> tuple[object, ...]:
-    """The shortest outage allowed; then products with a choice to make, and larger machines."""
+    """The shortest outage allowed; then databases and mail, other known products, and size."""
     workload = blueprint.workloads[name]
     limits = {need.event: need.rto for need in workload.requirements if need.rto is not None}
     return (
         limits.get(Event.HOST, inf),
         limits.get(Event.SITE, inf),
-        not has_trait(workload.product, Trait.AVAILABILITY_GROUPS),
+        not has_trait(workload.product, Trait.TRANSACTION_LOG),
         workload.product == "other",
         -max(vm.size.memory or 0 for vm in workload.machines),
     )

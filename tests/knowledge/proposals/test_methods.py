@@ -297,6 +297,13 @@ def test_workloads_alike_share_a_table_and_the_most_urgent_comes_first():
     assert alike(advice) == [("Z",), ("W", "W2"), ("Other",)]
 
 
+@pytest.mark.parametrize("product", ["sql-server", "exchange", "oracle-database"])
+def test_at_equal_limits_a_database_comes_before_a_larger_web_server(product):
+    web_server = "{name: A, site: Main, product: web-server, memory: 64"
+    advice = on_a_san(f"product: {product}, memory: 16}}\n- {web_server}")
+    assert alike(advice) == [("W",), ("A",), ("Other",)]
+
+
 def published(advice, deployment, option):
     """What the first row of the support table that applies says, read without the rules."""
     facts = {key: fact.value for key, fact in facts_of(advice, "workload", "W").items()}
