@@ -215,7 +215,7 @@ def coverage(blueprint: Blueprint, items: Collection[Item], language: str) -> st
     clusters = [own for item in items for own in blueprint.clusters_at(item.site)]
     if first.kind is Kind.SQL_LICENCE:
         return _sql_coverage(blueprint, clusters, first.of, language)
-    if first.kind is not Kind.WINDOWS_LICENCE or "for-file-server" in dict(first.details):
+    if first.kind is not Kind.WINDOWS_LICENCE or first.for_file_server:
         return ""
     needs = [
         need
@@ -272,8 +272,8 @@ def _owners(blueprint: Blueprint, item: Item, others: Sequence[Item]) -> list[It
     if item.doubts or (item.at_least and kind is not Kind.STORAGE_SYSTEM) or not owners:
         return []
     if kind is Kind.SERVER:
-        if "for-file-server" in dict(item.details):
-            return []  # they go into the file server's nodes, not into the hosts
+        if item.for_file_server:
+            return []
         return owners if _is_same_in_every_server(blueprint, item, owners) else []
     if kind is Kind.SWITCH:  # the Ethernet ports of every speed are on the same switches
         owners = _of_fabric(item, owners)

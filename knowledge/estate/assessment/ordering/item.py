@@ -9,6 +9,7 @@ from facts.sections.prices import Kind
 from facts.value_class import value_class
 from knowledge.estate.assessment.model import Values
 
+FOR_FILE_SERVER = ("for-file-server", "")
 HARD_DISKS = ("hard-disks", "")
 """The detail of a capacity that need not be flash."""
 _POSITION = {kind: position for position, kind in enumerate(Kind)}
@@ -41,6 +42,11 @@ class Item:
     def on_hard_disks(self) -> bool:
         """Whether it is a hard disk, or space on hard disks."""
         return self.of == "hdd" or HARD_DISKS in self.details
+
+    @property
+    def for_file_server(self) -> bool:
+        """Whether it goes into the nodes of a new file server, and not into the hosts."""
+        return FOR_FILE_SERVER in self.details
 
     @property
     def code(self) -> str:

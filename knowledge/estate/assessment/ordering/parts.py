@@ -9,7 +9,7 @@ from math import ceil
 from facts.sections.prices import Kind
 from knowledge.estate.assessment.model import Values
 from knowledge.estate.assessment.ordering.hardware import usable
-from knowledge.estate.assessment.ordering.item import HARD_DISKS, Item
+from knowledge.estate.assessment.ordering.item import FOR_FILE_SERVER, HARD_DISKS, Item
 from knowledge.estate.blueprint.model import Blueprint, Role
 from knowledge.estate.blueprint.parts import THIRD_PLACE, Ownership, Part, PartKind
 from knowledge.estate.capacity.bulk_data import keeps_bulk_data
@@ -96,7 +96,7 @@ def _file_server(blueprint: Blueprint, part: Part) -> Iterator[Item]:
     cores, memory = figure(NODES, "cores"), figure(NODES, "memory_gb")
     size = (("processors", cores), ("installed", memory), *_building(part))
     yield Item(site, Kind.FILE_SERVER, nodes, details=size, cores=cores, size_gb=memory)
-    purpose: Values = (("for-file-server", ""),)
+    purpose: Values = (FOR_FILE_SERVER,)
     yield Item(site, Kind.HOST_PORT, nodes * figure(PATHS, "paths"), details=purpose)
     if nodes > 1:
         yield Item(site, Kind.HBA_PORT, nodes * figure(PATHS, "paths"), details=purpose)
