@@ -31,8 +31,9 @@ Layout = tuple[int, ...]
 
 
 class _Shape(NamedTuple):
-    """How many clusters have each size, and the hosts that are left in the worst cases."""
+    """The clusters, how many have each size, and the hosts that are left in the worst cases."""
 
+    clusters: int
     sizes: tuple[tuple[int, int], ...]
     left: int
     left_after_takeover: int
@@ -74,6 +75,8 @@ class GroupSearch:
         self.hosts = self._for_databases([host for host in roomy if host.cores >= cores])
         self.fewest = ceil(max(terms.fewest, self._hosts_for_quorum()) / terms.step) * terms.step
         self.fewest_clusters = self._fewest_clusters()
+        most = MAX_CLUSTERS * max(terms.most, self.fewest)
+        self._counts = range(self.fewest * self.fewest_clusters, most + 1, terms.step)
 
     def _for_databases(self, hosts: list[Configuration]) -> list[Configuration]:
         """Prefer hosts with a real core for each licensed one; a signed model stays."""
@@ -107,12 +110,10 @@ class GroupSearch:
 
     def _best_of(self, hosts: Sequence[Configuration]) -> Sized:
         """Candidates start at the count that the sums allow, and the best is verified first."""
-        step = self.terms.step
-        most = MAX_CLUSTERS * max(self.terms.most, self.fewest)
-        counts = range(self.fewest * self.fewest_clusters, most + 1, step)
+        step, counts = self.terms.step, self._counts
         queue = []
         for index, host in enumerate(hosts):
-            if (count := self._lower_bound(counts, host)) is not None:
+            if (count := self._lower_bound(host)) is not None:
                 queue.append(self._entry(count, index, host))
         heapify(queue)
         nearest = queue[0][2] if queue else counts[0]
@@ -144,7 +145,7 @@ class GroupSearch:
         return ((size + 1) * step,) * larger + (size * step,) * (clusters - larger)
 
     def _entry(self, count: int, index: int, host: Configuration) -> tuple[int, float, int, int]:
-        return len(self.layout(count)), count * host.weight, count, index
+        return self._shape(count).clusters, count * host.weight, count, index
 
     def _hosts_for_quorum(self) -> int:
         """The hosts with which no single one holds the deciding votes of a guest group."""
@@ -169,7 +170,7 @@ class GroupSearch:
             pins.append(ceil(self.total.count * _EVEN_WITHIN / limit))
         return max([1, *pins])
 
-    def _lower_bound(self, counts: range, host: Configuration) -> int | None:
+    def _lower_bound(self, host: Configuration) -> int | None:
         total = self.total
         memory = host.memory_gb * MB
         for_running, processors = (host.cores * ratio for ratio in total.best_ratios)
@@ -180,10 +181,10 @@ class GroupSearch:
         least = max(total.memory_mb / memory, total.processors / processors)
         needs = (ceil(least), ceil(running), drives)
         if needs not in self._bounds:
-            self._bounds[needs] = self._first_count(counts, *needs)
+            self._bounds[needs] = self._first_count(*needs)
         return self._bounds[needs]
 
-    def _first_count(self, counts: range, least: int, running: int, drives: Drives) -> int | None:
+    def _first_count(self, least: int, running: int, drives: Drives) -> int | None:
         """Return the count that leaves so many hosts in the worst cases, and holds the pool."""
         pool = self.total.with_reserve(self.total.pool_bytes)
 
@@ -195,8 +196,8 @@ class GroupSearch:
                 and (not pool or pool <= self._usable(count, drives))
             )
 
-        index = bisect_left(counts, True, key=may_do)
-        return counts[index] if index < len(counts) else None
+        index = bisect_left(self._counts, True, key=may_do)
+        return self._counts[index] if index < len(self._counts) else None
 
     def _usable(self, count: int, drives: Drives) -> int:
         if (count, drives) not in self._pools:
@@ -206,8 +207,10 @@ class GroupSearch:
 
     def _shape(self, count: int) -> _Shape:
         if count not in self._shapes:
-            sizes = tuple(Counter(self.layout(count)).items())
+            layout = self.layout(count)
+            sizes = tuple(Counter(layout).items())
             self._shapes[count] = _Shape(
+                len(layout),
                 sizes,
                 sum(self.total.left(hosts) * n for hosts, n in sizes),
                 sum(self.total.left_after_takeover(hosts) * n for hosts, n in sizes),

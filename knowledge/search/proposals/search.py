@@ -71,13 +71,15 @@ class Completer:
 
     def _protected(self, candidate: Candidate, lean: frozenset[str]) -> Advice:
         design, pattern = with_pattern_at(candidate.design, lean, STANDALONE), candidate.pattern
-        judged: list[tuple[Proposed, Advice]] = []
+        judged: list[tuple[Design, Advice]] = []
 
         def judge(protection: Proposed) -> Advice:
+            # A protection may only repeat what is proposed already, so the outcomes are compared.
+            trial = with_proposed(design, protection)
             for tried, advice in judged:
-                if tried == protection:
+                if tried.proposed == trial.proposed:
                     return advice
-            judged.append((protection, self._size(with_proposed(design, protection))))
+            judged.append((trial, self._size(trial)))
             return judged[-1][1]
 
         def best(protection: Proposed) -> Advice:

@@ -79,6 +79,7 @@ def fitted(
     of the site whose models a recovery site should take.
     """
     # A search sizes from the same advice again whenever a change leaves that trial untouched.
+    # The proposals are compared before the whole design, because they differ first and are short.
     inputs = (fewest, dict(main), design.proposed, design)
     kept: list[tuple[object, Mapping[str, Value]]] = advice.once(f"hosts for {site.name}", list)
     for earlier, hosts in kept:
