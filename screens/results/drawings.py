@@ -58,8 +58,7 @@ def picture() -> Picture:
 def of_page(index: int) -> Drawing:
     """One page of the picture."""
     pages = picture()
-    stem = f"topology-{index + 1}" if len(pages.pages) > 1 else "topology"
-    return _cached_drawing(stem, lambda: Drawing(pages.canvas(index), stem, describe(pages, index)))
+    return _cached_drawing(f"page {index}", lambda: _draw_page(pages, index))
 
 
 def of_variant(advice: Advice) -> Drawing | None:
@@ -67,9 +66,14 @@ def of_variant(advice: Advice) -> Drawing | None:
 
     def draw() -> Drawing | None:
         pages = picture_of(advice, current())
-        return Drawing(pages.canvas(0), "variant", describe(pages, 0)) if pages.pages else None
+        return _draw_page(pages, 0) if pages.pages else None
 
     return advice.once(f"screen variant {current()}", draw)
+
+
+def expect_variant(advice: Advice) -> None:
+    """Keep the drawing of a variant that is being adopted, so that it is not rendered again."""
+    st.session_state[_LAST] = of_variant(advice)
 
 
 def of_failure(failure: Failure) -> Drawing:
@@ -85,6 +89,11 @@ def of_network(page: ViewPage, number: int) -> Drawing:
     """A page of the network view; they count from 1."""
     stem = f"network-{number}"
     return _cached_drawing(stem, lambda: Drawing(page.canvas(), stem, page.words()))
+
+
+def _draw_page(pages: Picture, index: int) -> Drawing:
+    stem = f"topology-{index + 1}" if len(pages.pages) > 1 else "topology"
+    return Drawing(pages.canvas(index), stem, describe(pages, index))
 
 
 def _cached_drawing(name: str, draw: Callable[[], Drawing]) -> Drawing:

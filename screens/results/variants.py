@@ -24,7 +24,7 @@ from knowledge.text.sentences import series
 from screens.common.advice_index import Index
 from screens.common.status import standing_badge
 from screens.common.verdict_badge import badge
-from screens.results import cheaper_model, host_counts, picture_panel
+from screens.results import cheaper_model, drawings, host_counts, picture_panel
 from screens.session import open_tab, state
 from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
@@ -130,6 +130,7 @@ def _adopt(proposal: Proposal, number: int) -> None:
     """Adopt a variant; this can be undone."""
     chosen = proposal.choose(number)
     state.expect(chosen.advice)
+    drawings.expect_variant(proposal.variants[number - 1].advice)
     state.commit_quietly(chosen.given)
     open_tab.go_to(open_tab.FIRST)
 

@@ -153,3 +153,13 @@ def test_the_address_of_the_former_drawing_tab_opens_the_overview():
     at.run()
     assert at.session_state["tab"] == "overview"
     assert "SQL" in alt(at)
+
+
+def test_an_adopted_variant_keeps_the_picture_of_its_card(counted):
+    at = opened("en", example("sized-vmware-exit-2025"), "variants")
+    first, second, *_ = (image.proto.imgs[0].url for image in at.image)
+    counted.clear()
+    at.button(key="take\n2").click().run()
+    (image,) = at.image
+    assert image.proto.imgs[0].url == second != first
+    assert counted == []
