@@ -36,7 +36,8 @@ EXAMPLE = servers.ROOT / "examples" / "sized-vmware-exit-2025.yaml"
 _ORDINARY, _LARGE = 300, 795
 _TARGET_MS, _LARGE_TARGET_MS = 1000, 3000
 _TARGET_RATIO = 2.5
-_ROUNDS = 5
+_ROUNDS = 15
+"""With five, the median of a ratio moves by a quarter from run to run."""
 _Change = Callable[[int], tuple[Locator, str]]
 """Prepares the change of a round: where to click, or the key to press there."""
 
@@ -106,7 +107,8 @@ def _round(
 
 def _size(page: Page, design: Design) -> _Change:
     field = _field(page, "site", design.sites[0], "growth_percent")
-    return lambda turn: _typed(field, str(35 + 15 * turn))
+    # Each value is new, and far enough from the last one to change the hosts.
+    return lambda turn: _typed(field, str(35 + 15 * (turn % 5) + turn // 5))
 
 
 def _tier(page: Page, design: Design) -> _Change:
