@@ -60,6 +60,16 @@ class Page:
         return list(dict.fromkeys(band for row in self.rows for band in row.bands))
 
 
+@dataclass(frozen=True, slots=True)
+class _Stack:
+    """The heights on a page, which tell whether it fits before any band is placed."""
+
+    left: Frame
+    partners: list[PlacedCard]
+    levels: dict[Row, float]
+    bottom: float
+
+
 class Arranger:
     """Finds the places of given rows on a page."""
 
@@ -75,19 +85,17 @@ class Arranger:
         if len(counts.keys() - {hub}) > MAX_PARTNERS or max(counts.values()) > MAX_ROWS:
             return False
         pitch = self._pitches(rows)[-1]
-        return any(
-            _is_within(self._page(hub, rows, pitch, short=short)) for short in _headers(hub, rows)
-        )
+        stacks = (self._stack(hub, rows, pitch, short=short) for short in _headers(hub, rows))
+        return any(stack.bottom <= BOTTOM for stack in stacks)
 
     def page(self, hub: str, rows: Sequence[Row]) -> Page:
         """Return the most generous page for rows that fit."""
         for short in _headers(hub, rows):
             for pitch in self._pitches(rows):
-                page = self._page(hub, rows, pitch, short=short)
-                if _is_within(page):
-                    spare = BOTTOM - page.cards[0].rect.bottom
+                spare = BOTTOM - self._stack(hub, rows, pitch, short=short).bottom
+                if spare >= 0:
                     return self._page(hub, rows, pitch, short=short, start=TOP + spare * 2 // 5)
-        return page
+        return self._page(hub, rows, pitch, short=short, start=TOP)
 
     def _pitches(self, rows: Sequence[Row]) -> list[int]:
         """Return the heights of a row that leave room for the captions, the greatest first."""
@@ -104,9 +112,9 @@ class Arranger:
             self._frames[form] = frame_of(card, column, self._words, short=short, partial=partial)
         return self._frames[form]
 
-    def _page(
+    def _stack(
         self, hub: str, rows: Sequence[Row], pitch: int, *, short: bool, start: float = TOP
-    ) -> Page:
+    ) -> _Stack:
         keys = {card for row in rows for card in row.cards} - {hub}
         left = self._frame(hub, LEFT if keys else ALONE, rows, short=False)
         rows = sorted((row for row in rows if row.bands), key=lambda row: row.bands)
@@ -120,13 +128,19 @@ class Arranger:
                 taken.append(levels[row])
         bottom = max(taken, default=first) + pitch + left.foot
         bottom = max([bottom, *(card.rect.bottom for card in cards)])
-        cards = _filled(cards, bottom)
-        outline = Rect(left.column.left, start, left.column.width, bottom - start)
-        cards.insert(0, PlacedCard(hub, left, outline))
+        return _Stack(left, cards, levels, bottom)
+
+    def _page(
+        self, hub: str, rows: Sequence[Row], pitch: int, *, short: bool, start: float
+    ) -> Page:
+        stack = self._stack(hub, rows, pitch, short=short, start=start)
+        left = stack.left
+        outline = Rect(left.column.left, start, left.column.width, stack.bottom - start)
+        cards = [PlacedCard(hub, left, outline), *_filled(stack.partners, stack.bottom)]
         columns = {card.key: card.frame.column for card in cards}
         placed = (
             PlacedRow(row.bands, tuple(_band(columns[key], level, pitch) for key in row.cards))
-            for row, level in sorted(levels.items(), key=lambda pair: pair[1])
+            for row, level in sorted(stack.levels.items(), key=lambda pair: pair[1])
         )
         return Page(tuple(cards), tuple(placed))
 
@@ -165,10 +179,6 @@ def _filled(partners: list[PlacedCard], bottom: float) -> list[PlacedCard]:
         return partners
     *others, last = partners
     return [*others, replace(last, rect=replace(last.rect, height=bottom - last.rect.top))]
-
-
-def _is_within(page: Page) -> bool:
-    return page.cards[0].rect.bottom <= BOTTOM
 
 
 def _first_gap(level: float, taken: Sequence[float], pitch: int) -> float:
