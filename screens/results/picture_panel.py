@@ -5,7 +5,7 @@ The controls are not in a fragment, where a click would wait for the search for 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from urllib.parse import urlsplit
 
@@ -51,9 +51,9 @@ def show() -> None:
         titles[key] = ui_text("screens.picture.network", name=visible(page.title))
     if not views:
         return
-    playable = picture.assessment.playable
-    failures = {f"{failure.id} {failure.cluster}": failure for failure in playable}
-    failure = failures.get(st.session_state.get(_FAILURE, _NO_FAILURE))
+    failures = _by_key(picture.assessment.playable_without_fates)
+    picked = st.session_state.get(_FAILURE, _NO_FAILURE)
+    failure = _by_key(picture.assessment.playable)[picked] if picked in failures else None
     if failure:
         st.session_state[_VIEW] = f"page {picture.page_of(failure)}"
     with st.container(key="picture", gap=None):
@@ -80,6 +80,10 @@ def show_variant(advice: Advice) -> None:
     """Show the first page of a variant's picture, without controls."""
     if drawing := drawings.of_variant(advice):
         _show_image(drawing)
+
+
+def _by_key(failures: Iterable[Failure]) -> dict[str, Failure]:
+    return {f"{failure.id} {failure.cluster}": failure for failure in failures}
 
 
 def _failure_labels(failures: Mapping[str, Failure]) -> dict[str, str]:

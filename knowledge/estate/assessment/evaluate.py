@@ -29,7 +29,11 @@ from knowledge.estate.assessment.checks.support import (
     release_needed,
     support_rows,
 )
-from knowledge.estate.assessment.corruption.effects import corruption_failures, restore_effect
+from knowledge.estate.assessment.corruption.effects import (
+    corruption_failures,
+    restore_effect,
+    with_restore_fates,
+)
 from knowledge.estate.assessment.corruption.restores import Restores
 from knowledge.estate.assessment.failures.drill import Trial, trials, with_fates
 from knowledge.estate.assessment.failures.effects import Effects
@@ -79,27 +83,38 @@ class Assessment:
     @cached_property
     def failures(self) -> tuple[Failure, ...]:
         """What each failure of the platform does, required or not, cluster by cluster."""
-        drilled = (trial for trial in self._trials if trial.failure.id in FAILURES)
-        return tuple(with_fates(trial, self._estate) for trial in drilled)
+        return tuple(with_fates(trial, self._estate) for trial in self._platform_trials())
 
     @cached_property
     def maintenance(self) -> tuple[Failure, ...]:
         """What the planned stop of one host does to each cluster, if any workload asks about it."""
-        if not any(row.event is Event.MAINTENANCE for row in self.rows):
-            return ()
-        drilled = (trial for trial in self._trials if trial.failure.id == Event.MAINTENANCE)
-        return tuple(with_fates(trial, self._estate) for trial in drilled)
+        return tuple(with_fates(trial, self._estate) for trial in self._maintenance_trials())
 
     @cached_property
     def corruption(self) -> tuple[Failure, ...]:
         """What destroyed data does to the workloads of each cluster, required or not."""
         effects = {one.workload: one for one in self.effects.of_incident(Incident.CORRUPTION)}
-        return tuple(corruption_failures(self.blueprint, effects))
+        failures = corruption_failures(self.blueprint)
+        return tuple(with_restore_fates(failure, self.blueprint, effects) for failure in failures)
 
     @property
     def playable(self) -> tuple[Failure, ...]:
         """Everything that a picture can show happening."""
         return *self.failures, *self.maintenance, *self.corruption
+
+    @property
+    def playable_without_fates(self) -> tuple[Failure, ...]:
+        """The same failures for a menu, which need not wait for what they do to each workload."""
+        drilled = (*self._platform_trials(), *self._maintenance_trials())
+        return *(trial.failure for trial in drilled), *corruption_failures(self.blueprint)
+
+    def _platform_trials(self) -> list[Trial]:
+        return [trial for trial in self._trials if trial.failure.id in FAILURES]
+
+    def _maintenance_trials(self) -> list[Trial]:
+        if not any(row.event is Event.MAINTENANCE for row in self.rows):
+            return []
+        return [trial for trial in self._trials if trial.failure.id == Event.MAINTENANCE]
 
     @cached_property
     def restores(self) -> Restores:

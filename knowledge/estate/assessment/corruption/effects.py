@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from math import inf
 
 from knowledge.estate.assessment.corruption.restores import Restores
@@ -46,21 +47,31 @@ def restore_effect(restores: Restores, name: str) -> Effect:
     )
 
 
-def corruption_failures(blueprint: Blueprint, effects: Mapping[str, Effect]) -> Iterator[Failure]:
+def corruption_failures(blueprint: Blueprint) -> Iterator[Failure]:
     """Yield the failure of each cluster that runs something; its hosts keep running."""
     for cluster in blueprint.clusters.values():
-        alike: dict[str, list[str]] = {}
-        for workload in blueprint.workloads_on(cluster.name):
-            what = BY_HAND if effects[workload.name].way.recovers else DOWN
-            alike.setdefault(what, []).append(workload.name)
-        if alike and cluster.hosts:
+        if cluster.hosts and blueprint.workloads_on(cluster.name):
             yield Failure(
                 *(Event.CORRUPTION, cluster.site, YES, cluster.hosts),
-                fates=tuple(Fate(what, tuple(sorted(names))) for what, names in alike.items()),
-                acts=("restore-data" if BY_HAND in alike else "rebuild",),
+                fates=(),
                 cluster=cluster.name,
                 among_several=len(blueprint.clusters_at(cluster.site)) > 1,
             )
+
+
+def with_restore_fates(
+    failure: Failure, blueprint: Blueprint, effects: Mapping[str, Effect]
+) -> Failure:
+    """Return the failure with the workloads that are restored, and those that are lost."""
+    alike: dict[str, list[str]] = {}
+    for workload in blueprint.workloads_on(failure.cluster):
+        what = BY_HAND if effects[workload.name].way.recovers else DOWN
+        alike.setdefault(what, []).append(workload.name)
+    return replace(
+        failure,
+        fates=tuple(Fate(what, tuple(sorted(names))) for what, names in alike.items()),
+        acts=("restore-data" if BY_HAND in alike else "rebuild",),
+    )
 
 
 def _way_as_told(restores: Restores, name: str) -> tuple[Way, str]:
