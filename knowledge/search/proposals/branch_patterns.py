@@ -11,11 +11,13 @@ from dataclasses import replace
 from facts.design import Design, Entity
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.failures.timing import quickest_manual_plan
 from knowledge.estate.assessment.model import Measure
-from knowledge.estate.blueprint.model import Event
+from knowledge.estate.blueprint.model import CONTROLLER, Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.answers.head_office import head_office
+from knowledge.search.proposals.answers.protection import has_protection_to_try
 from knowledge.search.proposals.candidates import (
     STANDALONE,
     Candidate,
@@ -31,7 +33,7 @@ from knowledge.search.proposals.candidates import (
 )
 from knowledge.search.proposals.open_points import are_to_be_bought, is_open, storage_is_open
 from knowledge.search.proposals.ranking import NEEDS, measured, standing, wins_by_cost
-from knowledge.search.proposals.search import Completer
+from knowledge.search.proposals.search import REFUSED, Completer
 from knowledge.tables.design_patterns import DesignPattern
 
 
@@ -100,20 +102,43 @@ class BranchSearch:
 def _small_sites_with_limits(advice: Advice) -> Iterator[Entity]:
     """Yield the sites that are worth a trial: without an RTO, none gives up automatic restart."""
     design, assessment = advice.design, assessment_of(advice)
-    limited = {
-        assessment.blueprint.workloads[row.workload].site
-        for row in assessment.rows
-        if row.workload and (row.event, row.measure) == (Event.HOST, Measure.RTO)
-        if row.required is not None
-    }
+    limits: dict[str, list[int]] = {}
+    for row in assessment.rows:
+        is_outage = (row.event, row.measure) == (Event.HOST, Measure.RTO)
+        if row.workload and is_outage and row.required is not None:
+            home = assessment.blueprint.workloads[row.workload].site
+            limits.setdefault(home, []).append(row.required)
     for site in design.sites:
         if (
-            site.name in limited
+            site.name in limits
             and is_small_site(design, site)
             and not is_recovery_site(design, site)
             and takes(site, pattern_named(STANDALONE))
+            and not _needs_restart(advice, site.name, min(limits[site.name]))
         ):
             yield site
+
+
+def _needs_restart(advice: Advice, site: str, strictest_rto: int) -> bool:
+    """Say whether a site cannot wait for an operator, and has a workload that would need one."""
+    if strictest_rto >= quickest_manual_plan():
+        return False
+    names = (workload.name for workload in advice.design.workloads_at(site))
+    return any(_relies_on_hosts(advice, name) for name in names)
+
+
+def _relies_on_hosts(advice: Advice, name: str) -> bool:
+    """Say whether nothing but a host cluster can bring a workload back without an operator."""
+    workload = blueprint_of(advice).workloads[name]
+    if workload.deployment != "standalone" or workload.product == CONTROLLER:
+        return False
+    must_survive = any(need.event is Event.HOST for need in workload.requirements)
+    if not must_survive or Event.HOST in workload.measured:
+        return False
+    layers = advice.decision("guest_layer", name).options
+    if any(layer.id != "nothing" and layer.high not in REFUSED for layer in layers):
+        return False
+    return not has_protection_to_try(advice, name)
 
 
 def _gains(site: str, trial: Advice, best: Advice) -> bool:

@@ -14,6 +14,8 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.host_counts import host_counts, with_host_count
 from knowledge.search.methods.table import method_table
+from knowledge.search.proposals import branch_patterns
+from knowledge.search.proposals.search import Completer
 from knowledge.search.proposals.variants import propose, recommended, taken
 from knowledge.text.search.proposals import name_of
 from tests.support.sized_designs import AS_OF
@@ -126,6 +128,47 @@ def test_each_branch_is_ranked_whatever_the_others_need(seed):
     for name, kind in drawn.items():
         assert platform(found.advice, name) == kinds[kind], kind
         assert platform(found.variants[-1].advice, name) == CLUSTER
+
+
+@pytest.mark.parametrize(("limits", "is_tried"), [(URGENT, False), (PATIENT, True)])
+def test_a_branch_that_cannot_wait_is_not_tried_without_its_cluster(limits, is_tried, monkeypatch):
+    design, trials = with_branch(limits).given, []
+
+    class Recording(Completer):
+        def complete(self, candidate):
+            trials.append(candidate)
+            return super().complete(candidate)
+
+    monkeypatch.setattr(branch_patterns, "Completer", Recording)
+    recommended(design, AS_OF)
+    assert bool(trials) == is_tried
+
+
+@pytest.mark.parametrize(
+    "seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 12))]
+)
+def test_branches_get_the_same_when_all_are_tried(seed, monkeypatch):
+    source = random.Random(seed)
+    products = ("other", "sql-server", "file-server", "web-server", "print-server", CONTROLLER)
+    extras = ("", "survive: {host: no}", "survive: {site: yes}", "measured: {host_seconds: 600}")
+    workloads = [
+        vms(
+            f"{name}{number}",
+            name,
+            f"tolerated: {{outage: {source.choice((15, 59, 60, 240))} min}}, "
+            + source.choice(extras),
+            product=source.choice(products),
+            count=source.choice((1, 2)),
+        )
+        for name in "ABX"
+        for number in range(source.choice((1, 2)))
+    ]
+    workloads += [vms("Tills", "U", URGENT), vms("Store", "P", "tolerated: {outage: 1 h}")]
+    sites, links = (site("HQ"), *map(site, "ABXUP")), tuple(map(link, "ABXUP"))
+    found = proposal(sites, (*HEAD_OFFICE, *workloads), links)
+    assert (platform(found.advice, "U"), platform(found.advice, "P")) == (CLUSTER, ONE_HOST)
+    monkeypatch.setattr(branch_patterns, "_needs_restart", lambda *_: False)
+    assert recommended(found.given, AS_OF).design == found.advice.design
 
 
 def test_a_branch_with_one_host_leaves_the_recovery_site_lean():

@@ -6,6 +6,7 @@ from math import ceil
 
 from facts.products import Trait, has_trait, product_of
 from knowledge.estate.assessment.causes import BY_COPY, BY_HOST_CLUSTER, Mechanism
+from knowledge.estate.assessment.checks.offsite import OFFSITE_WAYS
 from knowledge.estate.assessment.failures.recovery_work import Work
 from knowledge.estate.assessment.failures.situation import IN_GUEST, PLACES
 from knowledge.estate.blueprint.model import (
@@ -56,6 +57,11 @@ def outage(
         return _scaled(_span(_MANUAL), _MANY_STARTS, machines)
     queued = _scaled(_span(_MANUAL), _MANY_STARTS, work.in_queue)
     return _scaled(queued, _LAYERS, work.layers)
+
+
+def quickest_manual_plan() -> int:
+    """Return the least upper end of any planning range in which an operator has to act."""
+    return min(figure(record, "longest_s") for record in (_MANUAL, *OFFSITE_WAYS.values()))
 
 
 def replica_times(workload: Workload, copy: Copy) -> tuple[Span, Span]:

@@ -104,7 +104,12 @@ def can_improve(advice: Advice, names: Collection[str]) -> bool:
     blueprint, relevant = blueprint_of(advice), set(names)
     for dependencies in blueprint.dependencies.values():
         relevant.update(*(dependency.providers for dependency in dependencies))
-    return any(any(_protections(advice.design, blueprint, name)) for name in relevant)
+    return any(has_protection_to_try(advice, name) for name in relevant)
+
+
+def has_protection_to_try(advice: Advice, name: str) -> bool:
+    """Say whether a deployment, a member or a witness could be proposed for a workload."""
+    return any(_protections(advice.design, blueprint_of(advice), name))
 
 
 def _next_of(untried: Mapping[str, Iterator[Answers]], names: list[str]) -> dict[str, Answers]:
