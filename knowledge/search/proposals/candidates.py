@@ -429,6 +429,19 @@ def is_small_site(design: Design, site: Entity) -> bool:
     return None not in sizes and _may_be_small(sizes)
 
 
+def leaves_large_site_unclustered(candidate: Candidate) -> bool:
+    """Tell whether a site gets standalone hosts although its own machines make it not small."""
+    design = candidate.design
+    for site in open_sites(design):
+        load = load_of(design, site)
+        many = load.machines > figure(SMALL_ESTATE, "machines")
+        is_large = many or load.memory_gb > figure(SMALL_ESTATE, "memory_gb")
+        is_standalone = pattern_at(design, site) == pattern_named(STANDALONE)
+        if is_large and is_standalone and not holds_copies_only(design, site):
+            return True
+    return False
+
+
 def lacks_sizes_for_two_hosts(design: Design, site: Entity) -> bool:
     """Whether only the unknown memory of its machines keeps a site from two hosts on S2D."""
     sizes = [memory for memory, _ in machines_at(design, site)]

@@ -53,6 +53,11 @@ class Measures:
     def __getitem__(self, name: str) -> int:
         return self.counts[name]
 
+    @property
+    def meets_all_with_restart(self) -> bool:
+        """Whether it ranks before every design that leaves a restart to an operator."""
+        return not any(self[measure] for measure in ("overruled", "missed", "at_risk", "by_hand"))
+
     def cost_against(self, other: Measures) -> RelativeCost | None:
         """Its cost relative to another variant of the design."""
         if self.order is None or other.order is None:

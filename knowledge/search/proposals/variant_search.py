@@ -21,7 +21,13 @@ from knowledge.reasoning.explain.obstacles import Obstacle, obstacles
 from knowledge.search.changes import Change, Point, answer_at, changed
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.branch_patterns import BranchSearch
-from knowledge.search.proposals.candidates import Candidate, OwnPatterns, candidates, takes
+from knowledge.search.proposals.candidates import (
+    Candidate,
+    OwnPatterns,
+    candidates,
+    leaves_large_site_unclustered,
+    takes,
+)
 from knowledge.search.proposals.offers import offers
 from knowledge.search.proposals.open_points import (
     open_sites,
@@ -95,22 +101,32 @@ class OneCluster:
 
 @dataclass(frozen=True)
 class Ranking:
-    """The variants without a condition, the best one first, and the sites' own patterns."""
+    """The variants without a condition, the best one first, and the sites' own patterns.
+
+    Unless it ``is_whole``, it lacks a variant that cannot come first.
+    """
 
     variants: Sequence[Variant]
     own: OwnPatterns
+    is_whole: bool
 
 
-def ranking_of(design: Design, pool: AdvicePool) -> Ranking:
-    """What can be built by the answers as they are; a single variant if nothing is open."""
-    own = own_patterns(design, pool)
-    found = _search(candidates(design, pool.as_of, own), Completer(pool), own)
+def ranking_of(design: Design, pool: AdvicePool, *, for_best: bool = False) -> Ranking:
+    """Rank what can be built by the answers as they are; a single variant if nothing is open.
+
+    ``for_best`` says that only the first variant is wanted for now.
+    """
+    ranking = _search(design, pool, own_patterns(design, pool), for_best=for_best)
     if not open_sites(design):
-        return Ranking(found, own)
-    leaner = BranchSearch(design, found[0].pattern, pool).without_clusters(found[0].advice, own)
-    if leaner != own:
-        found = _search(candidates(design, pool.as_of, leaner), Completer(pool), leaner)
-    return Ranking(found, leaner)
+        return ranking
+    best = ranking.variants[0]
+    leaner = BranchSearch(design, best.pattern, pool).without_clusters(best.advice, ranking.own)
+    return ranking if leaner == ranking.own else _search(design, pool, leaner, for_best=for_best)
+
+
+def whole_ranking(design: Design, ranking: Ranking, pool: AdvicePool) -> Ranking:
+    """Return a ranking with all its variants; those that it has are found in the pool."""
+    return ranking if ranking.is_whole else _search(design, pool, ranking.own, for_best=False)
 
 
 def with_offers(design: Design, ranking: Ranking, pool: AdvicePool) -> tuple[Variant, ...]:
@@ -170,8 +186,10 @@ def _failing_ones_last(shown: Sequence[Variant]) -> tuple[Variant, ...]:
     return tuple(ordered)
 
 
-def _search(platforms: Iterable[Candidate], search: Completer, own: OwnPatterns) -> list[Variant]:
-    """The best variant of each family, ranked; the first that was tried if none can be built."""
+def _search(design: Design, pool: AdvicePool, own: OwnPatterns, *, for_best: bool) -> Ranking:
+    """Rank the best variant of each family; the first that was tried if none can be built."""
+    platforms, search = list(candidates(design, pool.as_of, own)), Completer(pool)
+    is_whole = True
     families: dict[str, list[Variant]] = {}
     refused: list[Variant] = []
     for candidate in platforms:
@@ -179,6 +197,10 @@ def _search(platforms: Iterable[Candidate], search: Completer, own: OwnPatterns)
         family = pattern.family if pattern else ""
         if pattern and _is_beaten(pattern, families.get(family, ())):
             continue
+        # Only the last one may wait, since each passes on what it has learned to the next.
+        if for_best and candidate is platforms[-1] and _cannot_lead(candidate, families.values()):
+            is_whole = False
+            break
         variant = Variant(name, search.complete(candidate))
         if can_be_built(variant.advice, pattern, _following(variant.design, own)):
             families.setdefault(family, []).append(variant)
@@ -187,7 +209,14 @@ def _search(platforms: Iterable[Candidate], search: Completer, own: OwnPatterns)
             search.forget()
     measures = attrgetter("measures")
     best = [ranked(members, measures)[0] for members in families.values()]
-    return ranked(best, measures) or refused[:1]
+    return Ranking(ranked(best, measures) or refused[:1], own, is_whole)
+
+
+def _cannot_lead(candidate: Candidate, families: Iterable[Sequence[Variant]]) -> bool:
+    """Tell whether a large site would lose its automatic restart, although a variant meets all."""
+    return leaves_large_site_unclustered(candidate) and any(
+        variant.measures.meets_all_with_restart for variant in chain.from_iterable(families)
+    )
 
 
 def _offered(

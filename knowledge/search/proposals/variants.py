@@ -17,6 +17,7 @@ from knowledge.search.proposals.variant_search import (
     Ranking,
     Variant,
     ranking_of,
+    whole_ranking,
     with_offers,
 )
 
@@ -45,6 +46,7 @@ class _Ranked:
     pattern: str
     others: Sequence[Variant]
     own: OwnPatterns
+    is_whole: bool
 
 
 @dataclass(frozen=True)
@@ -91,6 +93,7 @@ def propose(design: Design, as_of: str, before: Advice | None = None) -> Proposa
 
 
 def _proposal(design: Design, ranking: Ranking, pool: AdvicePool) -> Proposal:
+    ranking = whole_ranking(reopened(design), ranking, pool)
     found = list(with_offers(reopened(design), ranking, pool))
     fixed = adopted_answers(design)
     chosen = default_number(found)
@@ -134,7 +137,7 @@ def _agreeing(found: Sequence[Variant], fixed: Proposed) -> int:
 
 def _around(design: Design, fixed: Proposed, pool: AdvicePool) -> Variant:
     """The best design around adopted answers that none of the variants has."""
-    best = ranking_of(taken(design), pool).variants[0]
+    best = ranking_of(taken(design), pool, for_best=True).variants[0]
     complete = with_proposed(replace(design, proposed=best.design.proposed), fixed)
     return Variant(best.pattern, pool.advise(complete))
 
@@ -150,7 +153,7 @@ def proposal_of(advice: Advice) -> Proposal:
     if (kept := advice.worked_out(_PROPOSAL)) is None:
         if (rest := advice.worked_out(_RANKING)) is None:
             return advice.once("proposed anew", lambda: propose(design, advice.as_of, advice))
-        ranking = Ranking((variant_of(advice), *rest.others), rest.own)
+        ranking = Ranking((variant_of(advice), *rest.others), rest.own, rest.is_whole)
         return _proposal(design, ranking, AdvicePool(advice.as_of, _tried_for(advice)))
     chosen, pattern, others = kept
     every = (*others[: chosen - 1], Variant(pattern, advice), *others[chosen - 1 :])
@@ -166,15 +169,15 @@ def variants(design: Design, as_of: str, before: Advice | None = None) -> tuple[
 def recommended(design: Design, as_of: str, before: Advice | None = None) -> Advice:
     """The advice on the chosen variant of a design; the design itself where nothing is open.
 
-    Variants with a condition are not searched for until ``proposal_of`` asks for them, unless the
-    design has adopted one of the variants.
+    Variants with a condition, and one that cannot come first, are not searched for until
+    ``proposal_of`` asks for them, unless the design has adopted one of the variants.
     """
     design, pool = replace(design, proposed={}), AdvicePool(as_of, _tried_for(before))
-    ranking = ranking_of(reopened(design), pool)
+    ranking = ranking_of(reopened(design), pool, for_best=not adopted_answers(design))
     best, *others = ranking.variants
     if replace(best.design, proposed={}) != design:
         return _proposal(design, ranking, pool).advice
-    best.advice.once(_RANKING, lambda: _Ranked(best.pattern, others, ranking.own))
+    best.advice.once(_RANKING, lambda: _Ranked(best.pattern, others, ranking.own, ranking.is_whole))
     _keep_trials(best.advice, pool)
     return best.advice
 

@@ -14,6 +14,7 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import Point, at_site, changed
 from knowledge.search.methods.table import method_table
+from knowledge.search.proposals.search import Completer
 from knowledge.search.proposals.variant_search import with_offers
 from knowledge.search.proposals.variants import proposal_of, propose, recommended
 from tests.support.long_proofs import groups
@@ -110,6 +111,39 @@ def test_variants_with_a_condition_are_searched_for_when_they_are_looked_at(monk
     assert proposal_of(advice).variants == proposal.variants
     assert len(searches) == 1
     assert result(proposal) == result(propose(design, AS_OF))
+
+
+@pytest.mark.parametrize(("machines", "waits"), [(2, False), (60, True)])
+def test_standalone_hosts_for_a_large_site_wait_until_they_are_looked_at(
+    machines, waits, monkeypatch
+):
+    design, completed = random_estate(0, machines, "one-room"), []
+    complete = Completer.complete
+
+    def recorded(search, candidate):
+        completed.append(candidate.name)
+        return complete(search, candidate)
+
+    monkeypatch.setattr(Completer, "complete", recorded)
+    advice = recommended(design, AS_OF)
+    assert ("standalone" not in completed) == waits
+    proposal = proposal_of(advice)
+    assert "standalone" in completed
+    assert proposal.advice is advice
+    assert result(proposal) == result(propose(design, AS_OF))
+
+
+@pytest.mark.parametrize("seed", groups(8))
+def test_the_recommendation_is_the_first_of_the_whole_ranking(seed):
+    source = random.Random(seed)
+    design = random_estate(seed, source.choice((8, 20, 40)), TOPOLOGIES[(seed + 3) % 4])
+    wish = source.choice(("none", "none", "standalone", "host-cluster"))
+    changes = [*at_site("Main", {"wishes.platform": wish})]
+    for workload in design.workloads:
+        point = Point("workload", (workload.name,), "tolerated.outage")
+        changes.append((point, source.choice((900, 14_400, 86_400))))
+    design = changed(design, changes)
+    assert recommended(design, AS_OF).design == propose(design, AS_OF).advice.design
 
 
 def test_a_proposal_does_not_keep_the_one_before_alive():
