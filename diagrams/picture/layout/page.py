@@ -95,7 +95,8 @@ class Arranger:
                 spare = BOTTOM - self._stack(hub, rows, pitch, short=short).bottom
                 if spare >= 0:
                     return self._page(hub, rows, pitch, short=short, start=TOP + spare * 2 // 5)
-        return self._page(hub, rows, pitch, short=short, start=TOP)
+        tightest, short = self._pitches(rows)[-1], _headers(hub, rows)[-1]
+        return self._page(hub, rows, tightest, short=short, start=TOP)
 
     def _pitches(self, rows: Sequence[Row]) -> list[int]:
         """Return the heights of a row that leave room for the captions, the greatest first."""
