@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from diagrams.picture.content.failures import failure_headline, fate_label, in_each_cluster
+from diagrams.picture.content.failures import failure_headline, fate_label
 from diagrams.picture.content.model import Band, Card, Note, Storage, Topology
 from diagrams.picture.content.words import Words
 from diagrams.picture.layout.page import Page
@@ -30,7 +30,7 @@ def describe_failure(picture: Picture, failure: Failure) -> str:
     """Return what fails and what has to be done, then the page, then any system that it omits."""
     briefing, words, topology = picture.briefing, picture.words, picture.topology_after(failure)
     describer, page = Describer(topology, words), picture.pages[picture.page_of(failure)]
-    acting = [one for one in in_each_cluster(briefing, failure).values() if one.acts] or [failure]
+    acting = [one for one in briefing.assessment.play(failure).values() if one.acts] or [failure]
     acts = dict.fromkeys(acts_text(one, words.language) for one in acting)
     lines = [str(failure_headline(briefing, failure, words).label)]
     lines.append(describer.line(phrase("description.acts", words.language), acts))

@@ -7,7 +7,7 @@ from functools import cached_property
 
 from diagrams.canvas import Canvas
 from diagrams.picture.content.cards import topology_of
-from diagrams.picture.content.failures import failure_headline, fate_label, in_each_cluster, played
+from diagrams.picture.content.failures import failure_headline, fate_label, played
 from diagrams.picture.content.headline import headline_of
 from diagrams.picture.content.model import Topology
 from diagrams.picture.content.stacks import stacked, stacks_of
@@ -103,7 +103,7 @@ class Picture:
         draw_page(canvas, topology, page, words)
         if texts := self._aside(topology, page, recoveries):
             draw_aside(canvas, page, words.text("aside.failure"), texts)
-        acts = any(one.acts for one in in_each_cluster(self.briefing, failure).values())
+        acts = any(one.acts for one in self.assessment.play(failure).values())
         draw_footer(canvas, "", words.text("remark.acts" if acts else "remark.worst-case"), words)
         return canvas
 

@@ -52,9 +52,9 @@ def show() -> None:
     if not views:
         return
     failures = _by_key(picture.assessment.playable_without_fates)
-    picked = st.session_state.get(_FAILURE, _NO_FAILURE)
-    failure = _by_key(picture.assessment.playable)[picked] if picked in failures else None
+    failure = failures.get(st.session_state.get(_FAILURE, _NO_FAILURE))
     if failure:
+        failure = picture.assessment.play(failure)[failure.cluster]
         st.session_state[_VIEW] = f"page {picture.page_of(failure)}"
     with st.container(key="picture", gap=None):
         with st.container(key="picture-tools", horizontal=True, gap="xsmall"):

@@ -49,12 +49,6 @@ def failure_headline(briefing: Briefing, failure: Failure, words: Words) -> Head
     return Headline(label, standing if standing.is_exception else "")
 
 
-def in_each_cluster(briefing: Briefing, failure: Failure) -> dict[str, Failure]:
-    """Return a failure as each cluster of its site meets it, which is how the briefing plays it."""
-    drilled = briefing.assessment.playable
-    return {one.cluster: one for one in drilled if (one.site, one.id) == (failure.site, failure.id)}
-
-
 def fate_label(fate: SharedFate | None, words: Words) -> Label:
     """Return what happens to the systems of a band."""
     if fate is None:
@@ -66,7 +60,7 @@ def fate_label(fate: SharedFate | None, words: Words) -> Label:
 
 def played(topology: Topology, briefing: Briefing, failure: Failure, words: Words) -> Topology:
     """Return a topology after a failure; the site that is hit must not be stacked."""
-    cards, failures = dict(topology.cards), in_each_cluster(briefing, failure)
+    cards, failures = dict(topology.cards), briefing.assessment.play(failure)
     hit = [card for card in cards.values() if failure.site in card.sites]
     for card, cluster in zip(hit, briefing.blueprint.clusters_at(failure.site), strict=True):
         if cluster.name in failures or failure.id in ("site", "isolation", *_LOST_BUILDING):

@@ -108,6 +108,26 @@ class Assessment:
         drilled = (*self._platform_trials(), *self._maintenance_trials())
         return *(trial.failure for trial in drilled), *corruption_failures(self.blueprint)
 
+    def play(self, failure: Failure) -> Mapping[str, Failure]:
+        """Return a playable failure as each cluster of its site meets it, without the others."""
+        key = failure.site, failure.id
+        if key not in self._played:
+            self._played[key] = {played.cluster: played for played in self._with_fates(*key)}
+        return self._played[key]
+
+    @cached_property
+    def _played(self) -> dict[tuple[str, str], Mapping[str, Failure]]:
+        return {}
+
+    def _with_fates(self, site: str, kind: str) -> list[Failure]:
+        if kind == Incident.CORRUPTION:
+            return [failure for failure in self.corruption if failure.site == site]
+        return [
+            with_fates(trial, self._estate)
+            for trial in (*self._platform_trials(), *self._maintenance_trials())
+            if (trial.failure.site, trial.failure.id) == (site, kind)
+        ]
+
     def _platform_trials(self) -> list[Trial]:
         return [trial for trial in self._trials if trial.failure.id in FAILURES]
 

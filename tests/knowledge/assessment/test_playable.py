@@ -30,3 +30,9 @@ def test_the_menu_and_the_played_failures_agree(maintenance):
     assert {failure.site for failure in menu} == {"Main", "Branch"}
     assert any(failure.id == "maintenance" for failure in menu) == (maintenance == "yes")
     assert all(failure.fates for failure in assessment.playable)
+
+
+def test_one_failure_played_alone_is_the_same_as_among_all():
+    assessment = assessment_of(dated_advice(parse(DESIGN.format(maintenance="yes")).design))
+    alone = [assessment.play(entry) for entry in assessment.playable_without_fates]
+    assert alone == [{failure.cluster: failure} for failure in assessment.playable]
