@@ -72,6 +72,7 @@ def trials(estate: Estate, lines: Lines) -> Iterator[Trial]:
     There are none where nothing runs, or while the number of hosts is open.
     """
     blueprint = estate.blueprint
+    site_losses: dict[str, OwnOutcomes] = {}
     for cluster in blueprint.clusters.values():
         if not cluster.hosts or not blueprint.workloads_on(cluster.name):
             continue
@@ -81,6 +82,9 @@ def trials(estate: Estate, lines: Lines) -> Iterator[Trial]:
             # a site that is cut off is judged by what its own users can do
             workloads = own if failure.id == Event.ISOLATION else reached
             alone = OwnOutcomes(estate, lines, failure)
+            if failure.id == "site":
+                # The loss of a site hits all its clusters alike, so it is worked out once.
+                alone = site_losses.setdefault(cluster.site, alone)
             ends = (Aftermath(alone, workloads, worst=end) for end in (False, True))
             yield Trial(failure, *ends)
 

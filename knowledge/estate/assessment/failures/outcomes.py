@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
 from math import inf
 
@@ -68,22 +68,24 @@ class OwnOutcomes:
 
     def __init__(self, estate: Estate, lines: Lines, failure: Failure) -> None:
         self.estate, self._lines, self.failure = estate, lines, failure
-        self._ends: dict[str, list[Ends]] = {}
+        self._ends: dict[str, Ends] = {}
 
     def of(self, name: str, *, worst: bool) -> Outcome:
-        """A workload on several clusters fares as badly as its worst part."""
+        """Return the outcome of a workload in the best or in the worst case."""
         if name not in self._ends:
-            self._ends[name] = [*map(self._of_part, self.estate.blueprint.parts[name])]
-        parts = self._ends[name]
-        case = 1 if worst else 0
-        if len(parts) == 1:
-            return parts[0][case]
-        outcomes = [ends[case] for ends in parts]
-        slowest = max(
-            outcomes, key=lambda outcome: (outcome.outage, outcome.loss, bool(outcome.given))
-        )
-        lossiest = max(slowest, *outcomes, key=lambda outcome: outcome.loss)
-        return slowest.losing_as(lossiest)
+            self._ends[name] = self._of_workload(name)
+        at_best, at_worst = self._ends[name]
+        return at_worst if worst else at_best
+
+    def _of_workload(self, name: str) -> Ends:
+        parts = self.estate.blueprint.parts[name]
+        ends = [self._of_part(part) for part in parts if self.estate.touches(part, self.failure)]
+        if not ends:
+            return _UNAFFECTED, _UNAFFECTED
+        if len(ends) == 1:
+            return ends[0]
+        at_best, at_worst = zip(*ends, strict=True)
+        return _combined(at_best), _combined(at_worst)
 
     def _of_part(self, workload: Workload) -> Ends:
         best, worst = self.estate.situations(workload, self.failure)
@@ -231,6 +233,13 @@ class Aftermath(Mapping[str, Outcome]):
             return _UNAFFECTED
         served = is_served_at(self.estate.blueprint, self.failure.site, dependency, name)
         return _UNAFFECTED if served else _BEYOND_THE_LINE
+
+
+def _combined(parts: Sequence[Outcome]) -> Outcome:
+    """Return the outcome of a workload on several clusters: it fares as badly as its worst part."""
+    slowest = max(parts, key=lambda outcome: (outcome.outage, outcome.loss, bool(outcome.given)))
+    lossiest = max(slowest, *parts, key=lambda outcome: outcome.loss)
+    return slowest.losing_as(lossiest)
 
 
 @lru_cache(4096)

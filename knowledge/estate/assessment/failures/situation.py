@@ -35,7 +35,6 @@ IN_GUEST = (Event.GUEST, Event.SERVICE)
 _TOTAL = {"site-lost", "no-host-left", "hosts-in-minority", "pool-short", "storage-lost"}
 Situation = tuple[frozenset[str], Loss | None]
 """The facts about a workload after a failure, and its votes."""
-_UNTOUCHED: Situation = (frozenset(), None)
 
 
 @dataclass(frozen=True)
@@ -61,18 +60,20 @@ class Estate:
         whole_site = failure.id == "site" and self.blueprint.clusters[cluster].site == failure.site
         return whole_site or cluster == failure.cluster
 
+    def touches(self, workload: Workload, failure: Failure) -> bool:
+        """Tell whether a failure does anything to the machines of a workload themselves."""
+        if failure.id == Event.ISOLATION:
+            return True
+        return self.is_hit(workload.cluster, failure) and bool(_causes_for(workload, failure))
+
     def situations(self, workload: Workload, failure: Failure) -> tuple[Situation, Situation]:
-        """What a failure leaves of a workload, if doubts turn out well and if they do not."""
+        """Return what a failure leaves of a workload that it touches, at best and at worst."""
         if failure.id == Event.ISOLATION:
             return (
                 situation_alone(self.blueprint, workload, worst=False),
                 situation_alone(self.blueprint, workload, worst=True),
             )
-        causes = failure.causes
-        if failure.id == "domain-controller" and workload.product == CONTROLLER:
-            causes |= {"guest-failed"}
-        if not causes or not self.is_hit(workload.cluster, failure):
-            return _UNTOUCHED, _UNTOUCHED
+        causes = _causes_for(workload, failure)
         best = worst = self._after_loss(workload, failure, causes)
         if failure.pool == DISPUTED:
             worst = self._after_loss(workload, failure, causes | {"pool-short"})
@@ -299,6 +300,12 @@ class Estate:
         if worst:
             return case.memory.worst in (packing.NO, packing.NOT_FOUND)
         return case.memory.best == packing.NO
+
+
+def _causes_for(workload: Workload, failure: Failure) -> frozenset[str]:
+    if failure.id == "domain-controller" and workload.product == CONTROLLER:
+        return failure.causes | {"guest-failed"}
+    return failure.causes
 
 
 def may_go_unwatched(workload: Workload) -> bool:
