@@ -137,7 +137,13 @@ class Design:
     def link(self, one: str, other: str) -> Link:
         """The link between two sites; an unanswered one when the design says nothing about it."""
         ends = (one, other) if one <= other else (other, one)
-        return self._links.get(frozenset(map(same_name, ends))) or Link(ends)
+        keys = frozenset([self._site_keys.get(name) or same_name(name) for name in ends])
+        return self._links.get(keys) or Link(ends)
+
+    @cached_property
+    def _site_keys(self) -> Mapping[str, str]:
+        """Searches ask about every pair of sites, and folding a name is most of a look-up."""
+        return {site.name: same_name(site.name) for site in self.sites}
 
     @cached_property
     def _by_site(self) -> Mapping[tuple[str, Value | None], Sequence[Entity]]:

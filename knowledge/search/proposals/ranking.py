@@ -79,8 +79,12 @@ class Part:
 
     def concerns(self, name: str) -> bool:
         """Whether the site or workload of a name belongs to it."""
-        workload = blueprint_of(self.advice).workloads.get(name)
-        return self.has(name) or bool(workload and self.has(workload.site))
+        return self.has(name) or name in self._workloads
+
+    @cached_property
+    def _workloads(self) -> set[str]:
+        workloads = blueprint_of(self.advice).workloads.values()
+        return {workload.name for workload in workloads if self.has(workload.site)}
 
     @cached_property
     def clusters(self) -> list[Cluster]:
