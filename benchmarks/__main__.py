@@ -1,7 +1,8 @@
 """Measures, and writes docs/figures.md: ``python -m benchmarks [PART ...]``.
 
 Parts: branches, commands, engine, inference, inquiry, large-inputs, methods, pictures, proposals,
-release, sizing, browser, changes and lookup (these three need Chromium); all without a name.
+release, sizing, browser, changes, lookup and release-clicks (these four need Chromium); all without
+a name.
 """
 
 from __future__ import annotations
@@ -24,6 +25,7 @@ from benchmarks import (
     pictures,
     proposals,
     release,
+    release_clicks,
     sizing,
 )
 from benchmarks.figures import Figure, put
@@ -43,6 +45,7 @@ PARTS: Mapping[str, Callable[[], Iterable[Figure]]] = {
     "browser": browser.figures,
     "changes": changes.figures,
     "lookup": lookup.figures,
+    "release-clicks": release_clicks.figures,
 }
 
 

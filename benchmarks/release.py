@@ -1,7 +1,8 @@
 """Processor time of commands against the previous release, which is unpacked from git.
 
 Both get the same files, written by the release, and run in turns so that they meet the same
-noise. A figure is the ratio of their least times.
+noise. A figure is the ratio of their least times. Branches with an RTO of 4 hours are also tried
+with one host each, a search that the release does not have.
 """
 
 from __future__ import annotations
@@ -11,43 +12,74 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 from benchmarks.commands import REFERENCE, ROOT, seconds_of_one_run
 from benchmarks.figures import Figure
 
-_BASELINE = "9efec59"
+BASELINE = "9efec59"
+MAX_RATIO = 1.25
+_MAX_METHODS_RATIO = 2 / 3
 _TURNS = 5
-_MAX_RATIO, _MAX_METHODS_RATIO = 1.25, 2 / 3
-_WRITE_200 = """
-import pathlib, sys
-from benchmarks.estates import distinct
+_WRITE_DESIGNS = """
+from dataclasses import replace
+from pathlib import Path
+from benchmarks import branches, estates
 from facts.design_file import write
-pathlib.Path(sys.argv[1]).write_text(write(distinct(200)), encoding="utf-8")
+from tests.support.large_design import large_design
+from tests.support.random_estates import random_estate
+
+urgent = branches.estate(50)
+patient = tuple(
+    replace(workload, answers=workload.answers | {"tolerated.outage": 4 * 3600})
+    if "tolerated.outage" in workload.answers
+    else workload
+    for workload in urgent.workloads
+)
+for name, design in {
+    "distinct": estates.distinct(200),
+    "large": large_design(),
+    "huge": random_estate(1, 15_000, "far-site"),
+    "urgent-branches": urgent,
+    "patient-branches": replace(urgent, workloads=patient),
+}.items():
+    Path("examples", f"{name}.yaml").write_text(write(design), encoding="utf-8")
 """
+_COMMANDS = (
+    ("reference design", REFERENCE.name, "methods check json report bundle hangs-on"),
+    ("300 VMs", "sized-vmware-exit-2025.yaml", "propose assess report"),
+    ("15,000 VMs", "huge.yaml", "propose"),
+    ("200 distinct workloads", "distinct.yaml", "assess report"),
+    ("50 branches with an RTO of 15 minutes", "urgent-branches.yaml", "assess"),
+    ("50 branches with an RTO of 4 hours", "patient-branches.yaml", "assess"),
+    ("example inventory", "vmware-inventory.csv", "import"),
+)
 
 
 def figures() -> Iterator[Figure]:
     """Yield the ratio for the main verbs on small, open and large designs."""
-    with tempfile.TemporaryDirectory() as folder:
-        released, large = _released_code(Path(folder)), Path(folder) / "design.yaml"
-        subprocess.run([sys.executable, "-c", _WRITE_200, str(large)], cwd=released, check=True)
-        examples = released / "examples"
-        for name, file, verbs in (
-            ("reference design", examples / REFERENCE.name, "methods check json report bundle"),
-            ("300 VMs", examples / "sized-vmware-exit-2025.yaml", "propose assess report"),
-            ("200 distinct workloads", large, "assess report"),
-            ("example inventory", examples / "vmware-inventory.csv", "import"),
-        ):
+    with released_code() as released:
+        for name, file, verbs in _COMMANDS:
             for verb in verbs.split():
-                what = f"`{verb}`, {name} ÷ the time of release {_BASELINE}"
-                most = _MAX_METHODS_RATIO if verb == "methods" else _MAX_RATIO
-                yield Figure(what, _ratio(verb, file, released), " times", most)
+                what = f"`{verb}`, {name} ÷ the time of release {BASELINE}"
+                most = _MAX_METHODS_RATIO if verb == "methods" else MAX_RATIO
+                ratio = _ratio(verb, released / "examples" / file, released)
+                yield Figure(what, ratio, " times", most)
 
 
-def _released_code(folder: Path) -> Path:
+@contextmanager
+def released_code() -> Iterator[Path]:
+    """Unpack the release into a temporary folder, and let it add large designs to its examples."""
+    with tempfile.TemporaryDirectory() as folder:
+        released = _unpacked(Path(folder))
+        subprocess.run([sys.executable, "-c", _WRITE_DESIGNS], cwd=released, check=True)
+        yield released
+
+
+def _unpacked(folder: Path) -> Path:
     archive = folder / "released.zip"
-    subprocess.run(["git", "archive", "-o", str(archive), _BASELINE], cwd=ROOT, check=True)
+    subprocess.run(["git", "archive", "-o", str(archive), BASELINE], cwd=ROOT, check=True)
     shutil.unpack_archive(archive, folder / "released")
     return folder / "released"
 

@@ -50,10 +50,13 @@ class Server:
 
 
 @contextmanager
-def running(script: str, *arguments: str, log: IO[bytes] | None = None) -> Iterator[Server]:
+def running(
+    script: str, *arguments: str, log: IO[bytes] | None = None, root: Path = ROOT
+) -> Iterator[Server]:
     """Start a server and wait until it answers; it ends with the block.
 
     ``arguments`` go to Streamlit, those after ``--`` to the script; ``log`` takes what it prints.
+    ``root`` is the folder of the code.
     """
     with socket.create_server(("127.0.0.1", 0)) as probe:
         port = int(probe.getsockname()[1])
@@ -62,7 +65,7 @@ def running(script: str, *arguments: str, log: IO[bytes] | None = None) -> Itera
     started = time.time()
     output = log or subprocess.DEVNULL
     environ = child_environment(dict(os.environ))
-    with subprocess.Popen(command, cwd=ROOT, env=environ, stdout=output, stderr=output) as process:
+    with subprocess.Popen(command, cwd=root, env=environ, stdout=output, stderr=output) as process:
         try:
             wait_for(f"http://127.0.0.1:{port}/_stcore/health")
             yield Server(f"http://127.0.0.1:{port}/", process, started)
