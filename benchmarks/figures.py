@@ -68,12 +68,13 @@ def page(rows: Sequence[str]) -> str:
     lines = [
         "# Figures",
         "",
-        "`.venv/bin/python -m benchmarks` measures everything anew (some 15 minutes); "
+        "`.venv/bin/python -m benchmarks` measures everything anew (about 40 minutes); "
         "with the name of a "
         "part it measures that part. The head of each file in `benchmarks/` says how. Seconds of "
         "commands are processor time of the whole process, start included. A row without a "
         "target is there to tell what to expect: searches and very large designs take as long as "
-        "their size demands.",
+        "their size demands. On this shared machine, times vary by half and more from hour to "
+        "hour; ratios are measured in turns and vary less.",
         "",
         _TERMS,
         "",
