@@ -68,6 +68,21 @@ class Reason:
     premises: tuple[str, ...]
     absent: tuple[str, ...]
 
+    @property
+    def level(self) -> Verdict:
+        """The verdict that an objection leads to."""
+        return Verdict(self.slots["level"])
+
+    @property
+    def is_shortfall(self) -> bool:
+        """Whether an objection finds its option not enough for a requirement that it names."""
+        return self.level is Verdict.INSUFFICIENT and bool(self.slots.get("misses"))
+
+    @property
+    def denies_support(self) -> bool:
+        """Whether this is a firm objection that makes its option unsupported."""
+        return self.status == ReasonStatus.FIRM and self.slots.get("level") == Verdict.NOT_SUPPORTED
+
 
 @value_class
 class Option:

@@ -17,6 +17,31 @@ class Verdict(StrEnum):
     UNDETERMINED = "undetermined"
     """Unknown answers leave a range of verdicts."""
 
+    @property
+    def applies(self) -> bool:
+        """Whether the option has a meaning in this design."""
+        return self is not Verdict.NOT_APPLICABLE
+
+    @property
+    def bars(self) -> bool:
+        """Whether the option cannot be chosen."""
+        return self in BARRING
+
+    @property
+    def is_unsupported(self) -> bool:
+        """Whether the vendor does not support the option."""
+        return self is Verdict.NOT_SUPPORTED
+
+    @property
+    def discourages(self) -> bool:
+        """Whether the option can be chosen, but has a drawback."""
+        return self is Verdict.DISCOURAGED
+
+    @property
+    def is_open(self) -> bool:
+        """Whether the verdict waits for an answer."""
+        return self is Verdict.UNDETERMINED
+
 
 class Severity(StrEnum):
     """How serious a finding is, worst first."""

@@ -83,7 +83,9 @@ def test_the_example_of_methods(run):
     _, design, table = example_of("methods.md")
     rows = host_methods(design)
     assert len(table) == 4
-    for label, support, verdict, outage, _ in table:
+    in_json = {"chosen": "recommended", "possible": "suitable", "not enough": "insufficient"}
+    for label, support, word, outage, _ in table:
+        verdict = in_json.get(word, word)
         row = rows[label]
         assert (row["support"], row["verdict"], row["outage"]) == (support, verdict, span(outage))
     strict = host_methods(design.replace("outage: 10 min", "outage: 1 min"))

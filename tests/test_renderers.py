@@ -19,6 +19,7 @@ from knowledge.text.estate.order import MINOR_KINDS
 ROOT = Path(__file__).parent.parent
 RENDERERS = ("screens", "documents", "diagrams", "knowledge/text")
 SCAN, REASON, LIMIT, WORDING = "scans results", "tests a reason", "compares a limit", "tests a key"
+VERDICT = "compares a status or a verdict"
 FALLBACK = "falls back from a specific to a general wording of the same fact"
 SIGNED = "a signature may hold words of another release"
 LEFT_OUT = "the reason for which an import left out a VM is no judgement"
@@ -34,6 +35,7 @@ EXCEPTIONS = {
         "screens/inventory/scope.py": LEFT_OUT,
     },
     LIMIT: {},
+    VERDICT: {"documents/handover/sarif.py": "SARIF has a level for each status that is missed"},
     WORDING: {
         "knowledge/text/catalogue.py": "first_phrase is the plain fallback",
         "knowledge/text/fields.py": FALLBACK,
@@ -46,6 +48,10 @@ EXCEPTIONS = {
     },
 }
 RESULTS = re.compile(r"(assessment(_of\(.*\))?\.rows|\.fates|failure\.(worst|harm))$")
+JUDGED = re.compile(
+    r"\b(Status|Verdict)\.[A-Z]|\b_?(BARRING|MISSED|REFUSED|UNDETERMINED)\b"
+    r"|\.verdict$|\.slots(\['level'\]|\.get\('level'\))$"
+)
 
 
 def reads(node, *attributes):
@@ -61,6 +67,8 @@ def judgements(source):
             yield REASON, node.lineno
         elif isinstance(node, ast.Compare):
             yield from ((kind, node.lineno) for kind in compared(node))
+        elif isinstance(node, ast.Match) and JUDGED.search(ast.unparse(node.cases[0].pattern)):
+            yield VERDICT, node.lineno
 
 
 def compared(node):
@@ -73,6 +81,8 @@ def compared(node):
         yield LIMIT
     if ast.unparse(sides[-1]) == "catalogue()":
         yield WORDING
+    if any(JUDGED.search(ast.unparse(side)) for side in sides):
+        yield VERDICT
 
 
 @cache
@@ -108,6 +118,12 @@ def test_every_exception_is_still_needed():
         (REASON, "step.rule.startswith('host')", "phrase(step.rule)"),
         (LIMIT, "figure.worst > figure.limit", "figure.limit is None"),
         (WORDING, "key not in catalogue()", "first_phrase(keys)"),
+        (VERDICT, "row.status is Status.NOT_MET", "phrase(f'status.{row.status}')"),
+        (VERDICT, "statuses <= {Status.MET, Status.AT_RISK}", "COLOURS[row.status]"),
+        (VERDICT, "method.verdict == 'discouraged'", "method_rating(method) is Rating.CHOSEN"),
+        (VERDICT, "option.high in BARRING", "answer.status == ASSUMED"),
+        (VERDICT, "reason.slots['level'] == level", "reason.slots['decision'] == topic"),
+        (VERDICT, "match level:\n case Verdict.SUITABLE: pass", "phrase(level)"),
     ],
 )
 def test_judging_is_told_from_telling(kind, judging, telling):

@@ -11,13 +11,13 @@ from documents.writing.markdown import Tone, bullets, escape, prose, status
 from knowledge.advice import DecisionTaken, Option, Reason
 from knowledge.briefing.other_settings import is_offered
 from knowledge.briefing.protection import meets_local_failures
+from knowledge.briefing.ratings import Rating
 from knowledge.decisions import DECISIONS
 from knowledge.estate.blueprint.choices import Firmness
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.obstacles import may_be_in_force
 from knowledge.reasoning.explain.overridden import override_of
 from knowledge.reasoning.explain.rejected_options import lost
-from knowledge.terms import Verdict
 from knowledge.text.catalogue import first_phrase
 from knowledge.text.explanation import fact_value, missed_text, override_words
 from knowledge.text.fields import in_words
@@ -36,24 +36,37 @@ from knowledge.verdicts import FIRM
 
 _JUDGED_BY_METHODS = ("platform", "pair", "guest_layer", "second_copy")
 """Decisions that the tables of designs and methods judge, each variant as a whole design."""
-_WORDS = {Verdict.SUITABLE: "possible", Verdict.UNDETERMINED: "open"}
-_IDLE = Verdict.NOT_APPLICABLE
 _EVIDENT = ("survive_", "needs_", "controller_at_another_site")
 """Facts that only say what has to be survived, or that hold only without what is built."""
-_TONES: Mapping[str, Tone] = {
-    **dict.fromkeys(("chosen", "recommended"), "good"),
-    **dict.fromkeys(("chosen-despite", "chosen-open", "discouraged", "at-risk", "open"), "caution"),
-    **dict.fromkeys(("insufficient", "not-supported", "impossible"), "bad"),
-    "possible": "neutral",
+_LOOKS: Mapping[Rating, tuple[Tone, str]] = {
+    Rating.CHOSEN: ("good", "chosen"),
+    Rating.CHOSEN_FOR_NOW: ("caution", "doubtful"),
+    Rating.CHOSEN_WITH_RESERVATIONS: ("caution", "doubtful"),
+    Rating.RECOMMENDED: ("good", "possible"),
+    Rating.POSSIBLE: ("neutral", "possible"),
+    Rating.OPEN: ("caution", "doubtful"),
+    Rating.DISCOURAGED: ("caution", "doubtful"),
+    Rating.AT_RISK: ("caution", "doubtful"),
+    Rating.NOT_ENOUGH: ("bad", "ruled-out"),
+    Rating.NOT_SUPPORTED: ("bad", "ruled-out"),
+    Rating.IMPOSSIBLE: ("bad", "ruled-out"),
 }
+"""The tone of each verdict, and the mark that Japanese tables put before it."""
 
 
-def verdict_cell(context: Context, verdict: str, reason: str = "", more: str = "") -> str:
+def verdict_word(context: Context, rating: Rating) -> str:
+    """A verdict as it opens a cell."""
+    _, mark = _LOOKS[rating]
+    word = capitalised(context.text(f"verdict.{rating}"))
+    return context.text(f"why_design.marked.{mark}", word=word)
+
+
+def verdict_cell(context: Context, rating: Rating, reason: str = "", more: str = "") -> str:
     """A bold verdict, with a clause that gives its ``reason`` and ``more`` sentences."""
     key = "both" if reason and more else "clause" if reason else "sentences"
     rest = context.text(f"why_design.cell.{key}", word="", reason=reason, more=more)
-    word = context.text(f"why_design.verdict.{verdict}")
-    return status(_TONES[verdict], word, rest if reason or more else "")
+    tone, _ = _LOOKS[rating]
+    return status(tone, verdict_word(context, rating), rest if reason or more else "")
 
 
 def remarks(
@@ -245,9 +258,9 @@ def objection(context: Context, reason: Reason) -> str:
         parts = [context.cite(views, *records)]
     elif text := _written_objection(context, reason):
         parts = [text]
-    elif facts and reason.slots["level"] == _IDLE:
+    elif facts and not reason.level.applies:
         parts = [facts]
-    elif reason.slots["level"] == Verdict.INSUFFICIENT and reason.slots.get("misses"):
+    elif reason.is_shortfall:
         others = tuple(fact for fact in reason.facts if not fact.field.startswith(_EVIDENT))
         missed = _written(context, f"misses.{reason.slots['misses']}")
         parts = [_facts(context, replace(reason, facts=others)), missed]
@@ -316,7 +329,7 @@ def every_alternative(context: Context) -> Iterator[str]:
     """For the engineer: every setting not taken; of those that do not apply, only wishes."""
 
     def reason(decision: DecisionTaken, option: Option) -> str:
-        if decision.topic in _JUDGED_BY_METHODS or (option.verdict == _IDLE and not option.wished):
+        if decision.topic in _JUDGED_BY_METHODS or not (option.verdict.applies or option.wished):
             return ""
         return why_not(context, decision, option)
 
@@ -367,9 +380,9 @@ def _not_taken(context: Context, why: Callable[[DecisionTaken, Option], str]) ->
 
 def _verdict(context: Context, option: Option) -> str:
     """In the words of the tables of methods, unless only an assumption rules the option out."""
-    if option.verdict == _IDLE or is_unanswered(context.advice, option):
+    if not option.verdict.applies or is_unanswered(context.advice, option):
         return capitalised(context.verdict(option))
-    return verdict_cell(context, _WORDS.get(Verdict(option.verdict), option.verdict))
+    return verdict_cell(context, Rating(option.verdict))
 
 
 def other_solutions(context: Context) -> Iterator[str]:

@@ -12,7 +12,7 @@ from knowledge.advice import Advice, DecisionTaken, Noted, Option
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.findings import findings_of, tasks_of
 from knowledge.estate.assessment.grouping import group_rows
-from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.assessment.model import Row
 from knowledge.guidance import guidance
 from knowledge.reasoning.explain.rejected_options import lost
 from knowledge.search.proposals.answers.deployments import is_deployment_open
@@ -28,7 +28,6 @@ from knowledge.text.explanation import (
 )
 from knowledge.text.search.methods import method_text
 from knowledge.text.sentences import capitalised, comma_list
-from knowledge.verdicts import UNDETERMINED
 
 REQUIREMENTS = "requirements"
 _PROTECTION = ("pair", "guest_layer", "host_layer", "second_copy")
@@ -70,7 +69,7 @@ def why(
         return "\n".join(_requirement_lines(context, _rows_asked_for(context, only, subject)))
     lines = _note_and_decision_lines(context, only, option, noted)
     if topic in ("", *_PROTECTION) and not (option or noted):
-        missed = [row for row in rows if row.status is not Status.MET and row.workload == subject]
+        missed = [row for row in rows if not row.status.is_met and row.workload == subject]
         lines += _requirement_lines(context, missed if only else rows)
     return "\n".join(lines)
 
@@ -221,7 +220,7 @@ def _decision_lines(
             # Trying every method for every workload would take too long.
             if decision.name == statements.asked:
                 row = row_of(advice, decision, option.id, context.language)
-                if row and method_text(row, context.language).verdict != verdict:
+                if row:
                     verdict = method_text(row, context.language).verdict
                     reason = visible(row_summary(row, context.language))
                     arguments = context.text(
@@ -273,7 +272,7 @@ def _verdict(context: Context, option: Option) -> str:
     verdict, low, high = (
         context.text(f"verdict.{key}") for key in (option.verdict, option.low, option.high)
     )
-    if option.verdict != UNDETERMINED:
+    if not option.verdict.is_open:
         return verdict
     return context.text("documents.verdict.between", undetermined=verdict, low=low, high=high)
 

@@ -14,7 +14,6 @@ from knowledge.advice import Advice, DecisionTaken, Option
 from knowledge.decisions import DECISIONS
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.obstacles import may_be_in_force
-from knowledge.terms import Verdict
 from knowledge.text.explanation import fact_text, noted_name, worst_first
 
 _NUMBERS = {topic: number for number, topic in enumerate(DECISIONS, 1)}
@@ -75,7 +74,7 @@ def _record(context: Context, decision: DecisionTaken, names: tuple[str, ...]) -
     options = [
         option
         for option in decision.options
-        if option.id == built or option.wished or option.verdict != Verdict.NOT_APPLICABLE
+        if option.id == built or option.wished or option.verdict.applies
     ]
     labels = [context.option_in(decision, option.id) for option in options]
     consequences = (

@@ -74,7 +74,7 @@ def _row(context: Context, methods: MethodTable, method: Method) -> list[str]:
     words = method_text(method, context.language)
     label = prose(words.label)
     if method.chosen:
-        label = f"**{label}** ({context.text('methods.chosen')})"
+        label = f"**{label}**"
     loss, inside = (
         text and context.text(f"methods.figures.{key}", text=text)
         for key, text in (("loss", words.loss), ("inside", words.inside))

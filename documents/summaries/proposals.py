@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from documents.chapters.sizing_table import sizing_table, sizings_side_by_side
 from documents.summaries import cheaper_model
 from documents.writing.markdown import bullets, document, escape, heading, table
+from knowledge.briefing.ratings import variant_rating
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.host_counts import HostCount, host_counts
@@ -40,7 +41,7 @@ def proposals(variants: Sequence[Variant], language: str, *, adopted: int = 0) -
         heading(1, phrase("proposals.title", language)),
         lead_text(variants, adopted, language),
     ]
-    parts += _cards(variants, language)
+    parts += _cards(variants, chosen, language)
     parts += offer
     counts = host_counts(chosen.advice)
     parts += _host_counts(counts, language)
@@ -68,7 +69,7 @@ def _sizings(variant: Variant, language: str) -> list[str]:
     return [heading(2, phrase("sizing.title", language)), *blocks, risk] if blocks else []
 
 
-def _cards(variants: Sequence[Variant], language: str) -> Iterator[str]:
+def _cards(variants: Sequence[Variant], chosen: Variant, language: str) -> Iterator[str]:
     summaries = cards(variants, language)
     wishes = wishes_text(blueprint_of(variants[0].advice), language)
     yield from map(escape, (wishes, growth_warning(variants[0], language)))
@@ -76,7 +77,9 @@ def _cards(variants: Sequence[Variant], language: str) -> Iterator[str]:
         yield heading(
             2, escape(phrase("proposals.variant", language, number=number, name=card.name))
         )
+        rating = variant_rating(variants[number - 1], chosen).rating
         lines = {
+            "verdict": (phrase(f"verdict.{rating}", language),),
             "status": (card.status_text,),
             "short": tuple(shortcomings(variants[number - 1], language)),
             "builds": card.builds,

@@ -11,11 +11,9 @@ from knowledge.decisions import DECISIONS
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
-from knowledge.terms import Verdict
 from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.reasons import fact_words, facts_together
 from knowledge.text.sentences import deciding_sentence
-from knowledge.verdicts import FIRM
 
 MAX_FACTS = 2
 
@@ -72,9 +70,9 @@ def _is_telling(fact: Fact) -> bool:
 def is_unanswered(advice: Advice, option: Option) -> bool:
     """Whether every objection that makes an option unsupported rests on an assumed answer."""
     objections = (advice.reasons[key] for key in option.objections)
-    barring = [reason for reason in objections if _bars(reason)]
+    barring = [reason for reason in objections if reason.denies_support]
     return (
-        option.verdict == Verdict.NOT_SUPPORTED
+        option.verdict.is_unsupported
         and bool(barring)
         and all(_is_assumed(advice, reason) for reason in barring)
     )
@@ -102,15 +100,11 @@ def _lacks_guest_storage(reason: Reason) -> bool:
     return reason.subject == "workload" and is_tagged(reason, Tag.NO_SHARED_STORAGE)
 
 
-def _bars(reason: Reason) -> bool:
-    return reason.status == FIRM and reason.slots.get("level") == Verdict.NOT_SUPPORTED
-
-
 def _is_assumed(advice: Advice, reason: Reason) -> bool:
     if _lacks_guest_storage(reason):
         return no_guest_storage_named(advice, reason)
     keys = (key for fact in reason.facts for key in fact.reference)
     premises = [advice.reasons[key] for key in keys if key in advice.reasons]
-    grounds = [premise for premise in premises if _bars(premise)] or premises
+    grounds = [premise for premise in premises if premise.denies_support] or premises
     facts = (fact for ground in (reason, *grounds) for fact in ground.facts)
     return any(fact.origin == ASSUMED and not _is_our_proposal(advice, fact) for fact in facts)

@@ -17,7 +17,7 @@ hangs-on.firm: {en: Decisions that no single answer would change, ja: 1 つの�
 hangs-on.open: {en: Still open (see ask), ja: 未確定の決定事項 (ask で確認)}
 what-if.now: {en: "Verdict at present: {verdict}.", ja: "現在の判定: {verdict}。"}
 what-if.good: {en: No change is needed., ja: 変更は不要である。}
-what-if.all-good: {en: Every option is already suitable., ja: すべての選択肢が適合している。}
+what-if.all-good: {en: Every option is already possible., ja: すべての選択肢を採用できる。}
 what-if.found: {en: "{said}.", ja: "{said}。"}
 
 chain.number: {en: "R{n}", ja: "R{n}"}
@@ -88,7 +88,7 @@ sheet.always: {en: always, ja: 常に}
 
 ask.title: {en: Open questions in order of importance, ja: 未回答の質問 (重要度順)}
 ask.standing:
-  en: "Decisions that are undetermined if every unanswered question counts as unknown, even those with a default: {count}. Workloads with the same answers count once."
+  en: "Decisions that are open if every unanswered question counts as unknown, even those with a default: {count}. Workloads with the same answers count once."
   ja: "回答のない質問を、既定値があるものも含めてすべて不明とした場合に、未定となる決定事項: {count} 件。同じ内容のワークロードは 1 件と数える。"
 ask.over: {en: No further answers are needed. They would not change the recommendation., ja: これ以上の回答は不要である。未回答の質問にどう回答しても、推奨内容は変わらない。}
 ask.worth: {en: Questions to answer, ja: 回答が必要な質問}

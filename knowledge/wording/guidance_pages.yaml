@@ -27,8 +27,8 @@ reading.certainty:
   ja: "確度は、出典にどれだけ直接的な記述があるかを表す。2 つの指針の見解が異なる場合は、社内基準、確度の高さ、版の新しさの順に優先する。"
 certainty.stated: {en: The source says it., ja: 出典に記述がある。}
 certainty.implied: {en: "It follows from what the source says, which does not say it outright.", ja: 出典に直接の記述はないが、記述から導かれる。}
-certainty.judgement: {en: "It is our own judgement, with the reasoning. It never makes an option unsupported or insufficient.", ja: 本書の判断である。理由を付記する。選択肢を「サポート対象外」または「要件未達」とする根拠にはしない。}
-certainty.unconfirmed: {en: We could not confirm it. It never makes an option unsupported or insufficient., ja: 確認できていない。選択肢を「サポート対象外」または「要件未達」とする根拠にはしない。}
+certainty.judgement: {en: "It is our own judgement, with the reasoning. It never makes an option “not supported” or “not enough”.", ja: 本書の判断である。理由を付記する。選択肢を「サポート対象外」または「要件未達」とする根拠にはしない。}
+certainty.unconfirmed: {en: We could not confirm it. It never makes an option “not supported” or “not enough”., ja: 確認できていない。選択肢を「サポート対象外」または「要件未達」とする根拠にはしない。}
 reading.rules:
   en: "Each record is followed by the rules that apply it. A rule applies if all its conditions are met, including the scope of all records it cites. If an answer is unknown, the result stays open. Each rule gives one reason; the verdict on an option is decided by its most serious objection. A reason is not used if another record takes precedence."
   ja: "各指針には、それを適用するルールを示す。ルールは、すべての条件が成り立つ場合に適用する。条件には、元になるすべての指針の対象範囲を含む。回答が不明の場合、そのルールの結論は確定しない。各ルールの結論は、判定の根拠の 1 つとなる。選択肢の判定は、最も重大な懸念点によって決まる。見解の異なる指針が優先される場合、優先されない側の根拠は使用しない。"

@@ -1,11 +1,16 @@
 # Labels: noun phrases for tables, headings and drawings. Keys are kind.word.
 verdict.recommended: {en: recommended, ja: 推奨}
-verdict.suitable: {en: suitable, ja: 適合}
+verdict.suitable: {en: possible, ja: 採用可}
 verdict.discouraged: {en: discouraged, ja: 推奨しない}
-verdict.insufficient: {en: insufficient, ja: 要件未達}
+verdict.insufficient: {en: not enough, ja: 要件未達}
 verdict.not-supported: {en: not supported, ja: サポート対象外}
 verdict.not-applicable: {en: not applicable, ja: 該当なし}
-verdict.undetermined: {en: undetermined, ja: 判定保留}
+verdict.undetermined: {en: open, ja: 判定保留}
+verdict.chosen: {en: chosen, ja: 採用}
+verdict.chosen-open: {en: chosen for now, ja: 暫定採用}
+verdict.chosen-despite: {en: chosen with reservations, ja: 次善策として採用}
+verdict.at-risk: {en: at risk, ja: 未達のおそれ}
+verdict.impossible: {en: not possible here, ja: 採用不可}
 
 decision.platform: {en: Host configuration, ja: ホストの構成}
 decision.host_storage: {en: Storage of the host cluster, ja: ホスト クラスターのストレージ}

@@ -20,7 +20,7 @@ cell: {en: "{title}: {text}", ja: "{title}: {text}"}
 verdict: {en: "**{verdict}**. {reason}", ja: "**{verdict}**。{reason}"}
 figures.loss: {en: "data lost: {text}", ja: "データ損失: {text}"}
 figures.inside: {en: "failure in the guest: {text}", ja: "ゲスト内の障害: {text}"}
-not-supported-here: {en: not possible here, ja: この構成では不可}
+peer-answers: {en: "Not needed, because another controller answers.", ja: 残るドメイン コントローラーが応答するため不要である。}
 not-applicable: {en: "Not for this product: {methods}.", ja: "この製品には該当しない方式: {methods}。"}
 unless-stated:
   en: State that the application keeps no data, or replicates itself, to have them compared.

@@ -96,6 +96,7 @@ status.met-if: {en: meets the requirements with conditions, ja: 条件付きで�
 status.at-risk: {en: may miss a requirement, ja: 要件を満たせないおそれがある}
 status.not-met: {en: misses a requirement, ja: 満たせない要件がある}
 status.unknown: {en: cannot be assessed yet, ja: まだ判定できない}
+row.verdict: {en: Verdict, ja: 採否}
 row.status: {en: Assessment, ja: 判定}
 row.outage: {en: Longest outage, ja: 最長の停止時間}
 row.cost: {en: Cost, ja: 費用}

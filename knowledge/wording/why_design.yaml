@@ -20,18 +20,11 @@ column.condition: {en: Condition, ja: 条件}
 cell.clause: {en: "{word}: {reason}", ja: "{word}　{reason}"}
 cell.sentences: {en: "{word}. {more}", ja: "{word}　{more}"}
 cell.both: {en: "{word}: {reason}. {more}", ja: "{word}　{reason}。{more}"}
-verdict.chosen: {en: Chosen, ja: ◎ 採用}
-verdict.chosen-despite: {en: "Chosen with reservations", ja: "△ 次善策として採用"}
-verdict.recommended: {en: Recommended, ja: ○ 推奨}
-verdict.possible: {en: Possible, ja: ○ 採用可}
-verdict.discouraged: {en: Discouraged, ja: △ 推奨しない}
-verdict.at-risk: {en: At risk, ja: △ 未達のおそれ}
-verdict.open: {en: Open, ja: △ 判定保留}
-verdict.insufficient: {en: Not enough, ja: × 要件未達}
-verdict.not-supported: {en: Not supported, ja: × サポート対象外}
-verdict.impossible: {en: Not possible here, ja: × 採用不可}
-verdict.chosen-open: {en: "Chosen for now", ja: "△ 暫定採用"}
-misses.insufficient: {en: "misses the requirement on {what}", ja: "{what}の要件を満たさない"}
+marked.chosen: {en: "{word}", ja: "◎ {word}"}
+marked.possible: {en: "{word}", ja: "○ {word}"}
+marked.doubtful: {en: "{word}", ja: "△ {word}"}
+marked.ruled-out: {en: "{word}", ja: "× {word}"}
+misses.not-met: {en: "misses the requirement on {what}", ja: "{what}の要件を満たさない"}
 misses.at-risk: {en: "may miss the requirement on {what}", ja: "{what}の要件を満たさないおそれがある"}
 misses.after: {en: "{what} after {event}", ja: "{event}に、{what}"}
 takes: {en: "adds {what}", ja: "{what}を追加"}

@@ -8,7 +8,6 @@ from documents.writing.markdown import bullets
 from knowledge.advice import Advice, Option, Reason
 from knowledge.guidance import guidance
 from knowledge.reasoning.decisive import decisive
-from knowledge.terms import Verdict
 from knowledge.text.explanation import primary_text, source_text, worst_first
 from knowledge.text.grounds import facts_sentence, no_guest_storage_named
 from knowledge.text.sentences import first_sentence
@@ -87,9 +86,7 @@ def objection_summary(advice: Advice, option: Option) -> str:
     worst = worst_first([advice.reasons[key] for key in option.objections])[0]
     if no_guest_storage_named(advice, worst):
         return ui_text("rationale.no-guest-storage")
-    if worst.slots["level"] == Verdict.NOT_APPLICABLE and (
-        facts := facts_sentence(worst, current())
-    ):
+    if not worst.level.applies and (facts := facts_sentence(worst, current())):
         return prose(facts)
     missed = worst.slots.get("misses")
     if missed:

@@ -3,36 +3,41 @@
 from __future__ import annotations
 
 from knowledge.advice import Advice, DecisionTaken, Option
+from knowledge.briefing.ratings import Rating, method_rating
 from knowledge.reasoning.explain.standing import standing
 from knowledge.terms import Severity, Verdict
 from knowledge.text.chains import row_of
-from knowledge.text.search.methods import method_text
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current, ui_text
 
-_COLOURS = {
-    Verdict.RECOMMENDED: "green",
-    Verdict.SUITABLE: "blue",
-    Verdict.DISCOURAGED: "orange",
-    Verdict.INSUFFICIENT: "red",
-    Verdict.NOT_SUPPORTED: "red",
+_COLOURS: dict[str, str] = {
+    Rating.CHOSEN: "green",
+    Rating.CHOSEN_FOR_NOW: "violet",
+    Rating.CHOSEN_WITH_RESERVATIONS: "orange",
+    Rating.RECOMMENDED: "green",
+    Rating.POSSIBLE: "blue",
+    Rating.OPEN: "violet",
+    Rating.DISCOURAGED: "orange",
+    Rating.AT_RISK: "orange",
+    Rating.NOT_ENOUGH: "red",
+    Rating.NOT_SUPPORTED: "red",
+    Rating.IMPOSSIBLE: "gray",
     Verdict.NOT_APPLICABLE: "gray",
-    Verdict.UNDETERMINED: "violet",
 }
 SEVERITY_COLOURS = {Severity.CRITICAL: "red", Severity.WARNING: "orange", Severity.INFO: "blue"}
 
 
-def verdict_badge(verdict: str, text: str = "") -> str:
-    """The badge of a verdict, or of ``none`` if no option is acceptable; ``text`` rewords it."""
+def verdict_badge(verdict: str) -> str:
+    """The badge of a verdict, or of ``none`` if no option is acceptable."""
     if verdict == "none":
         return badge(ui_text("option.none"), "red")
-    return badge(text or ui_text(f"verdict.{verdict}"), _COLOURS[Verdict(verdict)])
+    return badge(ui_text(f"verdict.{verdict}"), _COLOURS[verdict])
 
 
 def option_badge(advice: Advice, decision: DecisionTaken, option: Option) -> str:
     """Return the badge of an option; a method has the verdict of the methods table."""
     if row := row_of(advice, decision, option.id, current()):
-        return verdict_badge(row.verdict, method_text(row, current()).verdict)
+        return verdict_badge(method_rating(row))
     return verdict_badge(option.verdict)
 
 

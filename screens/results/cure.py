@@ -19,11 +19,10 @@ from knowledge.briefing.outcomes.misses import cure_groups
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.checks.denials import is_denied
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import DAILY_CHANGE
 from knowledge.search.cures import Cure, cure_of
 from knowledge.search.proposals.variants import adopted, recommended
-from knowledge.search.trials import MISSED
 from knowledge.text.estate.cures import cure_text
 from screens.common.advice_index import Index
 from screens.common.status import standing_badge
@@ -62,7 +61,7 @@ class AppliedCure:
 
 def show(index: Index, rows: Sequence[Row]) -> None:
     """Search for the cure of a group of rows, which runs several trial designs, and offer it."""
-    if rows[0].status not in MISSED:
+    if not rows[0].status.is_missed:
         return
     with st.spinner(ui_text("screens.requirements.searching")):
         cure = cure_of(index.advice, rows[0])
@@ -215,7 +214,7 @@ def _cured(design: Design, rows: Sequence[Row], cure: Cure) -> Design | None:
 
 def _is_met(design: Design, before: Advice) -> bool:
     state.expect(after := recommended(completed(design), before.as_of, before))
-    return assessment_of(after).status is Status.MET
+    return assessment_of(after).status.is_met
 
 
 def show_applied(briefing: Briefing) -> None:

@@ -10,6 +10,7 @@ import streamlit as st
 
 from facts.visible_text import visible
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.ratings import method_rating
 from knowledge.estate.blueprint.model import Event
 from knowledge.guidance import Guidance
 from knowledge.search.cures import cure_of
@@ -176,7 +177,7 @@ def _show_row(index: Index, table: MethodTable, method: Method) -> None:
             on_click=st.session_state.__setitem__,
             args=(_OPEN_ROW, "" if is_open else key),
         )
-        verdict.markdown(verdict_badge(method.verdict, words.verdict))
+        verdict.markdown(verdict_badge(method_rating(method)))
         for cell, (column, text) in zip(middle, figures.items(), strict=False):
             if text:
                 title = escape(ui_text(f"methods.screen.column.{column}"))

@@ -164,7 +164,7 @@ def test_comparing_methods_after_a_change_of_role_takes_at_most_7_clicks(open_pa
     open_result(user)
     open_methods(user)
     assert user.clicks <= 7
-    expect(row(user, "Exchange Server", "host-loss", "application")).to_contain_text("suitable")
+    expect(row(user, "Exchange Server", "host-loss", "application")).to_contain_text("possible")
     expect(row(user, "SQL Server", "host-loss", "guest-cluster")).to_contain_text("discouraged")
 
 

@@ -74,7 +74,7 @@ def test_exchange_is_refused_a_replica_and_a_row_opens_its_rules(open_page):
     user.press("add-role-exchange")
     open_result(user)
     open_methods(user)
-    expect(row(user, exchange, "host-loss", "application")).to_contain_text("suitable")
+    expect(row(user, exchange, "host-loss", "application")).to_contain_text("possible")
     replica = row(user, exchange, "site-loss", "hyper-v-replica")
     expect(replica).to_contain_text("not supported")
     expect(replica).to_contain_text("(DAG) instead")

@@ -119,7 +119,7 @@ def test_the_last_change_names_the_answer_and_what_is_built_instead() -> None:
         plain(element.value) for element in at.main.markdown if "**You changed**" in element.value
     )
     assert "Host configuration (Main): host cluster → standalone hosts" in listed
-    assert "insufficient" not in listed  # verdicts of options that nobody chose
+    assert "not enough" not in listed  # verdicts of options that nobody chose
     show_tab(at, "notes")
     at.session_state["lang"] = "ja"
     at.run()
@@ -173,7 +173,7 @@ def test_what_is_open_stays_open_when_its_verdict_changes() -> None:
     assert expanded
     change(at, one_site({"host_count": 1}))
     label, expanded = shown()
-    assert "insufficient" in label
+    assert "not enough" in label
     assert expanded
 
 

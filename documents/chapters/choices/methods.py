@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from documents.chapters.choices.protection import has
-from documents.chapters.options import verdict_cell
+from documents.chapters.options import verdict_cell, verdict_word
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape, prose
@@ -15,8 +15,16 @@ from facts.products import Trait, has_trait
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.checks import statuses_in
 from knowledge.briefing.protection import Safeguard, guest_cluster_candidates, protections_of
+from knowledge.briefing.ratings import (
+    Ground,
+    Rating,
+    ground_of,
+    is_idle_restart,
+    is_only_manual,
+    method_rating,
+)
 from knowledge.estate.assessment.failures.ways import Incident
-from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
     HYPER_V_REPLICA,
@@ -29,7 +37,6 @@ from knowledge.reasoning.decisive import decisive
 from knowledge.rules import applies_to
 from knowledge.search.candidate_changes import is_shortage
 from knowledge.search.methods.designs import (
-    HOST_CLUSTER,
     STRETCHED,
     chosen_method,
     is_in_guests,
@@ -45,7 +52,6 @@ from knowledge.search.methods.table import (
 )
 from knowledge.search.proposals.answers.deployments import BALANCERS
 from knowledge.tables.method_support import DISKS, SupportLevel
-from knowledge.terms import Verdict
 from knowledge.text.catalogue import first_phrase
 from knowledge.text.estate.assessment import requirement_text, span_text
 from knowledge.text.estate.machine_sets import enumeration
@@ -64,13 +70,6 @@ MANY_WORKLOADS, MANY_SITES = 100, 10
 """Each case of a table costs an assessment for each row, so a larger design gets only one."""
 _NAMED_BY_THE_LABEL = ("sql-availability-group", "sql-failover-cluster-instance", "exchange-dag")
 _WRITE_ORDER, _ALWAYS_ORDERED = "sql-write-order-flag", "sql-write-order-always-on"
-_VERDICTS = {
-    Verdict.RECOMMENDED: "recommended",
-    Verdict.SUITABLE: "possible",
-    Verdict.DISCOURAGED: "discouraged",
-    Verdict.INSUFFICIENT: "insufficient",
-    Verdict.UNDETERMINED: "open",
-}
 
 
 class _Case(NamedTuple):
@@ -216,25 +215,7 @@ def _method_rows(context: Context, cases: Sequence[_Case], event: Event) -> list
         for row in _shown(first, event)
     ]
     tried.sort(key=lambda trials: _standing(trials[0]))
-    has_peers = first.workload.product == CONTROLLER and _has_peers(context, first.workload)
-    if has_peers:  # where a peer answers, a restart decides nothing
-        tried = [
-            trials for trials in tried if trials[0][0].id != HOST_CLUSTER or trials[0][0].chosen
-        ]
-    rows = [_row(context, trials) for trials in tried]
-    for row, ((method, _), *_) in zip(rows, tried, strict=True):
-        is_outdone = method.verdict is Verdict.DISCOURAGED and not method.chosen
-        if has_peers and is_outdone and method.workload and method.id == HYPER_V_REPLICA:
-            row[4] = verdict_cell(context, "discouraged", context.text("why_design.peer-answers"))
-    return rows
-
-
-def _has_peers(context: Context, workload: Workload) -> bool:
-    """Whether a controller of its domain runs on another host."""
-    controllers = context.blueprint.controllers_of(workload.site)
-    clusters = {context.blueprint.clusters[vm.cluster].name for vm in controllers}
-    several_hosts = len(clusters) > 1 or context.blueprint.clusters[workload.cluster].hosts != 1
-    return len(controllers) > 1 and several_hosts
+    return [_row(context, trials) for trials in tried if not is_idle_restart(trials[0][0])]
 
 
 def _shown(table: MethodTable, event: Event) -> list[Method]:
@@ -274,8 +255,8 @@ def _row(context: Context, tried: Sequence[tuple[Method, _Case]]) -> list[str]:
     support = [_support(context, best, own.table.workload)]
     verdict, reason, more = _verdict(context, tried)
     for other, case in others:
-        whom, worse = context.whom(case.names), _verdict_key(other)
-        if worse == "not-supported" != verdict:
+        whom, worse = context.whom(case.names), method_rating(other)
+        if worse is Rating.NOT_SUPPORTED and worse is not verdict:
             conditions = escape(
                 context.sentences(support_conditions(other.support, context.language))
             )
@@ -299,7 +280,7 @@ def _row(context: Context, tried: Sequence[tuple[Method, _Case]]) -> list[str]:
                 )
             )
         if worse != verdict:
-            word = context.text(f"why_design.verdict.{worse}")
+            word = verdict_word(context, worse)
             more = context.sentences([more, context.text("why_design.but", whom=whom, word=word)])
     return [
         _label(context, best, own.table.workload),
@@ -359,41 +340,20 @@ def _records(method: Method) -> list[Guidance]:
     return [guidance()[key] for key in [method.support.record] if key]
 
 
-def _is_only_manual(method: Method) -> bool:
-    """The rules refuse Replica alone; its figures say whether it also misses a limit."""
-    objection = None if method.miss else method.objection
-    is_pair = objection is not None and objection.slots["decision"] == "pair"
-    return method.id == HYPER_V_REPLICA and is_pair
-
-
-def _verdict_key(method: Method) -> str:
-    if method.chosen:
-        is_open = method.verdict is Verdict.UNDETERMINED
-        return "chosen" if method.holds else "chosen-open" if is_open else "chosen-despite"
-    if _is_only_manual(method):
-        statuses = {row.status for row in (method.outage, method.loss) if row}
-        if statuses <= {Status.MET, Status.AT_RISK}:
-            return "at-risk" if Status.AT_RISK in statuses else "discouraged"
-    if method.miss and method.verdict is Verdict.DISCOURAGED:
-        return "at-risk"
-    refused = method.support.level is SupportLevel.NOT_SUPPORTED
-    if method.workload is None and method.verdict is not Verdict.UNDETERMINED:
-        return "not-supported" if refused else "impossible"
-    return _VERDICTS.get(method.verdict, "not-supported" if refused else "impossible")
-
-
-def _verdict(context: Context, tried: Sequence[tuple[Method, _Case]]) -> tuple[str, str, str]:
-    """The key of the best verdict, its reason as a clause, and further sentences."""
+def _verdict(context: Context, tried: Sequence[tuple[Method, _Case]]) -> tuple[Rating, str, str]:
+    """The best verdict, its reason as a clause, and further sentences."""
     method = tried[0][0]
-    key, objection = _verdict_key(method), method.objection
+    key, objection = method_rating(method), method.objection
     excluded = objection and decisive(objection).id in method.support.conditions
-    if key == "not-supported" or (key == "impossible" and excluded):
+    if key is Rating.NOT_SUPPORTED or (key is Rating.IMPOSSIBLE and excluded):
         return key, "", ""  # the cell before it says why
+    if ground_of(method) is Ground.PEER_ANSWERS:
+        return key, context.text("why_design.peer-answers"), ""
     if method.miss:
         return key, *_missed(context, method, method.miss)
-    if method.verdict is Verdict.UNDETERMINED:
+    if method.verdict.is_open:
         return key, "", context.text("methods.undetermined")
-    if _is_only_manual(method):
+    if is_only_manual(method):
         return key, context.text("why_design.by-hand"), ""
     combined = objection is not None and decisive(objection).id in COMBINING
     special = method.remote_first or method.preferred_to or method.need is Need.SECOND_CONTROLLER
@@ -412,12 +372,11 @@ def _missed(context: Context, method: Method, miss: Row) -> tuple[str, str]:
     limited = miss.event is method.event and miss.measure in (Measure.RTO, Measure.RPO)
     if limited and miss.achieved and miss.required is not None and not is_shortage(miss):
         return context.text(f"why_design.{miss.measure}.{miss.status}"), ""
-    level = "insufficient" if miss.status is Status.NOT_MET else "at-risk"
     what = escape(requirement_text(miss, context.language))
     if miss.event in METHODS and miss.event is not method.event and method.conflict:
         leaves = context.text(f"why_design.leaves.{miss.event}")
         return "", context.sentences([_conflict(context, method), leaves])
-    return context.text(f"why_design.misses.{level}", what=what), context.reason(miss)
+    return context.text(f"why_design.misses.{miss.status}", what=what), context.reason(miss)
 
 
 def _conflict(context: Context, method: Method) -> str:

@@ -10,15 +10,15 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
 from facts.sections.prices import Kind
-from knowledge.briefing.alternatives import worse_rows
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.ratings import Rating, variant_rating
 from knowledge.briefing.worst_cases import longest_outages
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.assessment.ordering.cost import RelativeCost
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.proposals.open_points import leaves_architecture_open
-from knowledge.search.proposals.ranking import manual_workloads, standing
+from knowledge.search.proposals.ranking import standing
 from knowledge.search.proposals.variants import Variant, variants_of
 from knowledge.text.briefing.what_happens import outage_text
 from knowledge.text.catalogue import first_phrase, listed
@@ -140,29 +140,27 @@ def _outages(
 def _chosen(context: Context, chosen: Variant, rival: Variant) -> str:
     lead = None if rival.condition else standing(chosen.measures, rival.measures)
     if lead is None:
-        return verdict_cell(context, "chosen")
+        return verdict_cell(context, Rating.CHOSEN)
     reason = context.text(f"why_design.chosen.{lead.measure}")
-    return verdict_cell(context, "chosen", reason, "" if lead.firm else context.text(_MAY_CHANGE))
+    return verdict_cell(
+        context, Rating.CHOSEN, reason, "" if lead.firm else context.text(_MAY_CHANGE)
+    )
 
 
 def _rival(context: Context, chosen: Variant, rival: Variant) -> str:
     """What it misses, else what it lacks or adds; then its conditions and its cost."""
     language = context.language
-    missed = worse_rows(rival, chosen)
-    refused = [row for row in missed if row.status is Status.NOT_MET]
-    manual = manual_workloads(rival.advice) - manual_workloads(chosen.advice)
-    if missed:
-        verdict = "insufficient" if refused else "at-risk"
-        reason = _misses(context, refused or missed, verdict)
-    elif manual and manual <= context.blueprint.workloads.keys():
-        verdict = "discouraged"
-        reason = context.text("why_design.variants.manual.for", whom=context.whom(sorted(manual)))
-    elif manual or rival.measures["by_hand"] > chosen.measures["by_hand"]:
-        verdict, reason = "discouraged", context.text("why_design.variants.manual")
+    verdict = variant_rating(rival, chosen)
+    if verdict.missed:
+        reason = _misses(context, verdict.missed)
+    elif verdict.by_hand:
+        reason = context.text("why_design.variants.manual.for", whom=context.whom(verdict.by_hand))
+    elif verdict.rating is Rating.DISCOURAGED:
+        reason = context.text("why_design.variants.manual")
     else:
         extra = [*trade_offs.extra_cost(rival, chosen, language, without=_IN_OTHER_COLUMNS)]
         what = escape(enumeration(extra, language))
-        verdict, reason = "possible", context.text("why_design.takes", what=what) if what else ""
+        reason = context.text("why_design.takes", what=what) if what else ""
     more = []
     if rival.condition:
         what = context.text(f"proposals.takes.{rival.condition}")
@@ -170,14 +168,14 @@ def _rival(context: Context, chosen: Variant, rival: Variant) -> str:
         more.append(first_phrase(keys, language, what=what))
     if cost := rival.measures.cost_against(chosen.measures):
         more.append(_cost(context, cost))
-    return verdict_cell(context, verdict, reason, context.sentences(more))
+    return verdict_cell(context, verdict.rating, reason, context.sentences(more))
 
 
-def _misses(context: Context, rows: Sequence[Row], verdict: str) -> str:
+def _misses(context: Context, rows: Sequence[Row]) -> str:
     """Limits in plain words, after the first failure that breaks them; the rest by name."""
     if not all(row.measure in (Measure.RTO, Measure.RPO) and row.event in _EVENTS for row in rows):
         names = dict.fromkeys(requirement_text(row, context.language) for row in rows)
-        return context.text(f"why_design.misses.{verdict}", what=context.names(names))
+        return context.text(f"why_design.misses.{rows[0].status}", what=context.names(names))
     event = min((row.event for row in rows), key=_EVENTS.index)
     limits = sorted({row.measure for row in rows if row.event is event}, reverse=True)
     texts = (context.text(f"why_design.{limit}.{rows[0].status}") for limit in limits)

@@ -14,7 +14,6 @@ from documents.writing.markdown import escape
 from knowledge.advice import DecisionTaken
 from knowledge.estate.blueprint.model import Cluster, Location, Role, Witness
 from knowledge.guidance import figure, guidance
-from knowledge.terms import BARRING
 from knowledge.text.estate.assessment import witness_text
 from knowledge.text.estate.places import building_names
 from knowledge.text.grounds import is_proposed
@@ -205,7 +204,7 @@ def _monitoring(context: Context) -> Iterator[Row]:
     """Where no VM has its services watched, the reason says what that would take."""
     decisions = [own for own, _ in context.decided if own.topic == "monitoring"]
     unwatched = all(own.chosen == "heartbeat" for own in decisions) and any(
-        own.option(_SERVICES).verdict not in BARRING for own in decisions
+        not own.option(_SERVICES).verdict.bars for own in decisions
     )
     clusters = context.blueprint.clusters
     clustered = [own.name for own in context.workloads if clusters[own.cluster].clustered]

@@ -28,6 +28,21 @@ class Status(StrEnum):
         """0 for the worst."""
         return _RANKS[self]
 
+    @property
+    def is_met(self) -> bool:
+        """Whether the requirement certainly holds."""
+        return self is Status.MET
+
+    @property
+    def is_missed(self) -> bool:
+        """Whether the requirement is not met, or at risk."""
+        return self in (Status.NOT_MET, Status.AT_RISK)
+
+    @property
+    def is_known(self) -> bool:
+        """Whether the requirement could be judged."""
+        return self is not Status.UNKNOWN
+
 
 _RANKS = {status: rank for rank, status in enumerate(Status)}
 

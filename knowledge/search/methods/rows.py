@@ -72,7 +72,7 @@ class Method:
     each get a partner; a ``sampled`` method was tried on one of them. A chosen method may be
     ``preferred_to`` the recommended one. One that ``ends_host_cluster`` leaves the hosts no
     machine to restart. With ``remote_first``, a partner at another site would take over before
-    a restart.
+    a restart. A domain controller ``has_peers`` if another one runs on another host today.
     """
 
     event: Event
@@ -92,6 +92,7 @@ class Method:
     sampled: bool = False
     ends_host_cluster: bool = False
     remote_first: bool = False
+    has_peers: bool = False
     need: Need | None = None
     conflict: Conflict | None = None
     preferred_to: Method | None = None

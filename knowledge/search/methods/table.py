@@ -149,8 +149,20 @@ class MethodTable:
     def method(self, event: Event, method: str) -> Method:
         """One row of the table."""
         if (event, method) not in self._methods:
-            self._methods[event, method] = self._with_advice(self.judged(event, method))
+            row = self._with_advice(self.judged(event, method))
+            self._methods[event, method] = replace(row, has_peers=self._has_peers)
         return self._methods[event, method]
+
+    @cached_property
+    def _has_peers(self) -> bool:
+        """Whether the workload is a domain controller, and another one runs on another host."""
+        if self.workload.product != CONTROLLER:
+            return False
+        blueprint = blueprint_of(self.advice)
+        controllers = blueprint.controllers_of(self.workload.site)
+        clusters = {vm.cluster for vm in controllers}
+        several_hosts = len(clusters) > 1 or blueprint.clusters[self.workload.cluster].hosts != 1
+        return len(controllers) > 1 and several_hosts
 
     def judged(self, event: Event, method: str) -> Method:
         """Return a row by its own merits, without asking which one is recommended."""

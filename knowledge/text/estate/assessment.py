@@ -155,7 +155,7 @@ def achieved_text(row: Row, language: str) -> str:
         return f"{row.achieved[0]:,.0f} {_UNITS[row.measure]}"
     if row.measure is Measure.RETENTION and row.achieved:
         return span_text(row.achieved, language)
-    if row.measure not in TIMES or row.status is Status.UNKNOWN:
+    if row.measure not in TIMES or not row.status.is_known:
         return "–"
     what = "loss" if row.measure is Measure.RPO else "outage"
     if reverts_without_data(row):

@@ -13,7 +13,6 @@ from knowledge.search.candidate_methods import MethodUse
 from knowledge.search.changes import Change, Point
 from knowledge.search.cures import Cure, cure_of, waits_for_refusal
 from knowledge.search.methods.rows import Method
-from knowledge.search.trials import MISSED
 from knowledge.text.answer_changes import exact_remedy_words, joined_actions, remedy_words
 from knowledge.text.catalogue import first_phrase, listed, phrase
 from knowledge.text.estate.assessment import Naming, span_text
@@ -29,14 +28,14 @@ def cure_text(advice: Advice, row: Row, language: str, naming: Naming | None = N
     ``naming`` words the names of workloads.
     """
     text = _remedy_text(advice, row, language, naming)
-    if text and row.assumed_change_at and row.status in MISSED:
+    if text and row.assumed_change_at and row.status.is_missed:
         first = phrase("assessment.cure.state-change", language, site=row.assumed_change_at)
         return sentences((first, text), language)
     return text
 
 
 def _remedy_text(advice: Advice, row: Row, language: str, naming: Naming | None) -> str:
-    if row.status not in MISSED:
+    if not row.status.is_missed:
         return phrase("assessment.hint.figure-in-doubt", language) if row.doubt else ""
     if waits_for_refusal(advice, row):
         return phrase("assessment.hint.refused", language)

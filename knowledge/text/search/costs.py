@@ -6,7 +6,6 @@ from collections.abc import Iterable, Sequence
 
 from knowledge.briefing.alternatives import worse_failures
 from knowledge.briefing.briefing import briefing_of
-from knowledge.estate.assessment.model import Status
 from knowledge.estate.assessment.ordering.cost import Basis, RelativeCost
 from knowledge.guidance import guidance
 from knowledge.search.host_counts import HostCount
@@ -115,7 +114,7 @@ def _verdict(count: HostCount, present: HostCount, language: str) -> str:
         for failure, way in worse_failures(count, present).items()
     ]
     drawbacks += (noted_name(noted, language) for noted in count.risks)
-    if not drawbacks and count.status is not Status.MET:
+    if not drawbacks and not count.status.is_met:
         return status
     key = "cost.counts.drawbacks" if drawbacks else "cost.counts.no-drawback"
     return phrase(key, language, status=status, what=series(drawbacks, language))

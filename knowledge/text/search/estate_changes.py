@@ -65,7 +65,7 @@ def requirement_rows(comparison: Comparison, language: str) -> Iterator[tuple[st
         cells = [result_text(end, language) if end else NOTHING for end in ends]
         same_figures = cells[0] == cells[1]
         for index, end in enumerate(ends):
-            if end and (same_figures or end.status is not Status.MET):
+            if end and (same_figures or not end.status.is_met):
                 cells[index] += f" {assessment.reason_text(end, language)}"
         row = change.ends[-1]
         subject = assessment.subject_text(

@@ -8,9 +8,10 @@ from itertools import islice
 from facts.answers import ASSUMED
 from knowledge.advice import Advice, Reason
 from knowledge.briefing.checks import is_late_only_by_waiting
+from knowledge.briefing.ratings import Ground, conflict_decides, fails_its_event, ground_of
 from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.assessment.checks.denials import is_denied
-from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
 from knowledge.guidance import Guidance, guidance
 from knowledge.reasoning.advisor import facts_of
@@ -23,14 +24,12 @@ from knowledge.search.changes import answer_at
 from knowledge.search.methods.designs import (
     HOST_CLUSTER,
 )
-from knowledge.search.methods.rows import Need, level_of
+from knowledge.search.methods.rows import Need
 from knowledge.search.methods.table import (
     Method,
 )
 from knowledge.search.methods.unblocking import HOUSE_RULE, house_rule_way
-from knowledge.search.trials import MISSED
 from knowledge.tables.method_support import BY_EDITION
-from knowledge.terms import BARRING, Verdict
 from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.estate.assessment import (
     published,
@@ -66,12 +65,12 @@ def _verdict_and_effects(method: Method, language: str) -> list[_Cited]:
     """Return what decides the verdict, and then what the method does to other protection."""
     conflict = _conflict(method, language)
     # what a method does to the other event is of no interest once it fails its own
-    too_weak = method.miss and method.miss.event is method.event and method.verdict in BARRING
+    too_weak = fails_its_event(method)
     parts = [_deciding(method, language)]
     if not too_weak:
         parts.append(conflict)
-    if _conflict_decides(method):
-        rows = (row for row in (method.outage, method.loss) if row and row.status in MISSED)
+    if conflict_decides(method):
+        rows = (row for row in (method.outage, method.loss) if row and row.status.is_missed)
         parts = [(_missed(method, row, language), ()) for row in islice(rows, 1)] + [conflict]
     if method.ends_host_cluster:
         parts.append((phrase("methods.ends-host-cluster", language), ()))
@@ -98,49 +97,40 @@ def row_reason(method: Method, language: str, *, views: bool) -> _Cited:
     )
 
 
-def _conflict_decides(method: Method) -> bool:
-    if not (conflict := method.conflict):
-        return False
-    if method.miss:
-        return method.miss.event not in (method.event, Event.NORMAL)
-    if method.workload is None:
-        return conflict.refused is not None
-    return method.verdict in BARRING and not (
-        method.objection and level_of(method.objection) in BARRING
-    )
-
-
 def drawback_text(method: Method, language: str) -> str:
     """Why a method that can be built is discouraged."""
     return _deciding(method, language)[0] or combining_text(method.advice, language)[0]
 
 
 def _deciding(method: Method, language: str) -> _Cited:
-    support = method.support
-    if BY_EDITION in support.conditions and support.record:
-        return phrase(f"support.{BY_EDITION}", language), (guidance()[support.record],)
-    if miss := method.miss:
+    ground, record = ground_of(method), method.support.record
+    if ground is Ground.EDITION and record:
+        return phrase(f"support.{BY_EDITION}", language), (guidance()[record],)
+    if ground is Ground.MISS and (miss := method.miss):
         return _missed(method, miss, language), tuple(guidance()[key] for key in published(miss))
-    if method.remote_first:
-        return _merit(method, language), ()
-    if method.misses_only_the_host and method.verdict is Verdict.DISCOURAGED:
-        return sentences(
-            [_merit(method, language), phrase("methods.not-for-the-host", language)], language
-        ), ()
-    if method.verdict is Verdict.UNDETERMINED:
-        row = next((row for row in (method.outage, method.loss) if row and row.missing), None)
-        return reason_text(row, language) if row else phrase("methods.undetermined", language), ()
-    if method.verdict in BARRING and not (
-        method.objection and level_of(method.objection) in BARRING
-    ):
-        return phrase("methods.not-built", language), ()
-    if objection := method.objection:
+    if ground is Ground.OBJECTION and method.objection:
         merit = _merit(method, language) if method.chosen and method.holds else ""
-        against, records = _against(method, objection, language)
+        against, records = _against(method, method.objection, language)
         return sentences([merit, against], language), records
-    if method.need is Need.SECOND_CONTROLLER:
-        return _merit(method, language), (guidance()[_CONTROLLERS],)
-    return _merit(method, language), ()
+    needs_a_second = ground is Ground.MERIT and method.need is Need.SECOND_CONTROLLER
+    if needs_a_second or ground is Ground.PEER_ANSWERS:
+        return _uncited(method, ground, language), (guidance()[_CONTROLLERS],)
+    return _uncited(method, ground, language), ()
+
+
+def _uncited(method: Method, ground: Ground, language: str) -> str:
+    """Word a ground that is neither a missed requirement nor an objection."""
+    if ground is Ground.PEER_ANSWERS:
+        return phrase("methods.peer-answers", language)
+    if ground is Ground.NOT_BUILT:
+        return phrase("methods.not-built", language)
+    if ground is Ground.UNKNOWN_ANSWER:
+        row = next((row for row in (method.outage, method.loss) if row and row.missing), None)
+        return reason_text(row, language) if row else phrase("methods.undetermined", language)
+    if ground is Ground.NOT_FOR_THE_HOST:
+        texts = [_merit(method, language), phrase("methods.not-for-the-host", language)]
+        return sentences(texts, language)
+    return _merit(method, language)
 
 
 def _missed(method: Method, miss: Row, language: str) -> str:
@@ -185,10 +175,10 @@ def _conflict(method: Method, language: str) -> _Cited:
     elif refused and refused.objection:
         against, records = _against(refused, refused.objection, language)
         texts.append(against)
-    if conflict.instead and method.verdict not in BARRING:
+    if conflict.instead and not method.verdict.bars:
         instead = capitalised(method_label(conflict.instead, language))
         texts.append(phrase("methods.in-its-place", language, method=instead))
-    elif not conflict.instead and method.verdict in BARRING:
+    elif not conflict.instead and method.verdict.bars:
         texts.append(phrase(f"methods.nothing-in-its-place.{event}", language))
     elif not conflict.instead and method.miss and method.miss.event is event:
         texts.append(_missed(method, method.miss, language))
@@ -227,7 +217,7 @@ def _merit(method: Method, language: str) -> str:
     if method.need in (Need.NOT_ASKED, Need.ALREADY_MET) and method.id != HOST_CLUSTER:
         return phrase(f"methods.need.{method.need}", language)
     rows = (row for row in (method.outage, method.loss) if row and row.required is not None)
-    limits = [required_text(row, language) for row in rows if row.status is Status.MET]
+    limits = [required_text(row, language) for row in rows if row.status.is_met]
     what = "".join(limits)
     if len(limits) > 1:
         what = phrase("methods.both", language, first=limits[0], second=limits[1])

@@ -7,7 +7,8 @@ from dataclasses import dataclass, replace
 from math import inf
 
 from knowledge.briefing.alternatives import are_services_watched
-from knowledge.estate.assessment.model import Row, Status
+from knowledge.briefing.ratings import method_rating
+from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import Event, Origin
 from knowledge.estate.capacity.failures import Span
 from knowledge.estate.planning.build import blueprint_of
@@ -28,7 +29,6 @@ from knowledge.search.methods.table import (
 )
 from knowledge.search.proposals.answers.deployments import BALANCERS
 from knowledge.tables.method_support import SupportLevel
-from knowledge.terms import Verdict
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import (
     span_text,
@@ -85,17 +85,12 @@ def method_text(method: Method, language: str, *, views: bool = True) -> MethodT
 
     Without ``views`` it refers to those on combining clusters instead of giving them.
     """
-    # what is built is not advised against where it merely may miss a limit
-    at_risk = method.chosen and method.miss and method.verdict is Verdict.DISCOURAGED
-    verdict = f"assessment.status.{Status.AT_RISK}" if at_risk else f"verdict.{method.verdict}"
     support = method.support
-    if method.verdict is Verdict.NOT_SUPPORTED and support.level is not SupportLevel.NOT_SUPPORTED:
-        verdict = "methods.not-supported-here"
     words = MethodText(
         capitalised(method_label(method, language)),
         support_text(support, language),
         guidance()[support.record] if support.record else None,
-        phrase(verdict, language),
+        phrase(f"verdict.{method_rating(method)}", language),
         *row_reason(method, language, views=views),
     )
     if method.workload is None:
@@ -178,7 +173,7 @@ def caveats(table: MethodTable, language: str) -> Iterator[str]:
 
 
 def _figure(row: Row | None, span: Span | None, what: str, language: str) -> str:
-    if row is None or row.status is Status.UNKNOWN or (span is None and row.missing):
+    if row is None or not row.status.is_known or (span is None and row.missing):
         return phrase("methods.unknown", language)
     if span is None or span[0] == inf:
         return phrase(f"methods.{what}.unbounded", language)

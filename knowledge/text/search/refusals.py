@@ -21,7 +21,7 @@ from knowledge.search.changes import Point, changed
 from knowledge.search.trials import Progress, advice_after, excerpt, is_small
 from knowledge.search.what_if.analysis import inquiries
 from knowledge.search.what_if.search import ANY_OPTION, Lift, SearchResult
-from knowledge.terms import BARRING, ReasonStatus, Verdict
+from knowledge.terms import ReasonStatus
 from knowledge.text.answer_changes import joined_actions, remedy_words
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.protection import own_copy_words
@@ -195,7 +195,7 @@ def _remaining(
     options = (own.option(sought) for own in advice.decisions if own.id == decision.id)
     reasons = (advice.reasons[key] for option in options for key in option.objections)
     firm = (reason for reason in reasons if reason.status == ReasonStatus.FIRM)
-    return next((reason for reason in firm if reason.slots["level"] == Verdict.DISCOURAGED), None)
+    return next((reason for reason in firm if reason.level.discourages), None)
 
 
 def _lacks_only_iscsi(advice: Advice, decision: DecisionTaken, asked: str) -> bool:
@@ -254,7 +254,7 @@ def why_refused(advice: Advice, decision: DecisionTaken, asked: str, language: s
         # That a copy is needed does not say why the site named for it cannot keep one.
         nearest = wanted_most(decision)
         against = causes(advice, nearest)
-        if against and nearest.high != Verdict.NOT_APPLICABLE:
+        if against and nearest.high.applies:
             label = option_label(decision.topic, nearest.id, language)
             text = _explained(advice, against, language)
             texts.append(phrase("refusals.against", language, option=label, said=text))
@@ -263,7 +263,7 @@ def why_refused(advice: Advice, decision: DecisionTaken, asked: str, language: s
 
 def _only_idle(advice: Advice, decision: DecisionTaken, option: str) -> bool:
     """Whether an option is possible in itself, but belongs to something that is not built."""
-    return not may_be_in_force(advice, decision) and decision.option(option).high not in BARRING
+    return not may_be_in_force(advice, decision) and not decision.option(option).high.bars
 
 
 def _copy_site(advice: Advice, decision: DecisionTaken) -> str:
@@ -297,7 +297,7 @@ def _causes_if_offered(advice: Advice, decision: DecisionTaken, option: Option) 
     point = Point(entity, (name,), gaps[0].question)
     trial = _with_offer(advice, point, decision, option)
     offered = trial.decision(decision.topic, decision.name).option(option.id)
-    if offered.high not in BARRING:
+    if not offered.high.bars:
         return reasons
     return [
         replace(cause, facts=tuple(fact for fact in cause.facts if fact.field != gaps[0].field))

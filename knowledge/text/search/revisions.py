@@ -317,7 +317,8 @@ class Changes:
         for change in sorted(self.revision.traced(State.statuses), key=rank):
             kind, _, name = change.about.partition(".")
             subjects = change.subjects
-            if {change.was, change.now} == {"", Status.MET}:
+            statuses = [Status(end) for end in (change.was, change.now) if end]
+            if len(statuses) == 1 and statuses[0].is_met:
                 # only a failure that an edit newly requires, or no longer does, is news
                 required = kind == "event" and EDIT in change.causes
                 subjects = tuple(

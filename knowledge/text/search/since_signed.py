@@ -7,7 +7,6 @@ from dataclasses import dataclass
 
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Status
 from knowledge.guidance import guidance
 from knowledge.search.comparison.estate import OVERALL, recorded_item
 from knowledge.search.comparison.revisions import since_signature
@@ -67,7 +66,7 @@ def in_brief(since: Since, language: str, *, with_verdict: bool = True) -> str:
     assessment = assessment_of(since.present)
     reassessed = since.answers.requirements or since.calendar.requirements or since.reassessed
     is_news = reassessed or not since.signature.assessed
-    if with_verdict and is_news and assessment.status is not Status.MET:
+    if with_verdict and is_news and not assessment.status.is_met:
         parts.append(verdict_text(assessment, language))
     return sentences(parts, language)
 

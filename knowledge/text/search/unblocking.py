@@ -5,7 +5,6 @@ from __future__ import annotations
 from knowledge.search.methods.rows import Method
 from knowledge.search.methods.table import MethodTable
 from knowledge.search.methods.unblocking import HOUSE_RULE, Way, house_rule_way, remedy_of
-from knowledge.terms import Verdict
 from knowledge.text.answer_changes import joined_actions, remedy_words
 from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.estate.assessment import Naming
@@ -41,7 +40,7 @@ def remedy_text(
             (way_words(way, language, naming=naming) for way in ways), "or", language
         )
         texts = [phrase("assessment.cure", language, actions=capitalised(actions))]
-        if not house_rule_way(row) and ways[0].row.verdict is Verdict.DISCOURAGED:
+        if not house_rule_way(row) and ways[0].row.verdict.discourages:
             reason = drawback_text(ways[0].row, language)
             texts.append(phrase("methods.remedy.drawback", language, reason=reason))
         if remedy.later_disks:

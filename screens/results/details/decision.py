@@ -10,7 +10,6 @@ from knowledge.advice import DecisionTaken, Option
 from knowledge.decisions import DECISIONS
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.answers.deployments import is_deployment_open
-from knowledge.terms import Verdict
 from knowledge.text.chains import option_chain, row_of
 from knowledge.text.explanation import decision_label, option_label
 from screens.common.advice_index import Index
@@ -134,5 +133,5 @@ def _is_minor(decision: DecisionTaken, option: Option) -> bool:
     if option.id in decision.racing or option.wished:
         return False
     if len(decision.options) >= _MANY_OPTIONS:
-        return option.verdict not in (Verdict.RECOMMENDED, Verdict.SUITABLE, Verdict.UNDETERMINED)
-    return option.verdict == Verdict.NOT_APPLICABLE
+        return option.verdict.bars or option.verdict.discourages
+    return not option.verdict.applies

@@ -48,7 +48,7 @@ def _why_lost(advice: Advice, decision: DecisionTaken, option: Option) -> str:
     if option.id in (*decision.racing, decision.beside):
         return ""
     row = row_of(advice, decision, option.id, current())
-    if row and row.verdict != option.verdict:
+    if row:
         return prose(row_summary(row, current()))
     if against := objection_summary(advice, option):
         return against

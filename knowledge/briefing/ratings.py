@@ -1,0 +1,164 @@
+"""The one verdict of a method or a variant, which every output tells, and what it rests on."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from enum import Enum, StrEnum, auto
+
+from knowledge.briefing.alternatives import worse_rows
+from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.methods.designs import HOST_CLUSTER
+from knowledge.search.methods.rows import Method, level_of
+from knowledge.search.proposals.ranking import manual_workloads
+from knowledge.search.proposals.variants import Variant
+from knowledge.tables.method_support import BY_EDITION, SupportLevel
+from knowledge.terms import Verdict
+
+
+class Rating(StrEnum):
+    """A verdict as readers are told it. One that an option can have too has the same value."""
+
+    CHOSEN = "chosen"
+    CHOSEN_FOR_NOW = "chosen-open"
+    CHOSEN_WITH_RESERVATIONS = "chosen-despite"
+    RECOMMENDED = "recommended"
+    POSSIBLE = "suitable"
+    OPEN = "undetermined"
+    DISCOURAGED = "discouraged"
+    AT_RISK = "at-risk"
+    NOT_ENOUGH = "insufficient"
+    NOT_SUPPORTED = "not-supported"
+    IMPOSSIBLE = "impossible"
+
+
+class Ground(Enum):
+    """What the verdict of a method rests on."""
+
+    EDITION = auto()
+    PEER_ANSWERS = auto()
+    MISS = auto()
+    REMOTE_PARTNER_FIRST = auto()
+    NOT_FOR_THE_HOST = auto()
+    UNKNOWN_ANSWER = auto()
+    NOT_BUILT = auto()
+    OBJECTION = auto()
+    MERIT = auto()
+
+
+@dataclass(frozen=True)
+class VariantRating:
+    """The verdict of a variant beside the chosen one.
+
+    ``missed`` are the requirements that give it that verdict. ``by_hand`` are the workloads that
+    only this variant leaves to an operator, if all of them are known by these names.
+    """
+
+    rating: Rating
+    missed: tuple[Row, ...] = ()
+    by_hand: tuple[str, ...] = ()
+
+
+def method_rating(method: Method) -> Rating:
+    """Return the verdict of a row of the methods table."""
+    if method.chosen:
+        return _rating_of_chosen(method)
+    if _peer_answers(method):
+        return Rating.DISCOURAGED
+    if is_only_manual(method):
+        statuses = {row.status for row in (method.outage, method.loss) if row}
+        if method.workload and statuses <= {Status.MET, Status.AT_RISK}:
+            return Rating.AT_RISK if Status.AT_RISK in statuses else Rating.DISCOURAGED
+    if method.miss and method.verdict is Verdict.DISCOURAGED:
+        return Rating.AT_RISK
+    if _cannot_be_had(method):
+        refused = method.support.level is SupportLevel.NOT_SUPPORTED
+        return Rating.NOT_SUPPORTED if refused else Rating.IMPOSSIBLE
+    return Rating(method.verdict)
+
+
+def _rating_of_chosen(method: Method) -> Rating:
+    if method.holds:
+        return Rating.CHOSEN
+    if method.verdict is Verdict.UNDETERMINED:
+        return Rating.CHOSEN_FOR_NOW
+    return Rating.CHOSEN_WITH_RESERVATIONS
+
+
+def _cannot_be_had(method: Method) -> bool:
+    if method.verdict in (Verdict.NOT_APPLICABLE, Verdict.NOT_SUPPORTED):
+        return True
+    return method.workload is None and method.verdict is not Verdict.UNDETERMINED
+
+
+def _peer_answers(method: Method) -> bool:
+    """Tell whether a replica of a domain controller is idle, since another controller serves."""
+    is_replica = (method.event, method.id) == (Event.HOST, HYPER_V_REPLICA)
+    is_outdone = method.verdict is Verdict.DISCOURAGED and not method.chosen
+    return method.has_peers and is_replica and is_outdone and method.workload is not None
+
+
+def is_only_manual(method: Method) -> bool:
+    """Tell whether the rules fault Replica alone for the operator that it needs, and no more."""
+    if method.miss or method.objection is None:
+        return False
+    return method.id == HYPER_V_REPLICA and method.objection.slots["decision"] == "pair"
+
+
+def ground_of(method: Method) -> Ground:
+    """Return what decides the verdict of a method."""
+    holds = {
+        Ground.EDITION: BY_EDITION in method.support.conditions and method.support.record,
+        Ground.PEER_ANSWERS: _peer_answers(method),
+        Ground.MISS: method.miss,
+        Ground.REMOTE_PARTNER_FIRST: method.remote_first,
+        Ground.NOT_FOR_THE_HOST: method.misses_only_the_host
+        and method.verdict is Verdict.DISCOURAGED,
+        Ground.UNKNOWN_ANSWER: method.verdict is Verdict.UNDETERMINED,
+        Ground.NOT_BUILT: _is_barred_without_a_rule(method),
+        Ground.OBJECTION: method.objection,
+    }
+    return next((ground for ground in holds if holds[ground]), Ground.MERIT)
+
+
+def _is_barred_without_a_rule(method: Method) -> bool:
+    return method.verdict.bars and not (method.objection and level_of(method.objection).bars)
+
+
+def fails_its_event(method: Method) -> bool:
+    """Tell whether a method is ruled out by a requirement of the event that it is meant for."""
+    return method.miss is not None and method.miss.event is method.event and method.verdict.bars
+
+
+def conflict_decides(method: Method) -> bool:
+    """Tell whether a method fails because it does not go with the one for the other event."""
+    if not method.conflict:
+        return False
+    if method.miss:
+        return method.miss.event not in (method.event, Event.NORMAL)
+    if method.workload is None:
+        return method.conflict.refused is not None
+    return _is_barred_without_a_rule(method)
+
+
+def is_idle_restart(method: Method) -> bool:
+    """Tell whether a restart by the hosts decides nothing, since another controller answers."""
+    return method.has_peers and method.id == HOST_CLUSTER and not method.chosen
+
+
+def variant_rating(variant: Variant, chosen: Variant) -> VariantRating:
+    """Return the verdict of a variant: by what it misses, else by the work that it leaves."""
+    if variant is chosen:
+        return VariantRating(Rating.CHOSEN)
+    missed = worse_rows(variant, chosen)
+    if not_met := [row for row in missed if row.status is Status.NOT_MET]:
+        return VariantRating(Rating.NOT_ENOUGH, tuple(not_met))
+    if missed:
+        return VariantRating(Rating.AT_RISK, tuple(missed))
+    manual = manual_workloads(variant.advice) - manual_workloads(chosen.advice)
+    if manual and manual <= blueprint_of(chosen.advice).workloads.keys():
+        return VariantRating(Rating.DISCOURAGED, by_hand=tuple(sorted(manual)))
+    if manual or variant.measures["by_hand"] > chosen.measures["by_hand"]:
+        return VariantRating(Rating.DISCOURAGED)
+    return VariantRating(Rating.POSSIBLE)

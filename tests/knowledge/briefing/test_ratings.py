@@ -1,0 +1,99 @@
+"""A method or variant has the same verdict in every output."""
+
+import json
+import re
+
+import pytest
+
+from documents.chapters.choices import methods as methods_chapter
+from documents.chapters.choices import variants as variants_chapter
+from documents.summaries.methods import methods_json, methods_markdown
+from documents.summaries.proposals import proposals
+from documents.writing.context import Context
+from documents.writing.markdown import Table
+from facts.design_file import load, parse
+from knowledge.briefing.ratings import Rating, method_rating, variant_rating
+from knowledge.estate.blueprint.model import Event
+from knowledge.search.methods.table import method_table
+from knowledge.search.proposals.variants import propose, recommended
+from knowledge.text.catalogue import phrase
+from knowledge.text.chains import method_chain
+from knowledge.text.search.methods import method_text
+from tests.support.example_advice import ROOT
+from tests.support.random_systems import AS_OF
+
+DESIGN = """
+schema: 1
+sites:
+- {name: Head, host_release: 2025%s}
+workloads:
+- {name: ERP, site: Head, product: %s, processors: 4, memory: 16, disk_gb: 100,
+   survive: {host: yes}, tolerated: {outage: %s}}
+"""
+CLUSTER = ", host_count: 3, shared_storage: {fc-san: yes}"
+
+
+def advice_on(product, outage, site=CLUSTER):
+    return recommended(parse(DESIGN % (site, product, outage)).design, AS_OF)
+
+
+def table_of(advice, name):
+    return method_table(advice, name, phrase("methods.new-site", "en"))
+
+
+def rows_in_rationale(section, advice):
+    blocks = [block for block in section(Context(advice, "en")) if isinstance(block, Table)]
+    return [row for block in blocks for row in block.rows[1:]]
+
+
+def test_a_restart_that_may_be_too_slow_is_at_risk_and_json_keeps_its_value():
+    advice = recommended(load(ROOT / "examples" / "reference-design-2022.yaml").design, AS_OF)
+    restart = table_of(advice, "MAIL").method(Event.HOST, "host-cluster")
+    assert method_rating(restart) is Rating.AT_RISK  # 2 to 7 min against a limit of 5
+    assert re.search(
+        r"\| Host cluster \|.*\| \*\*at risk\*\*", methods_markdown(advice, [("MAIL",)], "en")
+    )
+    (workload,) = json.loads(methods_json(advice, [("MAIL",)], "en"))["workloads"]
+    verdicts = {row["method"]: row["verdict"] for row in workload["methods"]}
+    assert verdicts["host-cluster"] == "discouraged"
+
+
+@pytest.mark.parametrize(
+    ("outage", "rating"),
+    [("1 min", Rating.NOT_ENOUGH), ("4 min", Rating.AT_RISK), ("1 h", Rating.CHOSEN)],
+)
+def test_a_restart_of_2_to_6_minutes_is_rated_by_the_limit(outage, rating):
+    table = table_of(advice_on("sql-server", outage), "ERP")
+    assert method_rating(table.method(Event.HOST, "host-cluster")) is rating
+
+
+@pytest.mark.parametrize("outage", ["1 min", "4 min", "30 min", "4 h"])
+@pytest.mark.parametrize("product", ["sql-server", "exchange", "ad-domain-controller", "other"])
+def test_a_method_has_the_same_verdict_in_every_output(product, outage):
+    advice = advice_on(product, outage)
+    methods = {
+        method_text(method, "en").label.casefold(): method
+        for method in table_of(advice, "ERP").methods(Event.HOST)
+    }
+    command = methods_markdown(advice, [("ERP",)], "en").casefold()
+    rows = rows_in_rationale(methods_chapter.section, advice)
+    assert rows
+    for name, *_, cell in rows:
+        label, word = name.casefold(), cell.word.casefold()
+        line = next(line for line in command.splitlines() if label in line[: len(label) + 6])
+        assert f"**{word}**" in line
+        assert method_chain(advice, methods[label], "en").conclusion.endswith(f": {word}")
+
+
+def test_standalone_hosts_are_not_enough_for_a_limit_that_only_a_restart_keeps():
+    proposal = propose(parse(DESIGN % ("", "other", "10 min")).design, AS_OF)
+    ratings = [variant_rating(variant, proposal.variant).rating for variant in proposal.variants]
+    assert ratings == [Rating.CHOSEN, Rating.POSSIBLE, Rating.NOT_ENOUGH]
+
+
+@pytest.mark.parametrize("outage", ["10 min", "30 min", "4 h"])
+def test_a_variant_has_the_same_verdict_in_every_output(outage):
+    proposal = propose(parse(DESIGN % ("", "other", outage)).design, AS_OF)
+    command = re.findall(r"Verdict\W+([\w ]+)", proposals(proposal.variants, "en"))
+    rows = rows_in_rationale(variants_chapter.section, proposal.advice)
+    assert command == [row[-1].word.casefold() for row in rows]
