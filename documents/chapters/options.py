@@ -50,6 +50,7 @@ _LOOKS: Mapping[Rating, tuple[Tone, str]] = {
     Rating.NOT_ENOUGH: ("bad", "ruled-out"),
     Rating.NOT_SUPPORTED: ("bad", "ruled-out"),
     Rating.IMPOSSIBLE: ("bad", "ruled-out"),
+    Rating.NOT_APPLICABLE: ("neutral", "ruled-out"),
 }
 """The tone of each verdict, and the mark that Japanese tables put before it."""
 

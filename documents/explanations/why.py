@@ -222,6 +222,7 @@ def _decision_lines(
                 row = row_of(advice, decision, option.id, context.language)
                 if row:
                     verdict = method_text(row, context.language).verdict
+                if row and not row.cannot_apply:
                     reason = visible(row_summary(row, context.language))
                     arguments = context.text(
                         "why.chain.as-it-stands", reason=reason, arguments=arguments

@@ -31,6 +31,7 @@ class Rating(StrEnum):
     NOT_ENOUGH = "insufficient"
     NOT_SUPPORTED = "not-supported"
     IMPOSSIBLE = "impossible"
+    NOT_APPLICABLE = "not-applicable"
 
 
 class Ground(Enum):
@@ -64,18 +65,24 @@ def method_rating(method: Method) -> Rating:
     """Return the verdict of a row of the methods table."""
     if method.chosen:
         return _rating_of_chosen(method)
+    if _cannot_be_had(method):
+        return _rating_of_refused(method)
     if _peer_answers(method):
         return Rating.DISCOURAGED
-    if is_only_manual(method):
-        statuses = {row.status for row in (method.outage, method.loss) if row}
-        if method.workload and statuses <= {Status.MET, Status.AT_RISK}:
-            return Rating.AT_RISK if Status.AT_RISK in statuses else Rating.DISCOURAGED
+    statuses = {row.status for row in (method.outage, method.loss) if row}
+    if is_only_manual(method) and statuses <= {Status.MET, Status.AT_RISK}:
+        return Rating.AT_RISK if Status.AT_RISK in statuses else Rating.DISCOURAGED
     if method.miss and method.verdict is Verdict.DISCOURAGED:
         return Rating.AT_RISK
-    if _cannot_be_had(method):
-        refused = method.support.level is SupportLevel.NOT_SUPPORTED
-        return Rating.NOT_SUPPORTED if refused else Rating.IMPOSSIBLE
     return Rating(method.verdict)
+
+
+def _rating_of_refused(method: Method) -> Rating:
+    if method.cannot_apply:
+        return Rating.NOT_APPLICABLE
+    if method.support.level is SupportLevel.NOT_SUPPORTED:
+        return Rating.NOT_SUPPORTED
+    return Rating.IMPOSSIBLE
 
 
 def _rating_of_chosen(method: Method) -> Rating:

@@ -22,7 +22,7 @@ _COLOURS: dict[str, str] = {
     Rating.NOT_ENOUGH: "red",
     Rating.NOT_SUPPORTED: "red",
     Rating.IMPOSSIBLE: "gray",
-    Verdict.NOT_APPLICABLE: "gray",
+    Rating.NOT_APPLICABLE: "gray",
 }
 SEVERITY_COLOURS = {Severity.CRITICAL: "red", Severity.WARNING: "orange", Severity.INFO: "blue"}
 

@@ -13,7 +13,7 @@ def test_an_overview_row_links_its_rules_and_draws_them():
     pictures = len(at.image)
     at.button(key="open-row-host").click().run()
     assert "?screen=knowledge/records/machine-stops-with-its-platform" in markdown(at)
-    assert "Host cluster: recommended" in plain(markdown(at))
+    assert "Host cluster: chosen" in plain(markdown(at))
     assert len(at.image) == pictures + 1
 
 
@@ -24,7 +24,7 @@ def test_details_does_not_discourage_a_restore_that_meets_the_limits():
     at = opened("en", design, "advice", answers=False)
     labels = [plain(part.label) for part in at.expander]
     (restore,) = (label for label in labels if "**restore from an off-site backup**" in label)
-    assert restore.startswith(":green-badge[recommended]")
+    assert restore.startswith(":green-badge[chosen]")
 
 
 def test_one_notice_of_change_is_shown_at_a_time():
