@@ -35,6 +35,8 @@ def _column_advice(table: TablePreview, question: ColumnQuestion, scope: str, la
         field = ADD
         if not question.taken and ("disk" in table.proposed or table.disks):
             key = "inventory.question.disk-options"
+    if question.boot_only:
+        key = "inventory.question.boot-option"
     return phrase(
         key,
         language,

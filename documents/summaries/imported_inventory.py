@@ -14,7 +14,7 @@ from facts.design import Design, Entity
 from facts.design_file import parse, write
 from facts.files.decoding import codec_of
 from facts.files.design_comments import with_comments
-from facts.inventory.columns.assignments import BadAssignment, column_mapping
+from facts.inventory.columns.assignments import BadAssignment, column_mapping, idle_assignments
 from facts.inventory.customer_tiers import MAX_TIERS, offered, values_of, with_tiers
 from facts.inventory.doubts import without_doubt
 from facts.inventory.reading import read
@@ -101,8 +101,11 @@ def _from_questionnaire(files: Files, language: str) -> Imported | None:
 
 
 def _from_inventory(files: Files, language: str, options: ImportOptions) -> Imported:
-    inventory, with_off = _read(files, language, options), options.with_off
-    lines = [*_problem_lines(inventory, language)]
+    inventory, idle = _read(files, language, options)
+    with_off = options.with_off
+    lines = [*_problem_lines(inventory, language), *idle]
+    if not with_off and inventory.machines and all(vm.on is not False for vm in inventory.machines):
+        lines.append(phrase("inventory.none-off", language))
     inventory = _selected(inventory, language, options, lines)
     if inventory.machines or inventory.excluded:
         lines += _summary_lines(inventory, language, options)
@@ -142,7 +145,8 @@ def _selected(
     return inventory
 
 
-def _read(files: Files, language: str, options: ImportOptions) -> Inventory:
+def _read(files: Files, language: str, options: ImportOptions) -> tuple[Inventory, list[str]]:
+    """Return the inventory, and a line for each assigned column that changes nothing."""
     try:
         codec_of(options.encoding or "utf-8")
     except (LookupError, ValueError):
@@ -150,13 +154,17 @@ def _read(files: Files, language: str, options: ImportOptions) -> Inventory:
         raise _Refused(phrase("inventory.no-such-encoding", language, name=name)) from None
     inventory = read(files, encoding=options.encoding, language=language)
     if not options.columns or not (inventory.lists or inventory.unknown):
-        return inventory
+        return inventory, []
     try:
         mapping = column_mapping(inventory, options.columns)
     except BadAssignment as error:
         values = {"text": visible(error.text), "choices": ", ".join(filter(None, error.choices))}
         raise _Refused(phrase(f"inventory.assignment.{error.code}", language, **values)) from None
-    return read(files, mapping, encoding=options.encoding, language=language)
+    result = read(files, mapping, encoding=options.encoding, language=language)
+    return result, [
+        phrase(f"inventory.assignment.{cause}", language, text=visible(text))
+        for cause, text in idle_assignments(inventory, result, options.columns)
+    ]
 
 
 def _problem_lines(inventory: Inventory, language: str) -> Iterator[str]:
@@ -252,7 +260,7 @@ def _updated(
 
 def _edited(design: Design, text: str, language: str, options: ImportOptions) -> Imported:
     """Leave machines of a design out, bring others back, or change the basis of its sizing."""
-    result, lines = design, []
+    result, lines = design, _options_without_files(options, language)
     for pattern in options.exclude:
         names = {
             workload.name: [machine.name for machine in chosen]
@@ -279,6 +287,18 @@ def _edited(design: Design, text: str, language: str, options: ImportOptions) ->
         lines.append(phrase("inventory.check-new", language, names=several(new)))
     result, sizing = _sized(result, language, options)
     return _rewritten(design, text, result, language, [*lines, *sizing])
+
+
+def _options_without_files(options: ImportOptions, language: str) -> list[str]:
+    """Return a line for each given option that only applies to files."""
+    for_files = {
+        "--column": options.columns,
+        "--encoding": options.encoding,
+        "--tiers": options.tiers,
+        "--without-off": not options.with_off,
+    }
+    idle = (option for option, given in for_files.items() if given)
+    return [phrase("inventory.needs-files", language, option=option) for option in idle]
 
 
 def _rewritten(

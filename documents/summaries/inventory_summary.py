@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from facts.design import Design
 from facts.inventory.cells.guest_systems import is_desktop
-from facts.inventory.doubts import doubts
+from facts.inventory.doubts import Doubt, doubts
 from facts.inventory.records import (
     LEFT_OUT,
     ColumnQuestion,
@@ -49,7 +49,10 @@ def question_text(table: TablePreview, question: ColumnQuestion, language: str) 
     """What is unclear about a column, with some of its values."""
     cells = (row[question.place] for row in table.rows if question.place < len(row))
     form = "unread" if not question.taken else "taken" if question.count is None else "each"
-    form = "planned" if question.planned else form
+    if question.planned:
+        form = "planned"
+    elif question.boot_only:
+        form = "boot-only"
     is_size = question.figure in FIGURES
     return phrase(
         f"inventory.question.{form if is_size else question.figure}",
@@ -81,10 +84,9 @@ def columns_line(table: TablePreview, language: str) -> str:
         return between.join(table.columns[place] or str(place + 1) for place in known)
 
     columns = {field: headings([place]) for field, place in table.proposed.items()}
-    if table.disks:
-        columns["disk"] = " / ".join(
-            filter(None, (columns.get("disk"), headings(table.disks, " + ")))
-        )
+    if table.disks and "disk" in columns:
+        columns["disk"] += " / " + headings(table.disks, " + ")
+    columns |= {field: headings(places, " + ") for field, places in table.derived.items()}
     if table.more_iops:
         columns["iops"] = headings((table.proposed["iops"], *table.more_iops), " + ")
     pairs = ", ".join(f"{field}={text}" for field, text in columns.items() if text)
@@ -171,8 +173,13 @@ def doubt_lines(
     """Unlikely figures and assumptions."""
     taken = [machine for machine in inventory.machines if machine.counts(with_off)]
     for doubt in doubts(taken, inventory.hosts):
-        text = phrase(f"inventory.doubt.{doubt.kind}", language, **_named(doubt.names, limit))
-        yield f"{doubt.site}: {text}" if doubt.site else text
+        yield doubt_text(doubt, language, limit)
+
+
+def doubt_text(doubt: Doubt, language: str, limit: int | None = MAX_NAMES) -> str:
+    """A point to check, with up to ``limit`` names."""
+    text = phrase(f"inventory.doubt.{doubt.kind}", language, **_named(doubt.names, limit))
+    return f"{doubt.site}: {text}" if doubt.site else text
 
 
 def obstacle_lines(

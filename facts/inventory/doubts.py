@@ -22,6 +22,7 @@ LIKELY = {
 }
 """Bounds for one machine and for the median. Outside them a wrong unit or column is likelier."""
 _MAX_MEMORY_OVERCOMMIT = 2
+NOTES_DROPPED = "notes-dropped"
 
 
 @dataclass(frozen=True)
@@ -31,6 +32,8 @@ class Doubt:
     kind: str
     names: tuple[str, ...] = ()
     site: str = ""
+    machines: tuple[ListedMachine, ...] = ()
+    """Those that leaving out would settle."""
 
 
 def doubts(machines: Sequence[ListedMachine], hosts: Sequence[ListedHost]) -> Iterator[Doubt]:
@@ -39,9 +42,11 @@ def doubts(machines: Sequence[ListedMachine], hosts: Sequence[ListedHost]) -> It
     if _exceeds_hosts(machines, hosts):
         yield Doubt("exceeds-hosts")
     sites = [*dict.fromkeys(machine.site for machine in machines)]
+    for kind, listed in _scope_doubts(machines).items():
+        if listed:
+            yield Doubt(kind, tuple(vm.name for vm in listed), machines=tuple(listed))
     concerned = {
         **_identity_doubts(machines),
-        **_scope_doubts(machines),
         **_size_doubts(machines),
         **_protection_doubts(machines),
         "too-many-sites": sites if len(sites) > MAX_SITES else [],
@@ -75,7 +80,7 @@ def _identity_doubts(machines: Sequence[ListedMachine]) -> dict[str, list[str]]:
     """Name the machines whose purpose, name, system or site is in doubt, by kind of doubt."""
     noted = [vm.name for vm in machines if vm.has_notes and not (vm.purpose or vm.group)]
     return {
-        "notes-dropped": noted if len(noted) > max(1, len(machines) / 5) else [],
+        NOTES_DROPPED: noted if len(noted) > max(1, len(machines) / 5) else [],
         "same-name": [*dict.fromkeys(vm.name for vm in counted_apart(machines))],
         "unrecognised-system": [
             f"{vm.name} ({vm.system})" for vm in machines if is_unrecognised(vm.system)
@@ -87,17 +92,14 @@ def _identity_doubts(machines: Sequence[ListedMachine]) -> dict[str, list[str]]:
     }
 
 
-def _scope_doubts(machines: Sequence[ListedMachine]) -> dict[str, list[str]]:
-    """Name the machines that may not belong in the design, by kind of doubt."""
+def _scope_doubts(machines: Sequence[ListedMachine]) -> dict[str, list[ListedMachine]]:
+    """Return the machines that may not belong in the design, by kind of doubt."""
+    undecided = [vm for vm in machines if vm.is_undecided]
     return {
-        "perhaps-out-of-scope": [
-            vm.name for vm in machines if vm.is_undecided and vm.perhaps_out == "scope"
-        ],
-        "perhaps-cloud": [
-            vm.name for vm in machines if vm.is_undecided and vm.perhaps_out == "cloud"
-        ],
-        "perhaps-copy": [vm.name for vm in machines if vm.perhaps_out == "copy" and not vm.on],
-        "perhaps-platform": [vm.name for vm in machines if vm.perhaps_out == "platform"],
+        "perhaps-out-of-scope": [vm for vm in undecided if vm.perhaps_out == "scope"],
+        "perhaps-cloud": [vm for vm in undecided if vm.perhaps_out == "cloud"],
+        "perhaps-copy": [vm for vm in machines if vm.perhaps_out == "copy" and not vm.on],
+        "perhaps-platform": [vm for vm in machines if vm.perhaps_out == "platform"],
     }
 
 

@@ -12,9 +12,10 @@ from facts.inventory.cells.system_names import is_only_a_role
 from facts.inventory.columns.headings import Layout
 from facts.inventory.records import Column, ListedMachine, Origin, best_measured
 from facts.inventory.tables import Table
+from facts.scalars import MAX_NAME_LENGTH
 from facts.visible_text import folded
 
-_IDENTITY = ("site", "cluster", "center", "environment")
+_IDENTITY = ("site", "cluster", "center", "environment", "owner")
 _SIZES = {"processors": "processors", "memory": "memory_gb", "disk": "disk_gb"}
 _DETAILS = (
     *("on", "used_gb", "guest_system", "system", "product", "because", "description"),
@@ -52,10 +53,28 @@ def full_name(machine: ListedMachine) -> tuple[str, ...]:
 def counted_apart(machines: Sequence[ListedMachine]) -> list[ListedMachine]:
     """Return the machines that share their name and place with another."""
     keys = [
-        (full_name(vm), split_name(vm.name)[1], vm.site, vm.cluster, vm.center) for vm in machines
+        (full_name(vm), split_name(vm.name)[1], vm.site, vm.cluster, vm.center, folded(vm.owner))
+        for vm in machines
     ]
     counts = Counter(keys)
     return [vm for vm, key in zip(machines, keys, strict=True) if counts[key] > 1]
+
+
+def named_by_owners(machines: list[ListedMachine]) -> list[ListedMachine]:
+    """Put the owners into the names of the systems, if only they tell some machines apart."""
+    owners = defaultdict(set)
+    for vm in machines:
+        if vm.owner and not vm.left_out:
+            owners[folded(vm.name)].add(folded(vm.owner))
+    if all(len(found) == 1 for found in owners.values()):
+        return machines
+    return [_with_owner_in_group(vm) if vm.owner else vm for vm in machines]
+
+
+def _with_owner_in_group(vm: ListedMachine) -> ListedMachine:
+    group = vm.owner if vm.owner.endswith(vm.group) else f"{vm.owner} {vm.group}"
+    is_derived = vm.group_derived or not vm.group
+    return replace(vm, group=group[:MAX_NAME_LENGTH].strip(), group_derived=is_derived)
 
 
 def column_of_names(

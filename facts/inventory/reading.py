@@ -391,6 +391,8 @@ def _preview(table: Table, layout: Layout) -> TablePreview:
             column.place for field, column in layout.columns.items() if field.startswith(MORE_IOPS)
         ),
         questions=tuple(layout.questions),
+        derived=layout.derived,
+        notes=layout.columns["notes"].place if "notes" in layout.columns else None,
     )
 
 

@@ -65,6 +65,7 @@ class ColumnQuestion:
     ``instead`` it can only replace the column that is read, not add to it. ``rows`` are those whose
     figure the answer would change, counted from the first below the headings. ``otherwise`` is
     the field that it holds if the answer is no. A ``planned`` size is that after the migration.
+    A ``boot_only`` column holds the first disk, and no other column holds the rest.
     """
 
     figure: str
@@ -75,6 +76,7 @@ class ColumnQuestion:
     rows: frozenset[int] = field(default=frozenset(), compare=False, repr=False)
     otherwise: str = ""
     planned: bool = False
+    boot_only: bool = False
 
     @property
     def doubted(self) -> tuple[str, ...]:
@@ -198,6 +200,8 @@ class ListedMachine:
     line: int = field(default=0, compare=False)
     member: int = field(default=0, compare=False)
     """Its position among the machines for which one row stands."""
+    owner: str = ""
+    """The tenant, customer, vApp or resource group within which its name is unique."""
 
     @property
     def origin(self) -> Origin:
@@ -297,6 +301,10 @@ class TablePreview:
     more_iops: tuple[int, ...] = ()
     """The columns that are added to that of the IOPS."""
     unlikely: tuple[SizeQuestion, ...] = ()
+    derived: Mapping[str, tuple[int, ...]] = field(default_factory=dict)
+    """For each field without a column of its own, the columns from which it is read."""
+    notes: int | None = None
+    """The column of notes, which the design keeps only if the user makes it the purpose."""
 
 
 @dataclass(frozen=True)

@@ -11,6 +11,8 @@ size.disk: {en: disk space, ja: ディスク容量}
 question.unread: {en: "The column “{column}” ({values}) is not counted. Is it {figure}?", ja: "列「{column}」({values}) は集計に含めていません。{figure}の列ですか。"}
 question.taken: {en: "The column “{column}” ({values}) is read as {figure}. Is that right?", ja: "列「{column}」({values}) を{figure}として読み取りました。正しいですか。"}
 question.each: {en: "The column “{column}” ({values}) is counted once, although “{count}” states several disks. Is it their total?", ja: "列「{count}」には複数のディスクがありますが、列「{column}」({values}) は 1 回だけ加算しています。この値は合計ですか。"}
+question.boot-only: {en: "The column “{column}” ({values}) holds only the boot disks, so data disks may be missing. If there are any, add them to the list.", ja: "列「{column}」({values}) は起動ディスクのみの容量のため、データ ディスクが漏れている可能性があります。データ ディスクがある場合は、一覧に追加してください。"}
+question.boot-option: {en: "{question} If there are none, add --column \"{scope}{field}={number}\". Until then the report says that the sum is in doubt.", ja: "{question}ない場合は --column \"{scope}{field}={number}\" を指定してください。それまでは、報告書に要確認と記載します。"}
 question.cores_per_socket: {en: "Does the column “{column}” ({values}) count the cores of each socket, so that it is to be multiplied?", ja: "列「{column}」({values}) は、ソケット (CPU) 1 個あたりのコア数ですか。現在はソケット数を掛けずに集計しています。"}
 question.planned: {en: "The present sizes are counted, but the column “{column}” ({values}) plans for more. Is {figure} to be sized by it instead?", ja: "現行の値で集計していますが、列「{column}」({values}) にはそれより大きい計画値があります。{figure}はこの列でサイジングしますか。"}
 question.quantity: {en: "The sizes of a row are multiplied by the column “{column}” ({values}). Are they those of each VM?", ja: "各行のスペックに、列「{column}」({values}) の台数を掛けて集計しています。スペックは 1 台あたりの値ですか。"}
@@ -94,7 +96,7 @@ doubt.perhaps-platform: {en: "Do these only serve the old platform? They are siz
 doubt.guest-sees-more: {en: "The guest sees more space than its virtual disks hold, so it may use outside storage. Only the virtual disks are counted ({count}): {names}", ja: "ゲスト OS から見える容量が仮想ディスクより大きく、外部ストレージを使用している可能性があります。集計は仮想ディスクのみです ({count} 台): {names}"}
 doubt.load-of-hosts: {en: "The load of the hosts is shared among their running VMs, whose own figures are missing or lower ({count}).", ja: "仮想マシンごとの負荷の記載がないか、ホストの値より低いため、ホストの負荷を稼働中の仮想マシンに按分しました ({count} 台)。"}
 doubt.memory-grown: {en: "Dynamic memory counts as assigned, which is more than at startup ({count}): {names}", ja: "動的メモリは、起動時の値より大きい現在の割り当て量で計算します ({count} 台): {names}"}
-doubt.disk-overhead: {en: "Only provisioned space is stated ({count}). It includes swap files and snapshots, so the disks may be smaller.", ja: "プロビジョニング済み容量をディスク容量としています ({count} 台)。スワップやスナップショットを含むため、実際のディスクはこれより小さい場合があります。"}
+doubt.disk-overhead: {en: "The provisioned space is taken as the size of the disks ({count}). It includes swap files and snapshots, so the disks may be smaller.", ja: "プロビジョニング済み容量をディスク容量としています ({count} 台)。スワップやスナップショットを含むため、実際のディスクはこれより小さい場合があります。"}
 doubt.notes-dropped: {en: "Notes are not kept, since they may hold anything ({count}). If they say what each VM is for, assign their column as the purpose: the documents then name your systems.", ja: "メモや注釈は、内容を問わず記入できるため、保存しません ({count} 台)。用途が書かれている場合は、その列を用途に割り当てると、文書にシステム名が入ります。"}
 doubt.shared-unsized: {en: "The size of shared disks is not stated, so they may count more than once ({count}): {names}", ja: "共有ディスクのサイズの記載がないため、重複して数えている可能性があります ({count} 台): {names}"}
 doubt.unclustered: {en: "Not a clustered role, so not restarted when its host fails ({count}): {names}", ja: "クラスターの役割として登録されていないため、ホストの障害時に再起動されません ({count} 台): {names}"}
@@ -110,6 +112,10 @@ assignment.field: {en: "--column {text}: expected FIELD=COLUMN with one of these
 assignment.column: {en: "--column {text}: there is no such column. Give a number, a letter or a heading: {choices}", ja: "--column {text}: 該当する列がありません。列の番号、列記号、または見出しを指定してください: {choices}"}
 assignment.table: {en: "--column {text}: there is no such sheet or file. There are: {choices}", ja: "--column {text}: 該当するシートまたはファイルがありません。指定できる名前: {choices}"}
 assignment.name: {en: "{choices}: assign the column with the names too, with --column {text}COLUMN.", ja: "{choices}: 仮想マシン名の列も、--column {text} に続けて指定してください。"}
+assignment.idle: {en: "--column {text} has no effect: that is how the list is read anyway.", ja: "--column {text} は結果に影響しません。自動で読み取った内容と同じです。"}
+assignment.replaced: {en: "--column {text} has no effect: a later --column replaces it. A column holds one field, and a field has one column.", ja: "--column {text} は、後の --column で上書きされるため、結果に影響しません。列と項目は 1 対 1 で割り当てます。"}
+none-off: {en: "--without-off has no effect: no VM is listed as switched off.", ja: "停止中と記載された仮想マシンがないため、--without-off は結果に影響しません。"}
+needs-files: {en: "{option} has no effect without an inventory file.", ja: "インベントリのファイルを指定していないため、{option} は結果に影響しません。"}
 questionnaire-no-update: {en: "A questionnaire holds a whole design and cannot update one. Import it without --update.", ja: "ヒアリングシートは設計全体を含むため、更新には使用できません。--update を付けずに取り込んでください。"}
 questionnaire-alone: {en: "{file} is a questionnaire. Import it alone, then add the inventories with --update.", ja: "{file} はヒアリングシートです。単独で取り込んでから、--update でインベントリを追加してください。"}
 questionnaire-no-options: {en: "The options for inventories have no effect on a questionnaire.", ja: "インベントリ用のオプションは、ヒアリングシートには適用されません。"}

@@ -60,9 +60,7 @@ def show(table: TablePreview) -> None:
             key = _key(table, field)
             st.session_state.setdefault(key, assigned.get(field))
             is_column = field in FIELDS
-            nothing = ui_text(
-                "screens.columns.none" if is_column else "screens.inventory.automatic"
-            )
+            nothing = _unassigned_text(table, field)
             labels = (
                 {position: _column_label(table, position) for position in positions}
                 if is_column
@@ -85,6 +83,14 @@ def show(table: TablePreview) -> None:
     }
     if require_tables():
         st.dataframe(shown, hide_index=True, alt=ui_text("screens.columns.rows"))
+
+
+def _unassigned_text(table: TablePreview, field: str) -> str:
+    """Say what happens to a field for which no column is chosen."""
+    if places := table.derived.get(field):
+        labels = " + ".join(_column_label(table, place) for place in places)
+        return ui_text("screens.columns.derived", columns=labels)
+    return ui_text("screens.columns.none" if field in FIELDS else "screens.inventory.automatic")
 
 
 def _column_label(table: TablePreview, position: int) -> str:

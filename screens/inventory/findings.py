@@ -6,9 +6,10 @@ from dataclasses import replace
 from functools import partial
 
 import streamlit as st
+from streamlit.delta_generator import DeltaGenerator
 
 from documents.summaries.inventory_summary import (
-    doubt_lines,
+    doubt_text,
     obstacle_lines,
     obstacles_text,
     question_text,
@@ -19,8 +20,10 @@ from documents.writing.markdown import bullets
 from facts.inventory.cells.figures import UNITS
 from facts.inventory.columns.assignments import ADD, IGNORE, field_of
 from facts.inventory.customer_tiers import offered
+from facts.inventory.doubts import NOTES_DROPPED, Doubt, doubts
 from facts.inventory.records import ColumnQuestion, ListedMachine, SizeQuestion, TablePreview
-from facts.inventory.selection import left_out, take_back
+from facts.inventory.selection import excluding, left_out, take_back
+from facts.sections.left_out import CHOSEN
 from screens.inventory import intake
 from screens.inventory.review import Review, reread
 from screens.streamlit_support.controlled import switch
@@ -40,22 +43,68 @@ def show_doubts(review: Review) -> None:
     for table in review.inventory.lists:
         for unlikely in table.unlikely:
             _show_size_question(table, unlikely)
-    if lines := [*doubt_lines(review.inventory, current(), with_off=review.with_off)]:
-        st.warning(bullets(map(escaped, lines)))
+    taken = [vm for vm in review.inventory.machines if vm.counts(review.with_off)]
+    lines = []
+    for doubt in doubts(taken, review.inventory.hosts):
+        if doubt.kind == NOTES_DROPPED:
+            _offer_notes(doubt)
+        elif doubt.machines:
+            _offer_to_leave_out(doubt)
+        else:
+            lines.append(escaped(doubt_text(doubt, current())))
+    if lines:
+        st.warning(bullets(lines))
+
+
+def _question_box(text: str) -> DeltaGenerator:
+    """Return a box with a question, to which the buttons that answer it are added."""
+    box = st.container(border=True, horizontal=True, vertical_alignment="center")
+    box.markdown(f":material/help: {escaped(text)}", width="stretch")
+    return box
+
+
+def _offer_notes(doubt: Doubt) -> None:
+    _question_box(doubt_text(doubt, current())).button(
+        ui_text("screens.question.use-notes"),
+        key="inventory-use-notes",
+        on_click=intake.use_notes_as_purpose,
+    )
+
+
+def _offer_to_leave_out(doubt: Doubt) -> None:
+    def without(review: Review) -> Review:
+        return reread(
+            review, excluding(review.inventory, {vm.origin: CHOSEN for vm in doubt.machines})
+        )
+
+    def migrated(review: Review) -> Review:
+        return reread(review, take_back(review.inventory, doubt.machines))
+
+    edits = {"products.leave-out": without}
+    if all(vm.is_undecided for vm in doubt.machines):
+        edits["question.migrate"] = migrated
+    with _question_box(doubt_text(doubt, current())):
+        for label, edit in edits.items():
+            st.button(
+                ui_text(f"screens.{label}"),
+                key=f"inventory-doubt\n{doubt.kind}\n{edit.__name__}",
+                on_click=intake.edit_review,
+                args=(edit,),
+            )
 
 
 def _show_question(table: TablePreview, question: ColumnQuestion) -> None:
     answers = {question.figure: "yes", question.otherwise or IGNORE: "no"}
-    if question.count is not None:  # if it is the size of each, the list has to be corrected
+    if question.boot_only:  # further disks have to be added to the list
+        answers = {ADD if question.place in table.disks else "disk": "no-data-disks"}
+    elif question.count is not None:  # if it is the size of each, the list has to be corrected
         answers = {ADD: "yes"}
     elif question.figure == "disk" and not (question.taken or question.planned):
         has_disks = "disk" in table.proposed or table.disks
         answers = {ADD: "add", "disk": "instead", IGNORE: "no"} if has_disks else answers
         if question.instead:
             del answers[ADD]
-    with st.container(border=True, horizontal=True, vertical_alignment="center"):
-        text = escaped(question_text(table, question, current()))
-        st.markdown(f":material/help: {text}", width="stretch")
+    with _question_box(question_text(table, question, current())):
         for field, label in answers.items():
             st.button(
                 ui_text(f"screens.question.{label}"),
@@ -72,9 +121,7 @@ def _show_size_question(table: TablePreview, question: SizeQuestion) -> None:
             "screens.question.in-unit", unit=question.likely_unit
         )
     labels[question.unit] = ui_text("screens.question.as-read")
-    with st.container(border=True, horizontal=True, vertical_alignment="center"):
-        text = escaped(size_question_text(table, question, current()))
-        st.markdown(f":material/help: {text}", width="stretch")
+    with _question_box(size_question_text(table, question, current())):
         for unit, label in labels.items():
             st.button(
                 label,

@@ -122,6 +122,19 @@ def answer_column_question(
         )
 
 
+def use_notes_as_purpose() -> None:
+    """Read the notes as the purpose, in each list whose machines lack one."""
+    if intake := _stored():
+        columns = dict(intake.columns)
+        inventory = intake.review.inventory
+        lacking = {vm.table for vm in inventory.machines if vm.has_notes and not vm.purpose}
+        for table in inventory.lists:
+            if table.notes is not None and table.key in lacking:
+                fields = columns.get(table.key) or table.proposed
+                columns[table.key] = assigned(fields, "role", table.notes)
+        _read_again(replace(intake, columns=columns))
+
+
 def reassign(table: str | None) -> None:
     """Ask for the columns of a table again."""
     if intake := _stored():

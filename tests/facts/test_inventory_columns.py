@@ -53,7 +53,8 @@ def questions(inventory):
 def test_sample_lists(name, expected):
     inventory = read([(name, (FILES / name).read_bytes())])
     assert totals(inventory) == expected
-    assert not any(vm.doubts for vm in inventory.machines)
+    only_boot_disks = name == "proxmox-node.csv"
+    assert {vm.kept.doubts for vm in inventory.machines} == {("disk",) if only_boot_disks else ()}
 
 
 def test_a_catalogue_under_its_key():
@@ -95,7 +96,7 @@ def test_the_capacity_is_found_among_its_neighbours(headings, cells):
     ("headings", "cells", "asked"),
     [
         ("RAM,Disk (GB),Archive (GB)", "16,100,900", ("Archive (GB)", "disk")),
-        ("RAM,C:,Backup disk", "16,100,900", ("Backup disk", "disk")),
+        ("RAM,C:,D:,Backup disk", "16,100,50,900", ("Backup disk", "disk")),
         ("RAM,Disk (GB),Storage (GB)", "16,100,40", ("Storage (GB)", "disk")),
         ("RAM,Kapazität", "16,100", ("Kapazität", "disk")),
         ("RAM,Data disks,Data disk (GB)", "16,3,100", ("Data disk (GB)", "disk")),
@@ -167,7 +168,7 @@ def test_labels_are_no_machines_but_a_machine_without_figures_is():
 
 def test_rows_of_one_name_and_size_are_duplicates():
     rows = "web,2,4,50,red\nweb,2,4,50,blue\nweb,2,4,80,green\nweb,2,4,80,green"
-    inventory = read_text(f"VM,CPU,RAM,Disk,Tenant\n{rows}")
+    inventory = read_text(f"VM,CPU,RAM,Disk,Tag\n{rows}")
     assert (totals(inventory), inventory.left_out) == (
         (2, 4, 8, 130),
         {"duplicate": ("web", "web")},

@@ -153,3 +153,48 @@ def test_the_machines_of_a_removed_workload_stay_known() -> None:
         ("APP01", "chosen"),
         ("APP02", "chosen"),
     ]
+
+
+ANNOTATED = """\
+VM,CPUs,Memory,Boot disk (GB),OS according to the configuration file,Annotation
+lab1,2,8192,60,Ubuntu Linux (64-bit),Payroll
+lab-db,4,8192,80,Ubuntu Linux (64-bit),Timetable
+nmr,2,4096,40,Ubuntu Linux (64-bit),Retired NMR data server
+"""
+
+
+def importing(listed: str):
+    at = opened("en")
+    at.session_state["inventory"] = Intake([("", listed.encode())], new_review(read_text(listed)))
+    return at.run()
+
+
+def click(at, key: str) -> Review:
+    (button,) = (button for button in at.button if button.label == phrase(key, "en"))
+    button.click().run()
+    assert not at.exception
+    return at.session_state["inventory"].review
+
+
+def test_advice_on_the_import_is_taken_with_one_click() -> None:
+    at = importing(ANNOTATED)
+    assert not click(at, "screens.question.migrate").inventory.machines[2].is_undecided
+    machines = click(at, "screens.question.no-data-disks").inventory.machines
+    assert [(vm.disk_gb, set(vm.doubts)) for vm in machines[:2]] == [(60, set()), (80, set())]
+    machines = click(at, "screens.question.use-notes").inventory.machines
+    assert [vm.purpose for vm in machines[:2]] == ["Payroll", "Timetable"]
+    assert "Notes are not kept" not in markdown(at)
+
+    review = click(importing(ANNOTATED), "screens.products.leave-out")
+    assert [vm.name for vm in review.inventory.excluded] == ["nmr"]
+
+
+def test_a_column_that_was_read_is_not_called_missing() -> None:
+    at = importing(ANNOTATED)
+    at.selectbox(key="inventory-table").set_value("").run()
+    fields = ("system", "disk", "site")
+    assert [at.selectbox(key=f"inventory-column\n\n{field}").placeholder for field in fields] == [
+        "read from 5: OS according to the conf",
+        "read from 4: Boot disk (GB)",
+        "not in the table",
+    ]

@@ -15,6 +15,13 @@ _RELEASE = re.compile(
     r"(?:(?:(?<![a-z])win|ウィンドウズ).*?|\b(?:ws|w|server|srv)[ _-]?|^)"
     r"(?:20([0-9]{2})|2k([0-9]{1,2}))(?![0-9])(.*?(?<![a-z])r2)?"
 )
+_RELEASE_OF_PRODUCT = re.compile(
+    r"(?:sql|exchange|share ?point|biztalk|project|lync|skype(?: for business)?|system ?center"
+    r"|sccm|scom|scvmm|manager|dynamics(?: [a-z]{2,3})?|office|visual studio|team foundation)"
+    r"[ _-]?(?:server|srv|サーバー?)?[ _(-]*(?:(?:standard|std|enterprise|ent|express) )?"
+    r"(?:20[0-9]{2}|2k[0-9]{1,2})(?![0-9])(?: ?r2)?"
+)
+"""The year of an application, which says nothing of the Windows below it."""
 _LINUX = re.compile(
     r"linux|red ?hat|rhel|cent ?os|ubuntu|debian|suse|sles|rocky|alma|photon|fedora|coreos|asianux"
     r"|alpine|gentoo|flatcar|\b(oel|ol|al|amzn) ?[0-9]|\.el[5-9]|^l2[46]$|リナックス"
@@ -53,7 +60,7 @@ _UNSUPPORTED = re.compile(
 @lru_cache(4096)
 def guest_system(text: str) -> str:
     """A release of Windows Server or a range, ``linux`` or ``other``; empty if it does not say."""
-    plain = folded(text[:200])
+    plain = _RELEASE_OF_PRODUCT.sub(" ", folded(text[:200])).strip()
     if _LINUX.search(plain):
         return "linux"
     for name, release in _VMWARE_NAMES.items():

@@ -42,6 +42,10 @@ _ID = re.compile(
 _OTHER_ORACLE = re.compile(
     r"oracle ?(enterprise )?(linux|solaris|vm|java|jdk|client|weblogic|http|クライアント)"
 )
+_ORACLE_AS_SYSTEM = re.compile(
+    r"oracle(?! ?(?:db|database|データベース|rac|[0-9]{1,2} ?(?:[cgi]|ai)\b))"
+)
+"""Among operating systems, a bare "Oracle" is its Linux."""
 _USE_OF_PRODUCT = re.compile(
     r"(?:sql ?(?:server|サーバー?)?|oracle|exchange|sccm|mecm|scom|active directory|(?<![a-z])ad)"
     r" ?(?:[0-9]{2,4}[cg]?)? ?[の用]? ?(?:native |odbc ?)?"
@@ -150,6 +154,13 @@ def by_role(role: str, guest_system: str = "") -> tuple[str, str]:
         if word in _words("alone") and runs_on(_by_name_part()[word], guest_system):
             return _by_name_part()[word], word
     return "", ""
+
+
+@lru_cache(4096)
+def beside_system(text: str) -> str:
+    """Return the cell of an operating system if it names a product too, else an empty text."""
+    plain = _ORACLE_AS_SYSTEM.sub("", folded(text[:MAX_NAME_LENGTH]))
+    return plain if by_role(plain)[0] else ""
 
 
 def _own_clauses(text: str) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from facts.inventory.cells.figures import UNITS
 from facts.inventory.columns.headings import ADDED, AMOUNTS, FIELDS, SETTLED
@@ -18,6 +18,7 @@ _ALIASES = {
     "ram": "memory",
     "os": "system",
     "purpose": "role",
+    "tenant": "owner",
 }
 ADD, IGNORE = "disk+", "ignore"
 """In place of a field: the column is one more disk, or holds no size."""
@@ -52,6 +53,50 @@ def column_mapping(inventory: Inventory, assignments: Sequence[str]) -> dict[str
     if nameless := [key for key, fields in mapping.items() if fields and not is_enough(fields)]:
         raise BadAssignment("name", "name=", nameless)
     return mapping
+
+
+def idle_assignments(
+    automatic: Inventory, result: Inventory, assignments: Sequence[str]
+) -> Iterator[tuple[str, str]]:
+    """Yield each assignment without an effect, after its cause: ``replaced`` or ``idle``.
+
+    ``automatic`` was read without the assignments, and ``result`` with them.
+    """
+    final = column_mapping(automatic, assignments)
+    is_unchanged = _outcome(automatic) == _outcome(result)
+    for text in assignments:
+        scope, field, column, unit = _parse(text)
+        tables = _tables(automatic, scope, text)
+        places = _places(tables, column)
+        kept = [final[key].get(field) == place for key, place in places.items()]
+        repeats = (
+            table in automatic.lists and _is_read_so(table, field, places.get(table.key))
+            for table in tables
+            if table.key in places or not column
+        )
+        if field in FIELDS and kept and not any(kept):
+            yield "replaced", text
+        elif is_unchanged or (not unit and all(repeats)):
+            yield "idle", text
+
+
+def _outcome(inventory: Inventory) -> tuple[object, ...]:
+    machines = [(vm, vm.doubts) for vm in (*inventory.machines, *inventory.excluded)]
+    questions = [(table.questions, table.unlikely) for table in inventory.lists]
+    return machines, questions, inventory.hosts, inventory.problems, len(inventory.unknown)
+
+
+def _is_read_so(table: TablePreview, field: str, place: int | None) -> bool:
+    """Whether an assignment only repeats what was recognised, and answers no question."""
+    asked = [question.place for question in table.questions]
+    asked += [question.place for question in table.unlikely]
+    if place in asked:
+        return False
+    if field == ADD:
+        return place in table.disks
+    if field == IGNORE:
+        return place in table.ignored
+    return table.proposed.get(field) == place
 
 
 def _parse(text: str) -> tuple[str, str, str, int | None]:

@@ -32,6 +32,9 @@ machines:
   cluster: &cluster ["(source|vsphere|vmware|host|parent|所属)?(cluster|クラスター)(name|名)?"]
   site: ["datacent(er|re)(name)?", "site(name)?", location, "(サイト|拠点|データセンター)名?", "(設置)?(場所|拠点)|設置先|所在地|ロケーション|事業所"]
   group: ["(business)?(system|application|app|service)(name|group)", "(業務|所属|対象)?システム(名称?)?|業務名?|サービス名|アプリケーション名", "businesssystem|system|app|vapp(name)?"]
+  # each has names of its own for its machines
+  owner: ["(tenant|customer|client|company|org|organi[sz]ation|subscription)(name|id|code|no)?", "(テナント|顧客|お客様|お客さま|得意先|契約者|利用企業|会社|法人|サブスクリプション)(名称?|id|コード|番号)?", &container "(resourcegroup|vapp|(org)?vdc)(name)?|rg|リソースグループ名?"]
+  owner_else: [*container]
   importance: ["(business)?(criticality|importance|priority)|(service|sla|dr|recovery)?tier|servicelevel|sla", "(システム|業務)?(重要度|優先度|重要性)(ランク|区分|レベル)?|ランク"]
   environment: ["env(ironment)?(type|name)?|stage|landscape|usedfor|本番(検証|開発)+(区分)?", "(利用|稼働|運用)?環境(区分|種別|名)?"]
   role: [application, "(server)?role", product, "(server|vm|business)?(purpose|function)", service, "workload(type)?|usecase", "(主な|サーバー)?(用途|役割|機能|(利用|使用)目的)+(概要|名)?", 製品, アプリケーション]

@@ -55,6 +55,7 @@ FIELDS = (
     "quantity",
     "scope",
     "hypervisor",
+    "owner",
 )
 """The fields that a user can assign to columns."""
 AMOUNTS = ("memory", "disk", "used")
@@ -97,9 +98,21 @@ _SUPPLEMENTS = {
     "disk": ("provisioned", "guest_disk"),
     "system": ("system_else",),
     "role": ("role_else",),
+    "owner": ("owner_else",),
     LOAD: (LOAD_ELSE,),
 }
 """Fields that no longer count once the user has chosen another column for the main one."""
+_DERIVED_FROM = {
+    "processors": ("cores", "sockets", PER_SOCKET),
+    "memory": ("assigned_memory",),
+    "system": ("system_else", "system_family", "system_version", "system_build"),
+    "role": ("role_else", "description", "software"),
+    "used": ("free", "used_percent"),
+    "scope": ("lifecycle",),
+    "owner": ("owner_else",),
+    LOAD: (LOAD_ELSE,),
+}
+"""The fields that stand in for one that has no column."""
 
 
 @dataclass(frozen=True)
@@ -130,6 +143,18 @@ class Layout:
     def has_measurements(self) -> bool:
         """Whether it has a column of processor load or IOPS."""
         return LOAD in self.columns or IOPS in self.columns
+
+    @property
+    def derived(self) -> dict[str, tuple[int, ...]]:
+        """For each of FIELDS without a column of its own, the columns from which it is read."""
+        places = {
+            field: tuple(self.columns[other].place for other in others if other in self.columns)
+            for field, others in _DERIVED_FROM.items()
+        }
+        places["disk"] = tuple(disk.place for disk in self.disks)
+        return {
+            field: found for field, found in places.items() if found and field not in self.columns
+        }
 
 
 def find_layout(table: Table, kind: str | None = None) -> Layout | None:
@@ -189,9 +214,10 @@ def upright(table: Table) -> Table:
     if width > _MAX_TURNED_COLUMNS or find_layout(table):
         return table
     rows = [[*column] for column in zip_longest(*table.rows, fillvalue="")]
-    for row in rows[:_TOP_ROWS]:
-        if not _columns(MACHINES, [*map(str, row)]).get("name"):
-            row[:] = ["VM" if _CORNER.fullmatch(folded(str(cell))) else cell for cell in row]
+    for index, labels in enumerate(rows[:_TOP_ROWS]):
+        if not _columns(MACHINES, [*map(str, labels)]).get("name"):
+            for corner in _corners(labels, rows[index + 1 : index + 1 + _SAMPLE_ROWS]):
+                labels[corner] = "VM"
     merged = [(start[::-1], end[::-1]) for start, end in table.merged]
     struck = frozenset((place + 1, line - 1) for line, place in table.struck)
     turned = replace(
@@ -204,6 +230,22 @@ def upright(table: Table) -> Table:
     )
     layout = find_layout(turned, MACHINES)
     return turned if layout and layout.has_sizes else table
+
+
+def _corners(labels: Sequence[Cell], machines: Sequence[Sequence[Cell]]) -> list[int]:
+    """Return where a turned table names its machines: at "Item", or at a blank above the sizes."""
+    texts = [folded(str(cell)[:MAX_HEADING]) for cell in labels]
+    if worded := [place for place, text in enumerate(texts) if _CORNER.fullmatch(text)]:
+        return worded
+    first_size = next((place for place, text in enumerate(texts) if _is_size(text)), 0)
+    sized = [cells for cells in machines if _has_figure(cells[first_size:])]
+
+    def count_names(place: int) -> int:
+        return len({cells[place] for cells in sized if re.search(r"[^\W\d]", str(cells[place]))})
+
+    blanks = [place for place in range(first_size) if not re.search(r"[^\W_]", texts[place])]
+    # a title or a heading over several machines has fewer names
+    return sorted(filter(count_names, blanks), key=count_names, reverse=True)[:1]
 
 
 def partial_layout(table: Table) -> Layout:
@@ -229,7 +271,7 @@ def mapped(table: Table, places: Mapping[str, int]) -> Layout:
     settled = set(user_columns.marked(places, SETTLED))
     columns = _unassignable_columns(base, taken)
     disks = [disk for disk in base.disks if disk.place not in settled]
-    questions = user_columns.open_questions(base.questions, settled, taken)
+    questions = user_columns.open_questions(base.questions, settled, taken, adds_disks=bool(added))
 
     def column_at(place: int, field: str) -> Column:
         unit = places.get(f"{field}_unit")

@@ -164,6 +164,7 @@ class SizeColumns:
         self._take("provisioned", [column for column in provisioned if column is not wholes[0]])
         self._take_used_space(uses, wholes)
         self._ask_about_parts(sizes)
+        self._ask_about_data_disks(sizes)
         if not (wholes or parts):  # "Storage: 2" may as well be terabytes
             for column in _lacking(candidates, "count", "plural"):
                 if column not in uses:
@@ -189,6 +190,15 @@ class SizeColumns:
         for column in sizes:
             if column.is_part and not column.understood and not self._has_total:
                 self._ask("disk", column)
+
+    def _ask_about_data_disks(self, sizes: Sequence[Candidate]) -> None:
+        """Ask whether there are further disks, if only the first one is read."""
+        places = {column.place for column in (*self.disks, self.columns.get("disk")) if column}
+        read = [column for column in sizes if column.source.place in places]
+        if len(read) == 1 and read[0].is_numeric and _is_boot_disk(read[0]):
+            place, rows = read[0].source.place, frozenset(read[0].values)
+            self.questions = [asked for asked in self.questions if asked.place != place]
+            self.questions.append(ColumnQuestion("disk", place, True, rows=rows, boot_only=True))
 
     def _choose_disk(self, wholes: Sequence[Candidate], parts: Sequence[Candidate]) -> None:
         if not wholes:
@@ -369,6 +379,12 @@ def _parts(sizes: Sequence[Candidate], *, regrouped: bool) -> list[Candidate]:
     further = _lacking(_having(parts, "further"), "total")
     subtotals = [column for column in _having(parts, "total") if further and column.equals(further)]
     return [column for column in parts if column not in subtotals]
+
+
+def _is_boot_disk(column: Candidate) -> bool:
+    if column.source.heading == "maxdisk":  # in Proxmox, the size of the root disk
+        return True
+    return column.has("first", "startup") and not column.has("further", "total")
 
 
 def _is_first_disk(whole: Candidate, parts: Sequence[Candidate]) -> bool:

@@ -21,7 +21,7 @@ use: [used, use, usage, consumed, active, demand, peak, avg, average, file, comm
 # of a disk its file, of memory and processors what is installed
 physical: [physical, actual, 物理, 実]
 # one of several disks
-first: [os, system, boot, root, primary, システム]
+first: [os, system, boot, root, primary, システム, ブート, ルート]
 further: [data, log, db, temp, swap, other, extra, additional, second, secondary, 追加, その他, 他, 増設, データ, ログ]
 # sizes after the migration, beside the present ones
 planned: [target, new, planned, proposed, future, after, tobe, requested,

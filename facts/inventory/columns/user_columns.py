@@ -15,13 +15,14 @@ def marked(places: Mapping[str, int], prefix: str) -> list[int]:
 
 
 def open_questions(
-    questions: Iterable[ColumnQuestion], settled: set[int], taken: set[int]
+    questions: Iterable[ColumnQuestion], settled: set[int], taken: set[int], *, adds_disks: bool
 ) -> list[ColumnQuestion]:
     """Return the questions that the user's choice leaves unanswered."""
     return [
         question
         for question in questions
         if question.place not in settled and (question.taken or question.place not in taken)
+        if not (question.boot_only and adds_disks)
     ]
 
 

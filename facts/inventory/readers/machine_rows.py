@@ -23,12 +23,13 @@ from facts.inventory.cells.scope_words import (
 )
 from facts.inventory.cells.system_names import system_names
 from facts.inventory.columns.meanings import named
+from facts.inventory.namesakes import named_by_owners
 from facts.inventory.readers.disk_rows import capacity, guest_sees_more, sum_of, used_space
 from facts.inventory.readers.measurements import MeasuredRows
 from facts.inventory.readers.repeated_rows import RepeatedRows
 from facts.inventory.readers.row_kinds import RowKinds
 from facts.inventory.readers.rows import MAX_COUNT, Row, Rows
-from facts.inventory.readers.system_cells import system_of
+from facts.inventory.readers.system_cells import software_of, system_of
 from facts.inventory.records import ListedMachine, SharedDisk
 from facts.scalars import MAX_NAME_LENGTH, MAX_TEXT_LENGTH
 from facts.sections.machines import MAX_MACHINES
@@ -56,7 +57,7 @@ _SUMMED = {"processors": "processors", "memory": "memory_gb", "disk": "disk_gb"}
 _MAX_TOTALS = 1000
 """Allowance for rows that look like machines until their figures show them to be totals."""
 _MIN_SUMMED = 3
-"""With this many rows, their sum is unlikely to equal the next machine's size by chance."""
+"""With this many machines, their sum is unlikely to equal the next machine's size by chance."""
 _SECONDS_A_DAY = 86_400
 
 
@@ -70,8 +71,8 @@ class MachineRows:
         self._sums: Counter[str] = Counter()
         self._sums_at_subtotal: Counter[str] = Counter()
         self._kinds = RowKinds(rows)
-        self._summed: set[tuple[str, str, float]] = set()
-        """The name, field and value of each figure so far."""
+        self._summed: dict[tuple[str, str], set[tuple[str, float]]] = {}
+        """The field and value of each figure so far, by owner and name."""
         self._numbered = 0
         self._quantities: dict[int, int] = {}
         """The number of machines, by line, where a row stands for several."""
@@ -85,6 +86,9 @@ class MachineRows:
         self._vsphere = rows.from_rvtools or any(map(_VSPHERE_HEADING.search, headings))
         self._has_powerstate = "powerstate" in headings
         self._hyper_v = "memorystartup" in headings
+        self._owner_fields = [field for field in ("owner", "owner_else") if field in self.columns]
+        if "group" in self.columns and named(self.columns["group"].heading)[0].startswith("vapp"):
+            self._owner_fields.append("group")
 
     def read(self) -> list[ListedMachine]:
         """Every row that is or may be a machine."""
@@ -118,7 +122,7 @@ class MachineRows:
                 break
         members = [member for machine in self.machines for member in self._members(machine)]
         self.machines = RepeatedRows(rows).merged(members)
-        return [*map(self._with_doubts, self._with_systems())]
+        return [*map(self._with_doubts, named_by_owners(self._with_systems()))]
 
     def _with_systems(self) -> list[ListedMachine]:
         """Without a column of systems, the purposes name them."""
@@ -189,7 +193,7 @@ class MachineRows:
         if reason == "total" or (is_sum and unlabelled and len(self.machines) > 1):
             self._add_total(machine, figures, differing)
             return
-        if is_sum and len(figures) > 1 and len(self.machines) >= _MIN_SUMMED:
+        if is_sum and len(figures) > 1 and len(self._summed) >= _MIN_SUMMED:
             self.rows.report("inventory-like-total", machine.line, "name", machine.name)
             self.rows.doubt(machine.line)
         self._add_to_sums(machine, figures)
@@ -216,10 +220,11 @@ class MachineRows:
             self._sums.update(figures)
         if machine.left_out in ("host", "physical"):
             self._sums.update({f"host {field}": value for field, value in figures.items()})
+        summed = self._summed.setdefault((machine.owner, machine.name), set())
         for field, value in figures.items():
-            if machine.name and (machine.name, field, value) in self._summed:
+            if machine.name and (field, value) in summed:
                 self._sums.update({f"repeated {field}": value})
-            self._summed.add((machine.name, field, value))
+            summed.add((field, value))
 
     def _list_machine(self, machine: ListedMachine, figures: dict[str, float]) -> None:
         """List a row as a machine, or as a further disk of the machine above it."""
@@ -246,7 +251,8 @@ class MachineRows:
     def _machine(self, line: int, row: Row, name: str, reason: str) -> ListedMachine:
         rows = self.rows
         system = system_of(rows, row, name)
-        product, because = self._stated_product(row, name, guest_system(system))
+        software = software_of(rows, row, name)
+        product, because = self._stated_product(row, name, guest_system(system), software)
         startup = rows.gigabytes(line, row, "memory")
         assigned = rows.gigabytes(line, row, "assigned_memory") or 0
         disk_gb, with_overhead = capacity(rows, line, row)
@@ -274,7 +280,7 @@ class MachineRows:
             because=because,
             apart=_split_list(rows.text(row, "apart")),
             shared_disks=self._shared_disks(row, name),
-            description=self._description(row),
+            description=self._description(row, software),
             center=rows.text(row, "center"),
             vsphere=not other_hypervisor and self._on_vsphere(row, system),
             other_hypervisor=other_hypervisor,
@@ -289,6 +295,7 @@ class MachineRows:
             memory_grown=assigned > (startup or assigned),
             disk_with_overhead=with_overhead,
             changed_gb=self._daily_change(line, row),
+            owner=self._owner(row),
             group=self._group(row),
             purpose=self._purpose(row),
             has_notes=bool(_label(rows.text(row, "notes"))),
@@ -304,6 +311,10 @@ class MachineRows:
             table=rows.table.place,
             line=line,
         )
+
+    def _owner(self, row: Row) -> str:
+        texts = (_label(self.rows.text(row, field)) for field in self._owner_fields)
+        return " ".join(filter(None, texts))
 
     def _group(self, row: Row) -> str:
         role = self.columns.get("role")
@@ -345,7 +356,7 @@ class MachineRows:
         threads = rows.count(line, row, "threads") or 1
         return min(MAX_COUNT, sockets * cores_per_socket * threads)
 
-    def _stated_product(self, row: Row, name: str, system: str) -> tuple[str, str]:
+    def _stated_product(self, row: Row, name: str, system: str, software: str) -> tuple[str, str]:
         """The product and its evidence. Columns take precedence over the name, notes come last."""
         rows = self.rows
         for field in ("sql_found", "sql_count"):
@@ -356,7 +367,7 @@ class MachineRows:
                 return products.SQL_SERVER, self.columns[field].heading
         if rows.yes(row, "web_found") and products.runs_on("web-server", system):
             return "web-server", self.columns["web_found"].heading
-        role = ";".join(rows.text(row, field) for field in _ROLES)[:MAX_TEXT_LENGTH]
+        role = ";".join((*(rows.text(row, field) for field in _ROLES), software))[:MAX_TEXT_LENGTH]
         stated = products.by_role(role, "" if system == "other" else system)
         note = "; ".join(filter(None, (rows.text(row, field) for field in _NOTES)))
         group = "" if role.strip(";") else rows.text(row, "group")
@@ -367,7 +378,7 @@ class MachineRows:
         # a note that agrees with the name confirms it
         return noted if products.by_name(name, system)[0] in ("", noted[0]) else stated
 
-    def _description(self, row: Row) -> str:
+    def _description(self, row: Row, software: str) -> str:
         texts = [
             f"SQL {text}"
             for field in ("sql_release", "sql_edition")
@@ -376,7 +387,7 @@ class MachineRows:
         texts += [
             self.rows.text(row, field) for field in ("software", "role", "role_else", *_NOTES)
         ]
-        return "; ".join(filter(None, texts))[:MAX_TEXT_LENGTH]
+        return "; ".join(filter(None, (software, *texts)))[:MAX_TEXT_LENGTH]
 
     def _on_vsphere(self, row: Row, system: str) -> bool:
         text = self.rows.text

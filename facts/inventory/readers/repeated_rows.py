@@ -6,27 +6,34 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from itertools import chain
+from itertools import chain, product
 from operator import attrgetter
 from typing import Any
 
 from facts.inventory.cells import products
+from facts.inventory.cells.figures import NOTHING
 from facts.inventory.columns.meanings import meaning, named
 from facts.inventory.customer_tiers import rank
 from facts.inventory.namesakes import MAX_NAMESAKES, full_name, split_name
 from facts.inventory.readers.disk_rows import sum_of
 from facts.inventory.readers.rows import Rows
-from facts.inventory.records import ListedMachine, best_measured
+from facts.inventory.records import Column, ListedMachine, best_measured
 from facts.scalars import MAX_NAME_LENGTH, MAX_TEXT_LENGTH
 from facts.sections.left_out import REASONS
 from facts.visible_text import folded
 
 ROW_NUMBER = re.compile("no|#|項番|番号|連番")
-_PLACE = ("site", "cluster", "center", "host", "id")
+_PLACE = ("site", "cluster", "center", "host", "id", "owner")
 _STATED_ONCE = (*_PLACE, "on", "processors", "memory_gb", "guest_system", "system", "group")
 _identity = attrgetter("name", *_PLACE, "processors", "memory_gb")
 _DISK_ADDRESS = re.compile(r"scsi|^lun|letter|^mount|^controller(number|location)|マウント")
 _DISK_DETAIL = re.compile(r"path|^file|format|thin|controller|^bus$|パス|形式")
+_ADDRESS = re.compile(
+    r"^(primary|guest|vm|private|public|mgmt|management|管理)?(ip|mac(?!hine))|address|アドレス|fqdn"
+    r"|^dnsname|^(project|folder|resourcepool)|プロジェクト"
+)
+"""Columns in which the rows of one machine usually agree, although they need not."""
+_IP_ADDRESS = re.compile(r"[0-9]{1,3}(\.[0-9]{1,3}){3}(/[0-9]{1,2})?")
 _Group = list[ListedMachine]
 
 
@@ -69,12 +76,36 @@ class RepeatedRows:
             for vm in disks[1:]:
                 self._rows.report("inventory-further-disk", vm.line, "name", first.name)
                 del result[vm.origin]
-            if _contradict(group) and not first.left_out:
-                self._rows.report("inventory-rows-differ", first.line, "name", first.name)
-                self._rows.doubt(first.line)
+            if not first.left_out:
+                self._doubt_if_different(first, group)
             for vm in others:
                 self._rows.doubts[first.line] |= self._rows.doubts.get(vm.line, set())
         return [*result.values()]
+
+    def _doubt_if_different(self, first: ListedMachine, group: _Group) -> None:
+        """Report rows that count as one machine although they may be several."""
+        if _contradict(group):
+            self._rows.report("inventory-rows-differ", first.line, "name", first.name)
+            self._rows.doubt(first.line)
+        elif column := self._differing_address(group):
+            self._rows.report("inventory-addresses-differ", first.line, column, first.name)
+            self._rows.doubt(first.line)
+
+    def _differing_address(self, group: _Group) -> Column | None:
+        """Return a column of addresses in which rows differ that have the same application."""
+        if any(vm.id for vm in group):
+            return None
+        by_application: defaultdict[object, _Group] = defaultdict(list)
+        for vm in group:
+            by_application[vm.description, vm.purpose, vm.group].append(vm)
+        for place, rows in product(self._remarks, by_application.values()):
+            heading = self._rows.layout.headings[place]
+            cells = {folded(self._texts(vm, [place])) for vm in rows} - NOTHING
+            if len(cells) > 1 and (
+                _ADDRESS.search(named(heading)[0]) or all(map(_IP_ADDRESS.fullmatch, cells))
+            ):
+                return Column(place, heading)
+        return None
 
     def _texts(self, vm: ListedMachine, places: Iterable[int]) -> str:
         row = self._cells[vm.line]

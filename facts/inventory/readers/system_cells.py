@@ -40,6 +40,12 @@ def system_of(rows: Rows, row: Row, name: str) -> str:
     return system
 
 
+def software_of(rows: Rows, row: Row, name: str) -> str:
+    """Return the cells on the operating system that name a product, such as SQL Server."""
+    cells = (rows.text(row, field).removeprefix(f"{name}:") for field in ("system", "system_else"))
+    return ";".join(filter(None, map(products.beside_system, cells)))
+
+
 def _kind(rows: Rows, row: Row, name: str) -> str:
     """Return ``server`` or ``client`` by the row's type, purpose or name, else by the heading."""
     cells = zip(rows.layout.headings, row, strict=False)

@@ -27,6 +27,7 @@ columns.title: {en: Assign the columns, ja: 列の割り当て}
 columns.take: {en: Use these columns, ja: この列で読み込む}
 columns.skip: {en: Leave this table out, ja: この表を除外}
 columns.none: {en: not in the table, ja: 該当する列なし}
+columns.derived: {en: "read from {columns}", ja: "{columns} から取得"}
 columns.rows: {en: First rows of the table, ja: 表の先頭の行}
 columns.name: {en: Name of the VM, ja: 仮想マシン名}
 columns.processors: {en: Virtual processors, ja: 仮想プロセッサ数}
@@ -72,6 +73,9 @@ question.yes: {en: "Yes", ja: "はい"}
 question.no: {en: "No", ja: "いいえ"}
 question.add: {en: "Yes, add it", ja: "はい (加算する)"}
 question.instead: {en: "Yes, it is the total", ja: "はい (この列が合計)"}
+question.no-data-disks: {en: "There are no other disks", ja: "ほかのディスクはない"}
+question.use-notes: {en: "Use the notes as the purpose", ja: "メモを用途として使う"}
+question.migrate: {en: "Migrate them", ja: "移行対象にする"}
 inventory.tiers.importance: {en: "Use the importance in the list as tiers: {values}", ja: "一覧の重要度を区分として使う: {values}"}
 inventory.tiers.environment: {en: "Use the environments in the list as tiers: {values}", ja: "一覧の環境を区分として使う: {values}"}
 columns.used: {en: "Space in use", ja: "ディスク使用量"}
@@ -82,6 +86,7 @@ columns.cores_per_socket: {en: "Cores per socket", ja: "ソケットあたりの
 columns.quantity: {en: "Number of VMs", ja: "台数"}
 columns.scope: {en: "To be migrated", ja: "移行対象"}
 columns.hypervisor: {en: "Hypervisor", ja: "仮想化基盤"}
+columns.owner: {en: "Tenant or customer", ja: "テナントまたは顧客"}
 columns.memory_unit: {en: "Unit of RAM", ja: "メモリの単位"}
 columns.disk_unit: {en: "Unit of disks", ja: "ディスクの単位"}
 columns.explained: {en: "Choose which column of {table} holds what, at least the names of the VMs. The first rows are shown below.", ja: "{table} の各列の内容を指定します。少なくとも仮想マシン名の列を選択してください。下に先頭の行を表示しています。"}
