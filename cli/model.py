@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 from cli.invocation import Invocation
@@ -47,13 +47,15 @@ class Result:
 
     ``judged`` is the advice that decides the exit status; without it the status is 0. ``backup``
     keeps a copy of the file that ``-o`` replaces. ``saved`` says that the verb has written its file
-    itself, so ``content`` is a confirmation for standard output.
+    itself, so ``content`` is a confirmation for standard output. ``beside`` has the files that
+    ``content`` links, by their names in the folder of ``-o``.
     """
 
     content: str | bytes
     judged: Advice | None = None
     backup: bool = False
     saved: bool = False
+    beside: Mapping[str, bytes] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)

@@ -12,6 +12,7 @@ from pathlib import Path
 from cli.invocation import Invocation
 from cli.model import Result
 from facts.visible_text import visible
+from knowledge.text.catalogue import phrase
 
 _UTF_8_CODE_PAGE = 65001
 _DESIGN_SUFFIXES = (".yaml", ".yml")
@@ -27,11 +28,15 @@ def deliver(call: Invocation, result: Result) -> None:
     """Write the result where the user asked for it."""
     path = call.options.output
     if path is None or result.saved:
-        content = result.content
-        _print(call, content if isinstance(content, str) else content.decode("utf-8"))
+        text = result.content
+        _print(call, text if isinstance(text, str) else text.decode("utf-8"))
         return
     suffix = Path(path).suffix.lower()
     call.write(path, result.content, backup=result.backup or suffix in _DESIGN_SUFFIXES)
+    for name, content in result.beside.items():
+        file = Path(path).with_name(name)
+        call.write(str(file), content, backup=_differs(file, content))
+        call.note(phrase("cli.picture-written", call.language, file=visible(str(file))))
     verbs = _VERBS_BY_SUFFIX.get(suffix)
     if verbs and call.verb not in verbs:
         call.warn("cli.other-format", file=visible(path), suffix=suffix, verbs=", ".join(verbs))
@@ -39,7 +44,10 @@ def deliver(call: Invocation, result: Result) -> None:
 
 def replaces_other_content(call: Invocation, content: bytes) -> bool:
     """Whether -o names an existing file that differs from the new content."""
-    path = Path(call.options.output)
+    return _differs(Path(call.options.output), content)
+
+
+def _differs(path: Path, content: bytes) -> bool:
     try:
         return path.is_file() and path.read_bytes() != content
     except OSError:

@@ -10,6 +10,7 @@ from facts.visible_text import visible
 WORD = ("lxml.etree",)
 TABLES = ("numpy", "pyarrow", "pandas")
 IMAGES = ("numpy", "PIL.Image")
+PALETTE = ("PIL.Image",)
 SLIDES = ("lxml.etree", "PIL.Image")
 BY_VERB = {"word": WORD, "slides": SLIDES}
 """What the hand-over files need; ``native.VERB`` says so where it does not load."""

@@ -97,7 +97,7 @@ def report(
     """The advice as a Markdown document in ``ja`` or ``en``.
 
     ``drawings`` maps the name of a view to the relative address of its picture. The report shows
-    ``physical``, or a Mermaid block without it; the appendices show the others.
+    the pages of ``physical``, or a Mermaid block without them; the appendices show the others.
     The report is self-contained; with ``enclosures`` it names the ``appendices`` that go with it.
     """
     return _report(Context(advice, language, drawings=drawings), enclosures=enclosures)
@@ -120,9 +120,9 @@ def engineer_notes(advice: Advice, language: str) -> str:
     return _engineer_notes(Context(advice, language))
 
 
-def in_one(advice: Advice, language: str) -> str:
+def in_one(advice: Advice, language: str, *, drawings: Mapping[str, str] = _NO_DRAWINGS) -> str:
     """The report, its appendices and the notes for the engineer, with one numbering of sources."""
-    context = Context(advice, language)
+    context = Context(advice, language, drawings=drawings)
     parts = [_report(context, enclosures=True), *map(document, _appendices(context).values())]
     return "\n".join([*parts, _engineer_notes(context)])
 
@@ -136,7 +136,7 @@ def _report(context: Context, *, enclosures: bool) -> str:
             *_titled(context, "report.chapter.revisions", changes.revisions(context)),
             *body,
             *_titled(context, "report.chapter.approval", changes.approval(context)),
-            *([_enclosures(context)] if enclosures else _machines(context)),
+            *([_enclosures(context)] if enclosures else _own_appendices(context)),
             *_sources(context),
         ]
     )
@@ -168,8 +168,14 @@ def _sources(context: Context) -> list[str]:
     return _titled(context, "report.chapter.sources", source_list(context))
 
 
-def _machines(context: Context) -> list[str]:
+def _own_appendices(context: Context) -> list[str]:
+    """What a report without enclosures holds itself: the picture's other pages, and the VMs."""
     context.numbering.begin("")
+    pages = view_figures(context, context.drawings, "physical", start=1)
+    return [*_titled(context, "report.appendix.drawings", pages), *_machines(context)]
+
+
+def _machines(context: Context) -> list[str]:
     entries = machines.entries(context)
     if len(entries) > _MAX_MACHINES:
         content = [context.text("scope.listed-elsewhere", count=f"{len(entries):,}")]

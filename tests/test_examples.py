@@ -11,13 +11,15 @@ from pathlib import Path
 
 import pytest
 
+from advise import main
+from diagrams.rendering import japanese_glyphs
 from facts.design import Design
 from facts.design_file import parse
 from knowledge.text.catalogue import LANGUAGES
 from tests.conftest import FULL
 from tests.support.long_proofs import thinned
 from tools.docs import drawing_digests
-from tools.docs.__main__ import FIGURE, SHOWN, stale, texts
+from tools.docs.__main__ import SHOWN, stale, texts
 
 ROOT = Path(__file__).parent.parent
 EXAMPLES = sorted((ROOT / "examples").glob("*.yaml"))
@@ -63,9 +65,23 @@ def _told(text: str) -> dict[str, str]:
 
 def test_what_is_committed_is_what_the_program_says() -> None:
     assert stale() == [], "python start.py refresh"
-    pictures = {f"{SHOWN}.{FIGURE}.{language}.png" for language in LANGUAGES}
+    pictures = {f"{SHOWN}.report.{language}.physical.png" for language in LANGUAGES}
     reports = {f"{SHOWN}.report.{language}.md" for language in LANGUAGES}
     assert {path.name for path in (ROOT / "docs" / "examples").iterdir()} == pictures | reports
+
+
+@pytest.mark.parametrize("language", LANGUAGES if japanese_glyphs() else ["en"])
+def test_the_samples_are_what_the_command_of_the_readme_writes(
+    language: str, tmp_path: Path
+) -> None:
+    name = f"{SHOWN}.report.{language}"
+    design, output = ROOT / "examples" / f"{SHOWN}.yaml", tmp_path / f"{name}.md"
+    main(["report", str(design), "--lang", language, "-o", str(output)])
+    samples = ROOT / "docs" / "examples"
+    assert {path.name for path in tmp_path.iterdir()} == {
+        path.name for path in samples.glob(f"{name}.*")
+    }
+    assert output.read_bytes() == (samples / output.name).read_bytes(), "python start.py refresh"
 
 
 def test_no_drawing_changes_unnoticed() -> None:

@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 from cli.invocation import Invocation
 from cli.judging import judge
 from cli.model import Option, Result, Verb
 from cli.options import AS_OF, CATALOGUE, DESIGN, JSON, JUDGING, RELEASE
 from facts.design import Design
+from facts.files.safe_write import is_stream
 from facts.scalars import nearest, several
 from facts.visible_text import visible
 
 _WORKLOAD = Option("--workload", metavar="NAME", action="append", default=[])
+_APPENDICES = Option("--appendices", action="store_true")
+_PICTURES = Option("--pictures", choices=("files", "embedded", "mermaid"))
 
 
 def _check(call: Invocation) -> Result:
@@ -56,12 +61,23 @@ def _workload(call: Invocation, design: Design, name: str) -> str:
 
 
 def _report(call: Invocation) -> Result:
-    advice = judge(call)
-    from documents.report import in_one, report
+    output, appendices = call.options.output, call.options.appendices
+    has_folder = bool(output) and not is_stream(Path(output))
+    form = call.options.pictures or ("files" if has_folder else "mermaid")
+    if form == "files" and not has_folder:
+        raise call.error("cli.pictures-need-file")
+    advice, language = judge(call), call.language
+    from documents import illustrated
 
-    if call.options.appendices:
-        return Result(in_one(advice, call.language), advice)
-    return Result(report(advice, call.language), advice)
+    if form == "files":
+        document = illustrated.linked(advice, language, Path(output).stem, appendices=appendices)
+    elif form == "embedded":
+        document = illustrated.embedded(advice, language, appendices=appendices)
+    else:
+        document = illustrated.with_mermaid(advice, language, appendices=appendices)
+    if document.obstacle:
+        call.warn(document.obstacle)
+    return Result(document.text, advice, beside=document.files)
 
 
 def _json(call: Invocation) -> Result:
@@ -82,7 +98,7 @@ VERBS = (
     Verb("check", _check, (DESIGN,), JUDGING),
     Verb("propose", _propose, (DESIGN,), (AS_OF, RELEASE, CATALOGUE)),
     Verb("methods", _methods, (DESIGN,), (_WORKLOAD, JSON, *JUDGING)),
-    Verb("report", _report, (DESIGN,), (Option("--appendices", action="store_true"), *JUDGING)),
+    Verb("report", _report, (DESIGN,), (_APPENDICES, _PICTURES, *JUDGING)),
     Verb("assess", _assess, (DESIGN,), JUDGING),
     Verb("json", _json, (DESIGN,), JUDGING),
 )

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from functools import partial
 
+from diagrams.canvas import Canvas
 from diagrams.dot import as_dot
 from diagrams.picture.description import describe_failure
 from diagrams.views import VIEWS, ViewPage, page_name, picture_of
@@ -52,14 +54,15 @@ def view_figures(
     pages = VIEWS[view].pages(context.advice, context.language)
     name = context.text(f"report.figure.{view}")
     twins = picture_of(context.advice, context.language).twins
-    for index, page in enumerate(pages[start:MAX_PAGES], start):
+    drawn = sum(page_name(view, index) in drawings for index in range(len(pages)))
+    for index, page in enumerate(pages[start:drawn], start):
         if page.site not in twins:
             caption = context.text("report.figure.page", name=name, page=escape(page.title))
             yield from figure(context, drawings, page_name(view, index), caption)
     for site, alike in grouped((first, twin) for twin, first in twins.items()).items():
         sites = context.whom(alike, "site")
         yield context.text("report.figure.alike", site=escape(site), sites=sites)
-    if omitted := sum(page.site not in twins for page in pages[MAX_PAGES:]):
+    if omitted := sum(page.site not in twins for page in pages[drawn:]):
         yield context.text("report.figure.omitted", name=name, n=omitted)
 
 
@@ -78,12 +81,19 @@ def failure_figures(context: Context, drawings: Mapping[str, str]) -> Iterator[s
         yield from figure(context, drawings, view, name)
 
 
-def drawings_of(advice: Advice, language: str) -> dict[str, str]:
-    """Every drawing of a report as DOT text by its name: the views, then some failures."""
-    drawn = {name: as_dot(page.canvas()) for name, page in _pages(advice, language).items()}
+def canvases_of(
+    advice: Advice, language: str, max_pages: int | None = None
+) -> dict[str, Callable[[], Canvas]]:
+    """What draws each drawing of a report, by its name: the views, then some failures."""
+    canvases = {name: page.canvas for name, page in _pages(advice, language, max_pages).items()}
     for name, failure in failures_drawn(advice).items():
-        drawn[name] = as_dot(picture_of(advice, language).after(failure))
-    return drawn
+        canvases[name] = partial(picture_of(advice, language).after, failure)
+    return canvases
+
+
+def drawings_of(advice: Advice, language: str) -> dict[str, str]:
+    """Every drawing of a report as DOT text by its name."""
+    return {name: as_dot(draw()) for name, draw in canvases_of(advice, language).items()}
 
 
 def alternative_texts(advice: Advice, language: str) -> dict[str, str]:
@@ -94,9 +104,9 @@ def alternative_texts(advice: Advice, language: str) -> dict[str, str]:
     return texts
 
 
-def _pages(advice: Advice, language: str) -> dict[str, ViewPage]:
+def _pages(advice: Advice, language: str, max_pages: int | None = None) -> dict[str, ViewPage]:
     return {
         page_name(name, index): page
         for name, view in VIEWS.items()
-        for index, page in enumerate(view.pages(advice, language)[:MAX_PAGES])
+        for index, page in enumerate(view.pages(advice, language)[: max_pages or MAX_PAGES])
     }

@@ -139,9 +139,21 @@ class Figure(str):
     address: str
 
 
+class Reference(str):
+    """A label that stands for an address, which a ``definition`` gives elsewhere."""
+
+    __slots__ = ()
+
+
+def definition(label: str, address: str) -> str:
+    """The line that gives a ``Reference`` its address; it is not shown."""
+    return f"[{label}]: {address}"
+
+
 def image(text: str, address: str) -> str:
-    """A picture by its relative address; ``text`` is Markdown already."""
-    block = Figure("!" + link(text, address))
+    """A picture by its relative address or a ``Reference``; ``text`` is Markdown already."""
+    target = f"[{text}][{address}]" if isinstance(address, Reference) else link(text, address)
+    block = Figure(f"!{target}")
     block.address = address
     return block
 

@@ -25,6 +25,16 @@ def same_file(first: Path, second: Path) -> bool:
         return False
 
 
+def is_stream(path: Path) -> bool:
+    """Whether a path names something other than a regular file, such as a device or a pipe."""
+    if path.as_posix().startswith(_OPEN_STREAMS):
+        return True
+    try:
+        return path.exists() and not path.is_file()
+    except (OSError, ValueError):
+        return False
+
+
 def write_file(
     path: Path, content: bytes, *, protect: Iterable[Path] = (), backup: bool = False
 ) -> Path | None:
@@ -34,7 +44,7 @@ def write_file(
     """
     if any(same_file(path, source) for source in protect):
         raise OutputIsInput(path)
-    if path.as_posix().startswith(_OPEN_STREAMS) or (path.exists() and not path.is_file()):
+    if is_stream(path):
         # Devices and pipes must not be replaced. A folder raises its own error here.
         path.write_bytes(content)
         return None

@@ -8,6 +8,9 @@ slides:
 tables:
   en: "This table cannot be shown here, because a library did not load ({reason})."
   ja: "ライブラリを読み込めないため、この環境では表を表示できません ({reason})。"
+japanese-font:
+  en: "The picture is given as a Mermaid block, because this computer has no Japanese font to draw it with. Install one, or use --pictures files."
+  ja: "この環境に日本語フォントがないため、構成図を Mermaid 記法で出力しました。フォントをインストールするか、--pictures files を指定してください。"
 drawings:
   en: "Pictures are left out, because pygraphviz did not load and the program dot was not found. Install Graphviz to get them."
   ja: "pygraphviz を読み込めず、dot コマンドも見つからないため、構成図の画像は出力されません。画像が必要な場合は Graphviz をインストールしてください。"

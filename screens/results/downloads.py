@@ -13,8 +13,9 @@ import streamlit as st
 from diagrams.rendering import renderer
 from documents.bundle import bundle
 from documents.handover.files import HEARING, make_file
+from documents.illustrated import embedded
 from documents.json_text import json_text
-from documents.report import engineer_notes, in_one, report
+from documents.report import engineer_notes, report
 from facts.design_file import write
 from knowledge.advice import Advice
 from screens.common.file_buttons import download_button, file_button
@@ -44,7 +45,7 @@ def show() -> None:
     with alone:
         report_button("report")
     with complete:
-        whole = partial(in_one, advice, language)
+        whole = partial(_with_pictures, advice, language, appendices=True)
         _download_button(
             "whole", f"complete.{language}.md", "text/markdown", whole, explained=False
         )
@@ -91,8 +92,12 @@ def show() -> None:
 
 def report_button(name: str) -> None:
     """Show the download of the report as Markdown."""
-    report_text = partial(_report, state.advice(), current())
+    report_text = partial(_with_pictures, state.advice(), current())
     _download_button(name, f"{current()}.md", "text/markdown", report_text, explained=False)
+
+
+def _with_pictures(advice: Advice, language: str, *, appendices: bool = False) -> str:
+    return embedded(advice, language, appendices=appendices).text
 
 
 def _report(advice: Advice, language: str) -> str:

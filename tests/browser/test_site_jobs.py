@@ -47,7 +47,7 @@ def test_a_city_office_in_two_named_buildings_takes_at_most_20_clicks(open_page)
     user.tick(user.text("fixed.storage-owned"))
     user.next("follow-up")
     user.next("result")
-    assert "本庁舎と防災センター" in user.rationale().partition("```mermaid")[0]
+    assert "本庁舎と防災センター" in user.rationale().partition("![")[0]
     assert user.clicks <= 20
     assert "防災センター" in picture_text(user)
     assert "建物 2" not in picture_text(user)

@@ -23,6 +23,7 @@ from tests.support.scenario_files import advice_for, scenarios
 PARSER = Path(__file__).parents[2] / ".venv-mermaid"
 SCRIPT = Path(__file__).parents[1] / "support" / "parse_mermaid.mjs"
 NAMES = [*HOSTILE, "end", 'a"] --> b["', "%%{init: {}}%%", "```", "direction TB", "本社 #1;"]
+NAMES[:0] = ["1. a", "- a", "_a_ b_c", "www.a.com", "fa:fa-car", "style a: #f;"]
 
 
 def test_the_block_stands_in_for_the_picture():
@@ -33,11 +34,19 @@ def test_the_block_stands_in_for_the_picture():
     assert "```" not in report(advice, "en", drawings={"physical": "physical.svg"})
 
 
-def test_a_guest_cluster_stands_in_its_host_cluster_with_disks_and_witness():
+def test_a_guest_cluster_stands_in_its_host_cluster_with_its_disk():
     block = mermaid(assessment_of(example("fci-on-vhd-set-2019")), "en")
     inside = block.partition("subgraph s0")[2].partition("\n  end")[0]
-    assert re.search("SQL<br/>.*active, standby.*guest cluster<br/>shared disk.*VHD Set", inside)
-    assert "Disk witness (hosts, SQL)" in inside
+    assert "SQL<br/>2 VMs, guest cluster<br/>shared disk: VHD Set" in inside
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_the_source_is_small_and_reads_as_text(language):
+    block = mermaid(assessment_of(example("reference-design-2022")), language)
+    assert "7.3 TB" in block
+    assert "#" not in block
+    # Two clusters with their storage, six systems here, and one with four copies there.
+    assert len(re.findall(r'^ +\w+[\[(]+"', block, re.MULTILINE)) == 4 + 6 + 5
 
 
 def test_every_copy_is_an_arrow_to_the_hosts_that_keep_it():
@@ -59,26 +68,17 @@ def two_buildings(**answers):
     return one_site(witness__two_places="yes", witness__azure="yes", **answers)
 
 
-def test_each_building_has_its_hosts_and_array_and_an_arrow_joins_the_arrays():
+def test_each_building_has_its_array_and_an_arrow_joins_the_arrays():
     advice = two_buildings(
         shared_storage__iscsi="yes",
         places__replication="storage-replica",
         places__second_name="Annex",
     )
-    block, arrays = mermaid(assessment_of(advice), "en"), []
-    for name, hosts in (("Building 1", "HV-01, HV-02"), ("Annex", "HV-03, HV-04")):
-        inside = block.partition(f'["{name}"]')[2].partition("\n  end")[0]
-        assert hosts in inside
-        arrays += re.findall(r'(\w+)\[\("iSCSI storage', inside)
+    block = mermaid(assessment_of(advice), "en")
+    arrays = dict(re.findall(r'(\w+)\[\("([^<]+)<br/>iSCSI storage', block))
+    assert list(arrays.values()) == ["Building 1", "Annex"]
     first, second = arrays
     assert f'{first} ==>|"Storage Replica<br/>synchronous"| {second}' in block
-
-
-def test_an_array_for_guests_and_a_stated_backup_are_shown():
-    advice = one_site(shared_storage__s2d="yes", guests_use_iscsi="yes", offsite__backup="yes")
-    block = mermaid(assessment_of(advice), "en")
-    assert "iSCSI storage for guests" in block
-    assert "Off-site backup" in block
 
 
 def test_the_third_copy_is_an_arrow_from_the_second():
@@ -117,7 +117,7 @@ def crowded(sites, routes, name="S{}"):
     [
         ((3, 2), ""),
         ((50, 9), "Each cluster is merged"),
-        ((50, 40), "Smaller routes not shown#58; 1500"),
+        ((50, 40), "Smaller routes not shown: 1500"),
         ((50, 9, "{}" + "\u202e<" * 49), "Each cluster is merged"),
     ],
 )
@@ -155,12 +155,3 @@ def test_mermaid_parses_every_block():
     broken, *errors = json.loads(result.stdout)
     assert "error" in broken.lower()
     assert errors == [None] * len(diagrams)
-
-
-def test_a_usb_device_server_and_the_nodes_of_a_file_server_are_shown():
-    design = one_site(shared_storage__smb3="yes", smb3__server="sofs").design
-    (gate,) = design.workloads
-    gate = replace(gate, answers={**gate.answers, "usb_device": "yes"})
-    block = mermaid(assessment_of(advise(replace(design, workloads=(gate,)), AS_OF)), "en")
-    assert re.search("Scale-Out File Server.*2 nodes", block)
-    assert "USB device server (Gate)" in block

@@ -12,6 +12,7 @@ from streamlit.testing.v1 import AppTest
 
 from documents.handover.files import FILES, HEARING
 from documents.handover.questionnaire.reading import read_questionnaire
+from documents.illustrated import embedded
 from documents.report import engineer_notes, report
 from facts.design_file import parse
 from facts.question_bank import by_id
@@ -152,7 +153,7 @@ def test_no_report_is_written_before_somebody_asks(monkeypatch: pytest.MonkeyPat
     def never(*_: object, **__: object) -> str:
         raise AssertionError("nobody has asked for this")
 
-    for name in ("report", "bundle", "json_text", "write", "make_file"):
+    for name in ("report", "embedded", "bundle", "json_text", "write", "make_file"):
         monkeypatch.setattr(f"screens.results.downloads.{name}", never)
     monkeypatch.setattr("documents.handover.questionnaire.workbook.hearing_workbook", never)
     at = opened("en", example("reference-design-2022"), "hand-over")
@@ -202,7 +203,7 @@ def test_what_is_downloaded(language: str, monkeypatch: pytest.MonkeyPatch) -> N
         f"Core-systems.complete.{language}.md",
         *("Core-systems.json", *(f"Core-systems.{file.name}" for file in FILES.values())),
     }
-    assert files[f"Core-systems.{language}.md"].decode("utf-8") == report(advice, language)
+    assert files[f"Core-systems.{language}.md"].decode("utf-8") == embedded(advice, language).text
     answers = read_questionnaire("x.xlsx", files[f"Core-systems.{FILES[HEARING].name}"], language)
     assert answers is not None
     assert answers.design == design

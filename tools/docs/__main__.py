@@ -9,18 +9,16 @@ from __future__ import annotations
 
 import re
 import sys
-from io import BytesIO
 from pathlib import Path
 
-from PIL import Image
-
-from diagrams.rendering import render
 from diagrams.views import VIEWS
+from documents.illustrated import Illustrated, linked
 from documents.json_text import json_text
 from documents.report import report
 from facts.design import Design
 from facts.design_file import load
 from knowledge.reasoning.advisor import advise
+from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES
 from tools.docs import design_keys, drawing_digests, guidance_files, vsphere_pages, welcome_picture
 
@@ -29,8 +27,6 @@ EXAMPLES = ROOT / "examples"
 DOCS = ROOT / "docs"
 SHOWN = "reference-design-2022"
 """The example whose report stands under ``docs/examples``."""
-FIGURE = "physical"
-"""The view that stands beside it; ``advise.py bundle`` draws the others too."""
 
 
 def texts(name: str, design: Design) -> dict[str, str]:
@@ -38,8 +34,7 @@ def texts(name: str, design: Design) -> dict[str, str]:
     advice = advise(design, str(design.answers["as_of"]))
     found = {f"{name}.advice.json": json_text(advice)}
     for language in LANGUAGES:
-        shown = {FIGURE: f"{name}.{FIGURE}.{language}.png"}
-        found[f"{name}.report.{language}.md"] = report(advice, language, drawings=shown)
+        found[f"{name}.report.{language}.md"] = report(advice, language)
         for view, drawing in VIEWS.items():
             found[f"{name}.{view}.{language}.dot"] = drawing.dot(advice, language)
     return found
@@ -53,14 +48,19 @@ def shown_design() -> Design:
     return loaded.design
 
 
-def shown_texts() -> dict[str, str]:
-    """What is said about the example that is shown."""
-    return texts(SHOWN, shown_design())
+def samples() -> dict[str, Illustrated]:
+    """What ``advise.py report -o`` writes for the example, by the paths below ``docs``."""
+    design = shown_design()
+    advice = recommended(design, str(design.answers["as_of"]))
+    stems = {language: f"{SHOWN}.report.{language}" for language in LANGUAGES}
+    return {
+        f"examples/{stem}.md": linked(advice, language, stem) for language, stem in stems.items()
+    }
 
 
 def committed() -> dict[str, str]:
     """The generated texts that are committed, by their paths below ``docs``."""
-    reports = {f"examples/{name}": text for name, text in shown_texts().items() if ".md" in name}
+    reports = {name: sample.text for name, sample in samples().items()}
     return reports | vsphere_pages.pages() | design_keys.pages()
 
 
@@ -75,7 +75,8 @@ def stale() -> list[str]:
 
 
 def _unstamped(text: str) -> str:
-    return re.sub(r"\d{4}-\d\d-\d\d \([0-9a-f]{12}\)", "", text)
+    """Without the version, and without the format of pictures, which depends on the fonts."""
+    return re.sub(r"\d{4}-\d\d-\d\d \([0-9a-f]{12}\)|\.(?:png|svg)(?=\))", "", text)
 
 
 def write() -> None:
@@ -85,22 +86,9 @@ def write() -> None:
     for name, text in (committed() | guidance_files.pages()).items():
         (DOCS / name).parent.mkdir(exist_ok=True)
         (DOCS / name).write_bytes(text.encode("utf-8"))
-    for name, text in shown_texts().items():
-        drawn = render(text, "png") if f".{FIGURE}." in name else None
-        if drawn is not None:
-            (DOCS / "examples" / name).with_suffix(".png").write_bytes(small(drawn))
-
-
-def small(picture: bytes) -> bytes:
-    """A drawing with 128 colours, which takes a third of the space and looks the same."""
-    written = BytesIO()
-    few = (
-        Image.open(BytesIO(picture))
-        .convert("RGB")
-        .quantize(128, Image.Quantize.FASTOCTREE, dither=Image.Dither.NONE)
-    )
-    few.save(written, "PNG", optimize=True)
-    return written.getvalue()
+    for sample in samples().values():
+        for name, picture in sample.files.items():
+            (DOCS / "examples" / name).write_bytes(picture)
 
 
 def main(arguments: list[str]) -> int:

@@ -4,22 +4,28 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from diagrams.picture.content.model import Card, Topology
+from diagrams.canvas import RED
+from diagrams.picture.content.model import Band, Card, Topology
 from diagrams.picture.content.words import Words
-from diagrams.picture.description import Describer
 from diagrams.picture.picture import Picture
 from facts.visible_text import excerpt, visible
 from knowledge.briefing.briefing import Briefing
+from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.text.catalogue import phrase
 
 MAX_EDGES, MAX_CHARACTERS = 500, 50_000
 """Mermaid's default limits, past which it draws nothing."""
-# Mermaid reads "direction LR" as a statement even between quotes.
-_SYNTAX = re.compile(r"[^\w ,、()+-]|_|(?<=direction) ")
+_SYNTAX = re.compile(
+    r"[^\w ,.:/()+'=?!\u0100-\U0010ffff-]"  # quotes, markup, and the signs of entity codes
+    r"|:(?! )"  # addresses, icons and styles
+    r"|(?<![^\W_])_|_(?![^\W_])"  # emphasis
+    r"|^[-+=]|(?<=\d)\.(?!\d)|(?<=www)\."  # lists, headings and links
+    r"|(?<=direction)\s"  # "direction LR" is a statement even between quotes
+)
+_MISSED = f"stroke:{RED},stroke-width:3px"
 
 
 def mermaid(result: Briefing | Assessment, language: str) -> str:
@@ -29,7 +35,7 @@ def mermaid(result: Briefing | Assessment, language: str) -> str:
 
 
 def flowchart(topology: Topology, words: Words) -> str:
-    """Return as much detail as Mermaid's limits allow; a box says what is merged."""
+    """Return clusters, systems, storage and copies; beyond Mermaid's limits, the clusters alone."""
     chart, limit = _detailed(topology, words), MAX_EDGES
     while not chart.fits():
         chart = _cards_only(topology, words, limit)
@@ -51,52 +57,42 @@ class _Chart:
 
 
 def _detailed(topology: Topology, words: Words) -> _Chart:
-    chart, describer = _Chart(), Describer(topology, words)
+    chart = _Chart()
     for number, card in enumerate(topology.cards.values()):
-        chart.nodes.append(f"subgraph s{number}[{_label(str(card.title))}]")
-        if card.hosts:
-            chart.nodes += _equipment(f"c{number}", card, describer, words)
-            chart.edges += _cables(f"c{number}", card)
+        title = next(card.title.forms(), str(card.title))
+        chart.nodes.append(f"subgraph s{number}[{_label(title)}]")
+        chart.nodes.append("  direction LR")
+        _add_equipment(chart, f"c{number}", card, words)
         for band in topology.bands_on(card.key):
-            names = next(band.names.forms(), str(band.names))
-            chart.nodes.append(f"b{band.key}({_label(names, *describer.band(band))})")
+            chart.nodes.append(f"  b{band.key}({_system(band, words)})")
         chart.nodes.append("end")
     for arrow in topology.arrows.values():
         line, label = "<==>" if arrow.mutual else "==>", _label(arrow.method, arrow.interval)
         chart.edges.append(f"b{arrow.source} {line}|{label}| b{arrow.target}")
+    for band in topology.bands.values():
+        if band.standing in (Standing.NOT_MET, Standing.AT_RISK):
+            chart.nodes.append(f"style b{band.key} {_MISSED}")
     return chart
 
 
-def _equipment(node: str, card: Card, describer: Describer, words: Words) -> Iterator[str]:
-    broker = words.text("broker") if card.broker else ""
-    hosts = "" if card.buildings else describer.hosts(card.hosts[0])
-    yield f"{node}[[{_label(card.platform, hosts, card.size, broker)}]]"
-    stores = [
-        f"{node}d{number}[({_label(describer.storage(storage))})]"
-        for number, storage in enumerate(card.storage)
-    ]
-    for number, name in enumerate(card.buildings):
-        yield f"subgraph {node}p{number}[{_label(name)}]"
-        yield f"{node}h{number}[[{_label(describer.hosts(card.hosts[number]) or name)}]]"
-        yield from stores[number : number + 1]
-        yield "end"
-    if not card.buildings:
-        yield from stores
-    for number, note in enumerate(card.notes):
-        yield f"{node}n{number}([{_label(describer.note(note))}])"
-    yield f"{node}l>{_label(describer.loss(card))}]"
-
-
-def _cables(node: str, card: Card) -> Iterator[str]:
-    for number in range(len(card.buildings)):
-        yield f"{node} --- {node}h{number}"
-        yield f"{node}h{number} --- {node}d{min(number, len(card.storage) - 1)}"
-    if not card.buildings:
-        yield f"{node} --- {node}d0"
+def _add_equipment(chart: _Chart, node: str, card: Card, words: Words) -> None:
+    """Add the hosts of a card and their storage, which two buildings have each."""
+    if not card.hosts:
+        return
+    chart.nodes.append(f"  {node}[{_label(card.platform, card.size)}]")
+    for number, storage in enumerate(card.storage):
+        building = card.buildings[number] if len(card.storage) > 1 else ""
+        label = _label(building, storage.title, storage.size)
+        chart.nodes.append(f"  {node}d{number}[({label})]")
+        chart.edges.append(f"{node} --- {node}d{number}")
     if card.mirror:
-        yield f"{node}d0 ==>|{_label(card.mirror.method, card.mirror.mode)}| {node}d1"
-    for number in range(len(card.notes)):
-        yield f"{node} -.- {node}n{number}"
+        chart.edges.append(f"{node}d0 ==>|{_label(card.mirror.method, card.mirror.mode)}| {node}d1")
+
+
+def _system(band: Band, words: Words) -> str:
+    names = next(band.names.forms(), str(band.names))
+    mark = words.text(f"mark.{band.standing}") if band.standing.is_exception else ""
+    return _label(names, words.series((band.total.text, str(band.line))), *band.captions, mark)
 
 
 def _cards_only(topology: Topology, words: Words, limit: int) -> _Chart:

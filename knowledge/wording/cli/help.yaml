@@ -57,4 +57,5 @@ help.name: {en: "name of the version (required)", ja: "版の名前 (必須)"}
 help.signer: {en: "name of the person who signs", ja: "署名者の氏名"}
 help.date: {en: "date of the signature, YYYY-MM-DD; default: today", ja: "署名日 (YYYY-MM-DD)。省略時は本日"}
 help.appendices: {en: "include the appendices", ja: "付録も 1 つのファイルに出力"}
+help.pictures: {en: "pictures as files beside the document (default with -o), embedded in it, or as a Mermaid block (default without -o)", ja: "図の形式。files は別ファイル (-o 指定時の既定)、embedded は文書への埋め込み、mermaid は Mermaid 記法 (-o 省略時の既定)"}
 help.all: {en: "every question, as a requirements questionnaire", ja: "すべての質問をヒアリングシートとして出力"}

@@ -39,6 +39,8 @@ operand-missing: {en: "{command} also needs {what}.", ja: "{command} には、{w
 import-first: {en: "{file} is not a design file. To make one from an inventory or a questionnaire, use: import FILE -o design.yaml", ja: "{file} は設計ファイルではありません。インベントリやヒアリングシートから作成するには、import FILE -o design.yaml を実行してください。"}
 too-many-operands: {en: "Too many arguments for {command}: {found}.", ja: "{command} の引数が多すぎます: {found}。"}
 output-is-input: {en: "{file} is an input of this command and was not replaced. Name another file with -o.", ja: "{file} はこのコマンドの入力ファイルのため、上書きしませんでした。-o で別のファイル名を指定してください。"}
+pictures-need-file: {en: "--pictures files writes the pictures beside a file; name one with -o.", ja: "--pictures files は、出力ファイルと同じフォルダーに図を保存します。-o でファイル名を指定してください。"}
+picture-written: {en: "Wrote the picture {file}.", ja: "図を {file} に保存しました。"}
 backup: {en: "The previous {file} is kept as {backup}.", ja: "上書き前の {file} を {backup} として保存しました。"}
 warning: {en: "Warning: {text}", ja: "警告: {text}"}
 no-effect: {en: "{option} has no effect on this {command} command.", ja: "この {command} コマンドでは、{option} の指定は無視されます。"}

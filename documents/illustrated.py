@@ -1,0 +1,135 @@
+"""The Markdown rationale with the picture of the screen: inside the file, or in files beside it."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from functools import cache
+from io import BytesIO
+from urllib.parse import quote
+
+from diagrams.canvas import Canvas
+from diagrams.dot import as_dot
+from diagrams.rendering import lacks_glyphs, render
+from documents import native
+from documents.chapters.figures import MAX_PAGES, canvases_of
+from documents.report import in_one, report
+from documents.writing.markdown import Reference, definition
+from knowledge.advice import Advice
+
+_COLOURS = 64
+_MAX_BYTES, _MIN_PAGES = 2_000_000, 3
+
+
+@dataclass(frozen=True, slots=True)
+class Illustrated:
+    """A Markdown text and the files that it links, by their names.
+
+    ``obstacle`` is the wording key of the reason why the text has a Mermaid block instead.
+    """
+
+    text: str
+    files: Mapping[str, bytes] = field(default_factory=dict)
+    obstacle: str = ""
+
+
+def with_mermaid(advice: Advice, language: str, *, appendices: bool = False) -> Illustrated:
+    """The rationale as text alone."""
+    return Illustrated(_text(advice, language, {}, appendices=appendices))
+
+
+def embedded(advice: Advice, language: str, *, appendices: bool = False) -> Illustrated:
+    """The rationale as one file, which defines its pictures as ``data:`` addresses at its end.
+
+    They are PNG, since markdown-it refuses SVG in such an address. A file that would be too large
+    to send shows fewer pages of each view, and says where the others are.
+    """
+    png, max_pages = cache(_png), MAX_PAGES
+    while True:
+        canvases = canvases_of(advice, language, max_pages)
+        drawings = _Drawings(canvases, lambda name, _: Reference(f"picture-{name}"))
+        text = _text(advice, language, drawings, appendices=appendices)
+        for reference, dot in drawings.shown.items():
+            picture = png(dot)
+            if picture is None or lacks_glyphs(dot):
+                plain = with_mermaid(advice, language, appendices=appendices)
+                obstacle = "native.japanese-font" if picture else "native.drawings"
+                return replace(plain, obstacle=obstacle)
+            address = f"data:image/png;base64,{b64encode(picture).decode('ascii')}"
+            text += f"\n{definition(reference, address)}\n"
+        if max_pages <= _MIN_PAGES or len(text.encode("utf-8")) < _MAX_BYTES:
+            return Illustrated(text)
+        max_pages //= 2
+
+
+def linked(advice: Advice, language: str, stem: str, *, appendices: bool = False) -> Illustrated:
+    """The rationale with links to its pictures, whose names begin with ``stem``.
+
+    They are PNG, or SVG where this computer has no font for their Japanese.
+    """
+    names: dict[str, str] = {}
+
+    def address_of(name: str, dot: str) -> str:
+        file = f"{stem}.{name}.{'svg' if lacks_glyphs(dot) else 'png'}"
+        address = quote(file, safe="", errors="surrogateescape")
+        names[address] = file
+        return address
+
+    drawings = _Drawings(canvases_of(advice, language), address_of)
+    text = _text(advice, language, drawings, appendices=appendices)
+    files = {}
+    for address, dot in drawings.shown.items():
+        picture = render(dot, "svg") if lacks_glyphs(dot) else _png(dot)
+        if picture is None:
+            plain = with_mermaid(advice, language, appendices=appendices)
+            return replace(plain, obstacle="native.drawings")
+        files[names[address]] = picture
+    return Illustrated(text, files)
+
+
+class _Drawings(Mapping[str, str]):
+    """The addresses of drawings by their names. Only those that a text asks for are drawn."""
+
+    def __init__(
+        self, canvases: Mapping[str, Callable[[], Canvas]], address_of: Callable[[str, str], str]
+    ) -> None:
+        self._canvases = canvases
+        self._address_of = address_of
+        self.shown: dict[str, str] = {}
+        """The DOT text for each address that was asked for."""
+
+    def __getitem__(self, name: str) -> str:
+        dot = as_dot(self._canvases[name]())
+        address = self._address_of(name, dot)
+        self.shown[address] = dot
+        return address
+
+    def __contains__(self, name: object) -> bool:
+        return name in self._canvases
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._canvases)
+
+    def __len__(self) -> int:
+        return len(self._canvases)
+
+
+def _text(advice: Advice, language: str, drawings: Mapping[str, str], *, appendices: bool) -> str:
+    if appendices:
+        return in_one(advice, language, drawings=drawings)
+    return report(advice, language, drawings=drawings)
+
+
+def _png(dot: str) -> bytes | None:
+    """A drawing with few colours, which takes a third of the space and looks the same."""
+    picture = render(dot, "png")
+    if picture is None or native.load_failure(native.PALETTE):
+        return picture
+    from PIL import Image
+
+    written = BytesIO()
+    with Image.open(BytesIO(picture)) as image:
+        few = image.convert("RGB").quantize(_COLOURS)
+    few.save(written, "PNG")
+    return written.getvalue()

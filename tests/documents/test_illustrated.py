@@ -1,0 +1,156 @@
+"""The rationale with its pictures: embedded, or in files beside it."""
+
+from base64 import b64decode
+from io import BytesIO
+from pathlib import Path
+from urllib.parse import unquote
+
+import pytest
+from markdown_it import MarkdownIt
+from PIL import Image
+
+from advise import main
+from diagrams import rendering
+from diagrams.views import picture_of
+from documents.illustrated import embedded, linked
+from documents.report import report
+from facts.design import Design, Entity
+from facts.design_file import parse
+from knowledge.reasoning.advisor import advise
+from knowledge.text.catalogue import LANGUAGES
+from tests.documents.test_report import AS_OF, HOSTILE, example
+
+pytestmark = pytest.mark.skipif(not rendering.japanese_glyphs(), reason="needs a Japanese font")
+PNG = "data:image/png;base64,"
+SMALL = "schema: 1\nsites: [{name: 本社, host_release: 2025, host_count: 1}]\n"
+SMALL += "workloads: [{name: APP, site: 本社, product: other}]\n"
+
+
+def images(text):
+    """The address and the alternative text of each picture that markdown-it shows."""
+    children = (child for token in MarkdownIt().parse(text) for child in token.children or ())
+    return [
+        (image.attrs["src"], "".join(part.content for part in image.children))
+        for image in children
+        if image.type == "image"
+    ]
+
+
+def size_of(content):
+    with Image.open(BytesIO(content)) as picture:
+        return picture.size
+
+
+def branches(count):
+    """Branches that differ too much to share a card."""
+    sites = [Entity("本社", {"host_release": "2025", "host_count": 8})]
+    workloads = []
+    for number in range(1, count):
+        site, release = f"支店{number}", ("2019", "2022", "2025")[number % 3]
+        answers = {"host_release": release, "host_count": 1 + number % 5}
+        sites.append(Entity(site, answers | {"shared_storage.iscsi": "yes"}))
+        for product in ("other", "sql-server")[: 1 + number % 2]:
+            answers = {"site": site, "product": product, "memory": 8 + number}
+            answers |= {"survive.site": "yes", "second_copy.site": "本社"}
+            workloads.append(Entity(f"業務{number} {product}", answers))
+    return advise(Design({}, tuple(sites), (), tuple(workloads)), AS_OF)
+
+
+@pytest.fixture
+def run(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    Path("d.yaml").write_bytes(SMALL.encode())
+    return lambda *options: (
+        main(["report", "d.yaml", "--lang", "en", *options]),
+        *capsys.readouterr(),
+    )
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_the_picture_is_defined_after_the_text(language):
+    text = embedded(example("reference-design-2022"), language).text
+    ((address, _),) = images(text)
+    assert size_of(b64decode(address.removeprefix(PNG))) == (1600, 900)
+    assert [PNG in line for line in text.splitlines()].index(True) == len(text.splitlines()) - 1
+    assert "```" not in text
+
+
+def test_every_page_of_the_picture_is_in_the_report():
+    advice = branches(6)
+    pages = picture_of(advice, "en").pages
+    assert len({address for address, _ in images(embedded(advice, "en").text)}) == len(pages) > 1
+
+
+def test_no_picture_is_written_that_the_text_does_not_show():
+    document = linked(advise(parse(SMALL).design, AS_OF), "en", "x", appendices=True)
+    assert {address for address, _ in images(document.text)} == set(document.files)
+    assert "x.network.png" in document.files
+    assert "x.replication.png" not in document.files
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("appendices", [False, True])
+def test_sixty_sites_stay_under_two_megabytes(appendices):
+    text = embedded(branches(60), "ja", appendices=appendices).text
+    assert len(text.encode()) < 2_000_000
+    assert len(images(text)) >= 10
+    assert "draw.io" in text
+
+
+def test_names_stay_text_in_alternative_texts():
+    names = [*HOSTILE[:4], "x][picture-physical]"]
+    sites = tuple(
+        Entity(name, {"host_release": "2025", "host_count": count})
+        for count, name in enumerate(names, 1)
+    )
+    advice = advise(Design(sites=sites), AS_OF)
+    shown = images(embedded(advice, "en", appendices=True).text)
+    assert all(address.startswith(PNG) for address, _ in shown)
+    assert len({address for address, _ in shown}) == len(shown)
+    assert {f"Networks of the hosts ({name})" for name in names} <= {text for _, text in shown}
+
+
+@pytest.mark.parametrize("stem", ["r", "設計 (1)", "a#b%20[c]&amp;", "x) ![y](z"])
+def test_a_file_links_the_pictures_beside_it_and_names_them(run, stem):
+    Path("out").mkdir()
+    _, _, errors = run("-o", f"out/{stem}.md")
+    ((address, _),) = images(Path(f"out/{stem}.md").read_text(encoding="utf-8"))
+    assert not set(address) & set("#?:/")
+    assert unquote(address) == f"{stem}.physical.png"
+    assert size_of(Path("out", unquote(address)).read_bytes()) == (1600, 900)
+    assert f"{stem}.physical.png" in errors
+
+
+def test_another_file_of_that_name_is_copied_first_and_an_equal_one_is_not(run):
+    Path("r.physical.png").write_bytes(b"mine")
+    assert "r.physical.png.bak" in run("-o", "r.md")[2]
+    run("-o", "r.md")
+    assert [path.read_bytes() for path in Path().glob("*.bak")] == [b"mine"]
+
+
+def test_the_option_chooses_the_form(run):
+    plain = run()[1]
+    assert "```mermaid" in plain
+    assert PNG in run("--pictures", "embedded")[1]
+    run("--pictures", "mermaid", "-o", "m.md")
+    run("--pictures", "embedded", "-o", "e.md")
+    assert Path("m.md").read_text(encoding="utf-8") == plain
+    assert {path.name for path in Path().iterdir()} == {"d.yaml", "m.md", "e.md"}
+    status, output, errors = run("--pictures", "files")
+    assert (status, output) == (2, "")
+    assert "-o" in errors
+
+
+def test_without_a_renderer_the_block_stands_in_and_the_command_says_so(run, monkeypatch):
+    monkeypatch.setattr(rendering, "renderer", lambda: "none")
+    for form in ("files", "embedded"):
+        assert "Graphviz" in run("--pictures", form, "-o", "r.md")[2]
+        assert Path("r.md").read_text(encoding="utf-8") == run()[1]
+
+
+def test_without_a_japanese_font_no_empty_boxes_are_sent(monkeypatch):
+    monkeypatch.setattr(rendering, "japanese_glyphs", lambda: False)
+    advice = advise(parse(SMALL).design, AS_OF)
+    assert list(linked(advice, "ja", "r").files) == ["r.physical.svg"]
+    document = embedded(advice, "ja")
+    assert (document.text, document.obstacle) == (report(advice, "ja"), "native.japanese-font")
