@@ -9,9 +9,21 @@ from documents.explanations.why import NotThere, find_decision
 from documents.writing.context import Context
 from documents.writing.markdown import visible
 from knowledge.advice import Advice, DecisionTaken
+from knowledge.briefing.deciding_rules import SITE_TOPICS
+from knowledge.estate.blueprint.model import Event
+from knowledge.search.methods.table import method_table
+from knowledge.text.briefing.deciding_rules import WhyText, architecture_why, site_why, system_why
+from knowledge.text.catalogue import phrase
 from knowledge.text.chains import ChainText, decision_chain, option_chain, row_of
 from knowledge.text.explanation import option_label
 from knowledge.text.search.methods import method_text
+
+_EVENTS = {
+    "pair": Event.HOST,
+    "guest_layer": Event.HOST,
+    "host_layer": Event.HOST,
+    "second_copy": Event.SITE,
+}
 
 
 def short_why(advice: Advice, language: str, only: str = "", option: str = "") -> str:
@@ -24,6 +36,8 @@ def short_why(advice: Advice, language: str, only: str = "", option: str = "") -
     else:
         decisions = [decision for decision in advice.decisions if decision.shown]
     lines = []
+    if not only and advice.design.workloads:
+        lines += [*_why_lines(context, architecture_why(advice, language)), ""]
     for decision in decisions:
         if option:
             chain = option_chain(advice, decision, option, language)
@@ -33,8 +47,31 @@ def short_why(advice: Advice, language: str, only: str = "", option: str = "") -
         lines += (f"  {visible(line)}" for line in _chain_lines(context, chain))
         if only and not option and (others := list(_other_options(context, decision))):
             lines += [f"{context.text('why.chain.others')}:", *others]
+        if only and not option and (why := _why_of(advice, decision, language)):
+            lines += ["", *_why_lines(context, why)]
         lines.append("")
     return "\n".join([*lines, context.text("why.chain.more"), ""])
+
+
+def _why_of(advice: Advice, decision: DecisionTaken, language: str) -> WhyText | None:
+    """Return what the Why screen says of the site or system, if the decision is a part of that."""
+    if decision.topic in SITE_TOPICS:
+        return site_why(advice, decision.name, language)
+    if decision.topic not in _EVENTS:
+        return None
+    table = method_table(advice, decision.name, phrase("methods.new-site", language))
+    return system_why(table, _EVENTS[decision.topic], language)
+
+
+def _why_lines(context: Context, why: WhyText) -> Iterator[str]:
+    yield f"# {visible(why.headline)}"
+    yield f"  {visible(context.sentences([why.reason, why.origin]))}"
+    if why.rules:
+        yield f"  {context.text('deciding_rules.title')}:"
+    for number, rule in enumerate(why.rules, 1):
+        records = " ".join(f"[{record}]" for record in rule.records)
+        yield f"  {number}. {visible(rule.premise)} → {visible(rule.conclusion)}"
+        yield f"     {rule.statement} {records}"
 
 
 def _chain_lines(context: Context, chain: ChainText) -> Iterator[str]:

@@ -20,6 +20,12 @@ MAX_FACTS = 2
 
 def facts_sentence(reason: Reason, language: str) -> str:
     """The most telling facts that a rule read, as a sentence; empty if it read none."""
+    facts = facts_clause(reason, language)
+    return phrase("why.in-this-design", language, facts=facts) if facts else ""
+
+
+def facts_clause(reason: Reason, language: str) -> str:
+    """The same facts as a clause."""
     facts = [fact for fact in reason.facts if _is_telling(fact)]
     if not facts:
         facts = [fact for fact in reason.facts if fact.value in ("yes", "no")]
@@ -27,9 +33,7 @@ def facts_sentence(reason: Reason, language: str) -> str:
     if reason.kind == "Merit" or any(fact.origin == "decision" for fact in facts):
         facts = [fact for fact in facts if fact.field != "host_release"] or facts
     clauses = list(dict.fromkeys((fact_words(fact, language), "") for fact in facts))[:MAX_FACTS]
-    if not clauses:
-        return ""
-    return phrase("why.in-this-design", language, facts=facts_together(clauses, language))
+    return facts_together(clauses, language) if clauses else ""
 
 
 def objection_sentence(reason: Reason, language: str) -> str:

@@ -170,6 +170,12 @@ class MethodTable:
             self._plain_rows[event, method] = self._judge(event, method)
         return self._plain_rows[event, method]
 
+    def as_built(self, event: Event) -> Method:
+        """Return the row of the chosen method by the rules alone, which takes no trial."""
+        method = chosen_method(self.workload, event)
+        row = by_the_rules(self.advice, self.name, event, method, chosen=True)
+        return replace(row, workload=self.workload)
+
     def missed_by(self, method: Method) -> Row | None:
         """Return the worst requirement of its event that the chosen method misses."""
         if not method.chosen:
@@ -322,10 +328,7 @@ class MethodTable:
         present = chosen_method(self.workload, other)
         if not present or (only_if_usable and beside.is_barred):
             return beside
-        chosen = replace(
-            by_the_rules(self.advice, self.name, other, present, chosen=True),
-            workload=self.workload,
-        )
+        chosen = self.as_built(other)
         if event is Event.SITE:
             return self._at_the_site(beside, chosen, attempt)
         return self._within_the_site(beside, chosen, attempt)

@@ -139,7 +139,7 @@ def comparison(variants: Sequence[Variant], language: str) -> Comparison:
         ],
         "run": [_run(variant, language) for variant in variants],
         "warnings": [_warnings(variant, language) for variant in variants],
-        "why": [_why(variant, variants, language) for variant in variants],
+        "why": [rank_reason(variant, variants, language) for variant in variants],
     }
     for name, cells in table.items():
         common = set.intersection(*map(set, cells)) if len(cells) > 1 else set()
@@ -366,7 +366,7 @@ def _asked(variant: Variant) -> tuple[str, ...]:
     )
 
 
-def _why(variant: Variant, variants: Sequence[Variant], language: str) -> tuple[str, ...]:
+def rank_reason(variant: Variant, variants: Sequence[Variant], language: str) -> tuple[str, ...]:
     """Say in one sentence why a variant ranks before the next."""
     behind = [v for v in variants[variants.index(variant) + 1 :] if v.condition != TWO_SITES]
     if variant.condition in (*JOINED, TWO_SITES):

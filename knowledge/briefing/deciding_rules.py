@@ -1,0 +1,271 @@
+"""The few rules that decided for a system, a site or the architecture, picked from the runs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+from itertools import zip_longest
+
+from knowledge.advice import Advice, DecisionTaken, Option, Reason
+from knowledge.briefing.ratings import Ground, ground_of, is_idle_restart, is_only_manual
+from knowledge.decisions import DECISIONS, RESTARTING, pair
+from knowledge.estate.assessment.model import Measure, Row, Step
+from knowledge.estate.blueprint.model import Event
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.decisive import decisive
+from knowledge.reasoning.explain.causes import cause_of, causes, is_not_offered
+from knowledge.reasoning.explain.overridden import override_of
+from knowledge.search.methods.designs import HOST_CLUSTER, is_in_guests
+from knowledge.search.methods.rows import choices_of
+from knowledge.search.methods.table import MAIN_COPIES, Method, MethodTable
+from knowledge.search.proposals.ranking import standing
+from knowledge.search.proposals.variants import Proposal
+from knowledge.terms import ReasonStatus
+
+MAX_RULES = 4
+SITE_TOPICS = ("platform", "host_storage", "witness")
+_ARCHITECTURE_TOPICS = ("platform", "host_storage")
+_LIMITS = {
+    (Event.HOST, Measure.RTO): "tolerated-outage",
+    (Event.HOST, Measure.RPO): "tolerated-loss",
+    (Event.SITE, Measure.RTO): "disaster-outage",
+    (Event.SITE, Measure.RPO): "disaster-loss",
+}
+"""What an objection says that an option misses, for each limit."""
+
+
+class Side(StrEnum):
+    """What a rule does for the method or option that it is about."""
+
+    AGAINST = "against"
+    FOR = "for"
+    RECOVERS = "recovers"
+
+
+class Origin(StrEnum):
+    """Who settled a method or an option."""
+
+    RULES = "rules"
+    STATED = "stated"
+    OVERRIDDEN = "overridden"
+
+
+@dataclass(frozen=True)
+class DecidingRule:
+    """One firing: the ``reason`` of a design rule, or the ``step`` of a failure rule.
+
+    It is about a ``method``, or else about the option that its reason names. ``advice`` is the run
+    in which it fired, and ``check`` the requirement that a step bears on.
+    """
+
+    side: Side
+    advice: Advice
+    fired: Reason | Step
+    method: Method | None = None
+    check: Row | None = None
+
+    @property
+    def record(self) -> str:
+        """The record that the rule rests on."""
+        return self.fired.record if isinstance(self.fired, Step) else decisive(self.fired).id
+
+
+def compared_methods(table: MethodTable, event: Event) -> list[Method]:
+    """Return the methods that are shown at once, the chosen one first."""
+    return table.methods(event, MAIN_COPIES if event is Event.SITE else ())
+
+
+def rules_of_system(table: MethodTable, event: Event) -> list[DecidingRule]:
+    """Return what stops the rivals, then what speaks for the chosen method and how it recovers."""
+    methods = compared_methods(table, event)
+    rivals = [
+        row for row in methods if not (row.chosen or row.cannot_apply or is_idle_restart(row))
+    ]
+    # The host cluster is the plainest method, so what stops it comes first.
+    rivals.sort(key=lambda row: row.id != HOST_CLUSTER)
+    against = _distinct(_against(table.advice, rival) for rival in rivals)
+    own = _distinct(rule for row in methods if row.chosen for rule in _about_chosen(row))
+    return [*against[: MAX_RULES - len(own)], *own]
+
+
+def _about_chosen(method: Method) -> Iterator[DecidingRule | None]:
+    advice = method.advice
+    yield _against(advice, method)
+    options = (advice.decision(topic, name).option(key) for topic, name, key in method.choices)
+    if merit := _best_merit(advice, options):
+        yield DecidingRule(Side.FOR, advice, merit, method)
+    if not method.miss and method.outage and (step := _way_back(method.outage)):
+        yield DecidingRule(Side.RECOVERS, advice, step, method, method.outage)
+
+
+def _against(advice: Advice, method: Method) -> DecidingRule | None:
+    """Return the rule behind the verdict of a method; None if nothing speaks against it."""
+    check = method.miss
+    if check and (foreseen := _foreseen(advice, method, check)):
+        return DecidingRule(Side.AGAINST, advice, foreseen, method)
+    if is_only_manual(method):
+        check = method.outage
+    if check and (step := _failing_step(check)):
+        return DecidingRule(Side.AGAINST, method.advice, step, method, check)
+    if method.objection and ground_of(method) in (Ground.OBJECTION, Ground.EDITION):
+        cause = cause_of(method.advice, method.objection)
+        return DecidingRule(Side.AGAINST, method.advice, cause, method)
+    return None
+
+
+def _foreseen(advice: Advice, method: Method, miss: Row) -> Reason | None:
+    """Return the design rule that expects the limit to be missed, as the assessment finds it."""
+    limit = _LIMITS.get((miss.event, miss.measure))
+    if limit is None:
+        return None
+    choices = choices_of(advice, method.name, method.event, method.id)
+    if method.id == HOST_CLUSTER:
+        choices = (("pair", method.name, pair("nothing", RESTARTING[0])),)
+    options = (advice.decision(topic, name).option(key) for topic, name, key in choices)
+    objections = _firm(advice, (key for option in options for key in option.objections))
+    return next((reason for reason in objections if reason.slots.get("misses") == limit), None)
+
+
+def _failing_step(check: Row) -> Step | None:
+    """Return the way back if its own figure is at fault, else the step with which a check ends."""
+    own_figure = check.achieved is not None and check.wait is None
+    return (_way_back(check) if own_figure else None) or next(reversed(check.chain), None)
+
+
+def _way_back(check: Row) -> Step | None:
+    """Return the step by which the system itself comes back."""
+    steps = (step for step in reversed(check.chain) if step.mechanism and not step.provider)
+    return next(steps, None)
+
+
+def _best_merit(advice: Advice, options: Iterable[Option]) -> Reason | None:
+    """A merit that reads the release of the hosts holds for every system, so it comes last."""
+    merits = _firm(advice, (key for option in options for key in option.merits))
+    return min(
+        merits,
+        key=lambda merit: any(fact.field == "host_release" for fact in merit.facts),
+        default=None,
+    )
+
+
+def _firm(advice: Advice, keys: Iterable[str]) -> list[Reason]:
+    reasons = (advice.reasons[key] for key in keys)
+    return [reason for reason in reasons if reason.status == ReasonStatus.FIRM]
+
+
+def rules_of_site(advice: Advice, site: str) -> list[DecidingRule]:
+    """Return the rules that decided the hosts, the storage and the witness of a site."""
+    return _in_turn([_about_decision(advice, topic, site) for topic in SITE_TOPICS])
+
+
+def rules_of_architecture(advice: Advice) -> list[DecidingRule]:
+    """Return the rules that decided the hosts and the storage, the busiest site first."""
+    sites = sites_by_load(advice)
+    return _in_turn(
+        [
+            _distinct(rule for site in sites for rule in _about_decision(advice, topic, site))
+            for topic in _ARCHITECTURE_TOPICS
+        ]
+    )
+
+
+def ranking_records(proposal: Proposal) -> tuple[str, ...]:
+    """Return the records by which the chosen variant ranks before the next, if it does."""
+    behind = [rival for rival in proposal.variants[proposal.chosen :] if not rival.condition]
+    lead = standing(proposal.variant.measures, behind[0].measures) if behind else None
+    return tuple(lead.cites) if lead else ()
+
+
+def sites_by_load(advice: Advice) -> list[str]:
+    """Return the sites, those with most VMs first."""
+    blueprint = blueprint_of(advice)
+    machines = dict.fromkeys(blueprint.sites, 0)
+    for workload in blueprint.workloads.values():
+        machines[workload.site] = machines.get(workload.site, 0) + len(workload.own_machines)
+    return sorted(blueprint.sites, key=lambda site: -machines[site])
+
+
+def _about_decision(advice: Advice, topic: str, site: str) -> list[DecidingRule]:
+    """Return what stops the first rival, what speaks for the built option, and then the rest."""
+    decision = advice.decision(topic, site)
+    if not (decision.shown and decision.in_force):
+        return []
+    built = blueprint_of(advice).choice(topic, site).option
+    options = sorted(decision.options, key=lambda option: option.id != built)
+    against, unavailable = (
+        _distinct(
+            _against_option(advice, option)
+            for option in options
+            if option.verdict.applies is applies
+        )
+        for applies in (True, False)
+    )
+    merit = _best_merit(advice, (option for option in options if option.id == built))
+    merits = [DecidingRule(Side.FOR, advice, merit)] if merit else []
+    return [*against[:1], *merits, *against[1:], *unavailable]
+
+
+def _against_option(advice: Advice, option: Option) -> DecidingRule | None:
+    """That the design does not offer an option says nothing about it, unless it is asked for."""
+    objections = _firm(advice, option.objections)
+    if any(map(is_not_offered, objections)) and not option.wished:
+        return None
+    direct = [reason for reason in causes(advice, option) if reason in objections]
+    reason = next(iter(direct or objections), None)
+    return DecidingRule(Side.AGAINST, advice, reason) if reason else None
+
+
+def _in_turn(topics: Sequence[list[DecidingRule]]) -> list[DecidingRule]:
+    """Give each topic a rule before any gets a second, and keep the rules of a topic together."""
+    taken = [rule for rules in zip_longest(*topics) for rule in rules if rule][:MAX_RULES]
+    return [rule for rules in topics for rule in rules if any(rule is kept for kept in taken)]
+
+
+def _distinct(rules: Iterable[DecidingRule | None]) -> list[DecidingRule]:
+    """Keep the first rule for each record and side."""
+    first: dict[tuple[Side, str], DecidingRule] = {}
+    for rule in filter(None, rules):
+        first.setdefault((rule.side, rule.record), rule)
+    return list(first.values())
+
+
+def slow_restart(methods: Iterable[Method]) -> Row | None:
+    """Return the limit on the outage that rules out the host cluster alone, if one does."""
+    for method in methods:
+        miss = method.miss
+        if method.id == HOST_CLUSTER and not method.chosen and miss and miss.achieved:
+            is_own_limit = (miss.event, miss.measure) == (Event.HOST, Measure.RTO)
+            too_slow = miss.required is not None and miss.achieved[1] > miss.required
+            return miss if is_own_limit and too_slow else None
+    return None
+
+
+def origin_of_method(method: Method) -> Origin:
+    """Return who settled a chosen method. A proposal that the user took is not a statement."""
+    advice = method.advice
+    origins = {
+        origin_of_option(advice, advice.decision(topic, name), option)
+        for topic, name, option in method.choices
+    }
+    if Origin.OVERRIDDEN in origins:
+        return Origin.OVERRIDDEN
+    deployed = method.event is Event.HOST and is_in_guests(method.id)
+    if deployed and _is_stated(advice, "workload", method.name, "deployment"):
+        return Origin.STATED
+    return Origin.STATED if Origin.STATED in origins else Origin.RULES
+
+
+def origin_of_option(advice: Advice, decision: DecisionTaken, option: str) -> Origin:
+    """Return who settled the option that is built."""
+    if override_of(advice, decision):
+        return Origin.OVERRIDDEN
+    question = DECISIONS[decision.topic].wish
+    if decision.wish == option and _is_stated(advice, decision.subject, decision.name, question):
+        return Origin.STATED
+    return Origin.RULES
+
+
+def _is_stated(advice: Advice, kind: str, name: str, question: str) -> bool:
+    owner = advice.design.site(name) if kind == "site" else advice.design.workload(name)
+    return question in owner.stated and not advice.is_proposed(kind, name, question)

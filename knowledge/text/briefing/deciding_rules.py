@@ -1,0 +1,232 @@
+"""Why a system, a site or the architecture is as it is, in words for the screen and the command."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from knowledge.advice import Advice, Reason
+from knowledge.briefing.deciding_rules import (
+    MAX_RULES,
+    DecidingRule,
+    Origin,
+    Side,
+    compared_methods,
+    origin_of_method,
+    origin_of_option,
+    ranking_records,
+    rules_of_architecture,
+    rules_of_site,
+    rules_of_system,
+    slow_restart,
+)
+from knowledge.estate.assessment.model import Measure, Row, Step
+from knowledge.estate.blueprint.model import Event, Workload
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.guidance import guidance
+from knowledge.reasoning.advisor import facts_of
+from knowledge.reasoning.rule_base import is_tagged
+from knowledge.rules import Tag
+from knowledge.search.methods.designs import STRETCHED, chosen_method
+from knowledge.search.methods.table import Method, MethodTable
+from knowledge.search.proposals.variants import proposal_of
+from knowledge.text.catalogue import phrase
+from knowledge.text.chains import decision_chain
+from knowledge.text.estate.assessment import achieved_text, required_text, span_text, step_text
+from knowledge.text.estate.machine_sets import subjects_name
+from knowledge.text.estate.method_names import method_label
+from knowledge.text.explanation import duration_text, option_label
+from knowledge.text.grounds import facts_clause, objection_sentence, with_proposals
+from knowledge.text.reasons import fact_words
+from knowledge.text.search.method_reasons import COMBINING, combining_text
+from knowledge.text.search.methods import method_text
+from knowledge.text.search.proposals import name_of, rank_reason
+from knowledge.text.sentences import (
+    capitalised,
+    comma_list,
+    deciding_sentence,
+    first_sentence,
+    sentences,
+)
+
+
+@dataclass(frozen=True)
+class RuleCard:
+    """A deciding rule: what it read, what it concluded, and the statement of its records.
+
+    ``method`` is the id of the method that it is about, if any.
+    """
+
+    premise: str
+    conclusion: str
+    statement: str
+    records: tuple[str, ...]
+    method: str = ""
+
+
+@dataclass(frozen=True)
+class WhyText:
+    """The winner, its deciding reason, who settled it, and the rules that decided."""
+
+    headline: str
+    reason: str
+    origin: str
+    rules: tuple[RuleCard, ...]
+
+
+def system_why(table: MethodTable, event: Event, language: str) -> WhyText:
+    """Explain how a system meets the failure of a host or the loss of its site."""
+    methods = compared_methods(table, event)
+    rules = _cards(rules_of_system(table, event), language)
+    headline = system_headline(table, event, language)
+    chosen = next((method for method in methods if method.chosen), None)
+    if chosen is None:
+        is_asked = any(need.event is event for need in table.workload.requirements)
+        reason = phrase(f"deciding_rules.{'none-holds' if is_asked else 'none-needed'}", language)
+        return WhyText(headline, reason, "", rules)
+    reason = method_text(chosen, language).reason
+    slow = slow_restart(methods) if chosen.holds else None
+    if slow and slow.achieved and slow.required is not None:
+        span, limit = span_text(slow.achieved, language), duration_text(slow.required, language)
+        reason = phrase("deciding_rules.slow-restart", language, span=span, limit=limit)
+    return WhyText(headline, reason, _origin_text(chosen, language), rules)
+
+
+def system_headline(table: MethodTable, event: Event, language: str) -> str:
+    """Name the method of a system for an event, without trying any other."""
+    name = subjects_name(blueprint_of(table.advice), [table.name], language)
+    method = chosen_method(table.workload, event)
+    when = phrase(f"deciding_rules.when.{'location' if method == STRETCHED else event}", language)
+    if not method:
+        return phrase("deciding_rules.system.none", language, when=when, name=name)
+    label = capitalised(method_label(table.as_built(event), language))
+    return phrase("deciding_rules.system", language, when=when, name=name, method=label)
+
+
+def _origin_text(chosen: Method, language: str) -> str:
+    origin = origin_of_method(chosen)
+    if origin is Origin.STATED and chosen.preferred_to:
+        advised = method_label(chosen.preferred_to, language)
+        return phrase("deciding_rules.origin.stated.other", language, method=advised)
+    return "" if origin is Origin.RULES else phrase(f"deciding_rules.origin.{origin}", language)
+
+
+def site_why(advice: Advice, site: str, language: str) -> WhyText:
+    """Explain the hosts of a site, with their storage and witness."""
+    blueprint, decision = blueprint_of(advice), advice.decision("platform", site)
+    platform = blueprint.choice("platform", site)
+    kind = "open" if platform.option and not platform.settled else platform.option or "none"
+    headline = phrase(f"deciding_rules.site.{kind}", language, name=site)
+    rules = rules_of_site(advice, site)
+    fired = rules[0].fired if rules else None
+    if isinstance(fired, Reason) and fired.slots.get("decision") == "platform":
+        reason = _statement(rules[0], language)[0]
+    elif advice.design.proposed.get(f"site:{site}"):
+        reason = phrase("deciding_rules.site.proposed", language)
+    else:
+        reason = decision_chain(advice, decision, language).reason
+    origin = origin_of_option(advice, decision, platform.option)
+    remark = "" if origin is Origin.RULES else phrase(f"deciding_rules.origin.{origin}", language)
+    return WhyText(headline, reason, remark, _cards(rules, language))
+
+
+def architecture_why(advice: Advice, language: str) -> WhyText:
+    """Explain the chosen variant."""
+    proposal = proposal_of(advice)
+    reason = sentences(rank_reason(proposal.variant, proposal.variants, language), language)
+    if len(proposal.variants) == 1:
+        reason = phrase("deciding_rules.architecture.only", language)
+    origin = phrase("deciding_rules.origin.adopted", language) if proposal.is_adopted else ""
+    name, rules = (
+        name_of(proposal.variant, language),
+        _cards(rules_of_architecture(advice), language),
+    )
+    if records := ranking_records(proposal):
+        statement = first_sentence(guidance()[records[0]].text[language], language)
+        premise = phrase(
+            "deciding_rules.architecture.compared", language, count=len(proposal.variants)
+        )
+        conclusion = phrase("deciding_rules.for", language, what=name)
+        rules = (RuleCard(premise, conclusion, statement, records[:1]), *rules)
+    return WhyText(name, reason, origin, rules[:MAX_RULES])
+
+
+def requirement_words(workload: Workload, event: Event, language: str) -> str:
+    """Return the outage and the loss that a system may suffer in an event."""
+    need = next((need for need in workload.requirements if need.event is event), None)
+    if need is None:
+        return phrase("deciding_rules.not-required", language)
+    limits = [
+        phrase(
+            f"why_design.limit.{measure}" if seconds else f"why_design.limit.{measure}.none",
+            language,
+            time=duration_text(seconds, language),
+        )
+        for measure, seconds in (("rto", need.rto), ("rpo", need.rpo))
+        if seconds is not None
+    ]
+    return capitalised(comma_list(limits, language) or phrase("why_design.limit.none", language))
+
+
+def _cards(rules: Iterable[DecidingRule], language: str) -> tuple[RuleCard, ...]:
+    return tuple(
+        RuleCard(
+            capitalised(_premise(rule, language)),
+            _conclusion(rule, language),
+            *_statement(rule, language),
+            rule.method.id if rule.method else "",
+        )
+        for rule in rules
+    )
+
+
+def _premise(rule: DecidingRule, language: str) -> str:
+    fired, check = rule.fired, rule.check
+    if isinstance(fired, Reason):
+        return _facts_read(rule.advice, fired, language)
+    if check is None or check.required is None:
+        return phrase(f"assessment.event.{check.event if check else Event.HOST}", language)
+    return phrase("deciding_rules.limit", language, limit=required_text(check, language))
+
+
+def _facts_read(advice: Advice, reason: Reason, language: str) -> str:
+    if facts := facts_clause(with_proposals(advice, reason), language):
+        return facts
+    if is_tagged(reason, Tag.PRODUCT):
+        return fact_words(facts_of(advice, reason.subject, reason.name)["product"], language)
+    if reason.facts:
+        return fact_words(reason.facts[0], language)
+    return phrase("deciding_rules.always", language)
+
+
+def _conclusion(rule: DecidingRule, language: str) -> str:
+    fired = rule.fired
+    if rule.method:
+        label = capitalised(method_label(rule.method, language))
+        return phrase(f"deciding_rules.{rule.side}", language, what=label)
+    if isinstance(fired, Step):
+        return step_text(fired, language)
+    label = capitalised(option_label(fired.slots["decision"], fired.slots["option"], language))
+    return phrase(f"deciding_rules.{rule.side}.at", language, what=label, site=fired.name)
+
+
+def _figure(check: Row | None, language: str) -> str:
+    if check is None or check.achieved is None:
+        return ""
+    key = "loss" if check.measure is Measure.RPO else "outage"
+    return phrase(f"deciding_rules.{key}", language, span=achieved_text(check, language))
+
+
+def _statement(rule: DecidingRule, language: str) -> tuple[str, tuple[str, ...]]:
+    """Return what the records of a rule say, and their ids."""
+    fired, record = rule.fired, guidance()[rule.record]
+    if record.id in COMBINING:
+        views, records = combining_text(rule.advice, language)
+        return views, tuple(side.id for side in records)
+    if isinstance(fired, Step):
+        text = sentences([step_text(fired, language), _figure(rule.check, language)], language)
+    elif rule.side is Side.AGAINST:
+        text = objection_sentence(fired, language)
+    else:
+        text = deciding_sentence(record, fired, language)
+    return text, (record.id,)

@@ -1,0 +1,132 @@
+"""Why names the rules that decided, and only rules that fired."""
+
+from dataclasses import replace
+
+import pytest
+
+from documents.explanations.short_why import short_why
+from facts.design_file import parse
+from knowledge.advice import Reason
+from knowledge.briefing.deciding_rules import (
+    MAX_RULES,
+    Origin,
+    Side,
+    origin_of_method,
+    rules_of_architecture,
+    rules_of_site,
+    rules_of_system,
+)
+from knowledge.estate.blueprint.model import Event
+from knowledge.guidance import guidance
+from knowledge.search.methods.table import method_table
+from knowledge.search.proposals.variants import adopted, recommended
+from knowledge.text.briefing.deciding_rules import architecture_why, site_why, system_why
+from knowledge.text.catalogue import LANGUAGES, phrase
+from tests.support.random_designs import random_design
+from tests.support.random_systems import AS_OF
+
+DESIGN = """
+schema: 1
+sites:
+- {name: Head, host_release: %s}
+workloads:
+- {name: ERP, site: Head, processors: 4, memory: 16, disk_gb: 100, product: %s}
+"""
+CLUSTER = "2025, host_count: 3, shared_storage: {fc-san: yes}"
+URGENT = "sql-server, tolerated: {outage: 1 min}"
+
+
+def advice_on(workload, site=CLUSTER):
+    return recommended(parse(DESIGN % (site, workload)).design, AS_OF)
+
+
+def table_of(advice, name="ERP"):
+    return method_table(advice, name, phrase("methods.new-site", "en"))
+
+
+def picked(rules):
+    return [(rule.side, rule.record) for rule in rules]
+
+
+def test_the_rule_against_a_restart_comes_first_where_the_limit_is_under_two_minutes():
+    table = table_of(advice_on(URGENT))
+    rules = picked(rules_of_system(table, Event.HOST))
+    assert rules[0] == (Side.AGAINST, "host-cluster-restart-takes-minutes")
+    assert (Side.FOR, "sql-availability-group") in rules
+    assert rules[-1] == (Side.RECOVERS, "guest-failover-within-a-minute")
+    reason = system_why(table, Event.HOST, "en").reason
+    assert "2 to 6 min" in reason
+    assert "the limit is 1 min" in reason
+
+
+def test_nothing_is_held_against_a_restart_that_is_in_time():
+    table = table_of(advice_on("sql-server, tolerated: {outage: 1 h}"))
+    rules = rules_of_system(table, Event.HOST)
+    assert {rule.side for rule in rules if rule.method.id == "host-cluster"} <= {
+        Side.FOR,
+        Side.RECOVERS,
+    }
+    assert (Side.RECOVERS, "host-cluster-restarts-machines") in picked(rules)
+
+
+def test_a_ban_of_the_vendor_is_named_with_the_product():
+    why = system_why(table_of(advice_on("exchange, tolerated: {outage: 1 min}")), Event.HOST, "en")
+    (ban,) = (rule for rule in why.rules if rule.records == ("exchange-no-shared-disk-cluster",))
+    assert "Exchange" in ban.premise
+
+
+def test_a_site_names_what_rules_out_its_cluster():
+    advice = advice_on("other", "2022, host_count: 2, host_trust: workgroup")
+    first, *_ = picked(rules_of_site(advice, "Head"))
+    assert first == (Side.AGAINST, "workgroup-cluster-for-machines-2025")
+
+
+def test_only_what_the_user_wrote_is_called_stated():
+    def origin(advice):
+        return origin_of_method(table_of(advice).method(Event.HOST, "application"))
+
+    proposed = advice_on(URGENT)
+    taken = recommended(replace(adopted(proposed.design), proposed={}), AS_OF)
+    assert origin(advice_on(f"{URGENT}, deployment: ag")) is Origin.STATED
+    assert origin(proposed) is Origin.RULES
+    assert origin(taken) is Origin.RULES
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_the_verb_gives_the_same_rules(language):
+    advice = advice_on(URGENT, "2025")
+    table = method_table(advice, "ERP", phrase("methods.new-site", language))
+    whys = {
+        "": architecture_why(advice, language),
+        "platform/Head": site_why(advice, "Head", language),
+        "pair/ERP": system_why(table, Event.HOST, language),
+    }
+    for decision, why in whys.items():
+        told = short_why(advice, language, decision).partition(why.headline)[2]
+        assert why.rules
+        for number, rule in enumerate(why.rules, 1):
+            assert f"{number}. {rule.premise} → {rule.conclusion}\n" in told
+            assert f"{rule.statement} [{rule.records[0]}]" in told
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_the_rules_are_few_and_have_fired(seed):
+    advice, language = recommended(random_design(seed, workloads=2), AS_OF), LANGUAGES[seed % 2]
+    table, site = table_of(advice, advice.design.workloads[0].name), advice.design.sites[0].name
+    picks = [rules_of_architecture(advice), rules_of_site(advice, site)]
+    picks += [rules_of_system(table, event) for event in (Event.HOST, Event.SITE)]
+    for rules in picks:
+        assert len(rules) <= MAX_RULES
+        for rule in rules:
+            if isinstance(rule.fired, Reason):
+                assert rule.advice.reasons[rule.fired.id] == rule.fired
+            else:
+                assert rule.fired in rule.check.chain
+    whys = [architecture_why(advice, language), site_why(advice, site, language)]
+    whys += [system_why(table, event, language) for event in (Event.HOST, Event.SITE)]
+    for why in whys:
+        assert why.headline
+        for card in why.rules:
+            assert card.premise
+            assert card.statement
+            assert set(card.records) <= guidance().keys()
