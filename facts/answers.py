@@ -76,6 +76,8 @@ def _resolve_question(
 ) -> Answer:
     """The answer to one question, given the values of those before it."""
     asked = is_asked(question, values)
+    if question.counts_unasked and given.get(question.id) in (UNKNOWN, *question.words):
+        asked = "yes"
     if asked == "no":
         return Answer(question, NOT_APPLICABLE, NOT_ASKED)
     if asked == UNKNOWN:

@@ -67,7 +67,8 @@ class Question:
     answer to candidate defaults; the first that fits is assumed. ``change`` is one of CHANGES, or
     empty if the answer cannot be changed, like the product. A ``rare`` question is asked last,
     because its default nearly always holds. If it ``is_open``, the advisor may propose a missing
-    answer, so stating the default differs from omitting it.
+    answer, so stating the default differs from omitting it. An answer that
+    ``counts_unasked`` is used although ``ask_when`` does not hold.
     """
 
     id: str
@@ -87,6 +88,7 @@ class Question:
     may_be_proposed: bool = False
     is_open: bool = False
     ask_when: tuple[_Words, ...] = ()
+    counts_unasked: bool = False
     least: int = 0
     most: int = NO_LIMIT
     change: str = ""

@@ -269,6 +269,8 @@ MOVED = {
     "knowledge.topics.witness": "knowledge.topics.quorum.witness",
     "knowledge.topics.witness_share": "knowledge.topics.quorum.witness_share",
     "knowledge.traits": "knowledge.reasoning.inference.workload_traits",
+    "knowledge.tables.denials": "knowledge.tables.warnings",
+    "knowledge.tables.risk_consequences": "knowledge.tables.warnings",
     "knowledge.upgrades": "knowledge.tables.upgrade_paths",
     "knowledge.value_words": "knowledge.text.values",
     "knowledge.verdict_summary": "knowledge.reasoning.explain.obstacles",

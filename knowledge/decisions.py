@@ -325,3 +325,7 @@ def is_known(override: Override, kind: str) -> bool:
     """Whether there is such a decision about a site or workload, with such an option."""
     decision = DECISIONS.get(override.decision)
     return decision is not None and decision.subject == kind and override.option in decision.options
+
+
+OF_VIRTUAL_DISKS = ("hyper-v-replica", "storage-replica", SITE_RECOVERY, BACKUP_RESTORE)
+"""The second copies that leave out the disks which a guest attaches itself."""

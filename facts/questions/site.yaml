@@ -287,6 +287,7 @@
     - {shared_storage.s2d: ["yes"]}
     - {host_release: ["2008R2"]}
     - &by_storage_replica {places.replication: [storage-replica, storage-replica-asynchronous]}
+  counts_unasked: true
   label: {en: "Edition of the hosts", ja: "ホストのエディション"}
   title: {en: "Which edition do the hosts run?", ja: "ホストのエディションはどれですか"}
   help:

@@ -19,10 +19,10 @@ from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.choices import choice_of
 from knowledge.estate.blueprint.model import Blueprint, Event, Machine, Workload
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.estate.planning.guest_groups import GUESTS_USE_ISCSI
 from knowledge.estate.planning.iscsi_disks import sites_counting_on_no_iscsi
 from knowledge.reasoning.critical_defaults import critical_defaults
 from knowledge.reasoning.resolved_answers import answers_of
+from knowledge.reasoning.unstated_disks import GUESTS_USE_ISCSI
 
 
 class Affects(StrEnum):

@@ -9,6 +9,7 @@ from enum import StrEnum
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.outcomes.recoveries import Cell, Recovery
 from knowledge.briefing.standing import Standing
+from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.assessment.model import TIMES
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA
@@ -132,8 +133,8 @@ def _on_backup(briefing: Briefing, recovery: Recovery) -> Iterator[RemarkKind]:
     copy = briefing.blueprint.workloads[recovery.workload].copy
     if copy and copy.kind == HYPER_V_REPLICA:
         yield RemarkKind.RECOVERY_POINTS
-    coverage = briefing.assessment.restores.coverage[recovery.workload]
-    if coverage.has_backup and coverage.gaps:
+    denials = briefing.assessment.restores.denials(recovery.workload)
+    if any(denial.effect.reason == Cause.DATA_OUTSIDE_BACKUP for denial in denials):
         yield RemarkKind.OUTSIDE_BACKUP
 
 

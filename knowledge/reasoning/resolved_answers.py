@@ -23,13 +23,14 @@ from knowledge.advice import Advice, Fact
 from knowledge.decisions import is_known
 from knowledge.incremental_cache import IncrementalCache
 from knowledge.reasoning.subject_facts import from_answer
+from knowledge.reasoning.unstated_disks import UnstatedDisks, unstated_disks
 from knowledge.tables.upgrade_paths import target_of, upgrade_facts
 from knowledge.tables.windows_releases import support_facts
 
 SITE_ALONE = (
     *("offsite.azure_mbps", "offsite.backup_hours", "offsite.restore_mb_s", "offsite.lead_hours"),
     *("wishes.", "networks.", "live_migration.", "s2d.", "smb3.", "adapters", "switches"),
-    *("backup.", "backup_over_management", "local_controller", "guests_use_iscsi"),
+    *("backup.", "backup_over_management", "local_controller"),
     *("upgrade_to", "witness.azure", "witness.share", "virtualization_mode"),
     *("host_memory", "host_cores", "volume_gb", "growth_percent", "vsphere.", "existing."),
     *("volume_reserve_percent", "old_hosts.", "places.first_name", "places.second_name"),
@@ -59,6 +60,7 @@ class Answers:
     as_of: str
     hosts: Mapping[str, int]
     """At a divided site, the hosts of each workload's cluster."""
+    unstated_disks: Mapping[str, UnstatedDisks]
 
 
 def resolve_all(
@@ -102,6 +104,7 @@ def resolve_all(
             for workload in design.workloads
             if (plan := plans.get(str(workload.answers.get("site"))))
         },
+        unstated_disks=unstated_disks(design, sites, kept),
     )
 
 

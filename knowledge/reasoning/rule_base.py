@@ -13,10 +13,10 @@ from knowledge.guidance import Guidance, guidance, sources
 from knowledge.reasoning.engine.reasoner import Reasoner
 from knowledge.reasoning.premises import link
 from knowledge.rules import Rule, Stage, Tag
-from knowledge.tables.denials import effects
 from knowledge.tables.product_lifecycle import product_spans
 from knowledge.tables.product_support import rows
 from knowledge.tables.upgrade_paths import paths
+from knowledge.tables.warnings import effects
 from knowledge.tables.windows_releases import spans
 
 TOPICS = tuple(import_module(f".{name}", topics.__name__) for name in topics.ORDER)

@@ -7,7 +7,6 @@ from dataclasses import replace
 from math import ceil
 
 from knowledge.estate.assessment.checks.offsite import RESTORE_TIME
-from knowledge.estate.assessment.corruption.coverage import DATA_OUTSIDE
 from knowledge.estate.assessment.corruption.restores import Restores
 from knowledge.estate.assessment.corruption.schedule import requirement_of
 from knowledge.estate.assessment.model import TIMES, Measure, Row
@@ -16,6 +15,7 @@ from knowledge.estate.blueprint.model import Blueprint, Event, Origin, Requireme
 from knowledge.estate.planning.offsite import HOUR_S
 from knowledge.guidance import figure
 from knowledge.search.changes import Change, Point
+from knowledge.search.declared_cures import declared_changes
 from knowledge.search.trials import MISSED
 
 
@@ -23,6 +23,8 @@ def backup_changes(restores: Restores, row: Row) -> Iterator[Change]:
     """Yield what to change in the backup of a workload, and of each provider that holds it up."""
     for part in restores.parts(row.workload, row.measure, row.required):
         if part.status in MISSED:
+            denials = restores.denials(part.workload, part.measure)
+            yield from declared_changes(restores.blueprint, denials)
             if part.measure in TIMES:
                 yield from _complete(restores, part.workload)
             yield from _figures(restores, part)
@@ -41,10 +43,9 @@ def limit_met_in_turn(blueprint: Blueprint, name: str, limit: int) -> int:
 
 
 def _complete(restores: Restores, name: str) -> Iterator[Change]:
-    """Yield the changes after which there always is a backup of all the data of a workload."""
-    for key, gap in restores.coverage[name].gaps.items():
-        method = "in-guests" if gap == DATA_OUTSIDE else "from-host"
-        yield Point(key.entity, (key.name,), key.question), method
+    """Yield the changes after which there always is a backup of a workload."""
+    for key in restores.coverage[name].gaps:
+        yield Point(key.entity, (key.name,), key.question), "from-host"
     site = restores.blueprint.sites[restores.blueprint.workloads[name].site]
     if site.backup.expires_early:
         yield Point("site", (site.name,), RETENTION), ceil((site.backup.interval_s or 0) / DAY_S)
@@ -55,7 +56,7 @@ def _figures(restores: Restores, part: Row) -> Iterator[Change]:
     match part.measure:
         case Measure.ISOLATED_BACKUP:
             yield Point("site", (site,), ISOLATED), "yes"
-        case Measure.RETENTION:
+        case Measure.RETENTION if part.achieved and part.achieved[0] < limit:
             yield Point("site", (site,), RETENTION), ceil(limit / DAY_S)
         case Measure.RPO if part.achieved and part.achieved[0] > limit:
             yield Point("site", (site,), INTERVAL), max(1, limit // HOUR_S)

@@ -17,10 +17,12 @@ from knowledge.estate.assessment.causes import (
     Cause,
     Mechanism,
 )
+from knowledge.estate.assessment.checks.denials import denials_behind, is_denied
 from knowledge.estate.assessment.checks.offsite import throughput_needed
 from knowledge.estate.assessment.checks.support import CANNOT_START, release_needed
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row
+from knowledge.estate.blueprint.backup import INTERVAL
 from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,
     Blueprint,
@@ -36,6 +38,7 @@ from knowledge.estate.planning.offsite import AGE, AZURE_DISKS, BANDWIDTH, HOUR_
 from knowledge.guidance import guidance
 from knowledge.search.candidate_backups import backup_changes
 from knowledge.search.changes import Point
+from knowledge.search.declared_cures import declared_changes
 from knowledge.search.trials import MISSED
 from knowledge.tables.recovery_classes import RESILIENCY_PERIOD, SHORT_PERIOD
 from knowledge.tables.storage_space import GIB
@@ -74,13 +77,15 @@ def achievable_limit(row: Row) -> int | None:
 
 def _remedies(assessment: Assessment, row: Row) -> Iterator[Changes]:
     blueprint = assessment.blueprint
-    if row.measure in _SIZES:
+    if row.event is Event.CORRUPTION:
+        yield dict(backup_changes(assessment.restores, row))
+    elif is_denied(row):
+        yield dict(declared_changes(blueprint, denials_behind(blueprint, row)))
+    elif row.measure in _SIZES:
         yield from _sizes(assessment, blueprint.clusters[row.cluster], row)
     elif row.measure is Measure.SUPPORT:
         yield from _common_release(assessment, row)
         yield from _support(blueprint, row)
-    elif row.event is Event.CORRUPTION:
-        yield dict(backup_changes(assessment.restores, row))
     elif row.event is Event.ISOLATION:
         yield from _isolation(blueprint, row)
     elif row.reason == Cause.SPARE_NEEDS_CLUSTER:
@@ -242,7 +247,6 @@ def _support(blueprint: Blueprint, row: Row) -> Iterator[Changes]:
         Cause.TOO_FEW_HOSTS: _site(cluster, "host_count", needed),
         Cause.TOO_FEW_DRIVES: _site(cluster, "s2d.drives", needed),
         Cause.MACHINE_TOO_LARGE: _site(cluster, "host_memory", needed),
-        Cause.GPU_NEEDS_DATACENTER: _site(cluster, "host_edition", "datacenter"),
         Cause.EDITION_TOO_SMALL: _workload(row.workload, "sql_edition", "enterprise"),
         Cause.EDITION_WITHOUT_COPIES: _workload(row.workload, "sql_edition", "standard"),
         Cause.DEVELOPER_IN_PRODUCTION: _workload(row.workload, "sql_edition", "standard"),
@@ -400,7 +404,11 @@ def _offsite(blueprint: Blueprint, workload: Workload, row: Row) -> Iterator[Cha
         if row.required is None:
             yield _site(cluster, "offsite.backup", "yes")
     elif copy.kind == BACKUP_RESTORE and row.measure is Measure.RPO:
-        yield _site(cluster, AGE, max(1, (row.required or 0) // HOUR_S))
+        hours = max(1, (row.required or 0) // HOUR_S)
+        changes = _site(cluster, AGE, hours)
+        if copy.backup_interval_s > hours * HOUR_S:
+            changes |= _site(cluster, INTERVAL, hours)
+        yield changes
     elif throughput := throughput_needed(blueprint, cluster.site, copy.lead_s or 0):
         yield _site(cluster, THROUGHPUT, throughput)
     yield _site(cluster, "offsite.azure", "yes")

@@ -67,7 +67,7 @@ class Cure:
 
 def cure_of(advice: Advice, row: Row) -> Cure | None:
     """Return the cure for a missed row, which every output shows; None if none is found."""
-    if row.status not in MISSED or is_denied(row):
+    if row.status not in MISSED:
         return None
     return advice.once(f"cure {row.key}", partial(_cure, advice, row))
 
@@ -86,6 +86,8 @@ def _cure(advice: Advice, row: Row) -> Cure | None:
     if waits_for_refusal(advice, row):
         return None
     cures = _by_answers(advice, row)
+    if is_denied(row):
+        return next((cure for cure in cures if not cure.concedes), None)
     smallest = min((cure.effort for cure in cures if not cure.concedes), default=inf)
     if smallest > METHOD:
         cures += _by_methods(possible_methods(advice, row), row, smallest)

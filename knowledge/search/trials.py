@@ -16,11 +16,11 @@ from knowledge.advice import Advice, DecisionTaken
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.model import Row, Status
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.estate.planning.iscsi_disks import holds_iscsi_disks
 from knowledge.guidance import guidance
 from knowledge.incremental_cache import IncrementalCache
 from knowledge.reasoning.advisor import advise, concluded, runners
 from knowledge.reasoning.explain.dependents import DecisionDependencies
+from knowledge.reasoning.unstated_disks import holds_iscsi_disks
 from knowledge.rules import Stage, range_conditions
 from knowledge.search.answer_values import representative
 from knowledge.search.changes import Change, Point, changed

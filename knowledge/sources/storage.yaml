@@ -338,3 +338,23 @@
   edition: "2020"
   note: Of Exchange 2016 and 2019; the text bears no date, and the year is an estimate.
   read_on: 2026-12-26
+
+- id: shelf-life-of-directory-backups
+  title: Useful shelf life of a system-state backup of Active Directory (KB 216993)
+  url: https://learn.microsoft.com/troubleshoot/windows-server/backup-and-storage/shelf-life-system-state-backup-ad
+  edition: "2020-09-14"
+  read_on: 2026-12-29
+  note: Written for Windows Server 2003.
+
+- id: wbadmin-start-backup
+  title: wbadmin start backup
+  url: https://learn.microsoft.com/windows-server/administration/windows-commands/wbadmin-start-backup
+  edition: "2017-10-16"
+  read_on: 2026-12-29
+
+- id: protect-data-on-smb-shares
+  title: Protect Data on Remote SMB File Shares using VSS
+  url: https://learn.microsoft.com/previous-versions/windows/it-pro/windows-server-2012-r2-and-2012/jj612865(v=ws.11)
+  edition: "2012"
+  read_on: 2026-12-29
+  note: Read in a stored copy of the page's source; the address was not opened.

@@ -1,4 +1,4 @@
-# What is special about some findings of risk_consequences.yaml.
+# What is special about some findings of warnings.yaml.
 #   concerns  whom it is true of, beyond those for whom its rule fires: their whole `site`, or all that is `replicated`
 #   restates  reasons of rows of the assessment that report the same; the decision on such a row settles the finding
 #   cause     another finding whose decision settles it, where that concerns all its systems or their sites
@@ -18,6 +18,8 @@
 
 - {finding: vendor-decides-on-support, cause: oracle-licences-across-hosts}
 - {finding: lone-controller-replicated, cause: single-domain-controller}
+- {finding: server-backup-not-for-databases, cause: server-backup-crash-consistent}
+- {finding: old-controller-in-host-backup, cause: no-checkpoints-of-controllers}
 - {finding: checkpoints-not-for-product, cause: checkpoints-are-no-backup}
 - {finding: sql-snapshots-need-vss, cause: checkpoints-are-no-backup}
 

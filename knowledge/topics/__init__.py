@@ -64,6 +64,7 @@ ORDER = (
     "hosts.placement",
     "storage.disk_space",
     "storage.backup",
+    "storage.backup_coverage",
     "storage.volume_services",
     "releases.releases",
     "releases.os_upgrades",

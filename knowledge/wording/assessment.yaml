@@ -228,7 +228,7 @@ reason.machine-too-wide: {en: "A VM with {needed} virtual processors does not st
 reason.too-many-processors: {en: "A VM has {needed} virtual processors; its guest OS or host supports {limit}.", ja: "仮想プロセッサ {needed} 個は、ゲスト OS またはホストの上限 ({limit} 個) を超える。"}
 reason.too-much-memory: {en: "A VM has {needed} GB; this release of Hyper-V supports {limit} GB.", ja: "メモリ {needed} GB は、このバージョンの Hyper-V の上限 ({limit} GB) を超える。"}
 reason.gpu-needs-release: {en: The release of these hosts cannot share a GPU., ja: このバージョンのホストでは GPU を共有できない。}
-reason.gpu-needs-datacenter: {en: A shared GPU in a cluster needs the Datacenter edition., ja: クラスターで GPU を共有するには、Datacenter エディションが必要である。}
+reason.gpu-needs-datacenter: {en: A GPU in a cluster needs the Datacenter edition., ja: クラスターで GPU を使用するには、Datacenter エディションが必要である。}
 reason.too-many-members: {en: "The group has {needed} members; {limit} are supported.", ja: "メンバー {needed} 台は、上限 ({limit} 台) を超える。"}
 reason.too-many-partners: {en: "DHCP failover joins {limit} servers for a scope, not {needed}. Keep one partner at each site, or enter each pair as a system of its own.", ja: "DHCP フェールオーバーで 1 つのスコープを共有できるのは {limit} 台までで、{needed} 台では構成できない。各サイトに 1 台ずつ置くか、ペアごとに別のシステムとして入力する。"}
 reason.edition-too-small: {en: "The group has {needed} members; this edition of SQL Server allows {limit}.", ja: "メンバー {needed} 台は、この SQL Server エディションの上限 ({limit} 台) を超える。"}
@@ -285,6 +285,19 @@ reason.live-migration-between-domains: {en: "Live migration between hosts in dif
 reason.no-live-migration-with-alua: {en: "Live migration is not supported for guests that use MPIO with an ALUA array.", ja: "ゲスト内の MPIO で ALUA のストレージに接続する仮想マシンは、ライブ マイグレーションがサポートされない。"}
 reason.iscsi-disks-not-copied: {en: "Guests at this site use iSCSI, and the copy leaves out such disks.", ja: "このサイトにはゲスト OS から接続する iSCSI ディスクがあり、それらは複製に含まれない。"}
 reason.generic-role-sees-little: {en: "A generic role does not notice a service that hangs.", ja: "汎用の役割では、サービスのハングを検知できない。"}
+reason.guest-s2d-needs-datacenter: {en: "S2D in guests needs Datacenter licences, and the hosts have Standard.", ja: "ゲスト内の S2D には Datacenter のライセンスが必要であるが、ホストは Standard である。"}
+reason.guest-not-listed-for-shared-gpu: {en: "This guest OS is not supported with a shared GPU.", ja: "このゲスト OS では、GPU の共有がサポートされない。"}
+reason.vhd-set-in-older-guests: {en: "This guest OS may be unsupported with a VHD Set.", ja: "このゲスト OS では、VHD セットがサポートされないおそれがある。"}
+reason.host-backup-not-for-product: {en: "Its vendor does not support a backup of the running VMs from the hosts.", ja: "稼働中の仮想マシンをホスト側からバックアップすることを、製品の提供元がサポートしていない。"}
+reason.dfs-member-in-host-backup: {en: "A member of DFS Replication that is restored from the hosts may lose changes.", ja: "DFS レプリケーションのメンバーをホスト側のバックアップから復元すると、変更を失うおそれがある。"}
+reason.old-controller-in-host-backup: {en: "On this release, restoring the disk of a domain controller can damage the directory.", ja: "このバージョンでは、ドメイン コントローラーのディスクを復元するとディレクトリが壊れるおそれがある。"}
+reason.server-backup-not-for-databases: {en: "On a CSV, Windows Server Backup is only crash-consistent, which is not enough for a database, a domain controller or an application that may hold a database.", ja: "CSV に対する Windows Server バックアップはクラッシュ整合性にとどまり、データベース、ドメイン コントローラー、データベースを含む可能性のあるアプリケーションには不十分である。"}
+reason.server-backup-not-on-a-share: {en: "Windows Server Backup takes no snapshot of the share that holds the VMs.", ja: "Windows Server バックアップは、仮想マシンを置く共有のスナップショットを作成できない。"}
+reason.server-backup-not-on-csv: {en: "On these hosts, Windows Server Backup does not support VMs on CSVs.", ja: "このホストの Windows Server バックアップは、CSV 上の仮想マシンをサポートしていない。"}
+reason.vhd-set-as-csv-not-in-host-backup: {en: "Its VHD Set is a CSV of the guests, which cannot be backed up from the hosts.", ja: "VHD セットをゲスト側の CSV として使用するため、ホスト側からはバックアップできない。"}
+reason.server-backup-keeps-no-history: {en: "On a shared folder, Windows Server Backup keeps only the latest backup.", ja: "Windows Server バックアップは、共有フォルダーには最新の 1 世代しか残さない。"}
+reason.backup-older-than-tombstone-lifetime: {en: "A backup of the directory can be used only within the tombstone lifetime, by default {days} days.", ja: "ディレクトリのバックアップを使用できるのは、廃棄 (Tombstone) の有効期間 (既定は {days} 日) 内に限られる。"}
+reason.mirror-is-refused: {en: "The storage cannot be mirrored between the two locations as planned.", ja: "2 か所の間で、計画どおりにストレージをミラーリングできない。"}
 reason.outside-disks-not-copied: {en: "The copy leaves out the data outside the virtual hard disks.", ja: "仮想ハード ディスク以外に置いたデータは、複製に含まれない。"}
 reason.part-replicated: {en: "The disks take {needed} GB, but the replicated volumes hold only {limit} GB. The rest has no copy.", ja: "ディスクの合計 {needed} GB に対し、レプリケートするボリュームは {limit} GB である。残りには複製がない。"}
 reason.no-such-cluster: {en: "It is to run on the cluster {names}, which its site does not have.", ja: "配置先に指定したクラスター ({names}) が、サイトにない。"}
@@ -361,6 +374,21 @@ hint.live-migration-between-domains: {en: "Put all hosts in one domain, or test 
 hint.no-live-migration-with-alua: {en: "Move the clustered roles and shut the node down for maintenance, or use other shared storage.", ja: "保守の際はクラスターの役割を移動してノードを停止するか、別の共有ストレージを使用する。"}
 hint.iscsi-disks-not-copied: {en: "State under “Disks of the VM” which VMs hold iSCSI disks. Move their data into virtual hard disks, or replicate it by the array.", ja: "どの仮想マシンが iSCSI ディスクを使用するかを、「仮想マシンのディスク」で回答する。該当するデータは、仮想ハード ディスクに移すか、ストレージ装置の機能で複製する。"}
 hint.generic-role-sees-little: {en: "Use a generic script that checks the application itself.", ja: "アプリケーション自体の状態を確認する汎用スクリプトを使用する。"}
+hint.data-outside-backup: {en: "Back it up inside the guests.", ja: "ゲスト OS 内でバックアップする。"}
+hint.gpu-needs-datacenter: {en: "Use the Datacenter edition on the hosts.", ja: "ホストを Datacenter エディションにする。"}
+hint.guest-s2d-needs-datacenter: {en: "Use the Datacenter edition on the hosts.", ja: "ホストを Datacenter エディションにする。"}
+hint.guest-not-listed-for-shared-gpu: {en: "Upgrade the guest OS, or assign a whole GPU.", ja: "ゲスト OS をアップグレードするか、GPU を 1 枚ずつ割り当てる。"}
+hint.vhd-set-in-older-guests: {en: "Upgrade the guest OS, or choose other shared storage.", ja: "ゲスト OS をアップグレードするか、別の共有ストレージを選択する。"}
+hint.host-backup-not-for-product: {en: "Back it up inside the guests.", ja: "ゲスト OS 内でバックアップする。"}
+hint.dfs-member-in-host-backup: {en: "Back it up inside the guests.", ja: "ゲスト OS 内でバックアップする。"}
+hint.old-controller-in-host-backup: {en: "Back it up inside the guests.", ja: "ゲスト OS 内でバックアップする。"}
+hint.server-backup-not-for-databases: {en: "Use a backup product that supports this storage.", ja: "このストレージに対応したバックアップ製品を使用する。"}
+hint.server-backup-not-on-a-share: {en: "Use a backup product that supports this storage.", ja: "このストレージに対応したバックアップ製品を使用する。"}
+hint.server-backup-not-on-csv: {en: "Use a backup product that supports this storage.", ja: "このストレージに対応したバックアップ製品を使用する。"}
+hint.vhd-set-as-csv-not-in-host-backup: {en: "Back it up inside the guests.", ja: "ゲスト OS 内でバックアップする。"}
+hint.server-backup-keeps-no-history: {en: "Use a backup product with a retention period.", ja: "保持期間を設定できるバックアップ製品を使用する。"}
+hint.backup-older-than-tombstone-lifetime: {en: "Give the domain controllers a limit of their own within that lifetime.", ja: "ドメイン コントローラーには、この有効期間内の要件を個別に設定する。"}
+hint.mirror-is-refused: {en: "First correct the configuration that cannot be built.", ja: "まず、構築できない構成を修正する。"}
 hint.outside-disks-not-copied: {en: "Move the data into virtual hard disks, or replicate it by the array.", ja: "データを仮想ハード ディスクに移すか、ストレージ装置の機能で複製する。"}
 hint.part-replicated: {en: "Replicate volumes that hold all these disks.", ja: "これらのディスクがすべて収まる容量のボリュームをレプリケートする。"}
 hint.no-such-cluster: {en: "Add that cluster to the site, or name another.", ja: サイトにそのクラスターを追加するか、配置先を変更する。}

@@ -66,6 +66,9 @@ s2d_pool_gb: {en: raw capacity of the S2D pool (GB), ja: S2D のプールの物�
 s2d_reserve_gb: {en: reserve of the S2D pool for repairs (GB), ja: S2D のプールの修復用の予備 (GB)}
 s2d_usable_gb: {en: usable capacity of the S2D pool (GB), ja: S2D のプールの使用可能な容量 (GB)}
 spare_host: {en: there are more hosts than VMs, ja: ホストの台数が仮想マシンの台数より多い}
+may_hold_iscsi_disks: {en: the system may hold the iSCSI disks of its site, ja: サイトの iSCSI ディスクをこのシステムが使用している可能性}
+has_raw_disk: {en: the inventory lists a raw disk, ja: 仮想マシンの一覧に RAW ディスクがある}
+back_to_days: {en: days that a restore has to go back, ja: 復元でさかのぼる必要がある日数}
 instances_named: {en: maximum number of VMs, ja: 仮想マシンの最大台数}
 product_guest_cluster: {en: published guidance on the product in a guest cluster, ja: 製品のゲスト クラスターに関する公開情報}
 product_application: {en: "published guidance on the product's own high availability", ja: 製品独自の高可用性機能に関する公開情報}

@@ -124,6 +124,7 @@ topic.machine_storage: {en: Storage location of the VMs, ja: 仮想マシンの�
 topic.csv_volumes: {en: Cluster Shared Volumes (CSVs), ja: クラスター共有ボリューム (CSV)}
 topic.feature_pairs: {en: Features that conflict, ja: 機能の組み合わせによる制約}
 topic.known_symptoms: {en: Settings behind known symptoms, ja: 既知の症状と運用設定}
+topic.backup_coverage: {en: What a backup holds, ja: バックアップで保護できる範囲}
 topic.backup: {en: Backup and checkpoints, ja: バックアップとチェックポイント}
 topic.volume_services: {en: Services on the volumes, ja: ボリューム上のサービス}
 topic.placement: {en: Placement of the VMs, ja: 仮想マシンの配置}

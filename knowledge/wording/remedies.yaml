@@ -26,6 +26,8 @@ local_controller.add: {en: "add a domain controller at {who}", ja: "{who}にド�
 witness.two_places.yes: {en: "spread the hosts of {who} over two locations", ja: "{who}のホストを 2 か所に分けて設置する"}
 resiliency_period.10-seconds: {en: "shorten the resiliency period at {who}, for which the cluster waits before a restart, from 240 to 10 seconds", ja: "{who}のクラスターが再起動の前に待つ時間 (回復性の期間) を、240 秒から 10 秒に短縮する"}
 vmm.yes: {en: "manage {who} with Virtual Machine Manager", ja: "{who}を Virtual Machine Manager で管理する"}
+machine_backup.in-guests: {en: "back up the VMs of {who} inside the guests", ja: "{who}の仮想マシンをゲスト OS 内でバックアップする"}
+shared_data_backup.in-guests: {en: "back up the shared data of {who} inside the guests", ja: "{who}の共有データをゲスト OS 内でバックアップする"}
 offsite.azure.yes: {en: "replicate from {who} to Azure with Azure Site Recovery", ja: "Azure Site Recovery で{who}から Azure にレプリケートする"}
 offsite.backup.yes: {en: "keep backups outside {who} and restore from them", ja: "{who}の外部にバックアップを保管し、そこから復元する"}
 connected.yes: {en: "provide a line between the sites ({who})", ja: "サイト間 ({who}) に回線を用意する"}
@@ -44,6 +46,7 @@ guest_storage.vhd-set.yes: {en: "give the guests of {who} a VHD Set", ja: "{who}
 guest_storage.s2d.yes: {en: "run Storage Spaces Direct inside the guests of {who}", ja: "{who}のゲスト内で記憶域スペース ダイレクトを構成する"}
 # These name one value, so they do not serve where several would do.
 itself: {en: the system, ja: 対象システム}
+exact.offsite.backup_hours: {en: "keep the off-site copy of {who} at most {value} h old", ja: "{who}の遠隔地バックアップを{value}時間以内のものに保つ"}
 exact.backup.hours: {en: "back up {who} every {value} h", ja: "{who}のバックアップの間隔を{value}時間にする"}
 exact.backup.kept_days: {en: "extend the backup retention at {who} to {value} days", ja: "{who}のバックアップの保持期間を{value}日にする"}
 exact.backup.restore_mb_s: {en: "provide a restore throughput of {value} MB/s at {who}", ja: "{who}での復元速度を{value} MB/s にする"}

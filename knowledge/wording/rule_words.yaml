@@ -171,6 +171,8 @@ clause.gpu.whole: {en: each VM has a whole GPU, ja: 仮想マシンが GPU を�
 clause.virtual_tpm.yes: {en: the VMs have a virtual TPM, ja: 仮想マシンが仮想 TPM を使用する}
 clause.virtual_tpm.no: {en: the VMs have no virtual TPM, ja: 仮想マシンが仮想 TPM を使用しない}
 clause.farm_mode: {en: "the operation mode of NLB is {value}", ja: "NLB のクラスター操作モードが{value}である"}
+clause.back_to_days: {en: "the number of days that a restore has to go back is {value}", ja: "復元でさかのぼる日数が{value}"}
+clause.restore_back_to: {en: "how far a restore has to go back is {value}", ja: "復元でさかのぼる期間が{value}"}
 clause.instances_named: {en: "the number of VMs given is {value}", ja: "回答された仮想マシンの台数が{value}"}
 clause.controllers_share_a_site.yes: {en: several domain controllers run at the site, ja: 同じサイトで複数のドメイン コントローラーが稼働している}
 clause.controller_at_another_site.yes: {en: a domain controller runs at another site, ja: 別のサイトでドメイン コントローラーが稼働している}
@@ -179,6 +181,8 @@ clause.offsite_azure.yes: {en: Azure Site Recovery may be used, ja: Azure Site R
 clause.offsite_azure.no: {en: Azure Site Recovery may not be used, ja: Azure Site Recovery を利用できない}
 clause.offsite_backup.yes: {en: a backup is kept off site, ja: バックアップを遠隔地に保管する}
 clause.offsite_backup.no: {en: no backup is kept off site, ja: バックアップを遠隔地に保管しない}
+clause.may_hold_iscsi_disks.yes: {en: guests of the site use iSCSI and no system says that it does, ja: サイトのゲスト OS が iSCSI を使用しているが該当するシステムが示されていない}
+clause.has_raw_disk.yes: {en: the inventory lists a raw disk of the system, ja: 仮想マシンの一覧にシステムの RAW ディスクがある}
 clause.spare_host.yes: {en: there are more hosts than VMs of the system, ja: ホストの台数がシステムの仮想マシンの台数を上回っている}
 clause.spare_host.no: {en: the number of hosts does not exceed the number of VMs of the system, ja: ホストの台数がシステムの仮想マシンの台数以下である}
 clause.survive_any_failure.yes: {en: at least one type of failure within the site must be survived, ja: サイト内の何らかの障害に耐える必要がある}

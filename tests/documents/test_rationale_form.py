@@ -15,7 +15,7 @@ from facts.inventory.scope import leave_out
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.variants import recommended
-from knowledge.tables.risk_consequences import consequences
+from knowledge.tables.warnings import consequences
 from knowledge.text.catalogue import LANGUAGES, catalogue, phrase
 from knowledge.text.estate.machine_sets import subjects_name
 from knowledge.text.estate.verdict import verdict_text

@@ -6,9 +6,6 @@ from documents.report import report
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.findings import findings_of, tasks_of
 from knowledge.estate.assessment.risks import risks_of
-from knowledge.reasoning.rule_base import all_rules
-from knowledge.tables.risk_consequences import consequences
-from knowledge.text.catalogue import catalogue
 from tests.support.stated_designs import advice_on
 
 COPY = "second_copy: {site: Remote}}"
@@ -123,10 +120,3 @@ def test_the_summary_names_the_risks_by_consequence(replacements):
     assert text.index("licences does Oracle require") < text.index("does it support this")
     assert "a fourth host" in text  # a second host failure stops the storage
     assert text.index("a fourth host") < text.index("encrypted")
-
-
-def test_every_serious_finding_has_a_consequence():
-    slots = (dict(conclusion.slots) for rule in all_rules() for conclusion in rule.then)
-    serious = {slot["id"] for slot in slots if slot.get("severity") in ("warning", "critical")}
-    assert not serious - consequences().keys()
-    assert not [finding for finding in consequences() if f"finding.{finding}" not in catalogue()]

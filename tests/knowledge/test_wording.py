@@ -159,7 +159,6 @@ FINDINGS = (
     *("reserve-of-one-host", "reserve-suffices", "reserve-scattered", "reserve-in-pieces"),
     *("reserve-short", "place-without-room", "replicas-without-room", "machine-of-generation-2"),
     *("too-many-machines", "machine-larger-than-a-host", "machine-beyond-the-release"),
-    *("iscsi-disks-not-copied", "iscsi-disks-not-in-host-backup"),
 )
 TASKS = ("add-reserve", "set-priority-of-dispensable-machines")
 """These follow from the assessment, not from a rule."""

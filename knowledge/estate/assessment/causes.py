@@ -24,6 +24,7 @@ class Mechanism(StrEnum):
     FORCED_HOSTS = "forced-hosts"
     START_IN_AZURE = "start-in-azure"
     RESTORE_BACKUP = "restore-backup"
+    RESTORE_CLEAN_BACKUP = "restore-clean-backup"
 
 
 BY_COPY = frozenset(
@@ -74,6 +75,7 @@ class Cause(StrEnum):
     NO_ALTERNATE_WITNESS = "no-alternate-witness"
     THIRD_SITE_WITHOUT_CONTROLLER = "third-site-without-controller"
     RESTORE_NEEDS_PROVIDER = "restore-needs-provider"
+    DATA_OUTSIDE_BACKUP = "data-outside-backup"
     SPARE_NEEDS_CLUSTER = "spare-needs-cluster"
 
     # Answers and configuration
@@ -99,7 +101,6 @@ class Cause(StrEnum):
     CAMPUS_TOO_FAR = "campus-too-far"
     SYNCHRONOUS_TOO_FAR = "synchronous-too-far"
     GPU_NEEDS_RELEASE = "gpu-needs-release"
-    GPU_NEEDS_DATACENTER = "gpu-needs-datacenter"
     REPLICA_NEEDS_DATACENTER = "replica-needs-datacenter"
     REPLICA_NOT_ON_STANDARD = "replica-not-on-standard"
 

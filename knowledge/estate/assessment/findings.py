@@ -6,7 +6,6 @@ The latter restate results of the assessment, and have no arithmetic of their ow
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from functools import partial
 from math import ceil
 
@@ -18,12 +17,6 @@ from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Event
 from knowledge.estate.capacity import packing
-from knowledge.estate.planning.iscsi_disks import (
-    HOST_BACKUP,
-    NOT_BACKED_UP,
-    NOT_COPIED,
-    sites_with_gaps_in_backup,
-)
 from knowledge.guidance import applies_to_host, figure
 from knowledge.terms import ReasonStatus, Severity
 
@@ -59,7 +52,7 @@ def tasks_of(advice: Advice) -> tuple[Noted, ...]:
 
 def _findings_and_tasks(advice: Advice) -> tuple[tuple[Noted, ...], tuple[Noted, ...]]:
     # of several cases of one cluster, the most severe stands for all
-    notes = reversed(in_order((*_notes(assessment_of(advice)), *_iscsi_notes(advice))))
+    notes = reversed(in_order(_notes(assessment_of(advice))))
     own = [*{(note.id, note.name, note.cluster): note for note in notes}.values()][::-1]
     findings = in_order((*_upheld(advice), *(note for note in own if note.severity)))
     return findings, in_order((*advice.tasks, *(note for note in own if not note.severity)))
@@ -105,16 +98,6 @@ def _notes(assessment: Assessment) -> Iterator[Noted]:
     for cluster in blueprint.clusters.values():
         yield from _case_notes(assessment, cluster)
     yield from _generation_notes(blueprint)
-
-
-def _iscsi_notes(advice: Advice) -> Iterator[Noted]:
-    blueprint = assessment_of(advice).blueprint
-    for site in sites_with_gaps_in_backup(advice):
-        note = _note(NOT_BACKED_UP, site, Severity.WARNING, (HOST_BACKUP,))
-        yield replace(note, subject="site")
-    for denial in blueprint.denials:
-        if denial.effect.finding == NOT_COPIED:
-            yield _note(NOT_COPIED, denial.name, Severity.WARNING, denial.records)
 
 
 def _support_note(blueprint: Blueprint, row: Row) -> Noted:

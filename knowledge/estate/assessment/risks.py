@@ -14,8 +14,8 @@ from knowledge.estate.blueprint.model import HYPER_V_REPLICA
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.leaving_vsphere import CONVERTED
 from knowledge.reasoning.resolved_answers import answers_of
-from knowledge.tables.risk_consequences import Consequence, consequences
 from knowledge.tables.risk_traits import Reach, traits_of
+from knowledge.tables.warnings import Consequence, consequences
 from knowledge.terms import SERIOUS, Severity
 from knowledge.verdicts import FIRM
 

@@ -21,7 +21,6 @@ class Backup:
     lead_s: int | None = 0
     """The wait before a restore starts, which only the off-site copy has."""
     is_isolated: bool | None = None
-    guests_use_iscsi: bool = False
 
     @property
     def expires_early(self) -> bool:

@@ -36,7 +36,7 @@ from knowledge.estate.blueprint.workload import Requirement as Requirement
 from knowledge.estate.blueprint.workload import Workload as Workload
 from knowledge.reasoning.explain.obstacles import Obstacle
 from knowledge.reasoning.explain.unfollowed import Unfollowed
-from knowledge.tables.denials import Effect
+from knowledge.tables.warnings import Effect
 
 CHANGE_RATE = "second_copy.changed_gb"
 DAILY_CHANGE = "daily_change_percent"
@@ -74,6 +74,11 @@ class Denial:
     records: tuple[str, ...]
     missing: tuple[AnswerKey, ...]
     cluster: str = ""
+
+    @property
+    def leaves_no_data(self) -> bool:
+        """Whether the recovery is certain to come back without the data."""
+        return self.effect.loses_data and self.effect.status == "not-met" and not self.missing
 
 
 @dataclass(frozen=True)

@@ -110,6 +110,7 @@ class OffsiteCopy:
     """A second copy on no hosts of the design: ``azure-site-recovery`` or ``backup-restore``.
 
     For a backup, ``interval_s`` is its greatest age and ``lead_s`` the wait for replacement hosts.
+    ``backup_interval_s`` is that of the backups which it copies, or 0 if none is stated.
     """
 
     kind: str
@@ -121,6 +122,8 @@ class OffsiteCopy:
     busy_hours: int | None = None
     disks_in_doubt: bool = False
     changed_percent: int | None = None
+    backup_interval_s: int = 0
+    is_backup_interval_unknown: bool = False
     history_hours: ClassVar[int] = 0
     certain: ClassVar[bool] = True
 

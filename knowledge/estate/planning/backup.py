@@ -17,7 +17,6 @@ from knowledge.estate.blueprint.backup import (
     Backup,
 )
 from knowledge.estate.blueprint.model import Event, Origin, Requirement
-from knowledge.estate.planning.guest_groups import GUESTS_USE_ISCSI
 from knowledge.estate.planning.offsite import AGE, HOUR_S, LEAD_TIME, THROUGHPUT
 from knowledge.estate.planning.reader import Reader, number
 
@@ -37,7 +36,6 @@ def build_backup(answers: Mapping[str, Answer]) -> Backup:
         restore_mb_s=stated(THROUGHPUT if is_fetched else RESTORE_RATE),
         lead_s=stated(LEAD_TIME, HOUR_S) if is_fetched else 0,
         is_isolated={"yes": True, "no": False}.get(str(answers[ISOLATED].value)),
-        guests_use_iscsi=answers[GUESTS_USE_ISCSI].value == "yes",
     )
 
 

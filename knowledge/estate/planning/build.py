@@ -38,7 +38,7 @@ from knowledge.estate.planning.dependencies import (
 )
 from knowledge.estate.planning.division import divided
 from knowledge.estate.planning.extended_copies import extended
-from knowledge.estate.planning.guest_groups import GUESTS_USE_ISCSI, SITE_QUESTIONS
+from knowledge.estate.planning.guest_groups import SITE_QUESTIONS
 from knowledge.estate.planning.offsite import OFFSITE_FIGURES
 from knowledge.estate.planning.parts import with_parts
 from knowledge.estate.planning.procurement import with_purchase_terms
@@ -52,6 +52,7 @@ from knowledge.reasoning.explain.unfollowed import Unfollowed, discouraged_wishe
 from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
 from knowledge.reasoning.inference.network_adapters import adapters_of
 from knowledge.reasoning.resolved_answers import answers_of, other_site
+from knowledge.reasoning.unstated_disks import GUESTS_USE_ISCSI
 from knowledge.terms import BARRING, ReasonStatus, Severity
 
 _TWO_PLACES = "witness.two_places"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from facts.answers import ASSUMED, GIVEN, NOT_ASKED, Answer, resolve
+from facts.answers import ASSUMED, GIVEN, Answer, resolve
 from facts.design import Design
 from facts.host_catalogue import catalogue_of
 from facts.question_bank import UNKNOWN
@@ -128,10 +128,6 @@ def build_link(advice: Advice, site: str, other: str) -> Link:
 def _host(reader: Reader) -> Host:
     advice, site = reader.advice, reader.name
     edition = reader.value("host_edition")
-    given = advice.design.site(site).answers.get("host_edition")
-    if reader.answers["host_edition"].status == NOT_ASKED and given in _EDITIONS:
-        # no rule asks for it here, but it is what will be installed
-        edition, reader.origins["host_edition"] = str(given), Origin.GIVEN
     return Host(
         release=reader.require("host_release"),
         edition=str(edition) if edition in _EDITIONS else "",

@@ -2,32 +2,44 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from knowledge.advice import Advice, Noted
 from knowledge.estate.blueprint.model import AnswerKey, Denial
-from knowledge.estate.planning.iscsi_disks import incomplete_copies
 from knowledge.reasoning.resolved_answers import answers_of
-from knowledge.tables.denials import Effect, effects
+from knowledge.tables.warnings import Effect, effects
 from knowledge.terms import CRITICAL, WARNING, ReasonStatus
 
 
 def denials(advice: Advice) -> Iterator[Denial]:
-    """Each such finding with its effect; an open one names the answers that would settle it."""
+    """Each such finding with its effects; an open one names the answers that would settle it."""
     for finding in advice.findings:
-        entries = effects().get(finding.id, ())
-        if effect := next((entry for entry in entries if _applies(advice, finding, entry)), None):
-            missing = () if finding.status == ReasonStatus.FIRM else _unknown(advice, finding)
-        elif _is_critical_if_assumptions_hold(advice, finding):
-            effect, missing = Effect(finding.id, "not-met"), tuple(_assumed(finding))
-        else:
-            continue
-        reasons = (advice.reasons[key] for key in finding.reasons)
-        records = dict.fromkeys(record for reason in reasons for record in reason.guidance)
-        yield Denial(
-            effect, finding.subject, finding.name, tuple(records), missing, finding.cluster
-        )
-    yield from incomplete_copies(advice)
+        entries = list(_effects_of(advice, finding))
+        missing: tuple[AnswerKey, ...] = ()
+        if _is_critical_if_assumptions_hold(advice, finding):
+            entries.append(Effect(finding.id, "not-met", reason=finding.id))
+            missing = tuple(_assumed(finding))
+        elif entries and finding.status != ReasonStatus.FIRM:
+            missing = _unknown(advice, finding)
+        for effect in entries:
+            yield _denial(advice, finding, effect, missing)
+
+
+def _effects_of(advice: Advice, finding: Noted) -> Iterable[Effect]:
+    """Of several effects on the same rows, the first that applies."""
+    by_rows: dict[tuple[str, ...], Effect] = {}
+    for effect in effects().get(finding.id, ()):
+        if _applies(advice, finding, effect):
+            by_rows.setdefault((effect.event, *effect.via), effect)
+    return by_rows.values()
+
+
+def _denial(
+    advice: Advice, finding: Noted, effect: Effect, missing: tuple[AnswerKey, ...]
+) -> Denial:
+    reasons = (advice.reasons[key] for key in finding.reasons)
+    records = dict.fromkeys(record for reason in reasons for record in reason.guidance)
+    return Denial(effect, finding.subject, finding.name, tuple(records), missing, finding.cluster)
 
 
 def _is_critical_if_assumptions_hold(advice: Advice, finding: Noted) -> bool:

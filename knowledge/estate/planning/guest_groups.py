@@ -15,11 +15,11 @@ from knowledge.estate.blueprint.model import (
 )
 from knowledge.estate.planning.reader import Reader
 from knowledge.guidance import guidance
+from knowledge.reasoning.unstated_disks import GUESTS_USE_ISCSI
 
 KINDS_BY_RELEASE = "guest-witness-kinds-by-release"
 SITE_QUESTIONS = ("witness.azure", "witness.share")
 """Questions on a site that say where its guests can have a witness, with or without a cluster."""
-GUESTS_USE_ISCSI = "guests_use_iscsi"
 _KINDS = {"fci": "fci", "ag": "ag", "ag-asynchronous": "ag", "dag": "dag", "clustered": "cluster"}
 _SHARED_DISKS = ("vhd-set", "shared-vhdx", "iscsi", "virtual-fibre-channel")
 _CHOICES = {

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from facts.question_bank import UNKNOWN
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
+from knowledge.estate.blueprint.backup import INTERVAL
 from knowledge.estate.blueprint.model import CHANGE_RATE, DAILY_CHANGE, HYPER_V_REPLICA, OffsiteCopy
 from knowledge.estate.planning.reader import Reader, number
 from knowledge.guidance import figure
@@ -25,8 +27,14 @@ def build_offsite(reader: Reader, site: str) -> OffsiteCopy | None:
     answers = answers_of(reader.advice).sites[site]
     mbps, age, throughput, lead = (number(answers[key].value) for key in OFFSITE_FIGURES)
     if kind == BACKUP_RESTORE:
+        interval = number(answers[INTERVAL].value) or 0
         return OffsiteCopy(
-            kind, age and age * HOUR_S, restore_mb_s=throughput, lead_s=lead and lead * HOUR_S
+            kind,
+            age and max(age, interval) * HOUR_S,  # A copy is no newer than its backup.
+            restore_mb_s=throughput,
+            lead_s=lead and lead * HOUR_S,
+            backup_interval_s=interval * HOUR_S,
+            is_backup_interval_unknown=answers[INTERVAL].value == UNKNOWN,
         )
     if kind != SITE_RECOVERY:
         return None

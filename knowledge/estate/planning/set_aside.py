@@ -54,7 +54,7 @@ def _is_built(question: str, site: str, answers: Answers) -> bool:
         )
     if question == "adapters_speed":  # slow adapters are the network of S2D too
         return answers.sites[site]["s2d.network"].value == "below-10"
-    return question == "host_edition"
+    return False
 
 
 def _entities(

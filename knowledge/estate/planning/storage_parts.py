@@ -10,9 +10,9 @@ from facts.answers import Answer
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Storage, Workload
 from knowledge.estate.blueprint.parts import ARRAYS, Area, Ownership, Part, PartKind, Place
 from knowledge.estate.planning.clusters import owned_array
-from knowledge.estate.planning.guest_groups import GUESTS_USE_ISCSI
 from knowledge.estate.planning.procurement import ownership
 from knowledge.guidance import figure
+from knowledge.reasoning.unstated_disks import GUESTS_USE_ISCSI
 
 PATHS = "two-paths-and-two-switches"
 NODES = "file-server-nodes-are-ordered"

@@ -20,6 +20,7 @@ from knowledge.reasoning.inference.s2d_capacity import put_raw_capacity
 from knowledge.reasoning.inference.workload_traits import add_traits
 from knowledge.reasoning.resolved_answers import Answers, date_fact, other_site, override_facts
 from knowledge.reasoning.subject_facts import WideFact, from_answer
+from knowledge.reasoning.unstated_disks import UnstatedDisks
 
 _TARGET_FIELDS = (
     *("role", "host_release", "host_edition", "host_count"),
@@ -28,7 +29,7 @@ _TARGET_FIELDS = (
 _READ_THERE = (*_TARGET_FIELDS, "host_trust")
 """Questions about another site that bear on a workload with its second copy there."""
 _READ_APART = (
-    *("survive.corruption", "restore.loss", "restore.outage", "restore.back_to"),
+    *("survive.corruption", "restore.loss", "restore.outage"),
     *("site", "second_copy.site", "memory", "processors", "disk_gb", "cluster"),
     *(
         "second_copy.changed_gb",
@@ -81,7 +82,11 @@ def seen_by(name: str, design: Design, answers: Answers) -> tuple[object, ...]:
         answers.sites[target][question] for target in targets for question in _READ_THERE
     ]
     overrides = design.workload(name).overrides
-    handed_down = (answers.handed_down[site], answers.hosts.get(name))
+    handed_down = (
+        answers.handed_down[site],
+        answers.hosts.get(name),
+        answers.unstated_disks.get(name),
+    )
     return (own, handed_down, surroundings, links, controllers, overrides)
 
 
@@ -104,6 +109,9 @@ def workload_fact(name: str, design: Design, answers: Answers) -> WideFact:
     for source in override_facts(design.workload(name).overrides, entity):
         fact.take(source)
     put_controllers(fact, site, answers)
+    disks = answers.unstated_disks.get(name, UnstatedDisks())
+    fact.derive("may_hold_iscsi_disks", disks.iscsi, "guests_use_iscsi", "second_copy_data")
+    fact.derive("has_raw_disk", disks.raw, "second_copy_data")
     add_traits(fact, answers.as_of)
     return fact
 

@@ -52,6 +52,7 @@ def _answered_alike(design: Design, answers: Answers) -> Iterable[list[str]]:
             id(answers.workloads[name]),
             design.workload(name).overrides,
             answers.hosts.get(name),
+            answers.unstated_disks.get(name),
         )
         names.setdefault(key, []).append(name)
     return names.values()

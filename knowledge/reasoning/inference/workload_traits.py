@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from functools import lru_cache
+from math import ceil
 
 from facts.answers import ASSUMED, GIVEN
 from facts.question_bank import NO_LIMIT, NOT_APPLICABLE, UNKNOWN, Value
@@ -22,6 +23,7 @@ _SURVIVE_LOCALLY = ("guest_system", "service", "host", "maintenance")
 _PROCESSORS = ("host_processors", "host_count", "host_partners")
 _TWO_OF_EACH_MAKER = 4
 _ARRAYS = ("fc_san", "iscsi")
+_DAY_S = 86400
 _MIN_NODES = 2
 """Machines of a cluster whose number is left to the design."""
 _OTHER_CONTROLLERS = (
@@ -47,6 +49,7 @@ def add_traits(fact: WideFact, as_of: str) -> None:
     # "as many as needed" is no number that a limit could be compared with
     named = NOT_APPLICABLE if instances == NO_LIMIT else instances
     fact.derive("instances_named", named, "instances")
+    fact.derive("back_to_days", _in_days(fact.values["restore_back_to"]), "restore_back_to")
     fact.derive("spare_host", _spare_host(fact), "instances_named", "host_count")
     fact.derive("moves_between_hosts", _moves(fact.values), *_PROCESSORS)
     arrays = [
@@ -65,6 +68,12 @@ def add_traits(fact: WideFact, as_of: str) -> None:
     outcome = any_of([str(fact.values[field]) for field in fields])
     fact.derive("survive_any_failure", outcome, *fields)
     _add_controller_outside(fact)
+
+
+def _in_days(limit: Value) -> Value:
+    if limit == NO_LIMIT:
+        return NOT_APPLICABLE
+    return ceil(limit / _DAY_S) if isinstance(limit, int) else limit
 
 
 def _moves(values: Mapping[str, Value]) -> str:

@@ -9,6 +9,8 @@ from knowledge.rules import YES, Conclusion, Finding, Stage, Task, in_stage, one
 from knowledge.terms import CRITICAL, NOT_SUPPORTED, WARNING
 
 _SHARED, _WHOLE = one_of("shared"), one_of("whole")
+_STANDARD = one_of("standard")
+_NEEDS_DATACENTER = Finding(id="gpu-needs-datacenter", severity=WARNING)
 _BY_STATE = ("restart-and-live-migration", "restart-only")
 """Ways to move a machine that take its state along."""
 
@@ -46,6 +48,24 @@ RULES = (
             when(gpu=_SHARED, host_cluster_chosen=YES),
             then=Finding(id="shared-gpu-in-a-cluster", severity=WARNING),
             cites="shared-gpu-in-a-cluster",
+        ),
+        rule(
+            "shared_graphics_processor_in_a_cluster_needs_datacenter",
+            when(gpu=_SHARED, host_cluster_chosen=YES, host_edition=_STANDARD),
+            then=_NEEDS_DATACENTER,
+            cites="shared-gpu-in-a-cluster",
+        ),
+        rule(
+            "restart_with_a_whole_graphics_processor_needs_datacenter",
+            when(gpu=_WHOLE, host_layer_chosen=one_of(*RESTARTING), host_edition=_STANDARD),
+            then=_NEEDS_DATACENTER,
+            cites="whole-gpu-restarts-from-2025",
+        ),
+        rule(
+            "shared_graphics_processor_needs_a_listed_guest",
+            when(gpu=_SHARED),
+            then=Finding(id="guest-not-listed-for-shared-gpu", severity=WARNING),
+            cites="gpu-partitions-not-in-older-guests",
         ),
         rule(
             "graphics_processors_are_pooled_for_restarts",

@@ -52,3 +52,13 @@
   strength: required
   certainty: stated
   checked: 2026-12-25
+
+- id: gpu-partitions-not-in-older-guests
+  en: Of Windows Server, GPU partitioning supports guests from 2019 on.
+  ja: GPU パーティション分割がゲスト OS としてサポートする Windows Server は、2019 以降である。
+  sources:
+    - {id: gpu-partitioning, section: Supported guest operating systems}
+  applies: {host: ">=2025", guest: "<2019"}
+  strength: required
+  certainty: stated
+  checked: 2026-12-29

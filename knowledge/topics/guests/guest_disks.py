@@ -119,9 +119,9 @@ VIRTUAL_DISKS = in_stage(
         cites=("shared-vhdx-superseded", "vhd-set-is-made-by-its-extension"),
     ),
     rule(
-        "vhd_set_in_older_guests_is_confirmed",
+        "vhd_set_in_older_guests_is_not_supported",
         when(**_VHD_SET),
-        then=About("guest_storage", "vhd-set").task("confirm-vhd-set-guests"),
+        then=About("guest_storage", "vhd-set").finding("vhd-set-in-older-guests", WARNING),
         cites="vhd-set-in-older-guests",
     ),
     rule(
@@ -162,6 +162,12 @@ STORAGE_SPACES_DIRECT = in_stage(
         "s2d_in_guests_needs_the_datacenter_edition",
         when(**_S2D),
         then=About("guest_storage", "s2d").task("license-s2d-guests"),
+        cites="s2d-datacenter-only",
+    ),
+    rule(
+        "standard_hosts_do_not_license_s2d_in_guests",
+        when(host_edition=one_of("standard"), **_S2D),
+        then=About("guest_storage", "s2d").finding("guest-s2d-needs-datacenter", WARNING),
         cites="s2d-datacenter-only",
     ),
 )

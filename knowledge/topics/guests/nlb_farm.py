@@ -69,7 +69,7 @@ OPERATION = in_stage(
     rule(
         "farm_is_larger_than_nlb_takes",
         when(instances_named=Above(_LARGEST)),
-        then=GUEST_NLB.finding("farm-too-large-for-nlb"),
+        then=GUEST_NLB.finding("farm-too-large-for-nlb", WARNING),
         cites="nlb-hosts-at-most",
     ),
     rule(

@@ -64,7 +64,7 @@ PINNED_OR_NOT = (
 BALANCING = (
     rule(
         "vmm_balances_the_machines",
-        when(vmm=YES),
+        when(vmm=YES, witness_two_places=unlike("yes")),
         then=(_DYNAMIC.merit(), _DYNAMIC.task("set-dynamic-optimization")),
         cites="vmm-balances-machines",
     ),

@@ -14,6 +14,7 @@ from knowledge.rules import (
     in_stage,
     one_of,
     rule,
+    unlike,
     when,
 )
 from knowledge.terms import INSUFFICIENT, WARNING
@@ -62,6 +63,7 @@ DEPLOYMENTS = (
         *(
             rule(
                 f"edition_of_sql_server_allows_{what}",
+                when(sql_edition=unlike("enterprise")),
                 then=Task(id=task),
                 cites=record,
             )

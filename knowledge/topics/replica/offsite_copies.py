@@ -37,9 +37,8 @@ _STEPS = {SITE_RECOVERY: ("site-recovery-registers-every-node",), BACKUP_RESTORE
 _LIMITS, _DISKS = "site-recovery-limits", "site-recovery-disk-limits"
 _PLAIN, _NAMED = "site-recovery-is-for-plain-machines", "named-site-before-off-site-copies"
 _BY_HAND = "replica-switch-by-hand-takes-time"
-_VIRTUAL_ONLY = "host-backup-sees-virtual-disks-only"
 _OUTSIDE = one_of("pass-through", "virtual-fibre-channel", "iscsi")
-_FROM_HOST, _NO_BACKUP = one_of("from-host", "server-backup"), one_of("checkpoints", "none")
+_NO_BACKUP = one_of("checkpoints", "none")
 
 
 def _objection_if_available(
@@ -170,34 +169,6 @@ BACKUP = (
         )
         for field in ("machine_backup", "shared_data_backup")
     ),
-    _objection_if_available(
-        BACKUP_RESTORE,
-        "leaves_out_data_beside_the_disks",
-        _VIRTUAL_ONLY,
-        NOT_SUPPORTED,
-        machine_backup=_FROM_HOST,
-        second_copy_data=_OUTSIDE,
-    ),
-)
-BACKUP_OF_GUEST_CLUSTERS = (
-    _objection_if_available(
-        BACKUP_RESTORE,
-        "leaves_out_what_guests_share",
-        _VIRTUAL_ONLY,
-        NOT_SUPPORTED,
-        shared_data_backup=_FROM_HOST,
-        guest_layer_chosen=one_of("guest-cluster"),
-        guest_storage_chosen=one_of("iscsi", "virtual-fibre-channel", "smb3"),
-    ),
-    _objection_if_available(
-        BACKUP_RESTORE,
-        "leaves_out_a_shared_vhdx",
-        "restore-does-not-count-on-a-shared-vhdx",
-        INAPPLICABLE,
-        shared_data_backup=_FROM_HOST,
-        guest_layer_chosen=one_of("guest-cluster"),
-        guest_storage_chosen=one_of("shared-vhdx"),
-    ),
 )
 
 PREREQUISITES = (
@@ -230,5 +201,5 @@ PREREQUISITES = (
 RULES = (
     # a replica within the site counts on the backup, so that is judged first
     *in_stage(Stage.OPTIONS, *BACKUP),
-    *in_stage(Stage.COPIES, *AZURE, *BACKUP_OF_GUEST_CLUSTERS, *PREREQUISITES),
+    *in_stage(Stage.COPIES, *AZURE, *PREREQUISITES),
 )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import HYPER_V_REPLICA
+from knowledge.decisions import HYPER_V_REPLICA, SITE_RECOVERY, About
 from knowledge.rules import (
     YES,
     Below,
@@ -12,6 +12,7 @@ from knowledge.rules import (
     ReleaseBefore,
     ReleaseFrom,
     Stage,
+    field_of,
     in_stage,
     one_of,
     rule,
@@ -21,14 +22,38 @@ from knowledge.terms import INFO, INSUFFICIENT, WARNING
 
 _GOES_BACK: dict[str, Predicate] = {"second_copy_back_to": one_of("up-to-15", "up-to-24", "longer")}
 _LINUX_FROM = FromRecord("linux-points-from-2012r2", "from_release")
+_OUTSIDE = one_of("pass-through", "virtual-fibre-channel", "iscsi")
+_OF_VIRTUAL_DISKS = {
+    HYPER_V_REPLICA.option: "replica-copies-virtual-disks-only",
+    "storage-replica": "storage-replica-between-clusters",
+    SITE_RECOVERY: "site-recovery-takes-virtual-disks",
+}
+_DISKS_LEFT_OUT = (
+    ("is_built_without_stated_disks", when(second_copy_data=_OUTSIDE), "outside-disks-not-copied"),
+    (
+        "may_leave_out_iscsi_disks",
+        when(may_hold_iscsi_disks=YES, second_copy_data=one_of("virtual-disks")),
+        "iscsi-disks-not-copied",
+    ),
+)
 
 DATA = in_stage(
     Stage.COPIES,
     rule(
         "replica_leaves_out_data_beside_the_virtual_disks",
-        when(second_copy_data=one_of("pass-through", "virtual-fibre-channel", "iscsi")),
+        when(second_copy_data=_OUTSIDE),
         then=HYPER_V_REPLICA.objection(INSUFFICIENT, "data-outside"),
         cites="replica-copies-virtual-disks-only",
+    ),
+    *(
+        rule(
+            f"{field_of(copy)}_{name}",
+            conditions,
+            then=About("second_copy", copy).finding(finding, WARNING),
+            cites=record,
+        )
+        for copy, record in _OF_VIRTUAL_DISKS.items()
+        for name, conditions, finding in _DISKS_LEFT_OUT
     ),
 )
 

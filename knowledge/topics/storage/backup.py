@@ -1,14 +1,10 @@
-"""How virtual machines are backed up, what that leaves out, and what checkpoints are good for."""
+"""How virtual machines are backed up, and what checkpoints are good for."""
 
 from __future__ import annotations
 
 from knowledge.decisions import CSV, CSV_STORAGE, About
 from knowledge.rules import (
-    YES,
-    Conclusion,
     Finding,
-    FromRecord,
-    ReleaseBefore,
     Stage,
     Task,
     in_stage,
@@ -22,7 +18,6 @@ _ON_CSV = {"host_storage_chosen": one_of(*CSV_STORAGE)}
 _BY_A_PRODUCT, _BY_WINDOWS = one_of("from-host"), one_of("server-backup")
 _FROM_HOST = one_of("from-host", "server-backup")
 _PRODUCTION = {"environment": one_of("production")}
-_VHD_SET = FromRecord("guest-storage-kinds-by-release", "vhd_set")
 
 
 FROM_THE_HOST = (
@@ -114,52 +109,4 @@ CHECKPOINTS = in_stage(
     ),
 )
 
-
-def _left_out(kind: str) -> tuple[Conclusion, ...]:
-    return (
-        About("guest_storage", kind).finding("shared-data-not-in-host-backup", WARNING),
-        About("guest_storage", kind).task("back-up-inside-guests"),
-    )
-
-
-def _offered(kind: str) -> str:
-    return f"guest_storage_{kind.replace('-', '_')}"
-
-
-GUEST_CLUSTERS = in_stage(
-    Stage.OPTIONS,
-    *(
-        rule(
-            f"backup_from_the_host_leaves_out_{_offered(kind)}",
-            when(shared_data_backup=_FROM_HOST, **{_offered(kind): YES}),
-            then=_left_out(kind),
-            cites=record,
-        )
-        for kind, record in (
-            *(
-                (kind, "host-backup-sees-virtual-disks-only")
-                for kind in ("iscsi", "virtual-fibre-channel", "smb3")
-            ),
-            ("s2d", "guest-storage-s2d"),
-            ("shared-vhdx", "no-checkpoints-of-shared-disks"),
-        )
-    ),
-    rule(
-        "shared_vhdx_of_2012_r2_is_not_backed_up_from_the_host",
-        when(
-            shared_data_backup=_FROM_HOST,
-            guest_storage_shared_vhdx=YES,
-            host_release=ReleaseBefore(_VHD_SET),
-        ),
-        then=_left_out("shared-vhdx"),
-        cites="guest-storage-shared-vhdx",
-    ),
-    rule(
-        "backup_of_a_vhd_set_has_conditions",
-        when(shared_data_backup=_FROM_HOST, guest_storage_vhd_set=YES),
-        then=About("guest_storage", "vhd-set").task("prepare-vhd-set-backup"),
-        cites="vhd-set-backup-conditions",
-    ),
-)
-
-RULES = (*FROM_THE_HOST, *NO_BACKUP, *CHECKPOINTS, *GUEST_CLUSTERS)
+RULES = (*FROM_THE_HOST, *NO_BACKUP, *CHECKPOINTS)

@@ -60,7 +60,6 @@
     - {id: manage-csvs, section: Backing up CSVs}
   strength: discouraged
   certainty: stated
-  conflicts_with: [server-backup-not-on-csv]
   checked: 2026-12-25
 
 - id: applications-need-consistent-backups
@@ -86,7 +85,6 @@
   applies: {host: "2012R2"}
   strength: forbidden
   certainty: stated
-  conflicts_with: [server-backup-crash-consistent]
   checked: 2026-12-25
 
 - id: vss-on-file-server

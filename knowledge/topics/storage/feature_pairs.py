@@ -163,30 +163,6 @@ VSS = in_stage(
     ),
 )
 
-GUEST_STORAGE = in_stage(
-    Stage.COPIES,
-    rule(
-        "backup_from_the_host_leaves_out_disks_of_the_guest",
-        when(
-            machine_backup=_FROM_HOST,
-            second_copy_data=one_of("pass-through", "virtual-fibre-channel", "iscsi"),
-        ),
-        then=Finding(id="disks-not-in-host-backup", severity=WARNING),
-        cites=("host-backup-sees-virtual-disks-only", "pass-through-disks-are-backed-up-inside"),
-    ),
-    rule(
-        "pool_of_guests_is_not_restored_from_the_host",
-        when(
-            offsite_backup=YES,
-            shared_data_backup=_FROM_HOST,
-            guest_layer_chosen=one_of("guest-cluster"),
-            guest_storage_chosen=one_of("s2d"),
-        ),
-        then=_RESTORE.objection(NOT_SUPPORTED),
-        cites="pool-of-guests-is-not-restored-from-the-host",
-    ),
-)
-
 KEYS = in_stage(
     Stage.COPIES,
     rule(
@@ -242,7 +218,6 @@ RULES = (
     *STORAGE_REPLICA,
     *HYPER_V_REPLICA_AND_BACKUP,
     *VSS,
-    *GUEST_STORAGE,
     *KEYS,
     *DIRECTORY,
 )

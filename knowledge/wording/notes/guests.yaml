@@ -205,20 +205,20 @@ finding.s2d-guests-survive-one:
   ja: ボリュームは、1 台のノードの停止と、別のノードのディスク障害に同時に耐える。2 台のノードが停止すると、オフラインになる。
 task.license-s2d-guests:
   name: {en: Use the Datacenter edition in the guests, ja: ゲスト OS での Datacenter エディションの使用}
-  en: Install the Datacenter edition on the nodes, and check that the licences of the hosts cover it.
-  ja: ノードのゲスト OS には Datacenter エディションを使用し、ホストのライセンスで使用できることを確認する。
+  en: Install the Datacenter edition on the nodes.
+  ja: ノードのゲスト OS には Datacenter エディションを使用する。
 finding.no-shared-gpu-before-2025:
   name: {en: GPUs cannot be shared before Windows Server 2025, ja: GPU を共有できないバージョン}
   en: VMs can share a GPU only from Windows Server 2025 on. Choose that release, or assign a whole GPU to each VM.
   ja: 複数の仮想マシンで GPU を共有できるのは、Windows Server 2025 以降である。2025 を選択するか、仮想マシンごとに GPU を 1 つ割り当てる。
 finding.shared-gpu-in-a-cluster:
   name: {en: No failover without a matching free GPU, ja: 同型 GPU の空きがないとフェールオーバー不可}
-  en: Use the Datacenter edition and the same GPU model in every host, with the same number of partitions. Leave partitions free for the VMs of a failed host. Ask the vendors whether live migration is supported; if not, the VM is restarted.
-  ja: Datacenter エディションを使用し、全ホストの GPU の機種とパーティション数をそろえる。障害時に引き継ぐ仮想マシンの分のパーティションも空けておく。ライブ マイグレーションに対応しているかどうかは、メーカーに確認する。対応していない場合、仮想マシンは移動時に再起動する。
+  en: Use the same GPU model in every host, with the same number of partitions. Leave partitions free for the VMs of a failed host. Ask the vendors whether live migration is supported; if not, the VM is restarted.
+  ja: 全ホストの GPU の機種とパーティション数をそろえる。障害時に引き継ぐ仮想マシンの分のパーティションも空けておく。ライブ マイグレーションに対応しているかどうかは、メーカーに確認する。対応していない場合、仮想マシンは移動時に再起動する。
 task.pool-graphics-processors:
   name: {en: Create GPU pools, ja: GPU プールの作成}
-  en: Use the Datacenter edition and the same GPU model in every host. Create a GPU pool with the same name on each, and set `OfflineAction` of the VM to 3 (forced shutdown). Leave one GPU free for each VM that may have to restart there.
-  ja: Datacenter エディションを使用し、全ホストの GPU を同じモデルにそろえる。各ホストに同じ名前の GPU プールを作成し、仮想マシンの `OfflineAction` を 3 (強制シャットダウン) に設定する。障害時に引き継ぐ仮想マシンの分の GPU も空けておく。
+  en: Use the same GPU model in every host. Create a GPU pool with the same name on each, and set `OfflineAction` of the VM to 3 (forced shutdown). Leave one GPU free for each VM that may have to restart there.
+  ja: 全ホストの GPU を同じモデルにそろえる。各ホストに同じ名前の GPU プールを作成し、仮想マシンの `OfflineAction` を 3 (強制シャットダウン) に設定する。障害時に引き継ぐ仮想マシンの分の GPU も空けておく。
 finding.farm-over-two-places:
   name: {en: NLB may work in one location only, ja: NLB が一方の場所でしか動作しないおそれ}
   en: The Hyper-V hosts are in two locations. The VMs of the farm can run in both only if one subnet spans both locations; otherwise NLB works in one location only. Stretch the subnet, or use an external load balancer.
@@ -263,7 +263,19 @@ task.plan-growth-of-s2d-guests:
   name: {en: Plan how Storage Spaces Direct in the guests grows, ja: ゲスト OS 間の S2D の容量拡張の計画}
   en: "Give the data disks their final size: resizing them on the host is not supported. To add capacity later, add disks of the same size and kind to every node."
   ja: データ ディスクは、最終的なサイズで作成する。ホスト側でのサイズ変更は、サポート対象外である。後から容量を増やす場合は、同じサイズと種類のディスクを全ノードに追加する。
-task.confirm-vhd-set-guests:
-  name: {en: Confirm the guest OS for the VHD Set, ja: VHD セットを使用するゲスト OS の確認}
+finding.vhd-set-in-older-guests:
+  name: {en: Guest OS too old for a VHD Set, ja: VHD セットに対応しない古いゲスト OS}
   en: Microsoft's article on backing up guest clusters calls a VHD Set unsupported with Windows Server 2012 R2 and earlier. Use guests with 2016 or later, choose other shared storage, or have Microsoft confirm support.
   ja: ゲスト クラスターのバックアップに関する Microsoft の記事は、Windows Server 2012 R2 以前での VHD セットの使用をサポート対象外としている。ゲスト OS を 2016 以降にするか、別の共有ストレージを選択するか、サポートの可否を Microsoft に確認する。
+finding.gpu-needs-datacenter:
+  name: {en: GPU in a cluster of Standard hosts, ja: Standard エディションのクラスターでの GPU 使用}
+  en: A clustered VM with a GPU needs hosts with the Datacenter edition, but these have the Standard edition. Change to Datacenter.
+  ja: GPU を使用する仮想マシンをクラスター化するには Datacenter エディションのホストが必要であるが、このホストは Standard エディションである。Datacenter に変更する。
+finding.guest-not-listed-for-shared-gpu:
+  name: {en: Guest OS too old for a shared GPU, ja: GPU の共有に対応しない古いゲスト OS}
+  en: GPU partitioning is supported for guests from Windows Server 2019 on. Upgrade the guest OS, or assign a whole GPU.
+  ja: GPU パーティション分割がサポートされるのは、Windows Server 2019 以降のゲスト OS である。ゲスト OS をアップグレードするか、GPU を 1 枚ずつ割り当てる。
+finding.guest-s2d-needs-datacenter:
+  name: {en: S2D in guests on Standard hosts, ja: Standard エディションのホストでのゲスト内 S2D}
+  en: Storage Spaces Direct needs the Datacenter edition in the guests, but the hosts are licensed for Standard. License the hosts for Datacenter, or choose other shared storage.
+  ja: 記憶域スペース ダイレクトには Datacenter エディションのゲスト OS が必要であるが、ホストのライセンスは Standard である。ホストのライセンスを Datacenter にするか、別の共有ストレージを選択する。

@@ -388,9 +388,9 @@ task.confirm-windows-11-on-mixed-processors:
   en: "If a VM runs Windows 11, leave processor compatibility mode off for it: the mode hides instructions that it needs to boot (POPCNT, SSE4.2). It can then be live-migrated only between hosts with the same processor features. A Windows Server 2025 cluster avoids this with dynamic processor compatibility."
   ja: Windows 11 の仮想マシンがある場合、その仮想マシンではプロセッサ互換モードを無効のままにする。起動に必要な命令 (POPCNT、SSE4.2) を使用できなくなるためである。この場合、ライブ マイグレーションは、プロセッサの機能が同じホストの間に限られる。Windows Server 2025 のクラスターでは、動的なプロセッサ互換モードでこの制約を回避できる。
 task.confirm-optimization-over-two-places:
-  name: {en: Review dynamic optimization for two locations, ja: 2 か所にまたがる構成での動的最適化の確認}
-  en: "Before enabling dynamic optimization, ask Microsoft about this cluster: VMM's page says that stretched and site-aware clusters are not supported, and that the optimization ignores the fault domains of the sites."
-  ja: 動的最適化を有効にする前に、このクラスターでの使用可否を Microsoft に確認する。VMM の文書によれば、ストレッチ クラスターとサイト認識クラスターはサポートされず、動的最適化はサイトの障害ドメインを考慮しない。
+  name: {en: Leave dynamic optimization off, ja: 動的最適化の無効化の確認}
+  en: "Leave VMM's dynamic optimization off for this cluster: it is not supported for stretched and site-aware clusters, and ignores the fault domains of the sites."
+  ja: このクラスターでは、VMM の動的最適化を有効にしない。ストレッチ クラスターとサイト認識クラスターではサポートされず、サイトの障害ドメインも考慮されない。
 task.enable-live-migration:
   name: {en: Enable live migration on the hosts, ja: ホストでのライブ マイグレーションの有効化}
   en: Run `Enable-VMMigration` on every host. The traffic is not encrypted, so restrict it to a private network or VLAN with `Set-VMMigrationNetwork`.

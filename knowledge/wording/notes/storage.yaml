@@ -217,8 +217,8 @@ task.back-up-inside-guests:
   ja: ゲスト クラスターの共有データは、クラスターとアプリケーションに対応した製品を使用して、ゲスト OS 内でバックアップする。
 task.prepare-vhd-set-backup:
   name: {en: Prepare the backup of the VHD Set, ja: VHD セットのバックアップの準備}
-  en: In the guests, use the VHD Set as ordinary cluster disks, not as CSVs. During backup keep them online and the cluster service running in all guests. Use guests with Windows Server 2016 or later, and check that the backup product supports VHD Sets.
-  ja: VHD セットは、ゲスト OS では CSV にせず、通常のクラスター ディスクとして使用する。バックアップ中は、ディスクをオンラインに保ち、すべてのゲスト OS でクラスター サービスを稼働させる。ゲスト OS は Windows Server 2016 以降とする。バックアップ製品が VHD セットに対応していることも確認する。
+  en: In the guests, use the VHD Set as ordinary cluster disks, not as CSVs. During backup keep them online and the cluster service running in all guests. Check that the backup product supports VHD Sets.
+  ja: VHD セットは、ゲスト OS では CSV にせず、通常のクラスター ディスクとして使用する。バックアップ中は、ディスクをオンラインに保ち、すべてのゲスト OS でクラスター サービスを稼働させる。バックアップ製品が VHD セットに対応していることも確認する。
 task.exclude-machine-files-from-scanning:
   name: {en: Exclude VMs from virus scanning, ja: ウイルス スキャンからの仮想マシンの除外}
   en: 'On the hosts, and on file servers that store VMs, exclude from real-time virus scanning: the folders of VMs (including C:\ClusterStorage with CSVs), their files, and the processes Vmms.exe, Vmwp.exe, Vmsp.exe (from Windows Server 2016 on) and Vmcompute.exe (from 2019 on). Microsoft Defender may do this automatically.'
@@ -347,3 +347,35 @@ task.back-up-linux-applications-inside:
   name: {en: Back up databases on Linux inside the guest, ja: Linux 上のデータベースのゲスト内でのバックアップ}
   en: A backup from the host keeps at best the file systems of Linux consistent. Back up databases with their own tools too, and test a restore.
   ja: ホスト側からのバックアップで保たれるのは、Linux のファイル システムの整合性までである。データベースは専用のツールでもバックアップし、復元をテストする。
+finding.raw-disks-not-in-host-backup:
+  name: {en: Raw disks outside the backup, ja: バックアップの対象外となる RAW ディスク}
+  en: The inventory lists raw disks, which a backup from the hosts leaves out. Move their data into virtual hard disks, or back it up inside the guest.
+  ja: 仮想マシンの一覧に RAW ディスクがあり、これはホスト側のバックアップの対象外である。データを仮想ハード ディスクに移すか、ゲスト OS 内でバックアップする。
+finding.vhd-set-as-csv-not-in-host-backup:
+  name: {en: Scale-Out File Server outside the backup, ja: ホスト側でバックアップできないスケールアウト ファイル サーバー}
+  en: A Scale-Out File Server uses its VHD Set as a CSV. No checkpoint can be taken of such a disk, so the backup from the hosts fails. Back up the shared data inside the guests.
+  ja: スケールアウト ファイル サーバーは、VHD セットを CSV として使用する。このディスクはチェックポイントを作成できないため、ホスト側のバックアップは失敗する。共有データは、ゲスト OS 内でバックアップする。
+finding.server-backup-not-for-databases:
+  name: {en: Crash-consistent backup of a database, ja: データベースのクラッシュ整合性バックアップ}
+  en: On a CSV, Windows Server Backup saves a database or domain controller as if the power had failed, so it may not recover after a restore. Use a backup product that supports CSV, or back up inside the guests.
+  ja: CSV 上のデータベースやドメイン コントローラーを Windows Server バックアップで保存すると電源断の直後と同じ状態になり、復元しても使用できないおそれがある。CSV に対応したバックアップ製品を使用するか、ゲスト OS 内でバックアップする。
+finding.server-backup-not-on-a-share:
+  name: {en: Windows Server Backup of VMs on a share, ja: 共有上の仮想マシンに対する Windows Server バックアップ}
+  en: Windows Server Backup takes no snapshot of an SMB share, so it may not save the VMs stored there. Use a backup product that supports VSS for SMB File Shares.
+  ja: Windows Server バックアップは SMB 共有のスナップショットを作成できないため、共有上の仮想マシンを保存できないおそれがある。SMB ファイル共有用の VSS に対応したバックアップ製品を使用する。
+finding.server-backup-keeps-no-history:
+  name: {en: No assured history with Windows Server Backup, ja: Windows Server バックアップでは世代を保証できない}
+  en: On a shared folder, Windows Server Backup keeps only the latest backup. To go back further, use a backup product with a retention period.
+  ja: Windows Server バックアップの保存先が共有フォルダーの場合、最新の 1 世代しか残らない。それより前に戻すには、保持期間を設定できるバックアップ製品を使用する。
+finding.old-controller-in-host-backup:
+  name: {en: Old domain controller backed up from the host, ja: 古いドメイン コントローラーのホスト側バックアップ}
+  en: Before Windows Server 2012, a domain controller does not notice that its disk was restored, and the directory can become inconsistent. Back up its system state inside the guest.
+  ja: Windows Server 2012 より前では、ドメイン コントローラーがディスクの復元を検知できず、ディレクトリに不整合が生じるおそれがある。ゲスト OS 内でシステム状態をバックアップする。
+finding.backup-older-than-tombstone-lifetime:
+  name: {en: Directory backup too old to restore, ja: 復元に使用できない古いディレクトリのバックアップ}
+  en: A backup of a domain controller can be used only within the tombstone lifetime, by default {days} days. Require no older restore of the domain controllers, or raise the tombstone lifetime first.
+  ja: ドメイン コントローラーのバックアップを使用できるのは、廃棄 (Tombstone) の有効期間 (既定は {days} 日) 内に限られる。ドメイン コントローラーにはそれより前への復元を求めないか、先に有効期間を延長する。
+finding.outside-disks-not-copied:
+  name: {en: Disks outside the copy, ja: 複製の対象外となるディスク}
+  en: The copy holds only virtual hard disks, so the VM would start without the data on its other disks. Move that data into virtual hard disks, or replicate it by the array.
+  ja: 複製されるのは仮想ハード ディスクだけであるため、仮想マシンは他のディスクのデータがない状態で起動する。データを仮想ハード ディスクに移すか、ストレージ装置の機能で複製する。

@@ -3,13 +3,15 @@
 from dataclasses import replace
 
 from knowledge.estate.assessment.causes import Cause, Mechanism
+from knowledge.estate.assessment.corruption.rules import RULES as RESTORE_RULES
 from knowledge.estate.assessment.failures.consequences import RULES, WAYS, derive, step_of
-from knowledge.tables.denials import effects
+from knowledge.tables.warnings import effects
 from knowledge.text.catalogue import catalogue
 
 
 def test_each_mechanism_is_concluded_by_one_rule():
-    assert sorted(step_of(rule).mechanism for rule in WAYS) == sorted(Mechanism)
+    mechanisms = (step_of(rule).mechanism for rule in (*WAYS, *RESTORE_RULES))
+    assert sorted(filter(None, mechanisms)) == sorted(Mechanism)
     assert not any(step_of(rule).mechanism for rule in RULES if rule not in WAYS)
 
 

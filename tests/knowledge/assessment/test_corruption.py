@@ -96,7 +96,8 @@ def test_controllers_and_providers_come_first_and_the_rest_last():
     assert transfers == {"DC": 537, "DB": 5906, "APP": 27381, "REST": 48856}
 
 
-LOST, PARTIAL = (dict.fromkeys(("rto", "rpo"), status) for status in ("not-met", "at-risk"))
+LOST = dict.fromkeys(("rto", "rpo"), "not-met")
+PARTIAL = dict.fromkeys(("rto", "rpo", "retention"), "at-risk")
 
 
 @pytest.mark.parametrize(

@@ -9,9 +9,6 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.set_aside import set_aside
 from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.resolved_answers import answers_of
-from knowledge.reasoning.rule_base import all_rules
-from knowledge.tables.denials import effects
-from knowledge.text.catalogue import catalogue
 from knowledge.text.estate.cures import cure_text
 from knowledge.text.estate.verdict import verdict_text
 from tests.support.sized_designs import AS_OF, sized_design
@@ -192,14 +189,6 @@ def test_an_unknown_number_of_ports_is_asked_for():
 def test_a_skype_pool_of_open_size_gets_three_servers():
     assessment = assessment_of(advise(sized_design({"SFB": POOL}), AS_OF))
     assert assessment.blueprint.workloads["SFB"].group.members == 3
-
-
-def test_every_entry_of_the_table_is_a_finding_with_its_words():
-    findings = {then["id"] for rule in all_rules() for then in rule.then if then.kind == "Finding"}
-    without_rule = {"iscsi-disks-not-copied", "outside-disks-not-copied"}
-    assert set(effects()) <= findings | without_rule
-    keys = {f"assessment.{kind}.{name}" for name in effects() for kind in ("reason", "hint")}
-    assert keys <= set(catalogue())
 
 
 @pytest.mark.parametrize(

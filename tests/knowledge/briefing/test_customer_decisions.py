@@ -14,8 +14,8 @@ from knowledge.estate.assessment.model import TIMES
 from knowledge.estate.assessment.risks import risks_of
 from knowledge.reasoning.advisor import advise
 from knowledge.search.trials import MISSED
-from knowledge.tables.risk_consequences import consequences
 from knowledge.tables.risk_traits import listed_traits
+from knowledge.tables.warnings import consequences
 from knowledge.text.catalogue import LANGUAGES, catalogue
 from knowledge.text.search.customer_decisions import decision_texts
 from tests.support.random_systems import AS_OF, random_advice

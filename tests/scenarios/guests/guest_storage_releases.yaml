@@ -116,5 +116,6 @@
       - {name: OLD, site: Main, product: sql-server, product_release: 2016, deployment: fci, guest_system: 2012R2, guest_storage: {vhd-set: yes}}
       - {name: NEW, site: Main, product: sql-server, product_release: 2016, deployment: fci, guest_system: 2016, guest_storage: {vhd-set: yes}}
   expect:
-    tasks: [confirm-vhd-set-guests of OLD]
-    absent_tasks: [confirm-vhd-set-guests of NEW]
+    findings: [vhd-set-in-older-guests of OLD]
+    absent_findings: [vhd-set-in-older-guests of NEW]
+    severities: {vhd-set-in-older-guests of OLD: warning}

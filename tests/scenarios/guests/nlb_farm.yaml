@@ -119,7 +119,7 @@
   expect:
     decisions: {guest_layer of WEB: guest-nlb}
     findings: [farm-too-large-for-nlb of WEB]
-    severities: {farm-too-large-for-nlb of WEB: info}
+    severities: {farm-too-large-for-nlb of WEB: warning}
 
 - name: A farm of 32 machines is the largest that an NLB cluster takes.
   covers: [guest-nlb-balances-stateless]

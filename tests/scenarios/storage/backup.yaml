@@ -56,11 +56,10 @@
     absent_findings: [server-backup-not-on-csv of Main, backup-with-change-tracking of Main]
     tasks: [replace-server-backup of Main]
     absent_tasks: [choose-csv-backup of Main]
-    absent_conflicts: [server-backup-crash-consistent with server-backup-not-on-csv of Main]
     severities:
       server-backup-crash-consistent of Main: warning
 
-- name: About Windows Server Backup on 2012 R2 two pages differ, and neither makes it good enough.
+- name: On 2012 R2 Windows Server Backup does not support VMs on a CSV.
   covers: [server-backup-crash-consistent, server-backup-not-on-csv]
   design: |
     sites:
@@ -72,10 +71,9 @@
     workloads:
       - {name: APP, site: Main, product: other}
   expect:
-    findings: [server-backup-crash-consistent of Main]
-    absent_findings: [server-backup-not-on-csv of Main]
+    findings: [server-backup-crash-consistent of Main, server-backup-not-on-csv of Main]
     tasks: [replace-server-backup of Main]
-    conflicts: [server-backup-crash-consistent over server-backup-not-on-csv of Main by edition]
+    severities: {server-backup-not-on-csv of Main: critical}
 
 - name: On a standalone host Windows Server Backup has no CSV to stumble over.
   covers: [antivirus-exclusions]

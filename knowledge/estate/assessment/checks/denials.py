@@ -2,52 +2,95 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Set
 from dataclasses import replace
+from functools import reduce
 from math import ceil
 
+from facts.once import Once
 from knowledge.estate.assessment.causes import Cause, Mechanism
-from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.assessment.model import TIMES, Measure, Row, Status
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Denial, Event
 from knowledge.estate.capacity.site_capacity import growth_of
-from knowledge.tables.denials import effects
+from knowledge.guidance import guidance
+from knowledge.tables.warnings import Measures, effects
 
 _STORAGE_IN_BOTH = "storage-stands-in-both-places"
-_RECOVERY = (Measure.SURVIVAL, Measure.RTO)
+_LOWERED = {
+    Measures.OUTAGE: (Measure.SURVIVAL, Measure.RTO),
+    Measures.DATA: (*TIMES, Measure.RETENTION),
+    Measures.RETENTION: (Measure.RETENTION,),
+}
 
 
 def is_denied(row: Row) -> bool:
     """Whether a denial set the status of a row, so that another protection or limit is no cure."""
-    return row.reason in effects() or row.reason == Cause.PART_REPLICATED
+    return row.reason in _reasons()
+
+
+@Once
+def _reasons() -> frozenset[str]:
+    declared = (effect.reason for entries in effects().values() for effect in entries)
+    return frozenset({*declared, Cause.PART_REPLICATED})
 
 
 def denial_rows(blueprint: Blueprint) -> Iterator[Row]:
     """A row for each finding that denies support."""
     for denial in blueprint.denials:
-        if denial.effect.on_recovery:
-            continue
-        if denial.subject == "site":
-            workload, cluster = "", denial.cluster or blueprint.clusters_at(denial.name)[0].name
-        else:
-            workload, cluster = denial.name, blueprint.workloads[denial.name].cluster
-        row = Row(workload, cluster, Event.NORMAL, Measure.SUPPORT, Status.MET, "")
-        yield _lowered(row, denial)
+        if not denial.effect.on_recovery:
+            yield _support_row(blueprint, denial)
+
+
+def _support_row(blueprint: Blueprint, denial: Denial) -> Row:
+    if denial.subject == "site":
+        workload, cluster = "", denial.cluster or blueprint.clusters_at(denial.name)[0].name
+    else:
+        workload, cluster = denial.name, blueprint.workloads[denial.name].cluster
+    return lowered(Row(workload, cluster, Event.NORMAL, Measure.SUPPORT, Status.MET, ""), denial)
+
+
+class Denials:
+    """Finds what the findings of a blueprint deny of a recovery."""
+
+    def __init__(self, blueprint: Blueprint) -> None:
+        self._blueprint = blueprint
+        self._by_subject: dict[tuple[str, str], list[Denial]] = {}
+        for denial in blueprint.denials:
+            if denial.effect.on_recovery:
+                self._by_subject.setdefault((denial.subject, denial.name), []).append(denial)
+
+    def of_row(self, row: Row) -> Iterator[Denial]:
+        """What denies the recovery of a row's workload, or of a provider that it waits for."""
+        if not self._by_subject:
+            return
+        ways: dict[str, set[Mechanism | None]] = {row.workload: set()}
+        for step in row.chain:
+            ways.setdefault(step.provider or row.workload, set()).add(step.mechanism)
+        for name, taken in ways.items():
+            yield from self.of_recovery(name, row.event, taken, row.measure)
+
+    def of_recovery(
+        self, name: str, event: Event, taken: Set[Mechanism | None], measure: Measure
+    ) -> Iterator[Denial]:
+        """What denies one measure of a workload that comes back by some mechanisms."""
+        workload = self._blueprint.workloads[name]
+        subjects = [("workload", name), ("site", workload.site)]
+        if workload.copy and Mechanism.START_REPLICA in taken:
+            subjects.append(("site", self._blueprint.clusters[workload.copy.target].site))
+        for subject in subjects:
+            for denial in self._by_subject.get(subject, ()):
+                effect = denial.effect
+                is_way = not effect.via or not taken.isdisjoint(effect.via)
+                if is_way and effect.event in ("", event) and measure in _LOWERED[effect.measures]:
+                    yield denial
 
 
 def with_denials(blueprint: Blueprint, rows: Iterable[Row]) -> Iterator[Row]:
     """Rows on recoveries, none of them better than the findings and the stated volumes allow."""
-    by_subject: dict[tuple[str, str], list[Denial]] = {}
-    for denial in blueprint.denials:
-        if denial.effect.on_recovery:
-            by_subject.setdefault((denial.subject, denial.name), []).append(denial)
-    unreplicated = dict(_unreplicated(blueprint))
+    denials, unreplicated = Denials(blueprint), dict(_unreplicated(blueprint))
     for row in rows:
-        result = row
-        if by_subject and row.measure in (*_RECOVERY, Measure.RPO):
-            for denial in _concerning(blueprint, row, by_subject):
-                if row.measure in _RECOVERY or denial.effect.loses_data:
-                    result = _lowered(result, denial)
-        if row.event is Event.SITE and row.measure in (*_RECOVERY, Measure.RPO):
+        result = reduce(lowered, denials.of_row(row), row)
+        if row.event is Event.SITE and row.measure in TIMES:
             short = unreplicated.get(row.workload)
             if short and short.status.rank < result.status.rank:
                 achieved = None if short.status is Status.NOT_MET else row.achieved
@@ -62,39 +105,36 @@ def with_denials(blueprint: Blueprint, rows: Iterable[Row]) -> Iterator[Row]:
         yield result
 
 
-def _concerning(
-    blueprint: Blueprint, row: Row, by_subject: dict[tuple[str, str], list[Denial]]
-) -> Iterator[Denial]:
-    """What denies the recovery of a row's workload, or of a provider that it waits for."""
-    ways: dict[str, set[Mechanism | None]] = {row.workload: set()}
-    for step in row.chain:
-        ways.setdefault(step.provider or row.workload, set()).add(step.mechanism)
-    for name, taken in ways.items():
-        workload = blueprint.workloads[name]
-        subjects = [("workload", name), ("site", workload.site)]
-        if workload.copy and Mechanism.START_REPLICA in taken:
-            subjects.append(("site", blueprint.clusters[workload.copy.target].site))
-        for denial in (denial for subject in subjects for denial in by_subject.get(subject, ())):
-            event, via = denial.effect.event, denial.effect.via
-            if event in ("", row.event) and (not via or taken.intersection(map(Mechanism, via))):
-                yield denial
-
-
-def _lowered(row: Row, denial: Denial) -> Row:
-    status, reason = Status(denial.effect.status), denial.effect.finding
+def lowered(row: Row, denial: Denial) -> Row:
+    """Return a row that is no better than a denial allows."""
+    effect = denial.effect
+    status, reason = Status(effect.status), effect.reason
     if denial.missing:
         status, reason = Status.UNKNOWN, Cause.ANSWER_MISSING
-    if status is Status.NOT_MET and denial.effect.loses_data:
+    if denial.leaves_no_data:
         row = replace(row, achieved=None)  # Without its data, nothing comes back in any time.
     elif row.status.rank <= status.rank:
         return row
-    asked = (
-        (AnswerKey(denial.subject, denial.name, denial.effect.asks),) if denial.effect.asks else ()
-    )
-    missing = denial.missing or asked
+    asked = (AnswerKey(denial.subject, denial.name, effect.asks),) if effect.asks else ()
+    cited = {
+        key: value for record in denial.records for key, value in guidance()[record].values.items()
+    }
     return replace(
-        row, status=status, reason=reason, values=(), records=denial.records, missing=missing
+        row,
+        status=status,
+        reason=reason,
+        values=tuple((key, cited[key]) for key in effect.figures),
+        records=denial.records,
+        missing=denial.missing or asked,
     )
+
+
+def denials_behind(blueprint: Blueprint, row: Row) -> list[Denial]:
+    """Return the denials that keep a row from being met."""
+    if row.measure is not Measure.SUPPORT:
+        return list(Denials(blueprint).of_row(row))
+    of_support = (denial for denial in blueprint.denials if not denial.effect.on_recovery)
+    return [denial for denial in of_support if _support_row(blueprint, denial) == row]
 
 
 def _unreplicated(blueprint: Blueprint) -> Iterator[tuple[str, Row]]:

@@ -12,6 +12,7 @@ from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.assessment.causes import Cause, Mechanism
 from knowledge.estate.assessment.checks.load import bandwidth_row
 from knowledge.estate.assessment.model import Measure, Row, Status, Unchecked
+from knowledge.estate.blueprint.backup import INTERVAL
 from knowledge.estate.blueprint.model import (
     AnswerKey,
     Blueprint,
@@ -206,10 +207,17 @@ def _restores(
                     if due[name] <= due[workload.name]
                 ),
             ),
-            Measure.RPO: () if copy.interval_s else (AnswerKey("site", site, AGE),),
+            Measure.RPO: tuple(AnswerKey("site", site, key) for key in _missing_ages(copy)),
         }
-        age = copy.interval_s or figure(RESTORE_TIME, "shortest_loss_s")
+        age = copy.interval_s or copy.backup_interval_s or figure(RESTORE_TIME, "shortest_loss_s")
         yield workload.name, Recovery(outage, (age, age), missing, size_mb * growth)
+
+
+def _missing_ages(copy: OffsiteCopy) -> Iterator[str]:
+    if copy.interval_s is None:
+        yield AGE
+    if copy.is_backup_interval_unknown:
+        yield INTERVAL
 
 
 def _line(blueprint: Blueprint, site: str, protected: _Protected) -> Replication:

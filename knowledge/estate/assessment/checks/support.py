@@ -216,8 +216,6 @@ def _gpu_faults(workload: Workload, cluster: Cluster) -> Iterator[_Fault]:
         return
     if applies_to_host("shared-gpu-from-2025", release):
         yield _Fault(Cause.GPU_NEEDS_RELEASE, "shared-gpu-from-2025")
-    elif cluster.clustered and cluster.host.edition == "standard":
-        yield _Fault(Cause.GPU_NEEDS_DATACENTER, "shared-gpu-in-a-cluster")
 
 
 def _product_guest_faults(workload: Workload) -> Iterator[_Fault]:

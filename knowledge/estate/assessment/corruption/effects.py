@@ -22,7 +22,7 @@ def restore_effect(restores: Restores, name: str) -> Effect:
     """Return what destroyed data means for a workload, whether or not it has a requirement."""
     need = requirement_of(restores.blueprint.workloads[name])
     outage, loss = (restores.row(name, _NO_LIMITS, one) for one in (Measure.RTO, Measure.RPO))
-    own_way = Way.RESTORE if restores.coverage[name].has_backup else Way.DOWN
+    own_way = Way.RESTORE if restores.is_restorable(name) else Way.DOWN
     way, provider = _way_as_told(restores, name)
     outage_row = loss_row = None
     if need:
@@ -76,9 +76,9 @@ def with_restore_fates(
 
 def _way_as_told(restores: Restores, name: str) -> tuple[Way, str]:
     needed = restores.needed[name]
-    for one in needed:
-        if not restores.coverage[one].has_backup:
-            return (Way.DOWN, "") if one == name else (Way.LACKS_PROVIDER, one)
+    for workload in needed:
+        if not restores.is_restorable(workload):
+            return (Way.DOWN, "") if workload == name else (Way.LACKS_PROVIDER, workload)
     last = max(needed, key=lambda one: restores.slots[one].outage[1])
     if last == name or restores.slots[name].missing:
         return Way.RESTORE, ""

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, reduce
 from math import inf
 
-from knowledge.estate.assessment.causes import Cause
+from knowledge.estate.assessment.causes import Cause, Mechanism
+from knowledge.estate.assessment.checks.denials import Denials, lowered
 from knowledge.estate.assessment.checks.offsite import MAX_NAMED
 from knowledge.estate.assessment.corruption.coverage import Coverage, coverages
 from knowledge.estate.assessment.corruption.rules import conclude
@@ -17,12 +18,13 @@ from knowledge.estate.assessment.corruption.schedule import (
     requirement_of,
     schedule,
 )
-from knowledge.estate.assessment.model import TIMES, Measure, Row, Status
+from knowledge.estate.assessment.model import TIMES, Measure, Row, Status, Step
 from knowledge.estate.blueprint.backup import INTERVAL, ISOLATED, RETENTION, Backup
 from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,
     AnswerKey,
     Blueprint,
+    Denial,
     Event,
     Requirement,
     Workload,
@@ -57,8 +59,24 @@ class Restores:
 
     @cached_property
     def coverage(self) -> dict[str, Coverage]:
-        """What the backup leaves out of each workload."""
+        """Which backups each workload lacks."""
         return coverages(self.blueprint)
+
+    @cached_property
+    def _denials(self) -> Denials:
+        return Denials(self.blueprint)
+
+    def denials(self, name: str, measure: Measure = Measure.SURVIVAL) -> list[Denial]:
+        """Return what the rules have against restoring a workload from its backup."""
+        if not self.coverage[name].has_backup:
+            return []
+        way = {Mechanism.RESTORE_CLEAN_BACKUP}
+        return list(self._denials.of_recovery(name, Event.CORRUPTION, way, measure))
+
+    def is_restorable(self, name: str) -> bool:
+        """Tell whether there is a backup that may hold the data of a workload."""
+        is_denied = any(denial.leaves_no_data for denial in self.denials(name))
+        return self.coverage[name].has_backup and not is_denied
 
     @cached_property
     def _databases(self) -> dict[str, tuple[str, ...]]:
@@ -73,7 +91,7 @@ class Restores:
             yield self.row(name, need, Measure.SURVIVAL if need.rto is None else Measure.RTO)
             if need.rpo is not None:
                 yield self.row(name, need, Measure.RPO)
-            if all(self.coverage[one].has_backup for one in self.needed[name]):
+            if all(map(self.is_restorable, self.needed[name])):
                 if need.back_to:
                     yield self.row(name, need, Measure.RETENTION)
                 yield self.row(name, need, Measure.ISOLATED_BACKUP)
@@ -110,7 +128,14 @@ class Restores:
     def parts(self, name: str, measure: Measure, limit: int | None) -> list[Row]:
         """Return a row for a workload's own VMs, and one for each provider that counts."""
         names = self._databases[name] if measure is Measure.RPO else self.needed[name]
-        return [self._part(self.blueprint.workloads[one], measure, limit) for one in names]
+        parts = []
+        for needed in names:
+            denials = self.denials(needed, measure)
+            if needed != name:
+                denials = [denial for denial in denials if not denial.effect.spares_dependants]
+            part = self._part(self.blueprint.workloads[needed], measure, limit)
+            parts.append(reduce(_denied, denials, part))
+        return parts
 
     def _part(self, workload: Workload, measure: Measure, limit: int | None) -> Row:
         backup, coverage = self.blueprint.sites[workload.site].backup, self.coverage[workload.name]
@@ -151,6 +176,17 @@ class Restores:
             case Measure.ISOLATED_BACKUP:
                 return _isolation(site, backup)
         return _outage(self.slots[workload.name], limit)
+
+
+def _denied(part: Row, denial: Denial) -> Row:
+    """Lower a restore. The denial ends its chain, where the rows of dependants find it."""
+    if denial.effect.loses_data and part.measure in TIMES and part.achieved and not denial.missing:
+        part = replace(part, achieved=(part.achieved[0], inf))
+    row = lowered(part, denial)
+    if row is part:
+        return part
+    step = Step(row.reason, denial.records[0], row.values)
+    return replace(row, chain=(*row.chain, step), missing=(*part.missing, *row.missing))
 
 
 def _outage(slot: Slot, limit: int | None) -> _Reading:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from functools import cache
 
+from knowledge.estate.assessment.causes import Mechanism
 from knowledge.estate.assessment.failures.consequences import step_of
 from knowledge.estate.assessment.model import Status, Step
 from knowledge.reasoning.engine.reasoner import Reasoner
@@ -46,19 +47,13 @@ RULES = in_stage(
     rule(
         "restore-clean-backup",
         when(DAMAGED, no_backup=NO, checkpoints_only=NO),
-        then=RESTORABLE,
+        then=(RESTORABLE, State(what=Mechanism.RESTORE_CLEAN_BACKUP)),
         cites=_TIME,
     ),
     _verdict("restore-too-slow", when(RESTORABLE, too_slow=YES), Status.NOT_MET, _TIME),
     _verdict("backups-too-rare", when(RESTORABLE, too_rare=YES), Status.NOT_MET, _INTERVAL),
     _verdict(
         "retention-too-short", when(RESTORABLE, reaches_too_short=YES), Status.NOT_MET, _RETENTION
-    ),
-    _verdict(
-        "data-outside-backup",
-        when(RESTORABLE, data_outside=YES),
-        Status.AT_RISK,
-        "host-backup-sees-virtual-disks-only",
     ),
     _verdict(
         "backup-expires-early", when(RESTORABLE, expires_early=YES), Status.AT_RISK, _RETENTION

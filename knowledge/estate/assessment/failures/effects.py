@@ -32,6 +32,7 @@ _WAYS = {
     Mechanism.START_REPLICA: Way.REPLICA_START,
     Mechanism.START_IN_AZURE: Way.AZURE_FAILOVER,
     Mechanism.RESTORE_BACKUP: Way.RESTORE,
+    Mechanism.RESTORE_CLEAN_BACKUP: Way.RESTORE,
 }
 _UNAVOIDABLE = (
     Incident.HOST,

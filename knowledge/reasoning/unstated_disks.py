@@ -1,0 +1,56 @@
+"""Disks outside the virtual hard disks that a workload may have, although no answer says so."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import partial
+from typing import NamedTuple
+
+from facts.answers import Answer
+from facts.design import Design, Entity
+from facts.question_bank import UNKNOWN
+from knowledge.incremental_cache import IncrementalCache
+
+DISKS, GUESTS_USE_ISCSI = "second_copy.data", "guests_use_iscsi"
+
+
+class UnstatedDisks(NamedTuple):
+    """Each value is ``yes``, ``no`` or ``unknown``."""
+
+    iscsi: str = "no"
+    """Guests of its site use iSCSI, and no workload says that it is among them."""
+    raw: str = "no"
+    """An inventory lists a raw disk of one of its VMs."""
+
+
+def holds_iscsi_disks(workload: Entity) -> bool:
+    """Whether a workload says that its guests connect to iSCSI storage."""
+    answers = workload.answers
+    return answers.get(DISKS) == "iscsi" or answers.get("guest_storage.iscsi") == "yes"
+
+
+def unstated_disks(
+    design: Design, sites: Mapping[str, Mapping[str, Answer]], cache: IncrementalCache
+) -> dict[str, UnstatedDisks]:
+    """Return them for each workload that leaves the question on its disks unanswered."""
+    unclaimed = {name: str(answers[GUESTS_USE_ISCSI].value) for name, answers in sites.items()}
+    for workload in design.workloads:
+        site = str(workload.answers.get("site"))
+        if unclaimed.get(site, "no") == "no":
+            continue
+        if holds_iscsi_disks(workload):
+            unclaimed[site] = "no"
+        elif UNKNOWN in map(workload.answers.get, (DISKS, "guest_storage.iscsi")):
+            unclaimed[site] = UNKNOWN
+    return {
+        workload.name: UnstatedDisks(
+            unclaimed.get(str(workload.answers.get("site")), "no"),
+            cache.of(("raw disk", workload.name), (workload.machines,), partial(_raw, workload)),
+        )
+        for workload in design.workloads
+        if DISKS not in workload.answers
+    }
+
+
+def _raw(workload: Entity) -> str:
+    return "yes" if any("raw-disk" in vm.obstacles for vm in workload.machines) else "no"

@@ -1,0 +1,143 @@
+# What a backup cannot hold, whatever its figures.
+- name: A backup of the directory is useless beyond the tombstone lifetime.
+  covers: [directory-backups-expire]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 2, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: OLD, site: Main, product: ad-domain-controller, restore: {back_to: 181 d}}
+      - {name: NEW, site: Main, product: ad-domain-controller, restore: {back_to: 180 d}}
+      - {name: ANY, site: Main, product: ad-domain-controller}
+      - {name: APP, site: Main, product: other, restore: {back_to: 365 d}}
+  expect:
+    severities: {backup-older-than-tombstone-lifetime of OLD: warning}
+    absent_findings:
+      - backup-older-than-tombstone-lifetime of NEW
+      - backup-older-than-tombstone-lifetime of ANY
+      - backup-older-than-tombstone-lifetime of APP
+
+- name: Windows Server Backup keeps no history on a share, and takes no snapshot of one.
+  covers: [server-backup-overwrites-on-a-share, server-backup-not-on-a-share]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 2, shared_storage: {smb3: yes}, machine_backup: server-backup}
+      - {name: Sub, host_release: 2025, host_count: 2, shared_storage: {smb3: yes}}
+    workloads:
+      - {name: APP, site: Main, product: other}
+      - {name: WEB, site: Sub, product: other}
+  expect:
+    severities: {server-backup-keeps-no-history of Main: warning, server-backup-not-on-a-share of Main: warning}
+    absent_findings:
+      - server-backup-keeps-no-history of Sub
+      - server-backup-not-on-a-share of Sub
+      - server-backup-not-for-databases of APP
+
+- name: A GPU is shared only with guests from Windows Server 2019 on.
+  covers: [gpu-partitions-not-in-older-guests]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 2, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: OLD, site: Main, product: other, gpu: shared, guest_system: 2016}
+      - {name: NEW, site: Main, product: other, gpu: shared, guest_system: 2019}
+  expect:
+    severities: {guest-not-listed-for-shared-gpu of OLD: warning}
+    absent_findings: [guest-not-listed-for-shared-gpu of NEW]
+
+- name: Standard hosts carry neither a clustered GPU nor S2D in guests.
+  covers: [shared-gpu-in-a-cluster, whole-gpu-restarts-from-2025, s2d-datacenter-only]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 3, host_edition: standard, shared_storage: {fc-san: yes}}
+      - {name: Sub, host_release: 2025, host_count: 3, host_edition: datacenter, shared_storage: {fc-san: yes}}
+      - {name: Solo, host_release: 2025, host_count: 1, host_edition: standard}
+    workloads:
+      - {name: CAD, site: Main, product: other, gpu: shared}
+      - {name: ML, site: Main, product: other, gpu: whole}
+      - {name: POOL, site: Main, product: other, cluster_aware: yes, guest_storage: {s2d: yes}, survive: {guest-system: yes}}
+      - {name: PLAIN, site: Main, product: other}
+      - {name: CAD2, site: Sub, product: other, gpu: shared}
+      - {name: ML2, site: Sub, product: other, gpu: whole}
+      - {name: POOL2, site: Sub, product: other, cluster_aware: yes, guest_storage: {s2d: yes}, survive: {guest-system: yes}}
+      - {name: CAD3, site: Solo, product: other, gpu: shared, survive: {host: no}}
+      - {name: ML3, site: Solo, product: other, gpu: whole, survive: {host: no}}
+  expect:
+    severities: {gpu-needs-datacenter of CAD: warning, gpu-needs-datacenter of ML: warning, guest-s2d-needs-datacenter of POOL: warning}
+    absent_findings:
+      - gpu-needs-datacenter of PLAIN
+      - gpu-needs-datacenter of CAD2
+      - gpu-needs-datacenter of ML2
+      - gpu-needs-datacenter of CAD3
+      - gpu-needs-datacenter of ML3
+      - guest-s2d-needs-datacenter of POOL2
+
+- name: Windows Server Backup of a CSV harms what may hold a database, and nothing else.
+  covers: [server-backup-crash-consistent, applications-need-consistent-backups]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 3, shared_storage: {fc-san: yes}, machine_backup: server-backup}
+    workloads:
+      - {name: DB, site: Main, product: sql-server}
+      - {name: FCI, site: Main, product: sql-server, deployment: fci, guest_storage: {vhd-set: yes}}
+      - {name: SAVED, site: Main, product: sql-server, deployment: fci, guest_storage: {vhd-set: yes}, shared_data_backup: in-guests}
+      - {name: FILES, site: Main, product: file-server}
+      - {name: WEB, site: Main, product: other, stateful: no}
+  expect:
+    severities: {server-backup-not-for-databases of DB: warning, server-backup-not-for-databases of FCI: warning}
+    absent_findings: [server-backup-not-for-databases of SAVED, server-backup-not-for-databases of FILES, server-backup-not-for-databases of WEB]
+
+- name: A Scale-Out File Server on a VHD Set is backed up inside the guests.
+  covers: [vhd-set-backup-conditions]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 3, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: SOFS, site: Main, product: application-file-server, deployment: scale-out, guest_storage: {vhd-set: yes}}
+      - {name: SAVED, site: Main, product: application-file-server, deployment: scale-out, guest_storage: {vhd-set: yes}, shared_data_backup: in-guests}
+      - {name: FILES, site: Main, product: file-server, deployment: clustered, guest_storage: {vhd-set: yes}}
+  expect:
+    severities: {vhd-set-as-csv-not-in-host-backup of SOFS: warning}
+    absent_findings: [vhd-set-as-csv-not-in-host-backup of SAVED, vhd-set-as-csv-not-in-host-backup of FILES]
+    tasks: [back-up-inside-guests of SOFS, prepare-vhd-set-backup of FILES]
+    absent_tasks: [prepare-vhd-set-backup of SOFS]
+
+- name: Disks that nobody claims, and raw disks of an inventory, may be missing from backup and copy.
+  covers: [host-backup-sees-virtual-disks-only, replica-copies-virtual-disks-only]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 3, shared_storage: {fc-san: yes}, guests_use_iscsi: yes}
+      - {name: Sub, role: dr, host_release: 2025, host_count: 3, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: APP, site: Main, product: other, survive: {site: yes}, second_copy: {site: Sub}}
+      - {name: SAID, site: Main, product: other, survive: {site: yes}, second_copy: {site: Sub, data: virtual-disks}}
+      - {name: WEB, site: Main, product: other, stateful: no}
+      - {name: FORCED, site: Main, product: other, survive: {site: yes}, second_copy: {site: Sub, data: pass-through}, overrides: [{decision: second_copy, option: hyper-v-replica, reason: Cost, decided_by: Sato}]}
+      - {name: RAW, site: Sub, product: other, machines: "name,processors,memory_gb,disk_gb,obstacles\nVM1,2,16,100,raw-disk\n"}
+  expect:
+    severities:
+      iscsi-disks-not-in-host-backup of APP: warning
+      iscsi-disks-not-copied of APP: warning
+      outside-disks-not-copied of FORCED: warning
+      raw-disks-not-in-host-backup of RAW: warning
+    absent_findings:
+      - iscsi-disks-not-in-host-backup of SAID
+      - iscsi-disks-not-copied of SAID
+      - iscsi-disks-not-in-host-backup of WEB
+      - iscsi-disks-not-in-host-backup of RAW
+      - raw-disks-not-in-host-backup of APP
+
+- name: An old domain controller is not restored from a backup of its disk.
+  covers: [checkpoints-roll-the-directory-back-before-2012]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 1}
+      - {name: Old, host_release: 2008R2, host_count: 1}
+      - {name: Saved, host_release: 2008R2, host_count: 1, machine_backup: in-guests}
+    workloads:
+      - {name: DC1, site: Main, product: ad-domain-controller, guest_system: 2008R2, survive: {host: no}}
+      - {name: DC2, site: Old, product: ad-domain-controller, guest_system: 2012, survive: {host: no}}
+      - {name: DC3, site: Main, product: ad-domain-controller, guest_system: 2012, survive: {host: no}}
+      - {name: DC4, site: Saved, product: ad-domain-controller, survive: {host: no}}
+  expect:
+    severities: {old-controller-in-host-backup of DC1: warning, old-controller-in-host-backup of DC2: warning}
+    absent_findings: [old-controller-in-host-backup of DC3, old-controller-in-host-backup of DC4]
