@@ -131,10 +131,10 @@
     storage-replica-without-a-domain: {undermines: [*no_mirror]}
     places-too-far-apart: {undermines: [*no_mirror]}
     s2d-over-two-places: {nothing: refusal}
-    s2d-with-storage-replica: {undermines: [*no_mirror]}
-    campus-with-hard-disks: {undermines: [*no_mirror]}
-    campus-with-odd-hosts: {undermines: [*no_mirror]}
-    campus-with-too-many-hosts: {undermines: [*no_mirror]}
+    s2d-with-storage-replica: {nothing: refusal}
+    campus-with-hard-disks: {nothing: refusal}
+    campus-with-odd-hosts: {nothing: refusal}
+    campus-with-too-many-hosts: {nothing: refusal}
     dedup-not-on-csv: {nothing: refusal}
     dedup-not-for-servers: {nothing: refusal}
     csv-not-encryptable: {nothing: refusal}

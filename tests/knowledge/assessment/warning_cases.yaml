@@ -18,7 +18,7 @@ parts:
   - &farm {stateful: no, instances: 2, wishes: {guest_layer: guest-nlb}}
   - &stretched {host_count: 4, witness: {two_places: yes, azure: yes}, places: {replication: array}}
   - &mirrored {<<: *stretched, host_edition: datacenter, places: {replication: storage-replica}}
-  - &campus {wishes: {host_storage: s2d}, standing: yes, host_count: 4, volume_gb: null, shared_storage: {fc-san: null, s2d: yes}, witness: {two_places: yes, azure: yes}, places: {round_trip: up-to-1}}
+  - &campus {host_count: 4, volume_gb: null, shared_storage: {fc-san: null, s2d: yes}, witness: {two_places: yes, azure: yes}, places: {round_trip: up-to-1}}
   - &survives_site {survive: {site: yes}}
   - &watched {survive: {service: yes}}
 
@@ -124,10 +124,6 @@ cases:
   - {finding: storage-replica-too-small, design: {A: {<<: *mirrored, host_edition: standard, places: {replication: storage-replica, replicated_tb: 5}}, APP: *survives_site}, row: APP site-loss survival not-met, twin: {A: {host_edition: datacenter}}}
   - {finding: storage-replica-without-a-domain, design: {A: {<<: *mirrored, host_trust: workgroup}, APP: *survives_site}, row: APP site-loss survival not-met, twin: {A: {host_trust: same-domain}}}
   - {finding: places-too-far-apart, design: {A: {<<: *mirrored, places: {replication: storage-replica, round_trip: more}}, APP: *survives_site}, row: APP site-loss survival not-met, twin: {A: {places: {round_trip: up-to-5}}}}
-  - {finding: s2d-with-storage-replica, design: {A: {<<: *campus, places: {round_trip: up-to-1, replication: storage-replica}}, APP: *survives_site}, row: APP site-loss survival not-met, twin: {A: {places: {replication: null}}}}
-  - {finding: campus-with-hard-disks, design: {A: {<<: *campus, s2d: {media: hdd-and-cache}}, APP: *survives_site}, row: APP site-loss survival not-met, twin: {A: {s2d: null}}}
-  - {finding: campus-with-odd-hosts, design: {A: {<<: *campus, host_count: 5}, APP: *survives_site}, row: APP site-loss survival not-met, twin: {A: {host_count: 4}}}
-  - {finding: campus-with-too-many-hosts, design: {A: {<<: *campus, host_count: 12}, APP: *survives_site}, row: APP site-loss survival not-met, twin: {A: {host_count: 10}}}
 
   # Maintenance and failed services
   - finding: live-migration-between-domains

@@ -10,6 +10,7 @@
       - {name: ANY, site: Main, product: ad-domain-controller}
       - {name: APP, site: Main, product: other, restore: {back_to: 365 d}}
   expect:
+    findings: [backup-older-than-tombstone-lifetime of OLD]
     severities: {backup-older-than-tombstone-lifetime of OLD: warning}
     absent_findings:
       - backup-older-than-tombstone-lifetime of NEW
@@ -26,6 +27,7 @@
       - {name: APP, site: Main, product: other}
       - {name: WEB, site: Sub, product: other}
   expect:
+    findings: [server-backup-keeps-no-history of Main, server-backup-not-on-a-share of Main]
     severities: {server-backup-keeps-no-history of Main: warning, server-backup-not-on-a-share of Main: warning}
     absent_findings:
       - server-backup-keeps-no-history of Sub
@@ -41,6 +43,7 @@
       - {name: OLD, site: Main, product: other, gpu: shared, guest_system: 2016}
       - {name: NEW, site: Main, product: other, gpu: shared, guest_system: 2019}
   expect:
+    findings: [guest-not-listed-for-shared-gpu of OLD]
     severities: {guest-not-listed-for-shared-gpu of OLD: warning}
     absent_findings: [guest-not-listed-for-shared-gpu of NEW]
 
@@ -54,14 +57,15 @@
     workloads:
       - {name: CAD, site: Main, product: other, gpu: shared}
       - {name: ML, site: Main, product: other, gpu: whole}
-      - {name: POOL, site: Main, product: other, cluster_aware: yes, guest_storage: {s2d: yes}, survive: {guest-system: yes}}
+      - {name: POOL, site: Main, product: other, cluster_aware: yes, guest_storage: {s2d: yes}, wishes: {guest_layer: guest-cluster}}
       - {name: PLAIN, site: Main, product: other}
       - {name: CAD2, site: Sub, product: other, gpu: shared}
       - {name: ML2, site: Sub, product: other, gpu: whole}
-      - {name: POOL2, site: Sub, product: other, cluster_aware: yes, guest_storage: {s2d: yes}, survive: {guest-system: yes}}
+      - {name: POOL2, site: Sub, product: other, cluster_aware: yes, guest_storage: {s2d: yes}, wishes: {guest_layer: guest-cluster}}
       - {name: CAD3, site: Solo, product: other, gpu: shared, survive: {host: no}}
       - {name: ML3, site: Solo, product: other, gpu: whole, survive: {host: no}}
   expect:
+    findings: [gpu-needs-datacenter of CAD, gpu-needs-datacenter of ML, guest-s2d-needs-datacenter of POOL]
     severities: {gpu-needs-datacenter of CAD: warning, gpu-needs-datacenter of ML: warning, guest-s2d-needs-datacenter of POOL: warning}
     absent_findings:
       - gpu-needs-datacenter of PLAIN
@@ -83,6 +87,7 @@
       - {name: FILES, site: Main, product: file-server}
       - {name: WEB, site: Main, product: other, stateful: no}
   expect:
+    findings: [server-backup-not-for-databases of DB, server-backup-not-for-databases of FCI]
     severities: {server-backup-not-for-databases of DB: warning, server-backup-not-for-databases of FCI: warning}
     absent_findings: [server-backup-not-for-databases of SAVED, server-backup-not-for-databases of FILES, server-backup-not-for-databases of WEB]
 
@@ -96,6 +101,7 @@
       - {name: SAVED, site: Main, product: application-file-server, deployment: scale-out, guest_storage: {vhd-set: yes}, shared_data_backup: in-guests}
       - {name: FILES, site: Main, product: file-server, deployment: clustered, guest_storage: {vhd-set: yes}}
   expect:
+    findings: [vhd-set-as-csv-not-in-host-backup of SOFS]
     severities: {vhd-set-as-csv-not-in-host-backup of SOFS: warning}
     absent_findings: [vhd-set-as-csv-not-in-host-backup of SAVED, vhd-set-as-csv-not-in-host-backup of FILES]
     tasks: [back-up-inside-guests of SOFS, prepare-vhd-set-backup of FILES]
@@ -114,7 +120,9 @@
       - {name: FORCED, site: Main, product: other, survive: {site: yes}, second_copy: {site: Sub, data: pass-through}, overrides: [{decision: second_copy, option: hyper-v-replica, reason: Cost, decided_by: Sato}]}
       - {name: RAW, site: Sub, product: other, machines: "name,processors,memory_gb,disk_gb,obstacles\nVM1,2,16,100,raw-disk\n"}
   expect:
+    findings: [iscsi-disks-not-in-host-backup of APP, iscsi-disks-not-copied of APP]
     severities:
+      overridden of FORCED: warning
       iscsi-disks-not-in-host-backup of APP: warning
       iscsi-disks-not-copied of APP: warning
       outside-disks-not-copied of FORCED: warning
@@ -139,5 +147,6 @@
       - {name: DC3, site: Main, product: ad-domain-controller, guest_system: 2012, survive: {host: no}}
       - {name: DC4, site: Saved, product: ad-domain-controller, survive: {host: no}}
   expect:
+    findings: [old-controller-in-host-backup of DC1, old-controller-in-host-backup of DC2]
     severities: {old-controller-in-host-backup of DC1: warning, old-controller-in-host-backup of DC2: warning}
     absent_findings: [old-controller-in-host-backup of DC3, old-controller-in-host-backup of DC4]
