@@ -225,10 +225,11 @@ def _created(inventory: Inventory, language: str, options: ImportOptions) -> Imp
         for proposal in proposals
         for hint in proposal.hints
     )
+    pairs = inventory_summary.pair_lines(design, language)
     count = phrase("inventory.written", language, workloads=len(proposals))
     head = "".join(f"# {line}\n" for line in proposed)
     design, sizing = _sized(design, language, options)
-    return Imported(head + _text(design, language), (*sizing, *proposed, *hints, count))
+    return Imported(head + _text(design, language), (*sizing, *proposed, *hints, *pairs, count))
 
 
 def _sized(design: Design, language: str, options: ImportOptions) -> tuple[Design, list[str]]:

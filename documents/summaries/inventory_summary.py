@@ -19,6 +19,7 @@ from facts.inventory.records import (
 from facts.inventory.selection import left_out
 from facts.inventory.updating import Change, Update
 from facts.inventory.workloads import Evidence, Hint, ProposedWorkload
+from facts.pairs import SHARES_LOAD, TO_CONFIRM
 from facts.problems import Problem
 from facts.question_bank import by_id
 from facts.sections.machines import FIGURES, OBSTACLES
@@ -245,6 +246,16 @@ def hint_line(hint: Hint, language: str) -> str:
     """Why some machines may work together."""
     names = _named(hint.machines, MAX_NAMES)
     return phrase(f"inventory.hint.{hint.kind}", language, words=excerpt(hint.words), **names)
+
+
+def pair_lines(design: Design, language: str) -> Iterator[str]:
+    """Ask about the workloads whose machines look like a pair, if there are any."""
+    if names := [
+        workload.name
+        for workload in design.workloads
+        if workload.answers.get(SHARES_LOAD) == TO_CONFIRM
+    ]:
+        yield phrase("inventory.how-to-pair", language, **_named(names, MAX_NAMES))
 
 
 def update_line(update: Update, language: str) -> str:

@@ -26,6 +26,7 @@ from facts.inventory.records import ListedHost, ListedMachine
 from facts.inventory.selection import for_design
 from facts.inventory.workload_names import workload_names
 from facts.inventory.workloads import OTHER, ProposedWorkload, identified, merged
+from facts.pairs import SHARES_LOAD, TO_CONFIRM, pair_names
 from facts.question_bank import UNKNOWN, Value, by_id
 from facts.scalars import MAX_NAME_LENGTH
 from facts.sections.left_out import REASONS
@@ -261,7 +262,7 @@ def _existing_protection(proposal: ProposedWorkload, sites: Mapping[str, str]) -
 
 def _workload(proposal: ProposedWorkload, name: str, known: Mapping[str, Value]) -> Entity:
     bank = by_id("workload")
-    machines = tuple(machine.kept for machine in proposal.machines)
+    machines = proposal.kept
     system = proposal.guest_system
     answers = machine_answers(proposal.product, machines) | {
         **known,
@@ -287,6 +288,8 @@ def machine_answers(product: str, machines: Sequence[Machine]) -> dict[str, Valu
         figures[question] = math.ceil(values.pop()) if len(values) == 1 else 0
     answers: dict[str, Value] = {**_in_range("workload", figures)}
     answers["guest_system"] = common_system(vm.guest_system for vm in machines) or UNKNOWN
+    if pair_names(machines):
+        answers[SHARES_LOAD] = TO_CONFIRM
     running = sum(not machine.power for machine in machines)
     if product == CONTROLLER and running > 1:
         # domain controllers side by side hold the same directory: none is the only one

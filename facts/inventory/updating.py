@@ -15,10 +15,11 @@ from facts.environments import ENVIRONMENT, PRODUCTION, TESTING
 from facts.inventory.cells.products import CONTROLLER
 from facts.inventory.columns.measurement_columns import IOPS, LOAD
 from facts.inventory.customer_tiers import with_known_tiers
+from facts.inventory.lookalikes import series_of, with_pairs
 from facts.inventory.records import Inventory, ListedMachine
 from facts.inventory.selection import excluding, for_design, left_out, take_back
 from facts.inventory.to_design import add_workloads, machine_answers, site_answers, site_names
-from facts.inventory.workloads import OTHER, identified, kind_of, propose, series_of
+from facts.inventory.workloads import OTHER, identified, kind_of, propose
 from facts.question_bank import UNKNOWN, Value
 from facts.sections.left_out import CHOSEN, OFF, UNSUPPORTED, LeftOut
 from facts.sections.machines import COLUMNS, DETAIL_COLUMNS, OBSTACLES, Machine
@@ -108,7 +109,7 @@ def update(design: Design, inventory: Inventory, language: str, *, with_off: boo
         pairs = [(vm, matches.get((index, place))) for place, vm in enumerate(old.machines)]
         machines = [*_refresh(old, pairs, inventory.checked, sites, changes)]
         newcomers = joining.get(index, [])
-        machines += [machine.kept for machine in newcomers]
+        machines = _with_newcomers(old, machines, newcomers)
         changes += [Change("added", machine.name, old.name) for machine in newcomers]
         found = [new for _, new in pairs if new] + newcomers
         stated = {**_product_answers(old, found), **_environment(old, found)}
@@ -136,6 +137,16 @@ def update(design: Design, inventory: Inventory, language: str, *, with_off: boo
         new_names = {workload.name for workload in new if tiers.QUESTION not in workload.answers}
         result = tiers.assign(result, new_names, tier)
     return Update(tiers.expand(result), _untouched_last(changes), len(matches))
+
+
+def _with_newcomers(
+    workload: Entity, machines: list[Machine], newcomers: Sequence[ListedMachine]
+) -> list[Machine]:
+    """Return the machines and the new ones, which may make a pair with them."""
+    if not newcomers:
+        return machines
+    joined = [*machines, *(machine.kept for machine in newcomers)]
+    return [*with_pairs(joined, str(workload.answers.get("product")))]
 
 
 def _updated_sites(
@@ -279,6 +290,7 @@ def _match(
 
 
 def _keys(machine: Machine, site: str) -> tuple[object, ...]:
+    machine = replace(machine, pair="") if machine.pair else machine  # no list states it
     name, site, cluster = same_name(machine.name), same_name(site), machine.cluster
     return (site, machine), (name, site, cluster), (name, site), machine, (name, cluster), name
 

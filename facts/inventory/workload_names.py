@@ -7,7 +7,8 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from facts.design import same_name
 from facts.generated_names import UNNAMED
-from facts.inventory.workloads import OTHER, ProposedWorkload, series_of
+from facts.inventory.lookalikes import series_of
+from facts.inventory.workloads import OTHER, ProposedWorkload
 from facts.question_bank import by_id
 from facts.scalars import MAX_NAME_LENGTH
 

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import pairwise
 
 from facts.design_builder import MAX_SITES, MAX_WORKLOADS
 from facts.environments import TESTING
 from facts.inventory.cells import products
 from facts.inventory.cells.guest_systems import common_system
+from facts.inventory.lookalikes import series_of, with_pairs
 from facts.inventory.records import Inventory, ListedMachine
+from facts.sections.machines import Machine
 
 MAX_UNGROUPED = 40
 """Up to so many workloads, unrelated machines each get their own."""
@@ -24,7 +24,6 @@ OTHER = "other"
 """The product of machines for which nobody has named one."""
 _DISTINCTIONS = ("series", "cluster", "off", "sql_edition", "product_release", "guest_system")
 """What separates machines of one site and product; dropped in this order to stay in limits."""
-_NUMBERED = re.compile(r"(.*?)([0-9]+)([^0-9]*)")
 
 
 @dataclass(frozen=True)
@@ -90,7 +89,13 @@ class ProposedWorkload:
     @property
     def hints(self) -> tuple[Hint, ...]:
         """Signs that some of its machines work together."""
-        return tuple(_hints(self.machines, self.product))
+        return tuple(_hints(self))
+
+    @property
+    def kept(self) -> tuple[Machine, ...]:
+        """Its machines as the design file stores them."""
+        machines = tuple(machine.kept for machine in self.machines)
+        return machines if self.machines[0].guest_cluster else with_pairs(machines, self.product)
 
 
 def propose(
@@ -159,11 +164,6 @@ def kind_of(machine: ListedMachine) -> tuple[str, ...]:
     return machine.site, machine.product or OTHER, "", *structure, machine.tier, copy, unclustered
 
 
-def series_of(name: str) -> str:
-    """What the names of a numbered series share: WEB01 and WEB02, but not DC1-WEB01."""
-    return re.sub(r"\d+[a-z]?(?=\D*$)|(?<=[-_])[a-z]$", "", name.casefold())
-
-
 def identified(machine: ListedMachine) -> ListedMachine:
     """The machine with the product that its name hints at, and the release stated for it."""
     if not machine.product:
@@ -204,8 +204,8 @@ def confirmed(inventory: Inventory, products: Mapping[int, str]) -> Inventory:
     return replace(inventory, machines=tuple(machines))
 
 
-def _hints(machines: Sequence[ListedMachine], product: str) -> Iterator[Hint]:
-    """Names count only with a product."""
+def _hints(proposal: ProposedWorkload) -> Iterator[Hint]:
+    machines = proposal.machines
     if machines[0].guest_cluster:
         yield Hint("guest-cluster", machines[0].shared[0], tuple(vm.name for vm in machines))
         return
@@ -213,7 +213,8 @@ def _hints(machines: Sequence[ListedMachine], product: str) -> Iterator[Hint]:
     apart = [*_common_hints("apart", ((rule, vm) for vm in machines for rule in vm.apart))]
     yield from apart
     separated = {name for hint in apart for name in hint.machines}
-    for hint in _common_hints("names", _numbered(machines if product else ())):
+    paired = zip(proposal.kept, machines, strict=True) if len(machines) > 1 else ()
+    for hint in _common_hints("names", ((kept.pair, vm) for kept, vm in paired if kept.pair)):
         if not separated & {*hint.machines}:
             yield hint
 
@@ -225,22 +226,6 @@ def _common_hints(kind: str, pairs: Iterable[tuple[str, ListedMachine]]) -> Iter
     for words, names in sharing.items():
         if len(names) > 1 or kind == "shared-disk":
             yield Hint(kind, words, tuple(names))
-
-
-def _numbered(machines: Sequence[ListedMachine]) -> Iterator[tuple[str, ListedMachine]]:
-    """Machines of one size whose names differ in the next number: SQL01 and SQL02."""
-    series: defaultdict[tuple[object, ...], list[tuple[int, ListedMachine]]] = defaultdict(list)
-    for machine in machines:
-        match = _NUMBERED.fullmatch(machine.name.partition(".")[0])
-        if match is not None:
-            key = (match[1], match[3], len(match[2]), machine.processors, machine.memory_gb)
-            series[key].append((int(match[2]), machine))
-    for (before, after, *_), members in series.items():
-        in_order = sorted(members, key=lambda member: member[0])
-        for (first, machine), (second, other) in pairwise(in_order):
-            if second == first + 1:
-                yield f"{before}…{after}", machine
-                yield f"{before}…{after}", other
 
 
 def merged(proposals: Sequence[ProposedWorkload]) -> tuple[ProposedWorkload, ...]:

@@ -19,7 +19,7 @@ COLUMNS = ("name", "processors", "memory_gb", "disk_gb")
 DETAIL_COLUMNS = (
     *("used_gb", "power", "cluster", "guest_system", "system", "obstacles"),
     *("host", "clustered", "doubts", "purpose", "group", "hypervisor"),
-    *("load_percent", "load_kind", "iops", "iops_kind"),
+    *("load_percent", "load_kind", "iops", "iops_kind", "pair"),
 )
 """Columns that may follow, in any order; each is written only if some machine has a value."""
 OBSTACLES = ("vsan", "snapshot", "raw-disk", "shared-disk", "ide-disk", "unsupported-guest")
@@ -43,7 +43,7 @@ HEADING = ",".join(COLUMNS)
 MAX_MACHINES = 20_000
 """The limit for all workloads of a design together."""
 _EMPTY = frozenset((None, "", ()))
-_TEXTS = ("cluster", "system", "host", "purpose", "group")
+_TEXTS = ("cluster", "system", "host", "purpose", "group", "pair")
 _WHOLE = re.compile(r"[0-9]{1,6}")
 _PERCENT = re.compile(r"100(\.0{1,3})?|[0-9]{1,2}(\.[0-9]{1,3})?")
 _AMOUNT = re.compile(r"[0-9]{1,9}(\.[0-9]{1,3})?")
@@ -66,6 +66,8 @@ class Machine:
 
     ``load_percent`` is the measured use of its own processors, and ``iops`` the operations of its
     disks in a second. The kind of each is one of MEASUREMENT_KINDS, or empty if it is not stated.
+
+    Machines of a workload with the same ``pair`` look as if they shared the load.
     """
 
     name: str
@@ -88,6 +90,7 @@ class Machine:
     load_kind: str = ""
     iops: float | None = None
     iops_kind: str = ""
+    pair: str = ""
 
     @property
     def busy_cores(self) -> float:
@@ -192,6 +195,7 @@ def from_cells(cells: Mapping[str, str], line: int = 0) -> Machine:
         load_kind=checked_word(details["load_kind"], MEASUREMENT_KINDS, line),
         iops=_figure(details["iops"], _AMOUNT, line),
         iops_kind=checked_word(details["iops_kind"], MEASUREMENT_KINDS, line),
+        pair=details["pair"],
     )
 
 

@@ -24,6 +24,7 @@ question.unit-options: {en: "{question} If they are in {unit}, add --column \"{c
 question.confirm-option: {en: "{question} Correct the list, or confirm them with --column \"{as_read}\". Until then the report says that the sum is in doubt.", ja: "{question}一覧を修正するか、値が正しければ --column \"{as_read}\" を指定してください。それまでは、報告書に要確認と記載します。"}
 for-test: {en: "Taken as test or development, by environment or purpose ({count}): {names}", ja: "環境または用途から、開発・検証用と判断しました ({count} 台): {names}"}
 how-to-decide: {en: "Settle an open migration with --include NAME or --exclude NAME.", ja: "移行が未確定の仮想マシンは、--include または --exclude に名前を指定すると確定できます。"}
+how-to-pair: {en: "Do the VMs that look like a pair share the load? Answer with shares_load: yes or no in the design ({count}): {names}. Until then they are kept on different hosts, and no takeover is credited. A takeover also needs their deployment, or stateful: no.", ja: "ペアと見られる仮想マシンが負荷を分担しているかを、設計ファイルの shares_load に yes または no で回答してください ({count} 件): {names}。回答するまでは別々のホストに配置し、障害時の引き継ぎは見込みません。引き継ぎを見込むには、deployment または stateful: no の指定も必要です。"}
 measured.load: {en: "Processor load, measured for {count} ({kinds}): {sum} busy cores.", ja: "プロセッサの負荷: {count} 台の実測値 ({kinds}) の合計は {sum} コア相当"}
 measured.iops: {en: "IOPS, measured for {count} ({kinds}): {sum}.", ja: "IOPS: {count} 台の実測値 ({kinds}) の合計は {sum}"}
 size-by.offered: {en: "Measurements make the design smaller only with --size-by load or --size-by used; propose shows each sizing.", ja: "実測値で規模を縮小するには、--size-by load または --size-by used を指定します。各基準の比較は propose で確認できます。"}

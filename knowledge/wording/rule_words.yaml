@@ -175,6 +175,9 @@ clause.back_to_days: {en: "the number of days that a restore has to go back is {
 clause.restore_back_to: {en: "how far a restore has to go back is {value}", ja: "復元でさかのぼる期間が{value}"}
 clause.instances_named: {en: "the number of VMs given is {value}", ja: "回答された仮想マシンの台数が{value}"}
 clause.controllers_share_a_site.yes: {en: several domain controllers run at the site, ja: 同じサイトで複数のドメイン コントローラーが稼働している}
+clause.shares_load.yes: {en: the VMs share the load, ja: 仮想マシンが負荷を分担している}
+clause.shares_load.to-confirm: {en: the VMs look like a pair, ja: 仮想マシンがペアと見られる}
+clause.shares_load: {en: "the answer on whether the VMs share the load is {value}", ja: "仮想マシンが負荷を分担するかどうかの回答が{value}である"}
 clause.controller_at_another_site.yes: {en: a domain controller runs at another site, ja: 別のサイトでドメイン コントローラーが稼働している}
 clause.controller_at_another_site.no: {en: no domain controller at another site stands in for the system, ja: システムの代わりになるドメイン コントローラーが別のサイトにない}
 clause.offsite_azure.yes: {en: Azure Site Recovery may be used, ja: Azure Site Recovery を利用できる}

@@ -6,8 +6,9 @@ from dataclasses import replace
 
 from facts import tiers
 from facts.design import Design, Entity
+from facts.pairs import SHARES_LOAD, SHARING_DEPLOYMENTS, is_one_pair
 from facts.products import product_of
-from facts.question_bank import Value
+from facts.question_bank import PROPOSE, Value
 from knowledge.tables.typical_sizes import QUESTIONS, TYPICAL
 from knowledge.text.catalogue import first_phrase
 from screens.session.design_edits import (
@@ -22,7 +23,7 @@ from screens.session.design_edits import (
 )
 from screens.session.tier_edits import with_initial_tiers
 
-FARM = "farm"
+FARM, STANDALONE, STATELESS, STATEFUL = "farm", "standalone", "stateless", "stateful"
 _BALANCERS = ("guest-nlb", "load-balancer")
 
 
@@ -71,17 +72,66 @@ def with_product(design: Design, name: str, product: str, language: str) -> tupl
 
 
 def may_share_load(workload: Entity) -> bool:
-    """Whether a workload's servers could form a farm, or are stated to."""
+    """Whether a workload's servers look like a pair, could form a farm, or are stated to."""
     answers = workload.answers
     count = len(workload.machines) or answers.get("instances")
     several = isinstance(count, int) and count > 1
+    if several and SHARES_LOAD in answers:  # another deployment says how they work together
+        return answers.get("deployment", STANDALONE) in (STANDALONE, PROPOSE, *SHARING_DEPLOYMENTS)
     possible = FARM in product_of(answers.get("product")).deployments
     return possible and (several or answers.get("deployment") == FARM)
 
 
-def with_shared_load(design: Design, name: str, *, shared: bool) -> Design:
-    """Say whether the servers of a workload form a farm; a preference against that is dropped."""
-    edits: dict[str, Value | None] = {"deployment": FARM if shared else "standalone"}
-    if (design.workload(name).answers.get("wishes.guest_layer") in _BALANCERS) != shared:
+def is_asked_as_a_whole(workload: Entity) -> bool:
+    """Whether the question is about all servers of a workload, and not only about its pairs."""
+    return is_one_pair(workload) or FARM in product_of(workload.answers.get("product")).deployments
+
+
+def sharing_choices(workload: Entity) -> tuple[str, ...]:
+    """Return the answers to offer; only the user knows whether an application keeps data."""
+    if _state_decides(workload):
+        return STATELESS, STATEFUL, STANDALONE
+    return FARM, STANDALONE
+
+
+def sharing_answer(workload: Entity) -> str | None:
+    """Return the one of ``sharing_choices`` that the workload's answers amount to."""
+    answers = workload.answers
+    if _state_decides(workload) and answers.get("stateful") == "no":
+        return STATELESS
+    if answers.get("deployment") in SHARING_DEPLOYMENTS:
+        return FARM
+    if answers.get(SHARES_LOAD) == "yes":
+        return STATEFUL if _state_decides(workload) else FARM
+    is_standalone = SHARES_LOAD not in answers and answers.get("deployment") == STANDALONE
+    return STANDALONE if is_standalone or answers.get(SHARES_LOAD) == "no" else None
+
+
+def with_shared_load(design: Design, name: str, *, shared: bool, stateless: bool = False) -> Design:
+    """Say whether the servers of a workload share the load; a preference against it is dropped.
+
+    Where the workload has other machines besides, its pairs are only kept on different hosts.
+    """
+    workload = design.workload(name)
+    edits = _sharing_edits(workload, shared=shared, stateless=stateless)
+    is_balanced = edits.get("stateful") == "no" or edits.get("deployment") in SHARING_DEPLOYMENTS
+    if edits and (workload.answers.get("wishes.guest_layer") in _BALANCERS) != is_balanced:
         edits["wishes.guest_layer"] = None
+    if SHARES_LOAD in workload.answers:
+        edits[SHARES_LOAD] = "yes" if shared else "no"
     return with_answers(design, Place("workload", (name,)), edits)
+
+
+def _sharing_edits(workload: Entity, *, shared: bool, stateless: bool) -> dict[str, Value | None]:
+    """Return the answers by which one server takes over from another, or ceases to."""
+    if _state_decides(workload):
+        return {"stateful": "no" if stateless else None}
+    deployments = product_of(workload.answers.get("product")).deployments
+    sharing = next((word for word in SHARING_DEPLOYMENTS if word in deployments), None)
+    if sharing is None or (shared and not is_asked_as_a_whole(workload)):
+        return {}
+    return {"deployment": sharing if shared else STANDALONE}
+
+
+def _state_decides(workload: Entity) -> bool:
+    return workload.answers.get("product") == "other" and is_one_pair(workload)

@@ -11,6 +11,7 @@ from facts.design_builder import MAX_WORKLOADS
 from facts.question_bank import UNKNOWN, by_id
 from facts.visible_text import folded, visible
 from knowledge.tables.typical_sizes import COMMON, TYPICAL, has_typical_size
+from screens.common.summary_text import name_list
 from screens.inventory import scope, upload
 from screens.inventory.search_box import search_box
 from screens.questionnaire.widgets import key_of, name_widget, option_labels, remove_button, seed
@@ -230,14 +231,16 @@ def _show_product(place: Place, workload: Entity) -> None:
 
 def _show_load_sharing(workload: Entity) -> None:
     place = Place("workload", (workload.name,))
-    labels = {
-        word: ui_text(f"screens.shared-load.{word}") for word in (role_edits.FARM, "standalone")
-    }
-    key, given = f"{place.key}\nshared-load\n{current()}", workload.answers.get("deployment")
-    given = by_id("workload")["deployment"].meaning(given or "", workload.answers)
+    choices = role_edits.sharing_choices(workload)
+    labels = {word: ui_text(f"screens.shared-load.{word}") for word in choices}
+    key, given = f"{place.key}\nshared-load\n{current()}", role_edits.sharing_answer(workload)
     seed(key, given if given in labels else None)
+    paired = [vm.name for vm in workload.machines if vm.pair]
+    names = (
+        escaped(workload.name) if role_edits.is_asked_as_a_whole(workload) else name_list(paired)
+    )
     st.radio(
-        ui_text("screens.shared-load", name=escaped(workload.name)),
+        ui_text("screens.shared-load", name=names),
         list(labels),
         index=None,
         format_func=labels.__getitem__,
@@ -284,6 +287,8 @@ def _set_product(place: Place, key: str) -> None:
 
 
 def _set_load_sharing(place: Place, key: str) -> None:
-    design, shared = state.design(), st.session_state[key] == role_edits.FARM
+    design, word = state.design(), st.session_state[key]
+    shared, stateless = word != role_edits.STANDALONE, word == role_edits.STATELESS
     if present := selection.resolve(design, place):
-        state.commit(role_edits.with_shared_load(design, present.names[0], shared=shared))
+        name = present.names[0]
+        state.commit(role_edits.with_shared_load(design, name, shared=shared, stateless=stateless))

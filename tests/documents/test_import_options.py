@@ -150,7 +150,9 @@ def test_an_update_holds_exactly_the_new_machines_and_is_idempotent(seed):
     inventory = read_text(new)
     design = update(designed(old), inventory, "en").design
     held = [vm for workload in design.workloads for vm in workload.machines]
-    assert sorted(map(repr, held)) == sorted(repr(vm.kept) for vm in inventory.machines)
+    assert sorted(repr(replace(vm, pair="")) for vm in held) == sorted(
+        repr(vm.kept) for vm in inventory.machines
+    )
     assert parse(write(design)).design == design
     assert update(design, inventory, "en").design == design
 

@@ -103,7 +103,9 @@ def test_the_design_keeps_the_machines_and_takes_the_rest_for_another_applicatio
     assert site.answers == {"host_release": "unknown", "vsphere.leaving": "yes"}
     sql, web, erp = design.workloads
     system = {"guest_system": "2019", "system": "Microsoft Windows Server 2019 (64-bit)"}
-    assert sql.machines == tuple(Machine(name, 8, 64, 100, **system) for name in ("SQL01", "SQL02"))
+    assert sql.machines == tuple(
+        Machine(name, 8, 64, 100, **system, pair="SQL01") for name in ("SQL01", "SQL02")
+    )
     assert (sql.answers["product"], sql.answers["memory"]) == ("sql-server", 64)
     assert "memory" not in web.answers  # they differ
     assert (erp.name, erp.answers["product"]) == ("ERP", "other")

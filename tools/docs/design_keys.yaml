@@ -104,6 +104,7 @@ meanings:
   load_kind: {en: Kind of that measurement, ja: プロセッサ使用率の種類}
   iops: {en: Measured IOPS, ja: IOPS の実測値}
   iops_kind: {en: Kind of that measurement, ja: IOPS の種類}
+  pair: {en: "A name shared by the VMs that look like a pair; see `shares_load`", ja: "ペアと見られる仮想マシンに共通の名前 (`shares_load` を参照)"}
   left_out: {en: VMs for which nothing is sized, ja: 設計の対象外としたマシン}
   decision: {en: The decision, ja: 決定事項}
   option: {en: The option that is taken, ja: 採用する選択肢}

@@ -34,7 +34,7 @@ _WHOLE_NAME = re.compile(r".*(システム|[ _:/・-])用?")
 
 def system_names(purposes: Iterable[str]) -> dict[str, str]:
     """The system for each purpose of a list; empty where it names only a role, such as "DB"."""
-    titles = {purpose: _title(purpose) for purpose in dict.fromkeys(purposes)}
+    titles = {purpose: without_instance(purpose) for purpose in dict.fromkeys(purposes)}
     stems = {title: _without(_ROLE, title) for title in titles.values()}
     sharing: defaultdict[str, set[str]] = defaultdict(set)
     for title, stem in stems.items():
@@ -53,10 +53,11 @@ def system_names(purposes: Iterable[str]) -> dict[str, str]:
 
 def is_only_a_role(name: str) -> bool:
     """Return whether a name, such as "DB server", could be used in any system."""
-    return bool(_ROLE.fullmatch(_title(name)))
+    return bool(_ROLE.fullmatch(without_instance(name)))
 
 
-def _title(purpose: str) -> str:
+def without_instance(purpose: str) -> str:
+    """Return a purpose without remarks and what tells the machines of one role apart."""
     text = _REMARK.sub(" ", unicodedata.normalize("NFKC", purpose))
     return _without(_INSTANCE, " ".join(text.split()))
 

@@ -55,7 +55,7 @@ def batches_at(blueprint: Blueprint, design: Design, site: str) -> Iterator[Batc
         if not machines:
             continue
         listed = () if merged else design.workload(name).machines
-        divisible = workload.group is None and not any(vm.apart for vm in machines)
+        divisible = workload.group is None and not any(vm.has_partners for vm in machines)
         by_source: dict[str, list[Machine]] = {}
         for vm in machines:
             index = vm.number - 1 if divisible else 0

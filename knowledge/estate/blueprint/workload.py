@@ -25,7 +25,8 @@ class Machine:
     ``name`` is empty unless an inventory gives it. Machines with the same ``apart`` belong on
     different hosts. One that is not ``certain`` exists only for some values of an unknown answer.
     At a site in operation it was found on ``host``, perhaps ``unclustered`` and without a replica.
-    ``doubts`` name what an import was unsure of.
+    ``doubts`` name what an import was unsure of. One that is ``only_paired`` is kept apart
+    although no protection makes it stand in for the others.
     """
 
     workload: str
@@ -41,6 +42,12 @@ class Machine:
     host: str = ""
     unclustered: bool = False
     doubts: tuple[str, ...] = ()
+    only_paired: bool = False
+
+    @property
+    def has_partners(self) -> bool:
+        """Whether it belongs to a group whose members stand in for each other."""
+        return bool(self.apart) and not self.only_paired
 
     @property
     def copied(self) -> bool:

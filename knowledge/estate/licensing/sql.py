@@ -125,7 +125,7 @@ def _passive(workload: Workload, readable: int) -> Iterator[tuple[Machine, bool]
     yield from ((vm, True) for vm in workload.machines_as(Role.REPLICA, Role.EXTENDED))
     # a passive copy may not be larger than its primary
     members = sorted(workload.machines_as(Role.MEMBER), key=lambda vm: -(vm.size.processors or 0))
-    grouped = workload.deployment in _ONE_PRIMARY and any(vm.apart for vm in members)
+    grouped = workload.deployment in _ONE_PRIMARY and any(vm.has_partners for vm in members)
     primaries = 1 if grouped else len(members)
     machines = [*members, *workload.machines_as(Role.STANDBY)]
     active = len(machines) if workload.deployment in _ALL_ACTIVE else primaries + readable

@@ -7,6 +7,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
+from facts.pairs import KEPT_APART, SHARES_LOAD, SHARING_DEPLOYMENTS, is_one_pair, pair_names
 from facts.question_bank import UNKNOWN, by_id
 from facts.releases import RELEASE_RANGES
 from facts.sections.machines import Machine as ListedMachine
@@ -36,7 +37,6 @@ DIRECTORY = "Active Directory"
 """``apart`` of all domain controllers, whichever workloads they belong to."""
 _MANUAL_GROUPS = ("ag-asynchronous", "ag-read-scale")
 _FULL_SIZE = frozenset(("shared-disk", "raw-disk"))
-_SHARING_LOAD = ("farm", "pool")
 _WHOLE_MACHINES = (HYPER_V_REPLICA, "storage-replica", "array-replication")
 
 
@@ -80,6 +80,7 @@ def build_members(reader: Reader, cluster: Cluster) -> list[Machine]:
     for number in range(len(members) + 1, most + 1):
         origin = Origin.GIVEN if number <= stated else Origin.PROPOSED
         members.append(member(number, "", size=size, origin=origin, certain=number <= least))
+    members = _with_pairs_apart(reader, members)
     if layers == ("guest-cluster",):
         members = sharing_disks(members, inventory, reader.option("guest_storage"))
     if cluster.existing and reader.value(ROLE_WISH) == "nothing":
@@ -94,6 +95,21 @@ def _apart_group(reader: Reader, layers: Sequence[str]) -> str:
     if reader.value("product") == CONTROLLER:
         apart = DIRECTORY
     return apart
+
+
+def _with_pairs_apart(reader: Reader, members: list[Machine]) -> list[Machine]:
+    """Keep the machines that may share the load on different hosts."""
+    if len(members) == 1 or members[0].apart or reader.value(SHARES_LOAD) not in KEPT_APART:
+        return members
+    workload = reader.advice.design.workload(reader.name)
+    if is_one_pair(workload):
+        return [replace(vm, apart=reader.name, only_paired=True) for vm in members]
+    pairs, result = pair_names(workload.machines), list(members)
+    for index, listed in enumerate(workload.machines):
+        if listed.pair in pairs:
+            apart = f"{reader.name}: {listed.pair}"
+            result[index] = replace(members[index], apart=apart, only_paired=True)
+    return result
 
 
 def _overrules_inventory(reader: Reader, system: str) -> bool:
@@ -136,9 +152,10 @@ def with_copies(
     if copy.remote or copy.kind != "application" or not copies:
         return [*members, *copies]
     # within a site, the stated machines of a group or a pair include the secondary
-    if len(members) > 1 and members[-1].certain and (members[0].apart or len(members) == 2):
+    if len(members) > 1 and members[-1].certain and (members[0].has_partners or len(members) == 2):
         members, copies = members[:-1], [replace(members[-1], role=Role.STANDBY)]
-    return [replace(vm, apart=vm.apart or reader.name) for vm in (*members, *copies)]
+    apart = members[0].apart if members[0].has_partners else reader.name
+    return [replace(vm, apart=apart, only_paired=False) for vm in (*members, *copies)]
 
 
 def _is_pair_over_two_sites(
@@ -164,7 +181,7 @@ def _copies(reader: Reader, members: Sequence[Machine], copy: Copy) -> list[Mach
         return copies
     if not copy.remote and copy.kind == "application" and reader.option("guest_layer") != "nothing":
         return []  # the members hold each other's copies
-    if members[0].apart and reader.value("deployment") not in _SHARING_LOAD:
+    if members[0].has_partners and reader.value("deployment") not in SHARING_DEPLOYMENTS:
         # members hold the same data, so one machine can take it
         reader.require("second_copy.instances")
         count = reader.number("second_copy.instances") or 1

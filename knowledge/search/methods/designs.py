@@ -11,6 +11,7 @@ from facts import cluster_plan, dependencies
 from facts.cluster_plan import FIGURES, read_plan, write_plan
 from facts.dependencies import join_names, resolve_dependencies
 from facts.design import Design, Entity, same_name
+from facts.pairs import SHARES_LOAD
 from facts.products import Trait, product_of
 from facts.question_bank import UNKNOWN, Value
 from facts.scalars import MAX_NAME_LENGTH
@@ -375,7 +376,8 @@ def _with_target(
 
 
 def _single_servers(design: Design, workload: Entity) -> Iterator[Entity]:
-    answers = {key: value for key, value in workload.answers.items() if key != "instances"}
+    of_several = ("instances", SHARES_LOAD)
+    answers = {key: value for key, value in workload.answers.items() if key not in of_several}
     taken = {same_name(other.name) for other in design.workloads if other.name != workload.name}
     for machine in workload.machines:
         name = next(_free_names(machine.name or workload.name, taken))

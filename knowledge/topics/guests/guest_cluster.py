@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from facts.pairs import KEPT_APART
 from knowledge.decisions import FAILURES, GUEST_CLUSTER, About
 from knowledge.rules import (
     NO,
@@ -141,6 +142,18 @@ PLACEMENT = in_stage(
             cites=("anti-affinity-class-names", *_SEPARATED.get(option, ())),
         )
         for option, partners in _PARTNERS.items()
+    ),
+    rule(
+        "pairs_are_kept_apart_by_hand",
+        when(host_cluster_chosen=NO, shares_load=one_of(*KEPT_APART)),
+        then=About("guest_layer", "nothing").task("place-machines-by-hand"),
+        cites="pairs-run-on-different-hosts",
+    ),
+    rule(
+        "pairs_are_kept_apart_by_anti_affinity",
+        when(host_cluster_chosen=YES, shares_load=one_of(*KEPT_APART)),
+        then=About("guest_layer", "nothing").task("set-anti-affinity"),
+        cites=("anti-affinity-class-names", "pairs-run-on-different-hosts"),
     ),
 )
 

@@ -118,6 +118,20 @@
   certainty: stated
   checked: 2026-12-25
 
+- id: pairs-run-on-different-hosts
+  en: >-
+    Run VMs that may share the load on different hosts, so that the failure of one host does not stop them together.
+  ja: >-
+    負荷を分担している可能性がある仮想マシンは、1 台のホストの障害で同時に停止しないように、異なるホストで稼働させる。
+  sources:
+    - {id: cluster-affinity, section: AntiAffinityClassnames}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Separating unrelated VMs does little harm, whereas a pair on one host loses its redundancy.
+    ja: 無関係な仮想マシンを分けても支障は小さいが、ペアが同じホストにあると冗長性が失われるためである。
+  checked: 2026-12-29
+
 - id: affinity-rules-from-2022
   en: >-
     On host clusters with Windows Server 2022 or later, an affinity rule of the type DifferentNode, created with

@@ -43,6 +43,7 @@ hearing.column.load_percent: {en: Processor load (%), ja: プロセッサ使用�
 hearing.column.load_kind: {en: Kind of the load, ja: 使用率の種類}
 hearing.column.iops: {en: IOPS, ja: IOPS}
 hearing.column.iops_kind: {en: Kind of the IOPS, ja: IOPS の種類}
+hearing.column.pair: {en: Pair, ja: ペア}
 hearing.column.reason: {en: Why it is left out, ja: 対象外とする理由}
 hearing.column.site: {en: Site if left out, ja: 対象外のマシンのサイト}
 hearing.column.product: {en: Product if left out, ja: 対象外のマシンの製品}

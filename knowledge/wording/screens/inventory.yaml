@@ -62,6 +62,7 @@ machines.load_percent: {en: "Processor load (%)", ja: "プロセッサ使用率 
 machines.load_kind: {en: "Kind of the load", ja: "使用率の種類"}
 machines.iops: {en: "IOPS", ja: "IOPS"}
 machines.iops_kind: {en: "Kind of the IOPS", ja: "IOPS の種類"}
+machines.pair: {en: "Pair", ja: "ペア"}
 machines.doubts: {en: "To confirm", ja: "要確認"}
 columns.cluster: {en: "Source cluster", ja: "移行元クラスター"}
 columns.group: {en: "System or application", ja: "システム名"}

@@ -77,6 +77,8 @@ role.dynamics: {en: Dynamics, ja: Dynamics}
 role.more: {en: Add another product, ja: ほかの製品を追加}
 shared-load: {en: "{name}: do these servers share the load?", ja: "{name}: これらのサーバーで負荷を分散しますか"}
 shared-load.farm: {en: "Yes, they serve the same application", ja: はい (同じアプリケーションを提供)}
+shared-load.stateless: {en: "Yes, and they keep no data or sessions", ja: はい (データやセッションは保持しない)}
+shared-load.stateful: {en: "Yes, but each keeps some", ja: はい (各サーバーが保持する)}
 shared-load.standalone: {en: "No, each has its own job", ja: いいえ (用途はそれぞれ別)}
 column.name: {en: Name, ja: 名前}
 column.site: {en: Runs at, ja: 稼働サイト}

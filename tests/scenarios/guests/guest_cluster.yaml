@@ -203,3 +203,17 @@
   expect:
     decisions: {guest_layer of APP: guest-cluster}
     verdicts: {guest-cluster of guest_layer of APP: recommended}
+
+- name: VMs that look like a pair are kept apart until they are said not to share the load.
+  covers: [pairs-run-on-different-hosts]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 3, shared_storage: {fc-san: yes}}
+      - {name: Shop, host_release: 2025, host_count: 2}
+    workloads:
+      - {name: ERP, site: Main, product: other, instances: 2, shares_load: to-confirm}
+      - {name: JOBS, site: Main, product: other, instances: 2, shares_load: no}
+      - {name: TILL, site: Shop, product: other, instances: 2, shares_load: yes, survive: {host: no}}
+  expect:
+    tasks: [set-anti-affinity of ERP, place-machines-by-hand of TILL]
+    absent_tasks: [set-anti-affinity of JOBS, place-machines-by-hand of JOBS]

@@ -11,6 +11,7 @@ from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event, Machi
 from knowledge.estate.capacity.guest_votes import most_on_one
 
 _CONTROLLERS, _NODES = "dc-several-controllers", "guest-nodes-on-different-hosts"
+_PAIRS = "pairs-run-on-different-hosts"
 
 
 def on_one_host(machines: Iterable[Machine]) -> list[Machine]:
@@ -45,6 +46,7 @@ def _crowded(workload: Workload, partners: list[Machine], hosts: int) -> Iterato
     together = on_one_host(partners)
     voting = workload.group is not None and workload.group.votes > 0
     if len(together) > most_on_one(hosts, len(partners)) and (voting or together == partners):
+        record = _CONTROLLERS if workload.product == CONTROLLER else _NODES
         about = (workload.name, together[0].cluster, Event.HOST, Measure.CONFIGURATION)
         yield Row(
             *about,
@@ -52,5 +54,5 @@ def _crowded(workload: Workload, partners: list[Machine], hosts: int) -> Iterato
             reason=Cause.PARTNERS_ON_ONE_HOST,
             values=(("host", together[0].host),),
             machines=tuple(vm.name for vm in together),
-            records=(_CONTROLLERS if workload.product == CONTROLLER else _NODES,),
+            records=(_PAIRS if together[0].only_paired else record,),
         )

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping
 
 from facts.design import Design, Entity
+from facts.pairs import SHARES_LOAD, SHARING_DEPLOYMENTS, TO_CONFIRM, is_one_pair
 from facts.products import Trait, has_trait
 from facts.question_bank import NO_LIMIT, PROPOSE, Value
 from knowledge.advice import Advice
@@ -254,9 +255,17 @@ def _deployments(design: Design, entity: Entity, workload: Workload) -> list[str
         for layer in _LAYERS
         if agrees(entity, layer)
         for deployment, says in deployments_for(design, entity, layer).items()
-        # an inventory does not say whether its web servers serve the same site
-        if says == "recommended" or (layer in BALANCERS and len(entity.machines) <= 1)
+        if _may_be_proposed(entity, layer, deployment, is_recommended=says == "recommended")
     ]
+
+
+def _may_be_proposed(entity: Entity, layer: str, deployment: str, *, is_recommended: bool) -> bool:
+    shares_load = entity.answers.get(SHARES_LOAD)
+    if deployment in SHARING_DEPLOYMENTS and shares_load in (TO_CONFIRM, "no"):
+        return False
+    # an inventory does not say whether its web servers serve the same site
+    is_one_service = len(entity.machines) <= 1 or (shares_load == "yes" and is_one_pair(entity))
+    return is_recommended or (layer in BALANCERS and is_one_service)
 
 
 def _layouts(design: Design, workload: Workload, deployment: str) -> Iterator[Answers]:

@@ -1,0 +1,57 @@
+"""Finds the machines of a workload that look like a pair: alike but for their numbers."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Sequence
+from dataclasses import replace
+
+from facts.inventory.cells.guest_systems import is_desktop
+from facts.inventory.cells.products import CONTROLLER
+from facts.inventory.cells.system_names import without_instance
+from facts.sections.machines import Machine
+from facts.visible_text import folded
+
+_MAX_SERIES = 16
+"""A longer series is more likely a scheme for naming than the servers of one service."""
+_ANY_MACHINE = re.compile(
+    r"(?:^|[^a-z])(?:vm|srv|svr|sv|server|host|guest|win|lnx|linux|s|v)[^a-z]*$"
+    r"|^(?:サーバー?|仮想マシン)?[\W\d_]*$"
+)
+"""A series such as VM01 and VM02, whose name says nothing of what its machines do."""
+
+
+def series_of(name: str) -> str:
+    """What the names of a numbered series share: WEB01 and WEB02, but not DC1-WEB01."""
+    host, *domain = re.split(r"(?=\.[a-z])", name.casefold(), maxsplit=1)
+    return re.sub(r"\d+[a-z]?(?=\D*$)|(?<=[-_])[a-z]$", "", host) + "".join(domain)
+
+
+def with_pairs(machines: Sequence[Machine], product: str) -> tuple[Machine, ...]:
+    """Return the machines of a workload, each pair named after its first member."""
+    if product == CONTROLLER:  # they are partners in any case
+        return tuple(machines)
+    alike: defaultdict[tuple[object, ...], list[int]] = defaultdict(list)
+    series = [series_of(folded(vm.name)) for vm in machines]
+    lengths = Counter(series)
+    for position, (vm, stem) in enumerate(zip(machines, series, strict=True)):
+        if 1 < lengths[stem] <= _MAX_SERIES and (likeness := _likeness(vm, stem)):
+            alike[likeness].append(position)
+    result = list(machines)
+    for positions in alike.values():
+        names = {folded(machines[position].name) for position in positions}
+        if 1 < len(positions) == len(names):
+            first = machines[positions[0]]
+            for position in positions:
+                result[position] = replace(machines[position], pair=first.pair or first.name)
+    return tuple(result)
+
+
+def _likeness(vm: Machine, series: str) -> tuple[object, ...]:
+    """Return what the members of a pair have in common; nothing if the machine can be in none."""
+    says_nothing = not vm.purpose and _ANY_MACHINE.search(series.partition(".")[0])
+    if vm.power or says_nothing or is_desktop(vm.system):
+        return ()
+    purpose = folded(without_instance(vm.purpose)) if vm.purpose else ""
+    return series, purpose, vm.group, vm.cluster, vm.guest_system, vm.processors, vm.memory_gb

@@ -1,0 +1,26 @@
+"""VMs of one workload that look like a pair, and the answer on whether they share the load."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+
+from facts.design import Entity
+from facts.sections.machines import Machine
+
+SHARES_LOAD = "shares_load"
+TO_CONFIRM = "to-confirm"
+KEPT_APART = (TO_CONFIRM, "yes")
+"""The answers with which the VMs of a pair belong on different hosts."""
+SHARING_DEPLOYMENTS = ("farm", "pool")
+
+
+def pair_names(machines: Sequence[Machine]) -> set[str]:
+    """Return the pairs of which at least two machines are left."""
+    counts = Counter(vm.pair for vm in machines if vm.pair)
+    return {name for name, count in counts.items() if count > 1}
+
+
+def is_one_pair(workload: Entity) -> bool:
+    """Whether an answer on sharing the load is about all machines of a workload alike."""
+    return len({vm.pair for vm in workload.machines}) <= 1
