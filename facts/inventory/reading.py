@@ -15,12 +15,12 @@ from facts.inventory.columns.headings import (
     find_layout,
     mapped,
     partial_layout,
-    upright,
     without_name_heading,
 )
 from facts.inventory.columns.meanings import named
 from facts.inventory.columns.measurement_columns import LOAD, MORE_IOPS
 from facts.inventory.columns.specifications import with_split_sizes
+from facts.inventory.columns.turned_tables import upright
 from facts.inventory.doubts import with_doubts
 from facts.inventory.namesakes import (
     column_of_names,

@@ -63,13 +63,10 @@ AMOUNTS = ("memory", "disk", "used")
 ADDED, SETTLED = "added:", "settled:"
 """Key prefixes in a mapping: the column is a further disk; the user has confirmed it."""
 NO_HEADING = -1
-_TOP_ROWS = 30
+TOP_ROWS = 30
 """Rows among which the headings are looked for: titles may stand above them."""
-_SAMPLE_ROWS = 20
+SAMPLE_ROWS = 20
 """Rows by whose values a row of headings is tried."""
-_MAX_TURNED_ROWS, _MAX_TURNED_COLUMNS = 200, 2000
-_CORNER = re.compile("item|parameter|(設定)?項目名?")
-"""The corner cell of a table that has a column for each machine."""
 _MIN_TEXT_SHARE = 0.6
 """The share of headings that must be text; a custom attribute may be called 2024."""
 _HOST_COLUMNS = {"#cpu", "numcpucores", "logicalprocessors", "logicalprocessorcount", "nodeweight"}
@@ -172,7 +169,7 @@ def without_name_heading(table: Table) -> Layout | None:
     layout = partial_layout(table)
     if not layout.has_sizes or _kind(layout.headings, table.tab) != MACHINES:
         return None
-    rows = [row for row in table.rows[layout.row + 1 :] if _has_figure(row)]
+    rows = [row for row in table.rows[layout.row + 1 :] if has_figure(row)]
     taken = {column.place: field for field, column in layout.columns.items()}
     for place, heading in enumerate(layout.headings):
         if not (cells := _distinct_names(rows, place)):
@@ -183,7 +180,7 @@ def without_name_heading(table: Table) -> Layout | None:
         if taken.get(place) in ("host", "cluster", "site"):  # perhaps their sums
             lists_machines = "system" in layout.columns or "power" in layout.columns
             return _with_row_numbers(layout, table) if lists_machines else None
-        if place not in taken and not _has_figure([*cells]):
+        if place not in taken and not has_figure([*cells]):
             return replace(layout, columns={"name": Column(place, heading), **layout.columns})
     return _with_row_numbers(layout, table) if rows else None
 
@@ -202,50 +199,8 @@ def _with_row_numbers(layout: Layout, table: Table) -> Layout:
 
 def _candidates(table: Table, kind: str | None) -> Iterator[Layout]:
     for row, headings in _heading_rows(table):
-        below = table.rows[row + 1 : row + 1 + _SAMPLE_ROWS]
+        below = table.rows[row + 1 : row + 1 + SAMPLE_ROWS]
         yield _layout(kind or _kind(headings, table.tab), row, headings, below)
-
-
-def upright(table: Table) -> Table:
-    """Transpose a table that has a column for each machine; others are unchanged."""
-    if table.tab in RVTOOLS_TABS or len(table.rows) > _MAX_TURNED_ROWS:
-        return table
-    width = max(map(len, table.rows), default=0)
-    if width > _MAX_TURNED_COLUMNS or find_layout(table):
-        return table
-    rows = [[*column] for column in zip_longest(*table.rows, fillvalue="")]
-    for index, labels in enumerate(rows[:_TOP_ROWS]):
-        if not _columns(MACHINES, [*map(str, labels)]).get("name"):
-            for corner in _corners(labels, rows[index + 1 : index + 1 + _SAMPLE_ROWS]):
-                labels[corner] = "VM"
-    merged = [(start[::-1], end[::-1]) for start, end in table.merged]
-    struck = frozenset((place + 1, line - 1) for line, place in table.struck)
-    turned = replace(
-        table,
-        rows=rows,
-        lines=range(1, width + 1),
-        merged=merged,
-        turned=table.lines,
-        struck=struck,
-    )
-    layout = find_layout(turned, MACHINES)
-    return turned if layout and layout.has_sizes else table
-
-
-def _corners(labels: Sequence[Cell], machines: Sequence[Sequence[Cell]]) -> list[int]:
-    """Return where a turned table names its machines: at "Item", or at a blank above the sizes."""
-    texts = [folded(str(cell)[:MAX_HEADING]) for cell in labels]
-    if worded := [place for place, text in enumerate(texts) if _CORNER.fullmatch(text)]:
-        return worded
-    first_size = next((place for place, text in enumerate(texts) if _is_size(text)), 0)
-    sized = [cells for cells in machines if _has_figure(cells[first_size:])]
-
-    def count_names(place: int) -> int:
-        return len({cells[place] for cells in sized if re.search(r"[^\W\d]", str(cells[place]))})
-
-    blanks = [place for place in range(first_size) if not re.search(r"[^\W_]", texts[place])]
-    # a title or a heading over several machines has fewer names
-    return sorted(filter(count_names, blanks), key=count_names, reverse=True)[:1]
 
 
 def partial_layout(table: Table) -> Layout:
@@ -311,34 +266,35 @@ def _drop_supplements(columns: dict[str, Column], field: str) -> None:
         columns.pop(supplement, None)
 
 
-def _has_figure(row: Sequence[Cell]) -> bool:
+def has_figure(row: Sequence[Cell]) -> bool:
+    """Whether some cell is a number, with or without a unit."""
     return any(_FIGURE.fullmatch(folded(str(cell)[:MAX_HEADING])) for cell in row)
 
 
 def _unknown_heading_row(table: Table) -> int:
     """The widest row above the first wide one with figures."""
-    widths = [sum(cell != "" for cell in row) for row in table.rows[:_TOP_ROWS]]
+    widths = [sum(cell != "" for cell in row) for row in table.rows[:TOP_ROWS]]
     wide = [row for row, width in enumerate(widths) if 2 * width > max(widths)]
-    first = next((row for row in wide if _has_figure(table.rows[row])), len(widths))
+    first = next((row for row in wide if has_figure(table.rows[row])), len(widths))
     return max((row for row in wide if row < first), key=widths.__getitem__, default=NO_HEADING)
 
 
 def _heading_rows(table: Table) -> Iterator[tuple[int, list[str]]]:
     """Each row that could hold the headings, alone and joined with the row above."""
     above: list[str] = []
-    for row, cells in enumerate(table.rows[:_TOP_ROWS]):
+    for row, cells in enumerate(table.rows[:TOP_ROWS]):
         texts = [str(cell).strip() for cell in cells]
         if sum(isinstance(cell, str) for cell in cells) >= _MIN_TEXT_SHARE * len(cells):
             yield row, texts
-            if any(above) and not _has_figure(cells) and not _names_a_machine(above, texts):
+            if any(above) and not has_figure(cells) and not _names_a_machine(above, texts):
                 yield row, [*_join_headings(above, texts)]
         above = texts
 
 
 def _names_a_machine(above: Sequence[str], below: Sequence[str]) -> bool:
-    name = _columns(MACHINES, above).get("name")
+    name = columns_named(MACHINES, above).get("name")
     text = below[name.place] if name and name.place < len(below) else ""
-    return bool(text) and not (_ranks(MACHINES, text) or _is_size(text))
+    return bool(text) and not (_ranks(MACHINES, text) or is_size(text))
 
 
 def _join_headings(above: Sequence[str], below: Sequence[str]) -> Iterator[str]:
@@ -352,21 +308,22 @@ def _join_headings(above: Sequence[str], below: Sequence[str]) -> Iterator[str]:
         # nor is "Average" below "Memory %"
         qualifies = bool(qualifies or (meaning(group).has("no_size") and measurement_kind(lower)))
         planned = meaning(group).has("planned") and lower != upper
-        known = planned or _is_size(both) or (is_measurement(both) and not _ranks(MACHINES, lower))
+        known = planned or is_size(both) or (is_measurement(both) and not _ranks(MACHINES, lower))
         if known or (qualifies and not _ranks(MACHINES, lower)) or _ranks(MACHINES, both):
             yield both
         else:
             yield lower or upper
 
 
-def _is_size(heading: str) -> bool:
+def is_size(heading: str) -> bool:
+    """Whether a heading clearly names processors, memory or disks."""
     return bool(meaning(heading).resource) and meaning(heading).understood
 
 
 def _layout(
     kind: str, row: int, headings: Sequence[str], below: Sequence[Sequence[Cell]] = ()
 ) -> Layout:
-    columns = _columns(kind, headings)
+    columns = columns_named(kind, headings)
     if kind == MACHINES:
         columns = _without_lookalikes(columns, headings, below)
     taken = {column.place for column in columns.values()}
@@ -409,7 +366,7 @@ def _without_lookalikes(
     }
     if disks:
         others = ["" if place in disks else text for place, text in enumerate(headings)]
-        columns = _columns(MACHINES, others)
+        columns = columns_named(MACHINES, others)
     names = {named(heading)[0] for heading in headings}
     version = columns.get("system_version")
     if (
@@ -434,7 +391,7 @@ def _settle_used_space(columns: dict[str, Column], disks: Sequence[Column]) -> N
 
 def _holds_systems(column: Column, rows: Sequence[Sequence[Cell]]) -> bool:
     """Whether "System" means the operating system."""
-    cells = [str(row[column.place]) for row in rows[:_SAMPLE_ROWS] if column.place < len(row)]
+    cells = [str(row[column.place]) for row in rows[:SAMPLE_ROWS] if column.place < len(row)]
     return 2 * sum(guest_system(cell) not in ("", "other") for cell in cells) > len(cells)
 
 
@@ -482,11 +439,11 @@ def _kind(headings: Sequence[str], tab: str) -> str:
         return MACHINES
     physical = "sockets" in fields and not fields & {"disk", "role", "cores_per_socket"}
     if _HOST_COLUMNS & names or physical or _HOST_SHEET.fullmatch(folded(tab)):
-        return HOSTS if "name" in _columns(HOSTS, headings) else MACHINES
+        return HOSTS if "name" in columns_named(HOSTS, headings) else MACHINES
     return MACHINES
 
 
-def _columns(kind: str, headings: Sequence[str]) -> dict[str, Column]:
+def columns_named(kind: str, headings: Sequence[str]) -> dict[str, Column]:
     """The best matching column for each field; no column holds two fields."""
     free = {place: ranks for place, text in enumerate(headings) if (ranks := _ranks(kind, text))}
     columns = {}
