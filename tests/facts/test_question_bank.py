@@ -37,11 +37,12 @@ USED_OTHERWISE = {
         for topic, one in DECISIONS.items()
         if one.wish and one.wish != "wishes.guest_layer"
     },
+    "restore.back_to": "arrives as back_to_days",
     "s2d.drive_gb": "arrives as s2d_host_tb, s2d_pool_tb and s2d_pool_gb",
     **dict.fromkeys(CALCULATED, "read by the calculations"),
     "adapters_speed": "arrives as network_speed",
     "adapters": "compared with what the networks take",
-    "guests_use_iscsi": "arrives as guests_reach_iscsi",
+    "guests_use_iscsi": "arrives as guests_reach_iscsi and may_hold_iscsi_disks",
 }
 """Questions that are read in Python rather than by a rule's condition, and for what."""
 

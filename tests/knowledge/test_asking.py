@@ -36,7 +36,8 @@ def nearest(entity: str, question: str) -> set[str]:
         # Site Recovery are set up differently with it
         ("site", "vmm", {"placement", "network_pattern", "second_copy"}),
         ("site", "persistent_reservation.fc-san", {"host_storage"}),
-        ("site", "host_edition", {"host_storage", "platform", "second_copy"}),
+        # S2D in guests takes Datacenter licences too
+        ("site", "host_edition", {"host_storage", "platform", "second_copy", "guest_storage"}),
         ("site", "wishes.disk_format", {"disk_format"}),
         ("site", "networks.csv.metric", {"csv_metric"}),
         # Kerberos takes trust, and so does Storage Replica

@@ -150,7 +150,6 @@ def test_what_the_rules_cannot_tell_apart_has_the_same_consequences(stage: Stage
         name: found for name, found in bounds.items() if any(isinstance(n, int) for n in found)
     }
     unknown: dict[str, Value] = dict.fromkeys(reasoner.read, "unknown")
-    assert reasoner.matched_rules(unknown) == reasoner.matched_rules({**unknown})
     for name, found in numbers.items():
         most = max(number for number in found if isinstance(number, int))
         one, other = {**unknown, name: most + 1000}, {**unknown, name: most + 2000}
