@@ -21,7 +21,10 @@ _SIDEBAR_WIDTH = 440
 """Pixels; leaves more than 900 for the advice on a screen of 1366."""
 _CSS = "".join(
     (Path(__file__).parent / "streamlit_support" / name).read_text(encoding="utf-8")
-    for name in ("page.css", "layout.css", "knowledge.css", "what_happens.css", "print.css")
+    for name in (
+        *("page.css", "layout.css", "knowledge.css"),
+        *("what_happens.css", "change_dialog.css", "print.css"),
+    )
 )
 
 
@@ -60,6 +63,10 @@ def _show_body() -> None:
     pending = intake.active()
     stage = "inventory" if pending else "welcome" if blank else open_tab.name()
     page_script.show("" if draft.awaited() else stage)
+    if state.pending() is not None:
+        from screens.results import change_dialog  # late: the start page must not wait for it
+
+        change_dialog.show()  # first: the page behind it is there already
     if stage == open_tab.FIRST:
         # The browser takes as long for all answers as for the overview, which is what is awaited.
         search = _show_main(stage, pending)

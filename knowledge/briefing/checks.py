@@ -8,7 +8,7 @@ from math import inf
 from facts.question_bank import Value
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.outcomes.misses import cure_groups
-from knowledge.briefing.standing import Standing, worst_standing
+from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.grouping import group_rows
@@ -28,13 +28,6 @@ def standing_of(briefing: Briefing, row: Row) -> Standing:
             if recovery.provisos and recovery.cell.standing.is_exception:
                 return Standing.MET_IF
     return Standing(row.status)
-
-
-def standing_now(briefing: Briefing, earlier: Collection[Row]) -> Standing:
-    """Return how the requirements stand that some rows of an earlier assessment judged."""
-    keys = {row.key for row in earlier}
-    rows = (row for row in briefing.assessment.rows if row.key in keys)
-    return worst_standing([Standing.MET, *(standing_of(briefing, row) for row in rows)])
 
 
 def ranked_checks(briefing: Briefing) -> list[tuple[Standing, list[Row]]]:

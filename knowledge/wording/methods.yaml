@@ -147,10 +147,7 @@ open-deployment:
   ja: 構成は未指定のため、番号付きの根拠は、ここで採用した構成に限ったものである。`methods` コマンドは、各方式に必要な構成を適用して判定する。
 no-workloads: {en: The design has no workload yet., ja: この設計には、まだワークロードがありません。}
 screen.use: {en: Use this, ja: 採用する}
-screen.use-help: {en: "Use {method} for {name}", ja: "{name}の方式を{method}にする"}
-screen.used: {en: "{name} now uses: {method}.", ja: "{name}の方式を「{method}」に変更しました。"}
 screen.allow: {en: Allow the combination, ja: 併用を認める}
-screen.allowed: {en: The house rule now allows a guest cluster on a host cluster., ja: ホスト クラスターとゲスト クラスターの併用を認めるように、社内基準を変更しました。}
 screen.change-and-use: {en: "{action}, and use this", ja: "{action} (あわせてこの方式を採用)"}
 screen.more: {en: Other ways to survive the site, ja: サイト被災に備えるその他の方式}
 screen.workload: {en: Further workloads, ja: その他のワークロード}

@@ -1,4 +1,4 @@
-"""Offers cheaper hosts than the signed model; one click takes them."""
+"""Offers cheaper hosts than the signed model."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import streamlit as st
 from documents.summaries.cheaper_model import offer_blocks
 from knowledge.advice import Advice
 from knowledge.search.cheaper_model import cheaper_model
-from screens.session import state
+from screens.results.change_dialog import Offer, offer_button
 from screens.streamlit_support.language import current, ui_text
 
 
@@ -16,4 +16,4 @@ def show(advice: Advice) -> None:
     if offer := cheaper_model(advice):
         st.markdown("\n\n".join(offer_blocks(offer, current())))
         label = ui_text("cost.model.take")
-        st.button(label, key="cheaper-model", on_click=state.commit, args=(offer.design,))
+        offer_button(label, "cheaper-model", Offer(label, lambda: offer.design))

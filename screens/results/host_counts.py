@@ -1,14 +1,16 @@
-"""The neighbouring numbers of hosts in a table; one click takes another."""
+"""The neighbouring numbers of hosts in a table, each with its offer."""
 
 from __future__ import annotations
+
+from functools import partial
 
 import streamlit as st
 
 from documents.writing.markdown import table
 from knowledge.advice import Advice
-from knowledge.search.host_counts import HostCount, host_counts, with_host_count
+from knowledge.search.host_counts import host_counts, with_host_count
 from knowledge.text.search.costs import host_count_table, host_count_title
-from screens.session import state
+from screens.results.change_dialog import Offer, offer_button
 from screens.streamlit_support.escape_markdown import escaped, prose
 from screens.streamlit_support.language import current, ui_text
 
@@ -26,8 +28,5 @@ def show(advice: Advice) -> None:
         for count in (count for count in counts if count.answers):
             hosts = count.cluster.hosts
             label = ui_text("screens.variants.take-hosts", count=hosts)
-            st.button(label, key=f"hosts-{hosts}", on_click=_on_take, args=(advice, count))
-
-
-def _on_take(advice: Advice, count: HostCount) -> None:
-    state.commit(with_host_count(advice, count))
+            offer = Offer(label, partial(with_host_count, advice, count))
+            offer_button(label, f"hosts-{hosts}", offer)

@@ -31,6 +31,7 @@ from screens.streamlit_support.lazy_expander import details, popover
 from screens.streamlit_support.session_cache import cached
 
 MAX_LINES = 12
+UNDO_KEY = "applied-undo"
 _MAX_IN_HEADLINE = 2
 
 
@@ -49,12 +50,17 @@ def show(index: Index) -> None:
             st.markdown(_section("changed", changed) + _section("followed", followed))
 
 
-def show_button(index: Index) -> None:
-    """Show a button that opens the change and its effects, for use within another notice."""
-    with popover(ui_text("screens.versions.details"), "applied-changes") as opened:
-        if opened.open:
-            changed, followed = _last_lines(index)
-            st.markdown(_section("changed", changed) + _section("followed", followed))
+def show_applied(index: Index) -> None:
+    """Show that an offer was applied, with a button that undoes it and one for its effects."""
+    with st.container(key="applied", horizontal=True, vertical_alignment="center"):
+        st.markdown(ui_text("screens.offer.applied"), width="content")
+        label = ui_text("screens.inquiry.take-back")
+        st.button(label, key=UNDO_KEY, icon=":material/undo:", type="tertiary", on_click=state.undo)
+        label = ui_text("screens.versions.details")
+        with popover(label, "applied-changes", type="tertiary") as opened:
+            if opened.open:
+                changed, followed = _last_lines(index)
+                st.markdown(_section("changed", changed) + _section("followed", followed))
 
 
 def _last_lines(index: Index) -> tuple[list[str], list[str]]:

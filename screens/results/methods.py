@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from html import escape
 
 import streamlit as st
 
 from facts.visible_text import visible
-from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.ratings import method_rating
 from knowledge.estate.blueprint.model import Event
 from knowledge.guidance import Guidance
@@ -40,26 +38,17 @@ from screens.common.summary_text import whom, workload_title
 from screens.common.verdict_badge import verdict_badge
 from screens.common.why_chain import show_chain
 from screens.results import cure, picture_panel
-from screens.results.apply_changes import apply_advised, show_undo_notice
+from screens.results.change_dialog import Offer, offer_button
 from screens.results.details.why_tree import show_rules_of
-from screens.session import state
 from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
 
 MAX_SHOWN, SHOWN_OF_MANY = 4, 2
 """Tables shown at once; each one judges several trial designs after every answer."""
-_OPEN_ROW, _UNDO = "method-open-row", "method-undo"
+_OPEN_ROW = "method-open-row"
 _WIDTHS = {"verdict": 4.4, "outage": 3.6, "loss": 3.6, "inside": 4.6}
 _LABEL_WIDTH, _BUTTON_WIDTH = 5.6, 3.4
-
-
-@dataclass(frozen=True)
-class UsedMethod:
-    """The method that the last change adopted, and its workload; none for the house rule."""
-
-    name: str = ""
-    label: str = ""
 
 
 def show() -> None:
@@ -74,7 +63,6 @@ def show() -> None:
     with beside:
         picture_panel.show()
     with tables.container(key="methods", gap="small"):
-        _show_used(index)
         group_of = {name: names for names in groups for name in names}
         picked, shown = None, groups[:SHOWN_OF_MANY] if len(groups) > MAX_SHOWN else groups
         if len(group_of) > len(shown):
@@ -92,20 +80,6 @@ def show() -> None:
             return
         for names in shown:
             _show_workload(index, names[0], names)
-
-
-def _show_used(index: Index) -> None:
-    used = state.applied()
-    if isinstance(used, cure.AppliedCure):
-        cure.show_applied(briefing_of(index.advice))
-        return
-    if not isinstance(used, UsedMethod):
-        st.empty()
-        return
-    message = ui_text(
-        "methods.screen.used", name=workload_title(used.name), method=escaped(used.label)
-    )
-    show_undo_notice(message if used.name else ui_text("methods.screen.allowed"), _UNDO)
 
 
 def _show_workload(index: Index, name: str, names: Sequence[str]) -> None:
@@ -183,7 +157,7 @@ def _show_row(index: Index, table: MethodTable, method: Method) -> None:
                 title = escape(ui_text(f"methods.screen.column.{column}"))
                 cell.html(f'<p class="method-figure"><b>{title}</b> {escape(text)}</p>')
         with last:
-            _show_action(index, table, method, words, key)
+            _show_action(table, method, words, key)
         st.markdown("  \n".join(_lines(table, method, words)))
         _show_remedy(index, table, method, key)
         if is_open:
@@ -219,36 +193,27 @@ def _show_remedy(index: Index, table: MethodTable, method: Method, key: str) -> 
     if way is None:
         return
     if house_rule_way(method):
-        label, used = ui_text("methods.screen.allow"), UsedMethod()
+        label = what = ui_text("methods.screen.allow")
     else:
         action = escaped(capitalised(way_words(way, current(), exact=True)))
         label = ui_text("methods.screen.change-and-use", action=action)
-        used = UsedMethod(table.name, method_text(way.row, current()).label)
-    st.button(
-        label,
-        key=f"method-remedy\n{key}",
-        icon=":material/build:",
-        wrap=True,
-        on_click=lambda: apply_advised(index, advice_after_way(table, way), used, _UNDO),
-    )
+        what = f"{action}. {_use_text(table, method_text(way.row, current()))}"
+    offer = Offer(what, lambda: advice_after_way(table, way))
+    offer_button(label, f"method-remedy\n{key}", offer, icon=":material/build:", wrap=True)
 
 
-def _show_action(
-    index: Index, table: MethodTable, method: Method, words: MethodText, key: str
-) -> None:
+def _use_text(table: MethodTable, words: MethodText) -> str:
+    name = workload_title(table.name)
+    return ui_text("screens.offer.method", name=name, method=escaped(words.label))
+
+
+def _show_action(table: MethodTable, method: Method, words: MethodText, key: str) -> None:
     if method.chosen:
         st.markdown(f":material/check: **{ui_text('methods.chosen')}**")
     elif method.usable:
-        hint = ui_text(
-            "methods.screen.use-help", name=workload_title(table.name), method=escaped(words.label)
-        )
+        what = _use_text(table, words)
         if method.servers > 1:
-            hint += f"\n\n{ui_text('methods.divides', count=method.servers)}"
-        used = UsedMethod(table.name, words.label)
-        st.button(
-            ui_text("methods.screen.use"),
-            key=f"method-use\n{key}",
-            help=hint,
-            on_click=lambda: apply_advised(index, table.advice_with(method), used, _UNDO),
-            width="stretch",
-        )
+            what += f" {ui_text('methods.divides', count=method.servers)}"
+        offer = Offer(what, lambda: table.advice_with(method))
+        label = ui_text("methods.screen.use")
+        offer_button(label, f"method-use\n{key}", offer, help=what, width="stretch")

@@ -4,18 +4,8 @@ from __future__ import annotations
 
 from enum import Enum, auto
 
-from screens.results.apply_changes import Applied
-from screens.results.cure import AppliedCure
-from screens.results.methods import UsedMethod
 from screens.session import open_tab, state
 from screens.versions import since
-
-_SHOWN_ON: dict[type, tuple[str, ...]] = {
-    AppliedCure: (open_tab.FIRST, "methods", "requirements"),
-    UsedMethod: ("methods",),
-    Applied: ("advice",),
-}
-"""The screens that report each kind of applied change beside its undo button."""
 
 
 class Notice(Enum):
@@ -28,9 +18,8 @@ class Notice(Enum):
 
 def current_notice() -> Notice:
     """Return the notice that the open screen shows."""
-    screen = open_tab.name()
-    if screen in _SHOWN_ON.get(type(state.applied()), ()):
+    if state.is_just_applied():
         return Notice.APPLIED
-    if screen == open_tab.FIRST and since.to_report() is not None:
+    if open_tab.name() == open_tab.FIRST and since.to_report() is not None:
         return Notice.SINCE_SIGNED
     return Notice.LAST_CHANGE

@@ -57,7 +57,6 @@ def show(index: Index) -> None:
     with st.container(key="requirements", gap="small"):
         st.markdown(f"## {ui_text('assessment.title')}", anchors=False)
         with st.container():
-            cure.show_applied(briefing)
             _show_choice(index, briefing)
         st.markdown(_table(lines[:MAX_LINES]))
         if rest := lines[MAX_LINES:]:

@@ -1,4 +1,4 @@
-"""The sizings by allocation and by measured use side by side; one click takes another."""
+"""The sizings by allocation and by measured use side by side, with the choice between them."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from knowledge.text.search.sizing_comparison import (
     measured_texts,
     overcommitment_text,
 )
+from screens.results.change_dialog import Offer, open_offer
 from screens.session import state
 from screens.streamlit_support.controlled import choice
 from screens.streamlit_support.escape_markdown import escaped, prose
@@ -38,4 +39,6 @@ def show(advice: Advice) -> None:
 
 
 def _on_choose(basis: Basis) -> None:
-    state.commit(with_basis(state.design(), basis))
+    design = state.design()
+    what = ui_text("screens.offer.sizing", basis=escaped(basis_text(basis, current())))
+    open_offer(Offer(what, lambda: with_basis(design, basis)), f"sizing-basis-{current()}", design)

@@ -40,7 +40,10 @@ def show() -> None:
             key = "screens.lead.waiting" if described else "screens.nothing-described"
             st.markdown(f"**{ui_text(key)}**")
     with st.container(key="changed"):
-        if current_notice() is Notice.LAST_CHANGE:
+        notice = current_notice()
+        if notice is Notice.APPLIED:
+            last_change.show_applied(index)
+        elif notice is Notice.LAST_CHANGE:
             last_change.show(index)
     if index.waiting:
         st.container(key="first-words").markdown("  \n".join(_waiting_lines(index)))

@@ -25,7 +25,8 @@ from screens.common.advice_index import Index
 from screens.common.status import standing_badge
 from screens.common.verdict_badge import badge
 from screens.results import cheaper_model, drawings, host_counts, picture_panel
-from screens.session import open_tab, state
+from screens.results.change_dialog import Offer, offer_button
+from screens.session import open_tab
 from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
@@ -52,7 +53,8 @@ def show(index: Index) -> None:
             st.markdown(small(prose(basis)))
         if proposal.is_adopted:
             label = ui_text("screens.variants.reopen")
-            st.button(label, key="variants-reopen", type="tertiary", on_click=_reopen)
+            offer = Offer(label, lambda: reopened(index.design))
+            offer_button(label, "variants-reopen", offer, type="tertiary")
 
 
 def _show_cards(proposal: Proposal) -> None:
@@ -64,11 +66,10 @@ def _show_cards(proposal: Proposal) -> None:
                 st.markdown(_head(card, number, proposal), anchors=False)
                 picture_panel.show_variant(variant.advice)
                 st.markdown(_body(card, variant))
-            st.button(
+            offer_button(
                 ui_text("screens.variants.take"),
-                key=f"take\n{number}",
-                on_click=_adopt,
-                args=(proposal, number),
+                f"take\n{number}",
+                _variant_offer(proposal, number, card),
                 type="primary" if number == 1 else "secondary",
                 width="stretch",
                 disabled=proposal.is_adopted and number == proposal.chosen,
@@ -126,14 +127,11 @@ def _count(warnings: Sequence[str]) -> str:
     return nothing[0] if tuple(warnings) == nothing else str(len(warnings))
 
 
-def _adopt(proposal: Proposal, number: int) -> None:
-    """Adopt a variant; this can be undone."""
-    chosen = proposal.choose(number)
-    state.expect(chosen.advice)
-    drawings.expect_variant(proposal.variants[number - 1].advice)
-    state.commit_quietly(chosen.given)
-    open_tab.go_to(open_tab.FIRST)
+def _variant_offer(proposal: Proposal, number: int, card: Card) -> Offer:
+    def show_overview() -> None:
+        drawings.expect_variant(proposal.variants[number - 1].advice)
+        open_tab.go_to(open_tab.FIRST)
 
-
-def _reopen() -> None:
-    state.commit(reopened(state.design()))
+    name = ui_text("proposals.variant", number=number, name=escaped(card.name))
+    what = ui_text("screens.offer.variant", name=name)
+    return Offer(what, lambda: proposal.choose(number).advice, then=show_overview)

@@ -21,7 +21,7 @@ from screens.streamlit_support.session_cache import cached, last_cached
 
 _DESIGN, _ADVICE, _BEFORE = "design", "advice", "advice-before"
 _ANSWERS, _PROPOSED = "answers", "proposed-answers"
-_UNDO, _REDO = "undo", "redo"
+_UNDO, _REDO, _PENDING = "undo", "redo", "pending-offer"
 _APPLIED, _ORIGIN, _JUDGED = "applied", "advice-origin", "design-judged"
 _SLOT, _CHANGED, _FORGOTTEN = "design-slot", "design-changed", "design-forgotten"
 _MAX_UNDO_STEPS = 200
@@ -63,22 +63,26 @@ def _remember_judged() -> None:
     st.session_state[_BEFORE] = st.session_state.get(_JUDGED)
 
 
-def apply(changed: Design, what: object) -> None:
-    """Replace the design by one with a proposal applied, and remember ``what`` that was."""
+def apply(changed: Design) -> None:
+    """Replace the design by an offered one, and remember that this was the last change."""
     commit_as_judged(changed)
-    st.session_state[_APPLIED] = (design(), what)
+    st.session_state[_APPLIED] = design()
 
 
-def applied() -> object:
-    """What was applied last; None if the design has changed since."""
-    result, what = st.session_state.get(_APPLIED, (None, None))
-    return what if result is design() else None
+def is_just_applied() -> bool:
+    """Whether the design is still as the last offer left it."""
+    return st.session_state.get(_APPLIED) is design()
 
 
-def commit_quietly(proposed: Design) -> None:
-    """Replace the design by one with the same advice, so that no change is reported."""
-    commit_as_judged(proposed)
-    forget_last_change()
+def set_pending(offer: object) -> None:
+    """Remember an offer that waits for the user's decision; None forgets it."""
+    st.session_state[_PENDING] = (design(), offer)
+
+
+def pending() -> object:
+    """The offer that waits for a decision; None if the design has changed since it was made."""
+    offered_for, offer = st.session_state.get(_PENDING, (None, None))
+    return offer if offered_for is design() else None
 
 
 def forget_last_change() -> None:
@@ -115,7 +119,7 @@ def is_edited() -> bool:
 def forget() -> None:
     """Start with a blank design and forget all earlier ones; the browser then clears its drafts."""
     derived = (_ADVICE, _ORIGIN, _JUDGED, _BEFORE, _ANSWERS, _PROPOSED)
-    for key in (_UNDO, _REDO, *derived, _CHANGED, _SLOT, _APPLIED):
+    for key in (_UNDO, _REDO, *derived, _CHANGED, _SLOT, _APPLIED, _PENDING):
         st.session_state.pop(key, None)
     st.session_state[_DESIGN] = blank(current())
     st.session_state[_FORGOTTEN] = secrets.token_hex(8)

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 
 import streamlit as st
 
@@ -14,77 +16,77 @@ from facts.sections.overrides import Override
 from knowledge.advice import DecisionTaken, Option
 from knowledge.reasoning.decisive import ground
 from knowledge.reasoning.explain.overridden import override_of
-from knowledge.text.explanation import override_words
+from knowledge.text.explanation import option_label, override_words
+from screens.common.summary_text import whom
+from screens.results.change_dialog import Offer, offer_button
 from screens.session import state
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current, ui_text
-from screens.streamlit_support.lazy_expander import close, popover
 
 _FIELDS = ("reason", "decided_by", "until")
+_WRONG = "override-wrong"
 
 
 def offer(decision: DecisionTaken, option: Option) -> None:
     """Show the button that overrides with this option, or the active override and its removal."""
     override = override_of(state.advice(), decision)
+    key = f"override\n{decision.id}\n{option.id}"
     if override is not None and option.id == decision.chosen:
         words = override_words(override, current())
         parts = {name: escaped(words[name]) for name in ("reason", "by", "until")}
         st.markdown(ui_text("report.reason.overridden", **parts))
-        st.button(
-            ui_text("screens.override.end"),
-            key=f"{_key(decision, option)}\nend",
-            on_click=_on_remove,
-            args=(replace(decision, topic=override.decision),),
-        )
+        ended = replace(decision, topic=override.decision)
+        label = ui_text("screens.override.end")
+        removal = Offer(label, partial(with_override, state.design(), ended, None))
+        offer_button(label, f"{key}\nend", removal)
     elif option.id != decision.chosen:
-        _show_form(decision, option)
+        label = ui_text("screens.override.take")
+        offer_button(label, key, override_offer(decision, option), icon=":material/gavel:")
 
 
-def _show_form(decision: DecisionTaken, option: Option) -> None:
-    key = _key(decision, option)
-    opened = popover(ui_text("screens.override.take"), key, icon=":material/gavel:")
-    if opened.open:
-        with opened:
-            st.markdown(ui_text("screens.override.explained"))
-            for field in _FIELDS:
-                label = ui_text(f"screens.override.{field}")
-                st.text_input(label, key=f"{key}\n{field}", max_chars=MAX_TEXT_LENGTH)
-            if st.session_state.get(f"{key}\nwrong"):
-                st.error(ui_text("screens.override.wrong"))
-            take = ui_text("screens.override.take-now")
-            st.button(
-                take,
-                key=f"{key}\nnow",
-                on_click=_on_submit,
-                args=(decision, option),
-                type="primary",
-            )
+def override_offer(decision: DecisionTaken, option: Option) -> Offer:
+    """Return the offer to take an option despite the objections known at this moment."""
+    grounds = ground(option, state.advice().reasons)
+    unsigned = Override(decision.topic, option.id, "–", "–", "", *grounds)
+    what = ui_text(
+        "screens.offer.override",
+        name=whom([decision.name], decision.subject),
+        option=escaped(option_label(decision.topic, option.id, current())),
+    )
+
+    def approved(design: Design) -> Design | None:
+        override = _as_entered(unsigned)
+        st.session_state[_WRONG] = override is None
+        return with_override(design, decision, override) if override else None
+
+    def form() -> Callable[[Design], Design | None]:
+        _show_fields()
+        return approved
+
+    return Offer(what, partial(with_override, state.design(), decision, unsigned), form)
 
 
-def _key(decision: DecisionTaken, option: Option) -> str:
-    return f"override\n{decision.id}\n{option.id}"
+def _show_fields() -> None:
+    st.markdown(ui_text("screens.override.explained"))
+    for column, field in zip(st.columns([2, 1, 1.3]), _FIELDS, strict=True):
+        label = ui_text(f"screens.override.{field}")
+        column.text_input(label, key=f"override-{field}", max_chars=MAX_TEXT_LENGTH)
+    if st.session_state.pop(_WRONG, False):
+        st.error(ui_text("screens.override.wrong"))
 
 
-def _on_submit(decision: DecisionTaken, option: Option) -> None:
-    """Put the override into the design, with the objections known at this moment."""
-    key = _key(decision, option)
+def _as_entered(unsigned: Override) -> Override | None:
+    """None without a reason and a name. One that has expired would not give the result shown."""
     reason, by, until = (
-        str(st.session_state.get(f"{key}\n{field}", "")).strip() for field in _FIELDS
+        str(st.session_state.get(f"override-{field}", "")).strip() for field in _FIELDS
     )
     try:
         expiry = str(read_scalar(by_id("design")["as_of"], until))
     except ScalarProblem:
-        expiry, reason = "", ""
-    st.session_state[f"{key}\nwrong"] = not (reason and by)
-    if reason and by:
-        grounds = ground(option, state.advice().reasons)
-        override = Override(decision.topic, option.id, reason, by, expiry, *grounds)
-        state.commit(with_override(state.design(), decision, override))
-        close(key)
-
-
-def _on_remove(decision: DecisionTaken) -> None:
-    state.commit(with_override(state.design(), decision, None))
+        return None
+    if not (reason and by) or "" < expiry < state.advice().as_of:
+        return None
+    return replace(unsigned, reason=reason, decided_by=by, until=expiry)
 
 
 def with_override(design: Design, decision: DecisionTaken, override: Override | None) -> Design:

@@ -207,5 +207,6 @@ def _on_sign() -> None:
         if not within_limits(design):
             st.toast(ui_text("cli.not-signed"))
             return
-        state.commit_quietly(design)
+        state.commit_as_judged(design)
+        state.forget_last_change()  # the advice is the same
         st.session_state[_NAME] = ""

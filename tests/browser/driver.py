@@ -146,6 +146,13 @@ def widget(page: Page, key: str) -> Locator:
     return page.locator(f".{class_of(key)}")
 
 
+def confirm_offer(page: Page) -> None:
+    """Apply the change that the dialog shows."""
+    widget(page, "offer-apply").get_by_role("button").click()
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    settle(page)
+
+
 def unfold(page: Page, key: str) -> Locator:
     """Open a part that is closed, and what it is."""
     part = widget(page, key)

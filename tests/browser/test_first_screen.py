@@ -11,6 +11,7 @@ from knowledge.text.catalogue import phrase
 from tests.browser.driver import (
     JAPANESE_FIRST,
     OpenPage,
+    confirm_offer,
     design_of,
     open_example,
     settle,
@@ -53,8 +54,8 @@ def test_a_refusal_is_lifted_by_a_click(open_page: OpenPage) -> None:
     words = widget(page, "result")
     refused = phrase("verdict.not-supported", "en")
     expect(words).to_contain_text(refused)
-    words.get_by_role("button", name=phrase("screens.inquiry.apply", "en"), exact=True).click()
-    settle(page)
+    words.get_by_role("button", name=phrase("screens.offer.review", "en"), exact=True).click()
+    confirm_offer(page)
     expect(words).not_to_contain_text(refused)
 
 
@@ -68,8 +69,9 @@ def test_a_shortage_is_cured_and_the_cure_undone(open_page, tmp_path, language):
     expect(status).to_contain_text(missed)
     settle(page)
     widget(page, "cure-apply").get_by_role("button").click()
+    confirm_offer(page)
     expect(status).not_to_contain_text(missed)
-    widget(page, "cure-undo").get_by_role("button").click()
+    widget(page, "applied-undo").get_by_role("button").click()
     expect(status).to_contain_text(missed)
 
 
@@ -83,7 +85,7 @@ def test_a_variant_is_taken(open_page: OpenPage, tmp_path: Path) -> None:
     take = variants.get_by_role("button", name=phrase("screens.variants.take", "en"))
     assert take.count() >= 2
     take.first.click()
-    settle(page)
+    confirm_offer(page)
     expect(widget(page, "result-rows")).to_be_visible()
     assert any(key.startswith("shared_storage.") for key in design_of(page, "en").sites[0].adopted)
 

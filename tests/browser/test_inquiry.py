@@ -13,6 +13,7 @@ from screens.session.design_edits import Place
 from tests.browser.driver import (
     OpenPage,
     at_rest,
+    confirm_offer,
     design_of,
     open_example,
     settle,
@@ -70,10 +71,10 @@ def test_a_lost_option_is_won_with_one_click_and_lost_again(
     part = unfold(page, CHANGE)
     expect(part).to_contain_text(point_words(SAN, language))
     widget(page, APPLY).get_by_role("button").first.click()
-    settle(page)
+    expect(page.get_by_role("dialog")).to_contain_text(point_words(SAN, language))
+    confirm_offer(page)
     assert phrase("verdict.suitable", language) in head(page, LOST)
     notice = page.locator(f".{class_of('applied')}")
-    expect(notice).to_contain_text(point_words(SAN, language))
     expect(notice).to_be_in_viewport()
     widget(page, TAKE_BACK).get_by_role("button").first.click()
     settle(page)
@@ -97,14 +98,13 @@ def test_it_is_done_with_the_keyboard_alone(open_page: OpenPage) -> None:
     assert focused_in(page, APPLY)
     page.keyboard.press("Enter")
     settle(page)
+    widget(page, "offer-apply").get_by_role("button").press("Enter")
+    settle(page)
     page.wait_for_function(
         "(name) => document.activeElement.closest('.' + name)", arg=TAKE_BACK_CLASS
     )
     page.keyboard.press("Enter")
     settle(page)
-    page.wait_for_function(
-        "(name) => document.activeElement.closest('.' + name)", arg=class_of(CHANGE)
-    )
     assert phrase("verdict.insufficient", "en") in head(page, LOST)
 
 
@@ -137,7 +137,7 @@ def test_no_rule_is_violated(open_page: OpenPage, language: str, theme: str) -> 
     unfold(page, CHANGE)
     found = {"the advice": [*violations(page), *sideways(page)]}
     widget(page, APPLY).get_by_role("button").first.click()
-    settle(page)
+    confirm_offer(page)
     at_rest(page)  # the mark around what was gone to fades away
     found["applied"] = [*violations(page), *sideways(page)]
     tab(page, "hand-over", language)

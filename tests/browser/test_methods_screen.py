@@ -10,7 +10,7 @@ from knowledge.text.catalogue import phrase
 from knowledge.text.polite import polite
 from knowledge.text.search.method_reasons import COMBINING
 from tests.browser.draft_of import file_of
-from tests.browser.driver import unfold, widget
+from tests.browser.driver import confirm_offer, unfold, widget
 from tests.browser.test_accessibility import violations
 from tests.browser.user import User
 
@@ -55,6 +55,7 @@ def test_three_questions_are_answered_within_7_clicks(open_page, language, relea
     if release == "2025":  # on 2012 the guests use iSCSI, and the hosts need no cluster
         expect(cluster).to_contain_text(phrase("verdict.discouraged", language))
         user.press(f"method-remedy\n{sql}\nhost-loss\nguest-cluster")
+        confirm_offer(user.page)
     expect(cluster).to_contain_text(phrase("verdict.suitable", language))
     expect(cluster).to_contain_text(polite(views))
     with user.page.expect_download() as download:
@@ -97,11 +98,12 @@ def test_two_web_servers_get_load_balancing_in_two_clicks_and_it_can_be_undone(o
     picture = widget(user.page, "picture-image").locator("img")
     drawn = picture.get_attribute("src")
     user.press(f"method-use\n{web}\nhost-loss\nload-balancer")
+    user.press("offer-apply")
     expect(picture).not_to_have_attribute("src", drawn)
     expect(picture).to_be_in_viewport(ratio=0.99)
-    assert user.clicks - before == 2
+    assert user.clicks - before == 3
     expect(row(user, web, "host-loss", "load-balancer")).to_contain_text("chosen")
     answers = parse(file_of(user.page)).design.workload(web).answers
     assert (answers["wishes.guest_layer"], answers["instances"]) == ("load-balancer", 2)
-    user.press("method-undo")
+    user.press("applied-undo")
     expect(row(user, web, "host-loss", "host-cluster")).to_contain_text("chosen")

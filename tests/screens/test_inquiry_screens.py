@@ -27,6 +27,7 @@ from tests.support.screen_driver import (
     opened,
     plain,
     show_tab,
+    take,
 )
 
 MAIN = Place("site", ("Main",))
@@ -176,13 +177,11 @@ def test_a_change_is_proposed_applied_with_one_click_and_taken_back(language: st
     assert point_words(HOSTS, language) in text_of(at)
     effort = effort_words("purchase", language)
     assert effort[:1].upper() + effort[1:] in text_of(at)
-    press(at, f"apply\n{CLUSTER}\n{HOSTS}")
+    take(at, f"apply\n{CLUSTER}\n{HOSTS}")
     assert design_of(at).site("Main").answers == {**before.site("Main").answers, "host_count": 2}
     decision = at.session_state["advice"].decision("platform", "Main")
     assert decision.option("host-cluster").low in ("suitable", "recommended")
-    taken = phrase(f"verdict.{decision.option('host-cluster').verdict}", language)
-    notice = next(name for name in text_of(at).split("\n") if "**" in name and taken in name)
-    assert phrase("verdict.insufficient", language) in notice
+    assert phrase("screens.offer.applied", language) in text_of(at)
     press(at, "applied-undo")
     assert design_of(at) == before
     assert "applied-undo" not in [button.key for button in at.main.button]
@@ -191,14 +190,14 @@ def test_a_change_is_proposed_applied_with_one_click_and_taken_back(language: st
 def test_redo_tells_again_what_was_applied_and_another_answer_ends_it() -> None:
     at = site(host_count=1)
     open_part(at, CLUSTER, f"change\n{CLUSTER}")
-    press(at, f"apply\n{CLUSTER}\n{HOSTS}")
+    take(at, f"apply\n{CLUSTER}\n{HOSTS}")
     press(at, "undo-button")
-    assert "**Changes applied**" not in text_of(at)
+    assert "**Change applied.**" not in text_of(at)
     press(at, "redo-button")
-    assert "**Changes applied**" in text_of(at)
+    assert "**Change applied.**" in text_of(at)
     at.session_state["design"] = one_site({"host_count": 4})
     at.run()
-    assert "**Changes applied**" not in text_of(at)
+    assert "**Change applied.**" not in text_of(at)
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
@@ -335,5 +334,5 @@ def test_a_way_can_be_applied_while_the_search_goes_on(monkeypatch):
     at = site(host_count=1)
     open_part(at, CLUSTER, f"change\n{CLUSTER}")
     (early,) = (button for button in at.button if str(button.key).startswith("apply-early"))
-    early.click().run()
+    take(at, early.key)
     assert at.session_state["design"].sites[0].answers["host_count"] == 2

@@ -142,6 +142,8 @@ def test_one_click_takes_the_other_sizing() -> None:
     at = opened("en", reviewed_design(new_review(read_text(listed)), "en"), "sizing", answers=False)
     assert "As allocated (this design)" in markdown(at).replace("\\", "")
     at.radio(key="sizing-basis-en").set_value(Basis(load=True)).run()
+    assert "sizing.processors" not in at.session_state["design"].answers
+    at.button(key="offer-apply").click().run()
     assert "Measured load (this design)" in markdown(at).replace("\\", "")
     assert at.session_state["design"].answers["sizing.processors"] == "measured"
 

@@ -6,7 +6,7 @@ import pytest
 
 from knowledge.search.proposals.variants import recommended
 from tests.knowledge.proposals.test_smallest_cure import AS_OF, SAN, estate, misses
-from tests.support.screen_driver import design_of, markdown, opened, plain
+from tests.support.screen_driver import design_of, markdown, opened, plain, take
 
 
 def stated(*args, **more):
@@ -14,8 +14,7 @@ def stated(*args, **more):
 
 
 def click(at, prefix):
-    next(button for button in at.button if str(button.key).startswith(prefix)).click().run()
-    assert not at.exception
+    take(at, next(button.key for button in at.button if str(button.key).startswith(prefix)))
     return misses(recommended(design_of(at), AS_OF))
 
 
@@ -27,7 +26,7 @@ def test_a_method_is_applied_as_the_cure_and_undone(view, button):
     at = opened("en", design, view)
     assert "Change the protection of the system to “guest cluster”" in plain(markdown(at))
     assert click(at, button) == []
-    assert click(at, "cure-undo")
+    assert design_of(at.button(key="applied-undo").click().run()) == design
 
 
 def test_a_stretched_cluster_is_offered_beside_a_refusal():

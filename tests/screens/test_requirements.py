@@ -17,6 +17,7 @@ from tests.support.screen_driver import (
     opened,
     plain,
     show_tab,
+    take,
 )
 from tests.support.stated_designs import advice_on
 
@@ -56,9 +57,9 @@ def test_a_cure_is_applied_to_like_workloads_and_undone():
     at = opened("en", design, "requirements")
     choose_first(at)
     assert any(line.startswith("1. ") and "](https://" in line for line in markdown(at).split("\n"))
-    at.button(key="cure-apply").click().run()
+    take(at, "cure-apply")
     assert headline(at).startswith(":green-badge[met]")
-    at.button(key="cure-undo").click().run()
+    at.button(key="applied-undo").click().run()
     assert design_of(at) == design
 
 
@@ -100,7 +101,7 @@ def test_a_proposal_is_shown_where_the_hosts_are_settled():
 
 def test_a_shortage_after_taking_a_variant_is_at_the_top():
     at = opened("en", parse(OPEN).design, "variants")
-    next(button for button in at.button if str(button.key).startswith("take\n")).click().run()
+    take(at, "take\n1")
     assert "needed" not in headline(at)
     answer(at, key("en", "host_count", "site", "Main"), "2")
     at.button(key="open-row-load").click().run()
@@ -118,7 +119,7 @@ def stated(name):
 @pytest.mark.parametrize(("name", "standing"), [("2a", "met with conditions"), ("2c", "met")])
 def test_one_cluster_and_the_nearest_change_are_applied_in_one_step(name, standing):
     at = opened("en", stated(name), "overview")
-    at.button(key="cure-apply").click().run()
+    take(at, "cure-apply")
     assert f"-badge[{standing}] **" in headline(at)
 
 

@@ -11,7 +11,7 @@ from facts.inventory.scope import leave_out
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.results.overview.answer_rows import ROWS
 from screens.session.design_edits import Place, renamed
-from tests.support.screen_driver import answer, design_of, key, markdown, opened, plain
+from tests.support.screen_driver import answer, design_of, key, markdown, opened, plain, take
 
 CAMPUS = parse("""\
 schema: 1
@@ -125,13 +125,13 @@ def test_a_missing_figure_is_asked_for_on_the_result():
 def test_unsupported_guests_are_left_out_by_one_click_and_taken_back():
     at = result(OLD_GUESTS)
     assert status(at) == "not met"
-    at.button(key="cure-leave-out").click().run()
+    take(at, "cure-leave-out")
     assert status(at) == "met"
     assert [[vm.name for vm in workload.machines] for workload in design_of(at).workloads] == [
         ["NEW"]
     ]
     assert {entry.reason for entry in design_of(at).left_out} == {"unsupported"}
-    assert design_of(at.button(key="cure-undo").click().run()) == OLD_GUESTS
+    assert design_of(at.button(key="applied-undo").click().run()) == OLD_GUESTS
 
 
 def test_no_machine_is_left_out_by_a_name_that_is_not_its_own():
@@ -150,7 +150,7 @@ def test_a_cure_leaves_the_rest_to_be_proposed():
     cramped = replace(site, answers={**site.answers, "host_count": 4, "host_memory": 16})
     at = result(replace(CAMPUS, sites=(cramped,)))
     assert status(at) == "not met"
-    at.button(key="cure-apply").click().run()
+    take(at, "cure-apply")
     assert status(at) == "met with conditions", "a witness at a third location"
     assert not any(name.startswith("shared_storage.") for name in design_of(at).sites[0].answers)
 

@@ -10,7 +10,16 @@ from diagrams import rendering
 from facts.design import Design, Entity
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.results import drawings
-from tests.support.screen_driver import answer, asking, example, key, markdown, opened, show_tab
+from tests.support.screen_driver import (
+    answer,
+    asking,
+    example,
+    key,
+    markdown,
+    opened,
+    show_tab,
+    take,
+)
 
 REFERENCE, FCI = "reference-design-2022", "fci-on-vhd-set-2019"
 
@@ -159,7 +168,7 @@ def test_an_adopted_variant_keeps_the_picture_of_its_card(counted):
     at = opened("en", example("sized-vmware-exit-2025"), "variants")
     first, second, *_ = (image.proto.imgs[0].url for image in at.image)
     counted.clear()
-    at.button(key="take\n2").click().run()
+    take(at, "take\n2")
     (image,) = at.image
     assert image.proto.imgs[0].url == second != first
     assert counted == []

@@ -24,6 +24,7 @@ from tests.support.screen_driver import (
     opened,
     plain,
     show_tab,
+    take,
 )
 
 MAIN = Place("site", ("Main",))
@@ -67,13 +68,16 @@ def test_an_option_is_taken_all_the_same_and_given_up_again() -> None:
     at = opened("en", FCI, details=True)
     look_at(at, MAIN)
     key = "override\ncsv_file_system/site:Main\nrefs"
-    at.session_state[key] = True
-    at.run()
-    at.button(key=f"{key}\nnow").click().run()
+    at.button(key=key).click().run()
+    at.button(key="offer-apply").click().run()
     assert phrase("screens.override.wrong", "en") in [element.value for element in at.error]
-    at.text_input(key=f"{key}\nreason").set_value("Block cloning")
-    at.text_input(key=f"{key}\ndecided_by").set_value("K. Abe")
-    at.button(key=f"{key}\nnow").click().run()
+    at.text_input(key="override-reason").set_value("Block cloning")
+    at.text_input(key="override-decided_by").set_value("K. Abe")
+    at.text_input(key="override-until").set_value("2001-01-01")
+    at.button(key="offer-apply").click().run()
+    assert design_of(at) == FCI, "an exception that has expired would not give the result shown"
+    at.text_input(key="override-until").set_value("")
+    at.button(key="offer-apply").click().run()
     assert not at.exception
     (override,) = design_of(at).site("Main").overrides
     assert (override.decision, override.option, override.verdict) == (
@@ -82,7 +86,7 @@ def test_an_option_is_taken_all_the_same_and_given_up_again() -> None:
         "discouraged",
     )
     assert "Approved exception: Block cloning" in plain(markdown(at))
-    at.button(key=f"{key}\nend").click().run()
+    take(at, f"{key}\nend")
     assert design_of(at).site("Main").overrides == ()
 
 
@@ -91,11 +95,10 @@ def test_a_ground_noted_on_the_screen_is_the_present_one() -> None:
     at = opened("en", FCI, details=True)
     look_at(at, MAIN)
     key = "override\ncsv_file_system/site:Main\nrefs"
-    at.session_state[key] = True
-    at.run()
-    at.text_input(key=f"{key}\nreason").set_value("x")
-    at.text_input(key=f"{key}\ndecided_by").set_value("y")
-    at.button(key=f"{key}\nnow").click().run()
+    at.button(key=key).click().run()
+    at.text_input(key="override-reason").set_value("x")
+    at.text_input(key="override-decided_by").set_value("y")
+    at.button(key="offer-apply").click().run()
     overridden = {finding.id for finding in at.session_state["advice"].findings if finding.override}
     assert overridden == {"overridden"}
 

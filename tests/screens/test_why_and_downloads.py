@@ -4,7 +4,7 @@ from documents.report import report
 from knowledge.search.comparison.signing import signed
 from knowledge.search.proposals.variants import recommended
 from tests.screens.test_method_questions import APP, CLUSTER, design_with
-from tests.support.screen_driver import markdown, opened, plain, show_tab
+from tests.support.screen_driver import markdown, opened, plain, show_tab, take
 from tests.support.sized_designs import AS_OF
 
 
@@ -33,14 +33,14 @@ def test_one_notice_of_change_is_shown_at_a_time():
         shown = {
             "last": any("Last change" in part.label for part in at.expander),
             "signed": "since-signed-details" in keys,
-            "applied": "method-undo" in keys,
+            "applied": "applied-undo" in keys,
         }
         return [name for name in shown if shown[name]]
 
     database = "{name: DB, site: HQ, product: sql-server}"
     design = signed(recommended(design_with(database), AS_OF), "1.0", AS_OF)
     at = opened("en", design, "methods", answers=False)
-    at.button(key="method-use\nDB\nhost-loss\napplication").click().run()
+    take(at, "method-use\nDB\nhost-loss\napplication")
     assert notices() == ["applied"]
     at.session_state["applied-changes"] = True
     assert "Protection within the site" in plain(markdown(at.run()))

@@ -143,6 +143,17 @@ def answer(at: AppTest, wanted: str, value: str | Place | None) -> None:
     assert not at.exception
 
 
+def take(at: AppTest, offer: str, choice: str = "offer-apply") -> AppTest:
+    """Open the dialog by the button of an offer, and press one of the dialog's buttons."""
+    before = design_of(at)
+    at.button(key=offer).click().run()
+    assert not at.exception
+    assert design_of(at) is before, "an offer changes nothing before the dialog is confirmed"
+    at.button(key=choice).click().run()
+    assert not at.exception
+    return at
+
+
 def markdown(at: AppTest) -> str:
     return "\n".join(one.value for one in at.markdown)
 

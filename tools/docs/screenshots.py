@@ -55,6 +55,7 @@ def job(user: User) -> Iterator[Picture]:
     yield "screenshot", 730
     tab(page, "variants", user.language)
     user.click(page.get_by_role("button", name=user.text("variants.take")).first)
+    user.press("offer-apply")
     tab(page, "fixed", user.language)
     user.type(user.field("site", site, "main", "host_count"), "2")
     user.type(user.field("site", site, "main", "host_memory"), "64")
@@ -63,6 +64,7 @@ def job(user: User) -> Iterator[Picture]:
     user.sees_all_answers()
     yield "guide/missed", 768
     user.press("cure-apply")
+    user.press("offer-apply")
     expect(widget(page, "status-met")).to_be_visible()
     tab(page, "versions", user.language)
     page.get_by_label(user.text("versions.name")).fill("1.0")

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Iterator
 
 from facts.question_bank import Value
 from knowledge.advice import Advice
+from knowledge.briefing.change_preview import grouped_losses
 from knowledge.estate.assessment.model import TIMES, Measure, Row
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.machines import ROLE_WISH
@@ -13,9 +14,12 @@ from knowledge.search.candidate_methods import MethodUse
 from knowledge.search.changes import Change, Point
 from knowledge.search.cures import Cure, cure_of, waits_for_refusal
 from knowledge.search.methods.rows import Method
+from knowledge.search.taking_cures import side_effects
 from knowledge.text.answer_changes import exact_remedy_words, joined_actions, remedy_words
 from knowledge.text.catalogue import first_phrase, listed, phrase
 from knowledge.text.estate.assessment import Naming, span_text
+from knowledge.text.estate.capacity import names_text
+from knowledge.text.estate.lost_protection import loss_text
 from knowledge.text.estate.method_names import additions_words, method_label
 from knowledge.text.estate.one_cluster import joining_action, joining_conditions
 from knowledge.text.explanation import answer_text, noted_name
@@ -46,11 +50,9 @@ def _remedy_text(advice: Advice, row: Row, language: str, naming: Naming | None)
     limit = _limit(cure.changes[-1], language) if cure.concedes else ""
     if cure.concedes and not cure.reaches:
         concede = phrase("assessment.cure.concede", language, changes=limit)
-        return sentences([concede, *_drawbacks(cure, language)], language)
+        return sentences([concede, *_drawbacks(advice, row, cure, language, naming)], language)
     texts = [phrase("assessment.cure.nearest", language)] if cure.concedes else []
-    clusters = blueprint_of(advice).clusters.values()
-    stretched = {cluster.site for cluster in clusters if cluster.stretched}
-    texts.append(_instruction(cure, row.workload, language, stretched, naming))
+    texts.append(_instruction(advice, cure, row.workload, language, naming))
     if cure.one_cluster:
         texts.append(joining_conditions(cure.one_cluster, language))
     if cure.method:
@@ -61,7 +63,21 @@ def _remedy_text(advice: Advice, row: Row, language: str, naming: Naming | None)
         texts.append(phrase(f"assessment.cure.reaches.{key}", language, time=time))
     if cure.concedes:
         texts.append(phrase("assessment.cure.relax", language, changes=limit))
-    return sentences([*texts, *_drawbacks(cure, language)], language)
+    return sentences([*texts, *_drawbacks(advice, row, cure, language, naming)], language)
+
+
+def action_text(advice: Advice, row: Row, cure: Cure, language: str, naming: Naming) -> str:
+    """Only what a cure changes, without what follows from it."""
+    texts = []
+    if cure.reaches or not cure.concedes:
+        texts.append(_instruction(advice, cure, row.workload, language, naming))
+    if cure.one_cluster:
+        texts.append(joining_conditions(cure.one_cluster, language))
+    if cure.method:
+        texts += _method_notes(cure.method.row, language)
+    if cure.concedes:
+        texts.append(phrase("change.relax", language, changes=_limit(cure.changes[-1], language)))
+    return sentences(texts, language)
 
 
 def _limit(change: Change, language: str) -> str:
@@ -70,14 +86,24 @@ def _limit(change: Change, language: str) -> str:
     return phrase(f"assessment.cure.limit.{point.question}", language, time=time)
 
 
-def _drawbacks(cure: Cure, language: str) -> list[str]:
-    names = series((noted_name(noted, language) for noted in cure.drawbacks), language)
-    return [phrase("assessment.cure.drawbacks", language, what=names)] if names else []
+def _drawbacks(
+    advice: Advice, row: Row, cure: Cure, language: str, naming: Naming | None
+) -> Iterator[str]:
+    """Yield the protection that a cure takes away, then the risks that it brings."""
+    for losses in grouped_losses(side_effects(advice, row, cure)):
+        names = [loss.was.name for loss in losses]
+        whom = naming(names) if naming else names_text(names, language)
+        loss = loss_text(blueprint_of(advice), losses, whom, language)
+        yield phrase("change.side-effect", language, loss=loss)
+    if risks := series((noted_name(noted, language) for noted in cure.drawbacks), language):
+        yield phrase("assessment.cure.drawbacks", language, what=risks)
 
 
 def _instruction(
-    cure: Cure, workload: str, language: str, stretched: Collection[str], naming: Naming | None
+    advice: Advice, cure: Cure, workload: str, language: str, naming: Naming | None
 ) -> str:
+    clusters = blueprint_of(advice).clusters.values()
+    stretched = {cluster.site for cluster in clusters if cluster.stretched}
     changes = cure.changes[:-1] if cure.concedes else cure.changes
     actions = [joining_action(cure.one_cluster, language)] if cure.one_cluster else []
     if cure.method:

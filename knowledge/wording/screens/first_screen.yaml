@@ -28,11 +28,7 @@ requirements.shortage: {en: "{subject} ({event}): {required} needed, {achieved} 
 requirements.choose: {en: Show the reasons for a requirement and what to change, ja: 判定の根拠と対応案を表示する要件}
 working: {en: "Working out the result…", ja: "結果を計算しています…"}
 requirements.searching: {en: Looking for the smallest change, ja: 最小限の変更を探しています}
-requirements.apply: {en: Apply this change, ja: この変更を適用}
-requirements.concede: {en: Relax the requirement, ja: 要件を緩和}
 requirements.confirm: {en: "I have checked: it is right", ja: 確認済みとして確定}
 requirements.missing: {en: "To judge it, answer for {name}: **{question}**", ja: "判定するには回答してください ({name}): **{question}**"}
 requirements.unsupported: {en: "Guest OS not supported on these hosts: {names}. **Upgrade or retire them, or keep them on another platform.**", ja: "このホストではサポートされないゲスト OS: {names}。**更改または廃止するか、別の基盤に残してください。**"}
 requirements.leave-out: {en: Leave them out of the design, ja: 設計の対象から外す}
-requirements.takes-variant: {en: "Applying it may also store the proposed design as your choice. That design then no longer follows other answers.", ja: 適用すると、現在提案している構成が固定され、ほかの回答に連動しなくなることがあります。}
-requirements.applied: {en: "Change applied. This requirement: {before} → {after}", ja: "変更を適用しました。この要件の判定: {before} → {after}"}

@@ -7,13 +7,9 @@ inquiry.goes-with: {en: "Related decision: {decision} ({name}) – {option}", ja
 inquiry.change: {en: "How to make this possible", ja: "採用に必要な変更"}
 inquiry.begun: {en: Searching. Any click stops the search., ja: 確認中です。ほかの操作を行うと中止します。}
 inquiry.searching: {en: "Searching ({count} combinations checked). Any click stops the search.", ja: "確認中です ({count} 通りを確認済み)。ほかの操作を行うと中止します。"}
-inquiry.apply: {en: Apply, ja: 適用}
 inquiry.and-also: {en: "and {change}", ja: "かつ {change}"}
-inquiry.apply-explained: {en: "Applies these changes in one step, which can be undone: {changes}", ja: "次の変更を一度に適用します (元に戻せます): {changes}"}
 inquiry.more-ways: {en: "{count} more ways", ja: "ほかの方法 ({count} 通り)"}
-inquiry.applied: {en: "**Changes applied** for “{option}”. Verdict: {was} → {now}", ja: "「{option}」のための変更を**適用しました**。判定: {was} → {now}"}
 inquiry.take-back: {en: Undo, ja: 適用を取り消す}
-inquiry.take-back-explained: {en: "The same as “Undo” at the top of the page.", ja: "ページ上部の「元に戻す」と同じです。"}
 inquiry.check-answer: {en: Check, ja: 確認する}
 inquiry.more-checks: {en: "{count} more answers", ja: "ほかの回答 ({count} 件)"}
 inquiry.check-all: {en: "Check before you sign: assumptions that would change the recommendation", ja: "確定前の確認: 推奨内容を左右する仮定"}

@@ -12,13 +12,12 @@ versions.name: {en: Name of the version, ja: 版の名前}
 versions.signer: {en: Signed by, ja: 署名者}
 versions.sign-now: {en: Sign, ja: 署名}
 versions.details: {en: Show details, ja: 内容を表示}
-override.take: {en: Approve an exception, ja: 例外承認により採用}
+override.take: {en: Approve an exception…, ja: 例外承認により採用…}
 override.explained:
-  en: "The design will use this option. The objections stay in the report, together with your reason."
+  en: "The design will use this option. The objections stay in the rationale, together with your reason."
   ja: "この選択肢を設計に採用します。懸念点は、承認の理由とともに基本設計書に記載します。"
 override.reason: {en: Reason, ja: 理由}
 override.decided_by: {en: Approved by, ja: 承認者}
 override.until: {en: "Valid until (YYYY-MM-DD, optional)", ja: "期限 (YYYY-MM-DD、省略可)"}
-override.wrong: {en: "Enter a reason and a name. Enter the date as YYYY-MM-DD or leave it empty.", ja: "理由と承認者を入力してください。期限は YYYY-MM-DD 形式で入力するか、空欄にしてください。"}
-override.take-now: {en: Approve, ja: 採用}
+override.wrong: {en: "Enter a reason and a name. Enter a date that has not passed as YYYY-MM-DD, or leave it empty.", ja: "理由と承認者を入力してください。期限は過去でない日付を YYYY-MM-DD 形式で入力するか、空欄にしてください。"}
 override.end: {en: Withdraw the exception, ja: 例外承認を取り消す}

@@ -15,7 +15,6 @@ from knowledge.text.explanation import decision_label, option_label
 from screens.common.advice_index import Index
 from screens.common.verdict_badge import badge, option_badge, outcome_badge
 from screens.common.why_chain import show_chain
-from screens.results.apply_changes import show_applied
 from screens.results.details.option_row import option_line, ordered_options
 from screens.results.details.what_if import show_changes
 from screens.results.details.why_tree import WhyTree, show_rules_of
@@ -38,7 +37,6 @@ def show_decision(index: Index, decision: DecisionTaken) -> None:
         title = escaped(decision_label(decision.topic, current()))
         mark = "" if decision.chosen else f" {outcome_badge(decision)}"
         st.markdown(f"## {title}{mark}", anchors=False)
-        show_applied(decision)
         minor: list[Option] = []
         for option in _listed_options(index, decision):
             if _is_minor(decision, option):
@@ -81,7 +79,6 @@ def show_collapsed(index: Index, decision: DecisionTaken) -> None:
             line += f" {mark} {escaped(option_label(topic, option.id, language))}"
     with details(line, key=f"{decision.id}\noptions", compact=True) as opened:
         if opened.open:
-            show_applied(decision)
             _show_compact_options(index, decision, _listed_options(index, decision))
 
 

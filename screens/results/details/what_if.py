@@ -2,24 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from dataclasses import dataclass
-from functools import partial
 
 import streamlit as st
 
 from documents.writing.grouping import grouped
-from facts.question_bank import CHANGES, Value
+from facts.question_bank import CHANGES
 from knowledge.advice import DecisionTaken, Option
 from knowledge.search.what_if.analysis import inquiries
 from knowledge.search.what_if.search import GOOD, Lift, SearchResult
 from knowledge.text.catalogue import listed
 from knowledge.text.search.changes import answered_words, change_words, effort_words
-from knowledge.text.sentences import capitalised, comma_list
+from knowledge.text.sentences import capitalised
 from knowledge.verdicts import VERDICTS
 from screens.common.advice_index import Index
 from screens.common.search_progress import showing_progress
-from screens.results.apply_changes import apply, key_of_changes
+from screens.results.apply_changes import changes_offer
+from screens.results.change_dialog import is_open, offer_button
 from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import slow_details
@@ -32,9 +32,9 @@ def show_changes(index: Index, decision: DecisionTaken, option: Option) -> None:
     """Show the expander for an option that is not certain to be suitable."""
     if VERDICTS.index(option.low) >= GOOD:
         return
-    key = key_of_changes(decision, option.id)
+    key = f"change\n{decision.id}\n{option.id}"
     with slow_details(index.built, ui_text("screens.inquiry.change"), key, compact=True) as opened:
-        if not opened.open:
+        if not opened.open or is_open():
             return
         answer = _search(index, decision, option.id)
         ways = _Ways(index, decision, option.id)
@@ -93,22 +93,21 @@ class _Ways:
     def show_way(self, lift: Lift) -> None:
         """Show one set of changes with its button."""
         with st.container(horizontal=True, wrap=False, vertical_alignment="center", gap="small"):
-            st.markdown(_lines(self._describe(lift, lift.values)), width="stretch")
+            st.markdown(_lines(self._describe(lift)), width="stretch")
             points = "\n".join(str(point) for point in sorted(lift.points))
-            exactly = escaped(comma_list(self._describe(lift), current()))
-            st.button(
-                ui_text("screens.inquiry.apply"),
-                key=f"{self.key}\n{self.decision.id}\n{self.option}\n{points}",
-                help=ui_text("screens.inquiry.apply-explained", changes=exactly),
-                on_click=partial(
-                    apply, self.index.advice, self.decision, self.option, lift.changes
-                ),
+            offer_button(
+                ui_text("screens.offer.review"),
+                f"{self.key}\n{self.decision.id}\n{self.option}\n{points}",
+                changes_offer(self.index.advice, lift.changes),
             )
 
-    def _describe(self, lift: Lift, values: Sequence[Value] = ()) -> list[str]:
-        """The changes in words: as they would be made, or with all ``values`` that would do."""
+    def _describe(
+        self,
+        lift: Lift,
+    ) -> list[str]:
+        """The changes in words, with all values that would do."""
         advice = self.index.advice
-        return [change_words(change, advice, current(), values) for change in lift.changes]
+        return [change_words(change, advice, current(), lift.values) for change in lift.changes]
 
 
 def _lines(changes: Iterable[str]) -> str:

@@ -47,7 +47,6 @@ def show() -> Callable[[], None] | None:
             if current_notice() is Notice.SINCE_SIGNED:
                 since.show_line()
             offer = st.empty()
-            cure.show_applied(briefing_of(index.advice))
             cure.ask_what_is_missing(index)
             search = partial(_offer_changes, index, refusal.show(index.advice), st.empty())
         rows, beside = st.columns([31, 69], gap="small")

@@ -9,21 +9,20 @@ import streamlit as st
 from streamlit.delta_generator import DeltaGenerator
 
 from knowledge.advice import Advice, DecisionTaken
-from knowledge.search.what_if.analysis import inquiries
 from knowledge.search.what_if.search import ANY_OPTION
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import decision_label, option_label
 from knowledge.text.search.refusals import (
     distinct_obstacles,
     search_way_out,
-    wanted_most,
     way_out_text,
     why_refused,
 )
 from screens.common.search_progress import progress_callback
 from screens.common.summary_text import whom
 from screens.common.verdict_badge import verdict_badge
-from screens.results.apply_changes import apply
+from screens.results.apply_changes import changes_offer
+from screens.results.change_dialog import offer_button
 from screens.streamlit_support.escape_markdown import escaped, prose, small, with_code
 from screens.streamlit_support.language import current, ui_text
 
@@ -55,7 +54,7 @@ def show(advice: Advice) -> Callable[[], None] | None:
 def _show_way_out(
     advice: Advice, decision: DecisionTaken, sought: str, where: DeltaGenerator
 ) -> None:
-    """Show the smallest change that lifts the refusal, with a button that applies it."""
+    """Show the smallest change that lifts the refusal, with a button that offers it."""
     option, answer = search_way_out(advice, decision, sought, progress_callback(where))
     text = way_out_text(advice, decision, option, answer, current())
     if not text:
@@ -65,15 +64,5 @@ def _show_way_out(
         line = phrase("screens.settle.way-out", current(), changes=text)
         st.markdown(small(prose(line)), width="content")
         if answer.lifts and not (answer.lifts[0].gives_up and decision.outcome != "none"):
-            changes = answer.lifts[0].changes
-            after = (
-                option
-                or inquiries(advice).outcome_after(decision, changes)
-                or wanted_most(decision).id
-            )
-            st.button(
-                ui_text("screens.inquiry.apply"),
-                key="way-out",
-                on_click=apply,
-                args=(advice, decision, after, changes),
-            )
+            offer = changes_offer(advice, answer.lifts[0].changes)
+            offer_button(ui_text("screens.offer.review"), "way-out", offer)

@@ -17,7 +17,7 @@ from knowledge.search.trials import MISSED
 from knowledge.text.estate.cures import cure_text
 from knowledge.text.explanation import noted_name
 from tests.support.random_estates import TOPOLOGIES, random_estate
-from tests.support.screen_driver import design_of, opened
+from tests.support.screen_driver import design_of, opened, take
 from tests.support.sized_designs import AS_OF
 
 MAX_ROWS = 4
@@ -41,7 +41,7 @@ def test_command_python_and_screen_agree_on_every_variant(seed, tmp_path, capsys
         main(["assess", str(path), "--variant", str(number), "--as-of", as_of, "--lang", "en"])
         by_command = json.loads(capsys.readouterr().out)
         at = opened("en", design, "variants")
-        at.button(key=f"take\n{number}").click().run()
+        take(at, f"take\n{number}")
         on_screen = advisor.assess(design_of(at), as_of)
         in_python = advisor.assess(design, as_of, variant=number)
         assert by_command == in_python.to_dict() == on_screen.to_dict()

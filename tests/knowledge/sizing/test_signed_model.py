@@ -18,7 +18,7 @@ from tests.support.open_estates import (
     proposed,
     with_recovery_site,
 )
-from tests.support.screen_driver import design_of, opened
+from tests.support.screen_driver import design_of, opened, take
 from tests.support.sized_designs import AS_OF
 
 # 232 or 954 GB for machines
@@ -95,7 +95,7 @@ def test_commands_name_the_answers_that_take_the_offer(verb, tmp_path, capsys):
 @pytest.mark.parametrize("screen", ["overview", "variants"])
 def test_a_click_takes_the_offer(screen):
     at = opened("en", after_signing(GROWN), screen)
-    at.button(key="cheaper-model").click().run()
+    take(at, "cheaper-model")
     assert not at.exception
     assert hosts(design_of(at)) == [(2, 1024)]
 

@@ -1,0 +1,328 @@
+"""What a change would do, before it is applied: the lines in which the results differ."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import zip_longest
+from typing import Generic, TypeVar
+
+from knowledge.advice import Advice
+from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.checks import standing_of
+from knowledge.briefing.outcomes.recoveries import Cell
+from knowledge.briefing.standing import Standing
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.failures.ways import Incident
+from knowledge.estate.assessment.model import Row
+from knowledge.estate.assessment.ordering.item import Item
+from knowledge.estate.assessment.risks import Risk, risks_of
+from knowledge.estate.blueprint.model import Event, Workload
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.comparison.advices import choices
+from knowledge.search.comparison.estate import rows_by_key
+from knowledge.search.comparison.protection import (
+    INCIDENTS,
+    Loss,
+    effects_of,
+    is_weaker,
+    keeping_protection,
+    lost_protection,
+    method_key,
+    successors,
+)
+
+_TOLD_BY_METHODS = ("pair", "second_copy")
+_T = TypeVar("_T")
+_About = TypeVar("_About")
+
+
+@dataclass(frozen=True, slots=True)
+class Value(Generic[_T]):
+    """A value in one result; None where that result has no such thing."""
+
+    value: _T | None
+    is_changed: bool = False
+    is_worse: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Line(Generic[_About, _T]):
+    """One thing that differs, with a value for each result; ``names`` are all whom it concerns."""
+
+    about: _About
+    names: tuple[str, ...]
+    values: tuple[Value[_T], ...]
+
+    @property
+    def is_worse(self) -> bool:
+        """Whether some result is worse than the present one."""
+        return any(value.is_worse for value in self.values)
+
+
+@dataclass(frozen=True, slots=True)
+class Judged:
+    """A requirement with its standing."""
+
+    row: Row
+    standing: Standing
+
+
+@dataclass(frozen=True, slots=True)
+class MethodLines:
+    """The method of some systems against an event, and the failures that they meet differently."""
+
+    method: Line[Event, Workload]
+    outcomes: tuple[Line[Incident, Cell], ...]
+
+
+@dataclass(frozen=True)
+class Preview:
+    """The present result, that with the protection ``kept`` if there is one, and that ``after``.
+
+    Each line has a value for each of these ``results``. Lines that get worse come first.
+    """
+
+    before: Advice
+    kept: Advice | None
+    after: Advice
+    losses: tuple[tuple[Loss, ...], ...]
+    """The protection that ``after`` lacks; systems that lose the same stand together."""
+    standing: Line[None, Standing]
+    requirements: tuple[Line[tuple[Row, ...], Judged], ...]
+    methods: tuple[MethodLines, ...]
+    hosts: tuple[Line[None, tuple[int | None, ...]], ...]
+    """The number of hosts in each cluster of a site."""
+    decisions: tuple[Line[str, str], ...]
+    order: tuple[Line[None, Item], ...]
+    risks: tuple[Line[None, Risk], ...]
+
+    @property
+    def results(self) -> tuple[Advice, ...]:
+        """The advices in the order of the values."""
+        return (self.before, self.kept, self.after) if self.kept else (self.before, self.after)
+
+
+def preview_of(before: Advice, after: Advice) -> Preview:
+    """Return what changes from one advice to another, and what does if protection is kept."""
+    losses = lost_protection(before, after)
+    kept = keeping_protection(before, after, losses)
+    results = (before, kept, after) if kept else (before, after)
+    standings = [briefing_of(advice).standing for advice in results]
+    return Preview(
+        before,
+        kept,
+        after,
+        losses=grouped_losses(losses),
+        standing=Line(None, (), _values(standings, worse=lambda was, now: now.rank < was.rank)),
+        requirements=_worst_first(_requirements(results)),
+        methods=tuple(sorted(_methods(results), key=lambda lines: not lines.method.is_worse)),
+        hosts=tuple(_hosts(results)),
+        decisions=tuple(_decisions(results)),
+        order=tuple(_order(results)),
+        risks=_worst_first(_risks(results)),
+    )
+
+
+def grouped_losses(losses: Sequence[Loss]) -> tuple[tuple[Loss, ...], ...]:
+    """Return losses in groups of which the same can be said.
+
+    Of a system that loses a method, only that is told: its other losses follow from it.
+    """
+    without_method = {loss.was.name for loss in losses if loss.changes_method}
+    alike: dict[Hashable, list[Loss]] = {}
+    for loss in losses:
+        if loss.was.name in without_method and not loss.changes_method:
+            continue
+        methods = [_named_method(workload, loss.event) for workload in (loss.was, loss.now)]
+        ways = loss.effect_was.own_way, loss.effect_now.own_way
+        alike.setdefault((*methods, loss.effect_was.incident, ways), []).append(loss)
+    return tuple(map(tuple, alike.values()))
+
+
+def _named_method(workload: Workload, event: Event) -> Hashable:
+    """A product's own method has the product's name."""
+    is_own = workload.group or (workload.copy and workload.copy.kind == "application")
+    return event, method_key(workload, event), workload.product if is_own else ""
+
+
+def _values(
+    values: Sequence[_T | None],
+    same_by: Callable[[_T], Hashable] = lambda value: value,
+    worse: Callable[[_T, _T], bool] = lambda _was, _now: False,
+) -> tuple[Value[_T], ...]:
+    was = values[0]
+
+    def compared(now: _T | None) -> Value[_T]:
+        if was is None or now is None:
+            return Value(now, is_changed=was is not now)
+        return Value(now, same_by(was) != same_by(now), worse(was, now))
+
+    return tuple(map(compared, values))
+
+
+def _differs(values: Iterable[Value[_T]]) -> bool:
+    return any(value.is_changed for value in values)
+
+
+def _worst_first(lines: Iterable[Line[_About, _T]]) -> tuple[Line[_About, _T], ...]:
+    return tuple(sorted(lines, key=lambda line: not line.is_worse))
+
+
+def _requirements(results: Sequence[Advice]) -> Iterator[Line[tuple[Row, ...], Judged]]:
+    """Those whose standing changes. One that comes or goes is left out if it is met."""
+    columns = [
+        {
+            key: Judged(row, standing_of(briefing_of(advice), row))
+            for key, row in rows_by_key(advice, {}).items()
+        }
+        for advice in results
+    ]
+    alike: dict[Hashable, list[list[Judged | None]]] = {}
+    for key in dict.fromkeys(key for column in columns for key in column):
+        judged = [column.get(key) for column in columns]
+        if len({_standing(entry) for entry in judged}) > 1:
+            alike.setdefault(tuple(map(_as_shown, judged)), []).append(judged)
+    for group in alike.values():
+        was = group[0][0]
+        values = tuple(
+            Value(now, _as_shown(now) != _as_shown(was), _standing(now).rank < _standing(was).rank)
+            for now in group[0]
+        )
+        rows = tuple(next(filter(None, judged)).row for judged in group)
+        yield Line(rows, tuple(row.workload for row in rows), values)
+
+
+def _standing(judged: Judged | None) -> Standing:
+    return judged.standing if judged else Standing.MET
+
+
+def _as_shown(judged: Judged | None) -> Hashable:
+    if judged is None:
+        return None
+    row = judged.row
+    place = () if row.workload else (row.cluster, row.link)
+    return judged.standing, place, row.event, row.measure, row.required, row.achieved, row.doubt
+
+
+def _methods(results: Sequence[Advice]) -> Iterator[MethodLines]:
+    present = blueprint_of(results[0])
+    columns = [successors(present, blueprint_of(advice)) for advice in results]
+    alike: dict[Hashable, list[MethodLines]] = {}
+    for name in present.workloads:
+        workloads = [column.get(name) for column in columns]
+        for event in INCIDENTS:
+            if lines := _method_lines(results, name, workloads, event):
+                methods = (entry and _named_method(entry, event) for entry in workloads)
+                outcomes = ((line.about, line.values) for line in lines.outcomes)
+                alike.setdefault((*methods, *outcomes), []).append(lines)
+    for group in alike.values():
+        names = tuple(name for lines in group for name in lines.method.names)
+        yield replace(group[0], method=replace(group[0].method, names=names))
+
+
+def _method_lines(
+    results: Sequence[Advice], name: str, workloads: Sequence[Workload | None], event: Event
+) -> MethodLines | None:
+    """None if neither the method nor the way of any recovery changes."""
+    methods = _values(workloads, lambda workload: method_key(workload, event))
+    outcomes = []
+    for incident in INCIDENTS[event]:
+        effects = [
+            effects_of(advice, incident).get(workload.name) if workload else None
+            for advice, workload in zip(results, workloads, strict=True)
+        ]
+        if _differs(methods) or len({effect.way for effect in effects if effect}) > 1:
+            outcome = _outcome(results, methods, incident)
+            outcomes += [outcome] if _differs(outcome.values) else []
+    if not (outcomes or _differs(methods)):
+        return None
+    marked = tuple(
+        replace(method, is_worse=any(line.values[column].is_worse for line in outcomes))
+        for column, method in enumerate(methods)
+    )
+    return MethodLines(Line(event, (name,), marked), tuple(outcomes))
+
+
+def _outcome(
+    results: Sequence[Advice], methods: Sequence[Value[Workload]], incident: Incident
+) -> Line[Incident, Cell]:
+    names = [method.value.name if method.value else "" for method in methods]
+    pairs = list(zip(results, names, strict=True))
+    recoveries = [briefing_of(advice).recoveries(incident).get(name) for advice, name in pairs]
+    effects = [effects_of(advice, incident).get(name) for advice, name in pairs]
+    cells = _values(
+        [recovery.cell if recovery else None for recovery in recoveries],
+        lambda cell: (cell.way, cell.outage.worst, cell.loss.worst),
+    )
+    was = effects[0]
+    values = tuple(
+        replace(cell, is_worse=is_weaker(was, now, other_method=method.is_changed))
+        if was and now
+        else cell
+        for cell, now, method in zip(cells, effects, methods, strict=True)
+    )
+    return Line(incident, (), values)
+
+
+def _hosts(results: Sequence[Advice]) -> Iterator[Line[None, tuple[int | None, ...]]]:
+    blueprints = [blueprint_of(advice) for advice in results]
+    for site in dict.fromkeys(site for blueprint in blueprints for site in blueprint.sites):
+        counts = [
+            tuple(cluster.hosts for cluster in blueprint.clusters_at(site))
+            if site in blueprint.sites
+            else None
+            for blueprint in blueprints
+        ]
+        if _differs(values := _values(counts)):
+            yield Line(None, (site,), values)
+
+
+def _decisions(results: Sequence[Advice]) -> Iterator[Line[str, str]]:
+    """The other options that are built; a decision that only comes or goes follows from them."""
+    columns = [
+        {
+            (decision.topic, decision.name): (
+                blueprint_of(advice).choice(decision.topic, decision.name).option or "none"
+            )
+            for decision in choices(advice)
+            if decision.topic not in _TOLD_BY_METHODS
+        }
+        for advice in results
+    ]
+    alike: dict[tuple[str, tuple[str | None, ...]], list[str]] = {}
+    for topic, name in columns[0]:
+        options = tuple(column.get((topic, name)) for column in columns)
+        if len(set(filter(None, options))) > 1:
+            alike.setdefault((topic, options), []).append(name)
+    for (topic, options), names in alike.items():
+        yield Line(topic, tuple(names), _values(options))
+
+
+def _order(results: Sequence[Advice]) -> Iterator[Line[None, Item]]:
+    """The items that not all results have; those of one site and kind stand side by side."""
+    orders = [assessment_of(advice).order for advice in results]
+    common = set(orders[0]).intersection(*orders[1:])
+    alike: dict[tuple[str, str], list[list[Item]]] = {}
+    for column, order in enumerate(orders):
+        for item in order:
+            if item not in common:
+                alike.setdefault((item.site, item.kind), [[] for _ in orders])[column].append(item)
+    for (site, _), columns in alike.items():
+        for items in zip_longest(*columns):
+            yield Line(None, (site,), _values(items))
+
+
+def _risks(results: Sequence[Advice]) -> Iterator[Line[None, Risk]]:
+    columns = [
+        {(risk.kind, risk.severity): risk for risk in risks_of(advice)} for advice in results
+    ]
+    for key in dict.fromkeys(key for column in columns for key in column):
+        risks = [column.get(key) for column in columns]
+        concerned = [frozenset(risk.names if risk else ()) for risk in risks]
+        values = tuple(
+            Value(risk, names != concerned[0], not names <= concerned[0])
+            for risk, names in zip(risks, concerned, strict=True)
+        )
+        if _differs(values):
+            yield Line(None, (), values)

@@ -1,0 +1,199 @@
+"""The protection that a change takes from a system, and the design that keeps it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from facts.design import Design, Entity
+from facts.question_bank import Value
+from knowledge.advice import Advice
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.failures.effects import Effect
+from knowledge.estate.assessment.failures.ways import Incident, Way
+from knowledge.estate.blueprint.model import Blueprint, Event, Workload
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.methods.designs import chosen_method, is_in_guests
+from knowledge.search.proposals.taking import architecture_of
+from knowledge.search.proposals.variants import recommended
+
+INCIDENTS = {
+    Event.HOST: (Incident.HOST, Incident.GUEST, Incident.SERVICE, Incident.MAINTENANCE),
+    Event.SITE: (Incident.BUILDING, Incident.SITE),
+}
+"""The failures by which the method for each event is compared."""
+
+
+@dataclass(frozen=True, slots=True)
+class Loss:
+    """A system that recovers less well than before from the first of the ``INCIDENTS``."""
+
+    event: Event
+    was: Workload
+    now: Workload
+    effect_was: Effect
+    effect_now: Effect
+
+    @property
+    def changes_method(self) -> bool:
+        """Whether the system gets another method; if not, its method has lost what it relies on."""
+        return method_key(self.was, self.event) != method_key(self.now, self.event)
+
+
+def method_key(workload: Workload, event: Event) -> Hashable:
+    """Return what two workloads share if the same method protects them against an event."""
+    method, copy = chosen_method(workload, event), workload.copy
+    if copy and method == copy.kind and (event is Event.SITE or not is_in_guests(method)):
+        return method, copy.synchronous, copy.interval_s
+    if event is Event.HOST and is_in_guests(method):
+        return method, workload.deployment
+    return method
+
+
+def successors(before: Blueprint, after: Blueprint) -> dict[str, Workload]:
+    """Return what each workload has become; of one that was divided, the first part."""
+    found = {name: after.workloads[name] for name in before.workloads if name in after.workloads}
+    new = (workload for name, workload in after.workloads.items() if name not in found)
+    holders = {vm.name: workload for workload in new for vm in workload.own_machines if vm.name}
+    for name, workload in before.workloads.items():
+        parts = [holders[vm.name] for vm in workload.own_machines if vm.name in holders]
+        if parts and name not in found:
+            found[name] = parts[0]
+    return found
+
+
+def is_weaker(was: Effect, now: Effect, *, other_method: bool) -> bool:
+    """Tell whether a system comes back in a worse way, or by another method with older data."""
+    if not was.own_way.recovers or now.own_way is Way.OPEN:
+        return False
+    if now.own_way.rank > was.own_way.rank:
+        return True
+    return other_method and was.loss is not None and (now.loss or was.loss)[1] > was.loss[1]
+
+
+def effects_of(advice: Advice, incident: Incident) -> Mapping[str, Effect]:
+    """Return the effect of a kind of failure by workload."""
+
+    def by_workload() -> dict[str, Effect]:
+        effects = assessment_of(advice).effects.of_incident(incident)
+        return {effect.workload: effect for effect in effects}
+
+    return advice.once(f"effects of {incident}", by_workload)
+
+
+def lost_protection(before: Advice, after: Advice) -> tuple[Loss, ...]:
+    """Return a loss for each system and event, whether or not a requirement asks for more."""
+    old = blueprint_of(before)
+    losses = (
+        next(_losses(before, after, old.workloads[name], now, event), None)
+        for name, now in successors(old, blueprint_of(after)).items()
+        for event in INCIDENTS
+    )
+    return tuple(filter(None, losses))
+
+
+def _losses(
+    before: Advice, after: Advice, was: Workload, now: Workload, event: Event
+) -> Iterator[Loss]:
+    other_method = method_key(was, event) != method_key(now, event)
+    for incident in INCIDENTS[event]:
+        old = effects_of(before, incident).get(was.name)
+        new = effects_of(after, _same_disaster(after, now, incident)).get(now.name)
+        if old and new and is_weaker(old, new, other_method=other_method):
+            yield Loss(event, was, now, old, new)
+
+
+def _same_disaster(advice: Advice, workload: Workload, incident: Incident) -> Incident:
+    """A system that is no longer spread over two buildings loses its site with its building."""
+    if incident is Incident.BUILDING and workload.name not in effects_of(advice, incident):
+        return Incident.SITE
+    return incident
+
+
+def keeping_protection(before: Advice, after: Advice, losses: Sequence[Loss]) -> Advice | None:
+    """Return the advice on the same change with no protection lost that was not asked away.
+
+    None if there is nothing to keep, or no way to keep it.
+    """
+    intended = [loss for loss in losses if _is_intended(before.design, after.design, loss)]
+    unwanted = [loss for loss in losses if loss not in intended]
+    if not unwanted:
+        return None
+    allowed = {(loss.was.name, loss.event) for loss in intended}
+    design = replace(after.design, proposed={})
+    for hold in (_adopting_workloads, _adopting_sites, _preferring_methods):
+        held = hold(design, before.design, unwanted)
+        if held == design:
+            continue
+        design, trial = held, recommended(held, after.as_of, before)
+        if {(loss.was.name, loss.event) for loss in lost_protection(before, trial)} <= allowed:
+            return trial
+    return None
+
+
+def _is_intended(before: Design, after: Design, loss: Loss) -> bool:
+    """Whether the change itself chooses the system's method, or the platform of its site."""
+    if loss.was.name != loss.now.name or loss.was.site != loss.now.site:
+        return True
+    if _choices(before.workload(loss.was.name)) != _choices(after.workload(loss.now.name)):
+        return True
+    old, new = before.site(loss.was.site), after.site(loss.now.site)
+    shown = architecture_of(before).get(f"site:{old.name}", {})
+    takes_other_variant = new.adopted != old.adopted and new.adopted != shown
+    return takes_other_variant or _choices(old) != _choices(new)
+
+
+def _choices(entity: Entity) -> Hashable:
+    chosen = (
+        (question, value)
+        for question, value in entity.answers.items()
+        if question.startswith("wishes.") or question == "deployment"
+    )
+    return frozenset(chosen), entity.overrides
+
+
+def _adopting_workloads(design: Design, before: Design, losses: Sequence[Loss]) -> Design:
+    names = {loss.was.name for loss in losses}
+    return replace(design, workloads=_adopting(design.workloads, "workload", names, before))
+
+
+def _adopting_sites(design: Design, before: Design, _: Sequence[Loss]) -> Design:
+    names = {site.name for site in before.sites}  # a copy relies on its other site too
+    return replace(design, sites=_adopting(design.sites, "site", names, before))
+
+
+def _adopting(
+    entities: Sequence[Entity], kind: str, names: Collection[str], before: Design
+) -> tuple[Entity, ...]:
+    proposed = architecture_of(before)
+
+    def adopt(entity: Entity) -> Entity:
+        shown = proposed.get(f"{kind}:{entity.name}", {})
+        still_open = {key: value for key, value in shown.items() if key not in entity.answers}
+        return replace(entity, adopted={**entity.adopted, **still_open})
+
+    return _updated(entities, names, adopt)
+
+
+def _preferring_methods(design: Design, before: Design, losses: Sequence[Loss]) -> Design:
+    """What the rules chose, and no proposal did, is held by a preference."""
+    wishes: dict[str, dict[str, Value]] = {}
+    for loss in losses:
+        method = chosen_method(loss.was, loss.event)
+        if not (method and loss.changes_method):
+            continue
+        if loss.event is Event.HOST and is_in_guests(method):
+            wishes.setdefault(loss.was.name, {})["wishes.guest_layer"] = method
+        elif loss.event is Event.SITE or (loss.was.copy and loss.was.copy.kind == method):
+            wishes.setdefault(loss.was.name, {})["wishes.second_copy"] = method
+
+    def prefer(entity: Entity) -> Entity:
+        return replace(entity, answers={**entity.answers, **wishes[entity.name]})
+
+    return replace(design, workloads=_updated(design.workloads, wishes, prefer))
+
+
+def _updated(
+    entities: Sequence[Entity], names: Collection[str], update: Callable[[Entity], Entity]
+) -> tuple[Entity, ...]:
+    return tuple(update(entity) if entity.name in names else entity for entity in entities)

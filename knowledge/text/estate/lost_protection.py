@@ -1,0 +1,45 @@
+"""The protection that a change takes from a system, in words."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from knowledge.estate.blueprint.model import Blueprint, Event, Workload
+from knowledge.search.comparison.protection import Loss
+from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method, is_in_guests
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate.protection import copy_label, guest_label
+from knowledge.text.explanation import option_label
+
+
+def protection_label(blueprint: Blueprint, workload: Workload, event: Event, language: str) -> str:
+    """Return the name of the method that protects a workload against an event."""
+    method = chosen_method(workload, event)
+    if method in ("", HOST_CLUSTER):
+        return phrase(f"methods.{method or 'none'}", language)
+    if event is Event.HOST and is_in_guests(method):
+        return guest_label(workload, language)
+    if workload.copy and workload.copy.kind == method:
+        return copy_label(blueprint, workload, language)
+    return option_label("second_copy", method, language)
+
+
+def loss_text(before: Blueprint, losses: Sequence[Loss], whom: str, language: str) -> str:
+    """Return what some systems, called ``whom``, lose alike and what then happens to them."""
+    loss = losses[0]
+    was, now = loss.effect_was, loss.effect_now
+    if loss.changes_method:
+        method = protection_label(before, loss.was, loss.event, language)
+        lost = phrase("change.loss.method", language, who=whom, method=method)
+    else:
+        lost = phrase("change.loss.recovery", language, who=whom)
+    if was.own_way is now.own_way:
+        return phrase("change.loss.older-data", language, lost=lost)
+    return phrase(
+        "change.loss.way",
+        language,
+        lost=lost,
+        incident=phrase(f"briefing.incident.{was.incident}", language),
+        was=phrase(f"briefing.way.{was.own_way}", language, name=""),
+        now=phrase(f"briefing.way.{now.own_way}", language, name=""),
+    )

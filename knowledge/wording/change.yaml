@@ -1,0 +1,22 @@
+# A change, shown before it is applied.
+loss.method: {en: "{who} would lose the protection by “{method}”.", ja: "{who}は「{method}」による保護がなくなる。"}
+loss.recovery: {en: "{who} would be less well protected.", ja: "{who}の保護が弱くなる。"}
+loss.way: {en: "{lost} {incident}: “{now}” instead of “{was}”.", ja: "{lost}{incident}の動作は、「{was}」から「{now}」になる。"}
+loss.older-data: {en: "{lost} More data could be lost in a failure.", ja: "{lost}障害時に失うデータが多くなる。"}
+side-effect: {en: "Side effect: {loss}", ja: "この変更に伴い、{loss}"}
+relax: {en: "Relax {changes}.", ja: "{changes}緩和する。"}
+
+section.status: {en: Status, ja: 判定}
+section.methods: {en: Methods, ja: 方式}
+section.order: {en: Order, ja: 調達品}
+section.risks: {en: Risks, ja: リスク}
+whole: {en: Whole design, ja: 設計全体}
+method.host-loss: {en: protection within the site, ja: サイト内の保護}
+method.site-loss: {en: protection against a disaster, ja: 災害対策}
+left-out: {en: not in the design, ja: 設計の対象外}
+with-loss: {en: "{way}; data lost: {loss}", ja: "{way} (データ損失: {loss})"}
+hosts: {en: Hosts, ja: ホストの台数}
+item: {en: Item, ja: 品目}
+risk.applies: {en: "yes: {who}", ja: "あり ({who})"}
+risk.none: {en: "no", ja: なし}
+conditions: {en: "Recovery from a disaster would depend on: {what}.", ja: "変更後の災害時の復旧の前提: {what}。"}

@@ -1,0 +1,64 @@
+"""The dialog of an offer in Chromium: by mouse and keyboard, in both languages and themes."""
+
+import pytest
+from playwright.sync_api import expect
+
+from knowledge.text.catalogue import phrase
+from tests.browser.driver import at_rest, design_of, settle, widget
+from tests.browser.test_accessibility import violations
+from tests.browser.test_inquiry import focused_in
+from tests.support.hospital import DATABASE, FILE, HOSPITAL, SITE
+
+NARROW = {"width": 1280, "height": 720}
+
+
+def hospital(open_page, language, **options):
+    page = open_page(language, answers=False, **options)
+    widget(page, "welcome").locator("input[type=file]").set_input_files(FILE)
+    expect(widget(page, "cure-apply")).to_be_visible()
+    settle(page)
+    return page
+
+
+@pytest.mark.parametrize(("language", "theme"), [("ja", "light"), ("en", "dark")])
+def test_the_primary_button_keeps_the_availability_group(open_page, language, theme):
+    page = hospital(open_page, language, viewport=NARROW, color_scheme=theme)
+    widget(page, "cure-apply").get_by_role("button").click()
+    dialog = page.get_by_role("dialog")
+    expect(dialog.get_by_role("alert")).to_contain_text("電子カルテDB")
+    expect(dialog.get_by_role("table")).to_contain_text(phrase("briefing.way.unnoticed", language))
+    primary = dialog.locator("button[kind=primary]")
+    expect(primary).to_be_in_viewport(ratio=0.99)
+    settle(page)
+    at_rest(page)
+    assert dialog.get_by_role("table").evaluate("e => e.scrollWidth <= e.parentNode.clientWidth")
+    assert not violations(page)
+    primary.click()
+    expect(dialog).to_have_count(0)
+    expect(widget(page, "status-met-if")).to_be_visible()
+    design = design_of(page, language)
+    assert design.site(SITE).answers["resiliency_period"] == "10-seconds"
+    assert design.workload(DATABASE).adopted["deployment"] == "ag"
+
+
+def test_escape_cancels_and_the_keyboard_applies_and_undoes(open_page):
+    page = hospital(open_page, "en")
+    dialog, opener = page.get_by_role("dialog"), widget(page, "cure-apply").get_by_role("button")
+    opener.press("Enter")
+    expect(dialog.get_by_role("table")).to_be_visible()
+    page.keyboard.press("Escape")
+    expect(dialog).to_have_count(0)
+    settle(page)
+    expect(opener).to_be_focused()
+    page.keyboard.press("Enter")
+    expect(widget(page, "offer-keep")).to_be_visible()
+    settle(page)
+    for _ in range(6):
+        if not focused_in(page, "offer-keep"):
+            page.keyboard.press("Tab")
+    page.keyboard.press("Enter")
+    expect(widget(page, "status-met-if")).to_be_visible()
+    expect(widget(page, "applied-undo").get_by_role("button")).to_be_focused()
+    page.keyboard.press("Enter")
+    expect(widget(page, "status-at-risk")).to_be_visible()
+    assert design_of(page, "en").sites == HOSPITAL.sites

@@ -1,0 +1,148 @@
+"""What a change would do: lost protection, the design that keeps it, and the lines that differ."""
+
+import random
+from dataclasses import replace
+from functools import cache
+
+import pytest
+
+from documents.report import report
+from facts.design_file import parse
+from facts.sections.prices import Kind
+from knowledge.briefing.change_preview import preview_of
+from knowledge.briefing.outcomes.misses import cure_groups
+from knowledge.briefing.standing import Standing
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.failures.ways import Incident, Way
+from knowledge.estate.blueprint.model import Event
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.changes import Point, changed
+from knowledge.search.comparison.protection import lost_protection
+from knowledge.search.cures import cure_of
+from knowledge.search.methods.table import method_table
+from knowledge.search.proposals.variants import proposal_of, recommended
+from knowledge.search.taking_cures import cured
+from knowledge.text.briefing.change_preview import loss_texts, sections
+from knowledge.text.catalogue import LANGUAGES
+from tests.support.hospital import DATABASE, HOSPITAL
+from tests.support.random_estates import TOPOLOGIES, random_estate
+from tests.support.sized_designs import AS_OF
+
+TWO_SITES = """
+schema: 1
+sites:
+  - {name: A, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes},
+     offsite: {backup: yes, backup_hours: 24, lead_hours: 4, restore_mb_s: 200}}
+  - {name: B, host_release: 2025, host_count: 1, role: dr}
+workloads:
+  - {name: DB, site: A, product: sql-server, disk_gb: 100, tolerated: {outage: 1 min}}
+  - {name: APP, site: A, product: other, disk_gb: 100, survive: {site: yes},
+     disaster: {outage: 4 h, loss: 1 h}}
+"""
+
+
+@cache
+def hospital():
+    before = recommended(HOSPITAL, AS_OF)
+    rows = next(cure_groups(assessment_of(before)))
+    return preview_of(before, cured(before, rows, cure_of(before, rows[0]), "New"))
+
+
+def after_answers(name, answers):
+    before = recommended(parse(TWO_SITES).design, AS_OF)
+    changes = [(Point("workload", (name,), key), value) for key, value in answers.items()]
+    return preview_of(before, recommended(changed(before.design, changes), AS_OF))
+
+
+def values(line):
+    return [value.value for value in line.values]
+
+
+def test_a_shorter_resiliency_period_costs_the_group_and_it_can_be_kept():
+    preview = hospital()
+    ((loss,),) = preview.losses
+    assert (loss.was.name, loss.was.deployment, loss.now.deployment) == (
+        DATABASE,
+        "ag",
+        "standalone",
+    )
+    assert blueprint_of(preview.kept).workloads[DATABASE].deployment == "ag"
+    assert values(preview.standing) == [Standing.AT_RISK, Standing.MET_IF, Standing.MET_IF]
+    assert "deployment" not in preview.kept.design.workload(DATABASE).answers, "it is adopted"
+
+
+def test_the_lines_show_what_the_group_was_good_for_and_what_it_took():
+    preview = hospital()
+    ways = {line.about: [cell.way for cell in values(line)] for line in preview.methods[0].outcomes}
+    assert ways[Incident.HOST] == [Way.TAKEOVER, Way.TAKEOVER, Way.RESTART]
+    assert ways[Incident.SERVICE] == [Way.TAKEOVER, Way.TAKEOVER, Way.UNNOTICED]
+    assert [value.is_worse for value in preview.methods[0].method.values] == [False, False, True]
+    (drives,) = (line for line in preview.order if values(line)[0].kind is Kind.DRIVE)
+    assert [item.count for item in values(drives)] == [48, 48, 24]
+    new = preview.risks[0]
+    assert [risk and risk.kind for risk in values(new)] == [
+        None,
+        *["brief-faults-cause-restarts"] * 2,
+    ]
+
+
+@pytest.mark.parametrize(
+    ("language", "words"), [("en", "would lose the protection by"), ("ja", "による保護がなくなる")]
+)
+def test_the_cure_in_the_rationale_names_the_side_effect(language, words):
+    (line, *_) = (
+        line for line in report(hospital().before, language).splitlines() if words in line
+    )
+    assert "電子カルテDB" in line
+    assert "10" in line, "it stands with the cure"
+
+
+def test_a_looser_limit_costs_a_copy_that_the_rules_chose_and_it_can_be_kept():
+    preview = after_answers("APP", {"disaster.outage": 72 * 3600, "disaster.loss": 48 * 3600})
+    ((loss,),) = preview.losses
+    assert (loss.event, loss.effect_now.own_way) == (Event.SITE, Way.RESTORE)
+    assert blueprint_of(preview.kept).workloads["APP"].copy.kind == "hyper-v-replica"
+
+
+def test_a_weaker_method_that_is_asked_for_is_a_loss_with_nothing_to_keep():
+    before = recommended(parse(TWO_SITES).design, AS_OF)
+    table = method_table(before, "DB", "New")
+    preview = preview_of(before, table.advice_with(table.method(Event.HOST, "host-cluster")))
+    assert [loss.was.name for losses in preview.losses for loss in losses] == ["DB"]
+    assert preview.kept is None
+
+
+def test_more_protection_is_no_loss():
+    preview = hospital()
+    assert lost_protection(preview.after, preview.before) == ()
+
+
+def test_no_change_has_no_lines():
+    before = hospital().before
+    preview = preview_of(before, recommended(HOSPITAL, AS_OF))
+    assert [len(lines) for lines in sections(preview, "en").values()] == [1, 0, 0, 0]
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_every_difference_in_the_order_has_a_line_and_what_is_kept_is_not_lost(seed):
+    source = random.Random(seed)
+    design = random_estate(seed, source.randint(1, 20), TOPOLOGIES[seed % len(TOPOLOGIES)])
+    before = recommended(design, AS_OF)
+    looser = [
+        (Point("workload", (workload.name,), "tolerated.outage"), 4 * 3600)
+        for workload in design.workloads
+    ]
+    others = [variant.advice for variant in proposal_of(before).variants[1:2]]
+    for after in (recommended(changed(design, looser), AS_OF, before), *others):
+        preview = preview_of(before, after)
+        order = set(assessment_of(before).order)
+        order -= {values(line)[0] for line in preview.order}
+        order |= {values(line)[-1] for line in preview.order} - {None}
+        assert order == set(assessment_of(after).order)
+        if preview.kept:
+            fresh = recommended(replace(preview.kept.design, proposed={}), AS_OF)
+            assert len(lost_protection(before, fresh)) < len(lost_protection(before, after))
+        for language in LANGUAGES:
+            assert len(loss_texts(preview, language)) == len(preview.losses)
+            lines = (line for lines in sections(preview, language).values() for line in lines)
+            assert all(line.label and line.entries[0].is_changed is False for line in lines)

@@ -1,0 +1,121 @@
+"""Every offer opens the dialog, and what it shows as "after" is the result once it is applied."""
+
+import random
+from dataclasses import replace
+
+import pytest
+
+from facts.design_file import parse, write
+from knowledge.briefing.briefing import briefing_of
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.risks import risks_of
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.changes import Point, at_site, changed
+from knowledge.search.proposals.variants import recommended
+from knowledge.text.catalogue import LANGUAGES
+from tests.support.hospital import DATABASE, HOSPITAL, SITE
+from tests.support.random_estates import TOPOLOGIES, random_estate
+from tests.support.screen_driver import design_of, opened, plain, take
+
+OFFERS = {
+    "overview": ("cure-apply", "way-out"),
+    "methods": ("method-use", "method-remedy"),
+    "variants": ("take\n", "hosts-"),
+}
+
+
+def dialog_buttons(at):
+    buttons = (button for button in at.button if str(button.key).startswith("offer-"))
+    return {button.key: button.proto.type for button in buttons}
+
+
+def table(at):
+    (html,) = (
+        part.proto.body for part in at.get("html") if "<table class='change" in part.proto.body
+    )
+    return html
+
+
+def afresh(at):
+    """The advice on the design as it is saved, with nothing taken over from the session."""
+    return recommended(parse(write(design_of(at))).design, at.session_state["advice"].as_of)
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_the_hospital_keeps_its_availability_group_by_the_primary_button(language):
+    at = opened(language, HOSPITAL, "overview", answers=False)
+    at.button(key="cure-apply").click().run()
+    assert design_of(at) == HOSPITAL
+    assert "電子カルテDB" in plain(at.warning[0].value)
+    assert table(at).count("scope='col'") == 3
+    (primary,) = (key for key, kind in dialog_buttons(at).items() if kind == "primary")
+    at.button(key=primary).click().run()
+    assert design_of(at).site(SITE).answers["resiliency_period"] == "10-seconds"
+    assert blueprint_of(afresh(at)).workloads[DATABASE].deployment == "ag"
+    assert not dialog_buttons(at)
+    assert design_of(at.button(key="applied-undo").click().run()) == HOSPITAL
+
+
+def test_the_group_can_be_dropped_and_cancelling_changes_nothing():
+    at = take(opened("en", HOSPITAL, "overview", answers=False), "cure-apply", "offer-cancel")
+    assert design_of(at) is HOSPITAL
+    assert not dialog_buttons(at)
+    take(at, "cure-apply", "offer-apply")
+    assert blueprint_of(afresh(at)).workloads[DATABASE].deployment == "standalone"
+
+
+def test_where_only_cancelling_keeps_the_protection_that_is_the_primary_button():
+    at = opened("en", HOSPITAL, "methods", answers=False)
+    at.selectbox(key="method-workload").set_value(DATABASE).run()
+    at.button(key=f"method-use\n{DATABASE}\nsite-loss\nbackup-restore").click().run()
+    assert dialog_buttons(at) == {"offer-cancel": "primary", "offer-apply": "secondary"}
+
+
+def test_an_offer_ends_when_the_design_changes_behind_it():
+    at = opened("en", HOSPITAL, "overview", answers=False)
+    at.button(key="cure-apply").click().run()
+    at.session_state["design"] = changed(HOSPITAL, at_site(SITE, {"growth_percent": 30}))
+    assert not dialog_buttons(at.run())
+
+
+def test_a_name_stays_text_in_the_table():
+    workloads = tuple(
+        replace(workload, name="<img src=x>", machines=())
+        if workload.name == DATABASE
+        else workload
+        for workload in HOSPITAL.workloads
+    )
+    at = opened("en", replace(HOSPITAL, workloads=workloads), "overview", answers=False)
+    html = table(at.button(key="cure-apply").click().run())
+    assert "&lt;img src=x&gt;" in html
+    assert "<img" not in html
+
+
+def result(advice):
+    assessment = assessment_of(advice)
+    risks = [(risk.kind, risk.names) for risk in risks_of(advice)]
+    briefing = briefing_of(advice)
+    return briefing.standing, briefing.systems, assessment.rows, assessment.order, risks
+
+
+@pytest.mark.parametrize(
+    "seed", [pytest.param(seed, marks=[pytest.mark.slow] * (seed >= 3)) for seed in range(12)]
+)
+def test_what_the_dialog_shows_as_after_is_the_result_once_it_is_applied(seed):
+    source = random.Random(seed)
+    design = random_estate(seed, source.randint(1, 20), TOPOLOGIES[seed % len(TOPOLOGIES)])
+    limit = Point("workload", (source.choice(design.workloads).name,), "tolerated.outage")
+    design = parse(write(changed(design, [(limit, source.choice((60, 300)))]))).design
+    taken = 0
+    for screen, prefixes in OFFERS.items():
+        at = opened("en", design, screen, answers=False)
+        offers = [button.key for button in at.button if str(button.key).startswith(prefixes)]
+        if offers:
+            at.button(key=source.choice(offers)).click().run()
+            preview = at.session_state["pending-offer"][1].preview
+            shown = preview.kept or preview.after
+            at.button(key="offer-keep" if preview.kept else "offer-apply").click().run()
+            assert not at.exception
+            assert result(shown) == result(afresh(at)), screen
+            taken += 1
+    assert taken
