@@ -24,7 +24,7 @@ from screens.session.design_edits import completed
 from screens.streamlit_support.escape_markdown import prose, small
 from screens.streamlit_support.language import current, ui_text
 
-_WIDTH = 1080
+_WIDTH = 1200
 _MAX_LINES, _MAX_LOSSES = 10, 4
 """What a section and the warning show at first; the lines that get worse stand first."""
 

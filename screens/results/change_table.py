@@ -19,10 +19,12 @@ def table_html(sections: Mapping[str, Sequence[WordedLine]], columns: Sequence[s
         for column in columns
     )
     bodies = "".join(_section(title, lines, len(columns)) for title, lines in sections.items())
+    title = _text(ui_text("screens.offer.table"))
     return (
-        f"<table class='change-table' aria-label='{_text(ui_text('screens.offer.title'))}'>"
+        f"<div class='change-lines' role='region' aria-label='{title}' tabindex='0'>"
+        f"<table class='change-table' aria-label='{title}'>"
         f"<colgroup><col class='section'><col class='subject'>{groups}</colgroup>"
-        f"<thead><tr><td colspan='2'></td>{head}</tr></thead>{bodies}</table>"
+        f"<thead><tr><td colspan='2'></td>{head}</tr></thead>{bodies}</table></div>"
     )
 
 

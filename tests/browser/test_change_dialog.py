@@ -31,7 +31,7 @@ def test_the_primary_button_keeps_the_availability_group(open_page, language, th
     expect(primary).to_be_in_viewport(ratio=0.99)
     settle(page)
     at_rest(page)
-    assert dialog.get_by_role("table").evaluate("e => e.scrollWidth <= e.parentNode.clientWidth")
+    assert dialog.get_by_role("region").evaluate("e => e.scrollWidth <= e.clientWidth")
     assert not violations(page)
     primary.click()
     expect(dialog).to_have_count(0)

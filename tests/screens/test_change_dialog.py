@@ -13,6 +13,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import Point, at_site, changed
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES
+from tests.knowledge.briefing.test_change_preview import TWO_SITES
 from tests.support.hospital import DATABASE, HOSPITAL, SITE
 from tests.support.random_estates import TOPOLOGIES, random_estate
 from tests.support.screen_driver import design_of, opened, plain, take
@@ -31,7 +32,7 @@ def dialog_buttons(at):
 
 def table(at):
     (html,) = (
-        part.proto.body for part in at.get("html") if "<table class='change" in part.proto.body
+        part.proto.body for part in at.get("html") if "<div class='change" in part.proto.body
     )
     return html
 
@@ -65,9 +66,8 @@ def test_the_group_can_be_dropped_and_cancelling_changes_nothing():
 
 
 def test_where_only_cancelling_keeps_the_protection_that_is_the_primary_button():
-    at = opened("en", HOSPITAL, "methods", answers=False)
-    at.selectbox(key="method-workload").set_value(DATABASE).run()
-    at.button(key=f"method-use\n{DATABASE}\nsite-loss\nbackup-restore").click().run()
+    at = opened("en", parse(TWO_SITES).design, "methods", answers=False)
+    at.button(key="method-use\nDB\nhost-loss\nhost-cluster").click().run()
     assert dialog_buttons(at) == {"offer-cancel": "primary", "offer-apply": "secondary"}
 
 

@@ -8,7 +8,7 @@ from streamlit.testing.v1 import AppTest
 from cli.judging import today
 from knowledge.search.proposals.variants import propose
 from knowledge.text.catalogue import LANGUAGES, phrase
-from tests.support.screen_driver import answer, design_of, key, markdown, opened
+from tests.support.screen_driver import answer, design_of, key, markdown, opened, take
 
 
 def answered(language: str) -> AppTest:
@@ -39,8 +39,7 @@ def test_two_answers_bring_variants(language: str) -> None:
 def test_a_variant_is_adopted_as_in_python_and_can_be_taken_back() -> None:
     at = answered("en")
     before = design_of(at)
-    at.button(key=takes(at)[1]).click().run()
-    assert not at.exception
+    take(at, takes(at)[1])
     assert design_of(at) == propose(before, today()).choose(2).given
     assert design_of(at).sites[0].answers == before.sites[0].answers
     at.button(key="undo-button").click().run()

@@ -1,6 +1,7 @@
 """The screens show chains with one verdict, one notice of change, and the Markdown first."""
 
 from documents.report import report
+from knowledge.search.changes import at_site, changed
 from knowledge.search.comparison.signing import signed
 from knowledge.search.proposals.variants import recommended
 from tests.screens.test_method_questions import APP, CLUSTER, design_with
@@ -45,6 +46,10 @@ def test_one_notice_of_change_is_shown_at_a_time():
     at.session_state["applied-changes"] = True
     assert "Protection within the site" in plain(markdown(at.run()))
     show_tab(at, "overview")
+    assert notices() == ["applied"]
+    at.button(key="applied-undo").click().run()
+    at.session_state["design"] = changed(design, at_site("HQ", {"host_count": 5}))
+    at.run()
     assert notices() == ["signed"]
     show_tab(at, "order")
     assert notices() == ["last"]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 
 from facts.design import Design, Entity
 from facts.question_bank import Value
@@ -22,6 +23,7 @@ INCIDENTS = {
     Event.SITE: (Incident.BUILDING, Incident.SITE),
 }
 """The failures by which the method for each event is compared."""
+_CHOSEN_BY_RULES = ("second_copy", "replica_interval")
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,8 +123,14 @@ def keeping_protection(before: Advice, after: Advice, losses: Sequence[Loss]) ->
         return None
     allowed = {(loss.was.name, loss.event) for loss in intended}
     design = replace(after.design, proposed={})
-    for hold in (_adopting_workloads, _adopting_sites, _preferring_methods):
-        held = hold(design, before.design, unwanted)
+    names = {loss.was.name for loss in unwanted}
+    holds: tuple[Callable[[Design], Design], ...] = (
+        partial(_adopting_workloads, names, before.design),
+        partial(_preferring_options, names, blueprint_of(before), blueprint_of(after)),
+        partial(_adopting_sites, before.design),
+    )
+    for hold in holds:
+        held = hold(design)
         if held == design:
             continue
         design, trial = held, recommended(held, after.as_of, before)
@@ -152,12 +160,11 @@ def _choices(entity: Entity) -> Hashable:
     return frozenset(chosen), entity.overrides
 
 
-def _adopting_workloads(design: Design, before: Design, losses: Sequence[Loss]) -> Design:
-    names = {loss.was.name for loss in losses}
+def _adopting_workloads(names: Collection[str], before: Design, design: Design) -> Design:
     return replace(design, workloads=_adopting(design.workloads, "workload", names, before))
 
 
-def _adopting_sites(design: Design, before: Design, _: Sequence[Loss]) -> Design:
+def _adopting_sites(before: Design, design: Design) -> Design:
     names = {site.name for site in before.sites}  # a copy relies on its other site too
     return replace(design, sites=_adopting(design.sites, "site", names, before))
 
@@ -175,22 +182,20 @@ def _adopting(
     return _updated(entities, names, adopt)
 
 
-def _preferring_methods(design: Design, before: Design, losses: Sequence[Loss]) -> Design:
+def _preferring_options(
+    names: Collection[str], before: Blueprint, after: Blueprint, design: Design
+) -> Design:
     """What the rules chose, and no proposal did, is held by a preference."""
-    wishes: dict[str, dict[str, Value]] = {}
-    for loss in losses:
-        method = chosen_method(loss.was, loss.event)
-        if not (method and loss.changes_method):
-            continue
-        if loss.event is Event.HOST and is_in_guests(method):
-            wishes.setdefault(loss.was.name, {})["wishes.guest_layer"] = method
-        elif loss.event is Event.SITE or (loss.was.copy and loss.was.copy.kind == method):
-            wishes.setdefault(loss.was.name, {})["wishes.second_copy"] = method
 
     def prefer(entity: Entity) -> Entity:
-        return replace(entity, answers={**entity.answers, **wishes[entity.name]})
+        wishes: dict[str, Value] = {}
+        for topic in _CHOSEN_BY_RULES:
+            was, now = (built.choice(topic, entity.name).option for built in (before, after))
+            if was and was not in (now, "nothing"):
+                wishes[f"wishes.{topic}"] = was
+        return replace(entity, answers={**entity.answers, **wishes})
 
-    return replace(design, workloads=_updated(design.workloads, wishes, prefer))
+    return replace(design, workloads=_updated(design.workloads, names, prefer))
 
 
 def _updated(

@@ -25,7 +25,7 @@ from knowledge.text.estate.assessment import (
     row_event_text,
     subjects_text,
 )
-from knowledge.text.estate.lost_protection import loss_text, protection_label
+from knowledge.text.estate.lost_protection import loss_and_effect_text, protection_label
 from knowledge.text.estate.machine_sets import subjects_name
 from knowledge.text.estate.order import counted, description_parts
 from knowledge.text.estate.risks import risk_title
@@ -78,7 +78,7 @@ def loss_texts(preview: Preview, language: str) -> list[str]:
     texts = []
     for losses in preview.losses:
         whom = subjects_name(before, [loss.was.name for loss in losses], language, start=True)
-        texts.append(loss_text(before, losses, whom, language))
+        texts.append(loss_and_effect_text(before, losses[0], whom, language))
     return texts
 
 
@@ -129,8 +129,8 @@ class _Words:
             self._text(f"method.{line.about}"),
             self._entries(
                 line.values,
-                lambda blueprint, workload: protection_label(
-                    blueprint, workload, line.about, language
+                lambda blueprint, workload: capitalised(
+                    protection_label(blueprint, workload, line.about, language)
                 ),
                 absent=self._text("left-out"),
             ),

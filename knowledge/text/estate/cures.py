@@ -93,7 +93,7 @@ def _drawbacks(
     for losses in grouped_losses(side_effects(advice, row, cure)):
         names = [loss.was.name for loss in losses]
         whom = naming(names) if naming else names_text(names, language)
-        loss = loss_text(blueprint_of(advice), losses, whom, language)
+        loss = loss_text(blueprint_of(advice), losses[0], whom, language)
         yield phrase("change.side-effect", language, loss=loss)
     if risks := series((noted_name(noted, language) for noted in cure.drawbacks), language):
         yield phrase("assessment.cure.drawbacks", language, what=risks)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from knowledge.estate.blueprint.model import Blueprint, Event, Workload
 from knowledge.search.comparison.protection import Loss
 from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method, is_in_guests
@@ -24,13 +22,19 @@ def protection_label(blueprint: Blueprint, workload: Workload, event: Event, lan
     return option_label("second_copy", method, language)
 
 
-def loss_text(before: Blueprint, losses: Sequence[Loss], whom: str, language: str) -> str:
-    """Return what some systems, called ``whom``, lose alike and what then happens to them."""
-    loss = losses[0]
+def loss_text(before: Blueprint, loss: Loss, whom: str, language: str) -> str:
+    """Return which method the systems called ``whom`` lose, else how they recover less well."""
+    if not loss.changes_method:
+        return loss_and_effect_text(before, loss, whom, language)
+    method = protection_label(before, loss.was, loss.event, language)
+    return phrase("change.loss.method", language, who=whom, method=method)
+
+
+def loss_and_effect_text(before: Blueprint, loss: Loss, whom: str, language: str) -> str:
+    """Return what the systems called ``whom`` lose, and what then happens to them."""
     was, now = loss.effect_was, loss.effect_now
     if loss.changes_method:
-        method = protection_label(before, loss.was, loss.event, language)
-        lost = phrase("change.loss.method", language, who=whom, method=method)
+        lost = loss_text(before, loss, whom, language)
     else:
         lost = phrase("change.loss.recovery", language, who=whom)
     if was.own_way is now.own_way:

@@ -31,13 +31,12 @@ from tests.support.sized_designs import AS_OF
 TWO_SITES = """
 schema: 1
 sites:
-  - {name: A, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes},
-     offsite: {backup: yes, backup_hours: 24, lead_hours: 4, restore_mb_s: 200}}
+  - {name: A, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}
   - {name: B, host_release: 2025, host_count: 1, role: dr}
 workloads:
-  - {name: DB, site: A, product: sql-server, disk_gb: 100, tolerated: {outage: 1 min}}
+  - {name: DB, site: A, product: sql-server, disk_gb: 100, deployment: ag}
   - {name: APP, site: A, product: other, disk_gb: 100, survive: {site: yes},
-     disaster: {outage: 4 h, loss: 1 h}}
+     disaster: {outage: 4 h, loss: 2 min}}
 """
 
 
@@ -97,11 +96,12 @@ def test_the_cure_in_the_rationale_names_the_side_effect(language, words):
     assert "10" in line, "it stands with the cure"
 
 
-def test_a_looser_limit_costs_a_copy_that_the_rules_chose_and_it_can_be_kept():
-    preview = after_answers("APP", {"disaster.outage": 72 * 3600, "disaster.loss": 48 * 3600})
+def test_a_looser_limit_costs_the_interval_that_the_rules_chose_and_it_can_be_kept():
+    preview = after_answers("APP", {"disaster.loss": 3600})
     ((loss,),) = preview.losses
-    assert (loss.event, loss.effect_now.own_way) == (Event.SITE, Way.RESTORE)
-    assert blueprint_of(preview.kept).workloads["APP"].copy.kind == "hyper-v-replica"
+    assert loss.event is Event.SITE
+    copies = (blueprint_of(advice).workloads["APP"].copy for advice in preview.results)
+    assert [copy.interval_s for copy in copies] == [30, 30, 300]
 
 
 def test_a_weaker_method_that_is_asked_for_is_a_loss_with_nothing_to_keep():
