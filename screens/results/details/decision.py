@@ -15,6 +15,7 @@ from knowledge.text.explanation import decision_label, option_label
 from screens.common.advice_index import Index
 from screens.common.verdict_badge import badge, option_badge, outcome_badge
 from screens.common.why_chain import show_chain
+from screens.results import override
 from screens.results.details.option_row import option_line, ordered_options
 from screens.results.details.what_if import show_changes
 from screens.results.details.why_tree import WhyTree, show_rules_of
@@ -22,7 +23,6 @@ from screens.session import open_tab
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
-from screens.versions import override
 
 _MANY_OPTIONS = 8
 """With this many options or more, the unsuitable ones are collapsed into one expander."""
