@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 
 from diagrams.picture.content.failures import failure_headline, fate_label
 from diagrams.picture.content.model import Band, Card, Note, Storage, Topology
+from diagrams.picture.content.siblings import without_repeats
 from diagrams.picture.content.words import Words
 from diagrams.picture.layout.page import Page
 from diagrams.picture.picture import Picture
@@ -30,9 +31,10 @@ def describe_failure(picture: Picture, failure: Failure) -> str:
     """Return what fails and what has to be done, then the page, then any system that it omits."""
     briefing, words, topology = picture.briefing, picture.words, picture.topology_after(failure)
     describer, page = Describer(topology, words), picture.pages[picture.page_of(failure)]
-    acting = [one for one in briefing.assessment.play(failure).values() if one.acts] or [failure]
+    played = picture.played(failure)
+    acting = [struck for struck in played.clusters.values() if struck.acts] or [failure]
     acts = dict.fromkeys(acts_text(one, words.language) for one in acting)
-    lines = [str(failure_headline(briefing, failure, words).label)]
+    lines = [str(failure_headline(briefing, played, words).label)]
     lines.append(describer.line(phrase("description.acts", words.language), acts))
     lines += describer.page(page)
     untold = {
@@ -43,7 +45,7 @@ def describe_failure(picture: Picture, failure: Failure) -> str:
     }
     # The site that is hit has replaced its stack, so its twins have no band.
     told = {name for band in topology.bands.values() for name in band.workloads} - untold
-    for name, recovery in briefing.after(failure).items():
+    for name, recovery in played.recoveries.items():
         if name not in told:
             what = str(fate_label(shared_fate([recovery]), words))
             lines.append(describer.line(words.series(words.systems([name])), [what]))
@@ -108,7 +110,8 @@ class Describer:
     def page(self, page: Page) -> Iterator[str]:
         """Yield the lines of a page."""
         topology = self._topology
-        hub, *partners = (topology.cards[placed.key] for placed in page.cards)
+        cards = (topology.cards[placed.key] for placed in page.cards)
+        hub, *partners = without_repeats(cards, self._words)
         for card in (hub, *partners):
             yield from self._card(card)
             for band in map(topology.bands.__getitem__, page.bands):
@@ -138,7 +141,8 @@ class Describer:
         if card.broker:
             details.append(words.text("broker"))
         yield self.line(card.platform, details)
-        yield self.loss(card)
+        if card.loss_heading:
+            yield self.loss(card)
 
     def _copies(self, band: Band) -> Iterator[str]:
         for arrow in self._topology.arrows.values():

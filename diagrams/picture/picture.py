@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from diagrams.canvas import Canvas
+from diagrams.picture.content.bands import bands_and_arrows, drawn_classes
 from diagrams.picture.content.cards import topology_of
-from diagrams.picture.content.failures import failure_headline, fate_label, played
+from diagrams.picture.content.failures import damaged, failure_headline, fate_label
 from diagrams.picture.content.headline import headline_of
 from diagrams.picture.content.model import Topology
 from diagrams.picture.content.stacks import stacked, stacks_of
@@ -19,11 +21,13 @@ from diagrams.picture.drawing.page import (
     draw_page,
     fade_equipment,
 )
+from diagrams.picture.layout.free_rows import own_rows
 from diagrams.picture.layout.page import Page
 from diagrams.picture.layout.paging import pages_of
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.outcomes.fates import shared_fate
 from knowledge.briefing.outcomes.recoveries import Recovery
+from knowledge.briefing.played import Played, play
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.capacity.failures import Failure
@@ -31,10 +35,18 @@ from knowledge.text.briefing.what_happens import incident_text
 from knowledge.text.explanation import duration_text
 
 
+@dataclass(frozen=True, slots=True)
+class _Layout:
+    unstacked: Topology
+    topology: Topology
+    pages: list[Page]
+
+
 class Picture:
     """The pages of a design in one language; a design without sites has none.
 
-    ``unstacked`` has a card for every cluster, and ``topology`` is what the pages show.
+    ``compact`` has a band for each class. ``topology`` is what the pages show: there, free rows go
+    to single systems. ``unstacked`` is the same with a card for every cluster.
     """
 
     def __init__(self, result: Briefing | Assessment, language: str) -> None:
@@ -42,14 +54,43 @@ class Picture:
         self.assessment, self.language = self.briefing.assessment, language
         self.words = Words(self.briefing.blueprint, language)
         self.headline = headline_of(self.briefing, self.words)
-        self.unstacked = topology_of(self.briefing, self.words)
-        self._stacks = stacks_of(self.unstacked)
-        self.topology = stacked(self.unstacked, self._stacks, self.words)
+        self._classes = drawn_classes(self.briefing)
+        self._whole = topology_of(self.briefing, self._classes, self.words)
+        self._stacks = stacks_of(self._whole)
+        self.compact = stacked(self._whole, self._stacks, self.words)
+        self._played: dict[tuple[str, str], Played] = {}
+
+    @cached_property
+    def _layout(self) -> _Layout:
+        compact = _Layout(self._whole, self.compact, pages_of(self.compact, self.words))
+        counts = own_rows(self._classes, self.compact, compact.pages, self.words)
+        if not counts:
+            return compact
+        classes = [
+            divided
+            for number, group in enumerate(self._classes)
+            for divided in group.divided(counts[number])
+        ]
+        bands, arrows = bands_and_arrows(self.briefing, classes, self.words)
+        whole = replace(self._whole, bands=bands, arrows=arrows)
+        topology = stacked(whole, self._stacks, self.words)
+        spread = _Layout(whole, topology, pages_of(topology, self.words))
+        return spread if len(spread.pages) <= len(compact.pages) else compact
+
+    @property
+    def unstacked(self) -> Topology:
+        """What the pages show, with a card for every cluster."""
+        return self._layout.unstacked
+
+    @property
+    def topology(self) -> Topology:
+        """What the pages show."""
+        return self._layout.topology
 
     @cached_property
     def pages(self) -> list[Page]:
         """The pages. The first one shows a system that the headline is about."""
-        pages = pages_of(self.topology, self.words)
+        pages = list(self._layout.pages)
         if self.briefing.misses:
             name, bands = self.briefing.misses[0].rows[0].workload, self.topology.bands
             pages.sort(key=lambda page: all(name not in bands[key].workloads for key in page.bands))
@@ -89,7 +130,8 @@ class Picture:
         if texts := self._aside(self.topology, page, self.briefing.recoveries(incident)):
             draw_aside(canvas, page, incident_text(incident, self.language), texts)
         standing = self.briefing.standing if self.briefing.systems else ""
-        draw_footer(canvas, standing, self.words.text("remark.placement"), self.words)
+        needed = {site for key in page.bands for site in self.topology.bands[key].needed_sites}
+        draw_footer(canvas, standing, self.words.text("remark.placement"), self.words, needed)
         if stress_copies:
             fade_equipment(canvas)
         return canvas
@@ -98,19 +140,26 @@ class Picture:
         """Draw the page on which a failure happens, with what becomes of each band."""
         index = self.page_of(failure)
         canvas, page, words = Canvas(), self.pages[index], self.words
-        topology, recoveries = self.topology_after(failure), self.briefing.after(failure)
-        draw_headline(canvas, failure_headline(self.briefing, failure, words), self._number(index))
+        topology, played = self.topology_after(failure), self.played(failure)
+        draw_headline(canvas, failure_headline(self.briefing, played, words), self._number(index))
         draw_page(canvas, topology, page, words)
-        if texts := self._aside(topology, page, recoveries):
+        if texts := self._aside(topology, page, played.recoveries):
             draw_aside(canvas, page, words.text("aside.failure"), texts)
-        acts = any(one.acts for one in self.assessment.play(failure).values())
+        acts = any(struck.acts for struck in played.clusters.values())
         draw_footer(canvas, "", words.text("remark.acts" if acts else "remark.worst-case"), words)
         return canvas
+
+    def played(self, failure: Failure) -> Played:
+        """Return what a failure does, worked out once."""
+        key = failure.id, failure.cluster
+        if key not in self._played:
+            self._played[key] = play(self.briefing, failure)
+        return self._played[key]
 
     def topology_after(self, failure: Failure) -> Topology:
         """Return what the pages say after a failure. The site that is hit replaces its stack."""
         topology = stacked(self.unstacked, self._stacks, self.words, alone=failure.cluster)
-        return played(topology, self.briefing, failure, self.words)
+        return damaged(topology, self.briefing, self.played(failure), self.words)
 
     def page_of(self, failure: Failure) -> int:
         """Return the first page that has systems of the failing cluster, or else its card."""

@@ -3,6 +3,7 @@
 comma: {en: ", ", ja: "、"}
 names: {en: "{name}", ja: "{name}"}
 names.part: {en: "Part of {name}", ja: "{name}の一部"}
+names.for: {en: "for {name}", ja: "{name}用"}
 plain: {en: "{text}", ja: "{text}"}
 more: {en: "{names} +{count} more", ja: "{names} ほか {count} 件"}
 page: {en: "page {number} of {count}", ja: "{number} / {count} ページ"}
@@ -11,7 +12,7 @@ systems: {en: "{count} systems", ja: "{count} システム"}
 systems.one: {en: "1 system", ja: "1 システム"}
 hosts: {en: "{count} hosts", ja: "ホスト {count} 台"}
 hosts.one: {en: "1 host", ja: "ホスト 1 台"}
-the-hosts: {en: "hosts", ja: "ホスト"}
+the-hosts: {en: "the hosts", ja: "ホスト"}
 the-design: {en: "the design", ja: "設計全体"}
 
 headline.empty: {en: "No workload yet", ja: "ワークロードは未登録"}
@@ -33,6 +34,7 @@ headline.miss.building: {en: "{status}: {what} of {name} if a building is lost",
 headline.miss.site-and-host: {en: "{status}: {what} of {name} if hosts fail after a site is lost", ja: "{status}: 被災後のホスト障害時における{name}の{what}"}
 headline.miss.isolation: {en: "{status}: {what} of {name} if the site is cut off", ja: "{status}: 回線断時における{name}の{what}"}
 headline.miss.corruption: {en: "{status}: {what} of {name} if data is destroyed", ja: "{status}: データ破損時における{name}の{what}"}
+headline.figures: {en: "(up to {time}, limit {limit})", ja: "(最大 {time}、許容値 {limit})"}
 measure.retention: {en: "backup retention", ja: "バックアップ保持期間"}
 measure.isolated-backup: {en: "backup isolation", ja: "バックアップの隔離"}
 measure.survival: {en: "continued service", ja: "業務継続"}
@@ -126,12 +128,15 @@ storage.local: {en: "Local disks", ja: "内蔵ディスク"}
 storage.none: {en: "No shared storage", ja: "共有ストレージなし"}
 space.needed: {en: "needs {size}", ja: "必要容量 {size}"}
 space.same: {en: "the same pool", ja: "同一のプール"}
+space.same-device: {en: "the same device", ja: "同一の装置を共用"}
+space.offline: {en: "pool offline", ja: "プールが停止"}
+space.in-doubt: {en: "may go offline", ja: "停止のおそれ"}
 mirror.s2d: {en: "Mirrored pool", ja: "プールをミラー"}
 mirror.storage-replica: {en: "Storage Replica", ja: "記憶域レプリカ"}
 mirror.array: {en: "Array mirror", ja: "筐体間ミラー"}
 
 note.memory: {en: "{size} GB for VMs per host", ja: "VM 用メモリ 各 {size} GB"}
-note.shared-array: {en: "Storage of {count} clusters", ja: "ストレージは {count} クラスター分"}
+note.shared-array: {en: "{count} clusters share the storage", ja: "ストレージは {count} クラスター共用"}
 note.shared-switches: {en: "{count} clusters share the switches", ja: "スイッチは {count} クラスター共用"}
 note.switches: {en: "Switches", ja: "スイッチ"}
 note.spare: {en: "{count} spare hosts (N+{count})", ja: "予備ホスト {count} 台 (N+{count})"}
@@ -175,11 +180,12 @@ note.condition.third-place: {en: "Condition: a place for the witness", ja: "条�
 note.condition.restore-hosts: {en: "Condition: replacement hosts", ja: "条件: 代替ホストの確保"}
 
 added-controller: {en: "Active Directory", ja: "Active Directory"}
-method.controllers: {en: "domain controllers", ja: "ドメイン コントローラー"}
+method.controllers: {en: "redundant controllers", ja: "複数の DC で冗長化"}
 method.availability-group: {en: "SQL availability group", ja: "SQL 可用性グループ"}
 method.dag: {en: "Exchange DAG", ja: "Exchange DAG"}
 method.several-servers: {en: "several servers", ja: "複数台構成"}
 method.guest-cluster: {en: "guest cluster", ja: "ゲスト クラスター"}
+method.guest-clusters: {en: "separate guest clusters", ja: "個別のゲスト クラスター"}
 method.nlb: {en: "NLB farm", ja: "NLB で負荷分散"}
 method.load-balancer: {en: "behind a load balancer", ja: "ロード バランサーで分散"}
 method.host-cluster: {en: "restarts on another host", ja: "別のホストで再起動"}
@@ -228,12 +234,13 @@ copy.synchronous: {en: "synchronous", ja: "同期"}
 copy.asynchronous: {en: "asynchronous", ja: "非同期"}
 copy.interrupted: {en: "interrupted", ja: "中断"}
 
-mark.met: {en: "Every stated requirement is met", ja: "指定された要件をすべて達成"}
+mark.met: {en: "No requirement is missed", ja: "未達の要件なし"}
 mark.met-if: {en: "Met with conditions", ja: "条件付き達成"}
 mark.not-met: {en: "Not met", ja: "要件未達"}
 mark.at-risk: {en: "At risk", ja: "リスクあり"}
 mark.unknown: {en: "Unknown", ja: "判定不可"}
 mark.needs-site: {en: "Needs another site", ja: "他サイトに依存"}
+mark.needs-site.named: {en: "Needs {name}", ja: "{name}に依存"}
 mark.lost: {en: "Down or unusable", ja: "停止または利用不可"}
 remark.placement: {en: "Example placement. Times and limits: see the table", ja: "配置は例示。復旧時間と要件は別表を参照"}
 remark.worst-case: {en: "Worst case for each system", ja: "システムごとに最悪の場合を表示"}

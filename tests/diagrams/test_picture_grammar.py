@@ -8,11 +8,12 @@ from pptx import Presentation
 
 from diagrams.picture.picture import Picture
 from diagrams.views import picture_of
+from documents.chapters.page_one.topology import mermaid
 from documents.handover.drawio import drawio
 from documents.handover.slides.shapes import draw
 from tests.support.branch_design import SIZE, branches
 from tests.support.example_advice import advised
-from tests.support.picture_checks import assessed, check, parts, words, words_of
+from tests.support.picture_checks import assessed, check, inside, outline, parts, words, words_of
 from tests.support.pictured_designs import DESIGNS, REPLICA
 from tests.support.random_systems import random_advice
 
@@ -47,14 +48,23 @@ def names(canvas, kind):
     return [part.name for part in parts(canvas, kind)]
 
 
-def test_each_method_has_its_band_and_equal_systems_share_one():
+def test_each_method_has_its_band_and_each_system_its_row():
     canvas = design(APP, "name: CRM, product: other", FARM, FCI).canvas()
     assert [words_of(band) for band in parts(canvas, "band")] == [
         ["DB", "guest cluster"],
         ["Web", "NLB farm"],
-        ["APP, CRM", "restarts on another host"],
+        ["APP", "restarts on another host"],
+        ["CRM", "restarts on another host"],
     ]
-    assert words(canvas, "chip") == ["active", "standby", "active", "active", "active", "2 VMs"]
+    assert words(canvas, "chip") == [
+        "active",
+        "standby",
+        "active",
+        "active",
+        "active",
+        "1 VM",
+        "1 VM",
+    ]
     assert words(canvas, "shared-disk") == ["shared disk: VHD Set"]
     assert words(canvas, "aside")[-2:] == ["automatic restart", "back within 6 min"]
 
@@ -81,13 +91,17 @@ def test_a_system_with_only_a_backup_sends_no_replica():
     ("limit", "headline", "marks"),
     [
         ("1 h", "Main runs 1 system on 3 hosts", []),
-        ("30 s", "Not met: recovery time of APP if a host fails", ["not-met"]),
+        (
+            "30 s",
+            "Not met: recovery time of APP if a host fails\u2002(up to 6 min, limit 30 s)",
+            ["not-met"],
+        ),
     ],
 )
 def test_only_exceptions_are_marked(limit, headline, marks):
     canvas = design(f"{APP}, tolerated: {{outage: {limit}}}").canvas()
     assert (words(canvas, "title"), names(canvas, "mark")) == ([headline], marks)
-    assert ("Every stated requirement is met" in words(canvas, "legend")) == (not marks)
+    assert ("No requirement is missed" in words(canvas, "legend")) == (not marks)
 
 
 @pytest.mark.parametrize(("count", "is_short"), [(30, True), (10, False)])
@@ -109,6 +123,7 @@ def test_a_site_whose_loss_stops_others_says_so():
     assert words(canvas, "title") == ["Losing Main also stops 1 system at other sites"]
     assert ["stops too" in text for text in words(canvas, "loss")] == [True, False]
     assert names(canvas, "mark") == ["needs-site"]
+    assert "Needs Main" in words(canvas, "legend")
     assert "unusable without APP" in words(after(picture, "site", "Main"), "band")
 
 
@@ -180,3 +195,122 @@ def test_copy_arrows_are_attached_at_both_ends_in_drawio_and_on_slides():
     dashed = "//p:cxnSp[.//a:prstDash]"
     assert len(slide.element.xpath(dashed)) == 4
     assert len(slide.element.xpath(f"{dashed}[.//a:stCxn and .//a:endCxn]")) == 4
+
+
+def test_free_rows_go_to_the_most_critical_systems_and_the_rest_share_one():
+    limits = {"J": "10 min", "K": "1 h"}
+    systems = [
+        f"name: {name}, product: other, tolerated: {{outage: {limits.get(name, '8 h')}}}"
+        for name in "ABCDEFGHIJK"
+    ]
+    picture = design(*systems)
+    assert len(picture.pages) == 1
+    assert words(picture.canvas(), "band")[::2] == [*"JKABCDE", "F, G, H, I"]
+    assert str(picture.compact.bands[0].names).startswith("J, K, A")
+
+
+def two_clusters(storage, *more):
+    site = f"name: Main, host_release: 2025, shared_storage: {{{storage}: yes}}"
+    database = "name: DB, product: sql-server, sql_edition: enterprise, deployment: ag"
+    sites = [site + ", clusters: {databases: separate}" + "".join(more)]
+    return design(database, f"{APP}, instances: 4", sites=sites)
+
+
+def test_two_clusters_share_one_array_and_tell_of_their_site_once():
+    picture = two_clusters("fc-san")
+    canvas = picture.canvas()
+    assert [len(parts(canvas, kind)) for kind in ("cluster", "storage", "loss")] == [2, 1, 1]
+    assert words(canvas, "note").count("2 FC switches") == 1
+    assert names(after(picture, "storage"), "cross") == ["storage"]
+    assert mermaid(picture.briefing, "en").count("FC storage") == 1
+    assert len(parts(two_clusters("s2d").canvas(), "storage")) == 2
+
+
+@pytest.mark.parametrize("more", ["", ", witness: {two_places: yes}"])
+@pytest.mark.parametrize("storage", ["fc-san", "s2d"])
+def test_a_failed_host_is_one_host_of_the_chosen_cluster(storage, more):
+    picture = two_clusters(storage, more)
+    check(picture.assessment)
+    for failure in (failure for failure in picture.assessment.failures if failure.id == "host"):
+        topology = picture.topology_after(failure)
+        assert [key for key, card in topology.cards.items() if card.damage.lost] == [
+            failure.cluster
+        ]
+        others = (band for band in topology.bands.values() if band.card != failure.cluster)
+        assert {str(band.line) for band in others} == {"keeps running"}
+
+
+def test_a_pool_that_goes_offline_is_crossed_although_the_cluster_has_quorum():
+    """Of three hosts, a pool survives the loss of one."""
+    site = "name: Main, host_release: 2025, host_count: 3, shared_storage: {s2d: yes}"
+    picture = design(APP, sites=[site + ", witness: {azure: yes}"])
+    canvas = after(picture, "host-in-maintenance")
+    assert "keeps quorum" in words(canvas, "cluster")[0]
+    assert words(canvas, "storage") == ["S2D storage", "pool offline"]
+    assert "storage" in names(canvas, "cross")
+    assert "storage" not in names(after(picture, "host"), "cross")
+
+
+def test_guest_clusters_have_their_bands_and_disks_and_each_host_its_own_disks():
+    site = "name: Main, host_release: 2025, host_count: 2, guests_use_iscsi: yes"
+    disk = "instances: 2, guest_storage: {iscsi: yes}"
+    shares = f"name: Shares, product: file-server, deployment: clustered, {disk}"
+    picture = design(f"{FCI}, {disk}", shares, sites=[site + ", wishes: {platform: standalone}"])
+    canvas = picture.canvas()
+    bands, disks = parts(canvas, "band"), parts(canvas, "shared-disk")
+    assert words(canvas, "chip") == ["active", "standby"] * 2
+    assert [
+        inside(outline(box), outline(band)) for box, band in zip(disks, bands, strict=True)
+    ] == [True] * 2
+    (array,) = parts(canvas, "guest-array")
+    ends = [cable.elements[0].ends for cable in parts(canvas, "guest-cable")]
+    assert ends == [(outline(box), array.elements[0].key) for box in disks]
+    assert (len(parts(canvas, "local-disks")), parts(canvas, "drives")) == (2, [])
+    check(picture.assessment)
+
+
+def test_guest_clusters_stay_apart_when_the_rows_run_out():
+    clusters = [FCI.replace("DB", f"DB{number}") for number in range(10)]
+    bands = design(*clusters).topology.bands.values()
+    assert all(len(band.workloads) == 1 or "separate" in str(band.line) for band in bands)
+    assert sum(len(band.workloads) == 1 for band in bands) >= 7
+
+
+def test_a_long_note_ends_before_the_rails_and_a_witness_says_whom_it_serves():
+    site = "name: Main, host_release: 2025, host_count: 8, shared_storage: {fc-san: yes}"
+    picture = design(
+        "name: Student records database, product: sql-server, deployment: ag",
+        "name: Staff and student mailboxes, product: exchange, deployment: dag",
+        "name: Course registration portal, product: web-server, stateful: no, deployment: farm",
+        sites=[site],
+    )
+    check(picture.assessment)
+    assert "Disk witness:\u2002for the hosts" in words(picture.canvas(), "note")
+
+
+def shared_recovery_site():
+    homes = [MAIN, MAIN.replace("Main", "South")]
+    copied = "survive: {site: yes}, second_copy: {site: Far}"
+    return design(
+        f"name: AD, product: ad-domain-controller, {copied}",
+        f"{APP}, {copied}",
+        "name: Print, product: other",
+        f"site: South, name: Pay, product: other, {copied}",
+        sites=[*homes, FAR],
+    )
+
+
+def test_a_shared_recovery_site_stands_on_the_left_of_one_page():
+    picture = shared_recovery_site()
+    assert [picture.title(index) for index in range(len(picture.pages))] == ["Far – Main – South"]
+
+
+def test_the_controller_at_the_other_site_takes_over_from_an_only_one():
+    picture = shared_recovery_site()
+    failure = next(it for it in picture.assessment.failures if (it.id, it.site) == ("host", "Main"))
+    bands = [
+        band for band in picture.topology_after(failure).bands.values() if "AD" in band.workloads
+    ]
+    assert [(len(band.machines), str(band.line)) for band in bands] == [
+        (1, "automatic takeover")
+    ] * 2

@@ -64,6 +64,7 @@ def values(language):
         "names": "Abc…",
         "size": "999.9 TB",
         "time": phrase("unit.min", language, n=180),
+        "limit": phrase("unit.min", language, n=180),
         "vms": text("vms"),
         "systems": text("systems"),
         "hosts": text("hosts"),

@@ -82,7 +82,7 @@ def test_guest_witness_is_in_every_output(workload):
         assert re.search("witness(:| is) a share in a new VM", str(output))
     (band,) = model(advice).bands.values()
     assert len(band.members) == 2
-    assert f"Witness VM ({band.names})" in VIEWS["physical"].alternative_text(advice, "en")
+    assert f"Witness VM (for {band.names})" in VIEWS["physical"].alternative_text(advice, "en")
 
 
 def test_controllers_of_different_workloads_are_kept_apart():

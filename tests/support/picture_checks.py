@@ -1,10 +1,11 @@
 """What holds of every picture: nothing overlaps, everything adds up, failures are told truly."""
 
 from collections import Counter
-from itertools import combinations
+from itertools import combinations, pairwise
 
-from diagrams.canvas import HEIGHT, RAIL, WIDTH, Line, Rect, Shape, Text
+from diagrams.canvas import CLEAR, HEIGHT, RAIL, WIDTH, Line, Rect, Shape, Text
 from diagrams.picture.content.model import AZURE, NEEDS_SITE, OFF_SITE, State
+from diagrams.picture.content.siblings import without_repeats
 from diagrams.picture.drawing.bands import colours_of
 from diagrams.picture.picture import Picture
 from diagrams.table_looks import looks_of
@@ -23,7 +24,7 @@ from knowledge.text.estate.machine_sets import system_list
 from tests.support.scenario_files import AS_OF
 
 PAGE = Rect(0, 0, WIDTH, HEIGHT)
-BOXED = ("site", "place", "cluster", "storage", "band", "chip", "tag")
+BOXED = ("site", "place", "cluster", "storage", "band", "chip", "tag", "shared-disk")
 
 
 def assessed(text):
@@ -81,13 +82,15 @@ def check_geometry(canvas):
             assert inside(element.rect, PAGE), element
     for first, second in combinations(texts, 2):
         assert not overlap(first.rect, second.rect), (first.text, second.text)
+    check_no_line_crosses_text(elements)
     keys = Counter(one.key for one in elements if not isinstance(one, Text))
     assert max(keys.values(), default=1) == 1
     ends = {end for one in elements if isinstance(one, Line) for end in one.ends or ()}
     assert ends <= {RAIL, *keys}
     frames, bands = outlines(canvas, "site", "place"), outlines(canvas, "band")
     solids = outlines(canvas, "band", "cluster", "storage")
-    for rects in (frames, solids, outlines(canvas, "chip", "tag", "mark")):
+    arrays = outlines(canvas, "guest-array", "storage", "band")
+    for rects in (frames, solids, arrays, outlines(canvas, "chip", "tag", "mark", "shared-disk")):
         assert not any(overlap(*pair) for pair in combinations(rects, 2))
     assert all(any(inside(rect, frame) for frame in frames) for rect in solids)
     assert all(any(inside(chip, band) for band in bands) for chip in outlines(canvas, "chip"))
@@ -100,18 +103,43 @@ def check_geometry(canvas):
             assert not any(overlap(rect, solid) for rect in rects for solid in solids)
 
 
+def check_no_line_crosses_text(elements):
+    """A cable or arrow may pass behind a text only if a filled shape hides it there."""
+    texts = [element for element in elements if isinstance(element, Text)]
+    for number, line in enumerate(elements):
+        if not (isinstance(line, Line) and line.ends):
+            continue
+        for (x1, y1), (x2, y2) in pairwise(line.points):
+            stroke = Rect(min(x1, x2) - 1, min(y1, y2) - 1, abs(x1 - x2) + 2, abs(y1 - y2) + 2)
+            for text in (text for text in texts if overlap(stroke, text.rect)):
+                later = (shape for shape in elements[number:] if isinstance(shape, Shape))
+                covers = [shape.rect for shape in later if shape.fill != CLEAR]
+                left, right = max(stroke.left, text.rect.left), min(stroke.right, text.rect.right)
+                y = max(stroke.top, text.rect.top)
+                for x in (left, (left + right) / 2, right):
+                    is_hidden = any(inside(Rect(x, y, 0, 0), cover) for cover in covers)
+                    assert is_hidden, (text.text, text.tail, line.points)
+
+
 def outlines(canvas, *kinds):
     return [outline(part) for part in canvas.parts if part.kind in kinds]
 
 
-def check_drawn(canvas, topology, page):
+def check_drawn(canvas, topology, page, wording):
     """The canvas has every statement of its page, uncut, and each on its own band."""
     check_geometry(canvas)
     said = "\n".join(words(canvas))
-    for card in (topology.cards[placed.key] for placed in page.cards):
+    cards = without_repeats((topology.cards[placed.key] for placed in page.cards), wording)
+    arrays = [
+        (part, storage.size) for card in cards for storage in card.storage for part in storage.parts
+    ]
+    assert len(arrays) == len(set(arrays)) or len(cards) > 2, "the size of an array is told once"
+    assert len(parts(canvas, "loss")) == len({card.end for card in cards if card.hosts})
+    for card, placed in zip(cards, page.cards, strict=True):
         wanted = [card.platform, card.damage.votes or card.size, card.loss_heading, *card.loss]
         wanted += [note.text for note in card.notes]
-        wanted += [text for storage in card.storage for text in (storage.title, storage.size)]
+        if not placed.frame.joins_storage:
+            wanted += [text for storage in card.storage for text in (storage.title, storage.size)]
         assert [text for text in wanted if text not in said] == []
         assert (
             sum(one.count for one in parts(canvas, "host") if one.name == card.key)
@@ -220,13 +248,20 @@ def check_claims(picture):
 def check_failure(picture, failure, before):
     """Nothing moves, and the fate on a band is that of each of its systems."""
     canvas, topology = picture.after(failure), picture.topology_after(failure)
-    check_drawn(canvas, topology, picture.pages[picture.page_of(failure)])
+    check_drawn(canvas, topology, picture.pages[picture.page_of(failure)], picture.words)
     fixed = "site", "place", "host", "cluster", "band", "storage"
     assert outlines(canvas, *fixed) == outlines(before, *fixed)
-    effects = {
-        one.workload: one for one in picture.assessment.effects.of_failure(failure.site, failure.id)
-    }
-    recoveries = picture.briefing.after(failure)
+    played = picture.played(failure)
+    outcomes = picture.assessment.effects.of_failure(failure.site, failure.id)
+    if played.is_of_one_cluster:
+        outcomes = picture.assessment.effects.in_cluster(failure)
+        for other in played.clusters.values():  # a lost building takes their hosts too
+            hosted = {part.name for part in picture.briefing.blueprint.workloads_on(other.cluster)}
+            found = picture.assessment.effects.in_cluster(other)
+            outcomes += [effect for effect in found if effect.workload in hosted]
+    effects, recoveries = {effect.workload: effect for effect in outcomes}, played.recoveries
+    if failure.id in ("host", "host-in-maintenance"):
+        assert sum(len(card.damage.lost) for card in topology.cards.values()) == 1
     for band in topology.bands.values():
         found = [effects.get(name) for name in band.workloads]
         card = topology.cards[band.card]
@@ -275,6 +310,6 @@ def check(assessment, *, failures=1):
         check_claims(picture)
         canvases = [picture.canvas(index) for index in range(len(picture.pages))]
         for page, canvas in zip(picture.pages, canvases, strict=True):
-            check_drawn(canvas, picture.topology, page)
+            check_drawn(canvas, picture.topology, page, picture.words)
         for failure in (*assessment.failures, *assessment.maintenance)[turn :: 2 * failures]:
             check_failure(picture, failure, canvases[picture.page_of(failure)])

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
+from itertools import groupby
 
 from diagrams.picture.content.model import AZURE, OFF_SITE, Arrow, Band, Chip, State
 from diagrams.picture.content.words import Label, Words
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.outcomes.classes import Route, SystemClass
+from knowledge.briefing.outcomes.classes import Route, SystemClass, criticality
 from knowledge.briefing.outcomes.fates import goes_on_by
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.systems import Method
@@ -19,14 +21,27 @@ from knowledge.text.explanation import duration_text
 _PLACES = {SITE_RECOVERY: AZURE, BACKUP_RESTORE: OFF_SITE}
 _ONE_ACTIVE = (Method.AVAILABILITY_GROUP, Method.GUEST_CLUSTER)
 _HOUR = 3600
+_MAX_GUEST_CLUSTERS = 7
 
 
-def bands_and_arrows(briefing: Briefing, words: Words) -> tuple[dict[int, Band], dict[int, Arrow]]:
+def drawn_classes(briefing: Briefing) -> list[SystemClass]:
+    """Return the classes with each guest cluster apart, up to a page of them for one class."""
+    classes = []
+    for group in briefing.classes:
+        is_apart = group.traits.method is Method.GUEST_CLUSTER
+        classes += group.divided(_MAX_GUEST_CLUSTERS if is_apart else 0)
+    return classes
+
+
+def bands_and_arrows(
+    briefing: Briefing, classes: Sequence[SystemClass], words: Words
+) -> tuple[dict[int, Band], dict[int, Arrow]]:
     """Return the bands in the order of their classes, and the arrows between them."""
     bands: dict[int, Band] = {}
     arrows: dict[int, Arrow] = {}
-    for group in briefing.classes:
+    for number, group in enumerate(classes):
         home = _home_band(len(bands), group, briefing.blueprint, words)
+        home = replace(home, class_number=number)
         bands[home.key] = home
         senders = {home.card: home.key}
         for route in group.traits.routes:
@@ -86,14 +101,15 @@ def _home_band(key: int, group: SystemClass, blueprint: Blueprint, words: Words)
     running = _machines(group, traits.cluster, Role.MEMBER, Role.STANDBY)
     replicas = _machines(group, traits.cluster, Role.REPLICA)
     local = next((route for route in traits.routes if route.source == route.target), None)
+    has_several = traits.method is Method.GUEST_CLUSTER and len(workloads) > 1
     return Band(
         key=key,
         card=traits.cluster,
         home=traits.cluster,
         workloads=workloads,
         machines=(*running, *replicas),
-        names=words.label("names" if is_whole else "names.part", words.systems(workloads)),
-        line=words.label(f"method.{traits.method}"),
+        names=words.label("names" if is_whole else "names.part", _names(group, words)),
+        line=words.label("method.guest-clusters" if has_several else f"method.{traits.method}"),
         method=traits.method,
         total=counted(len(running), State.ACTIVE, words),
         members=() if replicas else _members(group, running, words),
@@ -105,6 +121,17 @@ def _home_band(key: int, group: SystemClass, blueprint: Blueprint, words: Words)
         local_text=words.series(route_texts(local, words)) if local else "",
         kept=counted(len(replicas), State.OFF, words) if replicas else None,
     )
+
+
+def _names(group: SystemClass, words: Words) -> list[str]:
+    """Return the names of its systems, the most critical first, since the last may give way."""
+    names = words.systems(part.name for part in group.parts)
+    levels = [[part.name for part in parts] for _, parts in groupby(group.parts, criticality)]
+    ranks: dict[str, int] = {}
+    for rank, workloads in enumerate(levels[:-1]):
+        for name in words.systems(workloads):
+            ranks.setdefault(name, rank)
+    return sorted(names, key=lambda name: ranks.get(name, len(levels)))
 
 
 def _receiving_band(
@@ -133,6 +160,7 @@ def _receiving_band(
         standing=Standing.MET if route.extends else home.standing,
         route=route,
         is_copied=route.kind != BACKUP_RESTORE,
+        class_number=home.class_number,
     )
 
 

@@ -13,6 +13,7 @@ from diagrams.picture.content.notes import Notes, owned_hosts
 from diagrams.picture.content.words import Words
 from facts.question_bank import by_id
 from knowledge.briefing.briefing import Briefing
+from knowledge.briefing.outcomes.classes import SystemClass
 from knowledge.briefing.outcomes.fates import Result, results_of
 from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.assessment.failures.ways import Incident
@@ -27,9 +28,9 @@ _GIGABITS = {"below-10": 1, "from-10": 10, "from-25": 25, "rdma": 10, "rdma-25":
 _PATHS, _GIGA = 2, 1000
 
 
-def topology_of(briefing: Briefing, words: Words) -> Topology:
+def topology_of(briefing: Briefing, classes: Sequence[SystemClass], words: Words) -> Topology:
     """Return all that the picture says of a design, with every site on its own."""
-    bands, arrows = bands_and_arrows(briefing, words)
+    bands, arrows = bands_and_arrows(briefing, classes, words)
     notes, roles = Notes(briefing, words), _roles(briefing.blueprint, words)
     cards = {
         name: _card(briefing, cluster, roles.get(cluster.site, ""), notes, words)
@@ -132,9 +133,10 @@ def _storage(briefing: Briefing, cluster: Cluster, notes: Notes, words: Words) -
     title = words.text(f"storage.{kind or 'none'}")
     if not cluster.storage.array:
         size = _space([capacities[cluster.name].space], words)
-        yield Storage(title, size, 0, None)
+        drives = Storage(title, size, 0, None, is_local=kind != "s2d")
+        yield drives
         if cluster.stretched:
-            yield Storage(title, words.text("space.same") if cluster.campus else size, 0, None)
+            yield replace(drives, size=words.text("space.same")) if cluster.campus else drives
     paths = 1 if "iscsi-host" in cluster.single_networks else _PATHS
     for part in briefing.blueprint.parts_of(cluster.site):
         if part.kind is PartKind.ARRAY and cluster.name in part.clusters:

@@ -18,22 +18,26 @@ from knowledge.briefing.outcomes.fates import (
     shared_fate,
 )
 from knowledge.briefing.outcomes.recoveries import Recovery
+from knowledge.briefing.played import Played
 from knowledge.briefing.standing import Standing, worst_standing
 from knowledge.briefing.systems import Method
 from knowledge.estate.capacity.failures import Failure
-from knowledge.estate.capacity.votes import NO
-from knowledge.text.estate.places import building_names
+from knowledge.estate.capacity.votes import NO, YES
+from knowledge.text.estate.places import building_names, cluster_name
 
 _LOST_BUILDING = {"place": 0, "larger-place": 0, "place-and-host": 0, "smaller-place": 1}
 _HOST_LOSSES = ("host", "host-in-maintenance", "place-and-host")
 
 
-def failure_headline(briefing: Briefing, failure: Failure, words: Words) -> Headline:
+def failure_headline(briefing: Briefing, played: Played, words: Words) -> Headline:
     """Return what fails, and how many systems recover."""
-    recoveries, name = briefing.after(failure).values(), failure.site
+    failure, recoveries = played.failure, played.recoveries.values()
+    name, site = failure.site, briefing.blueprint.sites[failure.site]
+    if played.is_of_one_cluster:
+        name = cluster_name(briefing.blueprint, failure.cluster, words.language)
     kind = "storage-of-one-place" if "storage-switched" in failure.causes else failure.id
     if kind in _LOST_BUILDING:
-        name = building_names(briefing.blueprint.sites[name], words.language)[_LOST_BUILDING[kind]]
+        name = building_names(site, words.language)[_LOST_BUILDING[kind]]
         kind = kind if kind in _HOST_LOSSES else "site"
     ends = results_of(recoveries)
     del ends[Result.RUNS]
@@ -58,18 +62,16 @@ def fate_label(fate: SharedFate | None, words: Words) -> Label:
     return words.way(fate.way, fate.providers)
 
 
-def played(topology: Topology, briefing: Briefing, failure: Failure, words: Words) -> Topology:
+def damaged(topology: Topology, briefing: Briefing, played: Played, words: Words) -> Topology:
     """Return a topology after a failure; the site that is hit must not be stacked."""
-    cards, failures = dict(topology.cards), briefing.assessment.play(failure)
+    cards, failure, recoveries = dict(topology.cards), played.failure, played.recoveries
     hit = [card for card in cards.values() if failure.site in card.sites]
     for card, cluster in zip(hit, briefing.blueprint.clusters_at(failure.site), strict=True):
-        if cluster.name in failures or failure.id in ("site", "isolation", *_LOST_BUILDING):
-            in_cluster = failures.get(cluster.name, replace(failure, votes=None, goes_on=""))
-            mirror = card.mirror
-            if mirror and failure.id in ("site", "line", "storage", *_LOST_BUILDING):
-                mirror = replace(mirror, mode=words.text("copy.interrupted"), interrupted=True)
-            cards[card.key] = replace(card, mirror=mirror, damage=_damage(card, in_cluster, words))
-    recoveries = briefing.after(failure)
+        if cluster.name in played.clusters or failure.id in ("site", "isolation", *_LOST_BUILDING):
+            unplayed = replace(failure, votes=None, goes_on="", pool="")
+            cards[card.key] = _damaged_card(
+                card, played.clusters.get(cluster.name, unplayed), words
+            )
     bands = {
         key: _band(band, cards[band.card], briefing, recoveries, words)
         for key, band in topology.bands.items()
@@ -79,6 +81,16 @@ def played(topology: Topology, briefing: Briefing, failure: Failure, words: Word
         if _is_silent(cards[bands[arrow.source].card]) or _is_silent(cards[bands[key].card]):
             arrows[key] = replace(arrow, interval=words.text("copy.interrupted"), interrupted=True)
     return Topology(cards, bands, arrows, topology.links)
+
+
+def _damaged_card(card: Card, failure: Failure, words: Words) -> Card:
+    mirror, storage = card.mirror, card.storage
+    if mirror and failure.id in ("site", "line", "storage", *_LOST_BUILDING):
+        mirror = replace(mirror, mode=words.text("copy.interrupted"), interrupted=True)
+    if failure.pool not in ("", YES):
+        state = words.text("space.offline" if failure.pool == NO else "space.in-doubt")
+        storage = tuple(replace(pool, size=state) for pool in storage)
+    return replace(card, mirror=mirror, storage=storage, damage=_damage(card, failure, words))
 
 
 def _damage(card: Card, failure: Failure, words: Words) -> Damage:
@@ -102,7 +114,9 @@ def _damage(card: Card, failure: Failure, words: Words) -> Damage:
     votes = ""
     if loss := failure.votes:
         votes = words.text(f"votes.{loss.survived}", left=loss.fewest, before=loss.before)
-    return Damage(failure.id, frozenset(lost), frozenset(stopped), drained, votes)
+    return Damage(
+        failure.id, frozenset(lost), frozenset(stopped), drained, votes, failure.pool == NO
+    )
 
 
 def _is_stopped(card: Card) -> bool:

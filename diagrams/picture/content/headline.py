@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+from math import isfinite
+
 from diagrams.picture.content.model import NEEDS_SITE, Headline
 from diagrams.picture.content.words import Label, Words
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.outcomes.misses import Miss
 from knowledge.decisions import SITE_RECOVERY
-from knowledge.estate.assessment.model import Row
+from knowledge.estate.assessment.model import TIMES, Measure, Row
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.text.estate.places import cluster_name
+from knowledge.text.explanation import duration_text
 
 
 def headline_of(briefing: Briefing, words: Words) -> Headline:
@@ -18,7 +21,9 @@ def headline_of(briefing: Briefing, words: Words) -> Headline:
         return Headline(words.label("headline.empty"))
     if briefing.misses:
         miss = briefing.misses[0]
-        return Headline(_miss(briefing.blueprint, miss, words), miss.standing)
+        return Headline(
+            _miss(briefing.blueprint, miss, words), miss.standing, _figures(briefing, miss, words)
+        )
     for loss in briefing.site_losses.values():
         if loss.stopped_elsewhere:
             systems = words.count_systems("systems", loss.stopped_elsewhere)
@@ -41,6 +46,25 @@ def _miss(blueprint: Blueprint, miss: Miss, words: Words) -> Label:
         status=words.text(f"mark.{miss.standing}"),
         what=words.text(f"measure.{miss.measure}"),
     )
+
+
+def _figures(briefing: Briefing, miss: Miss, words: Words) -> str:
+    """Return the time beside its limit, as in the table, if both are the same for all who miss."""
+    incidents = [kind for kind in briefing.main_incidents if kind.event is miss.event]
+    if miss.measure not in TIMES or len(incidents) != 1 or miss.rows[0].further_hosts_down:
+        return ""
+    recoveries = briefing.recoveries(incidents[0])
+    cells = [recoveries[name].cell for name in miss.workloads if name in recoveries]
+    figures = {cell.outage if miss.measure is Measure.RTO else cell.loss for cell in cells}
+    if len(figures) != 1:
+        return ""
+    figure = figures.pop()
+    if figure.worst is None or figure.limit is None or not isfinite(figure.worst):
+        return ""
+    time, limit = (
+        duration_text(int(seconds), words.language) for seconds in (figure.worst, figure.limit)
+    )
+    return words.text("headline.figures", time=time, limit=limit)
 
 
 def _place(blueprint: Blueprint, row: Row, words: Words) -> str:

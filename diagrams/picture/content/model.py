@@ -66,6 +66,8 @@ class Band:
     kept: Chip | None = None
     fate: SharedFate | None = None
     """What the failure that is played does to all its systems."""
+    class_number: int | None = None
+    """The place of its class among those that are drawn; None if it stands for no single class."""
 
     @property
     def captions(self) -> list[str]:
@@ -109,6 +111,8 @@ class Note:
     names: Label
     tag: Tag | None = None
     parts: tuple[Part, ...] = field(default=(), compare=False)
+    is_of_site: bool = False
+    """Whether several clusters of a site may have this note and mean the same thing."""
 
     @property
     def heading(self) -> str:
@@ -125,6 +129,8 @@ class Storage:
     paths: int
     tag: Tag | None
     parts: tuple[Part, ...] = field(default=(), compare=False)
+    is_local: bool = False
+    """Whether each host has disks for itself alone."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,6 +153,7 @@ class Damage:
     """The hosts that run no VM any more, whether or not they are lost."""
     drained: int | None = None
     votes: str = ""
+    pool_is_offline: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -174,6 +181,8 @@ class Card:
     loss: tuple[str, ...] = ()
     stops_others: bool = False
     damage: Damage = Damage()
+    storage_on: str = ""
+    """The key of an earlier card of its page that shows the same array."""
 
     @property
     def host_count(self) -> int:
@@ -183,7 +192,7 @@ class Card:
     @property
     def shares_storage(self) -> bool:
         """Whether its hosts use one array or pool, and not each its own disks."""
-        return self.clustered or any(storage.paths for storage in self.storage)
+        return not any(storage.is_local for storage in self.storage)
 
     @property
     def end(self) -> str:
@@ -205,6 +214,8 @@ class Headline:
 
     label: Label
     mark: str = ""
+    detail: str = ""
+    """The figures behind an exception, which are left out where they have no room."""
 
 
 @dataclass(frozen=True)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from diagrams.picture.content.model import Note, Tag
 from diagrams.picture.content.words import Words
@@ -14,7 +15,7 @@ from knowledge.estate.blueprint.model import Blueprint, Cluster, Location, Role
 from knowledge.estate.blueprint.parts import ALTERNATE, Area, Ownership, Part, PartKind
 from knowledge.text.estate.places import building_names
 
-HOSTS, HOST_WITNESS = "hosts", "host-witness"
+HOSTS, HOST_WITNESS, SHARED_ARRAY = "hosts", "host-witness", "shared-array"
 _COUNTED = (PartKind.LOAD_BALANCER, PartKind.GPU, PartKind.STORAGE_SWITCH, PartKind.USB_SERVER)
 _UNTAGGED = (PartKind.LINE, PartKind.WITNESS, PartKind.AZURE, PartKind.BACKUP)
 
@@ -62,6 +63,14 @@ class Notes:
     def _note(self, kind: str, key: str, names: Sequence[str] = (), **values: object) -> Note:
         return Note(kind, self._words.text(key, **values), self._words.names(names))
 
+    def _site_note(self, kind: str, key: str, **values: object) -> Note:
+        return replace(self._note(kind, key, (), **values), is_of_site=True)
+
+    def _witness_vm(self, kind: str, names: Sequence[str]) -> Note:
+        return Note(
+            kind, self._words.text("note.witness.vm"), self._words.label("names.for", names)
+        )
+
     def _hosts(self, cluster: Cluster) -> Iterator[Note]:
         words, owned = self._words, owned_hosts(self._blueprint, cluster)
         nobody = words.names(())
@@ -73,9 +82,9 @@ class Notes:
             yield self._note(HOSTS, "note.memory", size=f"{cluster.host.memory_gb:,}")
         if "switches" in self._blueprint.terms.at(cluster.site).owned:
             tag = Tag(words.text("tag.owned"), Ownership.OWNED)
-            yield Note(PartKind.STORAGE_SWITCH, words.text("note.switches"), nobody, tag)
+            yield replace(self._site_note(PartKind.STORAGE_SWITCH, "note.switches"), tag=tag)
         if (count := len(self._blueprint.clusters_at(cluster.site))) > 1:
-            yield self._note(HOSTS, "note.shared-switches", count=count)
+            yield self._site_note(HOSTS, "note.shared-switches", count=count)
         if cluster.clustered and cluster.spare_hosts > 1:
             yield self._note(HOSTS, "note.spare", count=cluster.spare_hosts)
 
@@ -97,21 +106,22 @@ class Notes:
                 )
             elif kind is PartKind.WITNESS and any(part.clusters for part in same):
                 icon, names = HOST_WITNESS, (words.text("the-hosts"), *names)
-            yield Note(icon, text, words.names(names), tag, tuple(same))
+            label = words.label("names.for" if kind is PartKind.WITNESS else "names", names)
+            yield Note(icon, text, label, tag, tuple(same), is_of_site=True)
 
     def _shared_array(self, cluster: Cluster) -> Iterator[Note]:
         kinds = [one.storage.array for one in self._blueprint.clusters_at(cluster.site)]
         count = kinds.count(cluster.storage.array)
         if cluster.storage.array and count > 1:
-            yield self._note(PartKind.ARRAY, "note.shared-array", count=count)
+            yield self._site_note(SHARED_ARRAY, "note.shared-array", count=count)
 
     def _guests(self, cluster: Cluster) -> Iterator[Note]:
         words, blueprint = self._words, self._blueprint
         if cluster.witness and cluster.witness.location is Location.HOSTS:
-            yield self._note(HOST_WITNESS, "note.witness.vm", [words.text("the-hosts")])
+            yield self._witness_vm(HOST_WITNESS, [words.text("the-hosts")])
         machines = [vm for vm in blueprint.machines_on(cluster.name) if vm.certain]
         if owners := [vm.workload for vm in machines if vm.role is Role.WITNESS]:
-            yield self._note(PartKind.WITNESS, "note.witness.vm", words.systems(owners))
+            yield self._witness_vm(PartKind.WITNESS, words.systems(owners))
         onward = grouped(
             (blueprint.clusters[route.target].site, part.name)
             for group in self._briefing.classes
@@ -137,7 +147,7 @@ class Notes:
             yield self._note(Standing.UNKNOWN, "note.open")
         for proviso in self._briefing.conditions:
             if cluster.site in self._provisos[proviso]:
-                yield self._note(Standing.MET_IF, f"note.condition.{proviso}")
+                yield self._site_note(Standing.MET_IF, f"note.condition.{proviso}")
 
 
 def _serves(part: Part, cluster: Cluster, guests: set[str]) -> bool:

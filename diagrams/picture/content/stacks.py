@@ -108,6 +108,7 @@ def _one_band(bands: Sequence[Band], words: Words) -> Band:
         bands[0],
         workloads=tuple(name for one in bands for name in one.workloads),
         machines=tuple(vm for one in bands for vm in one.machines),
+        class_number=None,
     )
     if band.workloads:
         band = replace(band, names=words.names(words.systems(band.workloads)))

@@ -12,6 +12,7 @@ from diagrams.canvas import (
     EDGE,
     INK,
     MUTED,
+    RAIL,
     RED,
     STEEL,
     WHITE,
@@ -30,7 +31,7 @@ from diagrams.table_looks import METHOD_LOOKS, looks_of
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.failures.ways import Way
 
-_THREE_LINES, _MARK = 75, 30
+_THREE_LINES, _MARK, _CAPTION = 75, 30, 24
 
 
 def colours_of(band: Band) -> Colours:
@@ -40,8 +41,8 @@ def colours_of(band: Band) -> Colours:
 
 def draw_band(
     canvas: Canvas, band: Band, rect: Rect, card: Card, frame: Frame, words: Words
-) -> None:
-    """Draw a band, whose shape gets its outline as its key."""
+) -> Rect | None:
+    """Draw a band, whose shape gets its outline as its key; return the box of its shared disk."""
     ink, fill = colours_of(band)
     stroke, pen = ink, 1.5
     if band.total.state is State.LOST:
@@ -69,10 +70,16 @@ def draw_band(
     area = _captions(canvas, band, Rect(column.lanes, rect.top, column.lanes_width, rect.height))
     if lanes := frame.lanes_for(len(band.members)):
         _members(canvas, band, area, lanes, card, words)
+        users = sorted(lane.centre for lane in lanes)
     elif band.kept:
-        _local_copy(canvas, band, band.kept, area)
+        users = [_local_copy(canvas, band, band.kept, area)]
     else:
-        _counted(canvas, band.total, _where_running(area, card), ink)
+        running = _where_running(area, card)
+        _counted(canvas, band.total, running, ink)
+        users = [running.centre[0]]
+    if band.shared_disk:
+        return _shared_disk(canvas, band, area, users, _disk_gap(band, rect.height))
+    return None
 
 
 def _where_running(area: Rect, card: Card) -> Rect:
@@ -88,20 +95,41 @@ def _where_running(area: Rect, card: Card) -> Rect:
     return first if is_one_way or stopped == [False, True] else area
 
 
+def _disk_gap(band: Band, height: float) -> float:
+    """Return the length of the lines between the chips and their shared disk."""
+    if not band.shared_disk:
+        return 0
+    return max(3, min(16, height - 40 - _CAPTION * len(band.captions)))
+
+
+def _shared_disk(
+    canvas: Canvas, band: Band, chips: Rect, users: Sequence[float], gap: float
+) -> Rect:
+    """Draw the disk as a box below the chips, with a line to each of the ``users``."""
+    ink = colours_of(band)[0]
+    label = width_of(band.shared_disk, SMALL) + 26
+    width = min(max(label + 16, users[-1] - users[0] + 40), chips.width - 4)
+    left = (users[0] + users[-1] - width) / 2
+    left = max(chips.left, min(left, chips.right - 4 - width))
+    box = Rect(left, chips.bottom + gap, width, _CAPTION)
+    x, y = box.centre[0] - label / 2, box.centre[1]
+    with canvas.part("disk-lines"):
+        for user in users:
+            canvas.line([(user, chips.bottom), (user, box.top)], ink, 2.5, ends=(RAIL, box))
+    with canvas.part("shared-disk", key=box):
+        canvas.box(box, WHITE, ink, 1.5, "box")
+        canvas.shape((x + 10, y), (16, 18), ink, WHITE, 1.5, "cylinder")
+        canvas.text((x + 24, y), width - 24, band.shared_disk, ink, size=SMALL)
+    return box
+
+
 def _captions(canvas: Canvas, band: Band, area: Rect) -> Rect:
-    """Name the shared disk and the local copy below the chips, and return the room of these."""
-    (x, y), colours = area.centre, colours_of(band)
-    count = len(band.captions)
-    height = min(32, area.height - 4 - 24 * count)
-    chips = Rect(area.left, y - (height + 24 * count) / 2, area.width, height)
-    y = chips.bottom + 13
-    if band.shared_disk:
-        with canvas.part("shared-disk"):
-            canvas.shape((area.left + 18, y), (18, 21), colours[0], WHITE, 1.5, "cylinder")
-            canvas.text(
-                (area.left + 34, y), area.width - 32, band.shared_disk, colours[0], size=SMALL
-            )
-        y += 24
+    """Name the local copy below the chips and the shared disk, and return the room of the chips."""
+    x, y = area.centre
+    below = _CAPTION * len(band.captions) + _disk_gap(band, area.height)
+    height = min(32, area.height - 4 - below)
+    chips = Rect(area.left, y - (height + below) / 2, area.width, height)
+    y = chips.bottom + below - 11
     if band.local_text:
         with canvas.part("local-copy"):
             canvas.shape((x, y), (area.width, 22), CLEAR)
@@ -155,7 +183,8 @@ def _counted(canvas: Canvas, chip: Chip, area: Rect, ink: str) -> None:
     _chip(canvas, chip, Rect(x - width / 2, area.top, width, area.height), ink)
 
 
-def _local_copy(canvas: Canvas, band: Band, kept: Chip, area: Rect) -> None:
+def _local_copy(canvas: Canvas, band: Band, kept: Chip, area: Rect) -> float:
+    """Draw the running VMs with an arrow to their replicas, and return where they stand."""
     running, ink = band.total, colours_of(band)[0]
     first, second = (width_of(chip.text, SMALL) + 14 for chip in (running, kept))
     inset, y = max(0, (area.width - first - second - 30) / 4), area.centre[1]
@@ -163,6 +192,7 @@ def _local_copy(canvas: Canvas, band: Band, kept: Chip, area: Rect) -> None:
     target = Rect(area.right - inset - second, area.top, second, area.height)
     ends = _chip(canvas, running, source, ink), _chip(canvas, kept, target, ink)
     canvas.line([(source.right, y), (target.left, y)], _local_ink(band), 3, 1, 8, ends=ends)
+    return source.centre[0]
 
 
 def _local_ink(band: Band) -> str:

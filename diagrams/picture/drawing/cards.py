@@ -21,7 +21,7 @@ from diagrams.canvas import (
 from diagrams.picture.content.model import AZURE, Card
 from diagrams.picture.content.words import Words
 from diagrams.picture.drawing import marks
-from diagrams.picture.layout.frames import RAILS, Lane
+from diagrams.picture.layout.frames import LOCAL_DISKS, Lane
 from diagrams.picture.layout.page import PlacedCard
 from diagrams.picture.layout.slots import MARGIN, NAME, PADDING, SMALL, TITLE, fitted
 
@@ -91,7 +91,7 @@ def _host(canvas: Canvas, card: Card, placed: PlacedCard, lane: Lane, words: Wor
     damage, short = card.damage, placed.frame.short
     top = placed.rect.top + (7 if short else 66)
     bar = placed.rect.top + placed.frame.head - _BAR
-    bottom = placed.floor if short or card.shares_storage else placed.floor + RAILS + 10
+    bottom = placed.floor if short or card.shares_storage else placed.floor + LOCAL_DISKS
     fill = _LOST_LANE if damage.stopped.issuperset(lane.hosts) else LANE
     names = [name for building in card.hosts for name in building][
         lane.hosts.start : lane.hosts.stop

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from diagrams import icons
 from diagrams.canvas import (
     AMBER,
+    CLEAR,
     EDGE,
     GREEN,
     GREY,
@@ -24,10 +25,11 @@ from diagrams.canvas import (
 )
 from diagrams.measure import width_of
 from diagrams.picture.content.model import NEEDS_SITE, Card, Note, Storage
-from diagrams.picture.content.notes import HOST_WITNESS, HOSTS
+from diagrams.picture.content.notes import HOST_WITNESS, HOSTS, SHARED_ARRAY
 from diagrams.picture.content.words import Words
 from diagrams.picture.drawing import marks
 from diagrams.picture.layout.frames import (
+    LOCAL_DISKS,
     OVERLEAF,
     RAILS,
     STORAGE,
@@ -38,7 +40,7 @@ from diagrams.picture.layout.frames import (
     tag_width,
 )
 from diagrams.picture.layout.page import PlacedCard
-from diagrams.picture.layout.slots import ICON, LINE, PADDING, SMALL, fitted
+from diagrams.picture.layout.slots import ICON, LEFT, LINE, PADDING, SMALL, fitted
 from knowledge.estate.blueprint.parts import PartKind
 
 _FAILED = {"storage": STORAGE, "disk": STORAGE, "witness": HOST_WITNESS, "line": PartKind.LINE}
@@ -47,7 +49,9 @@ _FAILED = {"storage": STORAGE, "disk": STORAGE, "witness": HOST_WITNESS, "line":
 def draw_equipment(canvas: Canvas, card: Card, placed: PlacedCard, words: Words) -> None:
     """Draw the foot of the card of a cluster."""
     frame = placed.frame
-    if not frame.short:
+    if frame.joins_storage:
+        _rails_to_the_left(canvas, card, placed)
+    elif not frame.short:
         _storage(canvas, card, placed)
     notes = notes_shown(card, words, short=frame.short, partial=frame.partial)
     for note, spot in zip(notes, frame.spots, strict=True):
@@ -56,10 +60,71 @@ def draw_equipment(canvas: Canvas, card: Card, placed: PlacedCard, words: Words)
             if spot.down is None
             else placed.floor + spot.down + LINE / 2 + 1
         )
+        if spot.is_box:
+            with canvas.part("guest-array", card.key, key=(note.parts[0], card.key)):
+                canvas.box(
+                    Rect(spot.left - 6, y - 18, spot.room + 12, 36), WHITE, AMBER[0], form="box"
+                )
         _note(canvas, note, spot.left, y, spot.room)
-        if _FAILED.get(card.damage.failure) == note.kind:
+        is_offline = card.damage.pool_is_offline and note.kind == STORAGE
+        if is_offline or _FAILED.get(card.damage.failure) == note.kind:
             marks.cross(canvas, spot.left + 13, y, 10, note.kind)
-    _loss(canvas, card, placed, words)
+    if card.loss_heading:
+        _loss(canvas, card, placed, words)
+
+
+def draw_guest_cables(
+    canvas: Canvas, card: Card, placed: PlacedCard, disks: Mapping[str, Rect], words: Words
+) -> None:
+    """Join the shared ``disks`` of guest clusters, by workload, to the guests' own array."""
+    frame = placed.frame
+    notes = notes_shown(card, words, short=frame.short, partial=frame.partial)
+    x = frame.column.right - PADDING - 2
+    for note, spot in zip(notes, frame.spots, strict=True):
+        if not spot.is_box:
+            continue
+        users = (name for part in note.parts for name in part.workloads)
+        for disk in dict.fromkeys(disks[name] for name in users if name in disks):
+            y, array = disk.centre[1], placed.floor + (spot.down or 0) - 4
+            ends = disk, (note.parts[0], card.key)
+            with canvas.part("guest-cable", card.key):
+                canvas.line([(disk.right, y), (x, y), (x, array)], AMBER[0], 2.5, ends=ends)
+
+
+def _rails_to_the_left(canvas: Canvas, card: Card, placed: PlacedCard) -> None:
+    """Draw the paths of a cluster to the array that stands on the left card."""
+    (storage,), floor = card.storage, placed.floor
+    start = LEFT.lanes + LEFT.lanes_width / 2
+    for path in range(storage.paths):
+        rail, shift = floor + 7 + 8 * path, 14 * path - 7
+        drops = [lane.centre + shift for lane in placed.frame.lanes]
+        with canvas.part("storage-path"):
+            points = (start + shift, rail), (max(drops), rail)
+            canvas.line(points, PATHS[path], 2.5, ends=(RAIL, RAIL))
+            for drop in drops:
+                canvas.line([(drop, floor), (drop, rail)], PATHS[path], 2.5, ends=(RAIL, RAIL))
+
+
+def _local_disks(canvas: Canvas, card: Card, lanes: Sequence[Lane], floor: float) -> None:
+    """Draw disks in the lane of each host, with nothing that joins them."""
+    damage, y = card.damage, floor + LOCAL_DISKS / 2
+    for lane in lanes:
+        with canvas.part("local-disks", card.key):
+            for across in (-12, 12):
+                canvas.shape((lane.centre + across, y), (20, 26), PALE, NAVY, 2, "cylinder")
+        has_failed = damage.failure == "disk" and lane.hosts.start == 0
+        if has_failed or (damage.failure != "host" and damage.lost.issuperset(lane.hosts)):
+            marks.cross(canvas, lane.centre, y, 11, STORAGE)
+
+
+def _local_label(canvas: Canvas, storage: Storage, rect: Rect, key: Key) -> None:
+    x = rect.centre[0]
+    with canvas.part(STORAGE, key=key):
+        canvas.box(rect, CLEAR)
+        canvas.text(
+            (x, rect.top + 30), rect.width, storage.title, size=SMALL, bold=True, align="centre"
+        )
+        canvas.text((x, rect.top + 53), rect.width, storage.size, MUTED, size=SMALL, align="centre")
 
 
 def _storage(canvas: Canvas, card: Card, placed: PlacedCard) -> None:
@@ -70,12 +135,15 @@ def _storage(canvas: Canvas, card: Card, placed: PlacedCard) -> None:
             lane for lane in frame.lanes if len(card.storage) == 1 or lane.building == building
         ]
         key = STORAGE, card.key, building
-        if card.shares_storage:
-            _storage_paths(canvas, storage, lanes, rect, key)
+        if storage.is_local:
+            _local_label(canvas, storage, rect, key)
+            _local_disks(canvas, card, lanes, placed.floor)
+            continue
+        _storage_paths(canvas, storage, lanes, rect, key)
         _storage_box(canvas, storage, rect, key)
         is_lost = all(card.damage.lost.issuperset(lane.hosts) for lane in lanes)
         has_failed = building == 0 and _FAILED.get(card.damage.failure) == STORAGE
-        if has_failed or (is_lost and card.damage.failure != "host"):
+        if has_failed or card.damage.pool_is_offline or (is_lost and card.damage.failure != "host"):
             x = rect.left + 32 if rect.width >= STORAGE_BOX else rect.right - 14
             marks.cross(canvas, x, rect.centre[1], 13, STORAGE)
     if mirror := card.mirror:
@@ -136,7 +204,7 @@ def _note(canvas: Canvas, note: Note, left: float, y: float, room: float) -> Non
 def _icon(canvas: Canvas, x: float, y: float, kind: str) -> None:
     if kind in (PartKind.WITNESS, HOST_WITNESS):
         icons.vote(canvas, x, y, 24)
-    elif kind in (STORAGE, PartKind.ARRAY):
+    elif kind in (STORAGE, SHARED_ARRAY, PartKind.ARRAY):
         canvas.shape((x, y), (18, 21), PALE, NAVY, 2, "cylinder")
     elif kind == PartKind.REPLICATION_LICENCE:
         icons.licence(canvas, x, y)

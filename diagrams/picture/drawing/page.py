@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from diagrams import icons
-from diagrams.canvas import CLEAR, EDGE, MUTED, RAIL, STEEL, WIDTH, Canvas, Line, Shape
+from diagrams.canvas import CLEAR, EDGE, MUTED, RAIL, STEEL, WIDTH, Canvas, Line, Rect, Shape
 from diagrams.picture.content.model import LOST, NEEDS_SITE, Headline, State, Topology
+from diagrams.picture.content.siblings import without_repeats
 from diagrams.picture.content.words import Label, Words
 from diagrams.picture.drawing import marks
 from diagrams.picture.drawing.bands import colours_of, draw_band
 from diagrams.picture.drawing.cards import RAIL_LEVEL, draw_card
-from diagrams.picture.drawing.equipment import draw_equipment
+from diagrams.picture.drawing.equipment import draw_equipment, draw_guest_cables
 from diagrams.picture.layout.page import Page, PlacedCard, PlacedRow
 from diagrams.picture.layout.slots import (
     ASIDE,
@@ -29,7 +30,8 @@ from diagrams.picture.layout.slots import (
 )
 from knowledge.briefing.standing import Standing
 
-_EQUIPMENT = ("network-path", "storage-path", "users", "host", "storage")
+_EQUIPMENT = ("network-path", "storage-path", "users", "host", "storage", "local-disks")
+_NEEDED_ROOM = 220
 
 
 def draw_headline(canvas: Canvas, headline: Headline, page_number: str = "") -> None:
@@ -42,14 +44,14 @@ def draw_headline(canvas: Canvas, headline: Headline, page_number: str = "") -> 
         left += 38
     with canvas.part("title"):
         text = fitted(headline.label, right - left, HEADLINE, bold=True)
-        canvas.text((left, 29), right - left, text, size=HEADLINE, bold=True)
+        canvas.text((left, 29), right - left, text, size=HEADLINE, bold=True, tail=headline.detail)
 
 
 def draw_page(canvas: Canvas, topology: Topology, page: Page, words: Words) -> None:
     """Draw the cards of a page with all that stands on them and between them."""
     sites: set[str] = set()
-    for placed in page.cards:
-        card = topology.cards[placed.key]
+    cards = without_repeats((topology.cards[placed.key] for placed in page.cards), words)
+    for card, placed in zip(cards, page.cards, strict=True):
         draw_card(canvas, card, placed, words, has_switches=card.end not in sites)
         sites.add(card.end)
         if card.hosts:
@@ -61,13 +63,27 @@ def draw_page(canvas: Canvas, topology: Topology, page: Page, words: Words) -> N
         partner.rect.top > hub.rect.top + 160 or not partner.frame.short for partner in partners
     ):
         _users(canvas, topology, page, words)
+    disks = _rows(canvas, topology, page, words)
+    for card, placed in zip(cards, page.cards, strict=True):
+        if card.key in disks:
+            draw_guest_cables(canvas, card, placed, disks[card.key], words)
+
+
+def _rows(
+    canvas: Canvas, topology: Topology, page: Page, words: Words
+) -> dict[str, dict[str, Rect]]:
+    """Draw the bands and their arrows; return the shared disks of each card by workload."""
     frames = {placed.key: placed.frame for placed in page.cards}
+    disks: dict[str, dict[str, Rect]] = {}
     for row in page.rows:
         for key, rect in zip(row.bands, row.rects, strict=True):
             band = topology.bands[key]
-            draw_band(canvas, band, rect, topology.cards[band.card], frames[band.card], words)
+            card, frame = topology.cards[band.card], frames[band.card]
+            if disk := draw_band(canvas, band, rect, card, frame, words):
+                disks.setdefault(card.key, {}).update(dict.fromkeys(band.workloads, disk))
         if len(row.bands) > 1:
             _arrow(canvas, topology, row)
+    return disks
 
 
 def draw_aside(
@@ -86,8 +102,13 @@ def draw_aside(
                 canvas.text((left, y + 13), room, time, size=NAME, bold=True)
 
 
-def draw_footer(canvas: Canvas, standing: str, remark: str, words: Words) -> None:
-    """Explain the marks that the page has, and the standing of the whole if that is given."""
+def draw_footer(
+    canvas: Canvas, standing: str, remark: str, words: Words, needed: Collection[str] = ()
+) -> None:
+    """Explain the marks that the page has, and the standing of the whole if that is given.
+
+    ``needed`` are the sites that the marked bands need; a single one is named.
+    """
     shown = {part.name for part in canvas.parts if part.kind in ("mark", "title-mark")} | {standing}
     if any(
         part.kind == "cross" or (part.kind, part.name) == ("chip", State.LOST)
@@ -101,6 +122,8 @@ def draw_footer(canvas: Canvas, standing: str, remark: str, words: Words) -> Non
             if kind in shown:
                 marks.mark(canvas, x + 12, FOOTER, kind)
                 text = words.text(f"mark.{kind}")
+                if kind == NEEDS_SITE and len(needed) == 1:
+                    text = fitted(words.label("mark.needs-site.named", needed), _NEEDED_ROOM)
                 x += ICON + canvas.text((x + ICON, FOOTER), 400, text, MUTED, size=SMALL) + 14
         if has_broker:
             icons.broker(canvas, x + 18, FOOTER)
@@ -151,7 +174,10 @@ def _link(canvas: Canvas, topology: Topology, hub: PlacedCard, partner: PlacedCa
         return
     x, y = LEFT.right + CORRIDOR / 2, partner.rect.top + RAIL_LEVEL
     ends = ("card", hub.key), ("card", partner.key)
-    canvas.line([(hub.rect.right, y), (partner.rect.left, y)], STEEL, 2.5, ends=ends)
+    line = canvas.line([(hub.rect.right, y), (partner.rect.left, y)], STEEL, 2.5, ends=ends)
+    if topology.cards[hub.key].end == topology.cards[partner.key].end:
+        canvas.text((x, y - 16), 116, link.speed, size=SMALL, bold=True, align="centre", on=line)
+        return
     with canvas.part("line", partner.key):
         icons.cloud(canvas, x, y - 10, 1.2)
         plate = canvas.shape((x, y), (116, 24), CLEAR)
@@ -170,7 +196,10 @@ def _users(canvas: Canvas, topology: Topology, page: Page, words: Words) -> None
     x, y = hub.rect.right + 66, hub.rect.top + RAIL_LEVEL
     if partners and partners[0].rect.top < y and topology.link(hub.key, partners[0].key):
         y = partners[0].rect.top + RAIL_LEVEL + 62
-        canvas.line([(x, y - 39), (x, y - 18)], STEEL, 2.5, ends=(RAIL, "users"))
+        is_lan = topology.cards[hub.key].end == topology.cards[partners[0].key].end
+        canvas.line(
+            [(x, y - (62 if is_lan else 39)), (x, y - 18)], STEEL, 2.5, ends=(RAIL, "users")
+        )
     else:
         canvas.line(
             [(hub.rect.right, y), (x - 34, y)], STEEL, 2.5, ends=(("card", hub.key), "users")

@@ -15,9 +15,14 @@ from knowledge.briefing.standing import Standing
 from knowledge.estate.blueprint.parts import PartKind
 
 FULL_HEAD, SHORT_HEAD, RAILS, BUILDING_NAMES = 170, 80, 22, 26
+LOCAL_DISKS = 38
+"""How far a host's lane reaches below the bands to hold its own disks."""
 STORAGE_BOX, MIRROR, _TWO_BOXES = 284, 164, 768
 _IN_HEADER = (HOSTS, PartKind.LOAD_BALANCER, PartKind.STORAGE_SWITCH)
 STORAGE, OVERLEAF = "storage", "overleaf"
+ARRAY_LINE, _TRUNK = 44, 10
+"""The height of the line with the guests' array, and the room for the cable that leads to it."""
+_POOL_STATE = 132
 _MIN_LANE, _BETWEEN_BUILDINGS, _NAMES_ROOM, _NOTE_GAP = 88, 16, 210, 18
 
 
@@ -43,6 +48,7 @@ class Spot:
     left: float
     down: float | None
     room: float
+    is_box: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,6 +69,8 @@ class Frame:
     """The left edge and the width of the storage in each building."""
     storage_height: float = 0
     loss_height: float = 0
+    joins_storage: bool = False
+    """Whether its rails lead to the array on the left card, so that it has no box for it."""
 
     def lanes_for(self, members: int) -> list[Lane]:
         """Return a lane for each member, in both buildings by turns; none if there are too few."""
@@ -78,17 +86,30 @@ def frame_of(card: Card, column: Column, words: Words, *, short: bool, partial: 
             return Frame(column, True, False, 38, 4)
         return Frame(column, short, False, SHORT_HEAD if short else FULL_HEAD, 6)
     head, storage, below = SHORT_HEAD, 0, 0
+    joins = bool(card.storage_on) and not short and not card.buildings
     if not short:
         head = FULL_HEAD + (BUILDING_NAMES if card.buildings else 0)
-        storage = 56 + (LINE if any(one.tag for one in card.storage) else 0)
+        storage = 0 if joins else _storage_height(card)
         below = RAILS + storage + 2
     notes = notes_shown(card, words, short=short, partial=partial)
     boxes = _storage_boxes(card, column)
-    spots = tuple(_spots(notes, column, below, boxes[0][0]))
-    depth = max([below, *(spot.down + LINE for spot in spots if spot.down is not None)])
-    loss = 8 + LINE * len(loss_lines(card, column, words))
-    lanes = tuple(_lanes(card, column))
-    return Frame(column, short, partial, head, depth + 3 + loss, lanes, spots, boxes, storage, loss)
+    spots = tuple(_spots(notes, column, below, None if joins or short else boxes[0][0]))
+    depth = max([below, *(_lower_edge(spot) for spot in spots)])
+    loss = 8 + LINE * len(loss_lines(card, column, words)) if card.loss_heading else 4
+    lanes, foot = tuple(_lanes(card, column)), depth + 3 + loss
+    return Frame(column, short, partial, head, foot, lanes, spots, boxes, storage, loss, joins)
+
+
+def _storage_height(card: Card) -> int:
+    if not card.shares_storage:
+        return 64
+    return 56 + (LINE if any(storage.tag for storage in card.storage) else 0)
+
+
+def _lower_edge(spot: Spot) -> float:
+    if spot.down is None:
+        return 0
+    return spot.down + LINE + (8 if spot.is_box else 0)
 
 
 def notes_shown(card: Card, words: Words, *, short: bool, partial: bool) -> list[Note]:
@@ -134,37 +155,63 @@ def _lanes(card: Card, column: Column) -> Iterator[Lane]:
 
 
 def _storage_boxes(card: Card, column: Column) -> tuple[tuple[float, float], ...]:
-    right = column.right - PADDING
+    trunk = _TRUNK if any(note.kind == PartKind.ARRAY for note in card.notes) else 0
+    right = column.right - PADDING - trunk
     if card.buildings:
-        span = min(_TWO_BOXES, column.width - 2 * PADDING)
+        span = min(_TWO_BOXES, column.width - 2 * PADDING - trunk)
         width = (span - MIRROR) / 2
         return (right - span, width), (right - width, width)
     if not card.shares_storage:
         return ((column.lanes, column.lanes_width),)
-    return ((column.lanes + (column.lanes_width - STORAGE_BOX) / 2, STORAGE_BOX),)
+    centred = column.lanes + (column.lanes_width - STORAGE_BOX) / 2
+    return ((min(centred, right - STORAGE_BOX), STORAGE_BOX),)
 
 
 def _spots(
-    notes: Sequence[Note], column: Column, below: int, storage_left: float
+    notes: Sequence[Note], column: Column, below: int, storage_left: float | None
 ) -> Iterator[Spot]:
-    """Put each note in the header, or else beside the storage, or else in the lines below it."""
+    """Put each note in the header, or else beside the storage, or else in the lines below it.
+
+    On a full card, an array for the guests is a box in a line of its own.
+    """
     left, end = column.left + PADDING, column.right - PADDING
-    narrow, beside = column.lanes - left - 2, storage_left - left - 4
-    header_is_free = below > 0
-    free = [1, *reversed(range(LINE + 1, below - LINE + 1, LINE))] if below else []
-    x, down = left, below  # the first line beside the storage is taken last: it meets the rails
+    narrow, header_is_free = column.lanes - left - 2, below > 0
+    free = _beside_storage(left, narrow, below, storage_left)
+    arrays = sum(note.kind == PartKind.ARRAY for note in notes) if below else 0
+    x, down, array_down = left, below + arrays * ARRAY_LINE, below + 9
     for note in notes:
-        width = ICON + width_of(note.heading, SMALL, bold=True) + tag_width(note.tag) + 1
-        if str(note.names):
-            room = column.width if note.kind in tuple(Standing) else _NAMES_ROOM
-            width += PADDING + width_of(fitted(note.names, room), SMALL)
-        if width <= narrow and header_is_free and note.kind in _IN_HEADER:
+        width = _note_width(note, column)
+        fitting = next((spot for spot in free if width <= spot.room), None)
+        if arrays and note.kind == PartKind.ARRAY:
+            room = min(width + PADDING, end - left - 2 * PADDING)
+            yield Spot(end - 2 - room, array_down, room, is_box=True)
+            array_down += ARRAY_LINE
+        elif width <= narrow and header_is_free and note.kind in _IN_HEADER:
             header_is_free = False
             yield Spot(left, None, narrow)
-        elif free and width <= (beside if len(free) > 1 else min(beside, narrow + ICON)):
-            yield Spot(left, free.pop(), beside)
+        elif fitting:
+            free.remove(fitting)
+            yield fitting
         else:
             if x > left and x + width > end:
                 x, down = left, down + LINE
             yield Spot(x, down, min(width, end - x))
             x += width + _NOTE_GAP
+
+
+def _beside_storage(left: float, narrow: float, below: int, storage: float | None) -> list[Spot]:
+    """Return the lines left of the storage. The top one comes last, and ends before the rails."""
+    if storage is None:
+        return []
+    room = storage - left - 4
+    lower = [Spot(left, down, room) for down in range(LINE + 1, below - LINE + 1, LINE)]
+    return [*lower, Spot(left, 1, min(room, narrow + ICON))]
+
+
+def _note_width(note: Note, column: Column) -> float:
+    room = column.width if note.kind in (*Standing, PartKind.ARRAY) else _NAMES_ROOM
+    names = width_of(fitted(note.names, room), SMALL)
+    if note.kind == STORAGE and not note.parts:
+        names = max(names, _POOL_STATE)  # after a failure, its state stands in place of its size
+    width = ICON + width_of(note.heading, SMALL, bold=True) + tag_width(note.tag) + 1
+    return width + (PADDING + names if str(note.names) or note.kind == STORAGE else 0)

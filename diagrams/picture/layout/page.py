@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 
 from diagrams.canvas import Rect
 from diagrams.picture.content.model import OFF_SITE, Topology
+from diagrams.picture.content.siblings import without_repeats
 from diagrams.picture.content.words import Words
 from diagrams.picture.layout.frames import Frame, frame_of
 from diagrams.picture.layout.slots import ALONE, BOTTOM, LEFT, RIGHT, TOP, Column
@@ -23,6 +24,8 @@ class Row:
 
     cards: tuple[str, ...]
     bands: tuple[int, ...] = ()
+    repeat: int = 0
+    """Tells apart the rows that are tried for further systems of one class."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +56,8 @@ class Page:
 
     cards: tuple[PlacedCard, ...]
     rows: tuple[PlacedRow, ...]
+    contents: tuple[Row, ...]
+    """The rows as they were asked for."""
 
     @property
     def bands(self) -> list[int]:
@@ -88,6 +93,14 @@ class Arranger:
         stacks = (self._stack(hub, rows, pitch, short=short) for short in _headers(hub, rows))
         return any(stack.bottom <= BOTTOM for stack in stacks)
 
+    def has_room(self, page: Page, rows: Sequence[Row]) -> bool:
+        """Whether a page could hold these rows instead of its own, and keep its headers."""
+        hub, *partners = page.cards
+        if not self.fits(hub.key, rows):
+            return False
+        short = all(partner.frame.short for partner in partners)
+        return self._stack(hub.key, rows, self._pitches(rows)[-1], short=short).bottom <= BOTTOM
+
     def page(self, hub: str, rows: Sequence[Row]) -> Page:
         """Return the most generous page for rows that fit."""
         for short in _headers(hub, rows):
@@ -104,23 +117,37 @@ class Arranger:
         least = 30 + 28 * max(map(len, captions), default=0)
         return [pitch for pitch in _PITCHES if pitch >= least]
 
-    def _frame(self, key: str, column: Column, rows: Sequence[Row], *, short: bool) -> Frame:
-        card, bands = self._topology.cards[key], self._topology.bands
-        shown = {band for row in rows for band in row.bands if bands[band].card == key}
-        short, partial = short and not card.buildings, len(shown) < self._band_counts[key]
-        form = key, column, short, partial
-        if form not in self._frames:
-            self._frames[form] = frame_of(card, column, self._words, short=short, partial=partial)
-        return self._frames[form]
+    def _frames_of(self, keys: Sequence[str], rows: Sequence[Row], *, short: bool) -> list[Frame]:
+        """Return the frames of the cards of a page, the left one first."""
+        bands = self._topology.bands
+        shown = Counter(bands[band].card for band in {band for row in rows for band in row.bands})
+        partial = {key for key in keys if shown[key] < self._band_counts[key]}
+        cards = without_repeats(map(self._topology.cards.__getitem__, keys), self._words)
+        frames, first_column = [], LEFT if len(keys) > 1 else ALONE
+        for number, card in enumerate(cards):
+            column = RIGHT if number else first_column
+            is_short = bool(number) and short and not card.buildings
+            siblings = tuple(other.key for other in cards[:number] if other.end == card.end)
+            form = card.key, column, is_short, card.key in partial, siblings
+            if form not in self._frames:
+                self._frames[form] = frame_of(
+                    card, column, self._words, short=is_short, partial=card.key in partial
+                )
+            frames.append(self._frames[form])
+        if any(frame.joins_storage for frame in frames):  # the rails of both run on one level
+            foot = max(frame.foot for frame in frames if frame.lanes)
+            frames = [replace(frame, foot=foot) if frame.lanes else frame for frame in frames]
+        return frames
 
     def _stack(
         self, hub: str, rows: Sequence[Row], pitch: int, *, short: bool, start: float = TOP
     ) -> _Stack:
-        keys = {card for row in rows for card in row.cards} - {hub}
-        left = self._frame(hub, LEFT if keys else ALONE, rows, short=False)
+        partners = {card for row in rows for card in row.cards} - {hub}
+        keys = sorted(partners, key=self._order.__getitem__)
+        left, *others = self._frames_of([hub, *keys], rows, short=short)
         rows = sorted((row for row in rows if row.bands), key=lambda row: row.bands)
         first = start + left.head
-        frames = {key: self._frame(key, RIGHT, rows, short=short) for key in keys}
+        frames = dict(zip(keys, others, strict=True))
         cards, levels = self._partners(frames, rows, pitch, start, first)
         taken = [level for row, level in levels.items() if hub in row.cards]
         for row in rows:
@@ -143,7 +170,7 @@ class Arranger:
             PlacedRow(row.bands, tuple(_band(columns[key], level, pitch) for key in row.cards))
             for row, level in sorted(stack.levels.items(), key=lambda pair: pair[1])
         )
-        return Page(tuple(cards), tuple(placed))
+        return Page(tuple(cards), tuple(placed), tuple(rows))
 
     def _partners(
         self, frames: dict[str, Frame], rows: Sequence[Row], pitch: int, top: float, first: float
@@ -151,8 +178,7 @@ class Arranger:
         """Stack the partners from ``top`` down, with no arrow above the level ``first``."""
         levels: dict[Row, float] = {}
         cards = []
-        for key in sorted(frames, key=self._order.__getitem__):
-            frame = frames[key]
+        for key, frame in frames.items():
             copies = [row for row in rows if key in row.cards and len(row.cards) > 1]
             alone = [row for row in rows if row.cards == (key,)]
             # No arrow can reach the header of the left card, so other bands stand beside it.

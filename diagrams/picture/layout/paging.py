@@ -7,14 +7,36 @@ from collections.abc import Iterator, Sequence
 
 from diagrams.picture.content.model import Topology
 from diagrams.picture.content.words import Words
-from diagrams.picture.layout.page import Arranger, Page, Row
+from diagrams.picture.layout.page import MAX_PARTNERS, Arranger, Page, Row
 from knowledge.briefing.standing import Standing, worst_standing
 
 
 def pages_of(topology: Topology, words: Words) -> list[Page]:
     """Return the pages, on which every arrow and every band without one has exactly one row."""
-    arranger, pending, pages = Arranger(topology, words), list(_rows(topology)), []
-    for hub in _hubs(topology):
+    arranger, hubs = Arranger(topology, words), _hubs(topology)
+    pages = _pages(topology, arranger, hubs)
+    shared = _shared_receiver(topology)
+    if len(pages) > 1 and shared and shared != hubs[0]:
+        return min(pages, _pages(topology, arranger, [shared, *hubs]), key=len)
+    return pages
+
+
+def _shared_receiver(topology: Topology) -> str:
+    """Return the cluster that keeps the copies of most others, if they can all stand beside it."""
+    routes = {
+        (band.home, band.card)
+        for band in topology.bands.values()
+        if band.route and band.route.target and not band.route.extends
+    }
+    for card, count in Counter(target for _, target in sorted(routes)).most_common(1):
+        if 1 < count <= MAX_PARTNERS:
+            return card
+    return ""
+
+
+def _pages(topology: Topology, arranger: Arranger, hubs: Sequence[str]) -> list[Page]:
+    pending, pages = list(_rows(topology)), []
+    for hub in hubs:
         while any(hub in row.cards for row in pending):
             offers = _offers(topology, hub, pending)
             rows = [row for offer in offers for row in offer]

@@ -14,6 +14,7 @@ from facts.visible_text import excerpt, visible
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.evaluate import Assessment
+from knowledge.estate.blueprint.parts import Part
 from knowledge.text.catalogue import phrase
 
 MAX_EDGES, MAX_CHARACTERS = 500, 50_000
@@ -31,7 +32,7 @@ _MISSED = f"stroke:{RED},stroke-width:3px"
 def mermaid(result: Briefing | Assessment, language: str) -> str:
     """Return the flowchart of a design as a fenced block."""
     picture = Picture(result, language)
-    return f"```mermaid\n{flowchart(picture.topology, picture.words)}```"
+    return f"```mermaid\n{flowchart(picture.compact, picture.words)}```"
 
 
 def flowchart(topology: Topology, words: Words) -> str:
@@ -58,11 +59,12 @@ class _Chart:
 
 def _detailed(topology: Topology, words: Words) -> _Chart:
     chart = _Chart()
+    arrays: dict[tuple[Part, ...], str] = {}
     for number, card in enumerate(topology.cards.values()):
         title = next(card.title.forms(), str(card.title))
         chart.nodes.append(f"subgraph s{number}[{_label(title)}]")
         chart.nodes.append("  direction LR")
-        _add_equipment(chart, f"c{number}", card, words)
+        _add_equipment(chart, f"c{number}", card, arrays)
         for band in topology.bands_on(card.key):
             chart.nodes.append(f"  b{band.key}({_system(band, words)})")
         chart.nodes.append("end")
@@ -75,18 +77,25 @@ def _detailed(topology: Topology, words: Words) -> _Chart:
     return chart
 
 
-def _add_equipment(chart: _Chart, node: str, card: Card, words: Words) -> None:
-    """Add the hosts of a card and their storage, which two buildings have each."""
+def _add_equipment(
+    chart: _Chart, node: str, card: Card, arrays: dict[tuple[Part, ...], str]
+) -> None:
+    """Add the hosts of a card and their storage; ``arrays`` has the nodes that exist already."""
     if not card.hosts:
         return
     chart.nodes.append(f"  {node}[{_label(card.platform, card.size)}]")
     for number, storage in enumerate(card.storage):
+        store = f"{node}d{number}"
+        if storage.parts and arrays.setdefault(storage.parts, store) != store:
+            chart.edges.append(f"{node} --- {arrays[storage.parts]}")
+            continue
         building = card.buildings[number] if len(card.storage) > 1 else ""
-        label = _label(building, storage.title, storage.size)
-        chart.nodes.append(f"  {node}d{number}[({label})]")
-        chart.edges.append(f"{node} --- {node}d{number}")
-    if card.mirror:
-        chart.edges.append(f"{node}d0 ==>|{_label(card.mirror.method, card.mirror.mode)}| {node}d1")
+        chart.nodes.append(f"  {store}[({_label(building, storage.title, storage.size)})]")
+        chart.edges.append(f"{node} --- {store}")
+        if number and card.mirror:
+            chart.edges.append(
+                f"{node}d0 ==>|{_label(card.mirror.method, card.mirror.mode)}| {store}"
+            )
 
 
 def _system(band: Band, words: Words) -> str:

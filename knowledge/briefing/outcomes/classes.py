@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from math import inf
 
 from knowledge.briefing.outcomes.recoveries import Recovery
 from knowledge.briefing.standing import Standing, worst_standing
@@ -52,6 +53,24 @@ class SystemClass:
 
     traits: Traits
     parts: tuple[Workload, ...]
+    """The most critical first."""
+
+    @property
+    def is_divisible(self) -> bool:
+        """Whether its systems may be shown apart; the controllers of a site work as one."""
+        return len(self.parts) > 1 and self.traits.method is not Method.CONTROLLERS
+
+    def divided(self, count: int) -> list[SystemClass]:
+        """Return a class for each of its first systems, and one for the rest."""
+        slices = [*((part,) for part in self.parts[:count]), self.parts[count:]]
+        return [SystemClass(self.traits, parts) for parts in slices if parts]
+
+
+def criticality(workload: Workload) -> tuple[float, float]:
+    """Return a key that sorts systems by their strictest limits of outage and of data loss."""
+    needs = workload.requirements
+    outage = min((need.rto for need in needs if need.rto is not None), default=inf)
+    return outage, min((need.rpo for need in needs if need.rpo is not None), default=inf)
 
 
 def classes_of(
@@ -79,7 +98,10 @@ def classes_of(
                 endings,
             )
             alike.setdefault(traits, []).append(part)
-    return tuple(SystemClass(traits, tuple(parts)) for traits, parts in alike.items())
+    return tuple(
+        SystemClass(traits, tuple(sorted(parts, key=criticality)))
+        for traits, parts in alike.items()
+    )
 
 
 def is_replicated(workload: Workload) -> bool:

@@ -11,7 +11,7 @@ from knowledge.briefing.outcomes.recoveries import Recovery
 from knowledge.briefing.standing import Standing, worst_standing
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.assessment.failures.ways import Incident, Way
-from knowledge.estate.blueprint.model import Blueprint, Role
+from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Role, Workload
 
 
 class Result(StrEnum):
@@ -98,4 +98,12 @@ def goes_on_by(blueprint: Blueprint, recovery: Recovery | None, route: Route) ->
     site = blueprint.clusters[route.target].site
     if site == workload.site:
         return way in (Way.REPLICA_START, Way.SWITCHOVER)
+    if way is Way.TAKEOVER and workload.product == CONTROLLER and not recovery.site:
+        return _is_last_controller(blueprint, workload)
     return site == recovery.site
+
+
+def _is_last_controller(blueprint: Blueprint, workload: Workload) -> bool:
+    """Whether its site has no other controller, so that one at another site has to take over."""
+    sites = [blueprint.clusters[vm.cluster].site for vm in blueprint.controllers_of(workload.site)]
+    return sites.count(workload.site) == 1 and not blueprint.sites[workload.site].outside_controller

@@ -1,0 +1,38 @@
+"""Clusters of one site on one page: what belongs to the site is shown on the first of them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from diagrams.picture.content.model import Card, Note, Storage
+from diagrams.picture.content.words import Words
+
+
+def without_repeats(cards: Iterable[Card], words: Words) -> list[Card]:
+    """Return the cards of a page, each without what an earlier card of its site shows."""
+    shown: list[Card] = []
+    for card in cards:
+        earlier = [other for other in shown if other.hosts and other.end == card.end]
+        shown.append(_after(card, earlier, words) if earlier else card)
+    return shown
+
+
+def _after(card: Card, earlier: list[Card], words: Words) -> Card:
+    known = [(note, note.parts) for other in earlier for note in other.notes]
+    notes = tuple(note for note in card.notes if not _is_among(note, known))
+    card = replace(card, notes=notes, loss_heading="", loss=(), stops_others=False)
+    arrays = [storage.parts for storage in card.storage]
+    for other in earlier:
+        if all(arrays) and arrays == [storage.parts for storage in other.storage]:
+            storage = tuple(_as_repeat(storage, words) for storage in card.storage)
+            return replace(card, storage=storage, storage_on=other.key)
+    return card
+
+
+def _is_among(note: Note, known: Sequence[tuple[Note, object]]) -> bool:
+    return note.is_of_site and (note, note.parts) in known
+
+
+def _as_repeat(storage: Storage, words: Words) -> Storage:
+    return replace(storage, size=words.text("space.same-device"), tag=None)

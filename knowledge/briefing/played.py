@@ -1,0 +1,54 @@
+"""One failure as it really strikes: a host belongs to one cluster, an array or a site to all."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from knowledge.briefing.briefing import Briefing
+from knowledge.briefing.outcomes.recoveries import Recovery
+from knowledge.estate.capacity.failures import Failure
+
+_OF_ONE_CLUSTER = (
+    *("host", "host-in-maintenance", "maintenance", "place-and-host"),
+    *("witness", "domain-controller"),
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Played:
+    """A failure, how each cluster that it reaches meets it, and what becomes of the systems."""
+
+    failure: Failure
+    clusters: Mapping[str, Failure]
+    recoveries: Mapping[str, Recovery]
+    is_of_one_cluster: bool = False
+    """Whether its site has several clusters, and what fails belongs to only one of them."""
+
+
+def play(briefing: Briefing, failure: Failure) -> Played:
+    """Return what a single failure does; ``Briefing.after`` has the worst case of its kind."""
+    clusters = briefing.assessment.play(failure)
+    has_pool = not briefing.blueprint.clusters[failure.cluster].storage.array
+    is_local = failure.id in _OF_ONE_CLUSTER or (failure.id == "disk" and has_pool)
+    if not (failure.among_several and is_local):
+        return Played(failure, clusters, briefing.after(failure))
+    struck = {failure.cluster: clusters[failure.cluster]}
+    recoveries = dict(briefing.in_cluster(failure))
+    if failure.id == "place-and-host":
+        for other in _building_lost_elsewhere(briefing, failure):
+            struck[other.cluster] = other
+            for name, recovery in briefing.in_cluster(other).items():
+                cases = recoveries.get(name, recovery), recovery
+                recoveries[name] = max(cases, key=lambda case: case.cell.way.rank)
+    return Played(failure, struck, recoveries, is_of_one_cluster=True)
+
+
+def _building_lost_elsewhere(briefing: Briefing, failure: Failure) -> list[Failure]:
+    """Return the loss of the first building as the other clusters of the site meet it."""
+    return [
+        other
+        for other in briefing.assessment.failures
+        if other.site == failure.site and other.cluster != failure.cluster
+        if other.id in ("place", "larger-place")
+    ]
