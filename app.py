@@ -3,9 +3,15 @@
 import streamlit as st
 from starlette.middleware import Middleware
 
+from knowledge.reasoning.matchers import default_matcher
 from screens import warm_up
 from screens.streamlit_support import finish_callbacks, log_redaction
 from screens.streamlit_support.allowed_hosts import AllowedHosts
+
+try:
+    default_matcher()
+except ValueError as error:
+    raise SystemExit(str(error)) from None
 
 log_redaction.install()
 finish_callbacks.install()

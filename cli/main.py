@@ -7,13 +7,15 @@ import io
 import os
 import sys
 import traceback
+from contextlib import AbstractContextManager, nullcontext
 
-from cli.invocation import UnusableInput
+from cli.invocation import Invocation, UnusableInput
 from cli.model import Result
 from cli.output import deliver
 from cli.parsing import language_of, parse
 from facts.visible_text import visible
 from knowledge.estate.exit_codes import ADVICE_GIVEN, INTERNAL_ERROR, INTERRUPTED, UNUSABLE_INPUT
+from knowledge.reasoning.matchers import default_matcher
 from knowledge.text.catalogue import phrase
 
 
@@ -57,12 +59,26 @@ def _run(arguments: list[str], language: str, show_progress: bool) -> int:
     if show_progress and not call.options.no_progress:
         call.progress.start()
     try:
-        result = verb.run(call)
-        status = _exit_status(result)
+        with _matching(call):
+            result = verb.run(call)
+            status = _exit_status(result)
     finally:
         call.progress.stop()
     deliver(call, result)
     return status
+
+
+def _matching(call: Invocation) -> AbstractContextManager[None]:
+    """Return the context in which rules are matched as --matcher says."""
+    try:
+        default = default_matcher()
+    except ValueError as error:
+        raise UnusableInput(str(error)) from None
+    if call.options.matcher in (None, default):
+        return nullcontext()
+    from knowledge.reasoning.rule_base import matching_by
+
+    return matching_by(call.options.matcher)
 
 
 def _exit_status(result: Result) -> int:

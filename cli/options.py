@@ -2,6 +2,7 @@
 
 from cli.model import Operand, Option
 from facts.releases import HOST_RELEASES
+from knowledge.reasoning.matchers import MATCHERS
 from knowledge.text.catalogue import LANGUAGES
 
 DESIGN = Operand("DESIGN", "cli.help.design")
@@ -11,8 +12,9 @@ AS_OF = Option("--as-of", metavar="DATE")
 RELEASE = Option("--release", choices=HOST_RELEASES[1:])
 VARIANT = Option("--variant", type=int, choices=(1, 2, 3), metavar="N")
 CATALOGUE = Option("--catalogue", metavar="FILE")
-JUDGING = (AS_OF, RELEASE, VARIANT, CATALOGUE)
-"""The options that ``cli.judging.judge`` applies."""
+MATCHER = Option("--matcher", choices=MATCHERS)
+JUDGING = (AS_OF, RELEASE, VARIANT, CATALOGUE, MATCHER)
+"""The options of the verbs that judge a design."""
 JSON = Option("--json", action="store_true")
 
 COMMON = (

@@ -7,7 +7,7 @@ from pathlib import Path
 from cli.invocation import Invocation
 from cli.judging import judge
 from cli.model import Option, Result, Verb
-from cli.options import AS_OF, CATALOGUE, DESIGN, JSON, JUDGING, RELEASE
+from cli.options import AS_OF, CATALOGUE, DESIGN, JSON, JUDGING, MATCHER, RELEASE
 from facts.design import Design
 from facts.files.safe_write import is_stream
 from facts.scalars import nearest, several
@@ -96,7 +96,7 @@ def _assess(call: Invocation) -> Result:
 
 VERBS = (
     Verb("check", _check, (DESIGN,), JUDGING),
-    Verb("propose", _propose, (DESIGN,), (AS_OF, RELEASE, CATALOGUE)),
+    Verb("propose", _propose, (DESIGN,), (AS_OF, RELEASE, CATALOGUE, MATCHER)),
     Verb("methods", _methods, (DESIGN,), (_WORKLOAD, JSON, *JUDGING)),
     Verb("report", _report, (DESIGN,), (_APPENDICES, _PICTURES, *JUDGING)),
     Verb("assess", _assess, (DESIGN,), JUDGING),

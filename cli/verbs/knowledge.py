@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from cli.invocation import Invocation
 from cli.judging import judge
 from cli.model import Operand, Option, Result, Verb
-from cli.options import AS_OF, CATALOGUE, JSON, JUDGING, VARIANT
+from cli.options import AS_OF, CATALOGUE, JSON, JUDGING, MATCHER, VARIANT
 from facts.visible_text import visible
 
 _WORDS = Operand("WORDS", "reference.help.words", "*", is_file=False)
@@ -27,7 +27,7 @@ def _knowledge(call: Invocation) -> Result:
     query = Query(" ".join(call.operands), topic, product, options.release or "")
     states = None
     if options.design is None:
-        for option in (AS_OF, VARIANT, CATALOGUE):
+        for option in (AS_OF, VARIANT, CATALOGUE, MATCHER):
             if getattr(options, option.dest):
                 call.warn("reference.needs-design", option=option.flag)
     else:

@@ -8,7 +8,7 @@ from pathlib import Path
 from cli.invocation import Invocation
 from cli.judging import design_date, judge, parse_date, signed_variant, take_variant, today
 from cli.model import Operand, Option, Result, Verb
-from cli.options import DESIGN, JUDGING, RELEASE, VARIANT
+from cli.options import DESIGN, JUDGING, MATCHER, RELEASE, VARIANT
 from facts.design import Design
 from facts.design_file import insert_signature, parse, write
 from facts.files.safe_write import same_file
@@ -139,6 +139,6 @@ def _compare_with_change(call: Invocation, design: Design, date: str) -> Result:
 
 
 VERBS = (
-    Verb("sign", _sign, (DESIGN,), (NAME, SIGNER, DATE, RELEASE, VARIANT)),
+    Verb("sign", _sign, (DESIGN,), (NAME, SIGNER, DATE, RELEASE, VARIANT, MATCHER)),
     Verb("compare", _compare, (DESIGN, Operand("OTHER", "cli.help.other", "?")), JUDGING),
 )

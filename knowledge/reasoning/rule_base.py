@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from importlib import import_module
 
 from facts.once import Once
@@ -11,6 +12,7 @@ from knowledge import topics
 from knowledge.advice import Reason
 from knowledge.guidance import Guidance, guidance, sources
 from knowledge.reasoning.engine.reasoner import Reasoner
+from knowledge.reasoning.matchers import default_matcher
 from knowledge.reasoning.premises import link
 from knowledge.rules import Rule, Stage, Tag
 from knowledge.tables.product_lifecycle import product_spans
@@ -33,10 +35,25 @@ def all_rules() -> tuple[Rule, ...]:
 def reasoners() -> Mapping[Stage, Reasoner]:
     """One reasoner a stage, shared by all threads."""
     records = guidance()
-    return {
+    by_stage = {
         stage: Reasoner([rule for rule in all_rules() if rule.stage is stage], records)
         for stage in Stage
     }
+    for reasoner in by_stage.values():
+        reasoner.match_by(default_matcher())
+    return by_stage
+
+
+@contextmanager
+def matching_by(matcher: str) -> Iterator[None]:
+    """Match all rules by one of ``MATCHERS`` for a while, in a program with a single thread."""
+    for reasoner in reasoners().values():
+        reasoner.match_by(matcher)
+    try:
+        yield
+    finally:
+        for reasoner in reasoners().values():
+            reasoner.match_by(default_matcher())
 
 
 @Once

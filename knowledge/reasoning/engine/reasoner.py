@@ -13,7 +13,7 @@ no threshold lies between them.
 from __future__ import annotations
 
 import threading
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cache, cached_property, lru_cache
@@ -34,6 +34,7 @@ from knowledge.reasoning.engine.experta_compat import (
 )
 from knowledge.reasoning.engine.experta_strategy import ExactStrategy
 from knowledge.reasoning.engine.mask_matcher import MaskedEngine, MaskMatcher, Masks, SubjectFact
+from knowledge.reasoning.matchers import MASKS, RETE
 from knowledge.rules import (
     Absent,
     Conclusion,
@@ -43,6 +44,7 @@ from knowledge.rules import (
 )
 
 SURE, MAYBE = "sure", "maybe"
+_MATCHERS = {MASKS: MaskMatcher, RETE: ReteMatcher}
 _MAX_FIRINGS = 100_000
 _SIGNATURE = signature(lambda engine, **bound: None)
 """The signature of every rule's action; experta would inspect each, and filter its arguments."""
@@ -122,6 +124,7 @@ class Reasoner:
         self._idle: list[_Engine] = []
         self._building = threading.Lock()
         self._remembered = lru_cache(MAX_REMEMBERED)(self._run_for)
+        self._by_values: Callable[[tuple[Value, ...]], tuple[Derivation, ...]] | None = None
 
     @classmethod
     def on_rete(cls, rules: Sequence[Rule]) -> Reasoner:
@@ -136,7 +139,21 @@ class Reasoner:
 
         Raises KeyError when the fact lacks a field that some rule reads.
         """
+        if self._by_values:
+            return self._by_values(tuple(map(facts.__getitem__, self.read)))
         return self._remembered(self.matched_rules(facts))
+
+    def match_by(self, matcher: str) -> None:
+        """Change to one of ``MATCHERS``, while no run is under way.
+
+        With ``rete``, no mask decides what fires, nor which facts share a run.
+        """
+        self._matcher = _MATCHERS[matcher]
+        self._by_values = lru_cache(MAX_REMEMBERED)(self.run_afresh) if matcher == RETE else None
+        self._idle = []
+        for built in ("_engine_class", "_on_network"):
+            vars(self).pop(built, None)
+        self.forget()
 
     def matched_rules(self, facts: Mapping[str, Value]) -> int:
         """The rules whose field conditions are met, as bits. Equal bits give equal conclusions.

@@ -45,6 +45,7 @@ help.design: {en: "the design file (YAML)", ja: "設計ファイル (YAML)"}
 help.other: {en: "a second design file", ja: "比較する設計ファイル"}
 help.as-of: {en: "reference date, YYYY-MM-DD; default: the date in the design, else today", ja: "判定の基準日 (YYYY-MM-DD)。省略時は設計ファイルの指定、指定がなければ本日"}
 help.catalogue: {en: "propose hosts from the server models in this YAML file", ja: "この YAML ファイルのサーバー モデルからホストを提案"}
+help.matcher: {en: "rete lets experta's own network match every rule: the same output, more slowly", ja: "rete を指定すると、すべてのルールを experta の Rete ネットワークで照合 (出力は同じで、処理時間は増加)"}
 help.release: {en: "with the hosts on this release of Windows Server", ja: "ホストをこのバージョンの Windows Server にして判定"}
 help.variant: {en: "number of the variant, as listed by propose", ja: "構成案の番号 (propose で確認)"}
 help.template: {en: "a Word document or template that the text is added to", ja: "出力に使用する Word の文書またはテンプレート (末尾に本文を追加)"}
