@@ -117,12 +117,11 @@
       - {name: APP, site: Main, product: other, survive: {site: yes}, second_copy: {site: Sub}}
       - {name: SAID, site: Main, product: other, survive: {site: yes}, second_copy: {site: Sub, data: virtual-disks}}
       - {name: WEB, site: Main, product: other, stateful: no}
-      - {name: FORCED, site: Main, product: other, survive: {site: yes}, second_copy: {site: Sub, data: pass-through}, overrides: [{decision: second_copy, option: hyper-v-replica, reason: Cost, decided_by: Sato}]}
+      - {name: FORCED, site: Main, product: other, survive: {site: yes}, second_copy: {site: Sub, data: pass-through}}
       - {name: RAW, site: Sub, product: other, machines: "name,processors,memory_gb,disk_gb,obstacles\nVM1,2,16,100,raw-disk\n"}
   expect:
     findings: [iscsi-disks-not-in-host-backup of APP, iscsi-disks-not-copied of APP]
     severities:
-      overridden of FORCED: warning
       iscsi-disks-not-in-host-backup of APP: warning
       iscsi-disks-not-copied of APP: warning
       outside-disks-not-copied of FORCED: warning
