@@ -1,12 +1,15 @@
 """Reads and writes the text of an answer, in a design file or a form field.
 
 Durations are read as people type them: ``30 s``, ``1.5 hours``, ``1h30m``, ``2日``, ``１時間半``.
+A number may carry the unit of its question, and what is counted in days may be months or years.
 """
 
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping, Sequence
 from fractions import Fraction
+from math import ceil
 
 from facts import cluster_plan, host_catalogue
 from facts.question_bank import NO_LIMIT, PROPOSE, UNKNOWN, Question, Value
@@ -32,7 +35,19 @@ UNITS = {
     **dict.fromkeys(("d", "day", "days", "日", "日間"), 86400),
     **dict.fromkeys(("w", "wk", "wks", "week", "weeks", "週", "週間"), 604800),
 }
-"""Months and working days have no fixed length, so they are refused."""
+"""Months and working days have no fixed length, so they are refused in a limit on an outage."""
+_MONTH, _YEAR = 30 * UNITS["d"], 365 * UNITS["d"]
+_CALENDAR_UNITS = {
+    **UNITS,
+    **dict.fromkeys(("mo", "mos", "mth", "mths", "month", "months"), _MONTH),
+    **{f"{counter}月{span}": _MONTH for counter in "かカヵケヶ箇" for span in ("", "間")},
+    **dict.fromkeys(("y", "yr", "yrs", "year", "years", "年", "年間"), _YEAR),
+}
+_RATE = "MB/s"
+_RATE_UNITS = {"MB": 1, "mb": 1, "GB": 1000}
+"""Letter case counts here, since Mb and Gb are bits."""
+_WRITTEN = ("d", "h", "min", "s")
+"""The units in which design files are written."""
 _MAX_CHARACTERS = 100
 _BOOLEANS = {"true": "yes", "false": "no"}
 """As YAML libraries write yes and no."""
@@ -49,6 +64,8 @@ _QUALIFIERS = re.compile(
 )
 _NUMBER = r"(?:[1-9][0-9]{0,2}(?:,[0-9]{3}){1,2}|[0-9]{1,9})(?:\.[0-9]{1,15})?"
 _PART = re.compile(rf"({_NUMBER})[ -]?([^\W0-9]+)(?:,? and |, | ?)")
+_THROUGHPUT = re.compile(rf"({_NUMBER}) ?({'|'.join(_RATE_UNITS)}) ?/ ?(?:[sS]|sec|秒)")
+_THOUSAND_OR_ONE = re.compile(r"[1-9]\.000(?![0-9])")
 _HALVES_AND_CLOCKS = (
     (r"^half (?:1 )?|^半", "0.5 "),
     (r"^([0-9]+) and 1 half ", r"\1.5 "),
@@ -60,6 +77,14 @@ _HALVES_AND_CLOCKS = (
 
 class DurationError(ValueError):
     """The text is not a duration, or is ambiguous."""
+
+
+class MinutesOrMonthsError(DurationError):
+    """The text counts ``number`` of ``m``, which may be either."""
+
+    def __init__(self, number: str) -> None:
+        super().__init__(number)
+        self.number = number
 
 
 def read_scalar(question: Question, text: str) -> Value:
@@ -78,10 +103,7 @@ def read_scalar(question: Question, text: str) -> Value:
     if question.kind == "count":
         return _count(question, text)
     if question.kind == "duration":
-        try:
-            return parse_duration(text)
-        except DurationError:
-            raise ScalarProblem("duration", "0, 30 s, 5 min, 1.5 h, 2 d, any") from None
+        return _duration(question, text)
     if question.kind == "date":
         return read_date(text)
     return _text(question, text)
@@ -137,30 +159,84 @@ def _count(question: Question, text: str) -> int:
         return NO_LIMIT
     if _DIGITS.fullmatch(text) and question.least <= int(text) <= question.most:
         return int(text)
-    words = "".join(f", {word}" for word in question.words)
-    raise ScalarProblem("count", f"{question.least} - {question.most}{words}")
+    amount = _in_unit_of(question, text)
+    if amount is not None and not amount % 1 and question.least <= amount <= question.most:
+        return int(amount)
+    bounds = f"{question.least} - {question.most} {question.unit}".strip()
+    raise ScalarProblem("count", ", ".join((bounds, *question.words)))
+
+
+def _in_unit_of(question: Question, text: str) -> Fraction | None:
+    """Return a quantity that is written with a unit in the unit of a question, if it is one."""
+    if not question.unit or _THOUSAND_OR_ONE.search(text):
+        return None
+    if question.unit == _RATE:
+        match = _THROUGHPUT.fullmatch(_QUALIFIERS.sub("", text))
+        return _fraction(match[1]) * _RATE_UNITS[match[2]] if match else None
+    unit = UNITS[question.unit]
+    try:
+        seconds = _seconds(text, _units_of(question), question.most * unit)
+    except MinutesOrMonthsError as error:
+        raise ScalarProblem("minutes-or-months", error.number) from None
+    except DurationError:
+        return None
+    return None if seconds == NO_LIMIT else Fraction(seconds, unit)
+
+
+def _duration(question: Question, text: str) -> int:
+    try:
+        return _seconds(text, _units_of(question), MAX_SECONDS)
+    except MinutesOrMonthsError as error:
+        raise ScalarProblem("minutes-or-months", error.number) from None
+    except DurationError:
+        examples = "14 d, 6 months, 10 years" if question.unit else "0, 30 s, 5 min, 1.5 h, 2 d"
+        raise ScalarProblem("duration", f"{examples}, any") from None
+
+
+def _units_of(question: Question) -> Mapping[str, int]:
+    return _CALENDAR_UNITS if question.unit == "d" else UNITS
 
 
 def parse_duration(text: str) -> int:
     """Parse a duration into seconds; ``any`` is NO_LIMIT. Raises DurationError."""
+    return _seconds(text, UNITS, MAX_SECONDS)
+
+
+def _seconds(text: str, units: Mapping[str, int], most: int) -> int:
     if len(text.strip()) > _MAX_CHARACTERS:
         raise DurationError(text)
     count, _, unit = text.partition(" ")
-    if unit in UNITS and _DIGITS.fullmatch(count) and int(count) * UNITS[unit] <= MAX_SECONDS:
-        return int(count) * UNITS[unit]  # as design files are written
+    if unit in _WRITTEN and _DIGITS.fullmatch(count) and int(count) * UNITS[unit] <= most:
+        return int(count) * UNITS[unit]
     plain = _QUALIFIERS.sub("", folded(text))
     if plain in _WHOLE_TEXTS:
         return _WHOLE_TEXTS[plain]
     plain = _in_digits(plain)
     parts = _PART.findall(plain)
-    sizes = [UNITS.get(unit, 0) for _, unit in parts]
-    # "1 h 30 min" is a sum, "30 min 1 h" is not.
-    if not parts or _PART.sub("", plain) or sizes != sorted(set(sizes) - {0}, reverse=True):
+    if not parts or _PART.sub("", plain):
         raise DurationError(text)
-    amount = sum(Fraction(number.replace(",", "")) * UNITS[unit] for number, unit in parts)
-    if amount % 1 or amount > MAX_SECONDS:
+    amount = _sum_of(parts, units)
+    if amount is None or amount % 1 or amount > most:
         raise DurationError(text)
     return int(amount)
+
+
+def _sum_of(parts: Sequence[tuple[str, str]], units: Mapping[str, int]) -> Fraction | None:
+    """Add up numbers with their units: "1 h 30 min" is a sum, "30 min 1 h" is not."""
+    number, unit = next((part for part in parts if units.get(part[1]) != _YEAR), parts[0])
+    if unit == "m" and "month" in units:
+        raise MinutesOrMonthsError(number)
+    sizes = [units.get(unit, 0) for _, unit in parts]
+    if sizes != sorted(set(sizes) - {0}, reverse=True):
+        return None
+    amount = sum((_fraction(number) * units[unit] for number, unit in parts), Fraction())
+    if sizes[0] >= _MONTH:  # half a year is the same whole number of days in every key
+        return Fraction(ceil(amount / UNITS["d"]) * UNITS["d"])
+    return amount
+
+
+def _fraction(number: str) -> Fraction:
+    return Fraction(number.replace(",", ""))
 
 
 def _in_digits(text: str) -> str:
@@ -186,5 +262,5 @@ def format_duration(amount: int) -> str:
         return "any"
     if amount == 0:
         return "0"
-    unit = next(unit for unit in ("d", "h", "min", "s") if amount % UNITS[unit] == 0)
+    unit = next(unit for unit in _WRITTEN if amount % UNITS[unit] == 0)
     return f"{amount // UNITS[unit]} {unit}"

@@ -68,7 +68,8 @@ class Question:
     empty if the answer cannot be changed, like the product. A ``rare`` question is asked last,
     because its default nearly always holds. If it ``is_open``, the advisor may propose a missing
     answer, so stating the default differs from omitting it. An answer that
-    ``counts_unasked`` is used although ``ask_when`` does not hold.
+    ``counts_unasked`` is used although ``ask_when`` does not hold. A number may be written with
+    its ``unit``: ``min``, ``h``, ``d`` or ``MB/s``. With ``d``, months and years are read too.
     """
 
     id: str
@@ -94,6 +95,7 @@ class Question:
     change: str = ""
     rare: bool = False
     synonyms: tuple[tuple[str, ...], ...] = ()
+    unit: str = ""
 
     @cached_property
     def field(self) -> str:

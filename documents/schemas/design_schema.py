@@ -19,6 +19,8 @@ from facts.sections.signatures import KEYS, REQUIRED_KEYS
 from facts.tiers import ASSUMED_KEY, OBJECTIVES
 
 _DURATION = r"^\s*(0|[aA][nN][yY]|[0-9]{1,6}\s*([sS]|[mM][iI][nN]|[hH]|[dD]))\s*$"
+_CALENDAR = r"^[0-9]{1,3} ?(months?|years?|か月|年)$"
+_WITH_UNIT = r"^[0-9]{1,9}( ?(min|h|d|months?|years?|分|時間|日|か月|年|MB/s))?$"
 _NAME = {"type": "string", "minLength": 1, "maxLength": MAX_NAME_LENGTH, "pattern": r"\S"}
 _NAME_REFERENCE = {"$ref": "#/$defs/name"}
 _OVERRIDES = {
@@ -208,10 +210,11 @@ def _answer(question: Question) -> dict[str, Any]:
         return {**described, "enum": [*words, *numbers]}
     if question.kind == "count":
         number = {"type": "integer", "minimum": question.least, "maximum": question.most}
-        text = {"type": "string", "pattern": "^[0-9]{1,9}$"}
+        text = {"type": "string", "pattern": _WITH_UNIT if question.unit else "^[0-9]{1,9}$"}
         return {**described, "anyOf": [{"enum": words}, number, text]}
     if question.kind == "duration":
-        text = {"type": "string", "pattern": _DURATION}
+        pattern = f"{_DURATION}|{_CALENDAR}" if question.unit else _DURATION
+        text = {"type": "string", "pattern": pattern}
         return {**described, "anyOf": [{"enum": [*words, 0]}, text]}
     if question.kind == "site":
         choices = [{"enum": words}] if words else []

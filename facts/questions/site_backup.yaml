@@ -1,6 +1,7 @@
 # The backup from which destroyed data is restored. No figure has a default.
 - id: backup.hours
   kind: count
+  unit: h
   least: 1
   most: 8760
   words: {not-stated: {en: Not stated, ja: 記入なし}}
@@ -12,6 +13,7 @@
     ja: "この時間分のデータが失われる可能性があります。バックアップを取得しない休日も含めてください。記入がない場合は、遠隔地バックアップの最大経過時間を使用します。"
 - id: backup.kept_days
   kind: count
+  unit: d
   least: 1
   most: 36500
   words: {not-stated: {en: Not stated, ja: 記入なし}}
@@ -23,6 +25,7 @@
     ja: "期限切れの世代を削除した直後に残る、最も古いバックアップの経過日数です。破損の発見がこれより遅れると、正常な世代が残りません。"
 - id: backup.restore_mb_s
   kind: count
+  unit: MB/s
   least: 1
   most: 999999
   words: {not-stated: {en: Not stated, ja: 記入なし}}

@@ -33,6 +33,7 @@
     ja: "保管する場合、復旧を急がないワークロードは、サイトの被災後にそのバックアップから復元します。"
 - id: offsite.backup_hours
   kind: count
+  unit: h
   least: 1
   most: 8760
   words: {not-stated: {en: Not stated, ja: 記入なし}}
@@ -45,6 +46,7 @@
     ja: "バックアップの間隔に、遠隔地への転送や搬送にかかる時間を加えた値です。この時間分のデータが失われる可能性があります。"
 - id: offsite.restore_mb_s
   kind: count
+  unit: MB/s
   least: 1
   most: 999999
   words: {not-stated: {en: Not stated, ja: 記入なし}}
@@ -57,6 +59,7 @@
     ja: "バックアップの保管先、ネットワーク、復元先のうち、最も遅い値を入力します。できれば実測値を使用してください。1 Gbps の回線では最大 125 MB/s です。"
 - id: offsite.lead_hours
   kind: count
+  unit: h
   least: 1
   most: 8760
   words: {not-stated: {en: Not stated, ja: 記入なし}}

@@ -28,10 +28,11 @@
     ja: "目標復旧時間 (RTO) です。破損の発見や、攻撃を受けた後の調査と駆除にかかる時間は含みません。入力例: 8 h、3 d、any (制限なし)。"
 - id: restore.back_to
   kind: duration
+  unit: d
   default: any
   ask_when: *restorable
   label: {en: "How far back a restore reaches", ja: "さかのぼって復元できる期間"}
   title: {en: "How far back must a restore be able to reach?", ja: "どれだけ前の時点までさかのぼって復元できる必要がありますか"}
   help:
-    en: "Damage can go unnoticed for weeks. For example 14 d, 90 d, or any (nothing is required)."
-    ja: "破損の発見には、数週間かかることがあります。入力例: 14 d、90 d、any (指定なし)。"
+    en: "Damage can go unnoticed for weeks. For example 14 d, 6 months, 1 year, or any (nothing is required). A month counts as 30 days, a year as 365."
+    ja: "破損の発見には、数週間かかることがあります。入力例: 14 日、6 か月、1 年、any (指定なし)。1 か月は 30 日、1 年は 365 日として扱います。"

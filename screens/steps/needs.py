@@ -183,8 +183,10 @@ def _on_change(position: int, question: str, key: str) -> None:
     text = ("yes" if entry else "no") if question in _CHECKBOXES else str(entry)
     try:
         value = read_scalar(by_id("workload")[question], text)
-    except ScalarProblem:
-        st.session_state[_ERROR] = ui_text("screens.tier.bad-duration", text=escaped(text))
+    except ScalarProblem as problem:
+        st.session_state[_ERROR] = ui_text(
+            f"screens.tier.bad-{problem.code}", text=escaped(text), number=problem.expected
+        )
         return
     tier = design.tiers[position]
     changed = edited(tier, {question: value})

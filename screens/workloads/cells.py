@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterable, Sequence
 from functools import cache, lru_cache
 
-from facts.answer_text import DurationError, parse_duration, read_scalar
+from facts.answer_text import read_scalar
 from facts.design import same_name
 from facts.question_bank import NO_LIMIT, UNKNOWN, Question, Value, by_id
 from facts.scalars import ScalarProblem, nearest, several
@@ -86,7 +86,7 @@ def read_cell(
     if question.may_be_unknown and plain in _special_spellings("do-not-know", UNKNOWN):
         return UNKNOWN
     if question.kind == "duration":
-        return _parse_duration(plain, language)
+        return _parse_duration(question, plain, language)
     if question.kind == "count":
         return _parse_count(question, plain, language)
     if question.kind == "word":
@@ -127,12 +127,14 @@ def _parse_site(question: Question, text: str, language: str, sites: tuple[str, 
     raise ScalarProblem("no-such-site", close or several(offered) or "-", close)
 
 
-def _parse_duration(plain: str, language: str) -> int:
+def _parse_duration(question: Question, plain: str, language: str) -> Value:
     if plain in _special_spellings("no-limit", "any"):
         return NO_LIMIT
     try:
-        return parse_duration(plain)
-    except DurationError:
+        return read_scalar(question, plain)
+    except ScalarProblem as problem:
+        if problem.code != "duration":
+            raise
         examples = ", ".join(duration_text(example, language) for example in _EXAMPLES)
         raise ScalarProblem("duration", examples) from None
 

@@ -195,6 +195,9 @@ class _Reader:
             )
             if problem.code in ("cluster-plan", "host-catalogue"):
                 expected = problem.expected
+            if problem.code == "minutes-or-months":
+                key = "handover.hearing.expected.minutes-or-months"
+                expected = self.messages.text(key, number=problem.expected)
             values = {"label": question.label[language], "found": excerpt(entry.text)}
             self.messages.add([entry], "unfit", **values, expected=expected)
             return None

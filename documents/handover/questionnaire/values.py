@@ -49,6 +49,8 @@ def file_words(question: Question, text: str) -> str:
     if choice := _vocabulary(question.entity, question.id).get(plain.replace(" ", "")):
         return choice
     plain = _ROUGHLY.sub("", plain)
+    if question.unit and not re.fullmatch(_NUMBER, plain):
+        return text  # the design file reads these units itself
     if question.kind == "count" and not _AMBIGUOUS_NUMBER.match(plain):
         return amount(question.id, plain)
     return text

@@ -1,0 +1,1 @@
+tier.bad-minutes-or-months: {en: "“{text}” can mean minutes or months, so the limit is unchanged. Write {number} min or {number} months.", ja: "「{text}」は分とも月とも読めるため、値を変更していません。「{number} 分」または「{number} か月」と入力してください。"}
