@@ -34,6 +34,8 @@ MOVING = HOST_LAYERS[:2]
 """Host layers that move a machine without shutting it down."""
 RESTARTING = HOST_LAYERS[:3]
 """Host layers that start a machine again after a failure."""
+MOVE_WITH_DISKS = "move-with-disks"
+"""Live migration between standalone hosts. It is no layer, and serves planned maintenance only."""
 SITE_RECOVERY, BACKUP_RESTORE = OFFSITE = ("azure-site-recovery", "backup-restore")
 """Second copies that need no hosts at a second site."""
 FAILURES = ("guest-system", "service", "host", "maintenance")

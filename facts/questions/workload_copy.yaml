@@ -12,6 +12,7 @@
     - {survive.site: ["yes"], deployment: [standalone]}
     - {survive.site: ["yes"], product: [print-server]}
     - {survive.corruption: ["yes"]}
+    - {survive.maintenance: ["yes"], deployment: [standalone]}
   counts_unasked: true
   label: {en: "Disks of the VM", ja: "仮想マシンのディスク"}
   title: {en: "On which disks does the VM store its data?", ja: "仮想マシンのデータはどのディスクに置きますか"}

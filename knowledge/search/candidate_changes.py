@@ -207,7 +207,7 @@ def _sizes(assessment: Assessment, cluster: Cluster, row: Row) -> Iterator[Chang
         yield _site(cluster, "host_count", hosts + more)
     elif cluster.storage.kind != "s2d":
         sharing = assessment.blueprint.clusters_at(cluster.site)
-        needed = sum(assessment.capacities[other.name].space.needed.most for other in sharing)
+        needed = sum(assessment.capacities[other.name].space.with_moves[1] for other in sharing)
         yield _site(cluster, "volume_gb", ceil(needed / GIB))
     elif row.achieved and row.achieved[0] and cluster.host.drives and cluster.host.drive_gb:
         factor = int(values["with_reserve"]) / row.achieved[0]

@@ -15,7 +15,7 @@ from facts.question_bank import NO_LIMIT, NOT_STATED, Question, Value, by_id, fi
 from facts.scalars import nearest, several
 from facts.sections.overrides import Override
 from knowledge.advice import Fact, Noted, Reason
-from knowledge.decisions import DECISIONS, FAILURES, RESTARTING
+from knowledge.decisions import DECISIONS, FAILURES, MOVE_WITH_DISKS, RESTARTING
 from knowledge.decisions import network_of as network_of
 from knowledge.guidance import Guidance, guidance, sources
 from knowledge.reasoning.premises import premise_of
@@ -40,6 +40,8 @@ def option_label(topic: str, option: str, language: str) -> str:
 
 def layer_label(option: str, language: str) -> str:
     """The label of a protection, whether the hosts or the guests provide it."""
+    if option == MOVE_WITH_DISKS:
+        return phrase("fields.move-with-disks", language)
     return option_label("host_layer" if option in RESTARTING else "guest_layer", option, language)
 
 

@@ -9,12 +9,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from knowledge.decisions import FAILURES, RESTARTING
+from knowledge.decisions import FAILURES
 from knowledge.guidance import guidance
 from knowledge.predicates import Predicate
 from knowledge.rules import Absent, Conclusion, Rule, conditions_of
 from knowledge.text.catalogue import catalogue, listed, phrase
-from knowledge.text.explanation import decision_label, option_label
+from knowledge.text.explanation import decision_label, layer_label, option_label
 from knowledge.text.fields import failure_words, in_words, quoted
 from knowledge.text.reasons import need_words
 from knowledge.text.rule_conditions import clauses, together
@@ -141,8 +141,7 @@ def _key(key: str, options: Sequence[str]) -> str:
 
 
 def _covers(by: str, failures: Iterable[str], language: str) -> str:
-    topic = "host_layer" if by in RESTARTING else "guest_layer"
-    option = quoted(option_label(topic, by, language), language)
+    option = quoted(layer_label(by, language), language)
     named = in_words([failure_words(one, language) for one in failures], language, "and")
     return phrase("rule_words.covers", language, option=option, failure=named)
 

@@ -49,6 +49,7 @@ survive_any_failure: {en: at least one type of failure at the site must be survi
 hosts_reach_iscsi: {en: the hosts use iSCSI storage, ja: ホストによる iSCSI ストレージの使用}
 workload_needs_copy_on_another_host: {en: systems that need a host cluster that is not possible, ja: ホスト クラスターが必要であるが構成できないシステム}
 workload_needs_host_cluster_too: {en: systems with replication of their own that also benefit from a host cluster, ja: 製品独自の複製に加えてホスト クラスターも利用できるシステム}
+move-with-disks: {en: live migration without shared storage, ja: 共有ストレージを使用しないライブ マイグレーション}
 moves_between_hosts: {en: running VMs can move to another host, ja: 稼働中の仮想マシンの別ホストへの移動}
 arrays_at_both_ends: {en: storage arrays of one kind at both sites, ja: 両サイトの同種のストレージ装置}
 guest_storage_beside_fibre_channel: {en: suitable storage for a guest cluster other than virtual Fibre Channel, ja: 仮想ファイバー チャネル以外で使用できるゲスト クラスターのストレージ}

@@ -247,6 +247,7 @@ note.extended: {en: "This site keeps the third copy of {names} (extended replica
 note.extended-not-exempt: {en: "These hosts keep the copy of a replica. They are licensed in full; ask the reseller whether Software Assurance exempts them.", ja: "拡張レプリケーションの複製先であるため、ライセンスを通常どおり計上する。ソフトウェア アシュアランスで不要になるかは、販売店に確認する。"}
 note.reused: {en: "Reused vSphere hosts ({hosts}) are not ordered; check that they match the host size.", ja: "再利用する vSphere ホスト{hosts}台は調達しない。ホストの仕様を満たすことを確認する。"}
 note.typical: {en: "For {names}, the sizes equal the typical starting values. Confirm them before ordering.", ja: "{names}のサイズは、目安の初期値と同じである。発注前に確認すること。"}
+note.moves: {en: "Another {size} TB stay free, so that the other hosts can take the disks of a host in maintenance.", ja: "さらに、保守するホストの仮想ディスクをほかのホストで受け入れるため、{size} TB の空きを確保する。"}
 note.bulk: {en: "Most of the space holds files or other bulk data, so it is ordered as hard disks with a flash cache. Have the supplier confirm that the busy VMs get enough flash.", ja: "容量の大半はファイルなどの大容量データであるため、フラッシュ キャッシュ付きの HDD を調達する。負荷の高い仮想マシンに十分なフラッシュがあることは、販売元に確認する。"}
 note.cache: {en: "The cache is planned at {percent} % of the capacity of the hard disks. Each TB of it takes {size} GB of a host's memory, which VMs cannot use.", ja: "キャッシュは HDD の容量の {percent} % と見込む。キャッシュ 1 TB あたり {size} GB のホストのメモリを、仮想マシン用とは別に確保する。"}
 note.reserve: {en: "{percent} % of the capacity is left in reserve for the VMs whose growth is not stated.", ja: "増加率の指定がない仮想マシンに備え、容量の {percent} % を予備とする。"}

@@ -10,7 +10,7 @@ import pytest
 from facts.design import Design, Entity
 from facts.question_bank import Value
 from facts.releases import WINDOWS_SERVER
-from knowledge.decisions import DECISIONS, FAILURES, GUEST_LAYERS, RESTARTING
+from knowledge.decisions import DECISIONS, FAILURES, GUEST_LAYERS, MOVE_WITH_DISKS, RESTARTING
 from knowledge.guidance import guidance, outranks
 from knowledge.predicates import Both, FromRecord, InRange, OneOf, Predicate, Unlike
 from knowledge.reasoning.advisor import advise
@@ -137,7 +137,7 @@ def test_what_it_concludes_is_heard(rule: Rule) -> None:
         if conclusion.kind == "Covers":
             assert rule.stage is Stage.GROUND_WORKLOAD
             assert conclusion["failure"] in FAILURES
-            assert conclusion["by"] in (*GUEST_LAYERS, *RESTARTING)
+            assert conclusion["by"] in (*GUEST_LAYERS, *RESTARTING, MOVE_WITH_DISKS)
 
 
 @EACH

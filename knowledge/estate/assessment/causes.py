@@ -61,6 +61,8 @@ class Cause(StrEnum):
     NOTHING_TAKES_OVER = "nothing-takes-over"
     NO_ROOM = "no-room"
     NO_ROOM_AT_TARGET = "no-room-at-target"
+    MOVES_WITH_DISKS = "moves-with-disks"
+    NO_SPACE_FOR_MOVES = "no-space-for-moves"
     PROVIDER_IS_DOWN = "provider-is-down"
     WAITS_FOR_PROVIDER = "waits-for-provider"
     TOO_LATE = "too-late"
@@ -136,7 +138,7 @@ class Cause(StrEnum):
 PLATFORM_STOPS = frozenset(
     {Cause.LAST_HOST_STOPS, Cause.CLUSTER_STOPS, Cause.POOL_STOPS, Cause.STORAGE_STOPS}
 )
-LACK_OF_ROOM = frozenset({Cause.NO_ROOM, Cause.NO_ROOM_AT_TARGET})
+LACK_OF_ROOM = frozenset({Cause.NO_ROOM, Cause.NO_ROOM_AT_TARGET, Cause.NO_SPACE_FOR_MOVES})
 LACK_OF_PROVIDER = frozenset(
     {
         Cause.PROVIDER_IS_DOWN,

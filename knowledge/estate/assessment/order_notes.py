@@ -148,6 +148,8 @@ def _space_notes(assessment: Assessment, clusters: Sequence[Cluster]) -> Iterato
     if disks := sum(space.needed.disks for space in spaces):
         needed = sum(space.needed.most for space in spaces)
         yield _note("space", "csv-capacity-sum", disks=_tb(disks), needed=_tb(needed))
+        if for_moves := sum(space.for_moves[1] for space in spaces):
+            yield _note("moves", "moves-without-a-cluster-from-2012", size=_tb(for_moves))
         # the reserve of drives shows in the table of the hosts
         by_need = (cluster for cluster in clusters if not cluster.storage.usable_bytes)
         reserves = [reserve_of(blueprint, own, blueprint.machines_on(own.name)) for own in by_need]

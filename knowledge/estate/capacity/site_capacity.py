@@ -18,6 +18,7 @@ from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,
     Blueprint,
     Cluster,
+    Event,
     Machine,
     Role,
     Workload,
@@ -140,21 +141,36 @@ class Case:
 class Space:
     """Bytes that machines and replicas take of the volumes of a site, and what these hold.
 
-    ``left_out`` names workloads whose disks nobody has stated.
+    ``left_out`` names workloads whose disks nobody has stated. ``for_moves`` is what standalone
+    hosts keep free besides, at least and at most, to receive the disks of a host in maintenance.
     """
 
     needed: VolumeSpace
     offered: int | None
     left_out: tuple[str, ...] = ()
+    for_moves: Interval = (0, 0)
+
+    @property
+    def with_moves(self) -> Interval:
+        """What the volumes have to hold if a host is to be emptied, at least and at most."""
+        return self.needed.least + self.for_moves[0], self.needed.most + self.for_moves[1]
 
     @property
     def suffices(self) -> str:
         """Whether the volumes suffice: yes, no, unknown (not at worst) or not-stated."""
+        return self._holds(self.needed.least, self.needed.most)
+
+    @property
+    def suffices_for_moves(self) -> str:
+        """The same while a standalone host is emptied."""
+        return self._holds(*self.with_moves)
+
+    def _holds(self, least: int, most: int) -> str:
         if self.offered is None or not self.needed.disks:
             return NOT_STATED
-        if self.needed.least > self.offered:
+        if least > self.offered:
             return "no"
-        if self.needed.most > self.offered:
+        if most > self.offered:
             return UNKNOWN
         return NOT_STATED if self.left_out else "yes"
 
@@ -195,6 +211,8 @@ def cluster_capacity(blueprint: Blueprint, cluster: Cluster) -> SiteCapacity:
     standalone_spares = cluster.spare_hosts if local_replicas else 0
     most_missing = 2 if cluster.clustered else standalone_spares
     missing = {*range(most_missing + 1), place, hosts - place}
+    if moved_with_disks(blueprint, cluster):
+        missing.add(1)
     if cluster.campus:
         missing.add(place + 1)
     cases = [hosting.case(running, count) for count in sorted(missing) if running and count < hosts]
@@ -204,17 +222,54 @@ def cluster_capacity(blueprint: Blueprint, cluster: Cluster) -> SiteCapacity:
             for count in sorted({0, 1, cluster.spare_after_takeover})
             if count < hosts
         ]
-    unsized = tuple(sorted({vm.workload for vm in stored if vm.size.disk is None}))
     return SiteCapacity(
         cluster.site,
         cluster.hosts,
         place,
         tuple(cases),
-        Space(space_needed(blueprint, cluster, stored), cluster.storage.usable_bytes, unsized),
+        space_of(blueprint, cluster),
         tuple(sorted({vm.workload for vm in stored if vm.size.memory is None})),
         cluster.growth_percent,
         _cited(hosting.product_ratio),
     )
+
+
+def space_of(blueprint: Blueprint, cluster: Cluster) -> Space:
+    """What the volumes of a cluster have to hold."""
+    stored = blueprint.machines_on(cluster.name)
+    return Space(
+        space_needed(blueprint, cluster, stored),
+        cluster.storage.usable_bytes,
+        tuple(sorted({vm.workload for vm in stored if vm.size.disk is None})),
+        _space_for_moves(blueprint, cluster),
+    )
+
+
+def moved_with_disks(blueprint: Blueprint, cluster: Cluster) -> list[Machine]:
+    """The machines that leave a standalone host with their disks before its maintenance."""
+    if cluster.clustered:
+        return []
+    return [
+        vm
+        for workload in blueprint.workloads_on(cluster.name)
+        if Event.MAINTENANCE in workload.hosts_cover
+        for vm in workload.machines
+        if vm.cluster == cluster.name and not vm.copied
+    ]
+
+
+def _space_for_moves(blueprint: Blueprint, cluster: Cluster) -> Interval:
+    """The bytes that equal hosts keep free, so that the others take the moving disks of any one.
+
+    A machine is not divided, so at worst all but one of them waste the size of the largest.
+    """
+    moving, others = moved_with_disks(blueprint, cluster), (cluster.hosts or 1) - 1
+    if not (moving and others) or cluster.storage.attached == "smb3":
+        return 0, 0
+    space = space_needed(blueprint, cluster, moving)
+    largest = max(space_needed(blueprint, cluster, [vm]).disks for vm in moving)
+    wasted = (others - 1) * largest
+    return space.least // others, (space.most + wasted * (others + 1)) // others
 
 
 def replicas_by_site(blueprint: Blueprint, cluster: Cluster) -> dict[str, list[Machine]]:

@@ -66,8 +66,10 @@ def _without_restart_on_one_host(blueprint: Blueprint) -> Blueprint:
     workloads, choices = dict(blueprint.workloads), dict(blueprint.choices)
     for name, workload in blueprint.workloads.items():
         homes = (blueprint.clusters[vm.cluster] for vm in workload.machines_as(Role.MEMBER))
-        if workload.host_layer in RESTARTING and {home.hosts for home in homes} == {1}:
-            workloads[name] = replace(workload, host_layer="nothing", hosts_cover=frozenset())
+        if {home.hosts for home in homes} != {1}:
+            continue
+        workloads[name] = replace(workload, host_layer="nothing", hosts_cover=frozenset())
+        if workload.host_layer in RESTARTING:
             choices["host_layer", name] = Choice("nothing", Firmness.FIRM)
             choices["pair", name] = Choice(f"{workload.guest_layer}+nothing", Firmness.FIRM)
     return replace(blueprint, workloads=workloads, choices=choices)

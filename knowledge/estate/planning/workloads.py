@@ -8,7 +8,7 @@ from dataclasses import replace
 from facts.products import product_of
 from facts.question_bank import UNKNOWN, Value, field_of
 from knowledge.advice import Advice
-from knowledge.decisions import OFFSITE
+from knowledge.decisions import MOVE_WITH_DISKS, OFFSITE
 from knowledge.estate.blueprint.model import (
     CHANGE_RATE,
     CONTROLLER,
@@ -80,6 +80,11 @@ def build_workload(
     if group and group.witness and group.witness.location is Location.HOSTS:
         machines.append(build_witness(members[0], len(members) + standbys + 1))
     requirements = (*_requirements(reader), *restore_requirements(reader))
+    guests_cover = _covered(reader.option("guest_layer"), facts)
+    hosts_cover = _covered(host_layer, facts)
+    if not cluster.clustered:
+        # where a partner takes over, no disks have to be copied
+        hosts_cover |= _covered(MOVE_WITH_DISKS, facts) - guests_cover
     return Workload(
         name=name,
         site=cluster.site,
@@ -95,8 +100,8 @@ def build_workload(
         outside_controller=reader.require("directory.outside") == "yes",
         guest_layer=reader.option("guest_layer"),
         host_layer=host_layer,
-        guests_cover=_covered(reader.option("guest_layer"), facts),
-        hosts_cover=_covered(host_layer, facts),
+        guests_cover=guests_cover,
+        hosts_cover=hosts_cover,
         recovery=_recovery(reader, facts),
         machines=tuple(machines),
         group=group,

@@ -7,7 +7,7 @@ from math import ceil
 from facts.host_catalogue import Catalogue, with_hard_disks
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.capacity.bulk_data import keeps_bulk_data
-from knowledge.estate.capacity.site_capacity import reserve_of, space_needed
+from knowledge.estate.capacity.site_capacity import reserve_of, space_of
 from knowledge.guidance import figure
 from knowledge.tables.cost_weights import OVERHEAD
 from knowledge.tables.storage_space import TB
@@ -25,6 +25,6 @@ def hosts_for_disks(blueprint: Blueprint, cluster: Cluster, catalogue: Catalogue
     if not sizes:
         return 0
     machines = blueprint.machines_on(cluster.name)
-    needed = space_needed(blueprint, cluster, machines).most
+    needed = space_of(blueprint, cluster).with_moves[1]
     raw = needed * figure(OVERHEAD, "raid") / (100 - reserve_of(blueprint, cluster, machines))
     return ceil(raw / TB * _GB_PER_TB / max(sizes))

@@ -44,7 +44,8 @@ STANDALONE, ONE_HOST = "standalone", "one-host"
 OwnPatterns = Mapping[str, DesignPattern]
 """The patterns of sites that do not follow the variants."""
 _USABLE_SHARES = ("outside", "device")
-_OTHER_EVENTS = ("survive.guest-system", "survive.service", "survive.maintenance")
+_MAINTENANCE = "survive.maintenance"
+_OTHER_EVENTS = ("survive.guest-system", "survive.service", _MAINTENANCE)
 
 
 @dataclass(frozen=True)
@@ -172,8 +173,10 @@ def main_sites(design: Design) -> dict[str, Entity]:
 
 def _needs_no_cluster(design: Design, site: Entity) -> bool:
     """Whether shared storage would go unused: there is one host, or nothing has to move."""
-    if not (storage_is_open(site) and _fits(site, pattern_named(STANDALONE))) or _preferred(site):
+    if not (storage_is_open(site) and _fits(site, pattern_named(STANDALONE))):
         return False
+    if preferred := _preferred(site):
+        return preferred == STANDALONE and _only_maintenance_moves(design, site)
     # copies of a cluster's volumes can need a cluster at a recovery site
     idle = site.answers.get("role") != "dr" and _nothing_moves(design, site)
     return idle or site.answers.get("host_count") == 1
@@ -183,6 +186,15 @@ def _nothing_moves(design: Design, site: Entity) -> bool:
     own = [workload.answers for workload in design.workloads_at(site.name)]
     return bool(own) and all(
         answers.get("survive.host") == "no" and _is_plain(answers) for answers in own
+    )
+
+
+def _only_maintenance_moves(design: Design, site: Entity) -> bool:
+    """Whether machines have to move, but only for maintenance, which standalone hosts can do."""
+    own = [workload.answers for workload in design.workloads_at(site.name)]
+    return any(answers.get(_MAINTENANCE) == "yes" for answers in own) and all(
+        answers.get("survive.host") == "no" and _is_plain({**answers, _MAINTENANCE: "no"})
+        for answers in own
     )
 
 

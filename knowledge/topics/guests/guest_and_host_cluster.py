@@ -33,6 +33,7 @@ from knowledge.rules import (
 )
 from knowledge.tables.product_support import field_of, record_field_of
 from knowledge.terms import DISCOURAGED, INSUFFICIENT, WARNING
+from knowledge.topics.hosts.live_migration import MOVES_WITH_DISKS
 
 PROTECTION_BEHIND = {
     "guest-system": ("heartbeat-monitoring-restarts-machine",),
@@ -69,6 +70,8 @@ def _uncovered(guest: str, host: str, failure: str) -> When:
     absent = [Absent(Covers(failure=failure, by=layer)) for layer in layers]
     if failure == "host":
         absent.append(Absent(NEEDS_A_COPY))
+    if (failure, host) == ("maintenance", "nothing") and guest in MOVED_BY_THE_HOSTS:
+        absent.append(Absent(MOVES_WITH_DISKS))
     return when(*absent, **{f"survive_{failure.replace('-', '_')}": YES})
 
 
@@ -107,6 +110,22 @@ NOT_SAVED = tuple(
     for guest in MOVED_BY_THE_HOSTS
 )
 """Where the product may not be saved and resumed, quick migration does not move it."""
+
+OUTSIDE_THE_CLUSTER = tuple(
+    rule(
+        f"{guest}_outside_the_host_cluster_is_not_drained",
+        when(
+            MOVES_WITH_DISKS,
+            *([Absent(Covers(failure="maintenance", by=guest))] if guest != "nothing" else []),
+            host_cluster_chosen=YES,
+        ),
+        then=About("pair", pair(guest, "nothing")).objection(INSUFFICIENT, "maintenance"),
+        cites=PROTECTION_BEHIND["maintenance"],
+        tag=Tag.UNCOVERED,
+    )
+    for guest in MOVED_BY_THE_HOSTS
+)
+"""A move with the disks counts on standalone hosts only; a cluster drains its own roles."""
 
 TWO_CLUSTERS = (
     *(
@@ -160,6 +179,13 @@ LAYERS_COMBINE = tuple(
 )
 
 RULES = (
-    *in_stage(Stage.OPTIONS, *REQUIREMENTS, *NOT_SAVED, *TWO_CLUSTERS, *LAYERS_COMBINE),
+    *in_stage(
+        Stage.OPTIONS,
+        *REQUIREMENTS,
+        *NOT_SAVED,
+        *OUTSIDE_THE_CLUSTER,
+        *TWO_CLUSTERS,
+        *LAYERS_COMBINE,
+    ),
     *WARNING_OF_TWO_CLUSTERS,
 )

@@ -21,6 +21,7 @@ from knowledge.rules import (
 )
 from knowledge.tables.product_support import field_of
 from knowledge.terms import INAPPLICABLE, INSUFFICIENT, NOT_SUPPORTED
+from knowledge.topics.hosts.live_migration import MOVES_WITH_DISKS
 
 _FIELD = {failure: failure.replace("-", "_") for failure in FAILURES}
 _MOVED_BY = {
@@ -93,6 +94,7 @@ WHO_NEEDS_IT = in_stage(
             f"surviving_{_FIELD[failure]}_needs_a_host_cluster",
             when(
                 Covers(failure=failure, by="restart-and-live-migration"),
+                *([Absent(MOVES_WITH_DISKS)] if failure == "maintenance" else []),
                 host_cluster_workable=YES,
                 **{f"survive_{_FIELD[failure]}": YES, f"guests_meet_{_FIELD[failure]}": NO},
             ),
@@ -100,6 +102,12 @@ WHO_NEEDS_IT = in_stage(
             cites="host-cluster-fails-over-guests",
         )
         for failure in FAILURES
+    ),
+    rule(
+        "move_with_the_disks_is_no_reason_to_leave_shared_storage_idle",
+        when(MOVES_WITH_DISKS, guests_meet_maintenance=NO, host_cluster_workable=YES),
+        then=Need(what="host-cluster-too"),
+        cites="shared-storage-is-clustered",
     ),
     rule(
         "deprecated_nlb_is_no_reason_to_do_without_a_host_cluster",

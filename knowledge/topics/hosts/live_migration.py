@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import HOST_CLUSTER
+from knowledge.decisions import HOST_CLUSTER, MOVE_WITH_DISKS
 from knowledge.rules import (
     NO,
     YES,
     AtLeast,
+    Covers,
     Finding,
     FromRecord,
     Predicate,
@@ -19,6 +20,7 @@ from knowledge.rules import (
     unlike,
     when,
 )
+from knowledge.tables.product_support import field_of
 from knowledge.terms import INFO, WARNING
 
 _CLUSTER_DECIDES = FromRecord("cluster-sets-the-number-of-live-migrations", "from_release")
@@ -107,6 +109,26 @@ _SEVERAL_HOSTS: dict[str, Predicate] = {
 }
 _TRUSTING: dict[str, Predicate] = {"host_trust": one_of("same-domain", "trusted"), **_SEVERAL_HOSTS}
 
+MOVES_WITH_DISKS = Covers(failure="maintenance", by=MOVE_WITH_DISKS)
+
+FOR_MAINTENANCE = in_stage(
+    Stage.GROUND_WORKLOAD,
+    rule(
+        "move_with_the_disks_covers_planned_maintenance",
+        when(
+            survive_maintenance=YES,
+            host_trust=_TRUSTING["host_trust"],
+            host_count=_TRUSTING["host_count"],
+            moves_between_hosts=YES,
+            gpu=unlike("shared", "whole"),
+            second_copy_data=unlike("pass-through"),
+            **{field_of("live-migration"): unlike("not-supported")},
+        ),
+        then=MOVES_WITH_DISKS,
+        cites=("moves-without-a-cluster-from-2012", "moves-between-hosts-of-trusting-domains"),
+    ),
+)
+
 WITHOUT_A_CLUSTER = in_stage(
     Stage.LAYOUT,
     rule(
@@ -144,15 +166,23 @@ WITHOUT_A_CLUSTER = in_stage(
     ),
 )
 
+_SHARED_KEYS = (
+    Task(id="share-virtual-tpm-keys"),
+    Finding(id="virtual-tpm-needs-keys", severity=WARNING),
+)
+
 KEYS = in_stage(
     Stage.COPIES,
     rule(
         "machines_with_a_virtual_tpm_need_their_keys_on_every_host",
         when(virtual_tpm=YES, host_cluster_chosen=YES),
-        then=(
-            Task(id="share-virtual-tpm-keys"),
-            Finding(id="virtual-tpm-needs-keys", severity=WARNING),
-        ),
+        then=_SHARED_KEYS,
+        cites="virtual-tpm-keys-on-every-host",
+    ),
+    rule(
+        "machines_with_a_virtual_tpm_need_their_keys_where_they_move",
+        when(MOVES_WITH_DISKS, virtual_tpm=YES, host_cluster_chosen=NO),
+        then=_SHARED_KEYS,
         cites="virtual-tpm-keys-on-every-host",
     ),
 )
@@ -173,4 +203,4 @@ GRAPHICS = in_stage(
     ),
 )
 
-RULES = (*AT_ONCE, *TRANSPORT, *WITHOUT_A_CLUSTER, *KEYS, *GRAPHICS)
+RULES = (*AT_ONCE, *TRANSPORT, *FOR_MAINTENANCE, *WITHOUT_A_CLUSTER, *KEYS, *GRAPHICS)

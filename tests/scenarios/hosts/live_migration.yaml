@@ -218,3 +218,18 @@
   expect:
     tasks: [confirm-device-assignment-parts of CAD]
     absent_tasks: [confirm-device-assignment-parts of VDI]
+
+- name: A move with the disks serves maintenance between hosts that trust each other, and takes the keys of a virtual TPM.
+  covers: [moves-without-a-cluster-from-2012, virtual-tpm-keys-on-every-host]
+  design: |
+    sites:
+      - {name: Pair, host_release: 2022, host_count: 2}
+      - {name: Loose, host_release: 2022, host_count: 2, host_trust: workgroup}
+    workloads:
+      - {name: MOVED, site: Pair, product: other, virtual_tpm: yes, survive: {host: no, maintenance: yes}}
+      - {name: STOPPED, site: Loose, product: other, virtual_tpm: yes, survive: {host: no, maintenance: yes}}
+  expect:
+    decisions: {platform of Pair: standalone, host_layer of MOVED: nothing}
+    verdicts: {nothing of host_layer of STOPPED: insufficient}
+    tasks: [share-virtual-tpm-keys of MOVED]
+    absent_tasks: [share-virtual-tpm-keys of STOPPED]

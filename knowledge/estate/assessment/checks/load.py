@@ -55,6 +55,8 @@ def cluster_rows(
         Measure.PROCESSORS: [],
         Measure.DISK: [_disk(cluster, capacity)],
     }
+    if capacity.space.for_moves[0]:
+        rows[Measure.DISK].append(_disk_for_moves(cluster, capacity))
     for event, case, vital in cases:
         memory = _memory(cluster, event, case, vital)
         processors = _processors(cluster, event, case, vital, limit=limit)
@@ -143,10 +145,10 @@ def required_cases(
     workloads = blueprint.workloads_on(cluster.name)
     if normal := capacity.case(0):
         yield Event.NORMAL, normal, True
-    for events, missing in (
-        ((Event.HOST, Event.MAINTENANCE), 1),
-        ((Event.SITE,), capacity.in_a_place),
-    ):
+    one_down = (Event.HOST, Event.MAINTENANCE)
+    if not (cluster.clustered or any(vm.copied for vm in blueprint.machines_on(cluster.name))):
+        one_down = (Event.MAINTENANCE, Event.HOST)  # only a planned move brings them more load
+    for events, missing in ((one_down, 1), ((Event.SITE,), capacity.in_a_place)):
         asking = [
             workload
             for workload in workloads
@@ -232,6 +234,25 @@ def _disk(cluster: Cluster, capacity: SiteCapacity) -> Row:
         achieved=_supply(offered),
         values=(("with_reserve", ceil(space.needed.most / GIB)),),
         records=("csv-capacity-sum",),
+    )
+
+
+def _disk_for_moves(cluster: Cluster, capacity: SiteCapacity) -> Row:
+    """Whether standalone hosts have the space to take the disks of one in maintenance."""
+    space = capacity.space
+    least, most = space.with_moves
+    status, reason = {
+        "no": (Status.NOT_MET, Cause.NO_SPACE_FOR_MOVES),
+        UNKNOWN: (Status.AT_RISK, "disk-without-reserve"),
+    }.get(space.suffices_for_moves, (Status.MET, Cause.FITS))
+    return replace(
+        _disk(cluster, capacity),
+        event=Event.MAINTENANCE,
+        status=status,
+        reason=reason,
+        required=ceil(least / GIB),
+        values=(("with_reserve", ceil(most / GIB)),),
+        records=("moves-without-a-cluster-from-2012",),
     )
 
 

@@ -37,6 +37,7 @@ _ELSEWHERE = "site-loss-needs-a-copy-elsewhere"
 _TAKEOVER = "guest-failover-within-a-minute"
 _BY_HAND = "manual-failover-within-an-hour"
 _ROOM = "restart-needs-room-on-one-host"
+_WITH_DISKS = "moves-without-a-cluster-from-2012"
 _NEEDS = "workload-waits-for-its-providers"
 _RANGE = "objective-holds-for-the-whole-range"
 _ALONE = "isolated-site-runs-on-what-it-has"
@@ -51,6 +52,7 @@ RUNS_ALONE = State(what="runs-alone")
 RECOVERS = State(what="recovers")
 NEEDS_HOST = State(what="needs-host")
 NEEDS_TARGET = State(what="needs-target")
+NEEDS_SPACE = State(what="needs-space")
 DOWN = State(what="down")
 DELAYED = State(what="delayed")
 SURVIVAL_MISSED = State(what="survival-missed")
@@ -210,6 +212,15 @@ OUTCOMES = _rules(
         when(MEMBER_DOWN, Absent(RECOVERS), Absent(DOWN), not_watched=NO),
         then=DOWN,
         cites="workload-without-a-standby-stays-down",
+    ),
+    _cause(
+        Cause.MOVES_WITH_DISKS,
+        when(State(what=Mechanism.MOVE), hosts_standalone=YES),
+        then=NEEDS_SPACE,
+        cites=_WITH_DISKS,
+    ),
+    _cause(
+        Cause.NO_SPACE_FOR_MOVES, when(NEEDS_SPACE, volumes_full=YES), then=DOWN, cites=_WITH_DISKS
     ),
     _cause(Cause.NO_ROOM, when(NEEDS_HOST, hosts_full=YES), then=DOWN, cites=_ROOM),
     _cause(Cause.NO_ROOM_AT_TARGET, when(NEEDS_TARGET, target_full=YES), then=DOWN, cites=_ROOM),

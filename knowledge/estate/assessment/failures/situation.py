@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
+from facts.question_bank import UNKNOWN
 from facts.releases import possible_releases, within
 from knowledge.decisions import RESTARTING
 from knowledge.estate.assessment.checks.as_found import on_one_host
@@ -112,9 +113,20 @@ class Estate:
             facts |= {"controller-left"}
         if self._hosts_full(workload, failure, worst):
             facts |= {"hosts-full"}
+        if "movable" in facts:
+            facts |= self._without_shared_storage(workload, worst)
         if "replica-left" in facts and self._target_full(workload, failure, worst):
             facts |= {"target-full"}
         return facts, votes
+
+    def _without_shared_storage(self, workload: Workload, worst: bool) -> set[str]:
+        """What holds for a machine that has to take its disks along."""
+        if self.blueprint.clusters[workload.cluster].clustered:
+            return set()
+        suffices = self.capacities[workload.cluster].space.suffices_for_moves
+        if suffices == "no" or (worst and suffices == UNKNOWN):
+            return {"hosts-standalone", "volumes-full"}
+        return {"hosts-standalone"}
 
     def _without_quorum(
         self, workload: Workload, failure: Failure, causes: set[str]

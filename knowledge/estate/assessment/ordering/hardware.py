@@ -118,7 +118,7 @@ def usable(blueprint: Blueprint, cluster: Cluster, capacity: SiteCapacity) -> _U
         return space.offered, False
     reserve = reserve_of(blueprint, cluster, blueprint.machines_on(cluster.name))
     incomplete = bool(space.left_out) or not space.needed.disks
-    return space.needed.most * 100 // (100 - reserve), incomplete
+    return space.with_moves[1] * 100 // (100 - reserve), incomplete
 
 
 def _ethernet(site: str, clusters: Sequence[Cluster], arrays: Sequence[Part]) -> Iterator[Item]:
