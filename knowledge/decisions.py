@@ -14,6 +14,7 @@ from knowledge.rules import (
     YES,
     Chosen,
     Conclusion,
+    Covers,
     Finding,
     Merit,
     Need,
@@ -298,6 +299,8 @@ class About:
 
 NEEDS_A_COPY = Need(what="copy-on-another-host")
 """Only a copy on another host can cover a host failure."""
+MOVES_WITH_DISKS = Covers(failure="maintenance", by=MOVE_WITH_DISKS)
+"""A machine that has to survive maintenance can leave a standalone host while it runs."""
 COPY_LOSSES = (
     ("site", when(survive_site=YES, stateful=YES), "disaster_loss"),
     ("host", when(NEEDS_A_COPY, stateful=YES), "tolerated_loss"),

@@ -178,17 +178,23 @@ def _ordered_space(context: Context, cluster: Cluster) -> str:
     blueprint, array = context.blueprint, cluster.storage.array
     kind = (Kind.ARRAY_CAPACITY, array) if array else (Kind.HOST_CAPACITY, cluster.storage.kind)
     items = (item for item in context.assessment.order if item.site == cluster.site)
-    item = next(
-        (it for it in items if (it.kind, it.of) == kind and "for-guests" not in dict(it.details)),
-        None,
-    )
-    if item is None:
+    lines = [
+        item
+        for item in items
+        if (item.kind, item.of) == kind and "for-guests" not in dict(item.details)
+    ]
+    if not lines:
         return context.text("load.not-stated")
     size, _ = usable(blueprint, cluster, context.assessment.capacities[cluster.name])
-    terabytes = dict(item.details).get("per-array", item.count) if array else ceil(size / TB)
+    # flash and hard disks have a line each, and so may the array of each building
+    by_media = {
+        item.on_hard_disks: int(dict(item.details).get("per-array", item.count))
+        for item in reversed(lines)
+    }
+    terabytes = sum(by_media.values()) if array else ceil(size / TB)
     users = sum(own.storage.array == array for own in blueprint.clusters_at(cluster.site))
     key = "load.ordered.shared" if array and users > 1 else "load.ordered"
-    return context.text(key, amount=_at_least(context, f"{terabytes:,} TB", not item.at_least))
+    return context.text(key, amount=_at_least(context, f"{terabytes:,} TB", not lines[0].at_least))
 
 
 def _amount(context: Context, usage: Usage, amount: int) -> str:

@@ -76,15 +76,16 @@
       sql-server: ["2005", "2008", "2008R2", "2012", "2014", "2016", "2017", "2019", "2022", "2025"]
       exchange: ["2007", "2010", "2013", "2016", "2019", "2025"]
       sharepoint: ["2007", "2010", "2013", "2016", "2019", "2025"]
+      operations-manager: ["2012", "2016", "2019", "2022", "2025"]
   default: "2025"
   default_for:
     # the first that the product has: the release of its day, which runs on that guest OS
     guest_system:
       "2003": ["2005", "2007"]
       "2008": ["2008", "2007"]
-      "2008R2": ["2008R2", "2010"]
+      "2008R2": ["2008R2", "2010", "2012"]
       "2012": ["2012", "2013"]
-      "2012R2": ["2014", "2013"]
+      "2012R2": ["2014", "2013", "2016"]
       "2016": ["2016"]
       "2019": ["2019"]
       "2022": ["2022", "2019"]
@@ -93,7 +94,7 @@
       2016-or-later: ["2022", "2019"]
       2019-or-later: ["2022", "2019"]
       2022-or-later: ["2022", "2019"]
-  ask_when: {product: [sql-server, exchange, sharepoint]}
+  ask_when: {product: [sql-server, exchange, sharepoint, operations-manager]}
   label: {en: "Release of the product", ja: "製品のバージョン"}
   title: {en: "Which release of the product?", ja: "製品のバージョンはどれですか"}
   help:

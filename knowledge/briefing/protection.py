@@ -180,7 +180,7 @@ def _safeguards(blueprint: Blueprint, workload: Workload) -> Iterator[Safeguard]
     spans, is_beside = _spans_locations(blueprint, workload), _has_standby_beside(workload)
     servers = len(workload.machines_as(Role.MEMBER, Role.STANDBY))
     is_redundant = servers > 1 and workload.guest_layer not in ("", "nothing")
-    if is_stretched and is_redundant and (spans or is_beside):
+    if is_stretched and is_redundant and (spans or is_beside) and not workload.stays_in_one_place:
         yield Safeguard.PARTNERS_IN_BOTH_PLACES
     if _has_peers_elsewhere(blueprint, workload):
         yield Safeguard.PEERS

@@ -96,7 +96,8 @@ def _rating_of_chosen(method: Method) -> Rating:
 def _cannot_be_had(method: Method) -> bool:
     if method.verdict in (Verdict.NOT_APPLICABLE, Verdict.NOT_SUPPORTED):
         return True
-    return method.workload is None and method.verdict is not Verdict.UNDETERMINED
+    is_judged = method.manual_standby or method.verdict is Verdict.UNDETERMINED
+    return method.workload is None and not is_judged
 
 
 def _peer_answers(method: Method) -> bool:

@@ -12,7 +12,7 @@ from dataclasses import replace
 from functools import cache
 
 from facts.question_bank import field_of
-from knowledge.decisions import DECISIONS, FAILURES, GUEST_LAYERS, MOVE_WITH_DISKS, RESTARTING
+from knowledge.decisions import DECISIONS, FAILURES, GUEST_LAYERS, MOVES_WITH_DISKS, RESTARTING
 from knowledge.rules import (
     NO,
     YES,
@@ -53,7 +53,7 @@ _PATTERNS = {
             for failure in FAILURES
             for layer in (*GUEST_LAYERS, *RESTARTING)
         ),
-        Covers(failure="maintenance", by=MOVE_WITH_DISKS),
+        MOVES_WITH_DISKS,
         *(
             Chosen(decision=topic, option=option)
             for topic, decision in DECISIONS.items()

@@ -92,6 +92,14 @@
   read_on: 2026-12-25
   note: Only the beginning was read.
 
+- id: sql-assurance-benefits
+  title: Which benefits are included with Software Assurance for Microsoft SQL Server 2016?
+  publisher: License Library
+  url: https://license-library.de/en/use-cases/which-benefits-are-included-with-software-assurance-for-microsoft-sql-server-2016/
+  edition: "2017-08"
+  read_on: 2026-12-29
+  note: The date is that of the Product Terms that it summarises.
+
 - id: sql-free-passive-replicas
   title: Business continuity and HADR for SQL Server on Azure VMs
   url: https://learn.microsoft.com/azure/azure-sql/virtual-machines/windows/business-continuity-high-availability-disaster-recovery-hadr-overview

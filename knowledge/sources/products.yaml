@@ -110,6 +110,12 @@
   read_on: 2026-12-25
   note: The text bears no date; the year is that of the release it was last written for.
 
+- id: lync-metropolitan-resiliency
+  title: Lync Server 2013 compatibility with Lync Server 2010 metropolitan site resiliency
+  url: https://technet.microsoft.com/library/JJ204715(v=OCS.15)
+  edition: "2014-07-23"
+  read_on: 2026-12-29
+
 - id: skype-disaster-recovery
   title: Front End pool disaster recovery in Skype for Business Server
   url: https://learn.microsoft.com/skypeforbusiness/plan-your-deployment/high-availability-and-disaster-recovery/disaster-recovery

@@ -66,6 +66,7 @@ _SHAREPOINT_IN_TWO_PLACES = (
     "sharepoint-volumes-are-not-replicated",
     "sharepoint-stretches-within-a-millisecond",
 )
+_SHARED_FILES = ("vhd-set", "shared-vhdx")
 _OF_SQL_SERVER = ("application", "guest-cluster", "log-shipping")
 _SQL_COPIES, _SQL_MEMBERS = "sql-express-keeps-no-copies", "sql-standard-has-two-members"
 _NLB_DEPRECATED = "nlb-deprecated-2025"
@@ -117,6 +118,8 @@ def support_of(facts: Facts, method: str, *, remote: bool) -> Support:
     if method == "application":
         return _own_copy(facts) if remote else _own_availability(facts)
     limits = _applying(_LIMITS_OF_THE_PLATFORM.get(method, ()), facts)
+    if method == "hyper-v-replica" and facts.get("guest_storage_chosen") in _SHARED_FILES:
+        limits += _applying(("vhd-set-replica-through-wmi",), facts)
     return _provided(_METHODS[method](facts), *limits)
 
 
@@ -241,7 +244,7 @@ def _host_cluster(facts: Facts) -> Support:
 
 def _stretched_cluster(facts: Facts) -> Support:
     """A host cluster, whose volumes may be replicated."""
-    support = _host_cluster(facts)
+    support = _said(facts, "stretched-cluster") or _host_cluster(facts)
     if support.level is SupportLevel.SUPPORTED:
         support = Support(support.level, "stretched-cluster-survives-a-place")
     if limits := _applying(_SHAREPOINT_IN_TWO_PLACES, facts):

@@ -27,7 +27,7 @@ OPTIONS = (
     *("own-copy", "other-deployment", "settled-layer", "stateful", "cluster-aware"),
     *("live-migration", "quick-migration", "saved-state", "checkpoints", "dynamic-memory"),
     *("guest-system", "database", "unused-protection", "replica-statement"),
-    *("copied-volumes", "site-recovery", "host-backup", "load-balancer"),
+    *("copied-volumes", "site-recovery", "host-backup", "load-balancer", "stretched-cluster"),
 )
 
 

@@ -1,11 +1,13 @@
 # What records say of methods that work beside or below a product; read after the other files, in the same way.
 # option: copied-volumes (Storage Replica, the arrays), site-recovery, host-backup (of running machines), load-balancer
-# (not-applicable: it is no method of its own for this product; the record says what it is good for)
+# (not-applicable: it is no method of its own for this product; the record says what it is good for), stretched-cluster (its machines in two locations)
 - {product: sql-server, deployment: any, option: copied-volumes, says: supported, record: sql-storage-keeps-the-write-order}
 - {product: exchange, deployment: any, option: copied-volumes, says: not-supported, record: exchange-is-not-copied-by-volume}
 - {product: ad-domain-controller, deployment: any, option: copied-volumes, says: not-supported, record: old-controller-is-not-copied-by-volume}
 - {product: sharepoint, deployment: any, option: copied-volumes, says: not-supported, record: sharepoint-volumes-are-not-replicated}
 - {product: skype-for-business, deployment: any, option: copied-volumes, says: not-supported, record: skype-machines-are-not-replicated}
+- {product: skype-for-business, deployment: [pool], option: stretched-cluster, says: not-supported, record: skype-pool-stays-in-one-place}
+- {product: skype-for-business, deployment: any, option: stretched-cluster, says: not-supported, record: skype-machines-are-not-replicated}
 
 - {product: file-server, deployment: [multi-master], option: hyper-v-replica, says: not-supported, record: dfs-member-is-not-replicated}
 - {product: file-server, deployment: [multi-master], option: site-recovery, says: not-supported, record: dfs-member-is-not-replicated}

@@ -89,6 +89,7 @@ product_guest_system: {en: published guidance on the product with the guest OS, 
 product_database: {en: published guidance on the database of the product, ja: 製品のデータベースに関する公開情報}
 product_unused_protection: {en: published guidance on protection that the deployment leaves unused, ja: 導入構成で使用しない保護に関する公開情報}
 product_replica_statement: {en: published guidance on replicas of the product, ja: 製品のレプリケーションに関する公開情報}
+product_stretched_cluster: {en: published guidance on the product on a cluster in two locations, ja: 製品とストレッチ クラスターに関する公開情報}
 product_copied_volumes: {en: published guidance on the product on replicated volumes, ja: 製品とボリュームのレプリケーションに関する公開情報}
 product_site_recovery: {en: published guidance on the product with Azure Site Recovery, ja: 製品と Azure Site Recovery に関する公開情報}
 product_host_backup: {en: published guidance on backups of the product from the hosts, ja: ホスト側からの製品のバックアップに関する公開情報}

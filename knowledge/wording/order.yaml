@@ -88,6 +88,7 @@ detail.installed: {en: "{value} GB of memory", ja: "メモリ {value} GB"}
 detail.for-machines: {en: "{value} GB of memory for VMs plus the host's own", ja: "仮想マシン用メモリ {value} GB (ホスト用は別途)"}
 detail.drive-tb: {en: "{value} TB", ja: "{value} TB"}
 detail.per-host: {en: "{value} per host", ja: "ホストあたり{value}台"}
+detail.flash: {en: "SSD or NVMe", ja: "SSD または NVMe"}
 detail.hard-disks: {en: "HDD with a flash cache", ja: "フラッシュ キャッシュ付きの HDD"}
 detail.per-array: {en: "{value} TB in each", ja: "装置あたり {value} TB"}
 detail.iops: {en: "for {value} IOPS at the site", ja: "サイト全体で {value} IOPS"}
@@ -199,6 +200,7 @@ covers.sql.machines.one: {en: "for the vCPUs of {vms} (at least {least} cores)",
 covers.sql.every-host: {en: "for the vCPUs of each VM and copy, on every host that may run it", ja: "各仮想マシン (待機系を含む) の vCPU 分を、稼働しうるホストごとに計上"}
 covers.sql.hosts: {en: "for all cores of the hosts that may run SQL Server", ja: "SQL Server が稼働しうるホストの全コア分"}
 covers.sql.added: {en: "only for the VMs that the design adds", ja: "本設計で追加する仮想マシンの分のみ"}
+covers.sql.uncovered: {en: "{counted}; ask the reseller whether the copies on other clusters ({needed} cores) need more", ja: "{counted}。別のクラスターの待機系 ({needed} コア相当) に追加が必要かどうかは、販売店に要確認"}
 covers.sql.standby: {en: "{counted}; Software Assurance covers the standby", ja: "{counted}。待機系はソフトウェア アシュアランスの特典により計上しない"}
 share.port: {en: "{n} network ports", ja: "NIC {n} ポート"}
 share.host-port: {en: "{n} × {of} ports", ja: "{of} {n} ポート"}
@@ -249,6 +251,7 @@ note.reused: {en: "Reused vSphere hosts ({hosts}) are not ordered; check that th
 note.typical: {en: "For {names}, the sizes equal the typical starting values. Confirm them before ordering.", ja: "{names}のサイズは、目安の初期値と同じである。発注前に確認すること。"}
 note.moves: {en: "Another {size} TB stay free, so that the other hosts can take the disks of a host in maintenance.", ja: "さらに、保守するホストの仮想ディスクをほかのホストで受け入れるため、{size} TB の空きを確保する。"}
 note.bulk: {en: "Most of the space holds files or other bulk data, so it is ordered as hard disks with a flash cache. Have the supplier confirm that the busy VMs get enough flash.", ja: "容量の大半はファイルなどの大容量データであるため、フラッシュ キャッシュ付きの HDD を調達する。負荷の高い仮想マシンに十分なフラッシュがあることは、販売元に確認する。"}
+note.bulk-apart: {en: "The space for files and other bulk data is ordered as hard disks with a flash cache. Put the databases and the other VMs on volumes of the remaining space, which is flash.", ja: "ファイルなどの大容量データの領域には、フラッシュ キャッシュ付きの HDD を調達する。データベースとその他の仮想マシンは、残りのフラッシュの領域に作成したボリュームに配置する。"}
 note.cache: {en: "The cache is planned at {percent} % of the capacity of the hard disks. Each TB of it takes {size} GB of a host's memory, which VMs cannot use.", ja: "キャッシュは HDD の容量の {percent} % と見込む。キャッシュ 1 TB あたり {size} GB のホストのメモリを、仮想マシン用とは別に確保する。"}
 note.reserve: {en: "{percent} % of the capacity is left in reserve for the VMs whose growth is not stated.", ja: "増加率の指定がない仮想マシンに備え、容量の {percent} % を予備とする。"}
 note.space: {en: "Virtual disks take {disks} TB with any planned growth, and {needed} TB with checkpoints, logs and free space.", ja: "仮想ディスク (増加の計画があれば加算) は {disks} TB、チェックポイント、ログ、空き領域を加えると {needed} TB である。"}
@@ -300,6 +303,7 @@ note.sql.edition.for-tests: {en: "The edition for {names} is {edition}, which is
 note.sql.edition.not-sold: {en: "For {names}, no core licences of {edition} are counted; check that its terms allow this use.", ja: "{names}の{edition}は、コア ライセンスを数えない。この用途が使用条件の範囲内であることを確認する。"}
 note.sql.machines: {en: "With Software Assurance, {edition} needs VMs × virtual cores (at least {least} each): {sum}.", ja: "ソフトウェア アシュアランスがある場合、{edition}は台数 × 仮想コア数 (最小{least}) で{sum}コアである。"}
 note.sql.passive: {en: "Passive copies are not counted, because Software Assurance covers them.", ja: "待機系は、ソフトウェア アシュアランスの対象となるため数えない。"}
+note.sql.copies-uncovered: {en: "The copies on other clusters would take {needed} core licences, more than these hosts have, so Software Assurance may not cover them all. Ask the reseller before ordering. Licensing by VM avoids this, and so do hosts for the copies with no more cores than these.", ja: "別のクラスターにある待機系は {needed} コア分のライセンスに相当し、これらのホストのライセンス数を超えるため、ソフトウェア アシュアランスの対象に収まらないおそれがある。発注前に販売店に確認する。仮想マシン単位でライセンスするか、待機系をコア数が同等以下の専用ホストに置けば、この問題は生じない。"}
 note.sql.hosts: {en: "Licensing all cores of the hosts instead takes {cores}.", ja: "ホストの全コアをライセンスする場合は、{cores}コアである。"}
 note.sql.without.hosts: {en: "Without Software Assurance, all cores of every host that may run SQL Server count: {cores}.", ja: "ソフトウェア アシュアランスがない場合は、SQL Server が稼働しうるホストの全コアを数え、{cores}コアである。"}
 note.sql.without.machines: {en: "Without Software Assurance, every VM and copy counts on every host that may run it: {cores}.", ja: "ソフトウェア アシュアランスがない場合は、待機系を含む各仮想マシンを稼働しうるホストごとに数え、{cores}コアである。"}

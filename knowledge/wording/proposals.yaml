@@ -113,7 +113,7 @@ builds.cluster: {en: "{site}: cluster of {hosts} hosts", ja: "{site}: ホスト 
 builds.stretched: {en: "{site}: cluster of {hosts} hosts in two buildings", ja: "{site}: 2 つの建物にまたがるホスト {hosts} 台のクラスター"}
 builds.standalone: {en: "{site}: {hosts} standalone hosts", ja: "{site}: スタンドアロン ホスト {hosts} 台"}
 builds.single: {en: "{site}: one standalone host", ja: "{site}: スタンドアロン ホスト 1 台"}
-builds.hard-disks: {en: "{site}: data on hard disks", ja: "{site}: データは HDD に格納"}
+builds.hard-disks: {en: "{site}: bulk data on hard disks", ja: "{site}: 大容量データは HDD に格納"}
 builds.group: {en: "{names}: {deployment}, {members} VMs", ja: "{names}: {deployment}、{members} 台"}
 of: {en: "{what} ({names})", ja: "{what} ({names})"}
 costs: {en: "needs in addition: {what}", ja: "追加で必要: {what}"}

@@ -335,6 +335,7 @@ published.guest-system: {en: the product on the guest OS, ja: 製品とゲスト
 published.database: {en: the database of the product, ja: 製品のデータベース}
 published.unused-protection: {en: protection not used by the deployment, ja: 導入構成で使用していない保護}
 published.replica-statement: {en: replication of the product, ja: 製品のレプリケーション}
+published.stretched-cluster: {en: the product on a cluster in two locations, ja: 2 か所にまたがるクラスターでの製品の使用}
 published.copied-volumes: {en: the product on replicated volumes, ja: レプリケートされたボリューム上での製品の使用}
 published.site-recovery: {en: the product with Azure Site Recovery, ja: 製品での Azure Site Recovery の使用}
 published.host-backup: {en: backups of the product from the hosts, ja: ホスト側からの製品のバックアップ}

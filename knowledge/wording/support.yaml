@@ -20,6 +20,7 @@ no-statement:
   en: It works with any VM, but no statement on this product was found.
   ja: 仮想マシンの種類を問わず動作するが、この製品についての記載は見つかっていない。
 single-servers: {en: "It suits single servers, not the members of a group that replicates itself.", ja: "単体のサーバー向け。製品の機能で複製するグループのメンバーには使用しない。"}
+vhd-set-replica-through-wmi: {en: "A VHD Set is replicated only through WMI, as a collection, and between host clusters.", ja: VHD セットは、ホスト クラスター間でコレクションとしてレプリケートする。操作は WMI からに限られる。}
 unreplicated-volumes: {en: "Its disks must not be on replicated volumes.", ja: "ディスクをレプリケートされるボリュームに置かないこと。"}
 stateless: {en: "The servers must keep no data of their own.", ja: "ステートレスなサーバーに限る。"}
 
@@ -117,6 +118,7 @@ sharepoint-stretches-within-a-millisecond: {en: "The latency within the farm has
 skype-not-moved-while-running: {en: "Without live or quick migration.", ja: ライブ マイグレーションとクイック マイグレーションは使用できない。}
 skype-front-end-pool: {en: "A Front End pool has three or more servers.", ja: "3 台以上のフロント エンド プールとして構成する。"}
 skype-pool-is-balanced: {en: "A pool takes DNS load balancing or a hardware load balancer, only to direct the clients.", ja: プールでは、クライアントの振り分けに DNS 負荷分散またはハードウェア ロード バランサーを使用する。}
+skype-pool-stays-in-one-place: {en: "One pool must not span two locations; Microsoft describes pool pairing instead.", ja: 1 つのプールを 2 か所にまたがって配置することはできない。Microsoft が示す方式は、プールのペアリングである。}
 skype-pool-pairing: {en: "One pool at each site is paired with the other.", ja: "各サイトのプールをペアにする。"}
 skype-machines-are-not-replicated: {en: "Its VMs are not portable; Microsoft describes pool pairing instead.", ja: 仮想マシンの可搬性はサポートされない。Microsoft が示す方式は、プールのペアリングである。}
 scom-no-saved-state: {en: "Never resumed from a saved state, so without quick migration.", ja: 保存した状態からは再開できないため、クイック マイグレーションは使用できない。}

@@ -8,7 +8,7 @@ from functools import cache, partial
 from itertools import product
 
 from facts.question_bank import Value, all_questions, by_id
-from knowledge.decisions import DECISIONS, FAILURES, GUEST_LAYERS, RESTARTING
+from knowledge.decisions import DECISIONS, FAILURES, GUEST_LAYERS, MOVE_WITH_DISKS, RESTARTING
 from knowledge.guidance import Guidance
 from knowledge.predicates import FromRecord
 from knowledge.reasoning.explain import question_effects as asking
@@ -31,7 +31,9 @@ _VERDICTS_SAID = (*LEVELS, "supported", "recommended")
 """What rows of the support table may say of an option."""
 _Fields = Callable[[Stage], Collection[str]]
 _DECIDING: dict[tuple[object, ...], bool] = {}
-_COVERING = tuple(item for item in (*GUEST_LAYERS, *RESTARTING) if item != "nothing")
+_COVERING = tuple(
+    item for item in (*GUEST_LAYERS, *RESTARTING, MOVE_WITH_DISKS) if item != "nothing"
+)
 
 
 def orphans(base: RuleBase) -> Iterator[Fault]:

@@ -34,6 +34,7 @@ _REMARKS = (
         "activation",
     ),
     *("exempt", "could-be-exempt", "extended-not-exempt", "compare-owned", "sql.owned"),
+    "sql.copies-uncovered",
 )
 """Notes that change a count or ask for something. The order list's workbook has every step."""
 

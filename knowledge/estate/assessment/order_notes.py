@@ -11,7 +11,7 @@ from facts.releases import is_release
 from facts.sections.prices import Kind
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Values
-from knowledge.estate.assessment.ordering.item import HARD_DISKS
+from knowledge.estate.assessment.ordering.item import FLASH
 from knowledge.estate.blueprint.client_access import CLIENT_ACCESS
 from knowledge.estate.blueprint.listed import lacks_sizes
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Origin, Role
@@ -160,10 +160,10 @@ def _space_notes(assessment: Assessment, clusters: Sequence[Cluster]) -> Iterato
 
 
 def _media_notes(assessment: Assessment, site: str) -> Iterator[Note]:
-    ordered = (item for item in assessment.order if item.site == site)
-    slow = any(item.of == "hdd" or HARD_DISKS in item.details for item in ordered)
-    if slow and keeps_bulk_data(assessment.blueprint, site):
-        yield _note("bulk", BULK)
+    ordered = [item for item in assessment.order if item.site == site]
+    if any(item.on_hard_disks for item in ordered) and keeps_bulk_data(assessment.blueprint, site):
+        has_flash = any(FLASH in item.details for item in ordered)
+        yield _note("bulk-apart" if has_flash else "bulk", BULK)
     if any((item.site, item.kind) == (site, Kind.CACHE_DRIVE) for item in assessment.order):
         record = configurations.RESERVE
         percent, size = figure(record, "cache_percent"), figure(record, "gb_per_cache_tb")
@@ -281,6 +281,8 @@ def sql_notes(
     hosts = sql.by_host(blueprint, cluster, instances, assurance=True)
     if passive < len(instances) and not hosts.at_least:
         yield _note("sql.hosts", sql.BY_CORE, sql.PER_PROCESSOR, cores=_sql_cores(hosts))
+    if uncovered := sql.cores_of_uncovered_copies(blueprint, cluster, instances):
+        yield _note("sql.copies-uncovered", sql.PASSIVE_CORES, needed=uncovered)
     without = sql.cheapest(blueprint, cluster, instances, assurance=False)
     key = "sql.without.hosts" if without.by_host else "sql.without.machines"
     yield _note(key, sql.ASSURANCE, cores=_sql_cores(without))

@@ -153,7 +153,8 @@ class Workload:
 
     ``guests_cover`` and ``hosts_cover`` are the events that each layer reacts to. ``recovery`` has
     the published figures by decision. ``undecided``, ``unknown``, ``origins``: as for a cluster.
-    ``measured`` are the outages in seconds that tests have shown.
+    ``measured`` are the outages in seconds that tests have shown. One that ``stays_in_one_place``
+    may not be spread over the two locations of a stretched cluster.
     """
 
     name: str
@@ -167,6 +168,7 @@ class Workload:
     stateful: bool
     disks_bar_azure: bool
     needs_database: bool
+    stays_in_one_place: bool
     outside_controller: bool
     guest_layer: str
     host_layer: str

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from itertools import groupby
-from operator import attrgetter
+from collections.abc import Iterable
 
 from facts.products import Trait, has_trait
-from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.blueprint.model import Blueprint, Machine
 from knowledge.guidance import figure
 
 BULK = "bulk-data-goes-on-hard-disks"
@@ -15,18 +14,36 @@ BULK = "bulk-data-goes-on-hard-disks"
 def keeps_bulk_data(blueprint: Blueprint, site: str) -> bool:
     """Whether its machines, with the copies that it receives, call for hard disks."""
     machines = [*blueprint.machines_at(site)]
-    disks = sum(vm.size.disk or 0 for vm in machines)
-    if disks < figure(BULK, "disk_gb"):
+    if sum(vm.size.disk or 0 for vm in machines) < figure(BULK, "disk_gb"):
         return False
-    per_memory, bulk = figure(BULK, "disk_per_memory"), 0.0
-    for name, members in groupby(machines, attrgetter("workload")):
-        product, sizes = blueprint.workloads[name].product, (vm.size for vm in members)
-        if product == "file-server":
-            bulk += sum(size.disk or 0 for size in sizes)
-        elif not has_trait(product, Trait.DATABASE):
-            bulk += sum(
-                size.disk
-                for size in sizes
-                if size.disk and size.memory and size.disk >= size.memory * per_memory
-            )
-    return 100 * bulk >= disks * figure(BULK, "percent")
+    return 100 * bulk_share(blueprint, machines) >= figure(BULK, "percent")
+
+
+def pool_suits_hard_disks(blueprint: Blueprint, site: str) -> bool:
+    """A pool has one kind of capacity drive, so a database on it keeps all of it on flash."""
+    return keeps_bulk_data(blueprint, site) and not any(
+        _is_database(blueprint, vm) for vm in blueprint.machines_at(site)
+    )
+
+
+def bulk_share(blueprint: Blueprint, machines: Iterable[Machine]) -> float:
+    """The share of the disks of some machines that holds bulk data, from 0 to 1."""
+    disks = bulk = 0.0
+    for vm in machines:
+        disks += vm.size.disk or 0
+        if _holds_bulk_data(blueprint, vm):
+            bulk += vm.size.disk or 0
+    return bulk / disks if disks else 0
+
+
+def _holds_bulk_data(blueprint: Blueprint, machine: Machine) -> bool:
+    if blueprint.workloads[machine.workload].product == "file-server":
+        return True
+    disk, memory = machine.size.disk, machine.size.memory
+    if not (disk and memory) or _is_database(blueprint, machine):
+        return False
+    return disk >= memory * figure(BULK, "disk_per_memory")
+
+
+def _is_database(blueprint: Blueprint, machine: Machine) -> bool:
+    return has_trait(blueprint.workloads[machine.workload].product, Trait.DATABASE)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from math import ceil
 
 from facts.releases import is_release, within
@@ -21,6 +21,7 @@ PER_PROCESSOR = "sql-licence-minimum-of-a-processor"
 ASSURANCE = "sql-machines-need-assurance"
 PASSIVE = "sql-passive-copies-are-free"
 PASSIVE_TERMS = "sql-passive-copies-have-conditions"
+PASSIVE_CORES = "sql-passive-copies-take-no-more-cores"
 CORE_LIMIT = "sql-standard-core-limit"
 MEMORY_LIMIT = "sql-standard-memory-limit"
 _BESIDE_THE_POOL = "sql-memory-beside-the-buffer-pool"
@@ -200,6 +201,33 @@ def to_order(blueprint: Blueprint, cluster: Cluster, instances: Sequence[Instanc
     stated = [instance for instance in instances if instance.machine.origin is not Origin.PROPOSED]
     owned = cheapest(blueprint, cluster, stated, assurance=assurance)
     return Licensing(needed.by_host, Counter(needed.cores) - Counter(owned.cores), needed.at_least)
+
+
+def cores_of_uncovered_copies(
+    blueprint: Blueprint, cluster: Cluster, instances: Sequence[Instance]
+) -> int:
+    """The licences that a cluster's passive copies elsewhere would take, if more than it has.
+
+    That happens where its hosts are licensed, and the copies are on larger hosts. Otherwise 0.
+    """
+    if not blueprint.terms.sql_assurance:
+        return 0  # every copy is counted
+    licensed = cheapest(blueprint, cluster, instances, assurance=True)
+    if not licensed.by_host:
+        return 0
+    needed = 0
+    for name, there in instances_by_cluster(blueprint).items():
+        target = blueprint.clusters[name]
+        if name == cluster.name or cheapest(blueprint, target, there, assurance=True).by_host:
+            continue
+        copies = [
+            replace(instance, passive=False)
+            for instance in there
+            if instance.passive
+            and blueprint.workloads[instance.machine.workload].cluster == cluster.name
+        ]
+        needed += sum(cheapest(blueprint, target, copies, assurance=True).cores.values())
+    return needed if needed > sum(licensed.cores.values()) else 0
 
 
 def _release_within(release: str, span: str) -> bool:

@@ -97,6 +97,7 @@ def build_workload(
         stateful=facts["stateful"] != "no",
         disks_bar_azure=facts["second_copy_azure_disks"] in ("encrypted", "too-many", "too-large"),
         needs_database=facts["product_database"] == "supported",
+        stays_in_one_place=facts["product_stretched_cluster"] == "not-supported",
         outside_controller=reader.require("directory.outside") == "yes",
         guest_layer=reader.option("guest_layer"),
         host_layer=host_layer,

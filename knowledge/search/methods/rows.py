@@ -12,7 +12,7 @@ from knowledge.advice import Advice, Reason
 from knowledge.decisions import BACKUP_RESTORE, RESTARTING, SITE_RECOVERY, pair
 from knowledge.estate.assessment.causes import Cause, Mechanism
 from knowledge.estate.assessment.evaluate import Assessment
-from knowledge.estate.assessment.failures.timing import replica_times, restart_outage
+from knowledge.estate.assessment.failures.timing import manual_outage, replica_times, restart_outage
 from knowledge.estate.assessment.model import Measure, Row, Status, Wait
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Workload
 from knowledge.estate.capacity.failures import Span
@@ -73,6 +73,7 @@ class Method:
     ``preferred_to`` the recommended one. One that ``ends_host_cluster`` leaves the hosts no
     machine to restart. With ``remote_first``, a partner at another site would take over before
     a restart. A domain controller ``has_peers`` if another one runs on another host today.
+    A ``manual_standby`` is not built, and is judged by the time that an operator takes.
     """
 
     event: Event
@@ -93,6 +94,7 @@ class Method:
     ends_host_cluster: bool = False
     remote_first: bool = False
     has_peers: bool = False
+    manual_standby: bool = False
     need: Need | None = None
     conflict: Conflict | None = None
     preferred_to: Method | None = None
@@ -338,6 +340,23 @@ def behind_a_remote_partner(row: Method) -> Method:
     miss = min(missed, key=lambda figure: figure.status.rank, default=None)
     verdict = _verdict_of(miss) if miss else Verdict.DISCOURAGED
     return replace(row, verdict=verdict, miss=miss, remote_first=True)
+
+
+def promoted_by_hand(row: Method, present: Row) -> Method:
+    """The row of a standby that needs an operator, against the RTO of the ``present`` outage."""
+    (shortest, longest), record = manual_outage()
+    row, limit = replace(row, manual_standby=True), present.required
+    if limit is None or limit >= longest:
+        return replace(row, verdict=Verdict.DISCOURAGED)
+    miss = Row(
+        *(present.workload, present.cluster, present.event, present.measure),
+        status=Status.NOT_MET if limit < shortest else Status.AT_RISK,
+        reason=Mechanism.MANUAL_SWITCH,
+        required=limit,
+        achieved=(shortest, longest),
+        records=(record,),
+    )
+    return replace(row, verdict=_verdict_of(miss), miss=miss)
 
 
 def beneath_controllers(chosen: Method, workload: Workload) -> Method:

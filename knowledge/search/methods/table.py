@@ -14,7 +14,7 @@ from knowledge.advice import Advice, Reason
 from knowledge.decisions import DECISIONS, RESTARTING
 from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Blueprint, Event, Role
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.rule_base import is_tagged
@@ -42,7 +42,9 @@ from knowledge.search.methods.rows import (
     figures_of,
     level_of,
     objection_to,
+    promoted_by_hand,
     rank,
+    support_for,
 )
 from knowledge.search.methods.rows import Method as Method
 from knowledge.search.proposals.answers.deployments import (
@@ -54,6 +56,7 @@ from knowledge.search.proposals.open_points import open_sites, proposed_for
 from knowledge.search.proposals.search import REFUSED
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.trials import MISSED, excerpt, is_small
+from knowledge.tables.method_support import SupportLevel
 from knowledge.terms import BARRING, Verdict
 
 METHODS: Mapping[Event, tuple[str, ...]] = {
@@ -242,8 +245,21 @@ class MethodTable:
                 rows = (self.judged(event, other) for other in METHODS[event])
                 if suitable := [row for row in rows if row.verdict is Verdict.SUITABLE]:
                     method = min(suitable, key=lambda row: row.effort).id
+            if event is Event.SITE and method and self._own_copy_is_better_supported(method):
+                method = "application"
             self._advised[event] = method
         return self._advised[event]
+
+    def _own_copy_is_better_supported(self, method: str) -> bool:
+        """Whether the vendor is silent on a method, and supports a copy of its own that holds."""
+        levels = [
+            support_for(self.advice, self.name, Event.SITE, copy).level
+            for copy in (method, "application")
+        ]
+        if levels != [SupportLevel.NOT_DOCUMENTED, SupportLevel.SUPPORTED]:
+            return False
+        own = self.judged(Event.SITE, "application")
+        return own.holds and own.verdict is Verdict.SUITABLE and not own.conflict
 
     def _has_preferences(self, event: Event) -> bool:
         return without_preferences(self.advice.design, self.workload, event) != self.advice.design
@@ -294,9 +310,19 @@ class MethodTable:
         objection = objection_to(self.advice, choices, lasting=True)
         if objection and self._nothing_would_lift(event, method, objection):
             verdict = level_of(objection)
-            return Method(event, method, self.name, verdict, False, self.advice, choices, objection)
+            row = Method(event, method, self.name, verdict, False, self.advice, choices, objection)
+            if self._is_manual_standby(row):
+                outage = assessment_of(self.advice).recovery(self.name, event, Measure.RTO)
+                return promoted_by_hand(row, outage)
+            return row
         judged = self._tried(event, method)
         return replace(judged, need=self._need(event)) if judged.holds else judged
+
+    def _is_manual_standby(self, row: Method) -> bool:
+        """Whether the vendor supports a standby at the same site that takes over only by hand."""
+        own = (row.event, row.id) == (Event.HOST, "application")
+        ruled_out = row.verdict is Verdict.NOT_APPLICABLE and not row.cannot_apply
+        return own and ruled_out and row.support.level is SupportLevel.SUPPORTED
 
     def _restarts_one_of_several_controllers(self) -> bool:
         """Tell whether the hosts restart controllers that stay several whatever is chosen here."""

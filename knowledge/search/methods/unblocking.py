@@ -12,6 +12,7 @@ from knowledge.advice import Advice, Fact, Reason
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Status
 from knowledge.estate.blueprint.model import Event
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.workloads import limit_question
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import facts_of
@@ -19,7 +20,7 @@ from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.rule_base import is_tagged
 from knowledge.rules import Tag
 from knowledge.search.candidate_changes import achievable_limit, is_shortage, remedies
-from knowledge.search.changes import Change, Point, answer_at, changed, fitting_words
+from knowledge.search.changes import Change, Point, answer_at, at_site, changed, fitting_words
 from knowledge.search.methods.designs import HOST_CLUSTER, STRETCHED
 from knowledge.search.methods.rows import Method, Need
 from knowledge.search.methods.table import METHODS, MethodTable
@@ -178,7 +179,7 @@ def _ways(table: MethodTable, row: Method) -> Iterator[Way]:
         if not question.startswith(GUEST_STORAGE) or _is_supported_disk(row, question)
     )
     if points[TWO_PLACES] and (way := _over_two_places(row, points[TWO_PLACES], tried)):
-        yield way
+        yield _with_quorum(way, tried)
     most = _MAX_MEANS if row.event is Event.HOST else 1
     if row.id == HOST_CLUSTER:
         most = MAX_WAYS - 1
@@ -197,6 +198,22 @@ def _over_two_places(
         return None
     mirror = replace(points[0], question="places.replication")
     return tried(*spread, (mirror, "array")) or tried(*spread, (mirror, "storage-replica"))
+
+
+def _with_quorum(way: Way, tried: Callable[..., Way | None]) -> Way:
+    """Add what lets either place keep a majority: equal halves, and a witness at a third one."""
+    workload = way.row.workload
+    if workload is None or way.row.id != STRETCHED:
+        return way
+    cluster = blueprint_of(way.row.advice).clusters[workload.cluster]
+    answers: dict[str, Value] = {}
+    if cluster.hosts and cluster.hosts % 2 and not cluster.plan:
+        answers["host_count"] = cluster.hosts + 1
+    if cluster.witness is None or cluster.witness.kind != "cloud":
+        answers["witness.share"] = "outside"
+    if cluster.witness and cluster.witness.kind == "disk":
+        answers["wishes.witness"] = "file-share"
+    return tried(*way.changes, *at_site(cluster.site, answers)) or way
 
 
 def _is_supported_disk(row: Method, question: str) -> bool:

@@ -28,6 +28,7 @@ from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.answers import hosts_to_buy
 from knowledge.search.proposals.answers.controllers import third_sites_to_serve
 from knowledge.search.proposals.answers.shared_disks import shared_disks
+from knowledge.search.proposals.answers.site_loss import with_copies_of_databases
 from knowledge.search.proposals.answers.tiny_sites import ordinary_network, without_ordinary_network
 from knowledge.search.proposals.candidates import SMALL_ESTATE, main_sites
 from knowledge.search.proposals.open_points import (
@@ -53,6 +54,7 @@ def completed(
 
     ``like``, an advice with the same machines on other hosts, only saves work.
     """
+    design = with_copies_of_databases(design)
 
     def step(basis: Advice | None, *, sized: bool = False) -> Advice:
         return pool.advise(replace(design, proposed=_proposed(basis, design, sized=sized)))

@@ -236,13 +236,14 @@ def _sql_coverage(
     blueprint: Blueprint, clusters: Sequence[Cluster], edition: str, language: str
 ) -> str:
     terms, instances = blueprint.terms, sql.instances_by_cluster(blueprint)
-    ways, count, has_standby = set(), 0, False
+    ways, count, has_standby, uncovered = set(), 0, False, 0
     for cluster in clusters:
         own = instances.get(cluster.name, [])
         needed = sql.to_order(blueprint, cluster, own)
         if needed.cores.get(edition):
             count += sum(vm.edition == edition and not vm.passive for vm in own)
             has_standby |= any(vm.edition == edition and vm.passive for vm in own)
+            uncovered += sql.cores_of_uncovered_copies(blueprint, cluster, own)
             is_owned = "sql_licences" in terms.at(cluster.site).owned
             ways.add("added" if is_owned else sql_way(blueprint, needed))
     if len(ways) != 1:
@@ -254,6 +255,8 @@ def _sql_coverage(
             keys.append(f"order.covers.sql.{way}.one")
         keys.append(f"order.covers.sql.{way}")
     text = first_phrase(keys, language, **values)
+    if uncovered:
+        return phrase("order.covers.sql.uncovered", language, counted=text, needed=uncovered)
     if has_standby and ways == {"machines"}:
         return phrase("order.covers.sql.standby", language, counted=text)
     return text

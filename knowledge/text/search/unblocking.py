@@ -5,6 +5,7 @@ from __future__ import annotations
 from knowledge.search.methods.rows import Method
 from knowledge.search.methods.table import MethodTable
 from knowledge.search.methods.unblocking import HOUSE_RULE, Way, house_rule_way, remedy_of
+from knowledge.search.proposals.open_points import TWO_PLACES
 from knowledge.text.answer_changes import joined_actions, remedy_words
 from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.estate.assessment import Naming
@@ -74,7 +75,8 @@ def way_words(way: Way, language: str, *, exact: bool = False, naming: Naming | 
     if provide := first_phrase([f"methods.remedy.{point.question}"], language):
         return provide
     if not way.since:
-        actions = change_actions(way.changes, way.row.name, language, naming=naming)
+        stretched = [own.label for own, _ in way.changes if own.question == TWO_PLACES]
+        actions = change_actions(way.changes, way.row.name, language, stretched, naming)
         return joined_actions(actions, "and", language)
     release = answer_text(point.asks, value if exact else way.since, language)
     if way.since != value and not exact:

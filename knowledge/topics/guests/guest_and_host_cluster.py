@@ -9,6 +9,7 @@ from knowledge.decisions import (
     GUEST_CLUSTER,
     GUEST_LAYERS,
     HOST_LAYERS,
+    MOVES_WITH_DISKS,
     MOVING,
     NEEDS_A_COPY,
     RESTARTING,
@@ -33,7 +34,6 @@ from knowledge.rules import (
 )
 from knowledge.tables.product_support import field_of, record_field_of
 from knowledge.terms import DISCOURAGED, INSUFFICIENT, WARNING
-from knowledge.topics.hosts.live_migration import MOVES_WITH_DISKS
 
 PROTECTION_BEHIND = {
     "guest-system": ("heartbeat-monitoring-restarts-machine",),

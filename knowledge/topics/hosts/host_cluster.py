@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import FAILURES, MOVING, NEEDS_A_COPY, RESTARTING, About
+from knowledge.decisions import FAILURES, MOVES_WITH_DISKS, MOVING, NEEDS_A_COPY, RESTARTING, About
 from knowledge.rules import (
     NO,
     YES,
@@ -21,7 +21,6 @@ from knowledge.rules import (
 )
 from knowledge.tables.product_support import field_of
 from knowledge.terms import INAPPLICABLE, INSUFFICIENT, NOT_SUPPORTED
-from knowledge.topics.hosts.live_migration import MOVES_WITH_DISKS
 
 _FIELD = {failure: failure.replace("-", "_") for failure in FAILURES}
 _MOVED_BY = {

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import HOST_CLUSTER, MOVE_WITH_DISKS
+from knowledge.decisions import HOST_CLUSTER, MOVES_WITH_DISKS
 from knowledge.rules import (
     NO,
     YES,
     AtLeast,
-    Covers,
     Finding,
     FromRecord,
     Predicate,
@@ -108,8 +107,6 @@ _SEVERAL_HOSTS: dict[str, Predicate] = {
     "host_count": AtLeast(FromRecord("host-cluster-restarts-machines", "hosts")),
 }
 _TRUSTING: dict[str, Predicate] = {"host_trust": one_of("same-domain", "trusted"), **_SEVERAL_HOSTS}
-
-MOVES_WITH_DISKS = Covers(failure="maintenance", by=MOVE_WITH_DISKS)
 
 FOR_MAINTENANCE = in_stage(
     Stage.GROUND_WORKLOAD,

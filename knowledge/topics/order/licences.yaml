@@ -162,6 +162,17 @@
   certainty: unconfirmed
   checked: 2026-12-25
 
+- id: sql-passive-copies-take-no-more-cores
+  en: >-
+    According to a summary of the licence terms, a free passive copy of SQL Server may use no more cores than its primary.
+    Where the hosts of the primary are licensed, we take their cores to be the limit.
+  ja: ライセンス条項の解説資料によると、ライセンスが不要な SQL Server の待機系で使用できるコア数は、稼働系のコア数までである。稼働系をホスト単位でライセンスする場合は、そのコア数を上限とみなす。
+  sources:
+    - {id: sql-assurance-benefits, section: High availability}
+  strength: required
+  certainty: unconfirmed
+  checked: 2026-12-29
+
 - id: sql-standard-core-limit
   en: >-
     SQL Server Standard uses up to 16 cores from SQL Server 2012 on, up to 24 from 2016, and up to 32 from 2025.

@@ -6,16 +6,19 @@ from knowledge.decisions import About
 from knowledge.rules import (
     YES,
     Below,
+    FieldRecord,
     Finding,
     FromRecord,
     Stage,
+    Tag,
     Task,
     in_stage,
     one_of,
     rule,
     when,
 )
-from knowledge.terms import DISCOURAGED, INSUFFICIENT, WARNING
+from knowledge.tables.product_support import field_of, record_field_of
+from knowledge.terms import DISCOURAGED, INSUFFICIENT, NOT_SUPPORTED, WARNING
 
 _SKYPE = {"product": one_of("skype-for-business")}
 
@@ -42,6 +45,25 @@ SKYPE = (
             "skype_takes_whole_processors",
             then=Task(id="plan-skype-hosts"),
             cites="skype-takes-whole-processors",
+        ),
+        rule(
+            "product_says_not_supported_of_stretched_cluster",
+            when(**{field_of("stretched-cluster"): one_of(NOT_SUPPORTED)}),
+            then=About("second_copy", "stretched-cluster").objection(NOT_SUPPORTED),
+            cites=FieldRecord(record_field_of("stretched-cluster")),
+            tag=Tag.PRODUCT,
+        ),
+        rule(
+            "pool_in_two_places_is_no_pair_of_pools",
+            when(survive_site=YES, witness_two_places=YES, target_kind=one_of("other-host")),
+            then=About("second_copy", "application").objection(NOT_SUPPORTED),
+            cites="skype-pool-stays-in-one-place",
+        ),
+        rule(
+            "pool_is_kept_in_one_of_two_places",
+            when(witness_two_places=YES),
+            then=Task(id="keep-pool-in-one-place"),
+            cites="skype-pool-stays-in-one-place",
         ),
         *(
             rule(

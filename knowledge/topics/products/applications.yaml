@@ -111,6 +111,20 @@
   values: {loss_s: 300, shortest_outage_s: 900}
   checked: 2026-12-25
 
+- id: skype-pool-stays-in-one-place
+  en: >-
+    One Front End pool must not span two data centres, not even nearby ones. Microsoft withdrew that with Lync Server 2013,
+    whose distributed pools can fail when half of their servers are lost. Skype for Business Server has the same kind of
+    pool; pair two pools instead.
+  ja: 1 つのフロント エンド プールを、近距離であっても 2 つのデータセンターにまたがって配置してはならない。分散型のプールはサーバーの半数を失うと動作しなくなるおそれがあるため、Microsoft は Lync Server 2013 でこの構成のサポートを終了した。Skype for Business Server のプールも同じ方式であるため、プールのペアリングを使用する。
+  sources:
+    - {id: lync-metropolitan-resiliency, section: whole text}
+    - {id: skype-front-end-pools, section: introduction}
+  applies: {product: {skype-for-business: any}, deployment: [pool]}
+  strength: forbidden
+  certainty: implied
+  checked: 2026-12-29
+
 - id: skype-machines-are-not-replicated
   en: >-
     Skype for Business Server does not support the portability of its VMs. Starting a replicated VM

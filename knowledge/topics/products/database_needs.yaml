@@ -208,6 +208,42 @@
   values: {listed: "2022"}
   checked: 2026-12-28
 
+- id: scom-2016-listed-sql
+  en: >-
+    The list of supported databases for Operations Manager 2016 runs from SQL Server 2012 to 2016.
+  ja: Operations Manager 2016 のサポート対象として記載されているのは、SQL Server 2012 から 2016 までである。
+  sources:
+    - {id: scom-sql-design, section: SQL Server requirements}
+  applies: {product: {operations-manager: "2016"}}
+  strength: required
+  certainty: stated
+  values: {first: "2012", listed: "2016"}
+  checked: 2026-12-29
+
+- id: scom-2019-listed-sql
+  en: >-
+    The list of supported databases for Operations Manager 2019 runs from SQL Server 2016 to 2019.
+  ja: Operations Manager 2019 のサポート対象として記載されているのは、SQL Server 2016 から 2019 までである。
+  sources:
+    - {id: scom-sql-design, section: SQL Server requirements}
+  applies: {product: {operations-manager: "2019"}}
+  strength: required
+  certainty: stated
+  values: {first: "2016", listed: "2019"}
+  checked: 2026-12-29
+
+- id: scom-2022-listed-sql
+  en: >-
+    The list of supported databases for Operations Manager 2022 and later runs from SQL Server 2017 to 2022.
+  ja: Operations Manager 2022 以降のサポート対象として記載されているのは、SQL Server 2017 から 2022 までである。
+  sources:
+    - {id: scom-sql-design, section: SQL Server requirements}
+  applies: {product: {operations-manager: ">=2022"}}
+  strength: required
+  certainty: stated
+  values: {first: "2017", listed: "2022"}
+  checked: 2026-12-29
+
 - id: scom-newest-listed-sql
   en: >-
     The list of supported databases for Operations Manager ends with SQL Server 2022.

@@ -109,8 +109,9 @@
 - id: bulk-data-goes-on-hard-disks
   en: >-
     A site with 20000 GB of disks or more gets hard disks behind a flash cache if 70 % of that is bulk data: that of file
-    servers, and of other VMs with 200 GB of disk or more for each GB of memory, except databases.
-  ja: ディスクの合計が 20000 GB 以上で、その 70 % 以上が大容量データであるサイトには、フラッシュ キャッシュ付きの HDD を使用する。大容量データとは、ファイル サーバーと、メモリ 1 GB あたり 200 GB 以上のディスクを持つ仮想マシン (データベースを除く) のデータである。
+    servers, and of other VMs with 200 GB of disk or more for each GB of memory, except databases. The other VMs get flash.
+    A pool with a database stays on flash.
+  ja: ディスクの合計が 20000 GB 以上で、その 70 % 以上が大容量データであるサイトには、フラッシュ キャッシュ付きの HDD を使用する。大容量データとは、ファイル サーバーと、メモリ 1 GB あたり 200 GB 以上のディスクを持つ仮想マシン (データベースを除く) のデータである。残りはフラッシュとする。データベースを置く記憶域プールは、全体をフラッシュとする。
   sources:
     - {id: choose-drives, section: Option 2 – Balancing performance and capacity; Option 3 – Maximizing capacity}
   strength: recommended

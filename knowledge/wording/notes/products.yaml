@@ -379,6 +379,10 @@ task.plan-vmm-library:
   name: {en: Plan a highly available VMM library, ja: VMM ライブラリの高可用化の計画}
   en: Plan a separate clustered file server for general use for the VMM library. It can be neither on the VMM cluster nor a Scale-Out File Server.
   ja: VMM のライブラリ用に、汎用のクラスター化ファイル サーバーを別に用意する。VMM のクラスターとスケールアウト ファイル サーバーは、ライブラリ サーバーにできない。
+task.keep-pool-in-one-place:
+  name: {en: Keep the Front End pool in one location, ja: フロント エンド プールの 1 か所への配置}
+  en: Let all servers of the pool run only on the hosts of one of the two locations. The pool stops when that location is lost.
+  ja: プールのすべてのサーバーを、2 か所のうち一方のホストだけで稼働させる。その場所が被災すると、プールは停止する。
 task.plan-skype-hosts:
   name: {en: Plan the hosts for Skype for Business, ja: Skype for Business 用のホストの計画}
   en: For Skype for Business Server 2019, plan one physical processor per virtual processor, 6 to 10 % more for the hypervisor, and fixed-size disks. Turn off hyper-threading on these hosts. Check the guest OS against the current system requirements.

@@ -53,6 +53,20 @@
     verdicts: {application of guest_layer of SFB: discouraged}
     severities: {pool-too-small of SFB: warning}
 
+- name: A Front End pool does not span two locations.
+  covers: [skype-pool-stays-in-one-place]
+  design: |
+    sites:
+      - {name: Campus, host_release: 2022, host_count: 6, shared_storage: {fc-san: yes}, witness: {two_places: yes}, places: {replication: array}}
+      - {name: Main, host_release: 2022, host_count: 4, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: WIDE, site: Campus, product: skype-for-business, deployment: pool, survive: {site: yes}}
+      - {name: NEAR, site: Main, product: skype-for-business, deployment: pool}
+  expect:
+    verdicts: {stretched-cluster of second_copy of WIDE: not-supported, application of second_copy of WIDE: not-supported}
+    tasks: [keep-pool-in-one-place of WIDE]
+    absent_tasks: [keep-pool-in-one-place of NEAR]
+
 - name: Paired pools carry Skype for Business to the other site, by hand and with minutes of loss; Replica is not supported.
   covers: [skype-pool-pairing, skype-machines-are-not-replicated]
   design: |

@@ -28,6 +28,7 @@ _RELEASES = (
     *("sharepoint-2019-sql-releases", "sharepoint-subscription-sql-releases"),
     *("skype-2019-sql-releases", "skype-newest-listed-sql"),
     *("scom-2019-sql-releases", "scom-newest-listed-sql"),
+    *("scom-2016-listed-sql", "scom-2019-listed-sql", "scom-2022-listed-sql"),
     *("vmm-2025-sql-releases", "vmm-2022-sql-releases", "vmm-newest-listed-sql"),
     _FOLLOWS_THE_LIFECYCLE,
 )

@@ -317,6 +317,8 @@ class Estate:
 def _causes_for(workload: Workload, failure: Failure) -> frozenset[str]:
     if failure.id == "domain-controller" and workload.product == CONTROLLER:
         return failure.causes | {"guest-failed"}
+    if failure.id in PLACES and workload.stays_in_one_place:
+        return failure.causes | {"site-lost"}  # at worst, it is the place of all its machines
     return failure.causes
 
 

@@ -64,6 +64,11 @@ def quickest_manual_plan() -> int:
     return min(figure(record, "longest_s") for record in (_MANUAL, *OFFSITE_WAYS.values()))
 
 
+def manual_outage() -> tuple[Span, str]:
+    """The time until an operator has switched one machine over, and its record."""
+    return _span(_MANUAL)
+
+
 def replica_times(workload: Workload, copy: Copy) -> tuple[Span, Span]:
     """The outage and the loss of data of one machine that is started from its replica."""
     return _span(_MANUAL)[0], _lag(workload, copy)[0]

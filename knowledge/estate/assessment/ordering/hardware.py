@@ -8,11 +8,11 @@ from dataclasses import replace
 from math import ceil
 
 from facts.sections.prices import Kind
-from knowledge.estate.assessment.ordering.item import HARD_DISKS, Item
+from knowledge.estate.assessment.ordering.item import FLASH, HARD_DISKS, Item
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.parts import Part, PartKind
 from knowledge.estate.blueprint.storage_traffic import smb_ports
-from knowledge.estate.capacity.bulk_data import keeps_bulk_data
+from knowledge.estate.capacity.bulk_data import bulk_share, keeps_bulk_data
 from knowledge.estate.capacity.site_capacity import SiteCapacity, reserve_of
 from knowledge.estate.planning.storage_parts import PATHS
 from knowledge.guidance import figure
@@ -98,17 +98,30 @@ def _drives(blueprint: Blueprint, cluster: Cluster, hosts: int, space: _Usable) 
     elif hosts:
         size, at_least = space
         terabytes = max(1, ceil(size * hosts / (cluster.hosts or 1) / TB))
-        slow = terms.media.startswith("hdd") if kind == "s2d" else keeps_bulk_data(blueprint, site)
-        yield Item(
-            site,
-            Kind.HOST_CAPACITY,
-            terabytes,
-            kind,
-            at_least,
-            details=(HARD_DISKS,) if slow else (),
-        )
+        capacity = Item(site, Kind.HOST_CAPACITY, terabytes, kind, at_least)
+        if kind != "s2d":
+            yield from by_media(blueprint, [cluster], capacity)
+        elif terms.media.startswith("hdd"):
+            yield replace(capacity, details=(HARD_DISKS,))
+        else:
+            yield capacity
     if kind == "s2d" and terms.media == "hdd-and-cache":
         yield Item(site, Kind.CACHE_DRIVE, hosts * figure(PATHS, "cache_drives"), at_least=True)
+
+
+def by_media(blueprint: Blueprint, clusters: Sequence[Cluster], capacity: Item) -> list[Item]:
+    """Divide the capacity of some clusters into hard disks for their bulk data, and flash."""
+    if not keeps_bulk_data(blueprint, capacity.site):
+        return [capacity]
+    machines = (vm for cluster in clusters for vm in blueprint.machines_on(cluster.name))
+    bulk = int(capacity.count * bulk_share(blueprint, machines))
+    if not bulk:
+        return [capacity]
+    parts = (
+        replace(capacity, count=capacity.count - bulk, model="flash", details=(FLASH,)),
+        replace(capacity, count=bulk, details=(HARD_DISKS,)),
+    )
+    return [part for part in parts if part.count]
 
 
 def usable(blueprint: Blueprint, cluster: Cluster, capacity: SiteCapacity) -> _Usable:

@@ -12,6 +12,8 @@ from knowledge.estate.assessment.model import Values
 FOR_FILE_SERVER = ("for-file-server", "")
 HARD_DISKS = ("hard-disks", "")
 """The detail of a capacity that need not be flash."""
+FLASH = ("flash", "")
+"""The detail of the capacity beside it, for the machines that are not to run on hard disks."""
 _POSITION = {kind: position for position, kind in enumerate(Kind)}
 
 

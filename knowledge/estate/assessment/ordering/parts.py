@@ -8,11 +8,10 @@ from math import ceil
 
 from facts.sections.prices import Kind
 from knowledge.estate.assessment.model import Values
-from knowledge.estate.assessment.ordering.hardware import usable
-from knowledge.estate.assessment.ordering.item import FOR_FILE_SERVER, HARD_DISKS, Item
+from knowledge.estate.assessment.ordering.hardware import by_media, usable
+from knowledge.estate.assessment.ordering.item import FOR_FILE_SERVER, Item
 from knowledge.estate.blueprint.model import Blueprint, Role
 from knowledge.estate.blueprint.parts import THIRD_PLACE, Ownership, Part, PartKind
-from knowledge.estate.capacity.bulk_data import keeps_bulk_data
 from knowledge.estate.capacity.replication import Replication, is_to_be_ordered
 from knowledge.estate.capacity.site_capacity import SiteCapacity, growth_of
 from knowledge.estate.licensing import windows
@@ -128,10 +127,10 @@ def _array(
     if array.of != "smb3":  # a cluster reserves its disks on every kind of block storage
         feature += (("reservations", ""),)
     yield Item(site, Kind.STORAGE_SYSTEM, 1, array.of, details=(*purpose, *feature, *where))
-    per_array = (("per-array", terabytes),) if alike > 1 else ()
-    media = (HARD_DISKS,) if clusters and keeps_bulk_data(blueprint, site) else ()
-    details = (*purpose, *media, *per_array, *where)
-    yield Item(site, Kind.ARRAY_CAPACITY, terabytes, array.of, at_least, details=details)
+    capacity = Item(site, Kind.ARRAY_CAPACITY, terabytes, array.of, at_least)
+    for part in by_media(blueprint, clusters, capacity):
+        per_array = (("per-array", part.count),) if alike > 1 else ()
+        yield replace(part, details=(*purpose, *part.details, *per_array, *where))
 
 
 def _offsite(blueprint: Blueprint, part: Part) -> Iterator[Item]:

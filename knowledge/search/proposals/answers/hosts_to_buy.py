@@ -26,7 +26,7 @@ from knowledge.estate.blueprint.listed import lacks_sizes
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.blueprint.placement import batches_at
 from knowledge.estate.capacity import limits
-from knowledge.estate.capacity.bulk_data import keeps_bulk_data
+from knowledge.estate.capacity.bulk_data import pool_suits_hard_disks
 from knowledge.estate.capacity.configurations import Wanted
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.reader import number
@@ -150,7 +150,7 @@ def _suits_hard_disks(terms: Terms, site: Entity, stated: Plan) -> bool:
         and not (terms.cluster.stretched or sized)
         and is_open(site.answers, MEDIA)
         and bool(with_hard_disks(terms.catalogue))
-        and keeps_bulk_data(terms.blueprint, site.name)
+        and pool_suits_hard_disks(terms.blueprint, site.name)
     )
 
 

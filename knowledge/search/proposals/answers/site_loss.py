@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
+from functools import cache
 from itertools import permutations
 
 from facts.answers import departs, site_answers
 from facts.dependencies import resolve_dependencies
 from facts.design import Design, Entity
-from facts.question_bank import UNKNOWN
+from facts.question_bank import UNKNOWN, Value
 from knowledge.decisions import OFFSITE
 from knowledge.estate.blueprint.model import CONTROLLER, NOT_WINDOWS_SERVER
 from knowledge.estate.planning.dependencies import needed_products, share_a_domain
@@ -18,8 +19,10 @@ from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
 from knowledge.search.proposals.open_points import (
     TWO_PLACES,
     Proposed,
+    answers_with_proposals,
     are_to_be_bought,
     leaves_architecture_open,
+    with_proposed,
 )
 from knowledge.tables import product_support
 
@@ -49,6 +52,35 @@ def copies_proposed(design: Design) -> Proposed:
         if missing := {key: value for key, value in answers.items() if key not in given}:
             proposed[f"workload:{name}"] = dict(missing)
     return proposed
+
+
+def with_copies_of_databases(design: Design) -> Design:
+    """Add the copies that become necessary because a proposed deployment needs a database."""
+    brought = (
+        _needs_database(answers_with_proposals(design, "workload", workload))
+        and not _needs_database(workload.answers)
+        for workload in design.workloads
+        if "deployment" in design.proposed.get(f"workload:{workload.name}", {})
+    )
+    if not any(brought):
+        return design
+    copies = copies_proposed(design).items()
+    return with_proposed(
+        design, {name: {**answers, **design.proposed.get(name, {})} for name, answers in copies}
+    )
+
+
+def _needs_database(answers: Mapping[str, Value]) -> bool:
+    return any(
+        not row.deployments or answers.get("deployment") in row.deployments
+        for row in _database_rows()
+        if row.product == answers.get("product")
+    )
+
+
+@cache
+def _database_rows() -> tuple[product_support.SupportRow, ...]:
+    return tuple(row for row in product_support.rows() if row.option == "database")
 
 
 def _copy_targets(design: Design, planner: _CopyPlanner, *, is_open: bool) -> dict[str, str]:
@@ -122,7 +154,6 @@ class _CopyPlanner:
             self._machines[_home(workload)] += count
         # once somebody has said which workloads are to survive, silence means that one is not
         self._is_selective = any(map(_must_survive, design.workloads))
-        self._databases = [row for row in product_support.rows() if row.option == "database"]
 
     def is_planned(self, workload: Entity) -> bool:
         """Whether the workload's site is still to be built; a site in operation gets no copies."""
@@ -193,12 +224,8 @@ class _CopyPlanner:
         for provider in listed:
             if _home(provider) == home and provider.answers.get("product") != CONTROLLER:
                 yield provider
-        product, deployment = str(answers.get("product")), answers.get("deployment")
-        needs_database = any(
-            row.product == product and (not row.deployments or deployment in row.deployments)
-            for row in self._databases
-        )
-        for needed in needed_products(product, needs_database=needs_database):
+        needs_database = _needs_database(answers_with_proposals(self._design, "workload", workload))
+        for needed in needed_products(str(answers.get("product")), needs_database=needs_database):
             if needed not in products:
                 yield from self._by_product.get((needed, home), ())
         in_domain = answers.get("guest_system") not in NOT_WINDOWS_SERVER or CONTROLLER in products
