@@ -15,6 +15,7 @@ from knowledge.briefing.outcomes.misses import Miss
 from knowledge.briefing.outcomes.table import TableRow
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.model import TIMES, Measure, Row
+from knowledge.estate.blueprint.model import Event
 from knowledge.guidance import guidance
 from knowledge.tables.storage_space import GIB, TB
 from knowledge.text.briefing.what_happens import (
@@ -142,7 +143,8 @@ def _required(context: Context, row: Row) -> str:
     need = escape(capitalised(required_text(row, context.language)))
     if row.measure is not Measure.DISK or not row.required:
         return need
-    most = context.assessment.capacities[row.cluster].space.needed.most
+    space = context.assessment.capacities[row.cluster].space
+    most = space.with_moves[1] if row.event is Event.MAINTENANCE else space.needed.most
     gb, tb = f"{ceil(most / GIB):,}", f"{most / TB:,.1f}"
     return context.text("effects.disk", need=need, gb=gb, tb=tb)
 

@@ -16,12 +16,21 @@ from knowledge.search.proposals.variants import recommended
 
 AS_OF = "2026-12-29"
 OFFICE = {
-    **{"name": "Office", "host_release": 2022, "host_count": 2},
-    **{"host_cores": 16, "host_memory": 128, "wishes": {"platform": "standalone"}},
+    "name": "Office",
+    "host_release": 2022,
+    "host_count": 2,
+    "host_cores": 16,
+    "host_memory": 128,
+    "wishes": {"platform": "standalone"},
 }
 ORDERS = {
-    **{"name": "Orders", "site": "Office", "product": "other", "instances": 2},
-    **{"processors": 4, "memory": 12, "disk_gb": 150},
+    "name": "Orders",
+    "site": "Office",
+    "product": "other",
+    "instances": 2,
+    "processors": 4,
+    "memory": 12,
+    "disk_gb": 150,
     "survive": {"host": "no", "maintenance": "yes"},
 }
 
