@@ -251,7 +251,7 @@ def _disk_for_moves(cluster: Cluster, capacity: SiteCapacity) -> Row:
         status=status,
         reason=reason,
         required=ceil(least / GIB),
-        values=(("with_reserve", ceil(most / GIB)),),
+        values=(("with_reserve", ceil(most / GIB)), ("left", (cluster.hosts or 1) - 1)),
         records=("moves-without-a-cluster-from-2012",),
     )
 
