@@ -167,10 +167,7 @@ STORAGE_SPACES_DIRECT = in_stage(
     rule(
         "standard_hosts_do_not_license_s2d_in_guests",
         when(host_edition=one_of("standard"), **_S2D),
-        then=(
-            About("guest_storage", "s2d").objection(DISCOURAGED),
-            About("guest_storage", "s2d").finding("guest-s2d-needs-datacenter", WARNING),
-        ),
+        then=About("guest_storage", "s2d").finding("guest-s2d-needs-datacenter", WARNING),
         cites="s2d-datacenter-only",
     ),
 )
