@@ -21,7 +21,7 @@ from diagrams.picture.drawing.page import (
     draw_page,
     fade_equipment,
 )
-from diagrams.picture.layout.free_rows import own_rows
+from diagrams.picture.layout.free_rows import own_rows, spread, successors_of
 from diagrams.picture.layout.page import Page
 from diagrams.picture.layout.paging import pages_of
 from knowledge.briefing.briefing import Briefing
@@ -74,8 +74,8 @@ class Picture:
         bands, arrows = bands_and_arrows(self.briefing, classes, self.words)
         whole = replace(self._whole, bands=bands, arrows=arrows)
         topology = stacked(whole, self._stacks, self.words)
-        spread = _Layout(whole, topology, pages_of(topology, self.words))
-        return spread if len(spread.pages) <= len(compact.pages) else compact
+        successors = successors_of(self._whole.bands, bands, counts)
+        return _Layout(whole, topology, spread(compact.pages, successors, topology, self.words))
 
     @property
     def unstacked(self) -> Topology:

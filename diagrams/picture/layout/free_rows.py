@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import groupby, islice
+from operator import attrgetter
 
-from diagrams.picture.content.model import Topology
+from diagrams.picture.content.model import Band, Topology
 from diagrams.picture.content.words import Words
 from diagrams.picture.layout.page import MAX_ROWS, Arranger, Page, Row
 from knowledge.briefing.outcomes.classes import SystemClass, criticality
@@ -34,6 +36,33 @@ def own_rows(
             else:
                 full.add(number)
     return counts
+
+
+def spread(
+    pages: Sequence[Page], successors: Mapping[int, Sequence[int]], topology: Topology, words: Words
+) -> list[Page]:
+    """Return the same pages for a ``topology`` in which each band has become its ``successors``."""
+    arranger, result = Arranger(topology, words), []
+    for page in pages:
+        rows = [row for row in page.contents if not row.bands]
+        for row in page.contents:
+            ends = zip(*(successors[key] for key in row.bands), strict=True)
+            rows += (Row(row.cards, bands) for bands in ends)
+        result.append(arranger.page(page.cards[0].key, rows))
+    return result
+
+
+def successors_of(
+    before: Mapping[int, Band], after: Mapping[int, Band], counts: Counter[int]
+) -> dict[int, list[int]]:
+    """Return the keys that each band has once ``counts`` systems have left its class."""
+    keys = iter(after)
+    successors: dict[int, list[int]] = {}
+    for number, bands in groupby(before.values(), attrgetter("class_number")):
+        old = [band.key for band in bands]
+        new = list(islice(keys, len(old) * (1 + counts[number])))
+        successors |= {key: new[index :: len(old)] for index, key in enumerate(old)}
+    return successors
 
 
 def _turns(classes: Sequence[SystemClass], numbers: Sequence[int]) -> Iterator[int]:

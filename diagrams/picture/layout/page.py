@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence, Set
 from dataclasses import dataclass, replace
 
 from diagrams.canvas import Rect
 from diagrams.picture.content.model import OFF_SITE, Topology
 from diagrams.picture.content.siblings import without_repeats
 from diagrams.picture.content.words import Words
-from diagrams.picture.layout.frames import Frame, frame_of
+from diagrams.picture.layout.frames import FULL_HEAD, Frame, frame_of
 from diagrams.picture.layout.slots import ALONE, BOTTOM, LEFT, RIGHT, TOP, Column
 
 MAX_ROWS, MAX_PARTNERS = 8, 3
@@ -83,33 +83,39 @@ class Arranger:
         self._order = {key: number for number, key in enumerate(topology.cards)}
         self._band_counts = Counter(band.card for band in topology.bands.values())
         self._frames: dict[object, Frame] = {}
+        self._pages: dict[object, dict[str, Frame]] = {}
 
     def fits(self, hub: str, rows: Sequence[Row]) -> bool:
         """Whether some rows have room on one page."""
         counts = Counter(card for row in rows for card in row.cards)
         if len(counts.keys() - {hub}) > MAX_PARTNERS or max(counts.values()) > MAX_ROWS:
             return False
-        pitch = self._pitches(rows)[-1]
-        stacks = (self._stack(hub, rows, pitch, short=short) for short in _headers(hub, rows))
-        return any(stack.bottom <= BOTTOM for stack in stacks)
+        return any(self._fits(hub, rows, short=short) for short in _headers(hub, rows))
 
     def has_room(self, page: Page, rows: Sequence[Row]) -> bool:
         """Whether a page could hold these rows instead of its own, and keep its headers."""
         hub, *partners = page.cards
-        if not self.fits(hub.key, rows):
+        if max(Counter(card for row in rows for card in row.cards).values()) > MAX_ROWS:
             return False
-        short = all(partner.frame.short for partner in partners)
-        return self._stack(hub.key, rows, self._pitches(rows)[-1], short=short).bottom <= BOTTOM
+        return self._fits(hub.key, rows, short=all(partner.frame.short for partner in partners))
 
     def page(self, hub: str, rows: Sequence[Row]) -> Page:
         """Return the most generous page for rows that fit."""
-        for short in _headers(hub, rows):
-            for pitch in self._pitches(rows):
-                spare = BOTTOM - self._stack(hub, rows, pitch, short=short).bottom
-                if spare >= 0:
-                    return self._page(hub, rows, pitch, short=short, start=TOP + spare * 2 // 5)
-        tightest, short = self._pitches(rows)[-1], _headers(hub, rows)[-1]
-        return self._page(hub, rows, tightest, short=short, start=TOP)
+        headers = _headers(hub, rows)
+        short = next((short for short in headers if self._fits(hub, rows, short=short)), True)
+        frames, pitches = self._frames_of(hub, rows, short=short), self._pitches(rows)
+        on_left = sum(hub in row.cards for row in rows if row.bands)
+        for pitch in pitches:
+            if pitch * on_left > BOTTOM - TOP - FULL_HEAD:
+                continue
+            spare = BOTTOM - self._stack(frames, rows, pitch).bottom
+            if spare >= 0:
+                return self._page(frames, rows, pitch, TOP + spare * 2 // 5)
+        return self._page(frames, rows, pitches[-1], TOP)
+
+    def _fits(self, hub: str, rows: Sequence[Row], *, short: bool) -> bool:
+        frames = self._frames_of(hub, rows, short=short)
+        return self._stack(frames, rows, self._pitches(rows)[-1]).bottom <= BOTTOM
 
     def _pitches(self, rows: Sequence[Row]) -> list[int]:
         """Return the heights of a row that leave room for the captions, the greatest first."""
@@ -117,13 +123,21 @@ class Arranger:
         least = 30 + 28 * max(map(len, captions), default=0)
         return [pitch for pitch in _PITCHES if pitch >= least]
 
-    def _frames_of(self, keys: Sequence[str], rows: Sequence[Row], *, short: bool) -> list[Frame]:
+    def _frames_of(self, hub: str, rows: Sequence[Row], *, short: bool) -> dict[str, Frame]:
         """Return the frames of the cards of a page, the left one first."""
         bands = self._topology.bands
-        shown = Counter(bands[band].card for band in {band for row in rows for band in row.bands})
-        partial = {key for key in keys if shown[key] < self._band_counts[key]}
+        partners = {card for row in rows for card in row.cards} - {hub}
+        keys = (hub, *sorted(partners, key=self._order.__getitem__))
+        shown = [bands[band].card for band in {band for row in rows for band in row.bands}]
+        partial = frozenset(key for key in keys if shown.count(key) < self._band_counts[key])
+        form = keys, partial, short
+        if form not in self._pages:
+            self._pages[form] = self._measured(keys, partial, short=short)
+        return self._pages[form]
+
+    def _measured(self, keys: Sequence[str], partial: Set[str], *, short: bool) -> dict[str, Frame]:
         cards = without_repeats(map(self._topology.cards.__getitem__, keys), self._words)
-        frames, first_column = [], LEFT if len(keys) > 1 else ALONE
+        frames, first_column = {}, LEFT if len(keys) > 1 else ALONE
         for number, card in enumerate(cards):
             column = RIGHT if number else first_column
             is_short = bool(number) and short and not card.buildings
@@ -133,22 +147,20 @@ class Arranger:
                 self._frames[form] = frame_of(
                     card, column, self._words, short=is_short, partial=card.key in partial
                 )
-            frames.append(self._frames[form])
-        if any(frame.joins_storage for frame in frames):  # the rails of both run on one level
-            foot = max(frame.foot for frame in frames if frame.lanes)
-            frames = [replace(frame, foot=foot) if frame.lanes else frame for frame in frames]
+            frames[card.key] = self._frames[form]
+        if any(frame.joins_storage for frame in frames.values()):  # both have rails on one level
+            clusters = {key: frame for key, frame in frames.items() if frame.lanes}
+            foot = max(frame.foot for frame in clusters.values())
+            frames |= {key: replace(frame, foot=foot) for key, frame in clusters.items()}
         return frames
 
     def _stack(
-        self, hub: str, rows: Sequence[Row], pitch: int, *, short: bool, start: float = TOP
+        self, frames: Mapping[str, Frame], rows: Sequence[Row], pitch: int, start: float = TOP
     ) -> _Stack:
-        partners = {card for row in rows for card in row.cards} - {hub}
-        keys = sorted(partners, key=self._order.__getitem__)
-        left, *others = self._frames_of([hub, *keys], rows, short=short)
+        (hub, left), *partners = frames.items()
         rows = sorted((row for row in rows if row.bands), key=lambda row: row.bands)
         first = start + left.head
-        frames = dict(zip(keys, others, strict=True))
-        cards, levels = self._partners(frames, rows, pitch, start, first)
+        cards, levels = self._partners(dict(partners), rows, pitch, start, first)
         taken = [level for row, level in levels.items() if hub in row.cards]
         for row in rows:
             if row.cards == (hub,):
@@ -159,9 +171,9 @@ class Arranger:
         return _Stack(left, cards, levels, bottom)
 
     def _page(
-        self, hub: str, rows: Sequence[Row], pitch: int, *, short: bool, start: float
+        self, frames: Mapping[str, Frame], rows: Sequence[Row], pitch: int, start: float
     ) -> Page:
-        stack = self._stack(hub, rows, pitch, short=short, start=start)
+        hub, stack = next(iter(frames)), self._stack(frames, rows, pitch, start)
         left = stack.left
         outline = Rect(left.column.left, start, left.column.width, stack.bottom - start)
         cards = [PlacedCard(hub, left, outline), *_filled(stack.partners, stack.bottom)]
