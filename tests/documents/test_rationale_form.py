@@ -414,5 +414,5 @@ def test_direct_cables_and_a_running_controller_are_told_as_such():
     text = report(recommended(design, AS_OF), "en")
     recovery_site = text.partition('subgraph s1["DR"]')[2].partition("\n  end")[0]
     assert "ERP<br/>3 VMs, off" in recovery_site
-    assert "DC<br/>1 VM (active)" in recovery_site
+    assert "DC<br/>1 VM, automatic takeover" in recovery_site
     assert "2 of the network ports connect the two hosts directly" in text
