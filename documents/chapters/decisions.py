@@ -31,6 +31,8 @@ _SECTIONS: Mapping[type[kinds.Decision], str] = {
     kinds.ApplicationLicences: "order",
     kinds.BasicGroup: "methods",
     kinds.Provision: "unchecked",
+    kinds.DependsOnPart: "failures",
+    kinds.FirstCopy: "site-loss",
     kinds.StopsOthers: "failures",
     kinds.Unprotected: "site-loss",
     kinds.Risky: "risks",

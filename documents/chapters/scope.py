@@ -224,8 +224,9 @@ def _shape(workloads: Sequence[Workload]) -> tuple[tuple[str, int], ...]:
 def _cells(context: Context, workloads: Sequence[Workload]) -> list[str]:
     blueprint, language = context.blueprint, context.language
     pairs = [(own, vm) for own in workloads for vm in own.own_machines]
-    labels = labels_of(blueprint, (workload.name for workload in workloads))
-    names = [label_text(label, language) for label in labels.elements()]
+    # each workload is named by itself, as in the table of page one
+    labels = (labels_of(blueprint, [workload.name]) for workload in workloads)
+    names = [label_text(label, language) for found in labels for label in found.elements()]
     if len(set(names)) > _MAX_SYSTEMS:
         names = [kind_name([own], language) for own, _ in pairs]
     return [f"{len(pairs):,}", escape(systems_text(names, language))]

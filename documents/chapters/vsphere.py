@@ -14,8 +14,8 @@ from knowledge.estate.assessment.of_advice import leaving
 from knowledge.estate.capacity.migration_waves import Wave
 from knowledge.estate.planning.leaving_vsphere import (
     BEHIND,
+    CONVERSIONS,
     CONVERTED,
-    PREPARED,
     REPLACED,
     SWITCHED_OFF,
     WAYS,
@@ -25,7 +25,6 @@ from knowledge.guidance import guidance
 from knowledge.text.estate.machine_sets import enumeration
 from knowledge.text.sentences import capitalised
 
-_CONVERSIONS = (CONVERTED, SWITCHED_OFF, PREPARED)
 _UNSUPPORTED = "unsupported-guest"
 """An obstacle that the table of the other ways tells."""
 _LATER_STEPS = ("leaving.step.try", "leaving.step.move", "leaving.rollback")
@@ -35,11 +34,11 @@ def chapter(context: Context) -> Iterator[str]:
     """The conversion, the VMs that move otherwise, the steps, and what each site has to know."""
     sites = leaving(context.advice)
     counts = sum((Counter(site.counts) for site in sites), Counter[str]())
-    converted = sum(counts[way] for way in _CONVERSIONS)
+    converted = sum(counts[way] for way in CONVERSIONS)
     if converted:
         yield context.sentences(_conversion(context, sites, counts, converted))
     if rows := [
-        _way(context, sites, way) for way in WAYS if counts[way] and way not in _CONVERSIONS
+        _way(context, sites, way) for way in WAYS if counts[way] and way not in CONVERSIONS
     ]:
         yield context.introduce("leaving.not-converted")
         head = context.columns("machines", "way", "down", "why", area="leaving")

@@ -13,6 +13,7 @@ from documents.writing.markdown import Caption, Status, Tone, escape, prose, sta
 from facts.answers import Answer, resolve
 from facts.question_bank import Question, Value, by_id
 from knowledge.advice import Advice, DecisionTaken, Option, Reason
+from knowledge.briefing.briefing import briefing_of
 from knowledge.decisions import decisions_of
 from knowledge.estate.assessment.evaluate import Assessment, assessment_of
 from knowledge.estate.assessment.model import Row
@@ -281,8 +282,8 @@ class Context:
 
     @cached_property
     def sites(self) -> tuple[str, ...]:
-        """Names of the sites, main sites first."""
-        return tuple(self.blueprint.sites)
+        """Names of the sites in the order of the briefing."""
+        return briefing_of(self.advice).sites
 
     @cached_property
     def groups(self) -> list[tuple[str, ...]]:

@@ -11,6 +11,7 @@ from facts.question_bank import NO_LIMIT, NOT_STATED, UNKNOWN, Value, by_id
 from facts.sections.prices import Kind
 from facts.tiers import LIMITS
 from knowledge.advice import Advice, DecisionTaken, Fact
+from knowledge.briefing.audience import is_for_customer
 from knowledge.briefing.grouping import grouped
 from knowledge.decisions import WISHES, decisions_of
 from knowledge.estate.assessment.checks.assumed_changes import guessed_lines
@@ -80,6 +81,8 @@ class Assumption:
     names: tuple[str, ...]
     is_general: bool
     """Whether it is about every site, line or workload, so that nobody has to be named."""
+    is_for_customer: bool
+    """Whether the customer can answer it and the design would change; the others are details."""
 
 
 _Found = tuple[Affects, Statement, str, str]
@@ -141,9 +144,18 @@ def _assumptions(advice: Advice) -> tuple[Assumption, ...]:
     for (statement, entity), names in subjects.items():
         affects = parts[statement, entity]
         is_general = _everybody(blueprint_of(advice), entity).issubset(names)
-        assumptions.append(Assumption(affects, statement, entity, tuple(names), is_general))
+        is_asked = any(_is_for_customer(blueprint_of(advice), statement, name) for name in names)
+        assumptions.append(
+            Assumption(affects, statement, entity, tuple(names), is_general, is_asked)
+        )
     assumptions.sort(key=lambda found: (list(Affects).index(found.affects), not found.is_general))
     return tuple(assumptions)
+
+
+def _is_for_customer(blueprint: Blueprint, statement: Statement, name: str) -> bool:
+    if not isinstance(statement, Default):
+        return True
+    return is_for_customer(blueprint, statement.question, name)
 
 
 def _everybody(blueprint: Blueprint, entity: str) -> set[str]:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from functools import cached_property
 from math import inf
 
 from knowledge.advice import Advice
+from knowledge.briefing.limits import Limits, limits_of
 from knowledge.briefing.outcomes.classes import SystemClass, classes_of, is_replicated
 from knowledge.briefing.outcomes.misses import Miss, misses_of
 from knowledge.briefing.outcomes.recoveries import Recovery, recovery_of
@@ -16,7 +18,7 @@ from knowledge.briefing.standing import Standing, worst_standing
 from knowledge.briefing.systems import Method, System, added_machines, method_of
 from knowledge.estate.assessment.evaluate import Assessment, assessment_of
 from knowledge.estate.assessment.failures.effects import Effect
-from knowledge.estate.assessment.failures.ways import Incident
+from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.assessment.model import TIMES, Row, Status
 from knowledge.estate.assessment.provisos import Proviso, provisos, provisos_of
 from knowledge.estate.blueprint.model import Event, Workload
@@ -42,6 +44,18 @@ class Briefing:
         if self.assessment.status is Status.MET and self.conditions:
             return Standing.MET_IF
         return Standing(self.assessment.status)
+
+    @cached_property
+    def limits(self) -> Limits:
+        """Whose limits the design is measured against."""
+        return limits_of(self.blueprint)
+
+    @cached_property
+    def sites(self) -> tuple[str, ...]:
+        """The sites in the order in which they are told: that with most VMs first."""
+        workloads = self.blueprint.workloads.values()
+        machines = Counter(workload.site for workload in workloads for _ in workload.own_machines)
+        return tuple(sorted(self.blueprint.sites, key=lambda site: -machines[site]))
 
     @cached_property
     def conditions(self) -> tuple[Proviso, ...]:
@@ -81,6 +95,13 @@ class Briefing:
         return any(one.needs_operator for kind in kinds for one in self.recoveries(kind).values())
 
     @cached_property
+    def has_timed_restore(self) -> bool:
+        """Whether a time is given for a restore from backup."""
+        kinds = (Incident.SITE, Incident.STORAGE, Incident.CORRUPTION)
+        cells = (recovery.cell for kind in kinds for recovery in self.recoveries(kind).values())
+        return any(cell.way is Way.RESTORE and cell.outage.worst is not None for cell in cells)
+
+    @cached_property
     def platform_incidents(self) -> tuple[Incident, ...]:
         """The main incidents against which hosts and sites protect."""
         if not self.recoveries(Incident.BUILDING):
@@ -110,7 +131,7 @@ class Briefing:
     @cached_property
     def systems(self) -> tuple[System, ...]:
         """The systems by site, and within a site by method and by their strictest limit."""
-        sites, methods = list(self.blueprint.sites), list(Method)
+        sites, methods = self.sites, list(Method)
 
         def place(system: System) -> tuple[object, ...]:
             workload = self.blueprint.workloads[system.workload]

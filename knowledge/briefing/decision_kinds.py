@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from knowledge.briefing.single_points import SinglePoint
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.assessment.provisos import Proviso
 from knowledge.estate.assessment.risks import Risk
@@ -125,10 +126,12 @@ class DoubtfulParts(Decision):
 
 @dataclass(frozen=True)
 class OwnedStorage(Decision):
-    """An existing storage system whose size is not stated, or only just suffices."""
+    """An existing storage system whose size is not stated, only just suffices, or is moved onto."""
 
     site: str
     needed_tb: float
+    old_gb: float | None = None
+    """The data of the VMs that leave vSphere, 0 if it is not known; None without a move."""
 
 
 @dataclass(frozen=True)
@@ -138,6 +141,18 @@ class FullLine(Decision):
     sources: tuple[str, ...]
     target: str
     mbps: int
+
+
+@dataclass(frozen=True)
+class FirstCopy(Decision):
+    """Sites whose first copy to one place takes long, with the time and speed of the slowest."""
+
+    sources: tuple[str, ...]
+    target: str
+    seconds: float
+    mbps: int
+    can_be_carried: bool
+    """Whether the place is a site, to which disks can be brought."""
 
 
 @dataclass(frozen=True)
@@ -159,6 +174,13 @@ class Provision(Decision):
 
     variant: Variant
     told: tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class DependsOnPart(Decision):
+    """A single point of failure, to be accepted or removed."""
+
+    point: SinglePoint
 
 
 @dataclass(frozen=True)
@@ -197,4 +219,9 @@ class SupportEnding(Decision):
 
 @dataclass(frozen=True)
 class Move(Decision):
-    """Leaving vSphere stops each VM once."""
+    """Leaving vSphere stops each VM once; a converted one while its data is copied."""
+
+    largest_gb: float
+    seconds: float
+    """How long the data of the largest takes at ``mbps``."""
+    mbps: int

@@ -8,11 +8,14 @@ from facts.releases import WINDOWS_SERVER
 from facts.sections.left_out import STILL_RUNNING
 from knowledge.advice import Advice
 from knowledge.briefing import decision_kinds as kinds
+from knowledge.briefing.audience import owns_array
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.decision_kinds import Decision
+from knowledge.briefing.first_copies import long_first_copies
 from knowledge.briefing.grouping import grouped
 from knowledge.briefing.load import line_loads, only_just_suffices
 from knowledge.briefing.miss_decisions import miss_decisions
+from knowledge.briefing.single_points import single_points_of
 from knowledge.estate.assessment.checks.denials import is_denied
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.ways import Incident, Way
@@ -22,6 +25,7 @@ from knowledge.estate.assessment.provisos import Proviso, provisos
 from knowledge.estate.assessment.risks import Risk, lasting_risks
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Event
 from knowledge.estate.blueprint.parts import Area, Ownership, PartKind
+from knowledge.estate.capacity.replica_line import seconds_for
 from knowledge.estate.licensing.applications import added_application_servers
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.reader import number
@@ -31,10 +35,12 @@ from knowledge.search.proposals.regrouping import TWO_SITES
 from knowledge.search.proposals.variants import variants_of
 from knowledge.search.trials import MISSED
 from knowledge.tables.risk_traits import traits_of
-from knowledge.tables.storage_space import GIB, TB
+from knowledge.tables.storage_space import GB, GIB, TB
 from knowledge.tables.windows_releases import span_of, state_on
 
 _BASIC_GROUP = "basic-group"
+_MOVE_MBPS = 1000
+"""The speed for which the time of a conversion is given as an example."""
 
 
 def decisions_for(advice: Advice) -> tuple[Decision, ...]:
@@ -54,12 +60,13 @@ def _decisions(advice: Advice) -> tuple[Decision, ...]:
     decisions += _full_lines(advice)
     decisions += _application_licences(blueprint_of(advice))
     decisions += _provisions(advice)
+    decisions += map(kinds.DependsOnPart, single_points_of(advice))
     decisions += _stopping_others(advice)
     decisions += _unprotected(advice)
     decisions += _risks(advice, settled)
     decisions += _support_ending(advice)
-    if leaving(advice):
-        decisions.append(kinds.Move())
+    decisions += long_first_copies(briefing_of(advice))
+    decisions += _move(advice)
     return tuple(decisions)
 
 
@@ -93,7 +100,7 @@ def _provisos(advice: Advice) -> Iterator[Decision]:
                 offered = any(variant.condition == TWO_SITES for variant in variants_of(advice))
                 yield kinds.SecondArray(offered, proviso=proviso)
             case Proviso.MIRROR:
-                is_owned = any(_owns_array(blueprint_of(advice), site) for site in sites)
+                is_owned = any(owns_array(blueprint_of(advice), site) for site in sites)
                 yield kinds.Mirror(is_owned, proviso=proviso)
             case Proviso.THIRD_PLACE:
                 yield kinds.ThirdPlace(proviso=proviso)
@@ -101,11 +108,6 @@ def _provisos(advice: Advice) -> Iterator[Decision]:
                 answers = answers_of(advice).sites
                 hours, *others = {answers[site]["offsite.lead_hours"].value for site in sites}
                 yield kinds.RestoreHosts(None if others else number(hours), proviso=proviso)
-
-
-def _owns_array(blueprint: Blueprint, site: str) -> bool:
-    parts = blueprint.parts_of(site)
-    return any((part.kind, part.state) == (PartKind.ARRAY, Ownership.OWNED) for part in parts)
 
 
 def _doubtful_parts(blueprint: Blueprint) -> Iterator[Decision]:
@@ -130,15 +132,17 @@ def _doubtful_parts(blueprint: Blueprint) -> Iterator[Decision]:
 
 def _owned_storage(advice: Advice) -> Iterator[kinds.OwnedStorage]:
     blueprint, capacities = blueprint_of(advice), assessment_of(advice).capacities
+    old_gb = {move.site: move.space[0] for move in leaving(advice)}
     for site in blueprint.sites:
-        if not _owns_array(blueprint, site):
+        if not owns_array(blueprint, site):
             continue
         clusters = blueprint.clusters_at(site)
         needed = sum(capacities[cluster.name].space.needed.most for cluster in clusters)
         stated = advice.design.site(site).stated
         size = (number(stated.get("volume_gb", "")) or 0) * GIB
-        if needed and ("volume_gb" not in stated or only_just_suffices(needed, size)):
-            yield kinds.OwnedStorage(site, needed / TB)
+        is_in_doubt = "volume_gb" not in stated or only_just_suffices(needed, size)
+        if needed and (is_in_doubt or site in old_gb):
+            yield kinds.OwnedStorage(site, needed / TB, old_gb.get(site))
 
 
 def _full_lines(advice: Advice) -> Iterator[Decision]:
@@ -233,3 +237,9 @@ def _support_ending(advice: Advice) -> Iterator[Decision]:
             machines, names = len(owners[system]), tuple(dict.fromkeys(owners[system]))
             is_whole = machines == sum(len(workloads[name].own_machines) for name in names)
             yield kinds.SupportEnding(system, span.extended, machines, names if is_whole else ())
+
+
+def _move(advice: Advice) -> Iterator[Decision]:
+    if moves := leaving(advice):
+        largest = max(move.largest_gb for move in moves)
+        yield kinds.Move(largest, seconds_for(largest * GIB / GB, _MOVE_MBPS), _MOVE_MBPS)

@@ -11,7 +11,8 @@ from knowledge.briefing.grouping import grouped
 from knowledge.estate.assessment.checks.load import required_cases
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.utilisation import Usage
-from knowledge.estate.blueprint.model import Cluster
+from knowledge.estate.blueprint.model import Blueprint, Cluster
+from knowledge.estate.capacity.measured_use import overcommitted_gb
 from knowledge.estate.capacity.packing import ANY_ORDER, PACKED
 from knowledge.estate.capacity.site_capacity import NOT_STATED, Case
 
@@ -71,6 +72,12 @@ def only_just_suffices(needed: float, available: float) -> bool:
 def is_nearly_full(usages: Iterable[Usage]) -> bool:
     """Return whether the fullest of some resources only just suffices."""
     return NEARLY_FULL_PERCENT <= max((usage.percent for usage in usages), default=0) <= 100
+
+
+def overcommitted_workloads(blueprint: Blueprint) -> list[str]:
+    """Return the workloads whose disks can grow beyond the space that is planned for them."""
+    workloads = blueprint.workloads.values()
+    return [workload.name for workload in workloads if overcommitted_gb(workload.machines)]
 
 
 def tightest_doubt(briefing: Briefing, cluster: Cluster) -> Case | None:

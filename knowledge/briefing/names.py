@@ -7,7 +7,7 @@ called by the name of the whole, and sets that share no workload have different 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Set
+from collections.abc import Collection, Iterable, Set
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -29,6 +29,7 @@ class Form(StrEnum):
     ALL = "all"
     TIER = "tier"
     SITE = "site"
+    EXCEPT = "except"
     SOME = "some"
 
 
@@ -54,8 +55,7 @@ def name_of(blueprint: Blueprint, workloads: Iterable[str]) -> SetName:
     chosen = frozenset(workloads)
     labels = labels_of(blueprint, chosen)
     count = labels.total()
-    length = sum(len(label.name) + len(label.part) for label in labels)
-    if len(labels) <= EXAMPLES or (len(labels) <= FEW and length <= _MAX_CHARACTERS):
+    if _is_short(labels):
         return SetName(Form.SYSTEMS, tuple(labels), count)
     if len(chosen) == len(blueprint.workloads):
         return SetName(Form.ALL, (), count)
@@ -63,7 +63,16 @@ def name_of(blueprint: Blueprint, workloads: Iterable[str]) -> SetName:
         for name, members in groups.items():
             if members == chosen:
                 return SetName(form, (Label(name),), count)
+    if len(blueprint.workloads) - len(chosen) < FEW:
+        others = labels_of(blueprint, blueprint.workloads.keys() - chosen)
+        if len(others) < FEW and _is_short(others):
+            return SetName(Form.EXCEPT, tuple(others), count)
     return SetName(Form.SOME, tuple(label for label, _ in labels.most_common(EXAMPLES)), count)
+
+
+def _is_short(labels: Collection[Label]) -> bool:
+    length = sum(len(label.name) + len(label.part) for label in labels)
+    return len(labels) <= EXAMPLES or (len(labels) <= FEW and length <= _MAX_CHARACTERS)
 
 
 def labels_of(blueprint: Blueprint, workloads: Iterable[str]) -> Counter[Label]:

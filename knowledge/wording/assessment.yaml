@@ -1,8 +1,15 @@
 # Required against achieved. The reasons named after a rule of knowledge/estate/assessment/failures/consequences.py are its steps.
 title: {en: Required and achieved, ja: 要件の充足状況}
 chains: {en: From the failure to the requirement, ja: 障害から要件の判定までの経過}
-verdict.met: {en: "This design meets all stated requirements.", ja: "本設計は、提示されたすべての要件を満たす。"}
-verdict.met-if: {en: "This design meets the stated requirements with conditions. Recovery from a disaster depends on {what}.", ja: "本設計は、提示された要件を条件付きで満たす。被災時の要件は、{what}が前提となる。"}
+verdict.met.stated: {en: "This design meets all stated requirements.", ja: "本設計は、提示されたすべての要件を満たす。"}
+verdict.met.partly-assumed: {en: "This design meets all stated requirements, and the limits that we have assumed.", ja: "本設計は、提示されたすべての要件と、仮定した目標値を満たす。"}
+verdict.met.assumed: {en: "This design meets the limits that we have assumed; nobody has confirmed them yet.", ja: "本設計は、仮定した目標値を満たす。ただし、目標値は未確認である。"}
+verdict.met.none: {en: "This design passes our checks, but no limit on outage or data loss has been set.", ja: "本設計の検証で不適合はない。ただし、停止時間とデータ損失の目標値は未設定である。"}
+verdict.met-if.stated: {en: "This design meets the stated requirements with conditions.", ja: "本設計は、提示された要件を条件付きで満たす。"}
+verdict.met-if.partly-assumed: {en: "This design meets the stated requirements and the limits that we have assumed, with conditions.", ja: "本設計は、提示された要件と仮定した目標値を、条件付きで満たす。"}
+verdict.met-if.assumed: {en: "This design meets the limits that we have assumed, with conditions; nobody has confirmed the limits yet.", ja: "本設計は、仮定した目標値を条件付きで満たす。ただし、目標値は未確認である。"}
+verdict.met-if.none: {en: "This design passes our checks with conditions, but no limit on outage or data loss has been set.", ja: "本設計の検証結果は、条件付きで適合である。ただし、停止時間とデータ損失の目標値は未設定である。"}
+verdict.conditions: {en: "Recovery from a disaster depends on {what}.", ja: "被災時の要件は、{what}が前提となる。"}
 verdict.unsized: {en: "Whether it carries the load is not confirmed, because no sizes are given.", ja: "ただし、サイズの記入がないため、容量は確認していない。"}
 verdict.cause: {en: "Cause: {what}.", ja: "原因は「{what}」である。"}
 verdict.not-met: {en: "This design does not meet all requirements.", ja: "本設計には、満たせない要件がある。"}

@@ -16,7 +16,7 @@ trunk: {en: trunk, ja: トランク}
 s2d: {en: S2D, ja: S2D}
 speed.not-stated: {en: not stated, ja: 未記入}
 speed.unknown: {en: not known yet, ja: 未確認}
-speed.below-10: {en: below 10 Gbps, ja: 10 Gbps 未満}
+speed.below-10: {en: 1 Gbps, ja: 1 Gbps}
 speed.from-10: {en: 10 Gbps, ja: 10 Gbps}
 speed.from-25: {en: 25 Gbps, ja: 25 Gbps}
 speed.rdma: {en: 10 Gbps with RDMA, ja: 10 Gbps (RDMA)}

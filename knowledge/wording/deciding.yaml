@@ -2,22 +2,26 @@
 numbers: {en: "decisions {numbers}", ja: "判断事項 No. {numbers}"}
 numbers.one: {en: "decision {numbers}", ja: "判断事項 No. {numbers}"}
 refused: {en: "{whom}: {what}.", ja: "{whom}: {what}。"}
+refused.question: {en: "How should the design change for {whom}?", ja: "指定どおりに構成できない{whom}の見直し"}
 way-out: {en: "{way}.", ja: "{way}。"}
 way-out.or-relax: {en: "Otherwise relax the requirement to the expected figure.", ja: "いずれも難しい場合は、要件を設計上の見込みまで緩和する。"}
-missed: {en: "{misses} Change the design, or accept that?", ja: "{misses}"}
-missed.not-met: {en: "Not met for {whom}: {what}.", ja: "{whom}の「{what}」は未達である。"}
-missed.at-risk: {en: "At risk for {whom}: {what}.", ja: "{whom}の「{what}」は未達となるおそれがある。"}
-missed.unknown: {en: "Not known for {whom}: {what}.", ja: "{whom}の「{what}」は判定できない。"}
-fault: {en: "{why} What is to be done for {whom}?", ja: "{whom}への対応。{why}"}
+missed: {en: "Change the design, or accept that {misses}?", ja: "{misses}ことへの対応"}
+missed.and: {en: "{one}, and that {other}", ja: "{one}こと、{other}"}
+missed.not-met: {en: "{whom} will miss the requirement on {what}", ja: "{whom}の「{what}」が未達となる"}
+missed.at-risk: {en: "{whom} may miss the requirement on {what}", ja: "{whom}の「{what}」が未達となるおそれがある"}
+missed.unknown: {en: "the requirement on {what} cannot be judged for {whom}", ja: "{whom}の「{what}」を判定できない"}
+missed.besides: {en: "As it stands, {misses}.", ja: "現状では、{misses}。"}
+fault: {en: "Correct the design for {whom} before ordering?", ja: "{whom}の構成の是正"}
 question.guest-support-ended: {en: "Accept {whom} without security updates?", ja: "ゲスト OS のサポートが終了した{whom}の扱い"}
 question.guest-support-ended.advice: {en: "Only until the upgrade or retirement; restrict network access meanwhile.", ja: "更改または廃止する。それまでは、ネットワーク アクセスを制限する。"}
-question.guest-too-old: &unsupported {en: "What becomes of {whom}? The hosts do not support this guest OS.", ja: "ホストがサポートしないゲスト OS ({whom}) の扱い"}
+question.guest-too-old: &unsupported {en: "What becomes of {whom}, whose guest OS the hosts do not support?", ja: "ホストがサポートしないゲスト OS ({whom}) の扱い"}
 question.guest-not-listed: *unsupported
 staying: {en: "What becomes of the {vms} that stay?", ja: "移行しない{vms}の扱い"}
 staying.named: {en: "What becomes of {names}, which will not move?", ja: "移行しない{names}の扱い"}
 staying.advice: {en: "Set a date for the upgrade or retirement, and keep the present platform until then.", ja: "更改または廃止の時期を確定し、それまでは現行の基盤で稼働させる。"}
 staying.advice.remark: {en: "Keep the present platform until the upgrade or retirement (the inventory says “{remark}”).", ja: "更改または廃止するまで、現行の基盤で稼働させる (台帳の備考: {remark})。"}
 open.advice: {en: "Have this confirmed; until then the design is not final.", ja: "発注前に確認する。確認できるまで、設計は確定しない。"}
+open.of: {en: "{who}: {what}", ja: "{what} ({who})"}
 open.release: {en: "Ask the owners; an old release may be out of support.", ja: "システムの所管部署に確認する。古いバージョンは、サポートが終了しているおそれがある。"}
 open.which-release: {en: "Which releases are in use for {what}?", ja: "{what}のバージョンの確認"}
 open.product-on: {en: "{product} on {whom}", ja: "{whom}で使用する{product}"}
@@ -31,7 +35,7 @@ third-place: {en: "Where will the quorum witness stand?", ja: クォーラム監
 third-place.advice: {en: "Choose a third location that each of the other two reaches by its own line.", ja: "2 つの建物のどちらからも別々の回線で接続できる、第 3 の拠点を選定する。"}
 exists: {en: "Is this already in place: {what}?", ja: "{what}の有無"}
 exists.advice: {en: "Confirm it, or add it to the order.", ja: 確認し、なければ調達品に加える。}
-provide: {en: "Can this be provided: {what}?", ja: "{what}"}
+provide: {en: "Can you provide {what}?", ja: "{what}"}
 provide.advice: {en: "Confirm it before ordering; the design depends on it.", ja: "本設計の前提であるため、発注前に確認する。"}
 basic-group: {en: "Is SQL Server Standard enough?", ja: "SQL Server のエディション"}
 basic-group.advice: {en: "Yes, unless several databases must fail over together. That takes Enterprise, because Standard allows one database per availability group.", ja: "データベースを個別に切り替えてよければ、Standard とする。Standard の可用性グループには 1 つのデータベースしか入らないため、複数をまとめて切り替える場合は Enterprise にする。"}
@@ -42,7 +46,7 @@ site-loss: {en: "Accept that there is no recovery site for {whom}?", ja: "{whom}
 site-loss.advice: {en: "Only if the business can wait for a rebuild. Otherwise add a recovery site or an off-site backup.", ja: "本設計では、被災すると再構築まで業務が停止する。許容できない場合は、復旧サイトまたは遠隔地バックアップを追加する。"}
 site-loss.one: {en: "Accept that losing the site stops every VM?", ja: "サイトの被災への備え"}
 site-loss.backup: {en: "Only if the business can wait for a restore. There is an off-site backup at {sites}; a faster recovery needs a recovery site.", ja: "{sites}には遠隔地バックアップがあるが、復元まで業務は停止する。許容できない場合は、復旧サイトを追加する。"}
-risk: {en: "{what}. What should be done about that for {whom}?", ja: "{whom}: {what}"}
+risk: {en: "Accept the risk “{what}” for {whom}?", ja: "{whom}: {what}"}
 risk.all-controllers-inside: {en: "Keep one domain controller outside the cluster?", ja: "クラスター外のドメイン コントローラーの設置"}
 risk.all-controllers-inside.advice: {en: "Yes, so that people can sign in while the cluster is down. Its server is not on the order list.", ja: "クラスターの停止中も認証できるよう、1 台はクラスターの外に置く。そのためのサーバーは調達品に含まない。"}
 risk.cluster-software-of-another-vendor: {en: "Does the vendor of the cluster software support {whom} in this design?", ja: "{whom}に対するクラスター ソフトウェアのサポートの可否"}
@@ -88,6 +92,7 @@ risk.vendor-decides-on-support: {en: "Does the vendor support {whom} on this pla
 risk.wish-discouraged: {en: "Keep a preference that has a drawback ({whom})?", ja: "懸念点のある希望構成 ({whom}) の採否"}
 move: {en: "Accept an outage of each VM for the move?", ja: 移行に伴う各仮想マシンの停止}
 move.advice: {en: "Yes; agree the outage windows with the owners.", ja: 停止できる時間帯を、システムの所管部署と合意する。}
+move.largest: {en: "Yes; agree the outage windows with the owners. The largest VM to convert holds {gb} GB, which takes about {time} to copy at {mbps} Mbps.", ja: "停止できる時間帯を、システムの所管部署と合意する。変換する最大の仮想マシン ({gb} GB) は、{mbps} Mbps ではコピーに{time}ほどかかる。"}
 restore-hosts: {en: "Who supplies replacement hosts and storage after a disaster?", ja: "被災後の代替のホストとストレージの確保"}
 restore-hosts.advice: {en: "Agree this with a supplier in advance; they are not on the order list.", ja: "調達品には含まないため、調達先と事前に取り決める。"}
 restore-hosts.within: {en: "Agree this with a supplier in advance; they are not on the order list. The recovery time assumes that they are ready within {hours} h.", ja: "調達品には含まないため、調達先と事前に取り決める。復旧時間は、{hours} 時間以内に用意できることを前提とする。"}
@@ -96,10 +101,15 @@ backup.advice: {en: "Confirm that it can back up Hyper-V. It is not on the order
 release-assumed: {en: "Confirm the release first, since we have assumed it.", ja: "バージョンは仮定であるため、まず実際のバージョンを確認する。"}
 full-line: {en: "Are {mbps} Mbps available for copies from {sources} to {target}?", ja: "{sources}から{target}への複製用の帯域幅 ({mbps} Mbps) の確保"}
 full-line.advice: {en: "Confirm it, or order a line upgrade, which is not in the order list. The design leaves hardly any bandwidth to spare.", ja: "帯域幅にほとんど余裕がない。現在の回線で確保できることを確認し、不足する場合は増速する。増速は調達品一覧に含まれていない。"}
+first-copy: {en: "Can the schedule allow for a long first copy from {sources} to {target}?", ja: "{sources}から{target}への初回の複製の日程"}
+first-copy.advice: {en: "It takes up to {time} at {mbps} Mbps, and a VM has no copy until its data has arrived. If that is too long, use a faster line meanwhile.", ja: "{mbps} Mbps では最長で{time}かかり、完了するまで複製からは復旧できない。待てない場合は、その間だけ回線を増速する。"}
+first-copy.carry: {en: "It takes up to {time} at {mbps} Mbps, and a VM has no copy until its data has arrived. If that is too long, carry it there on disks.", ja: "{mbps} Mbps では最長で{time}かかり、完了するまで複製からは復旧できない。待てない場合は、外部メディアで搬送する。"}
 application-licences: {en: "Are more application licences needed for {whom}?", ja: "{whom}のアプリケーションの追加ライセンス"}
 application-licences.advice: {en: "The design adds {vms} ({product}). The order list has no licences for the application; ask its vendor and buy what is missing.", ja: "本設計では{vms} ({product}) を追加する。アプリケーションのライセンスは調達品一覧に含まれていないため、ベンダーに確認し、不足分を購入する。"}
 owned-storage: {en: "Does the existing storage system at {site} have enough space?", ja: "{site}の既設ストレージの空き容量"}
 owned-storage.advice: {en: "Confirm that it can provide {tb} TB, or extend it.", ja: "{tb} TB を確保できることを確認する。不足する場合は増設する。"}
+owned-storage.old: {en: "If the vSphere VMs are stored on it, they need room as well until the move is accepted.", ja: "移行元の仮想マシンもこの装置にある場合は、移行が完了するまで、その容量が別に必要である。"}
+owned-storage.old.sized: {en: "If the vSphere VMs are stored on it, they need room as well (at least {gb} GB) until the move is accepted.", ja: "移行元の仮想マシンもこの装置にある場合は、移行が完了するまで、その容量 ({gb} GB 以上) が別に必要である。"}
 each: {en: "{whom}: {what}", ja: "{whom}: {what}"}
 witness: {en: "Is a quorum witness configured at {sites}?", ja: "{sites}のクォーラム監視の有無"}
 witness.advice: {en: "Check the quorum settings. The verdict assumes the witness of this design; configure it if it is missing.", ja: "クォーラムの設定を確認する。判定は本設計のクォーラム監視を前提とするため、なければ構成する。"}

@@ -23,6 +23,8 @@ storage.fc-san: {en: Fibre Channel storage, ja: FC ストレージ}
 storage.shared-sas: {en: shared SAS storage, ja: 共有 SAS ストレージ}
 storage.smb3: {en: SMB 3 storage, ja: SMB 3 ストレージ}
 in-guests: {en: "For {whom}, we add redundancy inside the guests ({method}).", ja: "{whom}は、{method}で冗長化する。"}
+copies: {en: "Copies from {sources} are kept at {target}.", ja: "{sources}の複製は、{target}に置く。"}
+copies.many: {en: "Copies are kept at several sites.", ja: "複製は、複数のサイトに分けて置く。"}
 
 column.event: {en: Event, ja: 事象}
 column.whom: {en: VMs, ja: 対象}

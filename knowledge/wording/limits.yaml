@@ -5,6 +5,8 @@ column.remedy: {en: What to do, ja: 対策}
 critical: {en: "Critical:", ja: 重大}
 see-decision: {en: "See {decisions}.", ja: "{decisions}による。"}
 assumed: {en: "The assumptions {table} were not stated. If one does not hold, the design needs a review.", ja: "表 {table} の事項は、提示がないため仮定した。相違がある場合は設計を見直す。"}
+details.title: {en: "Further assumptions", ja: "その他の前提条件"}
+details: {en: "The assumptions {table} describe what will be ordered and set up, or say that nothing more was asked for.", ja: "表 {table} は、調達と構築の際に満たす条件と、追加の要望がないものとした事項である。"}
 column.assumption: {en: We assume, ja: 前提条件}
 column.changes: {en: Otherwise this changes, ja: 相違がある場合に見直す項目}
 area.methods: {en: The methods of protection, ja: 保護方式}
@@ -19,7 +21,7 @@ area.monitoring: {en: VM monitoring, ja: 仮想マシンの監視}
 area.backup: {en: The recovery of destroyed data, ja: データ破損時の復旧}
 area.isolation: {en: "The verdict for a site that is cut off", ja: "回線断時の判定"}
 guessed: {en: "{product} runs on the {vms} whose entries in the inventory suggest it.", ja: "台帳の記載から判別した{vms}では、{product}が稼働している。"}
-stated: {en: "The design also uses the conditions {table}, as stated to us.", ja: "このほか、提示された表 {table} の条件を使用した。"}
+stated: {en: "The design also uses the values {table}.", ja: "このほか、設計には表 {table} の値を使用した。"}
 all-assumed: {en: "`advise.py hangs-on` tries each of these and says what would be chosen instead.", ja: "それぞれを変えた場合の結果は、`advise.py hangs-on` で確認できる。"}
 unchecked: {en: "{what}: {whom}.", ja: "{what} (対象: {whom})"}
 unchecked.everywhere: {en: "{what}.", ja: "{what}"}
@@ -30,13 +32,14 @@ operator: {en: "That an operator is on call and has rehearsed each manual failov
 licences: {en: "Licence terms. Have the reseller confirm them before ordering.", ja: ライセンス条件 (発注前に販売店に確認する)}
 absent: {en: "Storage Replica inside guests, Azure Local, other vendors' VM replication and virtual SANs, and storage that is writable at two locations. The verdicts assume that none is used.", ja: "ゲスト内の記憶域レプリカ、Azure Local、他社製の仮想マシン複製製品と仮想 SAN、2 か所から書き込めるストレージ (判定は、いずれも使用しないことを前提とする)"}
 others: {en: "Backup products, security and access rights, and performance tuning, which this document does not cover.", ja: バックアップ製品の選定、セキュリティとアクセス権、性能調整 (本書の対象外)}
-stated.title: {en: Stated conditions, ja: 提示された条件}
+stated.title: {en: "Further values used", ja: "設計に使用したその他の値"}
 column.item: {en: Item, ja: 項目}
-column.stated: {en: Stated, ja: 内容}
+column.stated: {en: Value, ja: 内容}
 column.whom: {en: Applies to, ja: 対象}
 risks: {en: "The risks that remain are listed {table}.", ja: "本設計に残るリスクを表 {table} に示す。"}
 everybody: {en: "All", ja: "全体"}
 access: {en: "How users reach the VMs after a disaster (routing, IP addresses and DNS). The recovery times assume that this is prepared.", ja: "被災後の接続経路、IP アドレス、DNS の切り替え (復旧時間は、これらが準備済みであることを前提とする)"}
+backup-server: {en: "That the backup server survives. If it is one of these VMs, it has to be rebuilt before any restore, which the times do not include.", ja: "バックアップ サーバーの保全 (本基盤上にある場合は復元の前に再構築が必要であり、その時間は復旧時間に含まない)"}
 sql-developer: {en: "SQL Server for development and test uses the Developer edition.", ja: "開発・検証用の SQL Server のエディションは Developer である。"}
 sql-standard: {en: "The Standard edition of SQL Server is enough.", ja: "SQL Server のエディションは Standard である。"}
 self-contained: {en: "The systems that must run while the line is down need nothing at another site or on the internet.", ja: "回線断の間も稼働させるシステムは、他のサイトやインターネットに依存しない。"}

@@ -7,8 +7,10 @@ and: {en: "{one} and {other}", ja: "{one}、{other}"}
 part: {en: "{name} ({part})", ja: "{name} ({part})"}
 all: {en: "all {count}", ja: "全{count}"}
 all.start: {en: "All {count}", ja: "全{count}"}
-tier: {en: "the {count} rated {name}", ja: "重要度「{name}」の{count}"}
-tier.start: {en: "The {count} rated {name}", ja: "重要度「{name}」の{count}"}
+tier: {en: "the {count} rated {name}", ja: "区分「{name}」の{count}"}
+tier.start: {en: "The {count} rated {name}", ja: "区分「{name}」の{count}"}
 site: {en: "the {count} at {name}", ja: "{name}の{count}"}
 site.start: {en: "The {count} at {name}", ja: "{name}の{count}"}
+except: {en: "the {count} other than {name}", ja: "{name}以外の{count}"}
+except.start: {en: "The {count} other than {name}", ja: "{name}以外の{count}"}
 some: {en: "{names} and more ({count})", ja: "{names}など{count}"}

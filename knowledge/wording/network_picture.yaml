@@ -44,7 +44,7 @@ none: {en: no option, ja: 選択肢なし}
 no-ports.open: {en: Ports depend on answers that are still unknown, ja: ポート構成は未確認の項目への回答後に決まる}
 no-ports.none: {en: No possible way to connect it, ja: 採用できる接続方法なし}
 port: {en: "Port {number}", ja: "ポート {number}"}
-speed.below-10: {en: "< 10 Gbps", ja: 10 Gbps 未満}
+speed.below-10: {en: 1 Gbps, ja: 1 Gbps}
 speed.from-10: {en: 10 Gbps, ja: 10 Gbps}
 speed.from-25: {en: 25 Gbps, ja: 25 Gbps}
 speed.rdma: {en: 10 Gbps RDMA, ja: 10 Gbps RDMA}

@@ -5,7 +5,7 @@ hardware: {en: "Equipment", ja: "機器"}
 in-doubt: {en: "{quantity} (to be confirmed)", ja: "{quantity} (要確認)"}
 open.figures: {en: "The quantities to be confirmed rest on figures of the list that are in doubt: {figures}.", ja: "「要確認」の数量は、一覧から確定できなかった値 ({figures}) に基づく。"}
 open.undecided: {en: "The order includes VMs whose migration the list leaves open ({count}): {names}.", ja: "数量には、移行するかどうかが一覧で確定していない仮想マシン {count} 台 ({names}) の分を含む。"}
-open.licences: {en: "The order assumes that none of these are owned for the servers that already run: {parts}.", ja: "稼働中のサーバーの {parts}は、流用できる保有分がないものと仮定している。"}
+open.licences: {en: "The order includes {parts} for the servers that already run, assuming that none can be reused.", ja: "稼働中のサーバーの {parts}は、流用できる保有分がないものと仮定している。"}
 at-least: {en: "at least {quantity}", ja: "{quantity}以上"}
 to-be-sized: {en: "to be sized", ja: "未算定"}
 counted: {en: "{quantity} × {item}", ja: "{item} × {quantity}"}

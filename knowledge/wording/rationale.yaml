@@ -102,8 +102,8 @@ assumed.witness.azure.no: {en: "Azure is not available for a cloud witness.", ja
 assumed.witness.two_places.no: {en: "The hosts of a site stand in one building.", ja: "同じサイトのホストは、すべて 1 つの建物に設置する。"}
 assumed.witness.share.outside: {en: "A server outside the cluster can hold the witness share.", ja: "クォーラム監視用の共有を置けるサーバーが、クラスターの外にある。"}
 assumed.round_trip.more: {en: "The round trip between the sites takes more than 5 ms.", ja: "サイト間の往復遅延は 5 ms を超える。"}
-assumed.connected.yes: {en: "The hosts of both sites can reach each other.", ja: "両サイトのホストは、相互に通信できる。"}
-assumed.trust.same-domain: {en: "The hosts of both sites belong to one domain.", ja: "両サイトのホストは、同じドメインに参加する。"}
+assumed.connected.yes: {en: "The hosts of the sites can reach each other.", ja: "各サイトのホストは、相互に通信できる。"}
+assumed.trust.same-domain: {en: "The hosts of all sites belong to one domain.", ja: "各サイトのホストは、同じドメインに参加する。"}
 assumed.host_trust.same-domain: {en: "All hosts belong to one domain.", ja: "すべてのホストは、同じドメインに参加する。"}
 assumed.host_processors.same: {en: "All hosts have processors of one vendor and generation.", ja: "ホストのプロセッサは、メーカーも世代も同じである。"}
 assumed.host_partners.yes: {en: "There are at least two hosts of each processor vendor.", ja: "ホストは、プロセッサのメーカーごとに 2 台以上ある。"}
@@ -138,7 +138,7 @@ assumed.host_edition.datacenter: {en: "The hosts run the Datacenter edition.", j
 assumed.places.replication.none: {en: "No storage system replicates between the two locations.", ja: "2 か所の間で、筐体間ミラーは行わない。"}
 assumed.persistent_reservation.yes: {en: "The storage supports the SCSI-3 persistent reservations that a cluster needs.", ja: "ストレージは、クラスターに必要な SCSI-3 の永続的予約に対応している。"}
 assumed.gpu.none: {en: "No VM uses a GPU.", ja: "仮想マシンは GPU を使用しない。"}
-assumed.second_copy.other_host.yes: {en: "Another host of the site may hold a copy.", ja: "同じサイトの別のホストに複製を置いてもよい。"}
+assumed.second_copy.other_host.yes: {en: "A copy at the same site is allowed, should the design need one.", ja: "必要であれば、同じサイト内に複製を置くことを認める。"}
 assumed.second_copy.back_to.latest: {en: "The copy need only hold the latest state, not earlier recovery points.", ja: "複製は最新の状態だけを保持すればよく、過去の時点に戻す必要はない。"}
 assumed.second_copy.data.virtual-disks: {en: "All data of the VMs is on virtual hard disks.", ja: "仮想マシンのデータは、すべて仮想ハード ディスクに置く。"}
 assumed.second_copy.third_place.no: {en: "No copy is needed at a third site.", ja: "3 つ目の拠点への複製は求めない。"}

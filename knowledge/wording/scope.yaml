@@ -37,8 +37,8 @@ ended.rest: {en: "on {date}", ja: "{date}"}
 switched-off: {en: "The sizing includes {vms} now switched off.", ja: "停止中の{vms}も、サイジングに含めている。"}
 unsized: {en: "Nothing is sized or ordered for what is left out.", ja: 対象外のものは、サイジングと調達に含めない。}
 staying.names: {en: "The present platform keeps {names}.", ja: "移行しないのは、{names}である。"}
-platform.names: {en: "The old platform's management VMs ({names}) do not move.", ja: "{names}は移行元基盤の管理用であり、移行しない。"}
-platform.names.one: {en: "The old platform's management VM ({names}) does not move.", ja: "{names}は移行元基盤の管理用であり、移行しない。"}
+platform.names: {en: "{names} manage the old platform and do not move.", ja: "{names}は移行元基盤の管理用であり、移行しない。"}
+platform.names.one: {en: "{names} manages the old platform and does not move.", ja: "{names}は移行元基盤の管理用であり、移行しない。"}
 added.names: {en: "For redundancy, the design adds {what}.", ja: "冗長化のため、{what}を追加する。"}
 added.for: {en: "{vms} for {whom}", ja: "{whom}用の{vms}"}
 added.at: {en: "{vms} for {whom} at {sites}", ja: "{whom}用の{vms} ({sites})"}
@@ -54,7 +54,7 @@ staying.where.one: {en: "It runs in {names}, which cannot be shut down until it 
 
 appendix: {en: "Appendix: the VMs", ja: 付録　仮想マシン一覧}
 listed-elsewhere: {en: "The Word edition of this document lists all {count} VMs.", ja: "全 {count} 台の一覧は、本書の Word 版に収めている。"}
-column.tier: {en: Tier, ja: 重要度}
+column.tier: {en: Tier, ja: 区分}
 column.site: {en: Site, ja: サイト}
 column.count: {en: VMs, ja: 台数}
 column.systems: {en: Systems, ja: システム}
@@ -95,6 +95,7 @@ added.controller: {en: "a domain controller at {sites}", ja: "{sites}のドメ�
 added.controller.here: {en: "a domain controller", ja: "ドメイン コントローラー 1 台"}
 added.controllers: {en: "a domain controller at each of {sites}", ja: "{sites}のドメイン コントローラー各 1 台"}
 added.local.at: {en: "So that people can sign in while a line is down, the design adds {what}, with DNS and the global catalog.", ja: "回線の障害中も認証できるよう、{what} (DNS とグローバル カタログを兼ねる) を追加する。"}
+added.local.row: {en: "Domain controller added at {sites}", ja: "{sites}に追加するドメイン コントローラー"}
 added.all-at: {en: "{what}, all at {site}", ja: "{site}に{what}"}
 kind.off: {en: "{n} VMs that are switched off", ja: "停止中の {n} 台"}
 kind.off.one: {en: one VM that is switched off, ja: 停止中の 1 台}

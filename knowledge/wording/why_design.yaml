@@ -55,9 +55,9 @@ host.restart-alone: {en: "A move for maintenance needs a shutdown; after a failu
 host.copy: {en: "No cluster restarts the VMs, so a host failure is covered only by the second copy.", ja: クラスターによる再起動がないため、ホストの故障には複製だけで備える。}
 host.nothing: {en: "No cluster restarts the VMs: they stay down until their host is repaired.", ja: クラスターによる再起動がないため、ホストが復旧するまで仮想マシンは停止する。}
 host.one-maker: {en: Running VMs can move only between hosts with processors of one vendor., ja: 稼働させたまま移動できるのは、プロセッサのメーカーが同じホストの間に限られる。}
-partners: {en: "For {whom}, another server is already running and takes over.", ja: "{whom}では、1 台が停止しても、残るサーバーが処理を引き継ぐ。"}
-partners.needed: {en: "For {whom}, a restart ({span}) can take too long, so another server is already running and takes over.", ja: "{whom}は、再起動 ({span}) では間に合わないおそれがあるため、複数のサーバーを稼働させ、残るサーバーが引き継ぐ。"}
-partners.needed.certain: {en: "For {whom}, a restart ({span}) takes too long, so another server is already running and takes over.", ja: "{whom}は、再起動 ({span}) では間に合わないため、複数のサーバーを稼働させ、残るサーバーが引き継ぐ。"}
+partners: {en: "Another server is already running and takes over for {whom}.", ja: "{whom}では、1 台が停止しても、残るサーバーが処理を引き継ぐ。"}
+partners.needed: {en: "A restart ({span}) can take too long for {whom}, so another server is already running and takes over.", ja: "{whom}は、再起動 ({span}) では間に合わないおそれがあるため、複数のサーバーを稼働させ、残るサーバーが引き継ぐ。"}
+partners.needed.certain: {en: "A restart ({span}) takes too long for {whom}, so another server is already running and takes over.", ja: "{whom}は、再起動 ({span}) では間に合わないため、複数のサーバーを稼働させ、残るサーバーが引き継ぐ。"}
 saves-enterprise:
   en: An availability group of all these servers would need the Enterprise edition, because Standard allows only two replicas.
   ja: すべてのサーバーで可用性グループを構成する案は、Standard ではレプリカが 2 つまでのため、Enterprise エディションが必要になる。
@@ -135,7 +135,7 @@ copy.peers: {en: "The domain controllers need no copy, because those at the othe
 copy.nothing: {en: "This design keeps no copy of {whom} elsewhere, so recovery would mean a rebuild or a restore from backup.", ja: "{whom}は別の場所に複製しないため、被災時は再構築またはバックアップからの復元が必要になる。"}
 copy.nothing.at-all: {en: "No copy of the VMs is kept elsewhere.", ja: "仮想マシンは別の場所に複製しないため、被災時は再構築またはバックアップからの復元が必要になる。"}
 copy.same-site: {en: "The copy of {whom} is at the same site and would be lost with it.", ja: "{whom}の複製は同じサイト内にあるため、サイトの被災への備えにはならない。"}
-copy.application: {en: "For {whom}, a server at {sites} stays up to date and can take over.", ja: "{whom}は、{sites}でもサーバーを稼働させておき、被災時はそのサーバーに切り替える。"}
+copy.application: {en: "A server at {sites} keeps a copy of {whom} up to date and can take over.", ja: "{whom}は、{sites}でもサーバーを稼働させておき、被災時はそのサーバーに切り替える。"}
 copy.hyper-v-replica: {en: "Hyper-V Replica copies {whom} to {sites}, where the copies stay off until an operator starts them.", ja: "{whom}は、Hyper-V レプリカで{sites}に複製し、被災時は担当者がレプリカを起動する。"}
 copy.log-shipping: {en: "With log shipping, a second SQL Server restores the logs, and an operator puts it into service.", ja: ログ配布では、2 台目の SQL Server にログを適用しておき、被災時は担当者が切り替える。}
 copy.dfs-replication: {en: DFS Replication keeps the files on a second file server., ja: DFS レプリケーションは、2 台目のファイル サーバーにファイルを複製する。}
@@ -167,7 +167,7 @@ column.remedy: {en: "What would work", ja: "対処"}
 column.target: {en: "Kept at", ja: "複製先"}
 host.one-host: {en: "All these servers run on the only host, so its failure stops them together.", ja: "すべて同じ 1 台のホストで稼働するため、ホストの故障時は同時に停止する。"}
 protection.lead: {en: "The protection of each system is shown {table}.", ja: "システムごとの保護方式を表 {table} に示す。"}
-copy.both-places: {en: "For {whom}, a server runs in each location, and the one that remains takes over.", ja: "{whom}は、両方の建物でサーバーを稼働させ、残る側が引き継ぐ。"}
+copy.both-places: {en: "A server runs in each location for {whom}, and the one that remains takes over.", ja: "{whom}は、両方の建物でサーバーを稼働させ、残る側が引き継ぐ。"}
 copy.in-both-places: {en: "a server in each location", ja: "両方の建物にサーバーを配置"}
 copy.backup: {en: "After a disaster, {whom} would be restored from the off-site backup.", ja: "{whom}は、被災後に遠隔地バックアップから復元することになる。"}
 copy.backup.age: {en: "Up to {time} of data would be lost.", ja: "失われるデータは、最大で直近の{time}である。"}
@@ -191,7 +191,7 @@ chosen.warnings: {en: "leaves fewer risks than design 2", ja: "残るリスク�
 chosen.hosts: {en: "needs fewer hosts than design 2", ja: "ホストの台数が案 2 より少ない"}
 chosen.may-change: {en: "Open answers may still change this.", ja: "未回答の事項によって、順位が変わる可能性がある。"}
 on-cluster: {en: "{guests} and the {hosts}", ja: "{guests}と{hosts}"}
-proposed-target: {en: "We propose {target} as the recovery site for {sources}, and have sized its hosts for that.", ja: "{sources}の復旧先には{target}を提案する。そのホストは、受け入れ分を含めて算定している。"}
+proposed-target: {en: "Recovering at {targets} is our proposal, and the hosts there are sized for it.", ja: "復旧先 ({targets}) は本書の提案であり、そのホストは受け入れ分を含めて算定している。"}
 rules-out.site-loss: {en: "It cannot be combined with {method}.", ja: "{method}とは併用できない。"}
 rules-out.host-loss: {en: "The {method} within the site would have to be given up.", ja: "サイト内の{method}は、構成できなくなる。"}
 instead.site-loss: {en: "It cannot be combined with {method}, so the method for the second copy would change to “{instead}”.", ja: "{method}とは併用できないため、災害対策の複製も{instead}で行うことになる。"}

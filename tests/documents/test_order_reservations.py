@@ -114,7 +114,7 @@ def test_an_open_migration_is_named_until_it_is_decided():
 def test_licences_of_running_servers_are_assumed_absent_until_answered(text, answer, assumed):
     advice = advice_of(run(text), answer)
     assert open_points(advice).licences == assumed
-    assert ("none of these are owned" in page_one(advice)) == bool(assumed)
+    assert ("assuming that none can be reused" in page_one(advice)) == bool(assumed)
 
 
 @pytest.mark.parametrize(

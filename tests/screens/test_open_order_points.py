@@ -25,9 +25,9 @@ def test_the_order_list_drops_each_reservation_once_it_is_answered():
     assert "leaves open" in markdown(at)
     at.button(key="order-keep-undecided").click().run()
     assert "leaves open" not in markdown(at)
-    assert "none of these are owned" in markdown(at)
+    assert "assuming that none can be reused" in markdown(at)
     at.radio(key="owned-windows_licences-en").set_value("no").run()
-    assert "none of these are owned" not in markdown(at)
+    assert "assuming that none can be reused" not in markdown(at)
 
 
 def test_one_click_corrects_a_unit():

@@ -16,25 +16,38 @@ from knowledge.text.grounds import is_proposed
 
 
 def section(context: Context) -> Iterator[str]:
-    """Yield a row for each part of the design that would change; then what was stated besides."""
+    """Yield what the customer has to confirm; then the values that no other chapter shows."""
+    asked = [assumed for assumed in assumptions_for(context.advice) if assumed.is_for_customer]
+    yield context.introduce("limits.assumed" if asked else "documents.checks.none-assumed")
+    yield from _table(context, context.text("rationale.section.assumptions"), asked)
+    yield from stated.table(context)
+
+
+def details(context: Context) -> Iterator[str]:
+    """Yield the other assumptions, for the appendix."""
+    others = [assumed for assumed in assumptions_for(context.advice) if not assumed.is_for_customer]
+    if others:
+        yield context.introduce("limits.details")
+        yield from _table(context, context.text("limits.details.title"), others)
+
+
+def _table(context: Context, title: str, assumptions: Sequence[Assumption]) -> Iterator[str]:
+    """Yield a row for each part of the design that would change."""
     # The questions of a family share one sentence.
     said = grouped(
         (assumption_text(context.blueprint, assumed, context.language), assumed)
-        for assumed in assumptions_for(context.advice)
+        for assumed in assumptions
     )
-    alike = grouped((_place(assumptions), text) for text, assumptions in said.items())
+    alike = grouped((_place(family), text) for text, family in said.items())
     rows = []
     for (affects, entity, names), texts in alike.items():
         whom = context.whom(names, entity, start=True) if names else ""
         rows.append(
             [escape(context.sentences(texts)), whom, context.text(f"limits.area.{affects}")]
         )
-    yield context.introduce("limits.assumed" if rows else "documents.checks.none-assumed")
     if rows:
         head = context.columns("assumption", "whom", "changes", area="limits")
-        title = context.text("rationale.section.assumptions")
         yield from context.table_for_some(title, head, rows, 1)
-    yield from stated.table(context)
 
 
 def _place(assumptions: Sequence[Assumption]) -> tuple[Affects, str, tuple[str, ...]]:

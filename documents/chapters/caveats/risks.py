@@ -8,12 +8,15 @@ from documents.chapters.caveats import risk_texts
 from documents.chapters.decisions import numbers_text
 from documents.writing.context import Context
 from documents.writing.markdown import escape, prose
+from knowledge.briefing.decision_kinds import DependsOnPart
 from knowledge.briefing.decisions import decisions_for
+from knowledge.briefing.load import overcommitted_workloads
 from knowledge.estate.assessment.findings import findings_of
 from knowledge.estate.assessment.risks import Risk, lasting_risks, waits_for_hosts
 from knowledge.reasoning.decisive import decisive
 from knowledge.terms import SERIOUS, Severity
 from knowledge.text.briefing.risks import concerned_text
+from knowledge.text.briefing.single_points import effect_text, point_name
 from knowledge.text.estate.risks import risk_title
 from knowledge.text.search.sizing_comparison import overcommitment_text
 from knowledge.text.sentences import before_stop, taken_apart
@@ -21,11 +24,10 @@ from knowledge.text.sentences import before_stop, taken_apart
 
 def section(context: Context) -> Iterator[str]:
     """The table of risks, the gravest first."""
-    rows = [_row(context, risk) for risk in lasting_risks(context.advice)]
-    if overcommitted := overcommitment_text(context.advice, context.language):
-        names = (
-            own.name for own in context.workloads if any(vm.size.stored for vm in own.machines)
-        )
+    rows = list(_single_point_rows(context))
+    rows += (_row(context, risk) for risk in lasting_risks(context.advice))
+    if names := overcommitted_workloads(context.blueprint):
+        overcommitted = overcommitment_text(context.advice, context.language)
         name, whom = context.label("sizing.overcommitted.name"), context.whom(names, start=True)
         *effect, remedy = taken_apart(escape(overcommitted), context.language)
         rows.append([name, whom, context.sentences(effect), remedy])
@@ -40,6 +42,19 @@ def section(context: Context) -> Iterator[str]:
         yield context.text("rationale.risk.waiting", sites=context.whom(waiting, "site"))
     elif not rows:
         yield context.see(context.text("rationale.risk.none"), "failures")
+
+
+def _single_point_rows(context: Context) -> Iterator[list[str]]:
+    """What would help stands with the decision on page one."""
+    for number, decision in enumerate(decisions_for(context.advice), 1):
+        if isinstance(decision, DependsOnPart):
+            point, language = decision.point, context.language
+            yield [
+                prose(point_name(point, language)),
+                context.whom(point.sites, "site", start=True) if len(context.sites) > 1 else "",
+                escape(effect_text(context.blueprint, point, language)),
+                context.text("limits.see-decision", decisions=numbers_text(context, [number])),
+            ]
 
 
 def _row(context: Context, risk: Risk) -> list[str]:

@@ -39,6 +39,8 @@ def section(context: Context) -> Iterator[str]:
         keys.append("operator")
     if any(one.offsite or (one.copy and one.copy.remote) for one in context.workloads):
         keys.append("access")
+    if briefing.has_timed_restore:
+        keys.append("backup-server")
     keys += ["licences", "absent", "others"]
     yield bullets([*lines, *(context.text(f"limits.{key}") for key in keys)])
 

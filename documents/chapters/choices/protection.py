@@ -54,7 +54,7 @@ def section(context: Context) -> Iterator[str]:
             head.append("remote")
         if targets:
             head.append("target")
-        rows = (
+        rows = [
             [
                 context.whom([workload.name for workload in group], start=True),
                 context.cite(local, *stated_source(context, group, "guest_layer")),
@@ -62,9 +62,19 @@ def section(context: Context) -> Iterator[str]:
                 _targets(context, group),
             ][: len(head)]
             for (local, copy, _), group in alike.items()
-        )
+        ]
+        rows += (row[: len(head)] for row in _added_controllers(context))
         yield from _table(context, head, rows)
     yield from reasons(context)
+
+
+def _added_controllers(context: Context) -> Iterator[list[str]]:
+    """Yield a row for the domain controllers that the design adds to sites without one."""
+    blueprint = context.blueprint
+    if sites := [blueprint.clusters[vm.cluster].site for vm in blueprint.added_controllers]:
+        name = context.text("scope.added.local.row", sites=context.whom(sites, "site"))
+        peers = capitalised(context.text("why_design.copy.peers.label"))
+        yield [name, "–", peers, "–"]
 
 
 def _table(context: Context, head: Sequence[str], rows: Iterable[list[str]]) -> Iterator[str]:

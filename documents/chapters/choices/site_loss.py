@@ -31,6 +31,7 @@ _WITHOUT_RECOVERY_SITE = {
     Safeguard.COPY_AT_SAME_SITE,
     Safeguard.PEERS,
 }
+_NAMING_A_SITE = {Safeguard.APPLICATION, Safeguard(HYPER_V_REPLICA)}
 _LOSS = "replica-may-lose-two-intervals"
 
 
@@ -45,12 +46,28 @@ def section(context: Context) -> Iterator[str]:
     if alike.keys() == {Safeguard.NOTHING}:
         texts = [context.text("why_design.copy.nothing.at-all")]
     else:
-        texts = [_safeguard(context, kind, alike[kind]) for kind in Safeguard if kind in alike]
+        texts = [
+            _safeguard(context, kind, group)
+            for kind in Safeguard
+            for group in _by_target(context, kind, alike.get(kind, ()))
+        ]
     yield context.sentences([*texts, *_chosen_targets(context)])
     if alike.keys() <= _WITHOUT_RECOVERY_SITE:
         yield context.sentences(_what_replica_takes(context))
     remarks = {workload.name: _remarks(context, workload) for workload in context.workloads}
     yield from options.remarks(context, remarks)
+
+
+def _by_target(
+    context: Context, kind: Safeguard, workloads: Sequence[Workload]
+) -> list[list[Workload]]:
+    """A sentence that names a recovery site is only about the systems that recover there."""
+    protections, names_site = protections_of(context.advice), kind in _NAMING_A_SITE
+    groups = grouped(
+        (protections[workload.name].target if names_site else "", workload)
+        for workload in workloads
+    )
+    return list(groups.values())
 
 
 def _safeguard(context: Context, kind: Safeguard, group: Sequence[Workload]) -> str:
@@ -78,19 +95,15 @@ def _age_of_backup(context: Context, group: Sequence[Workload]) -> Iterator[str]
 def _chosen_targets(context: Context) -> Iterator[str]:
     """Where the copies go, if the advisor has picked that among several sites."""
     blueprint, answers = context.blueprint, context.answers.workloads
-    proposed = grouped(
-        (blueprint.clusters[own.copy.target].site, own.site)
+    proposed = dict.fromkeys(
+        blueprint.clusters[own.copy.target].site
         for own in context.workloads
         if own.copy and own.copy.remote and answers[own.name]["second_copy.site"].proposed
     )
-    for target, sources in proposed.items() if len(blueprint.sites) > 2 else ():
-        if context.given("site", target).get("role") == "dr":
-            continue  # the customer has named it for that
-        yield context.text(
-            "why_design.proposed-target",
-            sources=context.whom(dict.fromkeys(sources), "site"),
-            target=context.whom([target], "site"),
-        )
+    # a site with the role of a recovery site was named for that by the customer
+    targets = [site for site in proposed if context.given("site", site).get("role") != "dr"]
+    if targets and len(blueprint.sites) > 2:
+        yield context.text("why_design.proposed-target", targets=context.whom(targets, "site"))
 
 
 def _remarks(context: Context, workload: Workload) -> Iterator[str]:

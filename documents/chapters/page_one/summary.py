@@ -24,6 +24,7 @@ from knowledge.text.estate.protection import guest_label
 from knowledge.text.estate.verdict import status_text, wishes_text
 
 _MAX_METHODS = 2
+_MAX_TARGETS = 3
 
 
 def title(context: Context) -> str:
@@ -40,7 +41,8 @@ def summary(context: Context) -> Iterator[str]:
     """What somebody who reads nothing else has to know."""
     wishes = escape(wishes_text(context.blueprint, context.language))
     verdict = escape(status_text(briefing_of(context.advice), context.language))
-    yield context.sentences([_proposal(context), _in_guests(context), f"**{verdict}**", wishes])
+    proposal = [_proposal(context), *_recovery_sites(context), _in_guests(context)]
+    yield context.sentences([*proposal, f"**{verdict}**", wishes])
     yield scope.paragraph(context)
     if "physical" in context.drawings:
         yield from figure(context, context.drawings, "physical")
@@ -79,7 +81,7 @@ def _proposal(context: Context) -> str:
             ),
             site,
         )
-        for site in sorted(context.sites, key=lambda site: -machines[site])
+        for site in context.sites
     )
     places = [
         _at(context, what, sites, is_standby=is_standby)
@@ -92,6 +94,25 @@ def _proposal(context: Context) -> str:
     if release := "".join(common):
         texts.append(context.text("front_page.release", release=release))
     return context.sentences(texts)
+
+
+def _recovery_sites(context: Context) -> Iterator[str]:
+    """Say where the copies of each site go, unless the proposal names the only recovery site."""
+    clusters = context.blueprint.clusters
+    routes = dict.fromkeys(
+        (clusters[workload.copy.target].site, workload.site)
+        for workload in context.workloads
+        if workload.copy and workload.copy.remote
+    )
+    sources = grouped(routes)
+    if len(sources) == 1 and context.blueprint.by_site.keys().isdisjoint(sources):
+        return
+    if len(sources) > _MAX_TARGETS:
+        yield context.see(context.text("front_page.copies.many"), "site-loss")
+        return
+    for target, sites in sources.items():
+        whom = context.whom(sites, "site")
+        yield context.text("front_page.copies", sources=whom, target=escape(target))
 
 
 def _at(context: Context, what: str, sites: Sequence[str], *, is_standby: bool) -> str:

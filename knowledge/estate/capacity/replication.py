@@ -32,6 +32,7 @@ class Replication:
     in seconds, speeds in Mbps, space in bytes. ``left_out`` are workloads that say neither how
     much changes nor how large their disks are. ``line_needed`` is for the most changes and
     ``least_needed`` for the fewest; they differ only where the changes are assumed.
+    ``disks_gb`` is what the first copy sends.
     """
 
     source: str
@@ -49,6 +50,7 @@ class Replication:
     assumed: tuple[str, ...]
     records: tuple[str, ...]
     least_needed: int
+    disks_gb: float
 
     @property
     def rests_on_a_guess(self) -> bool:
@@ -126,6 +128,7 @@ def replication_over(
         tuple(_assumed(known)),
         _CITED,
         _line_needed(_total_changes(known, 0, 1), growth),
+        disks / GB,
     )
 
 

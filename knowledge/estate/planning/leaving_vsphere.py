@@ -25,6 +25,8 @@ CONVERTED, SWITCHED_OFF, EXTENDED, REBUILT = "converted", "switched-off", "exten
 PREPARED, REINSTALLED, REPLACED = "prepared", "reinstalled", "replaced"
 WAYS = (CONVERTED, SWITCHED_OFF, PREPARED, EXTENDED, REBUILT, REINSTALLED, REPLACED)
 """How machines move, in the order in which they do: the simplest first."""
+CONVERSIONS = (CONVERTED, SWITCHED_OFF, PREPARED)
+"""The ways in which the disks of a machine are copied."""
 _BATCH, _RESERVE = "vm-conversion-has-limits", "waves-keep-a-host-in-reserve"
 _SYSTEMS = "vm-conversion-guest-systems"
 _GUESTS = "unlisted-guests-are-not-converted"
@@ -58,7 +60,8 @@ class Leaving:
     workloads whose memory nobody has stated. ``ways`` names a workload if all its machines move
     alike, else the machines. ``obstacles`` holds the machines with each; ``space`` is the used and
     the provisioned GB of the machines that state both. Machines that run ``elsewhere`` than on
-    vSphere are in none of these. ``counts`` are the machines of each way.
+    vSphere are in none of these. ``counts`` are the machines of each way. ``largest_gb`` is the
+    data of the largest machine that is converted, or 0 if no size is known.
     """
 
     site: str
@@ -73,6 +76,7 @@ class Leaving:
     space: tuple[float, float]
     elsewhere: tuple[str, ...]
     counts: Mapping[str, int]
+    largest_gb: float
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,6 +85,7 @@ class _Move:
     machine: str
     way: str
     obstacles: frozenset[str]
+    data_gb: float
 
 
 def leaving(advice: Advice, site: str) -> Leaving | None:
@@ -115,6 +120,7 @@ def leaving(advice: Advice, site: str) -> Leaving | None:
         _used_and_provisioned(listed),
         tuple(elsewhere.values()),
         _counts(moves, Counter(vm.workload for vm in loads if vm.workload in unlisted)),
+        max((move.data_gb for move in moves if move.way in CONVERSIONS), default=0),
     )
 
 
@@ -235,7 +241,8 @@ def _move(workload: str, answers: Mapping[str, Answer], machine: Machine) -> _Mo
         (CONVERTED, not machine.power and _converts_running(system, machine.system)),
     )
     way = next((way for way, applies in conditions if applies), SWITCHED_OFF)
-    return _Move(workload, machine.name, way, obstacles)
+    data_gb = machine.used_gb or machine.disk_gb or number(answers["disk_gb"].value) or 0
+    return _Move(workload, machine.name, way, obstacles, data_gb)
 
 
 def _converts_running(system: str, description: str) -> bool:

@@ -6,15 +6,28 @@ import re
 from collections.abc import Iterator, Sequence
 
 from knowledge.advice import Advice
-from knowledge.estate.assessment.risks import Risk
+from knowledge.briefing.load import overcommitted_workloads
+from knowledge.briefing.single_points import single_points_of
+from knowledge.estate.assessment.risks import Risk, lasting_risks
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.text.briefing.single_points import point_name
 from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.estate.machine_sets import subjects_name
+from knowledge.text.estate.risks import risk_title
 from knowledge.text.explanation import noted_texts
 from knowledge.text.releases import cited_spans, end_words
 from knowledge.text.sentences import series, taken_apart
 
 _COMMAND = re.compile(r" ?\([^()`]*(?:`[^`]*`[^()`]*)+\)(?: (?=[ぁ-ん]))?")
+
+
+def risk_names(advice: Advice, language: str) -> list[str]:
+    """Return the names of the risks that remain, as the rationale lists them."""
+    names = [point_name(point, language) for point in single_points_of(advice)]
+    names += (risk_title(advice, risk.findings, language) for risk in lasting_risks(advice))
+    if overcommitted_workloads(blueprint_of(advice)):
+        names.append(phrase("sizing.overcommitted.name", language))
+    return names
 
 
 def without_commands(text: str) -> str:

@@ -80,7 +80,7 @@ def first_copy_text(replication: Replication, language: str) -> str:
     """How long the first copy takes over the line; empty where that is unknown."""
     if replication.first_copy is None:
         return ""
-    time = _time(replication.first_copy, language)
+    time = long_time_text(replication.first_copy, language)
     if replication.first_copy_by_disk:
         return phrase("capacity.first-copy.by-disk", language, time=time)
     return time
@@ -106,7 +106,7 @@ def replica_assumed_texts(replication: Replication, language: str) -> tuple[str,
     )
 
 
-def _time(seconds: float, language: str) -> str:
+def long_time_text(seconds: float, language: str) -> str:
     """A duration, rounded up to minutes, hours or days."""
     step = 60 if seconds <= _SHORT else 3_600 if seconds <= _LONG else 86_400
     return duration_text(max(1, -(-round(seconds) // step)) * step, language)

@@ -7,6 +7,7 @@ from functools import partial
 
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.outcomes.misses import Miss, is_load_unchecked
+from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.text.catalogue import first_phrase, phrase
@@ -32,8 +33,13 @@ def status_text(briefing: Briefing, language: str) -> str:
     """Return the standing of a design with its conditions, or with its first miss."""
     if not briefing.blueprint.workloads:
         return phrase("assessment.verdict.empty", language)
-    conditions = conditions_text(briefing, language)
-    texts = [phrase(f"assessment.verdict.{briefing.standing}", language, what=conditions)]
+    key = f"assessment.verdict.{briefing.standing}"
+    if briefing.standing in (Standing.MET, Standing.MET_IF):
+        key = f"{key}.{briefing.limits}"
+    texts = [phrase(key, language)]
+    if briefing.standing is Standing.MET_IF:
+        conditions = conditions_text(briefing, language)
+        texts.append(phrase("assessment.verdict.conditions", language, what=conditions))
     if briefing.misses:
         first, *others = briefing.misses
         texts += _miss_texts(first, briefing.blueprint, language)

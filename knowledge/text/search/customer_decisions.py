@@ -14,9 +14,10 @@ from knowledge.briefing.decisions import decisions_for
 from knowledge.briefing.grouping import grouped
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.text.briefing import risks
-from knowledge.text.catalogue import first_phrase, phrase
+from knowledge.text.briefing import risks, single_points
+from knowledge.text.catalogue import first_phrase, listed, phrase
 from knowledge.text.estate.assessment import reason_text, requirement_text, subjects_text
+from knowledge.text.estate.capacity import long_time_text
 from knowledge.text.estate.cures import cure_text
 from knowledge.text.estate.machine_sets import enumeration, subjects_name, vm_count
 from knowledge.text.estate.order import part_text
@@ -128,13 +129,14 @@ def _refused(words: _Words, decision: kinds.Refused) -> DecisionText:
         advice = sentences([advice, words.say("way-out.or-relax")], language)
     barred = grouped((refusal.what, name) for refusal, name in found)
     by_whom = grouped((words.whom(names, start=True), what) for what, names in barred.items())
-    questions = (
+    facts = [
         words.say("refused", whom=whom, what=series(what, language))
         for whom, what in by_whom.items()
-    )
-    return DecisionText(
-        sentences([*questions, *_misses(words, decision.remedies)], language), advice
-    )
+    ]
+    if decision.remedies:
+        facts.append(words.say("missed.besides", misses=_misses(words, decision.remedies)))
+    question = words.say("refused.question", whom=words.whom(decision.names))
+    return DecisionText(question, sentences([*facts, advice], language))
 
 
 def _way_out(words: _Words, refusal: Refusal) -> str:
@@ -143,15 +145,18 @@ def _way_out(words: _Words, refusal: Refusal) -> str:
     return risks.without_commands(taken_apart(refusal.because, words.language)[-1])
 
 
-def _misses(words: _Words, remedies: Iterable[kinds.Remedy]) -> Iterator[str]:
-    """Yield a sentence for all who miss the same requirements with the same status."""
+def _misses(words: _Words, remedies: Iterable[kinds.Remedy]) -> str:
+    """Return a clause for all who miss the same requirements with the same status."""
     rows: dict[tuple[str, str], list[Row]] = {}
     for remedy in remedies:
         what = requirement_text(remedy.rows[0], words.language)
         rows.setdefault((remedy.rows[0].status, what), []).extend(remedy.rows)
     alike = grouped(((status, words.subjects(some)), what) for (status, what), some in rows.items())
-    for (status, whom), missed in alike.items():
-        yield words.say(f"missed.{status}", whom=whom, what=comma_list(missed, words.language))
+    clauses = (
+        words.say(f"missed.{status}", whom=whom, what=enumeration(missed, words.language))
+        for (status, whom), missed in alike.items()
+    )
+    return listed(clauses, words.language, "deciding.missed.and", "deciding.missed.and")
 
 
 def _missed(words: _Words, decision: kinds.Missed) -> DecisionText:
@@ -162,14 +167,14 @@ def _missed(words: _Words, decision: kinds.Missed) -> DecisionText:
         cures.setdefault(text, []).extend(remedy.rows)
     advice = words.for_each(cures, words.subjects)
     if not decision.faults:
-        misses = sentences(_misses(words, decision.named), language)
-        return DecisionText(words.say("missed", misses=misses), advice)
+        return DecisionText(words.say("missed", misses=_misses(words, decision.named)), advice)
     whom = words.subjects([row for remedy in decision.remedies for row in remedy.rows])
     rows = (remedy.rows[0] for remedy in decision.named)
     reasons = (reason_text(row, language, named=False, naming=words.whom) for row in rows)
     key, why = f"question.{'+'.join(decision.faults)}", sentences(dict.fromkeys(reasons), language)
-    question = words.first(key, "fault", whom=whom, why=why)
-    return DecisionText(question, words.first(f"{key}.advice") or advice)
+    if question := words.first(key, whom=whom):
+        return DecisionText(question, words.first(f"{key}.advice") or advice)
+    return DecisionText(words.say("fault", whom=whom), sentences([why, advice], language))
 
 
 def _staying(words: _Words, decision: kinds.Staying) -> DecisionText:
@@ -190,7 +195,7 @@ def _unanswered(words: _Words, decision: kinds.Unanswered) -> DecisionText:
         text = first_phrase(keys, language) or question.label[language]
     if decision.names:
         who = words.whom(decision.names, decision.entity)
-        text = phrase("documents.join.of", language, what=text, who=who)
+        text = words.say("open.of", what=text, who=who)
     return DecisionText(text, words.say("open.advice"))
 
 
@@ -241,7 +246,44 @@ def _application_licences(words: _Words, decision: kinds.ApplicationLicences) ->
 
 
 def _owned_storage(words: _Words, decision: kinds.OwnedStorage) -> DecisionText:
-    return words.pair("owned-storage", site=decision.site, tb=f"{decision.needed_tb:,.1f}")
+    question, advice = words.pair(
+        "owned-storage", site=decision.site, tb=f"{decision.needed_tb:,.1f}"
+    )
+    if decision.old_gb is None:
+        return DecisionText(question, advice)
+    key = "owned-storage.old.sized" if decision.old_gb else "owned-storage.old"
+    meanwhile = words.say(key, gb=f"{decision.old_gb:,.0f}")
+    return DecisionText(question, sentences([advice, meanwhile], words.language))
+
+
+def _first_copy(words: _Words, decision: kinds.FirstCopy) -> DecisionText:
+    return words.pair(
+        "first-copy",
+        "first-copy.carry" if decision.can_be_carried else "first-copy.advice",
+        sources=words.whom(decision.sources, "site"),
+        target=decision.target,
+        time=long_time_text(decision.seconds, words.language),
+        mbps=f"{decision.mbps:,}",
+    )
+
+
+def _move(words: _Words, decision: kinds.Move) -> DecisionText:
+    return words.pair(
+        "move",
+        "move.largest" if decision.largest_gb else "move.advice",
+        gb=f"{decision.largest_gb:,.0f}",
+        time=long_time_text(decision.seconds, words.language),
+        mbps=f"{decision.mbps:,}",
+    )
+
+
+def _depends_on_part(words: _Words, decision: kinds.DependsOnPart) -> DecisionText:
+    blueprint, point, language = blueprint_of(words.advice), decision.point, words.language
+    effect = single_points.effect_text(blueprint, point, language)
+    return DecisionText(
+        single_points.point_question(blueprint, point, language),
+        sentences([effect, single_points.help_text(point, language)], language),
+    )
 
 
 def _provision(words: _Words, decision: kinds.Provision) -> DecisionText:
@@ -308,9 +350,11 @@ _WORDINGS: Mapping[type[kinds.Decision], Callable[[_Words, Any], DecisionText]] 
     kinds.ApplicationLicences: _application_licences,
     kinds.BasicGroup: lambda words, _: words.pair("basic-group"),
     kinds.Provision: _provision,
+    kinds.DependsOnPart: _depends_on_part,
     kinds.StopsOthers: _stops_others,
     kinds.Unprotected: _unprotected,
     kinds.Risky: _risky,
     kinds.SupportEnding: _support_ending,
-    kinds.Move: lambda words, _: words.pair("move"),
+    kinds.FirstCopy: _first_copy,
+    kinds.Move: _move,
 }

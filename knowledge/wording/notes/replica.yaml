@@ -28,9 +28,9 @@ finding.replica-like-mirroring:
   en: The wiki page of 2012 compares Hyper-V Replica to SQL Server database mirroring.
   ja: 2012 年の Wiki ページは、Hyper-V レプリカを SQL Server のデータベース ミラーリングに似た機能として説明している。
 finding.replica-like-asynchronous-mirroring:
-  name: {en: Committed transactions can be lost, ja: コミット済みトランザクションの損失のおそれ}
-  en: Hyper-V Replica is asynchronous, so an unplanned failover loses the transactions committed after the last transfer. Plan how to enter them again, or use the synchronous replication of the database, such as an availability group.
-  ja: Hyper-V レプリカは非同期のため、計画外のフェールオーバーでは、最後の転送より後にコミットしたトランザクションが失われる。再入力の手順を決めておくか、データベース製品の同期レプリケーション (可用性グループなど) を使用する。
+  name: {en: The latest changes can be lost, ja: 直近の更新が失われるおそれ}
+  en: Hyper-V Replica is asynchronous, so an unplanned failover loses what was saved or committed after the last transfer. Plan how to enter it again; a database can use its own synchronous replication instead.
+  ja: Hyper-V レプリカは非同期のため、計画外のフェールオーバーでは、最後の転送より後に保存またはコミットした内容が失われる。再入力の手順を決めておくか、データベースでは製品の同期レプリケーションを使用する。
 task.open-replica-http:
   name: {en: Open the firewall for replication (HTTP), ja: レプリケーション用のファイアウォール設定 (HTTP)}
   en: Enable the inbound rule "Hyper-V Replica HTTP Listener (TCP-In)", port 80, on every receiving host, and on the primary hosts for failing back. Check the connection with `Test-VMReplicationConnection`. The traffic is not encrypted.

@@ -1,0 +1,45 @@
+"""Which assumed answers the customer is asked to confirm, and which are the engineer's details."""
+
+from __future__ import annotations
+
+from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.blueprint.parts import Ownership, PartKind
+
+_OF_HOSTS = {
+    *("host_edition", "host_processors", "host_partners", "host_roles", "host_trust", "adapters"),
+    *("s2d", "resiliency_period", "vmm"),
+}
+_OF_ARRAYS = {"persistent_reservation", "places.replication"}
+"""New equipment is ordered and built to suit; only equipment that exists can differ."""
+_DETAILS = {
+    *("survive.guest-system", "survive.service", "survive.maintenance", "survive.isolation"),
+    *("instances", "offsite"),
+    *("second_copy.other_host", "second_copy.third_place", "second_copy.back_to"),
+    *("stateful", "cluster_aware", "guest_storage", "gpu", "environment"),
+    *("connected", "standing", "witness.two_places", "monitoring", "farm"),
+}
+"""They say that nothing more was asked for, or only rule out an option, or are set up to suit."""
+
+
+def is_for_customer(blueprint: Blueprint, question: str, name: str) -> bool:
+    """Tell whether the customer has to confirm the default of a question about ``name``.
+
+    The sets above hold questions or their families. A question in none of them is confirmed.
+    """
+    keys = {question, question.partition(".")[0]}
+    if keys & _OF_HOSTS:
+        return _has_hosts(blueprint, name)
+    if keys & _OF_ARRAYS:
+        return _has_hosts(blueprint, name) or owns_array(blueprint, name)
+    return not keys & _DETAILS
+
+
+def owns_array(blueprint: Blueprint, site: str) -> bool:
+    """Tell whether the design uses a storage system that a site has already."""
+    parts = blueprint.parts_of(site)
+    return any((part.kind, part.state) == (PartKind.ARRAY, Ownership.OWNED) for part in parts)
+
+
+def _has_hosts(blueprint: Blueprint, site: str) -> bool:
+    is_in_operation = any(cluster.existing for cluster in blueprint.clusters_at(site))
+    return is_in_operation or "servers" in blueprint.terms.at(site).owned

@@ -1,0 +1,33 @@
+"""Whether anybody has stated the limits that a verdict is measured against."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+
+from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.planning.workloads import limit_question
+
+
+class Limits(StrEnum):
+    """Where the limits on outage and data loss come from."""
+
+    STATED = "stated"
+    PARTLY_ASSUMED = "partly-assumed"
+    ASSUMED = "assumed"
+    NONE = "none"
+
+
+def limits_of(blueprint: Blueprint) -> Limits:
+    """Return the origin of the limits of all workloads together."""
+    are_stated = set()
+    for name, workload in blueprint.workloads.items():
+        stated = blueprint.entities[name].stated
+        for need in workload.requirements:
+            for measure, limit in (("rto", need.rto), ("rpo", need.rpo)):
+                if limit is not None:
+                    are_stated.add(limit_question(need.event, measure) in stated)
+    if not are_stated:
+        return Limits.NONE
+    if all(are_stated):
+        return Limits.STATED
+    return Limits.PARTLY_ASSUMED if any(are_stated) else Limits.ASSUMED

@@ -1,0 +1,127 @@
+"""The single parts whose failure stops a system for longer than the failure of its host does."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from math import inf
+
+from knowledge.advice import Advice
+from knowledge.briefing.briefing import Briefing, briefing_of
+from knowledge.briefing.grouping import grouped
+from knowledge.briefing.outcomes.recoveries import Cell, Recovery
+from knowledge.estate.assessment.failures.ways import Incident, Way
+from knowledge.estate.capacity.failures import Failure
+from knowledge.estate.capacity.votes import YES
+
+PARTS = (
+    Incident.STORAGE,
+    Incident.SWITCH,
+    Incident.DISK,
+    Incident.WITNESS,
+    Incident.BUILDING_LINE,
+    Incident.ISOLATION,
+    Incident.CONTROLLER,
+)
+"""The failures of one part other than a host, in the order in which they are told."""
+
+
+@dataclass(frozen=True, slots=True)
+class Stop:
+    """Workloads that a failure stops, and the cell of the one that is back last."""
+
+    workloads: tuple[str, ...]
+    slowest: Cell
+
+    @property
+    def lasts_until_repair(self) -> bool:
+        """Whether nothing is sure to bring them back while the part is out of order."""
+        return _way_back(self.slowest) is Way.DOWN
+
+
+@dataclass(frozen=True, slots=True)
+class SinglePoint:
+    """One kind of part, with the sites that depend on it."""
+
+    part: Incident
+    sites: tuple[str, ...]
+    stops: tuple[Stop, ...]
+    """One for each way in which workloads come back, the worst first."""
+
+    @property
+    def workloads(self) -> tuple[str, ...]:
+        """All whom it can stop."""
+        return tuple(name for stop in self.stops for name in stop.workloads)
+
+    @property
+    def recovers_by_itself(self) -> bool:
+        """Whether another part takes over, so that nobody has to repair or start anything."""
+        return all(_way_back(stop.slowest).rank <= Way.WAITS.rank for stop in self.stops)
+
+
+def single_points_of(advice: Advice) -> tuple[SinglePoint, ...]:
+    """Return the single points of failure, from the failures that the assessment plays."""
+    return advice.once("single points", lambda: tuple(_single_points(briefing_of(advice))))
+
+
+def _single_points(briefing: Briefing) -> Iterator[SinglePoint]:
+    failures = filter(_can_stop_systems, briefing.assessment.playable_without_fates)
+    by_part = grouped((failure.id, failure) for failure in failures)
+    for part in PARTS:
+        at_sites = {failure.site: failure for failure in by_part.get(part, ())}
+        stopped = {site: _stopped_by(briefing, failure) for site, failure in at_sites.items()}
+        if sites := tuple(site for site in briefing.sites if stopped.get(site)):
+            recoveries = (recovery for site in sites for recovery in stopped[site])
+            yield SinglePoint(part, sites, _stops(recoveries))
+
+
+def _can_stop_systems(failure: Failure) -> bool:
+    """A failure that leaves the platform as it is need not be played for each workload."""
+    return bool(failure.causes) or failure.goes_on != YES or failure.id == Incident.CONTROLLER
+
+
+def _stopped_by(briefing: Briefing, failure: Failure) -> list[Recovery]:
+    """Return those that are worse off than after a host failure, also at other sites."""
+    after_host = briefing.recoveries(Incident.HOST)
+    return [
+        recovery
+        for name, recovery in briefing.after(failure).items()
+        if _lasts_longer(recovery.cell, after_host[name].cell)
+    ]
+
+
+def _lasts_longer(cell: Cell, other: Cell) -> bool:
+    """Compare two outages by their times, or by their ways where a time is not known."""
+    seconds, other_seconds = _seconds(cell), _seconds(other)
+    if seconds is not None and other_seconds is not None:
+        return seconds > other_seconds
+    if cell.way is Way.OPEN or other_seconds == inf:
+        return False
+    return cell.way.rank > min(other.way.rank, Way.RESTORE.rank)
+
+
+def _seconds(cell: Cell) -> float | None:
+    return inf if cell.way.stays_down else cell.outage.worst
+
+
+def _stops(recoveries: Iterable[Recovery]) -> tuple[Stop, ...]:
+    """Group the workloads by their way; one that several sites can stop counts at its worst."""
+    ordered = sorted(recoveries, key=lambda recovery: _gravity(recovery.cell))
+    cells = {recovery.workload: recovery.cell for recovery in ordered}
+    by_way = grouped((_way_back(cell), name) for name, cell in cells.items())
+    stops = (_stop(names, [cells[name] for name in names]) for names in by_way.values())
+    return tuple(sorted(stops, key=lambda stop: _gravity(stop.slowest), reverse=True))
+
+
+def _stop(names: Sequence[str], cells: Sequence[Cell]) -> Stop:
+    return Stop(tuple(sorted(names)), max(cells, key=_gravity))
+
+
+def _way_back(cell: Cell) -> Way:
+    """Whatever keeps a system down, it is back only after the repair."""
+    return Way.DOWN if _seconds(cell) == inf else cell.way
+
+
+def _gravity(cell: Cell) -> tuple[int, float]:
+    seconds = _seconds(cell)
+    return _way_back(cell).rank, inf if seconds is None else seconds
