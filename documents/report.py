@@ -13,7 +13,7 @@ from documents.chapters.appendices import calculations, inputs, licences, machin
 from documents.chapters.appendices.cables import cables
 from documents.chapters.appendices.sources import source_list
 from documents.chapters.caveats import assumptions, refused, risks, unchecked
-from documents.chapters.choices import methods, why
+from documents.chapters.choices import combining, methods, why
 from documents.chapters.configuration import settings
 from documents.chapters.figures import failure_figures, figure, view_figures
 from documents.chapters.options import alternatives, every_alternative, other_solutions
@@ -181,8 +181,6 @@ def _machines(context: Context) -> list[str]:
         content = [context.text("scope.listed-elsewhere", count=f"{len(entries):,}")]
     else:
         content = list(machines.table(context, entries))
-    download = context.text("screens.download.whole")
-    content.append(context.text("rationale.appendices-elsewhere", download=download))
     return _titled(context, "scope.appendix", content)
 
 
@@ -200,8 +198,11 @@ def _appendices(context: Context) -> dict[str, list[str]]:
     }
     if _has_waves(context):
         details["rationale.section.waves"] = vsphere.for_the_engineer(context)
+    details["settings.title.standard"] = settings.standard(context)
     options = {
         "rationale.section.ways": other_solutions(context),
+        "rationale.section.other-methods": methods.for_the_others(context),
+        "rationale.section.combining": combining.for_the_appendix(context),
         "rationale.section.site-methods": methods.for_the_site(context),
         "rationale.section.alternatives": alternatives(context),
     }
@@ -210,7 +211,10 @@ def _appendices(context: Context) -> dict[str, list[str]]:
         "report.knowledge", version=advice.knowledge_version, hash=advice.knowledge_hash
     )
     contents: dict[str, Iterable[str]] = {
-        "answers": inputs.answers(context),
+        "answers": chain(
+            inputs.answers(context),
+            _sections(context, {"limits.details.title": assumptions.details(context)}),
+        ),
         "details": _introduced(context, "details", details),
         "options": _introduced(context, "options", options),
         "cables": cables(context),

@@ -97,10 +97,21 @@ def guest_cluster_candidates(advice: Advice) -> list[Workload]:
     return [workload for workload in workloads if _is_candidate(advice, workload)]
 
 
-def _is_candidate(advice: Advice, workload: Workload) -> bool:
+def combines_clusters(advice: Advice) -> bool:
+    """Tell whether a guest cluster on a host cluster is built, asked for or expressly allowed."""
+    workloads = windows_on_clusters(briefing_of(advice).blueprint)
+    is_allowed = answer_at(advice, HOUSE_RULE).value == "allow"
+    return any(is_allowed or _is_built_or_asked_for(advice, workload) for workload in workloads)
+
+
+def _is_built_or_asked_for(advice: Advice, workload: Workload) -> bool:
     if workload.guest_layer == "guest-cluster" or workload.deployment in ("fci", "clustered"):
         return True
-    if advice.decision("guest_layer", workload.name).option("guest-cluster").wished:
+    return advice.decision("guest_layer", workload.name).option("guest-cluster").wished
+
+
+def _is_candidate(advice: Advice, workload: Workload) -> bool:
+    if _is_built_or_asked_for(advice, workload):
         return True
     if protections_of(advice)[workload.name].by_guests or workload.product == CONTROLLER:
         return False

@@ -5,6 +5,7 @@ section.replica: {en: Hyper-V Replica, ja: Hyper-V レプリカ}
 section.methods: {en: "How the VMs are protected", ja: "仮想マシンの保護方式"}
 section.combining: {en: A guest cluster on top of the host cluster, ja: ホスト クラスターとゲスト クラスターの併用}
 section.site-loss: {en: Loss of the site, ja: 災害への備え}
+section.other-methods: {en: Further methods against a host failure, ja: ホスト故障時の保護方式の補足}
 section.site-methods: {en: Methods compared for the loss of the site, ja: サイト被災時の保護方式の比較}
 section.remedies: {en: What would make another method possible, ja: ほかの方式を採用するための条件}
 section.waves: {en: Details of the move, ja: 移行の詳細}
@@ -31,7 +32,7 @@ decided: {en: "{what}: {option}", ja: "{what}: {option}"}
 source.basis: {en: "(based on {marks})", ja: "(根拠: {marks})"}
 source.inferred: {en: "(inferred from {marks})", ja: "(出典 {marks}からの推定)"}
 source.unconfirmed: {en: "(to be confirmed; see {marks})", ja: "(要確認。参考: {marks})"}
-as-wished: {en: "This follows the stated preference.", ja: "提示された希望に従う。"}
+as-wished: {en: "This option was selected expressly.", ja: "この選択肢を明示的に指定している。"}
 displaced: {en: "The requested “{option}” is not taken. {why}", ja: "希望のあった「{option}」は採用しない。{why}"}
 without-effect: {en: "Asked for, but without effect in this design: {items}.", ja: "希望または計画のうち、本設計では該当しないもの: {items}。"}
 no-option.missed: {en: "No option meets every requirement; the closest one misses: {missed}.", ja: "すべての要件を満たす選択肢がないため、次善の構成とする (満たさない要件: {missed})。"}
@@ -148,5 +149,4 @@ assumed.product_release: {en: "The release is {value}.", ja: "バージョンは
 assumed.monitoring.trust.same-domain: {en: "Guests and hosts belong to one domain.", ja: "ゲストとホストは、同じドメインに参加する。"}
 assumed.monitoring.firewall.yes: {en: "The firewall of the guests lets the cluster watch their services.", ja: "ゲストのファイアウォールは、クラスターからのサービス監視を許可する。"}
 assumed.monitoring.recovery_options.yes: {en: "The recovery options of the services leave the last restart to the cluster.", ja: "サービスの回復オプションは、最後の再起動をクラスターに任せる設定にする。"}
-appendices-elsewhere: {en: "The appendices and the notes for the engineer are in the download “{download}”.", ja: "付録と構築担当者向けの補足資料は、「{download}」に収めている。"}
 appendices: {en: "These appendices belong to the document. {titles}. Appendix C shows how the capacity and the order list are calculated.", ja: "本書には、次の付録がある。{titles}。容量と調達数量の算定根拠は、付録 C に示す。"}

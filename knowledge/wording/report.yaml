@@ -46,7 +46,7 @@ chapter.sources: {en: Sources, ja: 出典}
 chapter.revisions: {en: Revision history, ja: 改訂履歴}
 chapter.approval: {en: Approval, ja: 承認}
 appendix: {en: "Appendix {letter}: {name}", ja: "付録 {letter}: {name}"}
-appendix.answers: {en: "What was stated", ja: "提示された要件と条件"}
+appendix.answers: {en: "Requirements and conditions", ja: "要件と前提条件"}
 appendix.options: {en: "Alternatives considered", ja: "比較検討した代替案"}
 appendix.tasks: {en: Tasks in order, ja: 作業項目 (実施順)}
 appendix.findings: {en: Findings in full, ja: 指摘事項の詳細}
@@ -54,8 +54,8 @@ appendix.cables: {en: Cable plan, ja: 配線計画}
 appendix.sources: {en: Further sources, ja: その他の出典}
 appendix.drawings: {en: Further drawings, ja: その他の構成図}
 appendix.machines: {en: "VMs", ja: "仮想マシンの一覧"}
-appendix.details: {en: "Calculations", ja: "算定根拠"}
-about.answers: {en: "This appendix lists the requirements and conditions that the design was given. The size and software of each VM are in Appendix A.", ja: "設計にあたって提示された要件と条件を示す。各仮想マシンのサイズ、OS、製品は、付録 A に示す。"}
+appendix.details: {en: "Calculations and details", ja: "算定根拠と設計の詳細"}
+about.answers: {en: "This appendix lists the requirements and conditions on which the design rests. The size and software of each VM are in Appendix A.", ja: "設計に使用した要件と条件を示す。各仮想マシンのサイズ、OS、製品は、付録 A に示す。"}
 about.answers.none: {en: "Nothing was stated besides the VMs in Appendix A.", ja: "付録 A の仮想マシンのほかに、提示された要件や条件はない。"}
 about.details: {en: "This appendix shows how the figures of chapter {chapter} are calculated. The methods are our own, except where a source is cited.", ja: "{chapter} 章の数値の算定根拠を示す。算定方法は、出典を示したものを除き、本書の判断による。"}
 about.details.none: {en: "Nothing could be calculated, because the sizes are not stated.", ja: "サイズが提示されていないため、算定していない。"}

@@ -80,6 +80,7 @@ times-of-methods: {en: "For {whom}, these are the times of the methods; the outa
 needs-disks: {en: Needs shared storage., ja: 共有ストレージが必要である。}
 write-order: {en: "These hosts always keep it.", ja: "本設計のホストでは、常に保持される。"}
 combined: {en: "shared disks and two layers of clusters are harder to run", ja: "ゲスト間の共有ディスクとクラスターの二層化で、運用が複雑になる"}
+combined.other-view: {en: "Microsoft does recommend the combination.", ja: "ただし、Microsoft は併用を推奨している。"}
 adds.nothing: {en: adds no VM, ja: 追加の構成が不要}
 adds.nothing.unneeded: {en: "adds no VM, but needs more set-up than the requirement calls for", ja: "仮想マシンの追加は不要だが、要件を満たすうえでは必要ない"}
 adds.machines: {en: "{vms}", ja: "仮想マシン{vms}"}
@@ -161,7 +162,7 @@ rpo.not-met: {en: "loses more data than allowed", ja: "データ損失が要件�
 rpo.at-risk: {en: "may lose more data than allowed", ja: "データ損失が要件を超えるおそれ"}
 with-guests: {en: "{hosts} with {guests}", ja: "{hosts}と{guests}の併用"}
 further-copy: {en: a further copy at another site, ja: 別サイトにも複製}
-preferred: {en: "As requested, “{option}” is taken, although more speaks for “{better}”.", ja: "「{better}」のほうが利点は多いが、提示された希望に従い「{option}」を採用した。"}
+preferred: {en: "“{option}” was selected expressly, although more speaks for “{better}”.", ja: "「{better}」のほうが利点は多いが、明示的な指定により「{option}」を採用した。"}
 column.event: {en: "Failure", ja: "事象"}
 column.remedy: {en: "What would work", ja: "対処"}
 column.target: {en: "Kept at", ja: "複製先"}

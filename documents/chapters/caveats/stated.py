@@ -1,9 +1,13 @@
-"""The stated answers that no other chapter is sure to show."""
+"""The answers that no other chapter is sure to show.
+
+A cure that was taken is stored like any answer, so none is told as the customer's statement.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from documents.chapters.configuration.platform import SHORTENED_PERIOD
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
@@ -89,6 +93,8 @@ def _is_shown(context: Context, name: str, answer: Answer) -> bool:
         return is_supply_checked(briefing, Measure.BANDWIDTH, link=name)
     if key == "survive.corruption":  # No table tells this answer from silence.
         return False
+    if key == "resiliency_period":
+        return ("site", name, SHORTENED_PERIOD) in context.firm_notes
     if key == "witness.two_places":
         return any(cluster.stretched for cluster in blueprint.clusters_at(name))
     if key == "vsphere.leaving":

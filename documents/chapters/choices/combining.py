@@ -10,6 +10,7 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
 from knowledge.briefing.protection import (
+    combines_clusters,
     guest_cluster_candidates,
     protections_of,
     windows_on_clusters,
@@ -25,8 +26,14 @@ from knowledge.text.sentences import capitalised
 
 
 def arises(context: Context) -> bool:
-    """Whether Windows guests run on a host cluster."""
-    return bool(windows_on_clusters(context.blueprint))
+    """Whether the chapter needs the section."""
+    return combines_clusters(context.advice)
+
+
+def for_the_appendix(context: Context) -> Iterator[str]:
+    """The section for a design that could combine the two clusters, but has no reason to."""
+    if windows_on_clusters(context.blueprint) and not arises(context):
+        yield from section(context)
 
 
 def section(context: Context) -> Iterator[str]:

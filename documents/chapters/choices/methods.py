@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -14,6 +14,7 @@ from documents.writing.markdown import escape, prose
 from facts.products import Trait, has_trait
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.checks import statuses_in
+from knowledge.briefing.focus import most_critical
 from knowledge.briefing.protection import Safeguard, guest_cluster_candidates, protections_of
 from knowledge.briefing.ratings import (
     Ground,
@@ -80,16 +81,35 @@ class _Case(NamedTuple):
 
 
 def section(context: Context) -> Iterator[str]:
-    """The methods against the failure of a host."""
-    tables = _compared(context, Event.HOST)
+    """The methods against the failure of a host, for the most critical systems."""
+    tables = _compared(context, Event.HOST, most_critical(briefing_of(context.advice)))
     for cases in tables:
         yield from _table(context, cases, Event.HOST)
     yield context.sentences(_notes(context, [case for cases in tables for case in cases]))
 
 
+def for_the_others(context: Context) -> Iterator[str]:
+    """The same for the leading products among the other systems, for the appendix."""
+    tables = _compared_besides(context)
+    for cases in tables:
+        yield from _table(context, cases, Event.HOST)
+    notes = _notes(context, [case for cases in tables for case in cases])
+    yield context.sentences([*notes, *_balancing_note(context)])
+
+
+def _compared_besides(context: Context) -> list[list[_Case]]:
+    """Return the tables of the products that the chapter does not compare."""
+    if _is_large(context):
+        return []
+    critical = most_critical(briefing_of(context.advice))
+    shown = {cases[0].table.workload.product for cases in _compared(context, Event.HOST, critical)}
+    tables = _compared(context, Event.HOST, context.blueprint.workloads)
+    return [cases for cases in tables if cases[0].table.workload.product not in shown]
+
+
 def for_the_site(context: Context) -> Iterator[str]:
     """The main methods against the loss of the site, for systems that have to survive it."""
-    tables = _compared(context, Event.SITE)
+    tables = _compared(context, Event.SITE, context.blueprint.workloads)
     for cases in tables:
         yield from _table(context, cases, Event.SITE)
     if tables and len(context.sites) <= 1:
@@ -100,6 +120,11 @@ def remedies(context: Context) -> Iterator[str]:
     """What would make each refused method of the tables possible."""
     if _is_large(context):
         return
+    critical = _compared(context, Event.HOST, most_critical(briefing_of(context.advice)))
+    tables = {
+        Event.HOST: [*critical, *_compared_besides(context)],
+        Event.SITE: _compared(context, Event.SITE, context.blueprint.workloads),
+    }
     rows = [
         [
             context.whom(case.names, start=True),
@@ -108,7 +133,7 @@ def remedies(context: Context) -> Iterator[str]:
             escape(text),
         ]
         for event in METHODS
-        for case, *_ in _compared(context, event)
+        for case, *_ in tables[event]
         for method in _shown(case.table, event)
         if (
             text := remedy_text(
@@ -129,9 +154,10 @@ def _need(workload: Workload, event: Event) -> Requirement | None:
     return next((need for need in workload.requirements if need.event is event), None)
 
 
-def _compared(context: Context, event: Event) -> list[list[_Case]]:
-    """For the most critical products, the workloads with the strictest limits."""
-    workloads = (context.blueprint.workloads[name] for own in alike(context.advice) for name in own)
+def _compared(context: Context, event: Event, among: Container[str]) -> list[list[_Case]]:
+    """For the leading products ``among`` some workloads, those with the strictest limits."""
+    names = (name for group in alike(context.advice) for name in group if name in among)
+    workloads = (context.blueprint.workloads[name] for name in names)
     products = grouped(
         (workload.product, workload)
         for workload in workloads
@@ -140,8 +166,8 @@ def _compared(context: Context, event: Event) -> list[list[_Case]]:
     )
     # no vendor has said anything of an unnamed application
     named = [product for product in products if product != "other"]
-    if not named and not _is_large(context):
-        named = [*products]
+    if set(named) <= {CONTROLLER} and not _is_large(context):
+        named = sorted(products, key=lambda product: product == CONTROLLER)
     databases = [product for product in named if has_trait(product, Trait.TRANSACTION_LOG)]
     others = [product for product in named if product not in databases][:1]
     if databases and others and not _is_telling(context, products[others[0]][0], event):
@@ -361,10 +387,16 @@ def _verdict(context: Context, tried: Sequence[tuple[Method, _Case]]) -> tuple[R
         words = method_text(method, context.language, views=False)
         return key, "", context.cite(escape(words.reason), *words.records)
     if combined and not method.chosen:
-        return key, context.see(context.text("why_design.combined"), "combining"), ""
+        reason = context.see(context.text("why_design.combined"), "combining")
+        return key, reason, "" if context.section("combining") else _microsofts_view(context)
     if method.chosen and method.event is Event.SITE:
         return key, "", ""  # the order list has what it takes
     return key, _adds(context, tried), _conflict(context, method)
+
+
+def _microsofts_view(context: Context) -> str:
+    record = guidance()["combined-clustering-recommended"]
+    return context.cite(context.text("why_design.combined.other-view"), record)
 
 
 def _missed(context: Context, method: Method, miss: Row) -> tuple[str, str]:
@@ -442,7 +474,6 @@ def _notes(context: Context, cases: Sequence[_Case]) -> Iterator[str]:
     compared = (name for case in cases for name in case.names)
     if unknown := [name for name in compared if recoveries[name].cell.outage.worst is None]:
         yield context.text("why_design.times-of-methods", whom=context.whom(unknown))
-    yield from _balancing_note(context)
 
 
 def _balancing_note(context: Context) -> Iterator[str]:

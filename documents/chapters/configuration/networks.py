@@ -13,6 +13,8 @@ from documents.writing.grouping import grouped
 from documents.writing.markdown import bullets
 from facts.question_bank import NO_LIMIT
 from knowledge.advice import DecisionTaken
+from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.focus import is_small
 from knowledge.decisions import CONVERGING
 from knowledge.guidance import figure
 from knowledge.reasoning.decisive import decisive
@@ -42,16 +44,22 @@ _ASPECTS = ("network_redundancy", "virtual_switch", "network_role")
 def section(context: Context) -> Iterator[str]:
     """What holds for the ports of the hosts, a row for each network, and what is amiss."""
     yield from options.remarks(context, _by_name(context, _sentences), "site")
+    if not is_small(briefing_of(context.advice)):
+        yield from table(context)
+    yield bullets(
+        context.text("settings.remark", whom=whom, text=text) if whom else text
+        for text, whom in _merged(context, _departures)
+    )
+
+
+def table(context: Context) -> Iterator[str]:
+    """A row for each network; a small design has it in the appendix."""
     rows = [[context.of(name, whom), *cells] for (name, *cells), whom in _merged(context, _rows)]
     head = context.columns("network", "ports", "redundancy", "switch", "role", area="settings")
     if rows:
         used = 4 if all(row[4] == "–" for row in rows) else 5
         title = context.text("settings.title.networks")
         yield from context.table(title, head[:used], [row[:used] for row in rows])
-    yield bullets(
-        context.text("settings.remark", whom=whom, text=text) if whom else text
-        for text, whom in _merged(context, _departures)
-    )
 
 
 def _by_name(context: Context, describe: _Describe[_T]) -> dict[str, tuple[_T, ...]]:

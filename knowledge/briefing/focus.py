@@ -1,0 +1,31 @@
+"""What the chapters of a rationale concentrate on; the rest is left to its appendices."""
+
+from __future__ import annotations
+
+from math import inf
+
+from knowledge.briefing.briefing import Briefing
+from knowledge.estate.blueprint.model import CONTROLLER, Event, Workload
+
+_SMALL_DESIGN_VMS = 10
+
+
+def is_small(briefing: Briefing) -> bool:
+    """Tell whether a design is so small that standard settings would outweigh what is its own."""
+    return sum(system.listed for system in briefing.systems) <= _SMALL_DESIGN_VMS
+
+
+def most_critical(briefing: Briefing) -> set[str]:
+    """Return the workloads that may be down for the shortest time when a host fails.
+
+    Domain controllers do not set the bar, since a second one is all that they need.
+    """
+    workloads = briefing.blueprint.workloads.values()
+    limits = (_limit(workload) for workload in workloads if workload.product != CONTROLLER)
+    strictest = min(limits, default=inf)
+    return {workload.name for workload in workloads if _limit(workload) <= strictest}
+
+
+def _limit(workload: Workload) -> float:
+    limits = (need.rto for need in workload.requirements if need.event is Event.HOST)
+    return min((limit for limit in limits if limit is not None), default=inf)
