@@ -1,5 +1,6 @@
 # Every warning and critical finding, with what it can lead to and what it undermines. The order is our judgement,
 # the gravest first. All but weaker-recovery, performance and operation are decisions of the customer.
+# A warning with `nothing: setting` is no risk: it stands only in the notes for the engineer.
 #
 # A finding has one of three keys.
 #
@@ -95,11 +96,11 @@
     replica-broker-without-a-domain: {undermines: [{status: at-risk, via: [start-replica]}]}
     exchange-logs-pile-up: {nothing: setting}
     csv-waits-for-controller: {nothing: second-fault}
-    device-must-sign: {nothing: setting}
+    device-must-sign: {nothing: provision}
     usb-device-not-passed-through: {nothing: provision}
     machine-of-generation-2: {nothing: setting}
-    do-not-force-lbfo: {nothing: design-avoids-it}
-    lbfo-is-blocked: {nothing: design-avoids-it}
+    do-not-force-lbfo: {nothing: setting}
+    lbfo-is-blocked: {nothing: setting}
 
 # A payment that the order list does not show.
 - consequence: cost
@@ -153,7 +154,7 @@
     cloud-witness-scenarios: {undermines: [{status: at-risk}]}
     dedup-on-remote-storage: {undermines: [{status: at-risk}]}
     s2d-beside-a-san: {nothing: setting}
-    no-team-of-virtual-adapters: {nothing: design-avoids-it}
+    no-team-of-virtual-adapters: {nothing: setting}
     new-hosts-near-end-of-support: {nothing: no-requirement}
     hosts-near-end-of-support: {nothing: no-requirement}
     moved-to-a-release-that-ends: {nothing: no-requirement}
@@ -182,6 +183,7 @@
     small-pool: {nothing: second-fault}
     recovery-site-of-one-host: {nothing: second-fault}
     no-host-to-spare: {nothing: second-fault}
+    brief-faults-cause-restarts: {nothing: no-requirement}
     replica-like-asynchronous-mirroring: {judged_by: copy-lags}
     sofs-on-the-same-hosts: {nothing: no-requirement}
     roles-beside-hyper-v: {nothing: no-requirement}
@@ -200,7 +202,6 @@
     two-way-mirror-survives-one-failure: {nothing: second-fault}
     two-nodes-shut-down: {nothing: setting}
     node-stays-off: {nothing: second-fault}
-    brief-faults-cause-restarts: {nothing: no-requirement}
     isolation-delays-failover: {judged_by: restart}
     short-interruption-evicts-hosts: {nothing: setting}
     heartbeat-against-live-migration: {nothing: setting}
@@ -216,7 +217,7 @@
     dag-may-lose-logs: {nothing: setting}
     linux-points-without-consistency: {nothing: no-requirement}
     server-backup-keeps-no-history: {undermines: [{status: at-risk, via: *restores, measures: retention, cure: {machine_backup: from-host}}]}
-    host-crash-stops-replication: {nothing: setting}
+    host-crash-stops-replication: {nothing: second-fault}
     backup-stops-replication: {nothing: setting}
     backup-breaks-log-shipping: {nothing: setting}
     third-place-before-reversal: {nothing: second-fault}
@@ -236,7 +237,7 @@
     s2d-without-rdma: {nothing: no-requirement}
     no-team-of-storage-ports: {nothing: setting}
     rooms-too-far-apart: {judged_by: campus-too-far}
-    live-migration-shares-a-network: {nothing: no-requirement}
+    live-migration-shares-a-network: {nothing: setting}
     backup-over-management: {nothing: no-requirement}
     metric-set-by-hand: {nothing: setting}
     backup-redirects-csv: {nothing: no-requirement}
@@ -256,7 +257,7 @@
     machine-version-before-2022: {nothing: setting}
     lbfo-before-2022: {nothing: setting}
     guest-cluster-is-not-rolled: {nothing: no-requirement}
-    set-in-place-of-lbfo: {nothing: no-requirement}
+    set-in-place-of-lbfo: {nothing: setting}
     no-cluster-aware-updating: {nothing: no-requirement}
     mixed-network-plan: {nothing: design-avoids-it}
     converted-machines-lack-their-vlan: {nothing: setting}

@@ -1,4 +1,4 @@
-# The customer's decisions, as plain text. A risk without an entry is worded by its name and its remedy.
+# The customer's decisions, as plain text. A risk without `.advice` recommends its remedy.
 numbers: {en: "decisions {numbers}", ja: "判断事項 No. {numbers}"}
 numbers.one: {en: "decision {numbers}", ja: "判断事項 No. {numbers}"}
 refused: {en: "{whom}: {what}.", ja: "{whom}: {what}。"}
@@ -46,16 +46,15 @@ site-loss: {en: "Accept that there is no recovery site for {whom}?", ja: "{whom}
 site-loss.advice: {en: "Only if the business can wait for a rebuild. Otherwise add a recovery site or an off-site backup.", ja: "本設計では、被災すると再構築まで業務が停止する。許容できない場合は、復旧サイトまたは遠隔地バックアップを追加する。"}
 site-loss.one: {en: "Accept that losing the site stops every VM?", ja: "サイトの被災への備え"}
 site-loss.backup: {en: "Only if the business can wait for a restore. There is an off-site backup at {sites}; a faster recovery needs a recovery site.", ja: "{sites}には遠隔地バックアップがあるが、復元まで業務は停止する。許容できない場合は、復旧サイトを追加する。"}
-risk: {en: "Accept the risk “{what}” for {whom}?", ja: "{whom}: {what}"}
 risk.all-controllers-inside: {en: "Keep one domain controller outside the cluster?", ja: "クラスター外のドメイン コントローラーの設置"}
 risk.all-controllers-inside.advice: {en: "Yes, so that people can sign in while the cluster is down. Its server is not on the order list.", ja: "クラスターの停止中も認証できるよう、1 台はクラスターの外に置く。そのためのサーバーは調達品に含まない。"}
+risk.brief-faults-cause-restarts: {en: "Keep the resiliency period at {whom} as short as 10 seconds?", ja: "{whom}の回復性の期間を 10 秒に短縮することの可否"}
+risk.brief-faults-cause-restarts.advice: {en: "Yes; the restart times rest on it. In return, a brief network fault can restart VMs. Measure the outage in a failure drill.", ja: "再起動の所要時間の前提であるため、短縮する。その代わり、一時的なネットワーク障害でも仮想マシンが再起動することがある。停止時間は、障害試験で測定する。"}
 risk.cluster-software-of-another-vendor: {en: "Does the vendor of the cluster software support {whom} in this design?", ja: "{whom}に対するクラスター ソフトウェアのサポートの可否"}
 risk.combined-clustering: {en: "Accept two layers of clusters for {whom}?", ja: "{whom}でのクラスターの二層化の可否"}
 risk.combined-clustering.advice: {en: "Yes, in return for the faster failover. Keep the nodes on different hosts, and update the two clusters at different times.", ja: "切り替えを速くするために受容する。ノードは別々のホストに置き、2 つのクラスターの更新は別々の時期に実施する。"}
 risk.device-must-sign: {en: "Which NAS or router will hold the witness at {whom}?", ja: "{whom}のクォーラム監視を置く NAS またはルーターの選定"}
 risk.device-must-sign.advice: {en: "Choose one that supports SMB signing, which the hosts require.", ja: ホストは SMB 署名を要求するため、これに対応した機器を選定する。}
-risk.state-would-be-saved: {en: "Shut down {whom} when a host stops, instead of saving the state?", ja: "{whom}の自動停止アクション"}
-risk.state-would-be-saved.advice: {en: "Yes; a saved state would resume with stale data. Set the automatic stop action to shut down.", ja: "保存された古い状態から再開しないよう、シャットダウンに設定する。"}
 risk.disk-at-one-place: {en: "Replace the disk witness of {whom}?", ja: "{whom}のディスク監視の見直し"}
 risk.disk-at-one-place.advice: {en: "Yes, by a file share at a third location or a cloud witness. The verdict assumes storage that is not writable at both locations, so the disk is lost with one of them.", ja: "第 3 の拠点のファイル共有か、クラウド監視に変更する。判定では、両方の場所から書き込めるストレージを想定していないため、ディスクは一方の場所とともに失われる。"}
 risk.exchange-without-dag: {en: "Is one mail server enough for {whom}?", ja: "{whom}を Exchange サーバー 1 台で運用することの可否"}
@@ -117,3 +116,108 @@ stops-others: {en: "Accept that losing {site} can also stop {whom} elsewhere?", 
 stops-others.advice: {en: "If not, provide at another site what is needed from {site}.", ja: "許容できない場合は、{site}に依存している機能を別のサイトにも用意する。"}
 stops-others.providers: {en: "The cause is the dependency on {providers}. If that is not acceptable, provide a server or a copy that can take over outside {site}.", ja: "原因は、{providers}への依存である。許容できない場合は、処理を引き継げるサーバーまたは複製を{site}以外に用意する。"}
 none: {en: "Nothing has to be decided before ordering.", ja: "発注前に判断を要する事項はない。"}
+risk.named: {en: "{what}.", ja: "{what}。"}
+
+# Questions that several risks may share. The recommendation begins with the name of the risk.
+matter: {en: "Change the design for {whom}, or accept the risk?", ja: "{whom}のリスクの受容または設計の変更"}
+matter.checkpoints-are-no-backup: &checkpoints-are-no-backup {en: "How will {whom} be backed up so that a restore works?", ja: "{whom}の、確実に復元できるバックアップの方法"}
+matter.server-backup-not-on-csv: *checkpoints-are-no-backup
+matter.checkpoints-not-for-product: *checkpoints-are-no-backup
+matter.no-checkpoints-of-controllers: *checkpoints-are-no-backup
+matter.old-controller-in-host-backup: *checkpoints-are-no-backup
+matter.sql-snapshots-need-vss: *checkpoints-are-no-backup
+matter.server-backup-not-for-databases: *checkpoints-are-no-backup
+matter.server-backup-crash-consistent: *checkpoints-are-no-backup
+matter.server-backup-not-on-a-share: *checkpoints-are-no-backup
+matter.dfs-member-in-host-backup: *checkpoints-are-no-backup
+matter.host-backup-not-for-product: *checkpoints-are-no-backup
+matter.shared-data-not-in-host-backup: &shared-data-not-in-host-backup {en: "How will the data that the hosts cannot back up be saved for {whom}?", ja: "{whom}の、ホスト側のバックアップに含まれないデータの保全"}
+matter.vhd-set-as-csv-not-in-host-backup: *shared-data-not-in-host-backup
+matter.disks-not-in-host-backup: *shared-data-not-in-host-backup
+matter.raw-disks-not-in-host-backup: *shared-data-not-in-host-backup
+matter.outside-disks-not-copied: &outside-disks-not-copied {en: "How will the disks that are not replicated reach the recovery site for {whom}?", ja: "{whom}の、複製されないディスクの災害対策"}
+matter.iscsi-disks-not-copied: *outside-disks-not-copied
+matter.backup-older-than-tombstone-lifetime: {en: "How far back must {whom} be restorable?", ja: "{whom}を復元できる期間"}
+matter.controller-on-file-share: &controller-on-file-share {en: "Run a domain controller that does not depend on the cluster for {whom}?", ja: "{whom}の、クラスターに依存しないドメイン コントローラーの設置"}
+matter.no-start-without-controller: *controller-on-file-share
+matter.controllers-on-encrypted-csv: *controller-on-file-share
+matter.controller-in-a-circle: *controller-on-file-share
+matter.csv-waits-for-controller: *controller-on-file-share
+matter.lone-controller-replicated: {en: "Run a domain controller at another site for {whom}?", ja: "{whom}の、別サイトへのドメイン コントローラーの設置"}
+matter.share-on-dfs: &share-on-dfs {en: "Where will the quorum witness for {whom} stand?", ja: "{whom}のクォーラム監視の設置場所"}
+matter.two-nodes-without-witness: *share-on-dfs
+matter.share-on-same-cluster: *share-on-dfs
+matter.workgroup-file-share: *share-on-dfs
+matter.cloud-witness-scenarios: *share-on-dfs
+matter.no-locks-across-servers: &no-locks-across-servers {en: "Accept that recent changes can be lost for {whom}?", ja: "{whom}で直近の更新が失われることの可否"}
+matter.third-place-loses-more: *no-locks-across-servers
+matter.replication-is-asynchronous: *no-locks-across-servers
+matter.best-reachable: &best-reachable {en: "Accept the closest option for {whom}?", ja: "{whom}での次善の構成の採否"}
+matter.refused-for-a-cluster: *best-reachable
+matter.one-adapter-alone: &one-adapter-alone {en: "Buy more network adapters for {whom}?", ja: "{whom}への NIC の追加"}
+matter.too-few-adapters: *one-adapter-alone
+matter.storage-in-one-place: &storage-in-one-place {en: "Must {whom} survive the loss of either location?", ja: "{whom}の、どちらの設置場所の被災にも耐える構成への変更"}
+matter.more-hosts-in-one-place: *storage-in-one-place
+matter.reserve-short: &reserve-short {en: "Buy more memory or hosts for {whom}?", ja: "{whom}へのメモリまたはホストの追加"}
+matter.reserve-in-pieces: *reserve-short
+matter.place-without-room: *reserve-short
+matter.replicas-without-room: *reserve-short
+matter.machine-larger-than-a-host: *reserve-short
+matter.reserve-scattered: *reserve-short
+matter.one-machine-of-several: &one-machine-of-several {en: "Add servers for {whom}?", ja: "{whom}へのサーバーの追加"}
+matter.own-protection-unused: *one-machine-of-several
+matter.pool-too-small: *one-machine-of-several
+matter.s2d-takes-few-machines: &s2d-takes-few-machines {en: "Change the number of servers for {whom}?", ja: "{whom}のサーバーの台数の見直し"}
+matter.campus-with-odd-hosts: *s2d-takes-few-machines
+matter.datacenter-edition-instead: &datacenter-edition-instead {en: "Buy the Datacenter edition for {whom}?", ja: "{whom}での Datacenter エディションの採用"}
+matter.gpu-needs-datacenter: *datacenter-edition-instead
+matter.guest-s2d-needs-datacenter: *datacenter-edition-instead
+matter.storage-replica-needs-datacenter: *datacenter-edition-instead
+matter.storage-replica-too-small: *datacenter-edition-instead
+matter.shared-gpu-in-a-cluster: {en: "Buy spare GPU capacity for {whom}?", ja: "{whom}の予備の GPU の確保"}
+matter.usb-device-not-passed-through: {en: "Buy a USB device server for {whom}?", ja: "{whom}の USB デバイス サーバーの購入"}
+matter.machine-beyond-the-release: &machine-beyond-the-release {en: "Use a later release of the hosts for {whom}?", ja: "{whom}のホストのバージョンの見直し"}
+matter.replica-on-an-older-release: *machine-beyond-the-release
+matter.new-hosts-out-of-support: *machine-beyond-the-release
+matter.no-shared-gpu-before-2025: *machine-beyond-the-release
+matter.storage-replica-missing: *machine-beyond-the-release
+matter.s2d-over-two-places: *machine-beyond-the-release
+matter.dedup-not-on-csv: *machine-beyond-the-release
+matter.csv-not-encryptable: *machine-beyond-the-release
+matter.new-hosts-near-end-of-support: *machine-beyond-the-release
+matter.moved-to-a-release-that-ends: *machine-beyond-the-release
+matter.hosts-out-of-support: &hosts-out-of-support {en: "When will the hosts at {whom} be upgraded?", ja: "{whom}のホストの更改時期"}
+matter.hosts-out-of-support-until-moved: *hosts-out-of-support
+matter.hosts-near-end-of-support: *hosts-out-of-support
+matter.hosts-on-paid-updates: {en: "Buy Extended Security Updates for the hosts at {whom}?", ja: "{whom}のホストの拡張セキュリティ更新プログラム (ESU) の購入"}
+matter.guest-out-of-support: &guest-out-of-support {en: "Change the guest OS of {whom}?", ja: "{whom}のゲスト OS の見直し"}
+matter.product-not-on-this-system: *guest-out-of-support
+matter.guest-not-listed-for-shared-gpu: *guest-out-of-support
+matter.vhd-set-in-older-guests: *guest-out-of-support
+matter.replica-broker-without-a-domain: &replica-broker-without-a-domain {en: "Join all hosts to one domain for {whom}?", ja: "{whom}のホストの、同じドメインへの参加"}
+matter.storage-replica-without-a-domain: *replica-broker-without-a-domain
+matter.workgroup-cluster-roles: *replica-broker-without-a-domain
+matter.live-migration-between-domains: *replica-broker-without-a-domain
+matter.too-many-nodes: &too-many-nodes {en: "Divide {whom} into several clusters?", ja: "{whom}の複数のクラスターへの分割"}
+matter.too-many-machines: *too-many-nodes
+matter.divide-into-two-clusters: *too-many-nodes
+matter.campus-with-too-many-hosts: *too-many-nodes
+matter.places-too-far-apart: {en: "Is a faster link between the locations available for {whom}?", ja: "{whom}の、設置場所間の低遅延の回線の確保"}
+matter.s2d-with-storage-replica: &s2d-with-storage-replica {en: "Choose other storage for {whom}?", ja: "{whom}のストレージ構成の見直し"}
+matter.campus-with-hard-disks: *s2d-with-storage-replica
+matter.spaces-on-shared-sas: *s2d-with-storage-replica
+matter.sofs-on-the-same-hosts: *s2d-with-storage-replica
+matter.dedup-not-for-servers: &dedup-not-for-servers {en: "Do without deduplication for {whom}?", ja: "{whom}での重複除去の取りやめ"}
+matter.dedup-on-remote-storage: *dedup-not-for-servers
+matter.sharepoint-on-replicated-volumes: &sharepoint-on-replicated-volumes {en: "Keep {whom} on volumes that are not replicated?", ja: "{whom}の、複製しないボリュームへの配置"}
+matter.dag-on-replicated-volumes: *sharepoint-on-replicated-volumes
+matter.exchange-on-replicated-volumes: *sharepoint-on-replicated-volumes
+matter.azure-does-not-extend-a-replica: {en: "Should the copy of {whom} go to another host or to Azure?", ja: "{whom}の複製先 (別のホストまたは Azure) の選択"}
+matter.mirroring-deprecated: {en: "Replace database mirroring for {whom}?", ja: "{whom}のデータベース ミラーリングの置き換え"}
+matter.overridden: &overridden {en: "Keep the exception for {whom}?", ja: "{whom}の例外承認の継続"}
+matter.override-ran-out: *overridden
+matter.override-ground-changed: *overridden
+matter.no-live-migration-with-alua: &no-live-migration-with-alua {en: "Accept a planned outage for {whom}?", ja: "{whom}の計画停止の可否"}
+matter.no-rolling-upgrade: *no-live-migration-with-alua
+matter.roles-beside-hyper-v: {en: "Move the other roles off the hosts at {whom}?", ja: "{whom}のホストからの、Hyper-V 以外の役割の分離"}
+matter.copy-may-be-in-the-clear: {en: "May the copies of {whom} be sent unencrypted?", ja: "{whom}の複製の通信の暗号化"}

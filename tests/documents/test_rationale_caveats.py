@@ -128,7 +128,7 @@ def test_a_number_that_two_sites_share_is_not_read_as_their_sum():
     )
     stated = rows(appendices(advice, "en")["answers"], "Stated")
     assert {row["Applies to"] for row in stated if row["Stated"] == "2"} == {
-        "Depot and Office (each)"
+        "Office and Depot (each)"
     }
 
 

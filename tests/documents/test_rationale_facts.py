@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from documents.report import appendices, report
+from documents.report import appendices, in_one, report
 from facts.design_file import parse, write
 from facts.sections.left_out import LeftOut
 from facts.sections.machines import Machine
@@ -101,7 +101,7 @@ def test_typical_sizes_are_to_be_confirmed_but_are_not_called_an_assumption():
 def test_each_storage_for_a_guest_cluster_has_its_oldest_guest(host, releases):
     site = SITE % f"host_release: {host}, host_count: 3, shared_storage: {{fc-san: yes}}"
     urgent = "  - {name: A, site: S, product: other, tolerated: {outage: 1 min}}"
-    table = rows(report(advised(site + urgent), "en"), "Shared storage", "Condition")
+    table = rows(in_one(advised(site + urgent), "en"), "Shared storage", "Condition")
     assert [row["Windows Server of the guests"] for row in table] == releases
 
 
@@ -144,7 +144,7 @@ def test_the_old_platform_and_machines_listed_by_their_role_are_named_plainly():
     workloads = (design.workload("A"), replace(design.workload("DC"), machines=machines))
     left_out = (LeftOut(Machine("vcsa01"), "platform", "S"),)
     text = report(advise(replace(design, workloads=workloads, left_out=left_out), AS_OF), "en")
-    assert "management VM (vcsa01) does not move" in text
+    assert "vcsa01 manages the old platform and does not move" in text
     assert "| Domain controller |" in text
 
 
@@ -176,7 +176,7 @@ workloads:
   - {{name: Local, product: other, site: S, {SIZE}}}
 """
     risks = rows(report(advise(parse(design).design, AS_OF), "en"), "Risk")
-    (risk,) = (row for row in risks if row["Risk"].startswith("Committed transactions"))
+    (risk,) = (row for row in risks if row["Risk"].startswith("The latest changes"))
     assert risk["Applies to"] == "Ledger and Routes"
 
 

@@ -121,7 +121,10 @@ def test_the_systems_of_the_ledger_are_named_and_every_machine_is_listed():
     text = report(city(), "en")
     high, low = rows(text, "Tier", "Systems")
     assert (high["VMs"], low["VMs"]) == ("7", "2")
-    assert "Residents (3)" in high["Systems"]
+    assert "Residents AP (2)" in high["Systems"]
+    named = {name.partition(" (")[0] for row in (high, low) for name in row["Systems"].split(", ")}
+    on_page_one = " ".join(happens(text, "a host fails"))
+    assert all(name in on_page_one for name in named)
     listed = {row["VM"]: row for row in rows(text, "VM", "Purpose")}
     assert len(listed) == 9
     assert [*listed["RES-DB"].values()][1:] == [
@@ -399,7 +402,7 @@ def test_a_recovery_site_that_the_advisor_picked_is_named_as_a_proposal():
     advice = recommended(design, AS_OF)
     blueprint = blueprint_of(advice)
     target = blueprint.clusters[blueprint.workloads["ERP"].copy.target].site
-    assert f"We propose {target} as the recovery site for HQ," in report(advice, "en")
+    assert f"Recovering at {target} is our proposal" in report(advice, "en")
 
 
 def test_direct_cables_and_a_running_controller_are_told_as_such():

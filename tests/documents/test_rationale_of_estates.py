@@ -120,7 +120,7 @@ def test_two_locations_promise_to_survive_one_and_need_their_witness():
     notes = engineer_notes(two_locations(), "en")
     others = {row["Option"].lower(): row["Verdict"] for row in rows(notes, "Option")}
     assert others["no witness"].lower() == "discouraged"
-    assert "a server runs in each location" in report(two_locations(), "en")
+    assert "A server runs in each location" in report(two_locations(), "en")
 
 
 def test_what_the_design_proposes_is_not_called_an_assumption():
@@ -183,7 +183,7 @@ def test_a_branch_that_recovers_at_another_site_gets_no_idle_second_host():
 def test_a_stated_line_without_copies_is_shown_and_told_from_the_one_to_order():
     text = report(depot_that_recovers_elsewhere(), "en")
     assert "Copies to Swindon take a new line" in chapter(text, "Order list")
-    assert "53" in [row["Stated"] for row in rows(text, "Item", "Stated")]
+    assert "53" in [row["Value"] for row in rows(text, "Item", "Value")]
 
 
 def test_a_disaster_at_both_buildings_spares_no_machine_and_one_building_stops_none():

@@ -96,7 +96,11 @@ def test_the_summary_comes_first_and_stands_by_itself() -> None:
     ("host", "machine", "said"),
     [
         ({}, {}, "Whether it carries the load is not confirmed"),
-        ({"host_memory": 256, "host_cores": 8}, {"memory": 8, "processors": 4}, "meets all stated"),
+        (
+            {"host_memory": 256, "host_cores": 8},
+            {"memory": 8, "processors": 4},
+            "passes our checks",
+        ),
         ({"host_memory": 256, "host_cores": 2}, {"memory": 8, "processors": 64}, "does not meet"),
     ],
 )
@@ -145,7 +149,7 @@ def test_a_refusal_stands_first_with_its_reason_and_the_way_out(name: str) -> No
     what, because, way_out = said
     refused = [row for row in decisions(text) if row["Section"] == "2.2"]
     assert refused == decisions(text)[: len(refused)]
-    assert any(what in row["Question"].lower() for row in refused)
+    assert any(what in row["Recommendation"].lower() for row in refused)
     assert any(way_out.lower() in row["Recommendation"].lower() for row in refused)
     assert any(because in row["Why not"] for row in rows(text, "What", "Why not"))
 

@@ -139,8 +139,8 @@ def test_a_partner_is_explained_by_the_limit_that_a_restart_would_miss():
 
 
 def test_each_method_has_the_vendors_statement_with_its_source():
-    text = report(example("reference-design-2022"), "en")
-    sql, exchange = comparisons(text)
+    text = in_one(example("reference-design-2022"), "en")
+    sql, exchange, *_ = comparisons(text)
     assert verdicts(exchange)["Hyper-V Replica"] == "Not supported"
     assert "availability groups" in sql["Hyper-V Replica every 5 min"]["support"]
     assert verdicts(sql)["Guest cluster (FCI)"] == "Discouraged"
@@ -158,7 +158,7 @@ def test_the_machines_of_one_product_are_compared_once_and_a_release_is_excluded
     design = parse(imported([("list.csv", content.encode())], "en").design).design
     text = in_one(recommended(design, AS_OF), "en")
     (table,) = comparisons(text)
-    assert "sql00, sql01 and more (12 VMs)" in section(text, "methods")
+    assert "the 12 VMs other than app" in section(text, "methods")
     assert "sql07, sql08 and more (5 VMs)" in table["Availability group"]["support"]
     assert "sql00, sql01 and more (7 VMs)" in table["Availability group"]["verdict"]
     generated = (workload.name for workload in design.workloads if len(workload.machines) > 1)
@@ -191,7 +191,7 @@ def test_what_is_merely_unanswered_is_not_called_unsupported():
 )
 def test_only_storage_that_these_hosts_can_give_is_offered_for_a_guest_cluster(site, kinds):
     workload = "  - {name: A, site: S, product: other, tolerated: {outage: 1 min}}"
-    text = report(advised(SITE % f"host_count: 3, host_release: {site}" + workload), "en")
+    text = in_one(advised(SITE % f"host_count: 3, host_release: {site}" + workload), "en")
     table = rows(text, "Shared storage", "Condition")
     assert all(kind in row["Shared storage"] for kind, row in zip(kinds, table, strict=True))
     assert all(cited(text, row["Condition"]) for row in table)

@@ -168,7 +168,7 @@ def test_the_summary_asks_for_a_figure_that_a_verdict_waits_for():
         + "  - {name: OPEN, site: S, product: other}\n"
     )
     questions = (row["Question"] for row in decisions(report(advice, "en")))
-    assert any(re.search("disks.*OPEN", question) for question in questions)
+    assert any(re.search("OPEN.*disks", question) for question in questions)
 
 
 def test_growth_that_nobody_stated_is_an_assumption():

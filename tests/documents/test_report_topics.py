@@ -49,7 +49,9 @@ TOPICS = [
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_each_topic_of_the_guidance_stands_in_the_main_text_with_its_source(language):
-    texts = {name: report(example(name), language) for name in (REFERENCE, FCI, OLD)}
+    # The two small designs have their standard settings in the appendices.
+    texts = {name: in_one(example(name), language) for name in (FCI, OLD)}
+    texts[REFERENCE] = report(example(REFERENCE), language)
     lines = {name: [row for table in tables(text) for row in table] for name, text in texts.items()}
     for name, setting, value, records in TOPICS:
         title = phrase(f"settings.name.{setting}", language)
@@ -71,13 +73,13 @@ def test_each_network_has_its_redundancy_switch_and_role():
 
 
 def test_ports_that_networks_share_are_counted_once():
-    text = report(example(FCI), "en")
+    text = in_one(example(FCI), "en")
     counts = (re.match(r"(\d+) ×", row["Ports"]) for row in rows(text, "Network", "Ports"))
     assert sum(int(count[1]) for count in counts if count) == 2
 
 
 def test_memory_files_take_room_only_where_machines_are_saved():
-    (saved,), (shut_down,) = (settings(report(example(n), "en"), "space") for n in (FCI, REFERENCE))
+    (saved,), (shut_down,) = (settings(in_one(example(n), "en"), "space") for n in (FCI, REFERENCE))
     assert ("memory file" in saved["Value"], "memory file" in shut_down["Value"]) == (True, False)
     assert shut_down["Why"].endswith(phrase("settings.space.not-saved", "en"))
 
@@ -136,9 +138,10 @@ def test_more_branches_of_the_same_kinds_add_no_row():
     ],
 )
 def test_what_does_not_apply_is_left_out(site, absent):
-    text = report(advised(SITE % f"{site}, stop_action: shut-down" + WORKLOAD), "en")
+    text = in_one(advised(SITE % f"{site}, stop_action: shut-down" + WORKLOAD), "en")
     assert settings(text, "disk_format")
-    assert [word for word in absent if word in chapter(text, "Settings")] == []
+    told = chapter(text, "4. Settings") + chapter(text, "Standard settings")
+    assert [word for word in absent if word in told] == []
 
 
 def test_only_a_clustered_site_gets_a_broker():
@@ -187,11 +190,8 @@ def test_each_detail_follows_from_a_rule_and_is_worded():
 def dangling(text):
     """What the text refers to without containing it, or saying that it is a separate document."""
     for language in LANGUAGES:
-        text = text.replace(phrase("settings.engineer-notes", language), "")
-        download = phrase("screens.download.whole", language)
-        text = text.replace(
-            phrase("rationale.appendices-elsewhere", language, download=download), ""
-        )
+        for key in ("settings.elsewhere", "settings.elsewhere.standard"):
+            text = text.replace(phrase(key, language), "")
     letters = set(re.findall(r"(?:Appendix|付録) ?([A-Z])", text))
     chapters = ("Lists and continued tables", "一覧と表の続き")
     titles = ("otes for the engineer", "補足資料", "ppendices", *chapters)

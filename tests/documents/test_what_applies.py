@@ -5,7 +5,7 @@ from functools import cache
 import pytest
 
 from documents.chapters.caveats.stated import who_stated
-from documents.report import engineer_notes, report
+from documents.report import engineer_notes, in_one, report
 from documents.writing.context import Context
 from facts.design_file import parse
 from knowledge.briefing.lifecycles import UpgradeMethod, lifecycles_of
@@ -67,14 +67,14 @@ def test_the_upgrade_path_follows_release_and_platform(site, path):
 
 @pytest.mark.parametrize(("release", "is_limited"), [(2025, True), (2019, False)])
 def test_failing_back_between_releases_names_the_configuration_version(release, is_limited):
-    (row,) = settings(report(advised(ESTATE % release), "en"), "failback")
+    (row,) = settings(in_one(advised(ESTATE % release), "en"), "failback")
     assert ("configuration version" in row["Why"]) is is_limited
 
 
 def test_only_a_design_with_replicas_gets_the_monthly_test():
-    (row,) = settings(report(advised(ESTATE % 2025), "en"), "test")
+    (row,) = settings(in_one(advised(ESTATE % 2025), "en"), "test")
     assert "once a month" in row["Value"]
-    assert settings(report(one_site(), "en"), "test") == []
+    assert settings(in_one(one_site(), "en"), "test") == []
 
 
 def test_two_controllers_are_told_as_redundant_servers():
@@ -105,7 +105,7 @@ def test_guest_nlb_gets_its_mode_and_what_that_needs(mode, need):
     ],
 )
 def test_guest_storage_is_listed_only_where_a_guest_cluster_is_in_question(workload, in_question):
-    text = report(one_site(workload=workload), "en")
+    text = in_one(one_site(workload=workload), "en")
     told = rows(text, "Shared storage", "Condition") or settings(text, "guest_storage")
     assert bool(told) is in_question
     assert phrase("why_design.combining", "en") in text

@@ -12,9 +12,9 @@ from knowledge.briefing.decision_kinds import DependsOnPart
 from knowledge.briefing.decisions import decisions_for
 from knowledge.briefing.load import overcommitted_workloads
 from knowledge.estate.assessment.findings import findings_of
-from knowledge.estate.assessment.risks import Risk, lasting_risks, waits_for_hosts
+from knowledge.estate.assessment.risks import Risk, is_risk, lasting_risks, waits_for_hosts
 from knowledge.reasoning.decisive import decisive
-from knowledge.terms import SERIOUS, Severity
+from knowledge.terms import Severity
 from knowledge.text.briefing.risks import concerned_text
 from knowledge.text.briefing.single_points import effect_text, point_name
 from knowledge.text.estate.risks import risk_title
@@ -31,7 +31,7 @@ def section(context: Context) -> Iterator[str]:
         name, whom = context.label("sizing.overcommitted.name"), context.whom(names, start=True)
         *effect, remedy = taken_apart(escape(overcommitted), context.language)
         rows.append([name, whom, context.sentences(effect), remedy])
-    serious = (finding for finding in findings_of(context.advice) if finding.severity in SERIOUS)
+    serious = filter(is_risk, findings_of(context.advice))
     waiting = [finding.name for finding in serious if waits_for_hosts(context.advice, finding)]
     if rows:
         if context.has_captions:

@@ -15,7 +15,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.leaving_vsphere import CONVERTED
 from knowledge.reasoning.resolved_answers import answers_of
 from knowledge.tables.risk_traits import Reach, traits_of
-from knowledge.tables.warnings import Consequence, consequences
+from knowledge.tables.warnings import Consequence, consequences, declarations
 from knowledge.terms import SERIOUS, Severity
 from knowledge.verdicts import FIRM
 
@@ -93,7 +93,7 @@ def restated_by(advice: Advice, rows: Sequence[Row]) -> frozenset[str]:
 def _ranked(advice: Advice) -> list[Risk]:
     alike: dict[tuple[Severity, str], list[Noted]] = {}
     for finding in findings_of(advice):
-        if finding.severity in SERIOUS and not waits_for_hosts(advice, finding):
+        if is_risk(finding) and not waits_for_hosts(advice, finding):
             severity = finding.severity if finding.status == FIRM else Severity.WARNING
             alike.setdefault((severity, finding.id), []).append(finding)
     places = {finding: place for place, finding in enumerate(consequences())}
@@ -132,6 +132,12 @@ def _risk(advice: Advice, severity: Severity, findings: Sequence[Noted]) -> Risk
         tuple(possible),
         is_general=everybody.issubset(sure or possible),
     )
+
+
+def is_risk(finding: Noted) -> bool:
+    """Tell a risk from a note, and from a warning that the engineer removes by a setting."""
+    declared = declarations().get(finding.id)
+    return finding.severity in SERIOUS and not (declared and declared.is_removed_by_setting)
 
 
 def is_certain(advice: Advice, finding: Noted) -> bool:

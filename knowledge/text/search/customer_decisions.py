@@ -305,7 +305,7 @@ def _unprotected(words: _Words, decision: kinds.Unprotected) -> DecisionText:
 
 
 def _risky(words: _Words, decision: kinds.Risky) -> DecisionText:
-    """Word the risks by the texts that are written for them, else by their name and remedy."""
+    """Word the risks by the texts that are written for them, else by their matter and remedy."""
     advice, language, first = words.advice, words.language, decision.risks[0]
     key = f"risk.{'+'.join(risk.kind for risk in decision.risks)}"
     values = {
@@ -320,7 +320,10 @@ def _risky(words: _Words, decision: kinds.Risky) -> DecisionText:
     if not remedy:
         remedy = sentences(risks.remedy_sentences(advice, first, language), language)
     texts.append(remedy.replace("`", "") or words.say("risk.read"))
-    return DecisionText(words.first(key, "risk", **values), sentences(texts, language))
+    if question := words.first(key, **values):
+        return DecisionText(question, sentences(texts, language))
+    question = words.first(f"matter.{first.kind}", "matter", **values)
+    return DecisionText(question, sentences([words.say("risk.named", **values), *texts], language))
 
 
 def _support_ending(words: _Words, decision: kinds.SupportEnding) -> DecisionText:

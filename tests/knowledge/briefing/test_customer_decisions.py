@@ -108,16 +108,16 @@ def test_neither_the_number_of_risks_nor_their_wording_decides():
     advice = advised(
         f"{CLUSTER}, host_processors: other-makers, machine_backup: checkpoints",
         f"name: DB, site: Town, product: sql-server, {REPLICATED}",
-        f"name: App, site: Town, {APP}, {REPLICATED}, virtual_tpm: yes",
+        f"name: App, site: Town, {APP}, {REPLICATED}, usb_device: yes",
         other=f"role: dr, {ONE_HOST}",
     )
-    assert "deciding.risk.virtual-tpm-needs-keys" not in catalogue()
+    assert "deciding.risk.usb-device-not-passed-through" not in catalogue()
     assert set(decided(advice)) >= {
         *("checkpoints-are-no-backup", "processors-of-two-makers", "recovery-site-of-one-host"),
         *("replica-like-asynchronous-mirroring", "replication-in-the-clear"),
     }
     causes = [decision.risks[0].kind for decision in of_kind(advice, kinds.Risky)]
-    assert "virtual-tpm-needs-keys" in causes
+    assert "usb-device-not-passed-through" in causes
     assert "sql-snapshots-need-vss" not in causes  # settled with the way of backing up
     concerned = {risk.kind: set(risk.names) for risk in risks_of(advice)}
     assert concerned["sql-snapshots-need-vss"] == {"DB"}

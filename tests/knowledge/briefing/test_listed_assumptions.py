@@ -4,7 +4,7 @@ from functools import cache
 
 import pytest
 
-from documents.report import report
+from documents.report import in_one
 from facts.design_file import parse
 from knowledge.briefing.assumptions import Default, assumptions_for
 from knowledge.search.changes import Point
@@ -65,7 +65,7 @@ def test_a_default_is_listed_until_it_is_stated(entity, name, question, value):
 
 @pytest.mark.parametrize("storage", ["iscsi", "smb3"])
 def test_only_block_storage_is_assumed_and_ordered_with_persistent_reservations(storage):
-    text = report(advised(storage=storage), "en")
+    text = in_one(advised(storage=storage), "en")
     for table in (rows(text, "We assume"), order(text)):
         assert ("SCSI-3 persistent reservations" in str(table)) == (storage == "iscsi")
 

@@ -42,10 +42,10 @@ def ten_systems():
     ("names", "english", "japanese"),
     [
         ("DCBA", "A, B, C and D", "A、B、C、D"),
-        ("ABCDE", "the 5 VMs rated High", "重要度「High」の 5 台"),
+        ("ABCDE", "the 5 VMs rated High", "区分「High」の 5 台"),
         ("EFGHIJ", "the 6 VMs at North", "North の 6 台"),
         ("EFGHI", "E, F and more (5 VMs)", "E、F など 5 台"),
-        ("ABCDEFGHI", "A, B and more (9 VMs)", "A、B など 9 台"),
+        ("ABCDEFGHI", "the 9 VMs other than J", "J 以外の 9 台"),
         ("ABCDEFGHIJ", "all 10 VMs", "全 10 台"),
     ],
 )
@@ -75,7 +75,8 @@ def test_the_parts_of_a_system_are_told_apart():
 @pytest.mark.parametrize(("generated", "name"), [(True, "A, B and more (6 VMs)"), (False, "Apps")])
 def test_a_typed_name_stands_for_many_systems_and_a_generated_one_does_not(generated, name):
     machines = (Machine(f"vm{group}", group=group) for group in "ABCDEF")
-    blueprint = built(workload("Apps", *machines, generated=generated), workload("Mail"))
+    others = map(workload, ("Mail", "Print", "Shop", "Tills"))
+    blueprint = built(workload("Apps", *machines, generated=generated), *others)
     assert subjects_name(blueprint, ["Apps"], "en") == name
 
 
@@ -140,6 +141,8 @@ def test_a_name_covers_exactly_its_set_and_counts_it(seed):
             assert meant_by(name.labels, workloads) == vms
         elif name.form is Form.SOME:
             assert set() < meant_by(name.labels, workloads) <= vms
+        elif name.form is Form.EXCEPT:
+            assert vms_of(workloads) - meant_by(name.labels, workloads) == vms
         elif name.form is Form.ALL:
             assert vms_of(workloads) == vms
         else:
@@ -150,5 +153,6 @@ def test_a_name_covers_exactly_its_set_and_counts_it(seed):
 
 def test_vms_of_no_named_system_go_by_their_own_names_not_by_a_generated_one():
     machines = (Machine(f"vm{number}") for number in range(1, 7))
-    blueprint = built(workload("VMs (Linux, DMZ)", *machines, generated=True), workload("Mail"))
+    others = map(workload, ("Mail", "Print", "Shop", "Tills"))
+    blueprint = built(workload("VMs (Linux, DMZ)", *machines, generated=True), *others)
     assert subjects_name(blueprint, ["VMs (Linux, DMZ)"], "en") == "vm1, vm2 and more (6 VMs)"

@@ -1,0 +1,235 @@
+"""Page one names what can stop everything and claims no more than is so; small means short."""
+
+import re
+from functools import cache
+from math import inf
+
+import pytest
+
+from documents.report import appendices, engineer_notes, report
+from facts.design_file import parse
+from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.single_points import PARTS, single_points_of
+from knowledge.estate.assessment.failures.ways import Incident
+from knowledge.search.proposals.variants import recommended
+from knowledge.tables.warnings import declarations
+from knowledge.text.briefing.risks import risk_names
+from knowledge.text.briefing.single_points import effect_text
+from knowledge.text.catalogue import LANGUAGES, catalogue
+from knowledge.text.estate.verdict import status_text
+from knowledge.text.search.customer_decisions import decision_texts
+from tests.support.design_chapters import comparisons, protection, settings
+from tests.support.random_systems import AS_OF, random_advice
+from tests.support.rationale import chapter, decisions, order, rows
+
+ARRAY = "host_release: 2022, host_count: 3, shared_storage: {iscsi: yes}"
+APP = "product: other, processors: 2, memory: 8, disk_gb: 120"
+LAW_OFFICE = """
+schema: 1
+replication_encryption: yes
+tiers:
+- {name: Critical, survive: {site: yes}, tolerated: {loss: 0, outage: 15 min},
+   disaster: {loss: 15 min, outage: 1 h}}
+- {name: Standard, survive: {site: yes}, tolerated: {loss: 15 min, outage: 4 h},
+   disaster: {loss: 1 h, outage: 4 h}}
+sites:
+- {name: Leeds, host_release: unknown, witness: {azure: yes}, growth_percent: 20,
+   daily_change_percent: 2}
+- {name: Manchester, role: dr, host_release: unknown}
+links: [{between: [Leeds, Manchester], replica_mbps: 100}]
+workloads:
+- {name: Logon, site: Leeds, product: ad-domain-controller, instances: 2, tier: Standard,
+   processors: 2, memory: 4, disk_gb: 80}
+- {name: Files, site: Leeds, product: file-server, tier: Standard,
+   processors: 2, memory: 8, disk_gb: 2000}
+- {name: Cases, site: Leeds, product: sql-server, sql_edition: standard, tier: Critical,
+   processors: 4, memory: 32, disk_gb: 300}
+- {name: Documents, site: Leeds, product: other, tier: Critical,
+   processors: 2, memory: 8, disk_gb: 800}
+"""
+DEPOTS = """
+schema: 1
+sites:
+- {name: Osaka, host_release: 2025, host_count: 2, shared_storage: {s2d: yes}}
+- {name: Nagoya, host_release: 2025, host_count: 1}
+- {name: Fukuoka, host_release: 2025, host_count: 1, local_controller: add}
+tiers:
+- {name: All, survive: {site: yes}, disaster: {outage: 4 h}}
+workloads:
+- {name: Logon, site: Osaka, product: ad-domain-controller, instances: 2}
+- {name: Dispatch, site: Osaka, product: other, tier: All, second_copy: {site: Nagoya}}
+- {name: Stock, site: Nagoya, product: other, tier: All, second_copy: {site: Osaka}}
+- {name: Parcels, site: Fukuoka, product: other, tier: All, second_copy: {site: Osaka}}
+"""
+
+
+@cache
+def advised(text):
+    loaded = parse(text)
+    assert loaded.design, loaded.problems
+    return recommended(loaded.design, AS_OF)
+
+
+def office(site=ARRAY, *workloads, tiers=""):
+    lines = "".join(f"- {{site: Office, {one}}}\n" for one in workloads or [f"name: A, {APP}"])
+    return advised(f"schema: 1\n{tiers}\nsites: [{{name: Office, {site}}}]\nworkloads:\n{lines}")
+
+
+def recommendation(text, asked):
+    (row,) = (row for row in decisions(text) if asked in row["Question"])
+    return row["Recommendation"]
+
+
+def test_the_only_array_is_a_decision_and_a_risk():
+    text = report(office(), "en")
+    advice = recommendation(text, "storage system at Office fails")
+    assert "stop A until the repair" in advice
+    assert "redundant controllers" in advice
+    assert "storage system" in rows(text, "Risk")[0]["Risk"]
+
+
+def test_the_outage_of_a_restore_after_the_array_fails_is_told():
+    backup = "offsite: {backup: yes, backup_hours: 24, lead_hours: 48, restore_mb_s: 200}"
+    advice = office(f"{ARRAY}, {backup}", f"name: A, {APP}, disaster: {{outage: 5 d}}")
+    text = report(advice, "en")
+    hours = re.search(r"up to (\d+) h \(restore", recommendation(text, "storage system"))
+    assert hours
+    assert 48 < int(hours[1]) < 54  # the lead time, ten minutes of copying, and the start
+    assert "backup server" in chapter(text, "Not checked")
+
+
+def test_a_pool_with_two_switches_has_no_single_point():
+    assert single_points_of(advised(LAW_OFFICE)) == ()
+
+
+def longest(cell):
+    return inf if cell.way.stays_down else cell.outage.worst
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_a_part_that_stops_a_system_for_longer_than_a_host_is_on_page_one(seed):
+    advice = random_advice(seed, 1 + seed * 5 % 20)
+    briefing = briefing_of(advice)
+    points = {point.part: point for point in single_points_of(advice)}
+    after_host = briefing.recoveries(Incident.HOST)
+    one_part = ("storage", "switch", "disk", "witness", "line", "isolation", "domain-controller")
+    for failure in briefing.assessment.failures:
+        for name, recovery in briefing.after(failure).items() if failure.id in one_part else ():
+            outage, usual = longest(recovery.cell), longest(after_host[name].cell)
+            if None not in (outage, usual) and outage > usual:
+                assert name in points[failure.id].workloads
+                assert failure.site in points[failure.id].sites
+    told = " ".join(text.recommendation for text in decision_texts(advice, "en"))
+    assert all(effect_text(briefing.blueprint, point, "en") in told for point in points.values())
+    for question, _ in decision_texts(advice, "en"):
+        assert question.endswith("?")
+        assert not re.search(r"[.?] [A-Z]", question)
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_screen_and_document_name_the_same_risks(seed):
+    advice = random_advice(seed, 3)
+    listed = [row["Risk"] for row in rows(report(advice, "en"), "Risk", "What to do")]
+    assert [name.removeprefix("Critical: ") for name in listed] == risk_names(advice, "en")
+
+
+def test_what_an_update_removes_is_told_only_to_the_engineer():
+    advice = advised(LAW_OFFICE)
+    assert "KB5087539" not in report(advice, "en")
+    assert "KB5087539" in engineer_notes(advice, "en")
+
+
+def test_the_shared_questions_are_about_known_warnings():
+    prefix = "deciding.matter."
+    worded = {key.removeprefix(prefix) for key in catalogue() if key.startswith(prefix)}
+    assert worded <= declarations().keys()
+
+
+def test_a_long_first_copy_is_a_decision_and_a_short_one_is_not():
+    # 3.2 TiB at 100 Mbps are a little more than three days.
+    assert "4 d at 100 Mbps" in recommendation(report(advised(LAW_OFFICE), "en"), "first copy")
+    fast = advised(LAW_OFFICE.replace("replica_mbps: 100", "replica_mbps: 1000"))
+    assert "first copy" not in str(decision_texts(fast, "en"))
+
+
+def test_a_move_onto_an_existing_array_tells_of_the_old_vms_and_the_longest_outage():
+    site = f"{ARRAY}, existing: {{storage: yes}}, volume_gb: 90000, vsphere: {{leaving: yes}}"
+    text = report(office(site, f"name: A, {APP.replace('120', '4000')}"), "en")
+    assert "vSphere VMs are stored on it" in recommendation(text, "enough space")
+    # 4,000 GiB are 34,360 gigabits, or 9.5 hours at 1 Gbps.
+    assert re.search("4,000 GB.* 10 h", recommendation(text, "for the move"))
+
+
+@pytest.mark.parametrize(
+    ("answers", "said", "is_stated"),
+    [
+        ("", "no limit on outage or data loss", False),
+        (", tier: Usual", "limits that we have assumed", False),
+        (", tolerated: {outage: 1 h}", "meets all stated requirements.", True),
+        (", tier: Usual, tolerated: {loss: 1 h}", "and the limits that we have assumed", True),
+    ],
+)
+def test_the_headline_says_whose_limits_are_met(answers, said, is_stated):
+    tiers = "tiers: [{name: Usual, assumed: {tolerated: {outage: 4 h}}}]"
+    briefing = briefing_of(office(ARRAY, f"name: A, {APP}{answers}", tiers=tiers))
+    assert said in status_text(briefing, "en")
+    assert ("stated requirements" in status_text(briefing, "en")) is is_stated
+    assert ("提示された" in status_text(briefing, "ja")) is is_stated
+
+
+def test_a_shortened_resiliency_period_is_a_setting_and_a_decision():
+    urgent = f"name: A, {APP}, tolerated: {{outage: 5 min}}"
+    text = report(office(f"{ARRAY}, resiliency_period: 10-seconds", urgent), "en")
+    (row,) = settings(text, "resiliency_period")
+    assert row["Value"] == "10 seconds"
+    assert "restart times" in row["Why"]
+    assert "brief network fault" in recommendation(text, "resiliency period")
+    assert "10 seconds" not in chapter(text, "Assumptions to confirm")
+
+
+def test_each_system_is_told_with_its_own_recovery_site():
+    text = report(advised(DEPOTS), "en")
+    assert "Copies from Osaka are kept at Nagoya." in chapter(text, "Summary")
+    assert "copies Dispatch to Nagoya," in chapter(text, "Loss of the site")
+    assert "copies Parcels and Stock to Osaka," in chapter(text, "Loss of the site")
+    assert text.index("**Osaka**") < text.index("**Fukuoka**")
+    assert any("added at Fukuoka" in row["VMs"] for row in protection(text))
+
+
+def test_a_port_has_one_speed():
+    advice = advised(LAW_OFFICE)
+    networks = rows(appendices(advice, "en")["details"], "Network", "Ports")
+    (ports,) = {row["Ports"] for row in networks if "Manchester" in row["Network"]}
+    assert f"{ports} ports" in str(order(report(advice, "en")))
+
+
+def test_five_vms_give_a_short_document_and_the_appendices_keep_the_rest():
+    advice = advised(LAW_OFFICE)
+    text, rest = report(advice, "en"), "\n".join(appendices(advice, "en").values())
+    assert len([word for word in text.split() if re.search(r"\w", word)]) < 3000
+    assert len(rows(text, "We assume")) <= 10
+    assert len(comparisons(text)) == 1
+    for detail in ("without RAID", "There are two views", "VHDX", "Failback", "DFS Replication"):
+        assert detail not in text
+        assert detail in rest
+
+
+def test_methods_are_compared_for_the_most_critical_system_whatever_its_product():
+    desktops = "name: Desks, product: remote-desktop-session-host, tolerated: {outage: 4 h}"
+    text = report(
+        office(ARRAY, desktops, f"name: LIMS, {APP}, tolerated: {{outage: 15 min}}"), "en"
+    )
+    assert re.findall(r"methods that protect \*\*(\w+)", text) == ["LIMS"]
+
+
+@pytest.mark.parametrize("is_in_operation", [True, False])
+def test_the_customer_is_asked_only_about_hosts_that_exist(is_in_operation):
+    advice = office(f"{ARRAY}, standing: {'yes' if is_in_operation else 'no'}")
+    asked = str(rows(report(advice, "en"), "We assume"))
+    assert ("processors of one vendor" in asked) is is_in_operation
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_no_part_lacks_its_words(language):
+    keys = [f"single_points.{part}{end}" for part in PARTS for end in ("", ".risk", ".help")]
+    assert all(catalogue()[key][language] for key in keys)
