@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -164,6 +164,13 @@ def _compared(context: Context, event: Event, among: Container[str]) -> list[lis
         # a controller is not copied: it has partners
         if event is Event.HOST or (_need(workload, event) and workload.product != CONTROLLER)
     )
+    cases = 1 if _is_large(context) else MAX_CASES
+    leading = _leading(context, products, event)
+    return [_cases(context, products[product], event, cases) for product in leading]
+
+
+def _leading(context: Context, products: Mapping[str, list[Workload]], event: Event) -> list[str]:
+    """Return the products that get a table: the databases, and one other if that tells more."""
     # no vendor has said anything of an unnamed application
     named = [product for product in products if product != "other"]
     if set(named) <= {CONTROLLER} and not _is_large(context):
@@ -172,9 +179,7 @@ def _compared(context: Context, event: Event, among: Container[str]) -> list[lis
     others = [product for product in named if product not in databases][:1]
     if databases and others and not _is_telling(context, products[others[0]][0], event):
         others = []
-    tables, cases = (1, 1) if _is_large(context) else (MAX_TABLES, MAX_CASES)
-    leading = [*databases, *others][:tables]
-    return [_cases(context, products[product], event, cases) for product in leading]
+    return [*databases, *others][: 1 if _is_large(context) else MAX_TABLES]
 
 
 def _is_telling(context: Context, workload: Workload, event: Event) -> bool:
@@ -387,16 +392,19 @@ def _verdict(context: Context, tried: Sequence[tuple[Method, _Case]]) -> tuple[R
         words = method_text(method, context.language, views=False)
         return key, "", context.cite(escape(words.reason), *words.records)
     if combined and not method.chosen:
-        reason = context.see(context.text("why_design.combined"), "combining")
-        return key, reason, "" if context.section("combining") else _microsofts_view(context)
+        return key, *_against_combining(context)
     if method.chosen and method.event is Event.SITE:
         return key, "", ""  # the order list has what it takes
     return key, _adds(context, tried), _conflict(context, method)
 
 
-def _microsofts_view(context: Context) -> str:
+def _against_combining(context: Context) -> tuple[str, str]:
+    """Our reason; Microsoft's view follows it unless a section has both."""
+    reason = context.see(context.text("why_design.combined"), "combining")
+    if context.section("combining"):
+        return reason, ""
     record = guidance()["combined-clustering-recommended"]
-    return context.cite(context.text("why_design.combined.other-view"), record)
+    return reason, context.cite(context.text("why_design.combined.other-view"), record)
 
 
 def _missed(context: Context, method: Method, miss: Row) -> tuple[str, str]:

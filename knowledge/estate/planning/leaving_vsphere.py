@@ -120,7 +120,7 @@ def leaving(advice: Advice, site: str) -> Leaving | None:
         _used_and_provisioned(listed),
         tuple(elsewhere.values()),
         _counts(moves, Counter(vm.workload for vm in loads if vm.workload in unlisted)),
-        max((move.data_gb for move in moves if move.way in CONVERSIONS), default=0),
+        _largest_converted(moves),
     )
 
 
@@ -214,6 +214,10 @@ def _used_and_provisioned(listed: Sequence[Machine]) -> tuple[float, float]:
     """Sum the used and the provisioned GB of the machines that state both."""
     measured = [(vm.used_gb, vm.disk_gb) for vm in listed if vm.used_gb and vm.disk_gb]
     return sum(used for used, _ in measured), sum(size for _, size in measured)
+
+
+def _largest_converted(moves: Sequence[_Move]) -> float:
+    return max((move.data_gb for move in moves if move.way in CONVERSIONS), default=0)
 
 
 def _counts(moves: Sequence[_Move], unlisted: Mapping[str, int]) -> Counter[str]:
