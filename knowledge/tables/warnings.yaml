@@ -191,7 +191,7 @@
 # Recovery is slower, or fails only with a second or a rare fault.
 - consequence: weaker-recovery
   findings:
-    vendor-pair-needs-the-switch: {nothing: setting}
+    vendor-pair-needs-the-switch: {nothing: provision}
     witness-needs-controller: {nothing: second-fault}
     witness-needs-local-account: {nothing: setting}
     few-nodes-without-witness: {nothing: second-fault}

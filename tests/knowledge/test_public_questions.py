@@ -10,15 +10,17 @@ What ``told`` may say, always of something in the report's summary and with whom
 
 from __future__ import annotations
 
-from documents.report import report
+from documents.report import engineer_notes, in_one
 from knowledge.advice import Advice
 from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.explain.obstacles import obstacles
 from knowledge.reasoning.explain.shared_ports import sure_networks
+from knowledge.tables.warnings import declarations
 from knowledge.text.catalogue import first_phrase
 from knowledge.text.explanation import noted_name, option_label
 from knowledge.verdicts import FIRM
 from tests.support.each import each
+from tests.support.rationale import chapter
 from tests.support.scenario_files import PublicQuestion, public_questions
 
 EACH = each("question", public_questions(), ids=lambda one: one.name)
@@ -33,8 +35,10 @@ UNANSWERED = 1
 
 
 def _summary(advice: Advice) -> str:
-    """The numbered chapters of the report, in lower case."""
-    return report(advice, "en").partition("## Approval")[0].lower()
+    """The numbered chapters and the standard settings of a small design, in lower case."""
+    text = in_one(advice, "en")
+    standard = chapter(text, "Standard settings") if "## Standard settings" in text else ""
+    return (text.partition("## Approval")[0] + standard).lower()
 
 
 def _told(advice: Advice, kind: str, what: str, name: str) -> str:
@@ -73,6 +77,11 @@ def test_a_question_has_its_date_its_address_and_a_design(question: PublicQuesti
     assert question.design.workloads
 
 
+def _is_the_engineers(finding: str) -> bool:
+    declared = declarations().get(finding)
+    return bool(declared and declared.is_removed_by_setting) and finding not in IN_THE_MOVE
+
+
 def _missing(question: PublicQuestion) -> list[str]:
     """What should be told of a question and is not."""
     advice = advise(question.design, AS_OF)
@@ -83,6 +92,8 @@ def _missing(question: PublicQuestion) -> list[str]:
         words = _told(advice, kind, what, name)
         if kind == "no-network":
             stands = not words and "| storage" in summary
+        elif kind == "finding" and _is_the_engineers(what):
+            stands = bool(words) and words in engineer_notes(advice, "en")
         else:
             stands = bool(words) and words.lower() in summary
         if not stands:
