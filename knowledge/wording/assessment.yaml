@@ -171,7 +171,7 @@ reason.not-clustered: {en: "It is not a clustered role, so it stays down until i
 reason.partners-on-one-host: {en: "VMs that stand in for each other run on the same host, {host}.", ja: "冗長構成を組む仮想マシンが、同じホスト ({host}) で稼働している。"}
 reason.figure-in-doubt.processors: {en: "The import was unsure of the number of processors, so their sum may be wrong.", ja: 一覧の取り込みでプロセッサ数を確定できなかったため、合計が誤っている可能性がある。}
 reason.figure-in-doubt.memory: {en: "The import was unsure of the memory, so its sum may be wrong.", ja: 一覧の取り込みでメモリ容量を確定できなかったため、合計が誤っている可能性がある。}
-reason.figure-in-doubt.disk: {en: "The import was unsure of the disk space, so its sum may be wrong or incomplete.", ja: 一覧の取り込みでディスク容量を確定できなかったため、合計に誤りや漏れがある可能性がある。}
+reason.figure-in-doubt.disk: {en: "The import was unsure of the disk space: its sum may be wrong, or data disks may be missing.", ja: 一覧の取り込みでディスク容量を確定できなかったため、合計の誤りやデータ ディスクの漏れがある可能性がある。}
 reason.figure-in-doubt.product: {en: "Only its name suggests Exchange, which supports at most {per_core} virtual processors per core; these hosts would exceed that.", ja: "Exchange という判断は名前からの推定にすぎない。Exchange であれば、1 コアあたり仮想プロセッサ {per_core} 個という上限をこのホスト構成は超える。"}
 reason.moves-with-disks: {en: "The VMs first move to another host with their disks, which takes as long as copying them.", ja: 仮想マシンを事前にディスクごと別のホストへ移動する。移動には、ディスクをコピーする時間がかかる。}
 reason.no-space-for-moves: {en: The other hosts lack the disk space for the VMs of a host in maintenance., ja: 残りのホストには、保守するホストの仮想マシンを受け入れるディスクの空きがない。}

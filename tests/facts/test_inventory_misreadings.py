@@ -4,10 +4,12 @@ import random
 
 import pytest
 
+from documents.report import report
 from documents.summaries.imported_inventory import ImportOptions, imported
 from facts.design_file import parse
 from facts.inventory.reading import read_text
 from facts.inventory.workloads import identified
+from knowledge.search.proposals.variants import recommended
 
 PRODUCT_AS_SYSTEM = """\
 Name,OS,vCPU,Memory (GB),Disk (GB)
@@ -126,6 +128,11 @@ def test_boot_disks_alone_are_in_doubt_until_confirmed(heading):
     machines = [vm for workload in design.workloads for vm in workload.machines]
     assert sorted((vm.disk_gb, vm.doubts) for vm in machines) == [(32, ()), (40, ()), (60, ())]
     assert "no effect" not in summary
+
+
+def test_missing_data_disks_reach_page_one():
+    text = report(recommended(run(BOOT_DISKS)[0], "2026-12-29"), "en")
+    assert "data disks may be missing" in text.partition("\n## 2")[0]
 
 
 @pytest.mark.parametrize("other", ["Data disk (GB)", "Total disk (GB)"])
