@@ -89,10 +89,11 @@ def resolve_all(
         )
         for entity in design.sites
     }
+    workloads = _resolved_workloads(design, sites, kept)
     return Answers(
         design=general,
         sites=sites,
-        workloads=_resolved_workloads(design, sites, kept),
+        workloads=workloads,
         around=around,
         handed_down={
             name: _handed_down(name, facts, kept, divided=name in judged)
@@ -104,7 +105,7 @@ def resolve_all(
             for workload in design.workloads
             if (plan := plans.get(str(workload.answers.get("site"))))
         },
-        unstated_disks=unstated_disks(design, sites, kept),
+        unstated_disks=unstated_disks(design, sites, workloads, kept),
     )
 
 

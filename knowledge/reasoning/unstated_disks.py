@@ -12,6 +12,8 @@ from facts.question_bank import UNKNOWN
 from knowledge.incremental_cache import IncrementalCache
 
 DISKS, GUESTS_USE_ISCSI = "second_copy.data", "guests_use_iscsi"
+_SHARED_ISCSI = "guest_storage.iscsi"
+_Resolved = Mapping[str, Mapping[str, Answer]]
 
 
 class UnstatedDisks(NamedTuple):
@@ -23,24 +25,23 @@ class UnstatedDisks(NamedTuple):
     """An inventory lists a raw disk of one of its VMs."""
 
 
-def holds_iscsi_disks(workload: Entity) -> bool:
+def holds_iscsi_disks(answers: Mapping[str, Answer]) -> bool:
     """Whether a workload says that its guests connect to iSCSI storage."""
-    answers = workload.answers
-    return answers.get(DISKS) == "iscsi" or answers.get("guest_storage.iscsi") == "yes"
+    return answers[DISKS].value == "iscsi" or answers[_SHARED_ISCSI].value == "yes"
 
 
 def unstated_disks(
-    design: Design, sites: Mapping[str, Mapping[str, Answer]], cache: IncrementalCache
+    design: Design, sites: _Resolved, workloads: _Resolved, cache: IncrementalCache
 ) -> dict[str, UnstatedDisks]:
     """Return them for each workload that leaves the question on its disks unanswered."""
     unclaimed = {name: str(answers[GUESTS_USE_ISCSI].value) for name, answers in sites.items()}
-    for workload in design.workloads:
-        site = str(workload.answers.get("site"))
+    for answers in workloads.values():
+        site = str(answers["site"].value)
         if unclaimed.get(site, "no") == "no":
             continue
-        if holds_iscsi_disks(workload):
+        if holds_iscsi_disks(answers):
             unclaimed[site] = "no"
-        elif UNKNOWN in map(workload.answers.get, (DISKS, "guest_storage.iscsi")):
+        elif UNKNOWN in (answers[DISKS].value, answers[_SHARED_ISCSI].value):
             unclaimed[site] = UNKNOWN
     return {
         workload.name: UnstatedDisks(

@@ -20,6 +20,7 @@ from knowledge.guidance import guidance
 from knowledge.incremental_cache import IncrementalCache
 from knowledge.reasoning.advisor import advise, concluded, runners
 from knowledge.reasoning.explain.dependents import DecisionDependencies
+from knowledge.reasoning.resolved_answers import answers_of
 from knowledge.reasoning.unstated_disks import holds_iscsi_disks
 from knowledge.rules import Stage, range_conditions
 from knowledge.search.answer_values import representative
@@ -64,8 +65,9 @@ def excerpt(advice: Advice, *workloads: str) -> Design:
     """The design reduced to some workloads and their providers; each site keeps its cluster."""
     blueprint, needed = blueprint_of(advice), set(workloads)
     # without them, the others at their sites would be suspected of holding those disks
-    holders = filter(holds_iscsi_disks, advice.design.workloads)
-    needed.update({holder.answers.get("site"): holder.name for holder in holders}.values())
+    resolved = answers_of(advice).workloads
+    holders = (name for name, answers in resolved.items() if holds_iscsi_disks(answers))
+    needed.update({resolved[name]["site"].value: name for name in holders}.values())
     for name in reversed(list(blueprint.workloads)):
         if name in needed:
             needed.update(*(dependency.providers for dependency in blueprint.dependencies[name]))

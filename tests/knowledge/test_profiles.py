@@ -16,7 +16,7 @@ from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.engine.reasoner import Derivation, Reasoner
 from knowledge.reasoning.engine.stage_runner import Findings, StageRunner
 from knowledge.reasoning.inference.subject_builder import workload_fact
-from knowledge.reasoning.resolved_answers import resolve_all
+from knowledge.reasoning.resolved_answers import answers_of, resolve_all
 from knowledge.reasoning.rule_base import reasoners
 from knowledge.rules import Stage
 from tests.support.long_proofs import groups
@@ -60,7 +60,12 @@ def test_a_workload_in_company_is_judged_as_alone(group: int, full: bool) -> Non
         together = advise(design, AS_OF)
         for workload in design.workloads:
             by_itself = advise(alone(design, workload.name), AS_OF)
-            if not same_platform(together, by_itself):
+            # one that claims the site's iSCSI disks clears the others of holding them
+            disks = [
+                answers_of(advice).unstated_disks.get(workload.name)
+                for advice in (together, by_itself)
+            ]
+            if not same_platform(together, by_itself) or disks[0] != disks[1]:
                 influenced += 1
                 continue
             compared += 1

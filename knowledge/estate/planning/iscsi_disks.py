@@ -16,7 +16,7 @@ def sites_counting_on_no_iscsi(advice: Advice) -> list[str]:
     for workload in advice.design.workloads:
         site = str(answers.workloads[workload.name]["site"].value)
         copy = advice.decision("second_copy", workload.name).leading
-        if holds_iscsi_disks(workload):
+        if holds_iscsi_disks(answers.workloads[workload.name]):
             attaching.add(site)
         elif copy in OF_VIRTUAL_DISKS or answers.sites[site]["machine_backup"].value == "from-host":
             relying.add(site)
