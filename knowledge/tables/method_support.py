@@ -9,6 +9,7 @@ from functools import partial
 
 from facts.products import Trait, has_trait
 from facts.question_bank import UNKNOWN, Value
+from facts.releases import is_release, order
 from knowledge.guidance import guidance
 from knowledge.rules import FromRecord, ReleaseBefore, applies_to
 from knowledge.tables.cluster_software import deployments_to_consider, has_cluster_software
@@ -62,6 +63,7 @@ _LIMITS_OF_THE_PLATFORM = {
     "storage-replica": ("storage-replica-2016-datacenter", "storage-replica-standard-from-2019"),
     "array-replication": ("array-replication-is-the-vendors",),
 }
+_LIMITS_OF_STANDBYS = ("configmgr-passive-server-prerequisites",)
 _SHAREPOINT_IN_TWO_PLACES = (
     "sharepoint-volumes-are-not-replicated",
     "sharepoint-stretches-within-a-millisecond",
@@ -116,11 +118,19 @@ def support_of(facts: Facts, method: str, *, remote: bool) -> Support:
         record = _SQL_COPIES if ships_logs else _SQL_MEMBERS
         return Support(SupportLevel.NOT_SUPPORTED, record, (BY_EDITION,))
     if method == "application":
-        return _own_copy(facts) if remote else _own_availability(facts)
+        support = _own_copy(facts) if remote else _own_availability(facts)
+        return _provided(support, *_applying(_LIMITS_OF_STANDBYS, {**facts, "deployment": UNKNOWN}))
     limits = _applying(_LIMITS_OF_THE_PLATFORM.get(method, ()), facts)
     if method == "hyper-v-replica" and facts.get("guest_storage_chosen") in _SHARED_FILES:
         limits += _applying(("vhd-set-replica-through-wmi",), facts)
+    if method == "hyper-v-replica" and _goes_to_older_hosts(facts):
+        limits.append("replica-host-runs-the-machine-version")
     return _provided(_METHODS[method](facts), *limits)
+
+
+def _goes_to_older_hosts(facts: Facts) -> bool:
+    source, target = str(facts["host_release"]), str(facts.get("target_host_release"))
+    return is_release(source) and is_release(target) and order(target) < order(source)
 
 
 def _is_before(release: Value, bound: FromRecord | None) -> bool:

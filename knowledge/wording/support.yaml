@@ -20,6 +20,8 @@ no-statement:
   en: It works with any VM, but no statement on this product was found.
   ja: 仮想マシンの種類を問わず動作するが、この製品についての記載は見つかっていない。
 single-servers: {en: "It suits single servers, not the members of a group that replicates itself.", ja: "単体のサーバー向け。製品の機能で複製するグループのメンバーには使用しない。"}
+replica-host-runs-the-machine-version: {en: "The VMs must keep a configuration version that the older hosts support, or their replicas do not start.", ja: 仮想マシンの構成バージョンを、古い側のホストが対応するものに保つ必要がある。そうしないとレプリカは起動しない。}
+configmgr-passive-server-prerequisites: {en: "The content library must lie on a share that outlasts the failure, and neither site server may be a distribution point.", ja: コンテンツ ライブラリは障害の影響を受けない共有に置き、どちらのサイト サーバーも配布ポイントにしない。}
 vhd-set-replica-through-wmi: {en: "A VHD Set is replicated only through WMI, as a collection, and between host clusters.", ja: VHD セットは、ホスト クラスター間でコレクションとしてレプリケートする。操作は WMI からに限られる。}
 unreplicated-volumes: {en: "Its disks must not be on replicated volumes.", ja: "ディスクをレプリケートされるボリュームに置かないこと。"}
 stateless: {en: "The servers must keep no data of their own.", ja: "ステートレスなサーバーに限る。"}

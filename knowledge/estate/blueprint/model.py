@@ -74,6 +74,8 @@ class Denial:
     records: tuple[str, ...]
     missing: tuple[AnswerKey, ...]
     cluster: str = ""
+    decision: str = ""
+    """The decision whose option the finding is about."""
 
     @property
     def leaves_no_data(self) -> bool:

@@ -39,7 +39,8 @@ def _denial(
 ) -> Denial:
     reasons = (advice.reasons[key] for key in finding.reasons)
     records = dict.fromkeys(record for reason in reasons for record in reason.guidance)
-    return Denial(effect, finding.subject, finding.name, tuple(records), missing, finding.cluster)
+    whom = (finding.subject, finding.name)
+    return Denial(effect, *whom, tuple(records), missing, finding.cluster, finding.decision)
 
 
 def _is_critical_if_assumptions_hold(advice: Advice, finding: Noted) -> bool:

@@ -11,6 +11,7 @@ from facts.question_bank import Value
 from knowledge.advice import Advice, Reason
 from knowledge.decisions import BACKUP_RESTORE, RESTARTING, SITE_RECOVERY, pair
 from knowledge.estate.assessment.causes import Cause, Mechanism
+from knowledge.estate.assessment.checks.denials import denials_behind, is_denied
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.failures.timing import manual_outage, replica_times, restart_outage
 from knowledge.estate.assessment.model import Measure, Row, Status, Wait
@@ -34,6 +35,7 @@ from knowledge.verdicts import VERDICTS
 
 _TOO_FEW_HOSTS = (Cause.TOO_MANY_MACHINES, Cause.TOO_MANY_IN_USE)
 _OF_THE_PRODUCT = ("product", "product_release", "deployment", "stateful", "guest_system")
+_DECISIONS = {Event.HOST: ("guest_layer", "guest_storage"), Event.SITE: ("second_copy",)}
 Choice = tuple[str, str, str]
 """Topic, subject and option of a decision."""
 
@@ -427,6 +429,7 @@ def _miss(
         and (
             (row.workload in own and row.event is event)
             or (row.workload in ("", *own) and is_worse(row))
+            or (row.workload in own and _denies_the_method(after, row, event))
         )
     )
     return min(
@@ -435,6 +438,14 @@ def _miss(
         key=lambda row: (rank(_verdict_of(row)), row.event is not event, row.is_refusal),
         default=None,
     )
+
+
+def _denies_the_method(assessment: Assessment, row: Row, event: Event) -> bool:
+    """Whether a finding denies support of an option that is part of the method for an event."""
+    if row.measure is not Measure.SUPPORT or not is_denied(row):
+        return False
+    denials = denials_behind(assessment.blueprint, row)
+    return any(denial.decision in _DECISIONS[event] for denial in denials)
 
 
 def _verdict_of(miss: Row) -> Verdict:

@@ -74,6 +74,7 @@ _DFS = "dfs-replication"
 MAIN_COPIES = (HYPER_V_REPLICA, "application", _DFS)
 """The methods for the loss of a site that are shown wherever room is short."""
 _OTHER_EVENT = {Event.HOST: Event.SITE, Event.SITE: Event.HOST}
+_SUPPORTED = (SupportLevel.SUPPORTED, SupportLevel.CONDITIONAL)
 _SINGLE_CONTROLLER = "single-domain-controller"
 _Attempt = Callable[[Other], Method]
 
@@ -252,11 +253,11 @@ class MethodTable:
 
     def _own_copy_is_better_supported(self, method: str) -> bool:
         """Whether the vendor is silent on a method, and supports a copy of its own that holds."""
-        levels = [
+        present, standby = (
             support_for(self.advice, self.name, Event.SITE, copy).level
             for copy in (method, "application")
-        ]
-        if levels != [SupportLevel.NOT_DOCUMENTED, SupportLevel.SUPPORTED]:
+        )
+        if present is not SupportLevel.NOT_DOCUMENTED or standby not in _SUPPORTED:
             return False
         own = self.judged(Event.SITE, "application")
         return own.holds and own.verdict is Verdict.SUITABLE and not own.conflict
@@ -322,7 +323,7 @@ class MethodTable:
         """Whether the vendor supports a standby at the same site that takes over only by hand."""
         own = (row.event, row.id) == (Event.HOST, "application")
         ruled_out = row.verdict is Verdict.NOT_APPLICABLE and not row.cannot_apply
-        return own and ruled_out and row.support.level is SupportLevel.SUPPORTED
+        return own and ruled_out and row.support.level in _SUPPORTED
 
     def _restarts_one_of_several_controllers(self) -> bool:
         """Tell whether the hosts restart controllers that stay several whatever is chosen here."""

@@ -11,10 +11,12 @@ import yaml
 from facts.design import Entity
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.findings import findings_of
+from knowledge.estate.blueprint.model import Event
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.rule_base import all_rules
 from knowledge.search.cures import cure_of
+from knowledge.search.methods.table import method_table
 from knowledge.search.trials import advice_after
 from knowledge.tables.warnings import Harmless, declarations, effects
 from knowledge.text.catalogue import catalogue
@@ -232,3 +234,22 @@ def test_a_binding_task_leaves_no_stated_edition_or_release_to_the_engineer():
     }
     assert naming == CHECKED_BY.keys() | NO_CONDITION
     assert all(f"assessment.reason.{reason}" in catalogue() for reason in CHECKED_BY.values())
+
+
+def method_of(parts, name, event, method):
+    return method_table(advised(parts), name, "New").method(event, method)
+
+
+@pytest.mark.parametrize(("edition", "holds"), [("standard", False), ("datacenter", True)])
+def test_a_method_does_not_hold_while_a_finding_denies_its_support(edition, holds):
+    pool = {"cluster_aware": "yes", "guest_storage": {"s2d": "yes"}}
+    parts = {"A": {"host_edition": edition}, "APP": pool | {"survive": {"guest-system": "yes"}}}
+    method = method_of(parts, "APP", Event.HOST, "guest-cluster")
+    assert (method.chosen, method.holds) == (True, holds)
+
+
+@pytest.mark.parametrize(("target", "level"), [(2022, "conditional"), (2025, "supported")])
+def test_a_replica_on_older_hosts_is_supported_with_a_condition(target, level):
+    copied = {"product": "print-server", "survive": {"site": "yes"}, "second_copy": {"site": "B"}}
+    parts = {"B": {"host_release": target}, "APP": copied | {"guest_system": 2022}}
+    assert method_of(parts, "APP", Event.SITE, "hyper-v-replica").support.level == level
