@@ -18,7 +18,7 @@ from documents.report import in_one, report
 from documents.writing.markdown import Reference, definition
 from knowledge.advice import Advice
 
-_COLOURS = 64
+_COLOURS = 128
 _MAX_BYTES, _MIN_PAGES = 2_000_000, 3
 
 
@@ -130,6 +130,7 @@ def _png(dot: str) -> bytes | None:
 
     written = BytesIO()
     with Image.open(BytesIO(picture)) as image:
-        few = image.convert("RGB").quantize(_COLOURS)
+        # Pillow's other methods give small marks, such as a warning, the colour of larger areas.
+        few = image.convert("RGB").quantize(_COLOURS, Image.Quantize.MAXCOVERAGE)
     few.save(written, "PNG")
     return written.getvalue()

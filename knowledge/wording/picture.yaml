@@ -3,7 +3,7 @@
 comma: {en: ", ", ja: "、"}
 names: {en: "{name}", ja: "{name}"}
 names.part: {en: "Part of {name}", ja: "{name}の一部"}
-names.for: {en: "for {name}", ja: "対象は{name}"}
+names.for: {en: "for {name}", ja: "{name}用"}
 plain: {en: "{text}", ja: "{text}"}
 more: {en: "{names} +{count} more", ja: "{names} ほか {count} 件"}
 page: {en: "page {number} of {count}", ja: "{number} / {count} ページ"}

@@ -7,11 +7,11 @@ from urllib.parse import unquote
 
 import pytest
 from markdown_it import MarkdownIt
-from PIL import Image
+from PIL import Image, ImageChops
 
 from advise import main
 from diagrams import rendering
-from diagrams.views import picture_of
+from diagrams.views import VIEWS, picture_of
 from documents.illustrated import embedded, linked
 from documents.report import report
 from facts.design import Design, Entity
@@ -73,6 +73,15 @@ def test_the_picture_is_defined_after_the_text(language):
     assert size_of(b64decode(address.removeprefix(PNG))) == (1600, 900)
     assert [PNG in line for line in text.splitlines()].index(True) == len(text.splitlines()) - 1
     assert "```" not in text
+
+
+def test_the_smaller_picture_keeps_the_colour_of_every_pixel():
+    advice = example("reference-design-2022")
+    (small,) = linked(advice, "ja", "r").files.values()
+    whole = rendering.render(VIEWS["physical"].dot(advice, "ja"), "png")
+    pictures = (Image.open(BytesIO(content)).convert("RGB") for content in (small, whole))
+    assert max(most for _, most in ImageChops.difference(*pictures).getextrema()) < 256 / 10
+    assert len(small) < len(whole) / 2
 
 
 def test_every_page_of_the_picture_is_in_the_report():
