@@ -18,7 +18,7 @@ from documents.report import in_one, report
 from documents.writing.markdown import Reference, definition
 from knowledge.advice import Advice
 
-_COLOURS = 128
+_COLOURS = 256
 _MAX_BYTES, _MIN_PAGES = 2_000_000, 3
 
 
