@@ -137,7 +137,7 @@ def _owned_storage(advice: Advice) -> Iterator[kinds.OwnedStorage]:
         if not owns_array(blueprint, site):
             continue
         clusters = blueprint.clusters_at(site)
-        needed = sum(capacities[cluster.name].space.needed.most for cluster in clusters)
+        needed = sum(capacities[cluster.name].space.with_moves[1] for cluster in clusters)
         stated = advice.design.site(site).stated
         size = (number(stated.get("volume_gb", "")) or 0) * GIB
         is_in_doubt = "volume_gb" not in stated or only_just_suffices(needed, size)
