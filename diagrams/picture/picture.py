@@ -25,9 +25,9 @@ from diagrams.picture.layout.free_rows import own_rows, spread, successors_of
 from diagrams.picture.layout.page import Page
 from diagrams.picture.layout.paging import pages_of
 from knowledge.briefing.briefing import Briefing
+from knowledge.briefing.failures.played import Played, play
 from knowledge.briefing.outcomes.fates import shared_fate
 from knowledge.briefing.outcomes.recoveries import Recovery
-from knowledge.briefing.played import Played, play
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.capacity.failures import Failure

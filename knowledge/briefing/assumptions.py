@@ -11,7 +11,7 @@ from facts.question_bank import NO_LIMIT, NOT_STATED, UNKNOWN, Value, by_id
 from facts.sections.prices import Kind
 from facts.tiers import LIMITS
 from knowledge.advice import Advice, DecisionTaken, Fact
-from knowledge.briefing.audience import is_for_customer
+from knowledge.briefing.emphasis.audience import is_for_customer
 from knowledge.briefing.grouping import grouped
 from knowledge.decisions import WISHES, decisions_of
 from knowledge.estate.assessment.checks.assumed_changes import guessed_lines

@@ -8,8 +8,8 @@ from functools import cached_property
 from math import inf
 
 from knowledge.advice import Advice
-from knowledge.briefing.limits import Limits, limits_of
 from knowledge.briefing.outcomes.classes import SystemClass, classes_of, is_replicated
+from knowledge.briefing.outcomes.limits import Limits, limits_of
 from knowledge.briefing.outcomes.misses import Miss, misses_of
 from knowledge.briefing.outcomes.recoveries import Recovery, recovery_of
 from knowledge.briefing.outcomes.site_losses import SiteLoss, site_loss_of

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from knowledge.briefing.single_points import SinglePoint
+from knowledge.briefing.failures.single_points import SinglePoint
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.assessment.provisos import Proviso
 from knowledge.estate.assessment.risks import Risk

@@ -8,14 +8,14 @@ from facts.releases import WINDOWS_SERVER
 from facts.sections.left_out import STILL_RUNNING
 from knowledge.advice import Advice
 from knowledge.briefing import decision_kinds as kinds
-from knowledge.briefing.audience import owns_array
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.decision_kinds import Decision
-from knowledge.briefing.first_copies import long_first_copies
+from knowledge.briefing.emphasis.audience import owns_array
+from knowledge.briefing.emphasis.first_copies import long_first_copies
+from knowledge.briefing.failures.single_points import single_points_of
 from knowledge.briefing.grouping import grouped
 from knowledge.briefing.load import line_loads, only_just_suffices
 from knowledge.briefing.miss_decisions import miss_decisions
-from knowledge.briefing.single_points import single_points_of
 from knowledge.estate.assessment.checks.denials import is_denied
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.ways import Incident, Way

@@ -100,7 +100,8 @@ def test_vms_that_were_added_by_their_role_keep_its_name():
 
 def test_a_task_of_the_build_is_no_decision_of_the_customer():
     text = report(branch(), "en")
-    assert "KB5087539" in chapter(text, "Risks that remain")
+    assert "KB5087539" not in chapter(text, "Risks that remain")
+    assert "KB5087539" in engineer_notes(branch(), "en")
     assert not any("KB5087539" in row["Recommendation"] for row in decisions(text))
 
 

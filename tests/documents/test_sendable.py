@@ -9,7 +9,7 @@ import pytest
 from documents.report import appendices, engineer_notes, report
 from facts.design_file import parse
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.single_points import PARTS, single_points_of
+from knowledge.briefing.failures.single_points import PARTS, single_points_of
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.search.proposals.variants import recommended
 from knowledge.tables.warnings import declarations

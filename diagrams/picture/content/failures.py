@@ -9,6 +9,7 @@ from diagrams.picture.content.bands import counted, route_texts
 from diagrams.picture.content.model import Band, Card, Chip, Damage, Headline, State, Topology
 from diagrams.picture.content.words import Label, Words
 from knowledge.briefing.briefing import Briefing
+from knowledge.briefing.failures.played import Played
 from knowledge.briefing.outcomes.fates import (
     Result,
     SharedFate,
@@ -18,7 +19,6 @@ from knowledge.briefing.outcomes.fates import (
     shared_fate,
 )
 from knowledge.briefing.outcomes.recoveries import Recovery
-from knowledge.briefing.played import Played
 from knowledge.briefing.standing import Standing, worst_standing
 from knowledge.briefing.systems import Method
 from knowledge.estate.capacity.failures import Failure

@@ -14,7 +14,7 @@ from documents.writing.markdown import escape, prose
 from facts.products import Trait, has_trait
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.checks import statuses_in
-from knowledge.briefing.focus import most_critical
+from knowledge.briefing.emphasis.focus import most_critical
 from knowledge.briefing.protection import Safeguard, guest_cluster_candidates, protections_of
 from knowledge.briefing.ratings import (
     Ground,

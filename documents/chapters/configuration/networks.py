@@ -14,7 +14,7 @@ from documents.writing.markdown import bullets
 from facts.question_bank import NO_LIMIT
 from knowledge.advice import DecisionTaken
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.focus import is_small
+from knowledge.briefing.emphasis.focus import is_small
 from knowledge.decisions import CONVERGING
 from knowledge.guidance import figure
 from knowledge.reasoning.decisive import decisive

@@ -13,7 +13,7 @@ from documents.writing.context import Context
 from documents.writing.markdown import escape
 from knowledge.advice import DecisionTaken
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.focus import is_small
+from knowledge.briefing.emphasis.focus import is_small
 from knowledge.estate.blueprint.model import Cluster, Location, Role, Witness
 from knowledge.guidance import figure, guidance
 from knowledge.text.estate.assessment import witness_text

@@ -10,7 +10,7 @@ from documents.chapters.configuration.setting_rows import Cells, Row
 from documents.writing.context import Context
 from documents.writing.outline import Section
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.focus import is_small
+from knowledge.briefing.emphasis.focus import is_small
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA
 
 

@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator, Sequence
 
 from knowledge.advice import Advice
+from knowledge.briefing.failures.single_points import single_points_of
 from knowledge.briefing.load import overcommitted_workloads
-from knowledge.briefing.single_points import single_points_of
 from knowledge.estate.assessment.risks import Risk, lasting_risks
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.text.briefing.single_points import point_name

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.briefing.single_points import SinglePoint, Stop
+from knowledge.briefing.failures.single_points import SinglePoint, Stop
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.text.briefing.what_happens import outage_text, way_text
 from knowledge.text.catalogue import listed, phrase

@@ -1,0 +1,1 @@
+"""Single failures as they are played, and the parts on which systems depend."""
