@@ -9,6 +9,7 @@ from operator import attrgetter
 
 from facts.question_bank import by_id
 from facts.releases import is_release
+from facts.storage_kinds import Link, storage_linked_by
 from knowledge.decisions import CONVERGING, NETWORKS
 from knowledge.estate.blueprint.cable_plan import Port, paths
 from knowledge.estate.blueprint.choices import Choice, Firmness
@@ -25,7 +26,7 @@ from knowledge.text.estate.places import cluster_name
 from knowledge.text.explanation import option_label
 from knowledge.text.sentences import comma_list
 
-ATTACHED = ("fc-san", "shared-sas")
+ATTACHED = storage_linked_by(Link.FC, Link.SAS)
 """Storage on adapters of its own, which are not among the numbered ports."""
 INSIDE = ("s2d", "local")
 

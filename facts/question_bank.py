@@ -8,10 +8,12 @@ from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
+from facts.copy_kinds import CopyKind, copy_kinds
 from facts.files.own_yaml import read_own
 from facts.once import Once
 from facts.products import products
 from facts.releases import RELEASE_RANGES
+from facts.storage_kinds import StorageKind, storage_kinds
 
 UNKNOWN = "unknown"
 NOT_APPLICABLE = "not_applicable"
@@ -180,6 +182,20 @@ def _from_products(question_id: str) -> dict[str, Any]:
     return {}
 
 
+def _from_kinds(raw: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the words of a question about kinds: its first word, the kinds, its other words."""
+    tables: Mapping[str, Mapping[str, CopyKind | StorageKind]] = {
+        "wishes.second_copy": copy_kinds(),
+        "wishes.host_storage": storage_kinds(),
+    }
+    kinds = tables.get(raw["id"])
+    if kinds is None:
+        return {}
+    listed = sorted(kinds, key=lambda key: kinds[key].listed)
+    first, *others = raw["words"].items()
+    return {"words": dict([first, *((key, kinds[key].name) for key in listed), *others])}
+
+
 def _with_tuples(data: Any) -> Any:
     if isinstance(data, dict):
         return {key: _with_tuples(value) for key, value in data.items()}
@@ -201,7 +217,7 @@ def _bank() -> Mapping[str, tuple[Question, ...]]:
 
 def _read(entity: str) -> tuple[Question, ...]:
     bank = tuple(
-        _question(entity, raw | _from_products(raw["id"]))
+        _question(entity, raw | _from_products(raw["id"]) | _from_kinds(raw))
         for name in _FILES[entity]
         for raw in read_own(_FOLDER / f"{name}.yaml")
     )

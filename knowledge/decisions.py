@@ -8,8 +8,10 @@ from functools import cache, cached_property
 from itertools import product
 from types import MappingProxyType
 
+from facts.copy_kinds import CopyTrait, Keeps, copies_keeping, copies_with, copy_kinds
 from facts.question_bank import field_of
 from facts.sections.overrides import Override
+from facts.storage_kinds import Offers, storage_kinds, storage_offering
 from knowledge.rules import (
     YES,
     Chosen,
@@ -25,9 +27,9 @@ from knowledge.rules import (
 )
 from knowledge.terms import Severity, Verdict
 
-BLOCK_STORAGE = ("fc-san", "iscsi", "shared-sas")
+BLOCK_STORAGE = storage_offering(Offers.DISKS)
 """Kinds of host storage whose disks every host of a cluster sees."""
-CSV_STORAGE = (*BLOCK_STORAGE, "s2d")
+CSV_STORAGE = storage_offering(Offers.DISKS, Offers.POOL)
 """Kinds of host storage that carry Cluster Shared Volumes."""
 GUEST_LAYERS = ("application", "nothing", "guest-nlb", "load-balancer", "guest-cluster")
 HOST_LAYERS = ("restart-and-live-migration", "restart-only", "restart-alone", "nothing")
@@ -37,8 +39,12 @@ RESTARTING = HOST_LAYERS[:3]
 """Host layers that start a machine again after a failure."""
 MOVE_WITH_DISKS = "move-with-disks"
 """Live migration between standalone hosts. It is no layer, and serves planned maintenance only."""
-SITE_RECOVERY, BACKUP_RESTORE = OFFSITE = ("azure-site-recovery", "backup-restore")
+SITE_RECOVERY, BACKUP_RESTORE = "azure-site-recovery", "backup-restore"
+OFFSITE = copies_keeping(Keeps.OFF_SITE)
 """Second copies that need no hosts at a second site."""
+VOLUME_COPIES = copies_keeping(Keeps.VOLUMES)
+WHOLE_MACHINES = copies_keeping(Keeps.MACHINES, Keeps.VOLUMES)
+"""Second copies from which the same machines start on other hosts."""
 FAILURES = ("guest-system", "service", "host", "maintenance")
 """What a pair of layers can be asked to survive; the loss of a site is a matter of the copy."""
 
@@ -155,7 +161,7 @@ _ALL = (
         "host_storage",
         "site",
         Stage.PLATFORM,
-        ("fc-san", "shared-sas", "iscsi", "smb3", "s2d"),
+        tuple(storage_kinds()),
         _ON_HOST_CLUSTER,
         "wishes.host_storage",
     ),
@@ -182,11 +188,7 @@ _ALL = (
         "second_copy",
         "workload",
         Stage.COPIES,
-        (
-            *("nothing", "application", "log-shipping", "dfs-replication", "hyper-v-replica"),
-            *("storage-replica", "array-replication", "stretched-cluster"),
-            *OFFSITE,
-        ),
+        ("nothing", *copy_kinds()),
         wish="wishes.second_copy",
     ),
     Decision(
@@ -332,5 +334,5 @@ def is_known(override: Override, kind: str) -> bool:
     return decision is not None and decision.subject == kind and override.option in decision.options
 
 
-OF_VIRTUAL_DISKS = ("hyper-v-replica", "storage-replica", SITE_RECOVERY, BACKUP_RESTORE)
+OF_VIRTUAL_DISKS = copies_with(CopyTrait.VIRTUAL_DISKS_ONLY)
 """The second copies that leave out the disks which a guest attaches itself."""

@@ -461,11 +461,7 @@
   unknown: false
   words:
     none: {en: No preference, ja: 希望なし}
-    fc-san: {en: FC-SAN, ja: FC-SAN}
-    iscsi: {en: iSCSI, ja: iSCSI}
-    shared-sas: {en: Shared SAS, ja: 共有 SAS}
-    smb3: {en: SMB 3, ja: SMB 3}
-    s2d: {en: Storage Spaces Direct, ja: 記憶域スペース ダイレクト}
+    # the entries of storage_kinds.yaml stand here
   default: none
   label: {en: "Preferred storage of the host cluster", ja: "希望するホスト クラスターのストレージ"}
   title: {en: "Preference: storage of the host cluster", ja: "希望: ホスト クラスターのストレージ"}

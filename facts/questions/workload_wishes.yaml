@@ -39,15 +39,7 @@
   unknown: false
   words:
     none: {en: "No preference", ja: 希望なし}
-    hyper-v-replica: {en: "Hyper-V Replica", ja: Hyper-V レプリカ}
-    application: {en: "Replication by the application", ja: アプリケーション独自の複製}
-    log-shipping: {en: "Log shipping of SQL Server", ja: SQL Server のログ配布}
-    dfs-replication: {en: "DFS Replication", ja: DFS レプリケーション}
-    storage-replica: {en: "Storage Replica", ja: 記憶域レプリカ}
-    array-replication: {en: "Replication by the storage arrays", ja: 筐体間ミラー}
-    azure-site-recovery: {en: "Azure Site Recovery", ja: Azure Site Recovery による複製}
-    backup-restore: {en: "Restore from an off-site backup", ja: 遠隔地バックアップからの復元}
-    stretched-cluster: {en: "Stretched cluster", ja: ストレッチ クラスター}
+    # the entries of copy_kinds.yaml stand here
     nothing: {en: "No replication", ja: 複製なし}
   formerly: {application: ["The application's own"], array-replication: [ストレージ装置間のレプリケーション], nothing: [No second copy]}
   default: none

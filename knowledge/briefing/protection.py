@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from enum import StrEnum
 
+from facts.copy_kinds import copy_kinds
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.standing import Standing
@@ -25,15 +26,10 @@ _CURED_BY_GUEST_CLUSTER = (Incident.HOST, Incident.GUEST, Incident.SERVICE, Inci
 class Safeguard(StrEnum):
     """What a system has against the loss of its site."""
 
-    # The options of the decision ``second_copy``
+    # The kinds of copy that are told apart; any other kind is a safeguard by its id.
     APPLICATION = "application"
     HYPER_V_REPLICA = "hyper-v-replica"
-    LOG_SHIPPING = "log-shipping"
-    DFS_REPLICATION = "dfs-replication"
-    STORAGE_REPLICA = "storage-replica"
-    ARRAY_REPLICATION = "array-replication"
     STRETCHED_CLUSTER = "stretched-cluster"
-    SITE_RECOVERY = "azure-site-recovery"
     BACKUP_RESTORE = "backup-restore"
 
     PARTNERS_IN_BOTH_PLACES = "both-places"
@@ -44,6 +40,12 @@ class Safeguard(StrEnum):
     NOTHING = "nothing"
 
 
+SAFEGUARDS: tuple[str, ...] = tuple(
+    dict.fromkeys((Safeguard.APPLICATION, Safeguard.HYPER_V_REPLICA, *copy_kinds(), *Safeguard))
+)
+"""Every safeguard, in the order in which a reader is told of them."""
+
+
 @dataclass(frozen=True, slots=True)
 class Protection:
     """What is built for one system. Its recoveries say what that achieves."""
@@ -52,7 +54,7 @@ class Protection:
     """Whether redundant servers protect it."""
     by_hosts: bool
     """Whether the host cluster protects it."""
-    safeguards: tuple[Safeguard, ...]
+    safeguards: tuple[str, ...]
     is_copied: bool
     """Whether it has a second copy anywhere; partners side by side are none."""
     target: str
@@ -186,7 +188,7 @@ def _has_peers_elsewhere(blueprint: Blueprint, workload: Workload) -> bool:
     return any(blueprint.has_controller(site, workload.site) for site in others)
 
 
-def _safeguards(blueprint: Blueprint, workload: Workload) -> Iterator[Safeguard]:
+def _safeguards(blueprint: Blueprint, workload: Workload) -> Iterator[str]:
     copy, is_stretched = workload.copy, blueprint.clusters[workload.cluster].stretched
     spans, is_beside = _spans_locations(blueprint, workload), _has_standby_beside(workload)
     servers = len(workload.machines_as(Role.MEMBER, Role.STANDBY))
@@ -199,11 +201,11 @@ def _safeguards(blueprint: Blueprint, workload: Workload) -> Iterator[Safeguard]
         yield Safeguard.STRETCHED_CLUSTER
     elif copy and (copy.remote or is_stretched):
         if not is_beside:
-            yield Safeguard(copy.kind)
+            yield copy.kind
     elif not workload.offsite:
         yield _without_remote_copy(blueprint, workload)
     if workload.offsite:
-        yield Safeguard(workload.offsite.kind)
+        yield workload.offsite.kind
 
 
 def _without_remote_copy(blueprint: Blueprint, workload: Workload) -> Safeguard:

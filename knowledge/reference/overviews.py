@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from functools import cache
 
 from facts import releases
+from facts.copy_kinds import copy_kinds
 from facts.design import Design, Entity
 from facts.question_bank import NOT_APPLICABLE, Value, by_id
 from knowledge.advice import Advice
@@ -48,11 +49,11 @@ METHOD_COLUMNS = {
     "storage-replica": MethodColumn("second_copy", "storage-replica"),
     "azure-site-recovery": MethodColumn("second_copy", "azure-site-recovery"),
     "load-balancer": MethodColumn("guest_layer", "load-balancer"),
-    "array-replication": MethodColumn("second_copy", "array-replication"),
-    "stretched-cluster": MethodColumn("second_copy", "stretched-cluster"),
-    "backup-restore": MethodColumn("second_copy", "backup-restore"),
-    "log-shipping": MethodColumn("second_copy", "log-shipping"),
-    "dfs-replication": MethodColumn("second_copy", "dfs-replication"),
+    **{
+        kind: MethodColumn("second_copy", kind)
+        for kind in ("array-replication", "stretched-cluster", "backup-restore", *copy_kinds())
+        if kind != "application"
+    },
 }
 """The methods, the most asked about first."""
 

@@ -6,13 +6,13 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from functools import cached_property
 
+from facts.copy_kinds import CopyTrait, copies_with
 from facts.design import Design
 from facts.question_bank import Value
 from knowledge.advice import Advice
-from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Row, Status
-from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Event, Workload
+from knowledge.estate.blueprint.model import CONTROLLER, Event, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import figure
 from knowledge.search.candidate_changes import blamed_workload, is_shortage
@@ -22,13 +22,12 @@ from knowledge.search.methods.designs import Other, chosen_method, with_method
 from knowledge.search.methods.rows import Method, level_of
 from knowledge.search.methods.table import METHODS, MethodTable, method_table
 from knowledge.search.methods.unblocking import ways_of
-from knowledge.search.proposals.search import VOLUME_COPIES
 from knowledge.tables.worthwhile_answers import is_ruled_out
 from knowledge.terms import BARRING, Verdict
 
 _TRIAL_SITE = "Recovery site"
 """No cure mentions this name: whoever applies one names the site in the user's language."""
-_STARTED_BY_HAND = (HYPER_V_REPLICA, *VOLUME_COPIES, "log-shipping", SITE_RECOVERY, BACKUP_RESTORE)
+_STARTED_BY_HAND = copies_with(CopyTrait.STARTED_BY_HAND)
 _RECOVERY = (Measure.SURVIVAL, Measure.RTO, Measure.RPO)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from facts.storage_kinds import StorageTrait, storage_with
 from knowledge.search.changes import Point
 
 SETTING, MACHINE, PART, SERVER, POOL, PLATFORM, SITE = 1, 2, 3, 4, 5, 6, 10
@@ -19,8 +20,8 @@ _BY_QUESTION = {
         POOL: ("shared_storage.s2d",),
         PLATFORM: (
             *("offsite.backup", "offsite.azure", "host_release", "round_trip", "places.round_trip"),
-            *("shared_storage.iscsi", "shared_storage.fc-san", "shared_storage.shared-sas"),
-            *("shared_storage.smb3", "guest_system", "product_release"),
+            *(f"shared_storage.{kind}" for kind in storage_with(StorageTrait.ARRAY)),
+            *("guest_system", "product_release"),
         ),
         SITE: ("witness.two_places",),
     }.items()

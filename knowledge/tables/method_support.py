@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from functools import partial
 
+from facts.copy_kinds import copy_kinds
 from facts.products import Trait, has_trait
 from facts.question_bank import UNKNOWN, Value
 from facts.releases import is_release, order
@@ -42,27 +43,16 @@ _DISKS_FROM: Mapping[str, tuple[FromRecord | None, FromRecord | None]] = {
     "s2d": (FromRecord(_KINDS, "s2d"), FromRecord(_KINDS, "s2d")),
 }
 """The first release of the hosts and of the guests with each kind of shared disk."""
-_FIRST_HOSTS = {
-    "hyper-v-replica": "replica-from-2012",
-    "storage-replica": "storage-replica-from-2016",
-    _AZURE: "site-recovery-needs-azure",
-}
+_FIRST_HOSTS = {key: kind.first_host_record for key, kind in copy_kinds().items()}
 _OF_THE_PLATFORM = {
+    **{key: kind.record for key, kind in copy_kinds().items()},
     "host-cluster": "host-cluster-fails-over-guests",
-    "hyper-v-replica": "replica-copies-to-another-host",
-    "storage-replica": "storage-replica-between-clusters",
-    "array-replication": "array-replication-is-the-vendors",
-    _AZURE: "site-recovery-to-azure",
-    "backup-restore": "host-backup-of-csv",
     "guest-cluster": "guest-cluster-needs-aware-application",
     "guest-nlb": "guest-nlb-balances-stateless",
     "load-balancer": "load-balancer-outside-the-guests",
 }
 """The record that describes a method for any machine."""
-_LIMITS_OF_THE_PLATFORM = {
-    "storage-replica": ("storage-replica-2016-datacenter", "storage-replica-standard-from-2019"),
-    "array-replication": ("array-replication-is-the-vendors",),
-}
+_LIMITS_OF_THE_PLATFORM = {key: kind.support_limits for key, kind in copy_kinds().items()}
 _LIMITS_OF_STANDBYS = ("configmgr-passive-server-prerequisites",)
 _SHAREPOINT_IN_TWO_PLACES = (
     "sharepoint-volumes-are-not-replicated",
@@ -405,12 +395,9 @@ _METHODS: Mapping[str, Callable[[Facts], Support]] = {
     "stretched-cluster": _stretched_cluster,
     **{method: partial(_balancer, method) for method in ("guest-nlb", "load-balancer")},
     **{
-        method: partial(_of_whole_machines, method, (option,))
-        for method, option in (
-            ("hyper-v-replica", "hyper-v-replica"),
-            ("storage-replica", "copied-volumes"),
-            ("array-replication", "copied-volumes"),
-        )
+        key: partial(_of_whole_machines, key, (kind.support_rows,))
+        for key, kind in copy_kinds().items()
+        if kind.support_rows
     },
     _AZURE: _site_recovery,
     "backup-restore": _backup,

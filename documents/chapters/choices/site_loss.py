@@ -8,7 +8,8 @@ from documents.chapters import options
 from documents.chapters.choices import protection
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
-from knowledge.briefing.protection import Safeguard, protections_of
+from facts.copy_kinds import CopyTrait, Keeps, copies_keeping, copy_kinds
+from knowledge.briefing.protection import SAFEGUARDS, Safeguard, protections_of
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Workload
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.guidance import figure, guidance
@@ -18,12 +19,9 @@ from knowledge.text.estate.assessment import span_text
 from knowledge.text.explanation import duration_text
 
 _RECORDS = {
-    HYPER_V_REPLICA: "replica-copies-to-another-host",
-    "log-shipping": "log-shipping-sends-backups",
-    "dfs-replication": "dfs-replication-keeps-copies",
-    "storage-replica": "storage-replica-between-clusters",
-    "stretched-cluster": "stretched-cluster-survives-a-place",
-    "azure-site-recovery": "site-recovery-to-azure",
+    key: kind.record
+    for key, kind in copy_kinds().items()
+    if key != Safeguard.BACKUP_RESTORE and CopyTrait.NEEDS_ARRAYS not in kind.traits
 }
 _WITHOUT_RECOVERY_SITE = {
     Safeguard.NOTHING,
@@ -31,7 +29,7 @@ _WITHOUT_RECOVERY_SITE = {
     Safeguard.COPY_AT_SAME_SITE,
     Safeguard.PEERS,
 }
-_NAMING_A_SITE = {Safeguard.APPLICATION, Safeguard(HYPER_V_REPLICA)}
+_NAMING_A_SITE = {Safeguard.APPLICATION, *copies_keeping(Keeps.MACHINES)}
 _LOSS = "replica-may-lose-two-intervals"
 
 
@@ -48,7 +46,7 @@ def section(context: Context) -> Iterator[str]:
     else:
         texts = [
             _safeguard(context, kind, group)
-            for kind in Safeguard
+            for kind in SAFEGUARDS
             for group in _by_target(context, kind, alike.get(kind, ()))
         ]
     yield context.sentences([*texts, *_chosen_targets(context)])
@@ -58,9 +56,7 @@ def section(context: Context) -> Iterator[str]:
     yield from options.remarks(context, remarks)
 
 
-def _by_target(
-    context: Context, kind: Safeguard, workloads: Sequence[Workload]
-) -> list[list[Workload]]:
+def _by_target(context: Context, kind: str, workloads: Sequence[Workload]) -> list[list[Workload]]:
     """A sentence that names a recovery site is only about the systems that recover there."""
     protections, names_site = protections_of(context.advice), kind in _NAMING_A_SITE
     groups = grouped(
@@ -70,14 +66,14 @@ def _by_target(
     return list(groups.values())
 
 
-def _safeguard(context: Context, kind: Safeguard, group: Sequence[Workload]) -> str:
+def _safeguard(context: Context, kind: str, group: Sequence[Workload]) -> str:
     protections = protections_of(context.advice)
     whom = context.whom(workload.name for workload in group)
     targets = (protections[workload.name].target or workload.site for workload in group)
     text = context.text(f"why_design.copy.{kind}", whom=whom, sites=context.whom(targets, "site"))
-    if kind is Safeguard.APPLICATION:
+    if kind == Safeguard.APPLICATION:
         return context.cite(text, *protection.stated_source(context, group, "second_copy"))
-    if kind is Safeguard.UNASSESSED_BACKUP:
+    if kind == Safeguard.UNASSESSED_BACKUP:
         return context.sentences([text, *_age_of_backup(context, group)])
     return context.cite(text, guidance()[_RECORDS[kind]]) if kind in _RECORDS else text
 

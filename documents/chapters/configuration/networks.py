@@ -12,6 +12,7 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import bullets
 from facts.question_bank import NO_LIMIT
+from facts.storage_kinds import Link, storage_linked_by
 from knowledge.advice import DecisionTaken
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.focus import is_small
@@ -36,7 +37,7 @@ from knowledge.text.sentences import capitalised
 
 _T = TypeVar("_T", bound=Hashable)
 _Describe = Callable[[Context, str], Iterator[_T]]
-_CABLED = ("fc-san", "shared-sas")
+_CABLED = storage_linked_by(Link.FC, Link.SAS)
 """Storage that hosts reach over cables of its own."""
 _ASPECTS = ("network_redundancy", "virtual_switch", "network_role")
 

@@ -295,7 +295,7 @@ def _outside_the_design(blueprint: Blueprint) -> Iterator[Unchecked]:
             yield Unchecked("database", name)
         if any(vm.guest_system in ("linux", "other") for vm in workload.machines):
             yield Unchecked("guest", name)
-        if workload.copy and workload.copy.kind == "stretched-cluster":
+        if workload.copy and workload.copy.is_stretched_cluster:
             yield Unchecked("whole-site", workload.site)
     for site in dict.fromkeys(workload.site for workload in blueprint.workloads.values()):
         if not blueprint.directories[site]:

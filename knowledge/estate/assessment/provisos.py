@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from enum import StrEnum
 
+from facts.copy_kinds import CopyTrait
 from knowledge.decisions import BACKUP_RESTORE
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.failures.effects import Effect
@@ -78,7 +79,7 @@ def provisos_of(
         used.add(Proviso.RESTORE_HOSTS)
     copies = (blueprint.workloads[name].copy for name in needed)
     starts_copies = not is_building or Way.REPLICA_START in effect.needed_ways
-    if starts_copies and any(copy and copy.kind == "array-replication" for copy in copies):
+    if starts_copies and any(copy and copy.has(CopyTrait.NEEDS_ARRAYS) for copy in copies):
         used.update(_OF_MIRRORS)
     used.update(_provisos_on_parts(blueprint.parts_of(failure.site), needed, is_building))
     return at_site & used

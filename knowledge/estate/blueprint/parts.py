@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from enum import StrEnum
 
+from facts.storage_kinds import StorageTrait, storage_with
 from facts.value_class import value_class
-from knowledge.decisions import BLOCK_STORAGE
 
-ARRAYS = (*BLOCK_STORAGE, "smb3")
+ARRAYS = storage_with(StorageTrait.ARRAY)
 """The kinds of storage that are a device apart from the hosts."""
 BUILDINGS = (1, 2)
 ALTERNATE = "alternate-share"

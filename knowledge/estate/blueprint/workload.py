@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import ClassVar
 
+from facts.copy_kinds import CopyKind, CopyTrait, Keeps, copy_kinds
 from facts.value_class import value_class
 from knowledge.estate.blueprint.answer_key import AnswerKey
 from knowledge.estate.blueprint.kinds import Event, Origin, Role
@@ -102,6 +103,20 @@ class Copy:
     def remote(self) -> bool:
         """Whether it leaves the workload's cluster."""
         return self.source != self.target
+
+    @property
+    def entry(self) -> CopyKind:
+        """What the table of kinds says of it."""
+        return copy_kinds()[self.kind]
+
+    @property
+    def is_stretched_cluster(self) -> bool:
+        """Whether the host cluster itself keeps it, by spanning two locations."""
+        return self.entry.keeps is Keeps.CLUSTER
+
+    def has(self, trait: CopyTrait) -> bool:
+        """Return whether its kind has a trait."""
+        return trait in self.entry.traits
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from facts.releases import HOST_RELEASES, is_release
+from facts.storage_kinds import Link, storage_linked_by
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.blueprint.parts import Part
 from knowledge.estate.capacity import pool_votes
@@ -177,7 +178,7 @@ class Platform:
         """One of the switches between hosts; networks on a single adapter are lost with it."""
         single = self.cluster.single_networks
         if self.cluster.hosts == 1 or self.cluster.one_switch:
-            if self.cluster.storage.array == "iscsi":
+            if self.cluster.storage.array in storage_linked_by(Link.ISCSI):
                 return self._failure("switch", NO, {"storage-lost"}, _SWITCHES)
             return self._failure("switch", YES, {"network-lost"}, _SWITCHES)
         if "iscsi-host" in single:

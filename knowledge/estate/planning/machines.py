@@ -15,7 +15,6 @@ from facts.value_class import with_fields
 from knowledge.decisions import RESTARTING
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
-    HYPER_V_REPLICA,
     UNLISTED,
     Cluster,
     Copy,
@@ -37,7 +36,6 @@ DIRECTORY = "Active Directory"
 """``apart`` of all domain controllers, whichever workloads they belong to."""
 _MANUAL_GROUPS = ("ag-asynchronous", "ag-read-scale")
 _FULL_SIZE = frozenset(("shared-disk", "raw-disk"))
-_WHOLE_MACHINES = (HYPER_V_REPLICA, "storage-replica", "array-replication")
 
 
 def build_members(reader: Reader, cluster: Cluster) -> list[Machine]:
@@ -170,9 +168,9 @@ def _is_pair_over_two_sites(
 
 def _copies(reader: Reader, members: Sequence[Machine], copy: Copy) -> list[Machine]:
     """The machines that hold a second copy."""
-    if copy.kind == "stretched-cluster":
+    if copy.is_stretched_cluster:
         return []
-    role = Role.REPLICA if copy.kind in _WHOLE_MACHINES else Role.STANDBY
+    role = Role.REPLICA if copy.entry.copies_whole_machines else Role.STANDBY
     copies = [
         _added(vm, role=role, cluster=copy.target, certain=vm.certain & copy.certain)
         for vm in members

@@ -7,6 +7,7 @@ from dataclasses import replace
 from math import ceil
 
 from facts.answers import Answer
+from facts.copy_kinds import CopyTrait
 from facts.design import Design
 from facts.question_bank import UNKNOWN
 from knowledge.advice import Advice
@@ -236,7 +237,7 @@ def _licences_between_sites(blueprint: Blueprint, parts: Sequence[Part]) -> list
     """Licences for the arrays that copy volumes to another site; an array needs only one."""
     pairs: dict[tuple[str, str], list[str]] = {}
     for name, workload in sorted(blueprint.workloads.items()):
-        if workload.copy and workload.copy.kind == "array-replication":
+        if workload.copy and workload.copy.has(CopyTrait.NEEDS_ARRAYS):
             pairs.setdefault((workload.copy.source, workload.copy.target), []).append(name)
     licensed = {part.place for part in parts if part.kind is PartKind.REPLICATION_LICENCE}
     added: dict[Place, Part] = {}

@@ -6,8 +6,10 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from facts.answers import GIVEN, Answer
+from facts.copy_kinds import CopyTrait
 from facts.environments import ENVIRONMENT
 from facts.question_bank import NOT_STATED, UNKNOWN
+from facts.storage_kinds import StorageTrait, storage_with
 from knowledge.advice import Advice
 from knowledge.decisions import RESTARTING
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Cluster, Origin
@@ -116,9 +118,8 @@ def _site_terms(answers: Mapping[str, Answer]) -> SiteTerms:
 def _datacenter_features(blueprint: Blueprint) -> Iterator[tuple[str, str]]:
     for name, workload in sorted(blueprint.workloads.items()):
         clusters = {vm.cluster for vm in workload.machines}
-        copy = workload.copy.kind if workload.copy else ""
-        if copy == "storage-replica":
-            yield from ((cluster, copy) for cluster in clusters)
+        if workload.copy and workload.copy.has(CopyTrait.NEEDS_DATACENTER):
+            yield from ((cluster, workload.copy.kind) for cluster in clusters)
         if workload.gpu == "shared" or (
             workload.gpu == "whole" and workload.host_layer in RESTARTING
         ):
@@ -126,8 +127,8 @@ def _datacenter_features(blueprint: Blueprint) -> Iterator[tuple[str, str]]:
         if workload.group and blueprint.choice("guest_storage", name).option == "s2d":
             yield from ((cluster, "guest-s2d") for cluster in clusters)
     for name, cluster in blueprint.clusters.items():
-        if cluster.storage.kind == "s2d":
-            yield name, "s2d"
+        if cluster.storage.kind in storage_with(StorageTrait.NEEDS_DATACENTER):
+            yield name, cluster.storage.kind
         elif cluster.storage.replication.startswith("storage-replica"):
             yield name, "storage-replica"
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from math import ceil
 
 from facts.answers import Answer
+from facts.storage_kinds import Link, storage_kinds
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Storage, Workload
 from knowledge.estate.blueprint.parts import ARRAYS, Area, Ownership, Part, PartKind, Place
 from knowledge.estate.planning.clusters import owned_array
@@ -44,7 +45,7 @@ def storage_parts(
             other = Place(Area.SITE, site, 2)
             arrays.append(Part(PartKind.ARRAY, site, other, second, kind, 1, names, mirrored))
         yield from arrays
-        if kind == "fc-san" and (hosts or guests):
+        if storage_kinds()[kind].link is Link.FC and (hosts or guests):
             yield from _fabric(hosts or clusters, arrays, second)
         if hosts and hosts[0].storage.has_nodes:
             yield from _file_servers(hosts[0].storage, arrays)

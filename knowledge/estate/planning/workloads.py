@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
+from facts.copy_kinds import CopyTrait, Keeps, copy_has, copy_kinds
 from facts.products import product_of
 from facts.question_bank import UNKNOWN, Value, field_of
 from knowledge.advice import Advice
@@ -160,7 +161,7 @@ def _copy(reader: Reader, cluster: Cluster, target: str, link: Link | None) -> C
         return None
     own = reader.value("deployment") if kind == "application" else ""
     near = link is None or link.low_latency
-    can_wait = kind in ("storage-replica", "array-replication") or own in ("ag", "mirroring", "fci")
+    can_wait = copy_has(kind, CopyTrait.SYNCHRONOUS_NEARBY) or own in ("ag", "mirroring", "fci")
     if own and product_of(reader.value("product")).synchronous_standby:
         can_wait = True
     if link and can_wait:
@@ -169,7 +170,7 @@ def _copy(reader: Reader, cluster: Cluster, target: str, link: Link | None) -> C
     automatic = own in (*_ALWAYS_ACTIVE, "dag") or (own == "ag" and near)
     automatic |= bool(own) and reader.value("product") == CONTROLLER
     automatic |= own == "clustered" and reader.value("product") == "dhcp-server"
-    if kind == "stretched-cluster":
+    if copy_kinds()[kind].keeps is Keeps.CLUSTER:
         target = cluster.name
         automatic = synchronous = not cluster.storage.asynchronous
     interval = 0

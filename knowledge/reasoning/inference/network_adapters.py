@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from facts.question_bank import NO_LIMIT, NOT_APPLICABLE, UNKNOWN, Value, field_of
+from facts.storage_kinds import Link, storage_linked_by
 from knowledge.advice import Advice, decision_id
 from knowledge.decisions import CONVERGING, NEEDED_WHERE, NETWORKS, PORT_GROUPS
 from knowledge.guidance import figure
@@ -22,6 +23,7 @@ _APART = tuple(kind for kind in NETWORKS if kind not in CONVERGING)
 _PLANNED = ("plan", "redundancy")
 _FOR_RULES = {"rdma-25": "rdma", "from-25": "from-10"}
 """Speeds that the rules do not tell apart from another one."""
+_OVER_ISCSI = storage_linked_by(Link.ISCSI)
 
 
 def adapters_needed(judgements: dict[str, Judgement]) -> tuple[int, int]:
@@ -66,9 +68,10 @@ def put_iscsi(site: Findings) -> None:
     guests = ("workload_needs_guest_iscsi_network", "guests_use_iscsi")
     site.fact.derive("guests_reach_iscsi", any_of([str(values[name]) for name in guests]), *guests)
     chosen = equals(values["host_cluster_chosen"], "yes")
+    over_iscsi = [equals(values["host_storage_chosen"], kind) for kind in _OVER_ISCSI]
     reach = any_of(
         [
-            all_of([chosen, equals(values["host_storage_chosen"], "iscsi")]),
+            all_of([chosen, any_of(over_iscsi)]),
             all_of(
                 [equals(values["host_cluster_chosen"], "no"), str(values["shared_storage_iscsi"])]
             ),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from facts.copy_kinds import CopyTrait
 from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.assessment.ordering.order import licences_added
 from knowledge.estate.blueprint.model import (
@@ -128,10 +129,10 @@ def _newly_clustered_target(present: Blueprint, built: Blueprint, workload: Work
 
 def _parts(built: Blueprint, workload: Workload, event: Event, method: str) -> tuple[Part, ...]:
     """The parts that the owner lacks, and that the workload would not use without the method."""
-    stretched = workload.copy is not None and workload.copy.kind == "stretched-cluster"
+    stretched = workload.copy is not None and workload.copy.is_stretched_cluster
     in_guests = event is Event.HOST and method not in (HOST_CLUSTER, HYPER_V_REPLICA)
     copy = workload.copy
-    volumes_to = copy.target if copy and copy.kind == "array-replication" else ""
+    volumes_to = copy.target if copy and copy.has(CopyTrait.NEEDS_ARRAYS) else ""
 
     def is_added(part: Part) -> bool:
         if part.kind in (PartKind.WITNESS, PartKind.GPU):

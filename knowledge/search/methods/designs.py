@@ -17,7 +17,13 @@ from facts.question_bank import UNKNOWN, Value
 from facts.scalars import MAX_NAME_LENGTH
 from facts.sections.overrides import Override
 from knowledge.advice import Advice
-from knowledge.decisions import BACKUP_RESTORE, ON_HOST_CLUSTER, RESTARTING, SITE_RECOVERY
+from knowledge.decisions import (
+    BACKUP_RESTORE,
+    ON_HOST_CLUSTER,
+    RESTARTING,
+    SITE_RECOVERY,
+    VOLUME_COPIES,
+)
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Event, Role, Workload
@@ -48,7 +54,6 @@ from knowledge.search.proposals.open_points import (
     storage_is_open,
     with_proposed,
 )
-from knowledge.search.proposals.search import VOLUME_COPIES
 
 HOST_CLUSTER = "host-cluster"
 STRETCHED = "stretched-cluster"

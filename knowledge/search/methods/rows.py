@@ -9,7 +9,12 @@ from math import inf
 
 from facts.question_bank import Value
 from knowledge.advice import Advice, Reason
-from knowledge.decisions import BACKUP_RESTORE, RESTARTING, SITE_RECOVERY, pair
+from knowledge.decisions import (
+    OFFSITE,
+    RESTARTING,
+    VOLUME_COPIES,
+    pair,
+)
 from knowledge.estate.assessment.causes import Cause, Mechanism
 from knowledge.estate.assessment.checks.denials import denials_behind, is_denied
 from knowledge.estate.assessment.evaluate import Assessment
@@ -27,7 +32,7 @@ from knowledge.search.methods.additions import Additions
 from knowledge.search.methods.designs import HOST_CLUSTER, MethodDesign
 from knowledge.search.proposals.answers.deployments import deployments_with_own_copy
 from knowledge.search.proposals.ranking import requirement_key
-from knowledge.search.proposals.search import REFUSED, VOLUME_COPIES
+from knowledge.search.proposals.search import REFUSED
 from knowledge.search.trials import MISSED, worse_than
 from knowledge.tables.method_support import Support, support_of
 from knowledge.terms import BARRING, ReasonStatus, Verdict
@@ -134,7 +139,7 @@ class Method:
         effort = METHOD
         if self.adds.site:
             effort += SITE
-        if self.adds.host_storage or self.id in (SITE_RECOVERY, BACKUP_RESTORE):
+        if self.adds.host_storage or self.id in OFFSITE:
             effort += PLATFORM
         if self.adds.cluster_at:
             effort += SERVER

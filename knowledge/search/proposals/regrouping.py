@@ -10,6 +10,7 @@ from facts.answers import site_answers
 from facts.design import Design, Entity, Link, same_name
 from facts.question_bank import Value, by_id
 from facts.scalars import ScalarProblem, check_name
+from facts.storage_kinds import StorageTrait, storage_with
 from knowledge.advice import Advice
 from knowledge.decisions import BLOCK_STORAGE
 from knowledge.estate.blueprint.model import BUILDING_NAMES, Event
@@ -31,7 +32,9 @@ Pair = tuple[str, str]
 """Two near sites; the first gives its name to the joined one."""
 _TARGET, _COPY_WISH, _REPLICATION = "second_copy.site", "wishes.second_copy", "places.replication"
 _VOLUME_COPIES = {"storage-replica": "storage-replica", "array-replication": "array"}
-_ARRAYS = tuple(STORAGE + kind for kind in BLOCK_STORAGE)
+_ARRAYS = tuple(
+    STORAGE + kind for kind in BLOCK_STORAGE if kind in storage_with(StorageTrait.ARRAY)
+)
 _HOST_SIZES = ("host_memory", "host_cores", "s2d.drives", "s2d.drive_gb")
 _OF_ANY_SITE = ("role", "host_release")
 _OF_BOTH_BUILDINGS = ("host_release", "host_edition", "host_trust", "host_memory", "host_cores")

@@ -29,7 +29,6 @@ from knowledge.tables.design_patterns import DesignPattern
 from knowledge.terms import Verdict
 
 REFUSED = (Verdict.NOT_APPLICABLE, Verdict.NOT_SUPPORTED)
-VOLUME_COPIES = ("storage-replica", "array-replication")
 _WITHOUT_POOL = "iscsi"
 MAX_WORKLOADS_SEARCHED_TWICE = 50
 MAX_WHOLE_MACHINES, MAX_GROUP = 500, 17

@@ -10,6 +10,7 @@ from operator import itemgetter
 
 from facts.design import Design
 from knowledge.advice import Advice
+from knowledge.decisions import VOLUME_COPIES
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.candidates import (
@@ -23,7 +24,7 @@ from knowledge.search.proposals.candidates import (
     takes,
 )
 from knowledge.search.proposals.ranking import measured, ranked
-from knowledge.search.proposals.search import VOLUME_COPIES, Completer, can_be_built
+from knowledge.search.proposals.search import Completer, can_be_built
 from knowledge.tables.design_patterns import DesignPattern
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from facts.copy_kinds import CopyTrait
 from knowledge.estate.blueprint.model import Blueprint, Workload
 from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.explanation import duration_text, option_label
@@ -50,11 +51,11 @@ def copy_label(blueprint: Blueprint, workload: Workload, language: str) -> str:
     label = copy_option_label(blueprint, workload, copy.kind, language)
     if copy.kind == "application":
         label = own_copy_words(workload, language)
-    if copy.kind == "hyper-v-replica" and copy.interval_s:
+    if copy.interval_s:
         time = duration_text(copy.interval_s, language)
         return phrase("rationale.copy.interval", language, what=label, time=time)
     if copy.synchronous:
         return phrase("rationale.copy.synchronous", language, what=label)
-    if copy.kind in ("storage-replica", "array-replication") or workload.deployment == "ag":
+    if copy.has(CopyTrait.SYNCHRONOUS_NEARBY) or workload.deployment == "ag":
         return phrase("rationale.copy.asynchronous", language, what=label)
     return label

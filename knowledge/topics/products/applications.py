@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import About
+from knowledge.decisions import WHOLE_MACHINES, About
 from knowledge.rules import (
     YES,
     Below,
@@ -126,7 +126,7 @@ ORACLE_LICENCES = in_stage(
         "oracle_counts_the_hosts_of_a_copy",
         then=tuple(
             About("second_copy", option).finding(_LICENCES, WARNING)
-            for option in ("application", "hyper-v-replica", "storage-replica", "array-replication")
+            for option in ("application", *WHOLE_MACHINES)
         ),
         cites=("oracle-licenses-copies", "oracle-licenses-whole-hosts"),
     ),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY, About
+from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY, VOLUME_COPIES, About
 from knowledge.rules import (
     YES,
     Conclusion,
@@ -20,7 +20,6 @@ from knowledge.rules import (
 from knowledge.tables.product_support import field_of, record_field_of
 from knowledge.terms import NOT_SUPPORTED, WARNING
 
-_OF_VOLUMES = ("storage-replica", "array-replication")
 _FROM_THE_HOSTS = one_of("from-host", "server-backup")
 _ON_REPLICATED_VOLUMES = {
     "host_cluster_chosen": YES,
@@ -56,7 +55,7 @@ BACKUP = in_stage(
 )
 COPIES = in_stage(
     Stage.COPIES,
-    _excluded("copied-volumes", *map(_refused, _OF_VOLUMES)),
+    _excluded("copied-volumes", *map(_refused, VOLUME_COPIES)),
     _excluded("site-recovery", _refused(SITE_RECOVERY)),
     rule(
         "site_recovery_is_the_exception_for_sharepoint",
@@ -68,7 +67,7 @@ COPIES = in_stage(
         "copied_volumes_keep_the_write_order_of_the_product",
         when(**{field_of("copied-volumes"): one_of("supported")}),
         then=tuple(
-            About("second_copy", copy).task("keep-order-across-volumes") for copy in _OF_VOLUMES
+            About("second_copy", copy).task("keep-order-across-volumes") for copy in VOLUME_COPIES
         ),
         cites=FieldRecord(record_field_of("copied-volumes")),
     ),

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
+from facts.copy_kinds import Keeps, copies_keeping
 from knowledge.decisions import HYPER_V_REPLICA, NEEDS_A_COPY, About
 from knowledge.rules import YES, Below, FromRecord, Stage, in_stage, one_of, rule, when
 from knowledge.terms import WARNING
 
-_TO_OTHER_HOSTS = (
-    *("application", "log-shipping", "dfs-replication"),
-    *("hyper-v-replica", "storage-replica", "array-replication"),
-)
+_TO_OTHER_HOSTS = copies_keeping(Keeps.STANDBY, Keeps.MACHINES, Keeps.VOLUMES)
 _HOSTS = FromRecord("one-recovery-host-has-no-reserve", "hosts")
 
 RULES = in_stage(

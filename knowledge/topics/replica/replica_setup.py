@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import HYPER_V_REPLICA, About
+from knowledge.decisions import HYPER_V_REPLICA, WHOLE_MACHINES, About
 from knowledge.rules import NO, Predicate, Stage, in_stage, one_of, rule, unlike, when
 from knowledge.terms import DISCOURAGED, NOT_SUPPORTED, WARNING
 
@@ -24,10 +24,7 @@ _YOUNGER = (
 _FROM_2016 = ("2016", "2019", "2022", "2025")
 
 
-_COPIES_OF_MACHINES = tuple(
-    About("second_copy", option)
-    for option in ("hyper-v-replica", "storage-replica", "array-replication")
-)
+_COPIES_OF_MACHINES = tuple(About("second_copy", option) for option in WHOLE_MACHINES)
 """Second copies that are whole machines, which have to run at the other end."""
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import BACKUP_RESTORE, CSV_STORAGE, HYPER_V_REPLICA, About
+from knowledge.decisions import BACKUP_RESTORE, CSV_STORAGE, HYPER_V_REPLICA, WHOLE_MACHINES, About
 from knowledge.rules import (
     NO,
     YES,
@@ -170,12 +170,7 @@ KEYS = in_stage(
         when(virtual_tpm=YES),
         then=tuple(
             conclusion
-            for copy in (
-                HYPER_V_REPLICA,
-                _BY_VOLUMES,
-                About("second_copy", "array-replication"),
-                _RESTORE,
-            )
+            for copy in (*(About("second_copy", kind) for kind in WHOLE_MACHINES), _RESTORE)
             for conclusion in (
                 copy.task("share-virtual-tpm-keys"),
                 copy.finding("virtual-tpm-needs-keys", WARNING),

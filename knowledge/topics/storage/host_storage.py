@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from facts.storage_kinds import Offers, storage_offering
 from knowledge.decisions import BLOCK_STORAGE, About
 from knowledge.rules import (
     NO,
@@ -19,7 +20,7 @@ from knowledge.rules import (
 )
 from knowledge.terms import INAPPLICABLE, NOT_SUPPORTED
 
-KINDS = (*BLOCK_STORAGE, "smb3", "s2d")
+KINDS = storage_offering(*Offers)
 
 
 def _field(prefix: str, kind: str) -> str:

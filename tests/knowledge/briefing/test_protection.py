@@ -6,7 +6,7 @@ import pytest
 
 from documents.handover.acceptance_tests import acceptance_tests
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.protection import Safeguard, protections_of
+from knowledge.briefing.protection import SAFEGUARDS, Safeguard, protections_of
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.worst_cases import longest_outages, worst_cases
 from knowledge.decisions import DECISIONS
@@ -24,8 +24,8 @@ NEEDED = {
 
 
 def test_every_second_copy_is_a_safeguard_with_a_sentence():
-    assert set(DECISIONS["second_copy"].options) <= set(Safeguard)
-    assert all(f"why_design.copy.{safeguard}" in catalogue() for safeguard in Safeguard)
+    assert set(DECISIONS["second_copy"].options) <= set(SAFEGUARDS)
+    assert all(f"why_design.copy.{safeguard}" in catalogue() for safeguard in SAFEGUARDS)
 
 
 @pytest.mark.parametrize("seed", SEEDS)

@@ -146,7 +146,7 @@ def _unreplicated(blueprint: Blueprint) -> Iterator[tuple[str, Row]]:
         relying = [
             workload
             for workload in blueprint.workloads.values()
-            if workload.site == site and workload.copy and workload.copy.kind == "stretched-cluster"
+            if workload.site == site and workload.copy and workload.copy.is_stretched_cluster
         ]
         disks = [
             (vm.size.disk or 0, growth_of(blueprint, blueprint.clusters[vm.cluster], vm.workload))

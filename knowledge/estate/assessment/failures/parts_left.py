@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from facts.copy_kinds import CopyTrait
+from facts.storage_kinds import Link, storage_linked_by
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.blueprint.client_access import needs_balancer
 from knowledge.estate.blueprint.model import Blueprint, Copy, Role, Workload
@@ -18,6 +20,7 @@ from knowledge.estate.capacity.failures import Failure
 
 PLACES = ("place", "larger-place", "smaller-place", "place-and-host", "line")
 """Failures that take one of two locations away."""
+_ON_A_FABRIC = storage_linked_by(Link.FC)
 _AT_HOME = ("partner-left", "restartable", "movable")
 _BY_COPY = ("replica-left", "standby-left", "automatic-copy", "standby-of-fci")
 _Use = tuple[PartKind, str, str]
@@ -130,11 +133,11 @@ class PartsLeft:
     def _is_licensed(self, copy: Copy) -> bool:
         """Whether the arrays at both ends may replicate, if it is they that make the copy."""
         ends = (self._blueprint.clusters[name].site for name in (copy.source, copy.target))
-        return copy.kind != "array-replication" or self._licensed.issuperset(ends)
+        return not copy.has(CopyTrait.NEEDS_ARRAYS) or self._licensed.issuperset(ends)
 
 
 def _storage_kinds(array: str) -> tuple[PartKind, ...]:
-    if array == "fc-san":
+    if array in _ON_A_FABRIC:
         return PartKind.ARRAY, PartKind.STORAGE_SWITCH
     return (PartKind.ARRAY,) if array else ()
 

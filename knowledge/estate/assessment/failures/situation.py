@@ -211,7 +211,7 @@ class Estate:
         waits = (failure.id, kind) == ("host-in-maintenance", "backup-restore")
         if kind and not waits and (total or "host-down" in failure.causes):
             yield kind
-        if copy is None or copy.kind == "stretched-cluster":
+        if copy is None or copy.is_stretched_cluster:
             return
         # a manual failover answers neither a fault in the guest nor maintenance
         if failure.id in (*IN_GUEST, Event.MAINTENANCE) and not copy.automatic:

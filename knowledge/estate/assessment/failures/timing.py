@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from math import ceil
 
+from facts.copy_kinds import Lag
 from facts.products import Trait, has_trait, product_of
 from knowledge.estate.assessment.causes import BY_COPY, BY_HOST_CLUSTER, Mechanism
 from knowledge.estate.assessment.checks.offsite import OFFSITE_WAYS
@@ -11,7 +12,6 @@ from knowledge.estate.assessment.failures.recovery_work import Work
 from knowledge.estate.assessment.failures.situation import IN_GUEST, PLACES
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
-    HYPER_V_REPLICA,
     Cluster,
     Copy,
     Event,
@@ -184,13 +184,24 @@ def _loss_of_copy(workload: Workload, copy: Copy, line: Replication | None) -> t
 
 def _lag(workload: Workload, copy: Copy) -> tuple[Span, str]:
     """How far an asynchronous copy is behind on a line that keeps up."""
-    if copy.kind == HYPER_V_REPLICA:
-        return (copy.interval_s, 2 * copy.interval_s), "replica-may-lose-two-intervals"
-    own = copy.kind == "application" and not workload.has_cluster_software
-    if copy.kind == "dfs-replication" or (own and workload.product == "file-server"):
-        return _span(_FILES)
+    kind = copy.entry
+    if kind.lag is Lag.PRODUCT:
+        return _span(_lag_of_product(workload))
+    if kind.lag_record is None:
+        raise ValueError(f"a copy by {copy.kind} has no lag on hosts of the design")
+    if kind.lag is Lag.INTERVALS:
+        return (copy.interval_s, 2 * copy.interval_s), kind.lag_record
+    return _span(kind.lag_record)
+
+
+def _lag_of_product(workload: Workload) -> str:
+    """The record on how far the copy that a product keeps itself is behind."""
+    if workload.has_cluster_software:
+        return _STREAM
+    if workload.product == "file-server":
+        return _FILES
     scheduled = workload.deployment == "log-shipping" or workload.product == CONTROLLER
-    return _span(_SCHEDULE if copy.kind == "log-shipping" or (own and scheduled) else _STREAM)
+    return _SCHEDULE if scheduled else _STREAM
 
 
 def _span(record: str) -> tuple[Span, str]:

@@ -8,6 +8,7 @@ from dataclasses import replace
 from math import ceil
 
 from facts.sections.prices import Kind
+from facts.storage_kinds import Link, storage_kinds, storage_linked_by
 from knowledge.estate.assessment.ordering.item import FLASH, HARD_DISKS, Item
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.parts import Part, PartKind
@@ -26,9 +27,9 @@ _SWITCH_SPEEDS = {
     "rdma-25": "25g",
 }
 _ADAPTER_SPEEDS = {**_SWITCH_SPEEDS, "rdma": "10g-rdma", "rdma-25": "25g-rdma"}
-_ON_ETHERNET = ("iscsi", "smb3")
+_ON_ETHERNET = storage_linked_by(Link.ISCSI, Link.SMB)
 _ISCSI_NETWORKS = {"iscsi-host", "iscsi-guest"}
-_HBAS = {"fc-san": "fc", "shared-sas": "sas"}
+_HBAS = {kind: link.value for link in (Link.FC, Link.SAS) for kind in storage_linked_by(link)}
 _Usable = tuple[int, bool]
 """Bytes to order, and whether missing figures may raise them."""
 
@@ -151,10 +152,10 @@ def _ethernet(site: str, clusters: Sequence[Cluster], arrays: Sequence[Part]) ->
         for port in cluster.host.ports
         if not _ISCSI_NETWORKS.isdisjoint(port.networks)
     )
-    speeds = {"iscsi": next(iscsi, fastest), "smb3": fastest}
+    speeds = {Link.ISCSI: next(iscsi, fastest), Link.SMB: fastest}
     for array in arrays:
         if array.of in _ON_ETHERNET:
-            ports[speeds[array.of]] += figure(PATHS, "array_ports")
+            ports[speeds[storage_kinds()[array.of].link]] += figure(PATHS, "array_ports")
     attached = (cluster for cluster in clusters if cluster.storage.attached in _ON_ETHERNET)
     ports[fastest] += sum(cluster.hosts or 1 for cluster in attached) * figure(PATHS, "paths")
     at_least = not all(cluster.host.ports_settled and cluster.hosts for cluster in clusters)

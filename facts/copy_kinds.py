@@ -1,0 +1,133 @@
+"""The table of the kinds of second copy. Code asks it for a trait instead of listing kinds."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from enum import StrEnum
+from pathlib import Path
+
+from facts.files.own_yaml import read_own
+from facts.kind_tables import Entry, exactly, parse_kinds
+from facts.once import Once
+
+
+class Keeps(StrEnum):
+    """What a copy keeps at its other end."""
+
+    STANDBY = "standby"
+    """A server that runs and receives the data."""
+    MACHINES = "machines"
+    """Each VM, turned off."""
+    VOLUMES = "volumes"
+    """The volumes on which the VMs lie, on like storage."""
+    CLUSTER = "cluster"
+    """Nothing of its own: the host cluster spans both locations."""
+    OFF_SITE = "off-site"
+    """Data on no hosts of the design."""
+
+
+class Lag(StrEnum):
+    """Where the age of an asynchronous copy comes from."""
+
+    RANGE = "range"
+    """The planning range of a record."""
+    INTERVALS = "intervals"
+    """One to two of its intervals."""
+    PRODUCT = "product"
+    """The product and its deployment."""
+    OFF_SITE = "off-site"
+    """The answers about the off-site copy."""
+
+
+class CopyTrait(StrEnum):
+    """A property that kinds of copy share."""
+
+    STARTED_BY_HAND = "started-by-hand"
+    """It is no cure for a limit that is shorter than an operator needs."""
+    SYNCHRONOUS_NEARBY = "synchronous-nearby"
+    """Over a short line, each write waits for the copy."""
+    VIRTUAL_DISKS_ONLY = "virtual-disks-only"
+    """It leaves out the disks that a guest attaches itself."""
+    NEEDS_ARRAYS = "needs-arrays"
+    """The arrays at both ends make the copy, and each needs a licence."""
+    NEEDS_DATACENTER = "needs-datacenter"
+    """Hosts that are proposed for it get the Datacenter edition."""
+
+
+@dataclass(frozen=True)
+class CopyKind:
+    """One entry of ``copy_kinds.yaml``, whose head explains the fields."""
+
+    name: Mapping[str, str]
+    listed: int
+    keeps: Keeps
+    lag: Lag
+    lag_record: str | None
+    interval_question: str | None
+    traits: frozenset[CopyTrait]
+    record: str
+    support_rows: str | None
+    first_host_record: str | None
+    support_limits: tuple[str, ...]
+
+    @property
+    def copies_whole_machines(self) -> bool:
+        """Whether the same VMs are started on other hosts of the design."""
+        return self.keeps in (Keeps.MACHINES, Keeps.VOLUMES)
+
+
+@Once
+def copy_kinds() -> Mapping[str, CopyKind]:
+    """Return the kinds by their ids, in the order that breaks ties."""
+    return parse_copy_kinds(read_own(Path(__file__).with_suffix(".yaml")))
+
+
+def copy_has(kind: str, trait: CopyTrait) -> bool:
+    """Return whether a kind has a trait; raises KeyError for one that is not in the table."""
+    return trait in copy_kinds()[kind].traits
+
+
+def copies_with(trait: CopyTrait) -> tuple[str, ...]:
+    """Return the ids of the kinds that have a trait."""
+    return tuple(key for key, kind in copy_kinds().items() if trait in kind.traits)
+
+
+def copies_keeping(*kept: Keeps) -> tuple[str, ...]:
+    """Return the ids of the kinds that keep one of these things."""
+    return tuple(key for key, kind in copy_kinds().items() if kind.keeps in kept)
+
+
+def parse_copy_kinds(table: Mapping[str, Entry]) -> dict[str, CopyKind]:
+    """Return the kinds of a table, or raise a ValueError that names the faulty entry."""
+    return parse_kinds(table, _copy_kind)
+
+
+def _copy_kind(entry: Entry) -> CopyKind:
+    exactly(entry, "name", "listed", "keeps", "lag", "interval", "traits", "record", "support")
+    lag = exactly(entry["lag"], "by", "record")
+    support = exactly(entry["support"], "rows", "from", "limits")
+    kind = CopyKind(
+        name=exactly(entry["name"], "en", "ja"),
+        listed=entry["listed"],
+        keeps=Keeps(entry["keeps"]),
+        lag=Lag(lag["by"]),
+        lag_record=lag["record"],
+        interval_question=entry["interval"],
+        traits=frozenset(map(CopyTrait, entry["traits"])),
+        record=entry["record"],
+        support_rows=support["rows"],
+        first_host_record=support["from"],
+        support_limits=tuple(support["limits"]),
+    )
+    _check_meaning(kind)
+    return kind
+
+
+def _check_meaning(kind: CopyKind) -> None:
+    if (kind.lag in (Lag.RANGE, Lag.INTERVALS)) != bool(kind.lag_record):
+        raise ValueError("a lag has a record exactly if it is by range or by intervals")
+    if kind.interval_question and kind.lag is not Lag.INTERVALS:
+        raise ValueError("a stated interval needs a lag by intervals")
+    if kind.copies_whole_machines and not kind.support_rows:
+        raise ValueError("a copy of machines or volumes names its rows of support")

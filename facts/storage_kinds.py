@@ -1,0 +1,92 @@
+"""The table of the kinds of host storage. Code asks it for a trait instead of listing kinds."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from enum import StrEnum
+from pathlib import Path
+
+from facts.files.own_yaml import read_own
+from facts.kind_tables import Entry, exactly, parse_kinds
+from facts.once import Once
+
+
+class Offers(StrEnum):
+    """What the hosts see of their storage."""
+
+    DISKS = "disks"
+    """Disks that every host sees, which can carry CSVs and a disk witness."""
+    SHARE = "share"
+    POOL = "pool"
+
+
+class Link(StrEnum):
+    """What connects the hosts to their storage."""
+
+    FC = "fc"
+    SAS = "sas"
+    ISCSI = "iscsi"
+    SMB = "smb"
+    CLUSTER_NETWORK = "cluster-network"
+
+
+class StorageTrait(StrEnum):
+    """A property that kinds of storage share."""
+
+    ARRAY = "array"
+    """It is a device apart from the hosts, which is ordered and can be lost as a whole."""
+    NEEDS_DATACENTER = "needs-datacenter"
+    """Hosts that are proposed for it get the Datacenter edition."""
+
+
+@dataclass(frozen=True)
+class StorageKind:
+    """One entry of ``storage_kinds.yaml``, whose head explains the fields."""
+
+    name: Mapping[str, str]
+    listed: int
+    offers: Offers
+    link: Link
+    traits: frozenset[StorageTrait]
+
+
+@Once
+def storage_kinds() -> Mapping[str, StorageKind]:
+    """Return the kinds by their ids, in the order that breaks ties."""
+    return parse_storage_kinds(read_own(Path(__file__).with_suffix(".yaml")))
+
+
+def storage_with(trait: StorageTrait) -> tuple[str, ...]:
+    """Return the ids of the kinds that have a trait, as they are listed."""
+    return tuple(key for key, kind in _as_listed() if trait in kind.traits)
+
+
+def storage_offering(*offered: Offers) -> tuple[str, ...]:
+    """Return the ids of the kinds that offer one of these things, as they are listed."""
+    return tuple(key for key, kind in _as_listed() if kind.offers in offered)
+
+
+def storage_linked_by(*links: Link) -> tuple[str, ...]:
+    """Return the ids of the kinds that the hosts reach in one of these ways, as they are listed."""
+    return tuple(key for key, kind in _as_listed() if kind.link in links)
+
+
+def parse_storage_kinds(table: Mapping[str, Entry]) -> dict[str, StorageKind]:
+    """Return the kinds of a table, or raise a ValueError that names the faulty entry."""
+    return parse_kinds(table, _storage_kind)
+
+
+def _as_listed() -> list[tuple[str, StorageKind]]:
+    return sorted(storage_kinds().items(), key=lambda item: item[1].listed)
+
+
+def _storage_kind(entry: Entry) -> StorageKind:
+    exactly(entry, "name", "listed", "offers", "link", "traits")
+    return StorageKind(
+        name=exactly(entry["name"], "en", "ja"),
+        listed=entry["listed"],
+        offers=Offers(entry["offers"]),
+        link=Link(entry["link"]),
+        traits=frozenset(map(StorageTrait, entry["traits"])),
+    )
