@@ -22,7 +22,7 @@ _SIDEBAR_WIDTH = 440
 _CSS = "".join(
     (Path(__file__).parent / "streamlit_support" / name).read_text(encoding="utf-8")
     for name in (
-        *("page.css", "layout.css", "knowledge.css"),
+        *("page.css", "layout.css", "knowledge.css", "why.css"),
         *("what_happens.css", "change_dialog.css", "print.css"),
     )
 )
@@ -58,7 +58,7 @@ def _show_body() -> None:
     intake.resume_pasted()
     blank = is_blank(state.design())
     blank = blank and (
-        draft.awaited() or open_tab.name() not in (*open_tab.STEPS, open_tab.KNOWLEDGE)
+        draft.awaited() or open_tab.name() not in (*open_tab.TABS["questions"], open_tab.KNOWLEDGE)
     )
     pending = intake.active()
     stage = "inventory" if pending else "welcome" if blank else open_tab.name()

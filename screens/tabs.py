@@ -1,27 +1,22 @@
-"""The four tabs, each with its few screens; only the open screen is computed."""
+"""The five tabs; only the open screen is computed."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 
 import streamlit as st
 
-from facts.adoption import adopted_answers
 from knowledge.estate.planning.measurements import measurements_of
-from knowledge.search.host_counts import varied_cluster
-from knowledge.search.proposals.variants import proposal_of
 from screens.common.advice_index import current_index
-from screens.results import downloads, methods, order, requirements, sizing, summary, variants
-from screens.results.details import decisions, failures, findings_and_tasks
+from screens.results import downloads, order, sizing, summary
 from screens.results.overview import first_screen
 from screens.session import open_tab
 from screens.steps import frame
 from screens.streamlit_support.controlled import choice
 from screens.streamlit_support.language import current, ui_text
 from screens.versions.tab import show_versions
-from screens.workloads.tab import show_workloads
+from screens.why import tab as why
 
-_RESULTS = ("result", "details")
 Search = Callable[[], None]
 """Slow work that a screen leaves for the end of the run, when all else is shown."""
 
@@ -38,42 +33,48 @@ def show() -> Search | None:
         on_change=lambda: open_tab.go_to(open_tab.TABS[names[st.session_state[key]]][0]),
     )
     with tabs[list(open_tab.TABS).index(opened)]:
-        offered = _with_content(opened)
-        screen = screen if screen in offered else offered[0]
-        _show_screen_choice(opened, offered, screen)
-        if screen in open_tab.STEPS:
-            frame.show(screen)
+        if opened == "questions":
+            _show_steps(screen)
             return None
+        _show_beside_tabs(opened)
         with st.container(key="summary", gap="xsmall"):
             summary.show()
-        if opened in _RESULTS and current_index().ready:
-            with st.container(key="result-rationale", width="content"):
-                downloads.report_button("rationale")
+        if opened == "documents":
+            _show_screen_choice(opened, open_tab.TABS[opened], screen)
+        elif not current_index().ready:
+            first_screen.show_way_to_questions(current_index())
+            return None
         return _SCREENS[screen]()
 
 
-def _with_content(tab: str) -> Sequence[str]:
-    """The screens of a tab that have something to show."""
-    screens = open_tab.TABS[tab]
-    if tab not in _RESULTS:
-        return screens
-    index = current_index()
-    if not index.ready:
-        return [name for name in screens if name in (open_tab.FIRST, "advice", "workloads")]
-    if tab == "details":
-        return screens
-    advice = index.advice
-    contents = {
-        # the last test may have to search for variants
-        "variants": varied_cluster(advice)
-        or adopted_answers(advice.design)
-        or len(proposal_of(advice).variants) > 1,
-        "sizing": measurements_of(index.design),
-    }
-    return [name for name in screens if contents.get(name, True)]
+def _show_steps(screen: str) -> None:
+    step = open_tab.STEPS[0] if screen == open_tab.GRID else screen
+    _show_screen_choice("questions", open_tab.STEPS, step)
+    frame.show(step)
 
 
-def _show_screen_choice(tab: str, offered: Sequence[str], screen: str) -> None:
+def _show_beside_tabs(tab: str) -> None:
+    """Show the status in a line, unless the tab has its banner, and the rationale's download."""
+    if not current_index().ready:
+        st.empty()
+        return
+    with st.container(
+        key="beside-tabs",
+        horizontal=True,
+        horizontal_alignment="right",
+        vertical_alignment="center",
+        gap="small",
+    ):
+        if tab == "overview":
+            st.empty()
+        else:
+            summary.show_line()
+        if tab != "documents":
+            with st.container(key="result-rationale", width="content"):
+                downloads.report_button("rationale")
+
+
+def _show_screen_choice(tab: str, offered: tuple[str, ...], screen: str) -> None:
     label, key = ui_text(f"screens.tabs.{tab}"), f"screens-{tab}-{current()}"
     labels = {name: ui_text(f"screens.tab.{name}") for name in offered}
     choice(
@@ -89,21 +90,21 @@ def _show_screen_choice(tab: str, offered: Sequence[str], screen: str) -> None:
 
 
 def _show_order() -> None:
+    index = current_index()
+    if measurements_of(index.design):
+        with st.container(key="sizing", gap="xsmall"):
+            sizing.show(index.advice)
+    else:
+        st.empty()
     with st.container(key="order-list"):
-        order.show(current_index().advice)
+        order.show(index.advice)
 
 
 _SCREENS: dict[str, Callable[[], Search | None]] = {
-    "overview": first_screen.show,
-    "methods": methods.show,
-    "variants": lambda: variants.show(current_index()),
-    "requirements": lambda: requirements.show(current_index()),
-    "sizing": lambda: sizing.show(current_index().advice),
+    open_tab.FIRST: first_screen.show,
+    open_tab.WHY: lambda: why.show(current_index()),
+    open_tab.ARCHITECTURE: lambda: why.show(current_index()),
     "order": _show_order,
-    "advice": decisions.show,
-    "failures": failures.show,
-    "notes": findings_and_tasks.show,
-    "workloads": show_workloads,
     "hand-over": downloads.show,
     "versions": show_versions,
 }

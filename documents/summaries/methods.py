@@ -44,7 +44,8 @@ def methods_markdown(advice: Advice, groups: Groups, language: str) -> str:
         blocks += [heading(2, context.names(names)), *_comparison(context, methods)]
         note, records = monitoring_note(methods, language)
         cited = context.cite(note, *records) if note else ""
-        blocks.append(context.sentences([cited, *caveats(methods, language)]))
+        notes = (text for event in METHODS for text in caveats(methods, event, language))
+        blocks.append(context.sentences([cited, *dict.fromkeys(notes)]))
     return document(
         [*blocks, heading(2, context.text("report.chapter.sources")), *source_list(context)]
     )

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from math import inf
 
 from facts.question_bank import Value
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.outcomes.misses import cure_groups
-from knowledge.briefing.standing import Standing
+from knowledge.briefing.standing import Standing, worst_standing
 from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.grouping import group_rows
@@ -28,6 +28,21 @@ def standing_of(briefing: Briefing, row: Row) -> Standing:
             if recovery.provisos and recovery.cell.standing.is_exception:
                 return Standing.MET_IF
     return Standing(row.status)
+
+
+def standing_of_all(briefing: Briefing, rows: Iterable[Row]) -> Standing:
+    """Return the worst standing of some rows, or "not required" if there is none."""
+    return worst_standing(standing_of(briefing, row) for row in rows)
+
+
+def checks_about(briefing: Briefing, entity: str, name: str) -> Sequence[Row]:
+    """Return the rows of a workload, those whose cause lies at a site, or those of the design."""
+    if entity == "workload":
+        return briefing.checks_of(name)
+    if entity != "site":
+        return briefing.assessment.rows
+    clusters = {cluster.name for cluster in briefing.blueprint.clusters_at(name)}
+    return [row for row in briefing.assessment.rows if row.cluster in clusters]
 
 
 def ranked_checks(briefing: Briefing) -> list[tuple[Standing, list[Row]]]:

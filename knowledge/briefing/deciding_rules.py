@@ -11,7 +11,7 @@ from knowledge.advice import Advice, DecisionTaken, Option, Reason
 from knowledge.briefing.ratings import Ground, ground_of, is_idle_restart, is_only_manual
 from knowledge.decisions import DECISIONS, RESTARTING, pair
 from knowledge.estate.assessment.model import Measure, Row, Step
-from knowledge.estate.blueprint.model import Event
+from knowledge.estate.blueprint.model import Event, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.causes import cause_of, causes, is_not_offered
@@ -101,14 +101,16 @@ def _about_chosen(method: Method) -> Iterator[DecidingRule | None]:
 
 def _against(advice: Advice, method: Method) -> DecidingRule | None:
     """Return the rule behind the verdict of a method; None if nothing speaks against it."""
-    check = method.miss
+    check, ground = method.miss, ground_of(method)
+    if ground is Ground.PEER_ANSWERS:
+        return None  # the step by which the chosen method recovers says it
     if check and (foreseen := _foreseen(advice, method, check)):
         return DecidingRule(Side.AGAINST, advice, foreseen, method)
     if is_only_manual(method):
         check = method.outage
     if check and (step := _failing_step(check)):
         return DecidingRule(Side.AGAINST, method.advice, step, method, check)
-    if method.objection and ground_of(method) in (Ground.OBJECTION, Ground.EDITION):
+    if method.objection and ground in (Ground.OBJECTION, Ground.EDITION):
         cause = cause_of(method.advice, method.objection)
         return DecidingRule(Side.AGAINST, method.advice, cause, method)
     return None
@@ -184,6 +186,17 @@ def sites_by_load(advice: Advice) -> list[str]:
     for workload in blueprint.workloads.values():
         machines[workload.site] = machines.get(workload.site, 0) + len(workload.own_machines)
     return sorted(blueprint.sites, key=lambda site: -machines[site])
+
+
+def strictest_system(advice: Advice, site: str = "") -> Workload | None:
+    """Return the system with the shortest limit on a host failure, at a site or anywhere."""
+    limits = {
+        name: need.rto
+        for name, workload in blueprint_of(advice).workloads.items()
+        for need in workload.requirements
+        if site in ("", workload.site) and need.event is Event.HOST and need.rto is not None
+    }
+    return blueprint_of(advice).workloads[min(limits, key=limits.__getitem__)] if limits else None
 
 
 def _about_decision(advice: Advice, topic: str, site: str) -> list[DecidingRule]:

@@ -48,7 +48,7 @@ counts.chosen: {en: present design, ja: 現在の構成}
 counts.drawbacks: {en: "{status}; drawbacks: {what}", ja: "{status}。不利になる点: {what}"}
 counts.no-drawback: {en: "{status}; no worse in the failure drill, and no new warning", ja: "{status}。障害時の挙動は悪化せず、警告も増えない"}
 counts.worse: {en: "{failure} ({fate})", ja: "{failure} ({fate})"}
-counts.how: {en: "To take another number, state `{key}` for the site, or adopt it on the screen Alternatives.", ja: "別の台数にするには、サイトの `{key}` を指定するか、画面の「構成案の比較」で選択する。"}
+counts.how: {en: "To take another number, state `{key}` for the site, or adopt it under Why, Architecture.", ja: "別の台数にするには、サイトの `{key}` を指定するか、画面の「理由」の「全体構成」で選択する。"}
 model.title: {en: Cheaper hosts than the signed model, ja: 署名済みの機種より安価なホスト}
 model.lead: {en: "The signed host model is kept while it can carry the load. Another model is cheaper. Cost of the whole order with it: {cost}.", ja: "署名済みのホスト機種は、負荷を収容できる限り維持する。より安価な機種に変えた場合の調達品全体の費用: {cost}。"}
 model.site: {en: Site, ja: サイト}

@@ -28,7 +28,6 @@ unless-stated:
 wait: {en: "waits for {provider}: {span} in all", ja: "{provider}の復旧を待つため、全体では{span}"}
 wait.assumed: {en: "{provider} (assumed to be needed)", ja: "{provider} (依存すると想定)"}
 wait.down: {en: "but {provider}, which it needs, stays down", ja: "ただし、依存先の{provider}が復旧しない"}
-chosen: {en: chosen, ja: 採用}
 host-cluster: {en: Host cluster, ja: ホスト クラスター}
 fci: {en: Guest cluster (FCI), ja: ゲスト クラスター (FCI)}
 new-site: {en: Recovery site, ja: 災害対策サイト}
@@ -146,12 +145,16 @@ open-deployment:
   en: The deployment is open, so the numbered reasons hold only for the one taken here. The command `methods` judges each method with the deployment that it needs.
   ja: 構成は未指定のため、番号付きの根拠は、ここで採用した構成に限ったものである。`methods` コマンドは、各方式に必要な構成を適用して判定する。
 no-workloads: {en: The design has no workload yet., ja: この設計には、まだワークロードがありません。}
-screen.use: {en: Use this, ja: 採用する}
+screen.use: {en: Choose…, ja: 選択…}
+screen.column.method: {en: Method, ja: 方式}
+screen.column.support: {en: Vendor's support, ja: ベンダーのサポート}
+screen.column.reason: {en: Reason, ja: 理由}
+screen.rule: {en: "(rule {number})", ja: "(ルール {number})"}
+screen.sentence: {en: "{text}.", ja: "{text}。"}
+screen.how: {en: "Open a row for its conditions, for what would make it work, or to override the rules.", ja: 行を開くと、サポート条件と対処を確認でき、ルールの例外も設定できます。}
 screen.allow: {en: Allow the combination, ja: 併用を認める}
 screen.change-and-use: {en: "{action}, and use this", ja: "{action} (あわせてこの方式を採用)"}
 screen.more: {en: Other ways to survive the site, ja: サイト被災に備えるその他の方式}
-screen.workload: {en: Further workloads, ja: その他のワークロード}
-screen.choose: {en: Choose a workload, ja: ワークロードを選択}
 screen.recovery: {en: What happens, ja: 障害時の動作}
 screen.nothing-against: {en: No rule speaks against it., ja: この方式に反対するルールはありません。}
 source: {en: Source, ja: 出典}

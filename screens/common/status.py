@@ -49,6 +49,12 @@ def verdict(briefing: Briefing) -> str:
     return " ".join([*parts, *map(small, filter(None, rest))])
 
 
+def verdict_line(briefing: Briefing) -> str:
+    """Return the standing and the first sentence of the verdict, as Markdown."""
+    headline = first_sentence(polite(verdict_text(briefing.assessment, current())), current())
+    return f"{standing_badge(briefing.standing)} {escaped(headline)}"
+
+
 def _shortage(row: Row, blueprint: Blueprint) -> str:
     return ui_text(
         "screens.requirements.shortage",

@@ -22,7 +22,7 @@ def show(advice: Advice) -> None:
     if len(counts) < 2:
         return
     head, rows = host_count_table(counts, current())
-    st.markdown(f"## {escaped(host_count_title(counts, current()))}", anchors=False)
+    st.markdown(f"### {escaped(host_count_title(counts, current()))}", anchors=False)
     st.markdown(table([*map(escaped, head)], [[*map(prose, row)] for row in rows]))
     with st.container(horizontal=True):
         for count in (count for count in counts if count.answers):

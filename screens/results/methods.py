@@ -1,146 +1,101 @@
-"""The methods for each workload side by side; a row expands to its rules and can be adopted."""
+"""The methods for one system, a line for each; a line expands to its conditions and rules."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from html import escape
+from dataclasses import replace
 
 import streamlit as st
 
-from facts.visible_text import visible
 from knowledge.briefing.ratings import method_rating
+from knowledge.briefing.standing import Standing
+from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import Event
 from knowledge.guidance import Guidance
 from knowledge.search.cures import cure_of
-from knowledge.search.methods.table import (
-    MAIN_COPIES,
-    METHODS,
-    Method,
-    MethodTable,
-    alike,
-    method_table,
-)
+from knowledge.search.methods.rows import choices_of
+from knowledge.search.methods.table import Method, MethodTable
 from knowledge.search.methods.unblocking import advice_after_way, house_rule_way, remedy_of
+from knowledge.text.briefing.deciding_rules import RuleCard
+from knowledge.text.briefing.worded_table import SIGNS
 from knowledge.text.chains import method_chain
-from knowledge.text.search.methods import (
-    MethodText,
-    caveats,
-    event_title,
-    method_text,
-    monitoring_note,
-    not_applicable_text,
-)
+from knowledge.text.search.methods import MethodText, method_text, not_applicable_text
+from knowledge.text.search.support import support_text
 from knowledge.text.search.unblocking import remedy_text, way_words
-from knowledge.text.sentences import capitalised, sentences
-from screens.common.advice_index import Index, current_index
+from knowledge.text.sentences import capitalised, first_sentence, sentences
+from screens.common.advice_index import Index
+from screens.common.knowledge_links import record_link
 from screens.common.reasons import primary_link
-from screens.common.summary_text import whom, workload_title
+from screens.common.summary_text import workload_title
 from screens.common.verdict_badge import verdict_badge
 from screens.common.why_chain import show_chain
-from screens.results import cure, picture_panel
+from screens.results import cure
 from screens.results.change_dialog import Offer, offer_button
 from screens.results.details.why_tree import show_rules_of
 from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
-from screens.streamlit_support.lazy_expander import details
+from screens.versions import override
 
-MAX_SHOWN, SHOWN_OF_MANY = 4, 2
-"""Tables shown at once; each one judges several trial designs after every answer."""
-_OPEN_ROW = "method-open-row"
-_WIDTHS = {"verdict": 4.4, "outage": 3.6, "loss": 3.6, "inside": 4.6}
-_LABEL_WIDTH, _BUTTON_WIDTH = 5.6, 3.4
-
-
-def show() -> None:
-    """Show the tables of the most critical workloads, and of any other on request."""
-    index = current_index()
-    silent = {name for kind, name in index.silent if kind == "workload"}
-    groups = [names for names in alike(index.advice) if silent.isdisjoint(names)]
-    if not groups:
-        st.info(ui_text("methods.no-workloads"))
-        return
-    tables, beside = st.columns([5, 4], gap="small")
-    with beside:
-        picture_panel.show()
-    with tables.container(key="methods", gap="small"):
-        group_of = {name: names for names in groups for name in names}
-        picked, shown = None, groups[:SHOWN_OF_MANY] if len(groups) > MAX_SHOWN else groups
-        if len(group_of) > len(shown):
-            picked = st.selectbox(
-                ui_text("methods.screen.workload"),
-                sorted(group_of),
-                index=None,
-                format_func=visible,
-                placeholder=ui_text("methods.screen.choose"),
-                key="method-workload",
-                width=420,
-            )
-        if picked:
-            _show_workload(index, picked, group_of[picked])
-            return
-        for names in shown:
-            _show_workload(index, names[0], names)
+OPEN_ROW = "method-open-row"
+_WIDTHS = {
+    "method": 3.4,
+    "verdict": 2.3,
+    "outage": 2.1,
+    "loss": 2.0,
+    "inside": 2.5,
+    "support": 2.2,
+    "reason": 5.4,
+    "action": 1.7,
+}
 
 
-def _show_workload(index: Index, name: str, names: Sequence[str]) -> None:
-    table = method_table(index.advice, name, ui_text("methods.new-site"))
-    with st.container(border=True, gap="xsmall"):
-        st.markdown(f"## {workload_title(name)}", anchors=False)
-        if others := [other for other in names if other != name]:
-            st.markdown(small(ui_text("methods.same-for", names=whom(others))))
-        _show_table(index, table, Event.HOST, table.methods(Event.HOST))
-        notes = [monitoring_note(table, current())[0], *caveats(table, current())]
-        st.markdown(small(prose(sentences(notes, current()))))
-        main = table.methods(Event.SITE, MAIN_COPIES)
-        _show_table(index, table, Event.SITE, main)
-        with details(ui_text("methods.screen.more"), f"methods\n{name}", compact=True) as expander:
-            if expander.open:
-                shown = {method.id for method in main}
-                rest = [method for method in METHODS[Event.SITE] if method not in shown]
-                rows = table.methods(Event.SITE, rest)
-                _show_rows(index, table, [method for method in rows if method.id not in shown])
+def show(
+    index: Index,
+    table: MethodTable,
+    methods: Sequence[Method],
+    rules: Sequence[RuleCard],
+    notes: Sequence[str],
+) -> None:
+    """Show the methods for one event; a reason refers to the numbers of the ``rules``."""
+    event = methods[0].event
+    with st.container(key=f"methods-{event}", gap=None):
+        widths = _widths(event)
+        cells = st.container(key=f"method-head-{event}").columns([*widths.values()], gap="xsmall")
+        for cell, column in zip(cells[:-1], widths, strict=False):
+            cell.markdown(f"**{ui_text(f'methods.screen.column.{column}')}**")
+        show_rows(index, table, methods, rules, [ui_text("methods.screen.how"), *notes])
 
 
-def _columns(event: Event) -> list[str]:
-    """Support, reason and what is added stand below their row, to leave room for the picture."""
-    return [column for column in _WIDTHS if column != "inside" or event is Event.HOST]
-
-
-def _widths(event: Event) -> list[float]:
-    widths = {column: _WIDTHS[column] for column in _columns(event)}
-    widths["loss"] += sum(_WIDTHS.values()) - sum(widths.values())  # the buttons stay in line
-    return [_LABEL_WIDTH, *widths.values(), _BUTTON_WIDTH]
-
-
-def _show_table(index: Index, table: MethodTable, event: Event, methods: Sequence[Method]) -> None:
-    titles = [
-        event_title(table, event, current()),
-        *(ui_text(f"methods.screen.column.{key}") for key in _columns(event)),
-    ]
-    with st.container(gap=None):
-        head = st.container(key=f"method-head-{table.name}\n{event}")
-        for cell, title in zip(head.columns(_widths(event), gap="xsmall"), titles, strict=False):
-            cell.markdown(small(f"**{title}**"))
-        _show_rows(index, table, methods)
-
-
-def _show_rows(index: Index, table: MethodTable, methods: Sequence[Method]) -> None:
+def show_rows(
+    index: Index,
+    table: MethodTable,
+    methods: Sequence[Method],
+    rules: Sequence[RuleCard] = (),
+    notes: Sequence[str] = (),
+) -> None:
+    """Show rows without a head; the methods that are not meant for the product share a note."""
     for method in methods:
         if not method.cannot_apply:
-            _show_row(index, table, method)
-    folded = [method for method in methods if method.cannot_apply]
-    if text := not_applicable_text(folded, current()):
+            _show_row(index, table, method, rules)
+    folded = not_applicable_text([method for method in methods if method.cannot_apply], current())
+    if text := sentences([folded, *notes], current()):
         st.markdown(small(prose(text)))
 
 
-def _show_row(index: Index, table: MethodTable, method: Method) -> None:
+def _widths(event: Event) -> dict[str, float]:
+    if event is Event.HOST:
+        return _WIDTHS
+    return {column: width for column, width in _WIDTHS.items() if column != "inside"}
+
+
+def _show_row(index: Index, table: MethodTable, method: Method, rules: Sequence[RuleCard]) -> None:
     words, key = method_text(method, current()), f"{table.name}\n{method.event}\n{method.id}"
-    is_open = st.session_state.get(_OPEN_ROW) == key
-    figures = {"outage": words.outage, "loss": words.loss, "inside": words.inside}
+    is_open, widths = st.session_state.get(OPEN_ROW) == key, _widths(method.event)
+    texts = _cells(method, words, rules)
     row_key = f"method-row-chosen-{key}" if method.chosen else f"method-row-{key}"
     with st.container(key=row_key, gap=None):
-        first, verdict, *middle, last = st.columns(
-            _widths(method.event), gap="xsmall", vertical_alignment="center"
+        first, *cells, last = st.columns(
+            [*widths.values()], gap="xsmall", vertical_alignment="center"
         )
         first.button(
             f"**{escaped(words.label)}**" if method.chosen else escaped(words.label),
@@ -149,21 +104,63 @@ def _show_row(index: Index, table: MethodTable, method: Method) -> None:
             wrap=True,
             icon=":material/expand_more:" if is_open else ":material/chevron_right:",
             on_click=st.session_state.__setitem__,
-            args=(_OPEN_ROW, "" if is_open else key),
+            args=(OPEN_ROW, "" if is_open else key),
         )
-        verdict.markdown(verdict_badge(method_rating(method)))
-        for cell, (column, text) in zip(middle, figures.items(), strict=False):
-            if text:
-                title = escape(ui_text(f"methods.screen.column.{column}"))
-                cell.html(f'<p class="method-figure"><b>{title}</b> {escape(text)}</p>')
-        with last:
-            _show_action(table, method, words, key)
-        st.markdown("  \n".join(_lines(table, method, words)))
-        _show_remedy(index, table, method, key)
+        for cell, column in zip(cells, [*widths][1:-1], strict=True):
+            if texts[column]:
+                cell.markdown(texts[column])
+        if method.usable:
+            with last:
+                _show_choice(table, method, words, key)
         if is_open:
-            with st.container(border=True, gap="xsmall"):
-                show_chain(method_chain(index.advice, method, current()))
-                show_rules_of(index, method, key)
+            with st.container(key="method-detail", border=True, gap="xsmall"):
+                _show_detail(index, table, method, words, key)
+
+
+def _cells(method: Method, words: MethodText, rules: Sequence[RuleCard]) -> dict[str, str]:
+    level = prose(support_text(replace(method.support, conditions=()), current()))
+    return {
+        "verdict": verdict_badge(method_rating(method)),
+        "outage": _figure("outage", words.outage, method.outage),
+        "loss": _figure("loss", words.loss, method.loss),
+        "inside": _figure("inside", words.inside, None),
+        "support": record_link(words.support_record.id, level) if words.support_record else level,
+        "reason": _short_reason(method, words, rules),
+    }
+
+
+def _figure(column: str, text: str, check: Row | None) -> str:
+    """A figure, marked if it misses its limit. Its title shows only where the columns stack."""
+    if not text:
+        return ""
+    figure = escaped(text)
+    if check and check.status.is_missed:
+        figure = f"**{figure}\u00a0{escaped(SIGNS[Standing(check.status)])}**"
+    return f"*{ui_text(f'methods.screen.column.{column}')}* {figure}"
+
+
+def _short_reason(method: Method, words: MethodText, rules: Sequence[RuleCard]) -> str:
+    """The first sentence of the reason, or the rule that says it at length; then what it adds."""
+    numbers = [str(place) for place, rule in enumerate(rules, 1) if rule.method == method.id]
+    parts = [prose(first_sentence(words.reason, current()))]
+    if numbers and not method.chosen:
+        parts.append(ui_text("methods.screen.rule", number=numbers[0]))
+    if words.wait:
+        parts.append(prose(ui_text("methods.screen.sentence", text=capitalised(words.wait))))
+    if words.adds and (method.chosen or method.usable):
+        parts.append(ui_text("why.chain.adds", adds=escaped(words.adds)))
+    return " ".join(parts)
+
+
+def _show_detail(
+    index: Index, table: MethodTable, method: Method, words: MethodText, key: str
+) -> None:
+    st.markdown("  \n".join(_lines(table, method, words)))
+    with st.container(horizontal=True, vertical_alignment="center"):
+        _show_remedy(index, table, method, key)
+        _show_override(index, table, method)
+    show_chain(method_chain(index.advice, method, current()))
+    show_rules_of(index, method, key)
 
 
 def _lines(table: MethodTable, method: Method, words: MethodText) -> Iterator[str]:
@@ -202,18 +199,25 @@ def _show_remedy(index: Index, table: MethodTable, method: Method, key: str) -> 
     offer_button(label, f"method-remedy\n{key}", offer, icon=":material/build:", wrap=True)
 
 
+def _show_override(index: Index, table: MethodTable, method: Method) -> None:
+    """Offer to take a method that the rules bar, or to end the exception that it stands on."""
+    if method.usable:
+        return
+    topic, name, key = choices_of(index.advice, table.name, method.event, method.id)[0]
+    decision = index.advice.decision(topic, name)
+    if method.chosen == (key == decision.chosen):
+        override.offer(decision, decision.option(key), scope=f"\n{method.event}")
+
+
 def _use_text(table: MethodTable, words: MethodText) -> str:
     name = workload_title(table.name)
     return ui_text("screens.offer.method", name=name, method=escaped(words.label))
 
 
-def _show_action(table: MethodTable, method: Method, words: MethodText, key: str) -> None:
-    if method.chosen:
-        st.markdown(f":material/check: **{ui_text('methods.chosen')}**")
-    elif method.usable:
-        what = _use_text(table, words)
-        if method.servers > 1:
-            what += f" {ui_text('methods.divides', count=method.servers)}"
-        offer = Offer(what, lambda: table.advice_with(method))
-        label = ui_text("methods.screen.use")
-        offer_button(label, f"method-use\n{key}", offer, help=what, width="stretch")
+def _show_choice(table: MethodTable, method: Method, words: MethodText, key: str) -> None:
+    what = _use_text(table, words)
+    if method.servers > 1:
+        what += f" {ui_text('methods.divides', count=method.servers)}"
+    offer = Offer(what, lambda: table.advice_with(method))
+    label = ui_text("methods.screen.use")
+    offer_button(label, f"method-use\n{key}", offer, help=what, width="stretch")

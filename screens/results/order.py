@@ -84,7 +84,7 @@ def _show_actions(advice: Advice, orders: list[SiteOrder]) -> None:
     if basis.open:
         with basis:
             for order in orders:
-                show_calculation(order, f"{order.site}: ")
+                _show_calculation(order)
                 # The questionnaire asks for the edition only where a rule depends on it.
                 for site in state.design().sites:
                     if site.name == order.site:
@@ -93,11 +93,11 @@ def _show_actions(advice: Advice, orders: list[SiteOrder]) -> None:
     _show_prices(advice)
 
 
-def show_calculation(order: SiteOrder, prefix: str = "") -> None:
-    """Show how the quantities of a site were worked out; ``prefix`` leads each title."""
+def _show_calculation(order: SiteOrder) -> None:
+    """Show how the quantities of a site were worked out."""
     for title, sentences in order.explanations:
         steps = bullets(prose(sentence.text) for sentence in sentences)
-        st.markdown(f"**{escaped(prefix + title)}**\n\n{steps}")
+        st.markdown(f"**{escaped(order.site)}: {escaped(title)}**\n\n{steps}")
 
 
 def _show_edition(site: Entity) -> None:

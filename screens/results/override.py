@@ -27,10 +27,13 @@ _FIELDS = ("reason", "decided_by", "until")
 _WRONG = "override-wrong"
 
 
-def offer(decision: DecisionTaken, option: Option) -> None:
-    """Show the button that overrides with this option, or the active override and its removal."""
+def offer(decision: DecisionTaken, option: Option, scope: str = "") -> None:
+    """Show the button that overrides with this option, or the active override and its removal.
+
+    ``scope`` tells apart two places on one page.
+    """
     override = override_of(state.advice(), decision)
-    key = f"override\n{decision.id}\n{option.id}"
+    key = f"override\n{decision.id}\n{option.id}{scope}"
     if override is not None and option.id == decision.chosen:
         words = override_words(override, current())
         parts = {name: escaped(words[name]) for name in ("reason", "by", "until")}

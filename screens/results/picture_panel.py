@@ -36,8 +36,8 @@ _BROWSER_SCALE = 0.5
 """Streamlit's own Graphviz sets all text in one size, which suits this scale."""
 
 
-def show() -> None:
-    """Show the page, network or failure that the reader has picked."""
+def show() -> Failure | None:
+    """Show the page, network or failure that the reader has picked, and return that failure."""
     picture = drawings.picture()
     views: dict[str, Callable[[], Drawing]] = {}
     titles = {}
@@ -50,7 +50,7 @@ def show() -> None:
         views[key] = partial(drawings.of_network, page, number)
         titles[key] = ui_text("screens.picture.network", name=visible(page.title))
     if not views:
-        return
+        return None
     failures = _by_key(picture.assessment.playable_without_fates)
     failure = failures.get(st.session_state.get(_FAILURE, _NO_FAILURE))
     if failure:
@@ -63,17 +63,7 @@ def show() -> None:
             drawing = drawings.of_failure(failure) if failure else views[view]()
             _show_buttons(drawing)
         _show_framed(drawing)
-
-
-def show_failure(failure: Failure) -> None:
-    """Show a failure that was picked elsewhere."""
-    drawing = drawings.of_failure(failure)
-    with st.container(key="picture", gap=None):
-        with st.container(
-            key="picture-tools", horizontal=True, horizontal_alignment="right", gap="xsmall"
-        ):
-            _show_buttons(drawing)
-        _show_framed(drawing)
+    return failure
 
 
 def show_variant(advice: Advice) -> None:

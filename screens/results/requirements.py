@@ -27,7 +27,6 @@ from knowledge.text.estate.assessment import (
     step_text,
     subjects_text,
     table_rows,
-    unchecked_text,
 )
 from knowledge.text.polite import polite
 from screens.common.advice_index import Index
@@ -36,6 +35,7 @@ from screens.common.status import standing_badge
 from screens.common.summary_text import plain_whom, reason
 from screens.common.verdict_badge import badge
 from screens.results import cure
+from screens.session.design_edits import Place
 from screens.streamlit_support.escape_markdown import escaped, prose, small, with_code
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
@@ -45,35 +45,35 @@ MAX_LINES = 10
 """Rows of the table shown at once; the rest are in an expander."""
 
 
-def show(index: Index) -> None:
-    """Show the table, the worst first, and let the user select a requirement for details."""
-    if not index.ready:
-        return
-    briefing, language = briefing_of(index.advice), current()
-    assessment = briefing.assessment
-    lines = index.advice.once(f"requirement lines {language}", lambda: _lines(briefing))
-    if not lines:
-        return
+def show(index: Index, place: Place, rows: Sequence[Row]) -> None:
+    """Show the rows of a subject, the worst first, and let the user select one for details."""
+    briefing, language, about = briefing_of(index.advice), current(), frozenset(rows)
+    lines = index.advice.once(
+        f"requirement lines {language} {place.key}", lambda: _lines(briefing, about)
+    )
     with st.container(key="requirements", gap="small"):
-        st.markdown(f"## {ui_text('assessment.title')}", anchors=False)
         with st.container():
-            _show_choice(index, briefing)
+            _show_choice(index, place, _groups(briefing, about))
         st.markdown(_table(lines[:MAX_LINES]))
         if rest := lines[MAX_LINES:]:
             label = ui_text("screens.settle.more", count=len(rest))
             with details(label, "requirements-more") as expander:
                 if expander.open:
                     st.markdown(_table(rest))
-        notes = (unchecked_text(assessment, language, plain_whom), ui_text("assessment.ranges"))
-        st.markdown("  \n".join(small(prose(note)) for note in notes if note))
+        st.markdown(small(prose(ui_text("assessment.ranges"))))
 
 
-def _lines(briefing: Briefing) -> list[tuple[Standing, TableRow]]:
+def _lines(briefing: Briefing, about: frozenset[Row]) -> list[tuple[Standing, TableRow]]:
     return [
         (standing, line)
         for standing, rows in checks.ranked_checks(briefing)
-        for line in table_rows(rows, briefing.blueprint, current())
+        for line in table_rows([row for row in rows if row in about], briefing.blueprint, current())
     ]
+
+
+def _groups(briefing: Briefing, about: frozenset[Row]) -> list[tuple[Row, ...]]:
+    groups = (tuple(row for row in rows if row in about) for rows in checks.check_groups(briefing))
+    return list(filter(None, groups))
 
 
 def _table(lines: Sequence[tuple[Standing, TableRow]]) -> str:
@@ -88,11 +88,11 @@ def _table(lines: Sequence[tuple[Standing, TableRow]]) -> str:
     return table(head, cells)
 
 
-def _show_choice(index: Index, briefing: Briefing) -> None:
-    groups = index.advice.once("requirement groups", lambda: checks.check_groups(briefing))
+def _show_choice(index: Index, place: Place, groups: Sequence[Sequence[Row]]) -> None:
+    briefing = briefing_of(index.advice)
     labels = _distinct([_label(briefing, group) for group in groups])
     # A new widget for each advice: a choice that stayed would search for a cure on every answer.
-    token = cached("requirement-token", (index,), lambda: secrets.token_hex(4))
+    token = cached("requirement-token", (index, place.key), lambda: secrets.token_hex(4))
     chosen = st.selectbox(
         ui_text("screens.requirements.choose"),
         range(len(groups)),

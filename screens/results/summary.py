@@ -24,21 +24,19 @@ from screens.streamlit_support.escape_markdown import escaped, small
 from screens.streamlit_support.language import current, ui_text
 
 
+def show_line() -> None:
+    """Show the status in one line."""
+    line = status.verdict_line(briefing_of(current_index().advice))
+    st.container(key="status-line", width="stretch").markdown(line, text_alignment="right")
+
+
 def show() -> None:
-    """Show the summary; all but the last change stays visible while the page scrolls."""
+    """Show the last change; on the overview, or while answers are missing, the banner above it."""
     index = current_index()
-    with st.container(border=True, key="recommendation"):
-        if index.ready:
-            briefing = briefing_of(index.advice)
-            lines = [status.verdict(briefing)]
-            # On the overview a cure needs this line's room, and the rows say the same.
-            if not briefing.misses or open_tab.name() != open_tab.FIRST:
-                lines.append(small(_headline(index, briefing)))
-            st.container(key=f"status-{briefing.standing}").markdown("  \n".join(lines))
-        else:
-            described = index.design.sites or index.design.workloads
-            key = "screens.lead.waiting" if described else "screens.nothing-described"
-            st.markdown(f"**{ui_text(key)}**")
+    if open_tab.name() == open_tab.FIRST or not index.ready:
+        _show_banner(index)
+    else:
+        st.empty()
     with st.container(key="changed"):
         notice = current_notice()
         if notice is Notice.APPLIED:
@@ -47,6 +45,21 @@ def show() -> None:
             last_change.show(index)
     if index.waiting:
         st.container(key="first-words").markdown("  \n".join(_waiting_lines(index)))
+
+
+def _show_banner(index: Index) -> None:
+    """The banner stays visible while the page scrolls."""
+    with st.container(border=True, key="recommendation"):
+        if index.ready:
+            briefing = briefing_of(index.advice)
+            lines = [status.verdict(briefing)]
+            if not briefing.misses:  # a cure needs this line's room, and the rows say the same
+                lines.append(small(_headline(index, briefing)))
+            st.container(key=f"status-{briefing.standing}").markdown("  \n".join(lines))
+        else:
+            described = index.design.sites or index.design.workloads
+            key = "screens.lead.waiting" if described else "screens.nothing-described"
+            st.markdown(f"**{ui_text(key)}**")
 
 
 def _waiting_lines(index: Index) -> Iterator[str]:

@@ -9,6 +9,7 @@ import streamlit as st
 from documents.writing.markdown import bullets, table
 from facts.adoption import reopened
 from knowledge.briefing.alternatives import variant_standing
+from knowledge.briefing.ratings import variant_rating
 from knowledge.search.host_counts import host_counts as counts_of
 from knowledge.search.proposals.variants import Proposal, Variant, proposal_of
 from knowledge.text.search.proposals import (
@@ -23,7 +24,7 @@ from knowledge.text.search.trade_offs import outages
 from knowledge.text.sentences import series
 from screens.common.advice_index import Index
 from screens.common.status import standing_badge
-from screens.common.verdict_badge import badge
+from screens.common.verdict_badge import badge, verdict_badge
 from screens.results import cheaper_model, drawings, host_counts, picture_panel
 from screens.results.change_dialog import Offer, offer_button
 from screens.session import open_tab
@@ -36,7 +37,7 @@ _COUNTED = "warnings"
 
 
 def show(index: Index) -> None:
-    """Show each variant with a button that adopts it, then the neighbouring numbers of hosts."""
+    """Show each variant with a button that offers it."""
     proposal = proposal_of(index.advice)
     variants = proposal.variants
     with st.container(key="variants", gap="xsmall"):
@@ -46,15 +47,21 @@ def show(index: Index) -> None:
             with details(label, "variants-table", compact=True) as expander:
                 if expander.open:
                     st.markdown(_table(comparison(variants, current())))
+        if proposal.is_adopted:
+            label = ui_text("screens.variants.reopen")
+            offer = Offer(label, lambda: reopened(index.design))
+            offer_button(label, "variants-reopen", offer, type="tertiary")
+
+
+def show_sizes(index: Index) -> None:
+    """Show a cheaper model of host and the neighbouring numbers of hosts."""
+    variants = proposal_of(index.advice).variants
+    with st.container(key="host-counts", gap="xsmall"):
         cheaper_model.show(index.advice)
         host_counts.show(index.advice)
         more = (count.cost for count in counts_of(index.advice))
         if basis := cost_basis_text(variants, current(), more):
             st.markdown(small(prose(basis)))
-        if proposal.is_adopted:
-            label = ui_text("screens.variants.reopen")
-            offer = Offer(label, lambda: reopened(index.design))
-            offer_button(label, "variants-reopen", offer, type="tertiary")
 
 
 def _show_cards(proposal: Proposal) -> None:
@@ -77,13 +84,15 @@ def _show_cards(proposal: Proposal) -> None:
 
 
 def _head(card: Card, number: int, proposal: Proposal) -> str:
-    marks = [badge(ui_text("screens.variants.recommended"), "blue")] if number == 1 else []
-    if number == proposal.chosen and (proposal.is_adopted or number > 1):
-        key = "adopted" if proposal.is_adopted else "shown"
-        marks.append(badge(ui_text(f"screens.variants.{key}"), "gray"))
-    marks.append(standing_badge(variant_standing(proposal.variants[number - 1])))
+    variant = proposal.variants[number - 1]
+    verdict = variant_rating(variant, proposal.variant)
+    marks = [verdict_badge(verdict.rating)]
+    if number == 1 and variant is not proposal.variant:
+        marks.append(badge(ui_text("screens.variants.first"), "gray"))
+    if not verdict.missed:  # else the verdict says as much
+        marks.append(standing_badge(variant_standing(variant)))
     name = ui_text("proposals.variant", number=number, name=escaped(card.name))
-    return f"## {name}\n\n{' '.join(marks)}"
+    return f"### {name}\n\n{' '.join(marks)}"
 
 
 def _body(card: Card, variant: Variant) -> str:

@@ -64,7 +64,7 @@ def open_loaded(loaded: Loaded | QuestionnaireImport) -> None:
     st.session_state[_LOADED] = loaded
     if loaded.design is not None:
         state.start(loaded.design)
-        if open_tab.name() in (*open_tab.STEPS, open_tab.KNOWLEDGE):
+        if open_tab.name() in (*open_tab.TABS["questions"], open_tab.KNOWLEDGE):
             open_tab.go_to(open_tab.FIRST)
     close(MENU)
 

@@ -4,14 +4,30 @@ from __future__ import annotations
 
 import streamlit as st
 
-FIRST = "overview"
+FIRST, WHY, ARCHITECTURE = "overview", "why", "architecture"
+"""``WHY`` explains the selected site or system, whose name stays out of the browser's history."""
 STEPS = ("machines", "locations", "needs", "fixed", "follow-up")
+GRID = "workloads"
+"""The first step as a table."""
 TABS = {
-    "questions": STEPS,
-    "result": (FIRST, "methods", "variants", "sizing", "requirements", "order"),
-    "details": ("advice", "failures", "notes", "workloads"),
+    "questions": (*STEPS, GRID),
+    "overview": (FIRST,),
+    "why": (WHY, ARCHITECTURE),
+    "order": ("order",),
     "documents": ("hand-over", "versions"),
 }
+_FORMER = {
+    "methods": WHY,
+    "advice": WHY,
+    "variants": ARCHITECTURE,
+    "requirements": ARCHITECTURE,
+    "notes": ARCHITECTURE,
+    "sizing": "order",
+    "failures": FIRST,
+}
+"""Where the addresses of earlier releases lead."""
+SITE_LOSS = "part-site-loss"
+"""The key of the part of Why on the loss of a site."""
 TAB_OF = {screen: tab for tab, screens in TABS.items() for screen in screens}
 KNOWLEDGE, RECORDS = "knowledge", "records"
 KNOWLEDGE_PARTS = ("methods", "storage", "networks", "combining", RECORDS)
@@ -67,7 +83,7 @@ def sync_address() -> None:
     clicked = _OPEN in st.session_state and _IN_ADDRESS not in st.session_state
     if not clicked:
         known = addressed in TAB_OF or addressed.partition("/")[0] == KNOWLEDGE
-        st.session_state[_OPEN] = addressed if known else FIRST
+        st.session_state[_OPEN] = addressed if known else _FORMER.get(addressed, FIRST)
     if addressed != _address():
         st.query_params["screen"] = _address()
     if name() != KNOWLEDGE:

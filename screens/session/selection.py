@@ -8,7 +8,7 @@ import streamlit as st
 
 from facts.design import Design
 from facts.question_bank import Value
-from screens.session import state
+from screens.session import open_tab, state
 from screens.session.design_edits import (
     WHOLE,
     Place,
@@ -31,12 +31,14 @@ def selected(design: Design, entity: str) -> Place | None:
     return kept if kept in places else next(iter(places), None)
 
 
-def last_selected(design: Design) -> Place | None:
-    """The site or workload that was selected last, on any screen."""
+def last_selected(design: Design, default: Place | None = None) -> Place | None:
+    """The site or workload that was selected last, on any screen; else ``default``."""
     places = entity_places(design)
     kept: Place | None = st.session_state.get(_LAST)
     if kept in places:
         return kept
+    if default in places:
+        return default
     return selected(design, "workload") or selected(design, "site")
 
 
@@ -45,6 +47,15 @@ def select(place: Place) -> None:
     st.session_state[f"{_SELECTED}-{place.entity}"] = place
     if place.entity in ("site", "workload"):
         st.session_state[_LAST] = place
+
+
+def explain(place: Place) -> None:
+    """Callback: open Why for the whole design, a site or a workload."""
+    if place == WHOLE:
+        open_tab.go_to(open_tab.ARCHITECTURE)
+    else:
+        select(place)
+        open_tab.go_to(open_tab.WHY)
 
 
 def note_rename(old: Place, new: Place) -> None:

@@ -7,7 +7,9 @@ import streamlit as st
 from screens.session import open_tab, selection, state
 from screens.session.design_edits import is_blank, places_of
 from screens.steps import fixed, follow_up, locations, machines, needs
+from screens.streamlit_support.controlled import switch
 from screens.streamlit_support.language import ui_text
+from screens.workloads.tab import show_workloads
 
 _STEPS = dict(zip(open_tab.STEPS, (machines, locations, needs, fixed, follow_up), strict=True))
 _ORDER = (*open_tab.STEPS, open_tab.FIRST)
@@ -20,6 +22,10 @@ def show(step: str) -> None:
     with st.container(key="step-head", horizontal=True, vertical_alignment="center"):
         heading = f"## {ui_text(f'screens.step.{step}')}\n\n{ui_text(f'screens.step.{step}.how')}"
         st.markdown(heading, anchors=False, width="stretch")
+        if position == 0:
+            _show_grid_switch()
+        else:
+            st.empty()  # the buttons keep their places
         st.button(
             ui_text("screens.step.back"),
             key="step-back",
@@ -40,9 +46,22 @@ def show(step: str) -> None:
         # one slot for each step, or the old fields would linger until the new step is rendered
         if name == step:
             with st.container(key=f"step-body-{step}"):
-                module.show()
+                if open_tab.name() == open_tab.GRID:
+                    show_workloads()
+                else:
+                    module.show()
         else:
             st.empty()
+
+
+def _show_grid_switch() -> None:
+    switch(
+        st.toggle,
+        ui_text("screens.step.as-table"),
+        "as-table",
+        open_tab.name() == open_tab.GRID,
+        lambda wanted: open_tab.go_to(open_tab.GRID if wanted else open_tab.STEPS[0]),
+    )
 
 
 def jump_to(screen: str) -> None:

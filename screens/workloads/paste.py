@@ -219,7 +219,7 @@ def _button_label(pasted: Pasted) -> str:
 def _on_apply() -> None:
     """Apply every valid line in one undoable step; the others stay in the field."""
     pasted = _pasted()
-    if is_blank(state.design()):
+    if is_blank(state.design()) and open_tab.name() != open_tab.GRID:
         open_tab.go_to("machines")
     state.commit(pasted.design)
     st.session_state[_TEXT] = pasted.left

@@ -25,7 +25,7 @@ from facts.question_bank import by_id
 from knowledge.text.catalogue import phrase
 from screens.questionnaire.goto_question import class_of
 from screens.session.open_design import EXAMPLES
-from screens.session.open_tab import TAB_OF, TABS
+from screens.session.open_tab import ARCHITECTURE, GRID, STEPS, TAB_OF, WHY
 from tests.browser.draft_of import PATIENCE_S, another_draft_than, draft_of
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -213,39 +213,59 @@ def upload(page: Page, file: Path) -> None:
 
 def tab(page: Page, name: str, language: str) -> None:
     """Open a screen, through the tab that holds it."""
-    group = page.get_by_role("tab", name=phrase(f"screens.tabs.{TAB_OF[name]}", language))
-    if group.get_attribute("aria-selected") != "true":
-        group.click()
+    if name == WHY and f"screen={ARCHITECTURE}" in page.url:
+        tab(page, "overview", language)
+    group = TAB_OF[name]
+    button = page.get_by_role("tab", name=phrase(f"screens.tabs.{group}", language), exact=True)
+    if button.get_attribute("aria-selected") != "true":
+        button.click()
         settle(page)
-    screens = widget(page, f"screens-{TAB_OF[name]}-{language}")
-    screen = screens.get_by_role("radio", name=phrase(f"screens.tab.{name}", language))
-    if not screen.is_checked():
-        screen.click()
+    if name == ARCHITECTURE:
+        look_at(page, phrase("screens.why.subjects.design", language))
+    screens = widget(page, f"screens-{group}-{language}")
+    if screens.count():
+        label = phrase(f"screens.tab.{STEPS[0] if name == GRID else name}", language)
+        screen = screens.get_by_role("radio", name=label)
+        if not screen.is_checked():
+            screen.click()
+            settle(page)
+    switch = widget(page, "as-table")
+    if switch.count() and switch.locator("input").is_checked() != (name == GRID):
+        switch.locator("label").click()
         settle(page)
 
 
 def screens_offered(page: Page, language: str) -> Iterator[str]:
-    """Open each screen that has something to show, and yield its name."""
-    for group, names in TABS.items():
-        tab(page, names[0], language)
-        for name in names:
-            label = phrase(f"screens.tab.{name}", language)
-            if widget(page, f"screens-{group}-{language}").get_by_role("radio", name=label).count():
-                tab(page, name, language)
-                yield name
+    """Open each screen, and yield its name."""
+    for name in TAB_OF:
+        tab(page, name, language)
+        yield name
 
 
 def outcomes(page: Page, language: str) -> Locator:
-    """The table of methods, which names each workload; its tab is opened."""
-    tab(page, "methods", language)
-    return widget(page, "methods")
+    """The table of what happens, which names each workload; its tab is opened."""
+    tab(page, "overview", language)
+    return widget(page, "what-happens")
 
 
 def look_at(page: Page, name: str) -> None:
-    """Show the judgements on a site or workload."""
-    page.get_by_test_id("stMain").get_by_role("combobox").first.click()
-    page.get_by_role("option").filter(has_text=name).click()
+    """Pick the subject of Why: from its pills, or from the list that replaces them."""
+    subjects = widget(page, "subjects")
+    if subjects.get_by_role("combobox").count():
+        subjects.get_by_role("combobox").click()
+        subjects.get_by_role("combobox").fill(name)
+        page.get_by_role("option").filter(has_text=name).first.click()
+    else:
+        subjects.get_by_role("radio", name=name).first.click()
     settle(page)
+
+
+def why(page: Page, name: str, language: str, part: str = "") -> None:
+    """Open Why for a site or system, and one of the parts with which its page ends."""
+    tab(page, WHY, language)
+    look_at(page, name)
+    if part and not widget(page, part).locator("details[open]").count():
+        unfold(page, part)
 
 
 def downloaded(page: Page, what: str, language: str) -> tuple[str, bytes]:

@@ -83,7 +83,7 @@ def test_the_advice_can_be_read_on_a_narrow_screen(
     settle(page)
     for name in screens_offered(page, language):
         found[name] = wrong_when_narrow(page)
-    tab(page, "advice", language)
+    tab(page, "why", language)
     page.get_by_test_id("stMain").locator("details:not([open]) > summary").first.click()
     settle(page)
     found["an option"] = wrong_when_narrow(page)

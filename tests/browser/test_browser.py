@@ -13,6 +13,7 @@ from playwright.sync_api import expect
 from facts.design_file import parse
 from facts.question_bank import by_id
 from knowledge.text.catalogue import LANGUAGES, phrase
+from screens.why.ending import DECISIONS, NOTES, REQUIREMENTS
 from tests.browser.driver import (
     JAPANESE_FIRST,
     OWN_NAMES,
@@ -22,7 +23,6 @@ from tests.browser.driver import (
     choose,
     design_of,
     downloaded,
-    look_at,
     open_example,
     outcomes,
     settle,
@@ -30,6 +30,7 @@ from tests.browser.driver import (
     tab,
     unfold,
     upload,
+    why,
     widget,
 )
 from tests.support.screen_driver import example
@@ -59,8 +60,8 @@ def test_from_a_blank_page_to_the_report(open_page: OpenPage, language: str) -> 
 def test_a_verdict_opens_to_its_reason_and_its_source(open_page: OpenPage, language: str) -> None:
     page = open_page(language)
     open_example(page, language, "fci-on-vhd-set-2019")
-    tab(page, "advice", language)
-    expect(widget(page, "judgements")).to_contain_text(phrase("verdict.discouraged", language))
+    why(page, "Main", language)
+    expect(widget(page, "judgements")).to_contain_text(phrase("verdict.insufficient", language))
     option = page.get_by_test_id("stMain").get_by_test_id("stExpander").first
     record = option.get_by_role("link").first
     expect(record).not_to_be_visible()
@@ -154,8 +155,7 @@ def test_a_network_can_be_planned(open_page: OpenPage) -> None:
     kept = design_of(page, "ja").sites[0].answers
     assert kept["networks.csv.plan"] == "own-network"
     assert kept["networks.csv.metric"] == "by-hand"
-    tab(page, "advice", "ja")
-    look_at(page, "Main")
+    why(page, "Main", "ja", DECISIONS)
     options = unfold(page, "csv_metric/site:Main\noptions")
     planned = options.locator("summary").first  # possible, so it is built
     expect(planned).to_contain_text("手動")
@@ -175,12 +175,12 @@ def test_hostile_names_are_text_and_fetch_nothing(open_page: OpenPage, tmp_path:
     file.write_text(text, encoding="utf-8", newline="\n")
     upload(page, file)
     assert design_of(page, "en").workloads[0].name == name
-    for one in ("advice", "notes", "overview", "hand-over"):
+    for one in ("why", "architecture", "overview", "hand-over"):
         tab(page, one, "en")
     shown = outcomes(page, "en").inner_text().replace("\u2060", "")
     assert name in shown
     assert page.locator("img[src*=evil]").count() == 0
-    assert outcomes(page, "en").locator("h2").locator("a[href*=evil], code, .katex").count() == 0
+    assert outcomes(page, "en").locator("a[href*=evil], code, .katex").count() == 0
 
 
 @pytest.mark.parametrize("language", JAPANESE_FIRST)
@@ -191,9 +191,9 @@ def test_no_accessibility_rule_is_violated(open_page: OpenPage, language: str) -
     page = open_page(language)
     open_example(page, language, "fci-on-vhd-set-2019")
     unfold(page, "site\nMain\nnetworks")
-    tab(page, "advice", language)
-    look_at(page, "Main")
-    for one in ("overview", "requirements", "failures", "advice", "notes", "methods", "hand-over"):
+    why(page, "Main", language, REQUIREMENTS)
+    unfold(page, NOTES)
+    for one in ("overview", "why", "architecture", "order", "hand-over"):
         tab(page, one, language)
         found = Axe().run(page, options={"runOnly": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa"]})
         violated = found.response["violations"]

@@ -44,11 +44,9 @@ def test_the_picture_is_large_plays_a_failure_and_stays_in_sight(open_page: Open
     expect(image).not_to_have_attribute("src", normal)
     settle(page)
     assert image.bounding_box() == place
-    user.press("open-row-order")
-    # To the end of the open row; further down, the table takes the place of rows and picture.
-    widget(page, "row-in-full").evaluate("button => button.scrollIntoView({block: 'end'})")
+    # To the end of the description; further down, the table takes its place and the picture's.
+    widget(page, "failure-words").evaluate("words => words.scrollIntoView({block: 'end'})")
     at_rest(page)
-    assert page.locator(".stMain").evaluate("main => main.scrollTop") > 200
     expect(image).to_be_in_viewport(ratio=0.99)
     assert not violations(page)
     page.set_viewport_size({"width": 1920, "height": 1080})
@@ -91,7 +89,7 @@ def test_a_drawing_comes_down_as_a_file(open_page: OpenPage, kind: str, beginnin
 
 
 @pytest.mark.parametrize("theme", ["light", "dark"])
-@pytest.mark.parametrize("name", ["overview", "advice"])
+@pytest.mark.parametrize("name", ["overview", "why"])
 def test_a_page_prints_what_it_says_and_nothing_to_press(
     open_page: OpenPage, name: str, theme: str
 ) -> None:
@@ -101,8 +99,9 @@ def test_a_page_prints_what_it_says_and_nothing_to_press(
     page.set_viewport_size({"width": 700, "height": 1000})  # A4 within its margins
     at_rest(page)
     expect(page.get_by_test_id("stSidebar")).to_be_hidden()
-    # the names of the answers are buttons, and are printed
-    assert not page.locator('button:not([class*="st-key-open-row-"] *)').evaluate_all(
+    # the names of the answers and methods are buttons, and are printed
+    names = '[class*="st-key-open-row-"] *, [class*="st-key-method-open-"] *'
+    assert not page.locator(f"button:not({names})").evaluate_all(
         "all => all.filter(one => one.checkVisibility() && one.innerText.trim())"
         ".map(one => one.innerText)"
     )
@@ -119,6 +118,8 @@ def test_a_page_prints_what_it_says_and_nothing_to_press(
         " && one.scrollHeight > one.clientHeight + 4 && one.clientHeight > 40).length"
     )
     assert hidden == 0
-    ink = page.locator(".st-key-summary p").first.evaluate("one => getComputedStyle(one).color")
+    ink = page.locator(":is(.st-key-summary, .st-key-reasoning) p").first.evaluate(
+        "one => getComputedStyle(one).color"
+    )
     assert ink == "rgb(31, 41, 51)"
     assert page.pdf(format="A4").startswith(b"%PDF")

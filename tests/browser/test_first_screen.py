@@ -19,6 +19,7 @@ from tests.browser.driver import (
     upload,
     widget,
 )
+from tests.browser.user import User
 
 pytestmark = pytest.mark.browser
 
@@ -80,7 +81,7 @@ def test_a_variant_is_taken(open_page: OpenPage, tmp_path: Path) -> None:
     file = tmp_path / "open.yaml"
     file.write_text(OPEN, encoding="utf-8", newline="\n")
     upload(page, file)
-    tab(page, "variants", "en")
+    tab(page, "architecture", "en")
     variants = widget(page, "variants")
     take = variants.get_by_role("button", name=phrase("screens.variants.take", "en"))
     assert take.count() >= 2
@@ -94,12 +95,12 @@ def test_a_variant_is_taken(open_page: OpenPage, tmp_path: Path) -> None:
 def test_a_failure_is_picked_and_drawn(open_page: OpenPage, language: str) -> None:
     page = open_page(language, answers=False)
     open_example(page, language, "reference-design-2022")
-    tab(page, "failures", language)
     drawing = widget(page, "picture-image").get_by_role("img").first
     before = drawing.get_attribute("src")
     failure = phrase("drill.failure.site", language)
-    widget(page, "failure").get_by_role("radio", name=failure, exact=True).click()
-    settle(page)
+    choices = widget(page, f"picture-failure-{language}").locator("input")
+    User(page, language).choose(choices, f"Yokohama: {failure}")
+    expect(widget(page, "result-rows")).to_have_count(0)
     expect(drawing).not_to_have_attribute("src", before or "")
     expect(drawing).to_be_in_viewport(ratio=0.9)
     expect(widget(page, "failure-words")).to_contain_text(

@@ -10,6 +10,7 @@ from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.search.changes import point_words
 from screens.questionnaire.goto_question import class_of
 from screens.session.design_edits import Place
+from screens.why.ending import DECISIONS
 from tests.browser.driver import (
     OpenPage,
     at_rest,
@@ -19,6 +20,7 @@ from tests.browser.driver import (
     settle,
     tab,
     unfold,
+    why,
     widget,
 )
 from tests.browser.test_accessibility import none_in, sideways, violations, wrong_when_narrow
@@ -38,8 +40,8 @@ def lost_option(open_page: OpenPage, language: str, **options: str) -> Page:
     """The advice on two hosts in a workgroup; having no second copy is lost, and is opened."""
     page = open_page(language, **options)
     open_example(page, language, EXAMPLE)
-    tab(page, "advice", language)
-    unfold(page, f"{DECISION}\nothers")
+    why(page, "LOGISTICS", language, DECISIONS)
+    unfold(page, f"{DECISION}\noptions")
     unfold(page, LOST)
     return page
 
@@ -64,7 +66,7 @@ def test_a_lost_option_is_won_with_one_click_and_lost_again(
 ) -> None:
     page = lost_option(open_page, language)
     before = design_of(page, language)
-    tab(page, "advice", language)
+    tab(page, "why", language)
     assert phrase("verdict.insufficient", language) in head(page, LOST)
     if not widget(page, CHANGE).count():
         unfold(page, LOST)
@@ -86,8 +88,8 @@ def test_a_lost_option_is_won_with_one_click_and_lost_again(
 def test_it_is_done_with_the_keyboard_alone(open_page: OpenPage) -> None:
     page = open_page("en")
     open_example(page, "en", EXAMPLE)
-    tab(page, "advice", "en")
-    for key in (f"{DECISION}\nothers", LOST, CHANGE):
+    tab(page, "why", "en")
+    for key in (DECISIONS, f"{DECISION}\noptions", LOST, CHANGE):
         widget(page, key).locator("summary").first.focus()
         page.keyboard.press("Enter")
         settle(page)

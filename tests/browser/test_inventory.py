@@ -85,7 +85,7 @@ def test_thirty_eight_machines_take_few_clicks(
     hand.clicks += 1
     settle(page)
     hand.press("products.take")
-    hand.click(phrase("screens.tabs.result", language), "tab")
+    hand.click(phrase("screens.tabs.overview", language), "tab")
     expect(widget(page, "result-rows")).to_be_in_viewport()
     assert hand.clicks <= MAX_CLICKS
     made = {}

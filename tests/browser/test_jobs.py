@@ -8,9 +8,9 @@ from playwright.sync_api import expect
 from facts.design_file import parse
 from knowledge.text.catalogue import phrase
 from tests.browser.draft_of import draft_with, file_of
-from tests.browser.driver import OWN_NAMES, at_rest, settle, tab, widget
+from tests.browser.driver import OWN_NAMES, at_rest, look_at, settle, tab, widget
 from tests.browser.test_accessibility import violations
-from tests.browser.test_methods_screen import open_methods, open_result, row
+from tests.browser.test_methods_screen import open_why, row
 from tests.browser.user import User
 
 pytestmark = pytest.mark.browser
@@ -161,10 +161,11 @@ def test_comparing_methods_after_a_change_of_role_takes_at_most_7_clicks(open_pa
     role = user.field("workload", "Application server", "main", "product")
     user.choose(role, "Microsoft Exchange Server")
     expect(user.field("workload", "Exchange Server", "main", "memory")).to_have_value("128")
-    open_result(user)
-    open_methods(user)
+    open_why(user)
+    user.click(widget(user.page, "subjects").get_by_role("radio", name="Exchange Server"))
     assert user.clicks <= 7
     expect(row(user, "Exchange Server", "host-loss", "application")).to_contain_text("possible")
+    look_at(user.page, "SQL Server")
     expect(row(user, "SQL Server", "host-loss", "guest-cluster")).to_contain_text("discouraged")
 
 

@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 
 from facts.question_bank import by_id
 from knowledge.text.catalogue import LANGUAGES, phrase
-from tests.browser.driver import OWN_NAMES, OpenPage, open_example, settle, tab
+from tests.browser.driver import OWN_NAMES, OpenPage, open_example, settle, tab, widget
 from tests.browser.tour import EXAMPLE
 
 pytestmark = pytest.mark.browser
@@ -90,21 +90,20 @@ def test_everything_can_be_done_with_keys(open_page: OpenPage, language: str) ->
     expect(page.locator(".st-key-summary")).to_be_visible()
     expect(summary).not_to_contain_text(phrase("screens.lead.waiting", language))
 
-    # the reasons of an option
-    recommended = phrase("verdict.recommended", language)
-    option = page.get_by_role("tabpanel").locator("details").filter(has_text=recommended).first
-    keyboard.reach(phrase("screens.tabs.result", language), "tab")
+    # the reasons of a method
+    keyboard.reach(phrase("screens.tabs.overview", language), "tab")
     for key in ("ArrowRight", "Enter"):
         keyboard.press(key)
-    keyboard.reach(recommended, "summary")
+    keyboard.reach(phrase("methods.host-cluster", language), "button")
     keyboard.press("Enter")
-    expect(option).to_have_attribute("open", "")
-    expect(option.get_by_role("link").first).to_be_visible()
-    assert keyboard.reach("", "a")["part"] == "advice", "the source of a reason"
-    assert option.evaluate("element => element.contains(document.activeElement)")
+    detail = widget(page, "method-detail")
+    expect(detail.get_by_role("link").first).to_be_visible()
+    for _ in range(2):  # past the link of the row itself
+        keyboard.reach("", "a")
+    assert detail.evaluate("element => element.contains(document.activeElement)")
 
     # back to the tabs, and on to the report by the arrows
-    keyboard.reach(phrase("screens.tabs.details", language), "tab", back=True)
+    keyboard.reach(phrase("screens.tabs.why", language), "tab", back=True)
     last = page.get_by_role("tab", name=phrase("screens.tabs.documents", language))
     for _ in range(10):
         if last.get_attribute("aria-selected") == "true":
@@ -185,7 +184,7 @@ def test_a_list_and_a_window_close_with_escape(open_page: OpenPage) -> None:
 
 @pytest.mark.parametrize("theme", ["light", "dark"])
 @pytest.mark.parametrize(
-    "place", ["welcome", "overview", "advice", "workloads", "notes", "hand-over"]
+    "place", ["welcome", "overview", "why", "workloads", "architecture", "hand-over"]
 )
 def test_the_focus_is_always_seen(open_page: OpenPage, place: str, theme: str) -> None:
     page = open_page("en", color_scheme=theme)

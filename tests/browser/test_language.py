@@ -130,7 +130,7 @@ def test_a_switch_half_way_loses_nothing(open_page: OpenPage, first: str) -> Non
     settle(page)
     page.keyboard.press("Escape")
     settle(page)
-    tab(page, "notes", first)
+    tab(page, "architecture", first)
     for language in (second, first, second):
         page.get_by_role("radio", name=OWN_NAMES[language]).click()
         settle(page)
@@ -141,8 +141,8 @@ def test_a_switch_half_way_loses_nothing(open_page: OpenPage, first: str) -> Non
         expect(refused).to_have_count(2)
         main = page.get_by_test_id("stMain")
         expect(main.get_by_test_id("stAlert").first).to_contain_text("projct")
-        notes = phrase("screens.tab.notes", language)
-        expect(main.get_by_role("radio", name=notes)).to_be_checked()
+        subject = phrase("screens.why.subjects.design", language)
+        expect(main.get_by_role("radio", name=subject)).to_be_checked()
         texts = " ".join(refused.all_inner_texts())
         assert bool(JAPANESE.search(texts)) == (language == "ja")
     assert design_of(page, second) == before

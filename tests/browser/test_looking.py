@@ -28,9 +28,9 @@ def assert_that_looking_changes_nothing(user):
         user.next(step)
     for row in ROWS:
         user.press(f"open-row-{row}")
-        user.press(f"open-row-{row}")  # closes it again
+        driver.tab(user.page, "overview", user.language)
     seen = set(driver.screens_offered(user.page, user.language))
-    assert seen >= TAB_OF.keys() - {"sizing"}  # offered only for measured machines
+    assert seen == TAB_OF.keys()
     assert result(user) == before
 
 

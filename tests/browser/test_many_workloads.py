@@ -200,7 +200,7 @@ def tab_to(page: Page, target: Locator, max_stops: int) -> None:
 
 def test_the_keyboard_suffices(on_screen: OpenPage) -> None:
     page = on_screen("en")
-    page.get_by_role("radio", name=phrase("screens.tab.workloads", "en")).focus()
+    page.get_by_role("button", name=phrase("screens.step.next", "en"), exact=True).focus()
     opener = page.locator("summary").filter(has_text=wording("paste", "en"))
     tab_to(page, opener, 3)
     page.keyboard.press("Enter")

@@ -9,6 +9,7 @@ from facts.design_file import parse
 from knowledge.text.catalogue import phrase
 from knowledge.text.polite import polite
 from knowledge.text.search.method_reasons import COMBINING
+from screens.session.open_tab import SITE_LOSS
 from tests.browser.draft_of import file_of
 from tests.browser.driver import confirm_offer, unfold, widget
 from tests.browser.test_accessibility import violations
@@ -23,12 +24,13 @@ def row(user, name, event, method):
     return user.page.locator('[class*="st-key-method-row-"]').filter(has=opener)
 
 
-def open_result(user):
-    user.click(user.page.get_by_role("tab", name=user.text("tabs.result")))
+def open_why(user):
+    user.click(user.page.get_by_role("tab", name=user.text("tabs.why"), exact=True))
 
 
-def open_methods(user):
-    user.click(user.page.get_by_text(user.text("tab.methods"), exact=True))
+def opened_row(user, name, event, method):
+    user.press(f"method-open\n{name}\n{event}\n{method}")
+    return row(user, name, event, method)
 
 
 @pytest.mark.parametrize("release", ["2012", "2025"])
@@ -40,17 +42,18 @@ def test_three_questions_are_answered_within_7_clicks(open_page, language, relea
     user.press("add-role-sql-server")
     user.click(user.page.get_by_text(user.text("tab.fixed"), exact=True))
     user.choose(user.field("site", site, "main", "host_release"), f"Windows Server {release}")
-    open_result(user)
-    open_methods(user)
+    open_why(user)
+    cluster = opened_row(user, sql, "host-loss", "guest-cluster")
     assert user.clicks <= 7
     shared = [phrase(f"support.disks.{kind}", language) for kind in DISKS[release]]
     views = phrase("methods.combining.views", language)
     conditions = phrase("support.sql-write-order-flag", language)
-    cluster = row(user, sql, "host-loss", "guest-cluster")
     for answer in (*shared, views):
         expect(cluster).to_contain_text(polite(answer))
+    unfold(user.page, SITE_LOSS)
     for event in ("host-loss", "site-loss"):
-        expect(row(user, sql, event, "hyper-v-replica")).to_contain_text(polite(conditions))
+        expect(opened_row(user, sql, event, "hyper-v-replica")).to_contain_text(polite(conditions))
+    opened_row(user, sql, "host-loss", "guest-cluster")
     assert not violations(user.page)
     if release == "2025":  # on 2012 the guests use iSCSI, and the hosts need no cluster
         expect(cluster).to_contain_text(phrase("verdict.discouraged", language))
@@ -73,35 +76,32 @@ def test_exchange_is_refused_a_replica_and_a_row_opens_its_rules(open_page):
     exchange = user.text("role.exchange")
     user.press("start-steps")
     user.press("add-role-exchange")
-    open_result(user)
-    open_methods(user)
+    open_why(user)
     expect(row(user, exchange, "host-loss", "application")).to_contain_text("possible")
+    unfold(user.page, SITE_LOSS)
     replica = row(user, exchange, "site-loss", "hyper-v-replica")
     expect(replica).to_contain_text("not supported")
-    expect(replica).to_contain_text("(DAG) instead")
     user.press(f"method-open\n{exchange}\nsite-loss\nhyper-v-replica")
+    expect(replica).to_contain_text("(DAG) instead")
     expect(replica).to_contain_text("Against “Hyper-V Replica”")
     unfold(user.page, f"{exchange}\nsite-loss\nhyper-v-replica\nfull")
     expect(replica).to_contain_text(user.text("against"))
 
 
-def test_two_web_servers_get_load_balancing_in_two_clicks_and_it_can_be_undone(open_page):
+def test_two_web_servers_get_load_balancing_in_four_clicks_and_it_can_be_undone(open_page):
     user = User(open_page("en", answers=False), "en")
     web = user.text("role.web-server")
     user.press("start-steps")
     for role in ("ad-domain-controller", "file-server", "sql-server", "web-server"):
         user.press(f"add-role-{role}")
     user.type(user.field("workload", web, "main", "instances"), "2")
-    open_result(user)
     before = user.clicks
-    open_methods(user)
-    picture = widget(user.page, "picture-image").locator("img")
-    drawn = picture.get_attribute("src")
+    open_why(user)
+    user.click(widget(user.page, "subjects").get_by_role("radio", name=web))
     user.press(f"method-use\n{web}\nhost-loss\nload-balancer")
     user.press("offer-apply")
-    expect(picture).not_to_have_attribute("src", drawn)
-    expect(picture).to_be_in_viewport(ratio=0.99)
-    assert user.clicks - before == 3
+    expect(widget(user.page, "reasoning-head")).to_contain_text("External load balancer")
+    assert user.clicks - before == 4
     expect(row(user, web, "host-loss", "load-balancer")).to_contain_text("chosen")
     answers = parse(file_of(user.page)).design.workload(web).answers
     assert (answers["wishes.guest_layer"], answers["instances"]) == ("load-balancer", 2)

@@ -112,7 +112,7 @@ def paste(of: Customer) -> None:
 def fetch_every_file(of: Customer) -> int:
     """Go through the screens and take every file that they hand over; how many there were."""
     page, taken = of.page, 0
-    for name in ("advice", "notes", "workloads", "overview", "hand-over"):
+    for name in ("why", "architecture", "workloads", "overview", "hand-over"):
         tab(page, name, "en")
         for button in page.get_by_test_id("stMain").get_by_test_id("stDownloadButton").all():
             with page.expect_download() as waiting:
@@ -174,7 +174,7 @@ def test_two_customers_never_see_each_other(server: WatchedServer, contexts: New
             field.press("Enter")
     for each in (one, other):
         settle(each.page)
-    for name in ("notes", "workloads", "overview", "hand-over"):
+    for name in ("why", "workloads", "overview", "hand-over"):
         for each in (one, other):
             tab(each.page, name, "en")
     for each in (one, other):

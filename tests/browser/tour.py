@@ -13,7 +13,9 @@ from tests.browser.driver import (
     screens_offered,
     settle,
     sidebar,
+    tab,
     unfold,
+    why,
     widget,
 )
 
@@ -74,7 +76,17 @@ def _screens(page: Page, language: str) -> Iterator[str]:
     for name in screens_offered(page, language):
         yield name
         yield from _unfolded(page, main, name)
-        yield from _views(page, main, name)
+    yield from _why(page, language)
+    yield from _failure(page, language)
+
+
+def _why(page: Page, language: str) -> Iterator[str]:
+    why(page, "STOCK", language)
+    page.locator('[class*="st-key-method-open-"] button').first.click()
+    settle(page)
+    yield "a method"
+    why(page, "Nagoya", language)
+    yield "a site"
 
 
 def _unfolded(page: Page, main: Locator, name: str) -> Iterator[str]:
@@ -87,12 +99,12 @@ def _unfolded(page: Page, main: Locator, name: str) -> Iterator[str]:
     yield f"{name}, unfolded"
 
 
-def _views(page: Page, main: Locator, name: str) -> Iterator[str]:
-    views = main.locator(".st-key-failure").get_by_role("radio")
-    for view in views.all() if main.get_by_test_id("stImage").count() else []:
-        view.click()
-        settle(page)
-        yield f"{name}, {view.inner_text()}"
+def _failure(page: Page, language: str) -> Iterator[str]:
+    tab(page, "overview", language)
+    widget(page, f"picture-failure-{language}").get_by_role("combobox").click()
+    page.get_by_role("option").nth(1).click()
+    settle(page)
+    yield "a failure"
 
 
 def _questions(page: Page, language: str) -> Iterator[str]:

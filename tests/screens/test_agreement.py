@@ -23,6 +23,7 @@ from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.estate.assessment import required_text, requirement_text
 from knowledge.text.estate.machine_sets import subjects_name
 from screens.results.overview.what_happens import table_html
+from screens.why.ending import REQUIREMENTS
 from tests.support.each import each
 from tests.support.random_systems import AS_OF, random_advice, random_systems
 from tests.support.screen_driver import markdown, opened, plain, show_tab
@@ -187,13 +188,16 @@ def test_a_restore_that_needs_new_hosts_is_never_green(language, survives, stand
     assert f"{mark} **ERP**" in plain(markdown(at))
     assert f"**ERP**: {phrase('screens.row.method.host-cluster', language)}" in plain(markdown(at))
     assert any("<b>ERP</b>" in element.proto.body for element in at.get("html"))
-    show_tab(at, "requirements")
+    at.session_state[REQUIREMENTS] = True
+    show_tab(at, "architecture")
     assert f"| {mark} |" in plain(markdown(at))
 
 
 @pytest.mark.parametrize(("seed", "language"), [(4, "en"), (8, "ja")])
 def test_the_status_and_the_requirements_lead_with_the_first_miss(seed, language):
-    at = opened(language, random_systems(seed, 8), "requirements", answers=False)
+    at = opened(
+        language, random_systems(seed, 8), "architecture", parts=[REQUIREMENTS], answers=False
+    )
     first, _, *_ = briefing_of(at.session_state["advice"]).misses
     assert requirement_text(first.rows[0], language) in plain(at.main.markdown[1].value)
     line = next(line for line in plain(markdown(at)).splitlines() if re.match(r"\|.*badge", line))

@@ -66,7 +66,7 @@ def test_the_group_can_be_dropped_and_cancelling_changes_nothing():
 
 
 def test_where_only_cancelling_keeps_the_protection_that_is_the_primary_button():
-    at = opened("en", parse(TWO_SITES).design, "methods", answers=False)
+    at = opened("en", parse(TWO_SITES).design, "why", answers=False)
     at.button(key="method-use\nDB\nhost-loss\nhost-cluster").click().run()
     assert dialog_buttons(at) == {"offer-cancel": "primary", "offer-apply": "secondary"}
 

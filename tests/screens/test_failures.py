@@ -22,31 +22,44 @@ def shown(at: AppTest) -> str:
     return plain(markdown(at))
 
 
-def pick(at: AppTest, failure: str) -> None:
-    answer(at, "failure-what", failure)
+def pick(at: AppTest, failure: str, language: str = "en") -> None:
+    answer(at, f"picture-failure-{language}", failure)
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_what_is_picked_is_told(language: str) -> None:
-    at = opened(language, example("reference-design-2022"), "failures")
+def test_what_is_picked_is_told_in_the_place_of_the_rows(language: str) -> None:
+    at = opened(language, example("reference-design-2022"), "overview")
+    pick(at, "host Yokohama", language)
     assert phrase("screens.failures.nobody", language) in shown(at)
-    pick(at, "site")
+    assert "open-row-host" not in [button.key for button in at.button]
+    pick(at, "site Yokohama", language)
     text = shown(at)
     assert phrase("drill.act.start-copies", language) in text
     assert f"{phrase('briefing.way.replica-start', language)} (" in text
-    assert asking(at, "failure-what").value == "site"
+    pick(at, "none", language)
+    assert at.button(key="open-row-host")
+
+
+def test_every_failure_of_the_list_is_told() -> None:
+    at = opened("en", example("fci-on-vhd-set-2019"), "overview", answers=False)
+    labels = asking(at, "picture-failure-en").options
+    assert len(labels) > 5
+    for position, label in enumerate(labels[1:], 1):
+        asking(at, "picture-failure-en").select_index(position).run()
+        assert not at.exception
+        assert f"## {label}" in shown(at)
 
 
 def test_the_choice_outlives_a_look_at_another_screen() -> None:
-    at = opened("en", example("reference-design-2022"), "failures")
-    answer(at, "failure-site", "Okayama")
-    pick(at, "witness")
-    show_tab(at, "advice")
-    show_tab(at, "failures")
-    assert asking(at, "failure-site").value == "Okayama"
-    assert asking(at, "failure-what").value == "witness"
+    at = opened("en", example("reference-design-2022"), "overview")
+    pick(at, "witness Okayama")
+    show_tab(at, "why")
+    show_tab(at, "overview")
+    assert asking(at, "picture-failure-en").value == "witness Okayama"
 
 
 def test_what_may_not_start_again_for_want_of_memory_is_told_first() -> None:
     short = one_site({"host_memory": 64, "host_count": 2}, APP={"memory": 100})
-    assert phrase("capacity.fit.no", "en") in shown(opened("en", short, "failures"))
+    at = opened("en", short, "overview")
+    pick(at, "host Main")
+    assert phrase("capacity.fit.no", "en") in shown(at)

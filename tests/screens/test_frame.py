@@ -23,6 +23,7 @@ from screens.common.file_buttons import file_stem
 from screens.session import undo
 from screens.session.design_edits import WHOLE, Place, answered, blank, renamed
 from screens.session.open_design import EXAMPLES as OFFERED
+from screens.session.open_tab import GRID
 from screens.tabs import _SCREENS
 from tests.support.long_proofs import thinned
 from tests.support.screen_driver import (
@@ -44,7 +45,7 @@ MARK = "Zaphod"
 @pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_every_screen_of_every_example(path: Path, language: str) -> None:
     at = opened(language, example(path.stem))
-    for name in _SCREENS:
+    for name in (*_SCREENS, GRID):
         show_tab(at, name)
         assert at.tabs
 
@@ -65,7 +66,7 @@ def test_a_blank_design_shows_how_to_start_and_no_advice(language: str) -> None:
     site = design_of(at).sites[0].name
     answer(at, key(language, "host_release", "site", site), "2022")
     assert phrase("screens.welcome", language) not in markdown(at)
-    assert len(at.tabs) == 4
+    assert len(at.tabs) == 5
     answer(at, key(language, "host_release", "site", site), None)
     assert phrase("screens.welcome", language) in markdown(at)
 
@@ -133,7 +134,7 @@ def marked() -> Any:
     return answered(design, WHOLE, by_id("design")["project"], MARK)
 
 
-@pytest.mark.parametrize("tab", thinned(_SCREENS, 2))
+@pytest.mark.parametrize("tab", thinned((*_SCREENS, GRID), 2))
 def test_after_clearing_the_server_knows_nothing_of_the_design(tab: str) -> None:
     at = opened("en", marked(), tab, unfold=True)
     at.session_state["report-preview"] = True

@@ -17,6 +17,7 @@ from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.reasons import fact_words
 from knowledge.text.search.changes import effort_words, point_words
 from screens.session.design_edits import Place
+from screens.why.ending import DECISIONS
 from tests.knowledge.test_compare import one_site
 from tests.support.reason_chains import Chains
 from tests.support.screen_driver import (
@@ -58,6 +59,7 @@ def site(language: str = "en", **answers: str | int) -> AppTest:
 def test_the_judgements_of_each_cluster_can_be_picked() -> None:
     storage = {"shared_storage.s2d": "yes", "shared_storage.fc-san": "no"}
     at = site(**storage, **{"clusters.plan": "5; DMZ: 2", "host_count": 7})
+    open_part(at, DECISIONS)
 
     def resiliency() -> str:
         return plain(next(part.label for part in at.expander if "Resiliency" in part.label))
@@ -117,9 +119,9 @@ def test_a_verdict_unfolds_down_to_every_answer_behind_it(language: str) -> None
 def test_a_chain_through_a_need_unfolds_to_the_requirement(language: str) -> None:
     at = opened(language, example("two-workgroup-hosts-2022"), "machines")
     key = "second_copy/workload:LOGISTICS"
-    at.session_state["opened"] = Beneath(key, f"why\n{key}\nnothing")
+    at.session_state["opened"] = Beneath(DECISIONS, key, f"why\n{key}\nnothing")
     look_at(at, Place("workload", ("LOGISTICS",)))
-    show_tab(at, "advice")
+    show_tab(at, "why")
     assert any((button.key or "").endswith("\nsurvive_host") for button in at.main.button)
 
 
@@ -142,7 +144,7 @@ def test_of_workloads_alike_the_one_looked_at_is_led_to() -> None:
     given: dict[str, Any] = {"survive.host": "yes"}
     at = opened("en", one_site(A=given, B=given))
     key = "pair/workload:B\nnothing+restart-and-live-migration"
-    at.session_state["opened"] = Beneath("pair/workload:B", f"why\n{key}")
+    at.session_state["opened"] = Beneath(DECISIONS, "pair/workload:B", f"why\n{key}")
     look_at(at, Place("workload", ("B",)))
     button = next(
         button for button in at.main.button if (button.key or "").endswith("\nsurvive_host")
@@ -154,7 +156,7 @@ def test_of_workloads_alike_the_one_looked_at_is_led_to() -> None:
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_findings_and_tasks_tell_what_they_rest_on(language: str) -> None:
-    at = opened(language, example("fci-on-vhd-set-2019"), "notes", details=True)
+    at = opened(language, example("fci-on-vhd-set-2019"), "architecture", details=True)
     rests = phrase("screens.rests-on", language)
     findings = [label for label in labels(at) if label.startswith(f":small[{rests}")]
     assert len(findings) > 3
@@ -291,7 +293,7 @@ def test_nothing_is_searched_before_it_is_opened(monkeypatch: pytest.MonkeyPatch
         monkeypatch.setattr(Inquiries, name, never)
     at = opened("en", example("fci-on-vhd-set-2019"), details=True)
     look_at(at, MAIN)
-    for tab in ("notes", "hand-over", "advice"):
+    for tab in ("architecture", "hand-over", "why"):
         show_tab(at, tab)
 
 

@@ -139,7 +139,7 @@ def test_a_search_finds_machines_by_purpose_to_correct_or_leave_out() -> None:
 
 def test_one_click_takes_the_other_sizing() -> None:
     listed = (ROOT / "tests" / "facts" / "inventories" / "idle.csv").read_text(encoding="utf-8")
-    at = opened("en", reviewed_design(new_review(read_text(listed)), "en"), "sizing", answers=False)
+    at = opened("en", reviewed_design(new_review(read_text(listed)), "en"), "order", answers=False)
     assert "As allocated (this design)" in markdown(at).replace("\\", "")
     at.radio(key="sizing-basis-en").set_value(Basis(load=True)).run()
     assert "sizing.processors" not in at.session_state["design"].answers

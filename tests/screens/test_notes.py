@@ -12,6 +12,7 @@ from knowledge.search.changes import edited
 from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.polite import polite
 from screens.session.design_edits import Place
+from screens.why.ending import NOTES
 from tests.knowledge.test_compare import one_site
 from tests.support.screen_driver import example, markdown, opened, plain
 
@@ -19,7 +20,7 @@ from tests.support.screen_driver import example, markdown, opened, plain
 def section(at: AppTest, title: str) -> str:
     """The Markdown text that begins with a heading."""
     texts = [plain(element.value) for element in at.main.markdown]
-    return next(text for text in texts if text.startswith(f"## {title}"))
+    return next(text for text in texts if text.startswith(f"### {title}"))
 
 
 def labels(at: AppTest) -> list[str]:
@@ -31,7 +32,7 @@ HEADS = {"en": ("Findings", "Tasks"), "ja": ("指摘事項", "発注前の作業
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_findings_tasks_and_assumptions_are_listed(language: str) -> None:
-    at = opened(language, example("fci-on-vhd-set-2019"), "notes", details=True)
+    at = opened(language, example("fci-on-vhd-set-2019"), "architecture", details=True)
     shown = plain(markdown(at))
     warning = f"[{phrase('severity.warning', language)}]"
     combined = phrase("finding.combined-clustering.name", language)
@@ -51,7 +52,7 @@ def test_findings_tasks_and_assumptions_are_listed(language: str) -> None:
 )
 def test_grave_findings_are_counted(language: str, counted: str, none: str) -> None:
     title = HEADS[language][0]
-    grave = opened(language, example("fci-on-vhd-set-2019"), "notes")
+    grave = opened(language, example("fci-on-vhd-set-2019"), "architecture", parts=[NOTES])
     assert section(grave, title).splitlines()[-1] == counted
     estate = example("reference-design-2022")
     # its one warning is about the availability group
@@ -61,7 +62,9 @@ def test_grave_findings_are_counted(language: str, counted: str, none: str) -> N
     assert len(rest) < len(estate.workloads)
     # without that group no guest has iSCSI disks
     sites = tuple(edited(site, {"guests_use_iscsi": None}) for site in estate.sites)
-    calm = opened(language, replace(estate, sites=sites, workloads=rest), "notes")
+    calm = opened(
+        language, replace(estate, sites=sites, workloads=rest), "architecture", parts=[NOTES]
+    )
     assert section(calm, title).splitlines()[-1] == none
 
 
@@ -72,7 +75,9 @@ def test_a_finding_about_many_is_told_once() -> None:
         "deployment": "standalone",
         "instances": 1,
     }
-    at = opened("en", one_site(**{name: dict(single) for name in names}), "notes", details=True)
+    at = opened(
+        "en", one_site(**{name: dict(single) for name in names}), "architecture", details=True
+    )
     about = [
         label for label in labels(at) if "A cluster failure stops every domain controller" in label
     ]
@@ -82,7 +87,7 @@ def test_a_finding_about_many_is_told_once() -> None:
 
 
 def test_the_grave_findings_stand_before_the_others() -> None:
-    at = opened("en", example("planned-networks-2022"), "notes")
+    at = opened("en", example("planned-networks-2022"), "architecture", parts=[NOTES])
     findings = [
         label for label in labels(at) if "badge[Warning]" in label or "For information" in label
     ]
@@ -93,7 +98,7 @@ def test_the_grave_findings_stand_before_the_others() -> None:
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_tasks_read_as_a_list_with_commands_in_code(language: str) -> None:
-    at = opened(language, example("reference-design-2022"), "notes")
+    at = opened(language, example("reference-design-2022"), "architecture", parts=[NOTES])
     added = phrase("task.add-shared-volumes.name", language)
     assert "- \u2610 **" in section(at, HEADS[language][1])
     assert added not in plain(markdown(at))  # nothing that is ordered depends on it
@@ -107,7 +112,7 @@ def test_tasks_read_as_a_list_with_commands_in_code(language: str) -> None:
 
 
 def test_an_open_question_leads_to_the_question() -> None:
-    at = opened("en", one_site({"host_trust": "unknown"}), "notes")
+    at = opened("en", one_site({"host_trust": "unknown"}), "architecture", parts=[NOTES])
     button = next(button for button in at.main.button if button.key == "open\nsite\nhost_trust")
     button.click()
     at.run()
@@ -117,7 +122,12 @@ def test_an_open_question_leads_to_the_question() -> None:
 
 def test_a_question_open_for_many_is_asked_once() -> None:
     unknown: dict[str, Value] = {"survive.site": "unknown"}
-    at = opened("ja", one_site(**{f"APP-{number}": unknown for number in range(8)}), "notes")
+    at = opened(
+        "ja",
+        one_site(**{f"APP-{number}": unknown for number in range(8)}),
+        "architecture",
+        parts=[NOTES],
+    )
     about = [button.key for button in at.main.button if button.key and "survive.site" in button.key]
     assert about == ["open\nworkload\nsurvive.site"]
     assert "全 8 台 - " in plain(markdown(at))
@@ -126,13 +136,13 @@ def test_a_question_open_for_many_is_asked_once() -> None:
 def test_nothing_is_noted_about_what_has_no_recommendation_yet() -> None:
     design = one_site(APP={}, WEB={})
     waiting = {key: value for key, value in design.workloads[1].answers.items() if key != "product"}
-    at = opened("en", one_site(APP={}), "notes")
+    at = opened("en", one_site(APP={}), "architecture", parts=[NOTES])
     assert "WEB" not in plain(markdown(at))
     design = type(design)(
         sites=design.sites,
         workloads=(design.workloads[0], type(design.workloads[1])("WEB", waiting)),
     )
-    at = opened("en", design, "notes", details=True)
+    at = opened("en", design, "architecture", details=True)
     texts = "\n".join([section(at, "Tasks"), *labels(at)])
     assert "WEB" not in plain(texts)
     assert "**WEB**: missing: Product" in plain(markdown(at))

@@ -18,12 +18,12 @@ def click(at, prefix):
     return misses(recommended(design_of(at), AS_OF))
 
 
-@pytest.mark.parametrize(
-    ("view", "button"), [("overview", "cure-apply"), ("methods", "method-remedy")]
-)
+@pytest.mark.parametrize(("view", "button"), [("overview", "cure-apply"), ("why", "method-remedy")])
 def test_a_method_is_applied_as_the_cure_and_undone(view, button):
     design = stated("product: other, tolerated: {outage: 2 min}")
     at = opened("en", design, view)
+    if view == "why":
+        at.button(key="method-open\nW\nhost-loss\nhost-cluster").click().run()
     assert "Change the protection of the system to “guest cluster”" in plain(markdown(at))
     assert click(at, button) == []
     assert design_of(at.button(key="applied-undo").click().run()) == design

@@ -7,6 +7,7 @@ import pytest
 from facts.design_file import parse
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.results import cure
+from screens.why.ending import REQUIREMENTS
 from tests.knowledge.test_compare import one_site
 from tests.support.screen_driver import (
     answer,
@@ -48,13 +49,14 @@ def test_a_restart_is_coloured_by_the_time_allowed(language, rto, status, colour
     mark = f":{colour}-badge[{phrase(f'assessment.status.{status}', language)}]"
     assert headline(at).startswith(mark)
     assert f"{mark} **APP**: " in markdown(at)
-    show_tab(at, "requirements")
+    at.session_state[REQUIREMENTS] = True
+    show_tab(at, "architecture")
     assert f"| {mark} |" in markdown(at)
 
 
 def test_a_cure_is_applied_to_like_workloads_and_undone():
     design = one_site(A={"tolerated.outage": 300}, B={"tolerated.outage": 300})
-    at = opened("en", design, "requirements")
+    at = opened("en", design, "architecture", parts=[REQUIREMENTS])
     choose_first(at)
     assert any(line.startswith("1. ") and "](https://" in line for line in markdown(at).split("\n"))
     take(at, "cure-apply")
@@ -66,7 +68,7 @@ def test_a_cure_is_applied_to_like_workloads_and_undone():
 def test_the_table_seeks_a_cure_on_demand_only(monkeypatch):
     calls = []
     monkeypatch.setattr(cure, "cure_of", lambda *args: calls.append(args))
-    at = opened("en", one_site(APP={"tolerated.outage": 300}), "requirements")
+    at = opened("en", one_site(APP={"tolerated.outage": 300}), "architecture", parts=[REQUIREMENTS])
     assert not calls
     choose_first(at)
     answer(at, key("en", "host_count", "site", "Main"), "4")
@@ -100,12 +102,11 @@ def test_a_proposal_is_shown_where_the_hosts_are_settled():
 
 
 def test_a_shortage_after_taking_a_variant_is_at_the_top():
-    at = opened("en", parse(OPEN).design, "variants")
+    at = opened("en", parse(OPEN).design, "architecture", unfold=True)
     take(at, "take\n1")
     assert "needed" not in headline(at)
     answer(at, key("en", "host_count", "site", "Main"), "2")
-    at.button(key="open-row-load").click().run()
-    answer(at, key("en", "host_cores", "site", "Main", "main"), "16")
+    answer(at, key("en", "host_cores", "site", "Main"), "16")
     app = design_of(at).workload("APP")
     grown = replace(app, answers={**app.answers, "instances": 40, "memory": 1})
     at.session_state["design"] = replace(design_of(at), workloads=(grown,))

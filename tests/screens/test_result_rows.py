@@ -11,7 +11,16 @@ from facts.inventory.scope import leave_out
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.results.overview.answer_rows import ROWS
 from screens.session.design_edits import Place, renamed
-from tests.support.screen_driver import answer, design_of, key, markdown, opened, plain, take
+from tests.support.screen_driver import (
+    answer,
+    design_of,
+    key,
+    markdown,
+    opened,
+    plain,
+    show_tab,
+    take,
+)
 
 CAMPUS = parse("""\
 schema: 1
@@ -83,16 +92,27 @@ def test_a_campus_is_not_said_to_survive_the_loss_of_its_site(design, title, lan
 
 def test_the_reason_for_a_second_database_server_is_its_requirement():
     text = plain(markdown(result(CAMPUS, row="protection")))
-    assert "Requirement: back within 5 min" in text
+    assert "**Back within 5 min, no data lost**" in text
     assert "2 to 6 min" in text, "what a restart would take"
     assert "](https://learn.microsoft.com" in text
 
 
-def test_a_failure_opens_to_its_chain_of_rules():
-    text = plain(markdown(result(CAMPUS, row="host")))
-    steps = text.partition("What happens to ERP**\n")[2].partition("fired**\n\n")[2].splitlines()
-    assert steps[0].startswith("1. A host is down")
-    assert steps[1].startswith("1. ")
+@pytest.mark.parametrize(
+    ("row", "screen", "heading"),
+    [
+        ("storage", "why", "## A has"),
+        ("cluster", "why", "## A has"),
+        ("load", "why", "### Load of A"),
+        ("protection", "why", "## If a host fails, APP"),
+        ("host", "why", "## If a host fails, APP"),
+        ("site", "why", "**Back within 4 h, at most 1 h of data lost**"),
+        ("order", "order", "**B**\n\n|"),
+    ],
+)
+def test_a_row_leads_to_the_place_that_explains_it(row, screen, heading):
+    at = result(BRANCH, row=row)
+    assert at.session_state["tab"] == screen
+    assert heading in plain(markdown(at))
 
 
 def test_names_stay_text_in_the_reasons():
@@ -103,6 +123,7 @@ def test_names_stay_text_in_the_reasons():
     at = result(design)
     for row in ROWS:
         assert ":red[x]" not in markdown(at.button(key=f"open-row-{row}").click().run())
+        show_tab(at, "overview")
 
 
 def test_the_order_names_the_size_of_the_servers():
@@ -156,8 +177,8 @@ def test_a_cure_leaves_the_rest_to_be_proposed():
 
 
 def test_a_change_that_only_alters_the_order_is_told():
-    at = result(CAMPUS, row="load")
-    answer(at, key("en", "host_cores", "site", "A", "main"), "64")
+    at = opened("en", CAMPUS, "overview", unfold=True)
+    answer(at, key("en", "host_cores", "site", "A"), "64")
     assert any("**Effect:** order for" in expander.label for expander in at.expander)
 
 

@@ -62,9 +62,8 @@ def sites(*names):
     )
 
 
-@pytest.mark.parametrize("screen", ["overview", "methods", "failures"])
-def test_the_picture_carries_its_words_and_its_files(screen):
-    at = opened("ja", example(FCI), screen)
+def test_the_picture_carries_its_words_and_its_files():
+    at = opened("ja", example(FCI), "overview")
     assert "SQL" in alt(at)
     assert {"download-svg", "download-png"} <= {button.key for button in at.download_button}
     assert shown(at).png().startswith(b"\x89PNG")
@@ -76,8 +75,8 @@ def test_a_failure_outlives_an_answer_another_screen_and_another_language():
     pick(at, "failure", "Yokohama: The whole site is lost")
     assert alt(at) != normal
     answer(at, key("en", "host_count", "site", "Yokohama"), "5")
-    show_tab(at, "advice")
-    show_tab(at, "methods")
+    show_tab(at, "why")
+    show_tab(at, "overview")
     answer(at, "lang", "ja")
     assert shown(at).stem == "failure-site"
     pick(at, "failure", phrase("screens.picture.no-failure", "ja"), "ja")
@@ -118,10 +117,10 @@ def test_a_failure_that_the_design_no_longer_has_gives_way_to_the_topology():
 
 
 def test_the_picture_is_rendered_only_when_it_is_shown_and_differs(counted):
-    at = opened("en", sites("Kobe"), "advice")
+    at = opened("en", sites("Kobe"), "why")
     assert counted == []
-    show_tab(at, "overview")
-    show_tab(at, "methods")
+    for screen in ("overview", "why", "overview"):
+        show_tab(at, screen)
     answer(at, key("en", "host_count", "site", "Kobe"), "3")
     assert counted == ["svg"], "pixels only when they are asked for"
     answer(at, key("en", "host_count", "site", "Kobe"), "8")
@@ -157,7 +156,7 @@ def test_without_a_renderer_the_browser_draws_and_that_is_said(monkeypatch):
 
 
 def test_the_address_of_the_former_drawing_tab_opens_the_overview():
-    at = opened("en", example(FCI), "advice")
+    at = opened("en", example(FCI), "why")
     at.query_params["screen"] = "drawings"
     at.run()
     assert at.session_state["tab"] == "overview"
@@ -165,7 +164,7 @@ def test_the_address_of_the_former_drawing_tab_opens_the_overview():
 
 
 def test_an_adopted_variant_keeps_the_picture_of_its_card(counted):
-    at = opened("en", example("sized-vmware-exit-2025"), "variants")
+    at = opened("en", example("sized-vmware-exit-2025"), "architecture")
     first, second, *_ = (image.proto.imgs[0].url for image in at.image)
     counted.clear()
     take(at, "take\n2")

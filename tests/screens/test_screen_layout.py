@@ -14,7 +14,7 @@ from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.explanation import decision_label, option_label
 from knowledge.text.polite import polite
 from screens.session.design_edits import Place
-from tests.support.screen_driver import answer, example, opened, plain
+from tests.support.screen_driver import example, look_at, opened, plain
 
 SITE = Place("site", ("Main",))
 PLAN: dict[str, str | int] = {
@@ -39,7 +39,7 @@ def planned() -> Design:
 
 def looking_at_the_site(language: str, design: Design) -> AppTest:
     at = opened(language, design, details=True)
-    answer(at, f"look-at-{language}", SITE)
+    look_at(at, SITE)
     return at
 
 
@@ -57,7 +57,6 @@ def test_what_is_not_taken_as_planned_is_marked_and_explained(language: str) -> 
     for topic, lost, mark in (
         ("network_redundancy.guest-service", "mpio", "plan-lost"),
         ("network_role.csv", "0", "plan-lost"),
-        ("witness", "cloud", "wish-lost"),
     ):
         decision, line = advice.decision(topic, "Main"), line_of(at, topic, language)
         built, planned_option = (
@@ -72,12 +71,17 @@ def test_what_is_not_taken_as_planned_is_marked_and_explained(language: str) -> 
     assert phrase("verdict.discouraged", language) in line_of(at, "csv_metric", language).label
 
 
-def test_a_site_of_twenty_and_more_decisions_has_three_headings() -> None:
-    at = looking_at_the_site("en", planned())
-    assert [
-        plain(element.value) for element in at.main.markdown if element.value.startswith("## ")
-    ] == [
-        "## Host configuration",
-        "## Storage of the host cluster",
-        "## Further decisions",
+def test_a_site_of_twenty_and_more_decisions_lists_the_options_of_three():
+    at = opened("en", planned())
+    look_at(at, SITE)
+    headings = [plain(text.value) for text in at.main.markdown if text.value.startswith("### ")]
+    assert headings == [
+        "### Host configuration",
+        "### Storage of the host cluster",
+        "### Quorum witness",
+        "### The rules that decided",
+        "### Load of Main",
     ]
+    assert any("cloud witness (preference)" in plain(part.label) for part in at.main.expander)
+    (further,) = (part.label for part in at.main.expander if "Further decisions" in part.label)
+    assert ":orange-badge[plan not adopted]" in further

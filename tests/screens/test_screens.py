@@ -42,7 +42,7 @@ HOSTILE = (
 
 
 def test_the_recommendation_follows_each_answer_at_once() -> None:
-    at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
+    at = opened("en", example("fci-on-vhd-set-2019"), "overview", unfold=True)
     clustered = "VMs on a host cluster at Main (3 hosts, Windows Server 2019, FC-SAN)."
     assert clustered in markdown(at)
     look_at(at, Place("site", ("Main",)))
@@ -77,7 +77,7 @@ def test_every_option_is_shown_with_its_verdict_in_words(path: Path, language: s
     at = opened(language, design, details=True)
     advice = at.session_state["advice"]
     for place in design_edits.entity_places(design):
-        answer(at, f"look-at-{language}", place)
+        look_at(at, place)
         texts = [markdown(at), *(expander.label for expander in at.expander)]
         shown = plain("\n".join(texts)).replace("**", "")
         for decision in advice.decisions:
@@ -141,7 +141,7 @@ def test_hostile_names_stay_text_everywhere(language: str) -> None:
     met = 0
     for place in design_edits.entity_places(design):
         look_at(at, place)
-        for tab in ("advice", "notes"):
+        for tab in ("architecture", "why"):
             show_tab(at, tab)
             met += assert_nothing_is_alive(at)
     assert met >= 18
@@ -167,6 +167,6 @@ def test_any_design_can_be_shown(seed: int) -> None:
     language = LANGUAGES[seed % 2]
     at = opened(language, design, details=True)
     for place in design_edits.entity_places(design):
-        answer(at, f"look-at-{language}", place)
-    show_tab(at, "notes")
+        look_at(at, place)
+    show_tab(at, "architecture")
     assert design_of(at) == design

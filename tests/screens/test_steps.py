@@ -51,9 +51,9 @@ def at_needs():
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_looking_at_every_screen_and_row_changes_nothing(language):
     design = example("fci-on-vhd-set-2019")
-    at = press(
-        opened(language, design, "overview", unfold=True), *(f"open-row-{row}" for row in ROWS)
-    )
+    at = opened(language, design, "overview", unfold=True)
+    for row in ROWS:
+        show_tab(press(at, f"open-row-{row}"), "overview")
     for screen in TAB_OF:
         show_tab(at, screen)
     assert design_of(at) == design
@@ -175,9 +175,9 @@ def test_follow_up_questions_are_three_and_stay_when_answered():
     assert fields() == before
 
 
-def test_a_row_is_changed_in_place_and_the_change_is_put_in_words():
-    at = press(opened("en", LISTED, "overview", answers=False), "open-row-cluster")
-    answer(at, key("en", "host_count", "site", "A", "main"), "5")
+def test_an_answer_beside_the_overview_changes_its_rows_and_is_put_in_words():
+    at = opened("en", LISTED, "overview")
+    answer(at, key("en", "host_count", "site", "A"), "5")
     assert "Cluster of 5 hosts" in plain(markdown(at))
     assert any("hosts at A 3 → 5" in expander.label for expander in at.expander)
     # 100 GB on the four hosts of 100 GB that a failure leaves

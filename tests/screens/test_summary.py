@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 from streamlit.testing.v1 import AppTest
 
@@ -12,7 +14,7 @@ from knowledge.text.catalogue import LANGUAGES
 from screens.session import design_edits
 from screens.session.design_edits import Place
 from tests.knowledge.test_compare import one_site
-from tests.support.screen_driver import asking, example, look_at, markdown, opened, plain, show_tab
+from tests.support.screen_driver import example, look_at, markdown, opened, plain, show_tab
 
 MAIN = Place("site", ("Main",))
 APP = Place("workload", ("APP",))
@@ -67,24 +69,24 @@ LEADS = {
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("stem", LEADS)
 def test_the_whole_design_comes_first_in_sentences(stem: str, language: str) -> None:
-    assert summary(opened(language, example(stem))) == LEADS[stem][language]
+    assert summary(opened(language, example(stem), "overview")) == LEADS[stem][language]
 
 
 def test_one_standalone_host_is_named_in_the_singular() -> None:
     design = example("two-workgroup-hosts-2022")
     design = changed(design, at_site("Branch", {"host_count": 1}))
-    assert "on a standalone host at Branch (1 host" in summary(opened("en", design))
+    assert "on a standalone host at Branch (1 host" in summary(opened("en", design, "overview"))
 
 
 def test_what_is_open_is_not_claimed() -> None:
-    text = summary(opened("en", one_site({"host_trust": "unknown"})))
+    text = summary(opened("en", one_site({"host_trust": "unknown"}), "overview"))
     assert "cluster not decided yet" in text
 
 
-def test_three_hundred_workloads_take_no_more_room_than_three() -> None:
-    few = opened("ja", one_site(**{f"WEB-{number:03}": {} for number in range(3)}))
+def test_three_hundred_workloads_take_no_more_room_than_thirteen() -> None:
+    few = opened("ja", one_site(**{f"WEB-{number:03}": {} for number in range(13)}))
     many = opened("ja", one_site(**{f"WEB-{number:03}": {} for number in range(300)}))
-    assert len(many.main.markdown) <= len(few.main.markdown) + 1  # the alike are named
+    assert len(many.main.markdown) <= len(few.main.markdown)
     assert len(many.main.expander) == len(few.main.expander)
 
 
@@ -97,7 +99,10 @@ def test_before_the_required_answers_it_says_what_is_missing(language: str) -> N
     product = by_id("workload")["product"].label[language]
     assert f"**{workload.names[0]}**" in plain(markdown(at))
     assert product in plain(markdown(at))
-    assert len(asking(at, f"screens-result-{language}").options) == 1  # no empty screens
+    for screen in ("why", "architecture", "order"):
+        show_tab(at, screen)
+        assert product in plain(markdown(at))
+        assert at.button(key="to-questions")
 
 
 def test_there_is_no_last_change_before_anything_was_answered() -> None:
@@ -120,7 +125,7 @@ def test_the_last_change_names_the_answer_and_what_is_built_instead() -> None:
     )
     assert "Host configuration (Main): host cluster → standalone hosts" in listed
     assert "not enough" not in listed  # verdicts of options that nobody chose
-    show_tab(at, "notes")
+    show_tab(at, "architecture")
     at.session_state["lang"] = "ja"
     at.run()
     assert "Main のホスト 3 台 → 1 台" in last_change(at)
@@ -162,9 +167,7 @@ def test_what_is_open_stays_open_when_its_verdict_changes() -> None:
         (expander,) = [
             element.proto
             for element in at.main.expander
-            if "host cluster" in element.label
-            and "badge" in element.label
-            and "Storage" not in element.label
+            if re.match(r":\w+-badge\[.*?\] (\*\*)?host cluster", plain(element.label))
         ]
         return plain(expander.label), expander.expanded
 
@@ -178,7 +181,7 @@ def test_what_is_open_stays_open_when_its_verdict_changes() -> None:
 
 
 def test_the_japanese_status_has_one_voice() -> None:
-    banner = opened("ja", one_site({"host_count": 1})).main.markdown[1].value
+    banner = opened("ja", one_site({"host_count": 1}), "overview").main.markdown[1].value
     assert "要件があります。" in banner
     assert "である。" not in banner
 

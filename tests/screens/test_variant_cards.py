@@ -13,7 +13,7 @@ from tests.support.screen_driver import answer, design_of, key, markdown, opened
 
 def answered(language: str) -> AppTest:
     """The page after two answers."""
-    at = opened(language, tab="variants")
+    at = opened(language, tab="architecture")
     site, workload = (
         entities[0].name for entities in (design_of(at).sites, design_of(at).workloads)
     )

@@ -63,7 +63,7 @@ def test_no_screen_mixes_forms_of_speech_and_each_result_offers_the_download(ste
     for screen in TAB_OF:
         show_tab(at, screen)
         offered = any(button.key == "download-rationale" for button in at.get("download_button"))
-        assert offered == (TAB_OF[screen] in ("result", "details")), screen
+        assert offered == (TAB_OF[screen] in ("overview", "why", "order")), screen
         if found := [ending for text in shown(at) for ending in plain_forms(plain(text))]:
             mixed[screen] = found
     assert mixed == {}

@@ -4,27 +4,28 @@ from documents.report import report
 from knowledge.search.changes import at_site, changed
 from knowledge.search.comparison.signing import signed
 from knowledge.search.proposals.variants import recommended
+from screens.why.ending import DECISIONS
 from tests.screens.test_method_questions import APP, CLUSTER, design_with
 from tests.support.screen_driver import markdown, opened, plain, show_tab, take
 from tests.support.sized_designs import AS_OF
 
 
-def test_an_overview_row_links_its_rules_and_draws_them():
-    at = opened("en", design_with(APP), "overview", answers=False)
-    pictures = len(at.image)
-    at.button(key="open-row-host").click().run()
+def test_a_method_opens_to_its_chain_of_rules_and_draws_it():
+    at = opened("en", design_with(APP), "why", answers=False)
+    assert not at.image
+    at.button(key="method-open\nAPP\nhost-loss\nhost-cluster").click().run()
     assert "?screen=knowledge/records/machine-stops-with-its-platform" in markdown(at)
     assert "Host cluster: chosen" in plain(markdown(at))
-    assert len(at.image) == pictures + 1
+    assert len(at.image) == 1
 
 
-def test_details_does_not_discourage_a_restore_that_meets_the_limits():
+def test_a_further_decision_does_not_discourage_a_restore_that_meets_the_limits():
     backup = "offsite: {backup: yes, backup_hours: 24, lead_hours: 4, restore_mb_s: 200}"
     needs = ", disk_gb: 100, survive: {site: yes}, disaster: {outage: 72 h, loss: 48 h}}"
     design = design_with(APP.replace("}", needs), hosts=f"{CLUSTER}, {backup}")
-    at = opened("en", design, "advice", answers=False)
+    at = opened("en", design, "why", answers=False, parts=[DECISIONS])
     labels = [plain(part.label) for part in at.expander]
-    (restore,) = (label for label in labels if "**restore from an off-site backup**" in label)
+    (restore,) = (label for label in labels if ": restore from an off-site backup" in label)
     assert restore.startswith(":green-badge[chosen]")
 
 
@@ -40,7 +41,7 @@ def test_one_notice_of_change_is_shown_at_a_time():
 
     database = "{name: DB, site: HQ, product: sql-server}"
     design = signed(recommended(design_with(database), AS_OF), "1.0", AS_OF)
-    at = opened("en", design, "methods", answers=False)
+    at = opened("en", design, "why", answers=False)
     take(at, "method-use\nDB\nhost-loss\napplication")
     assert notices() == ["applied"]
     at.session_state["applied-changes"] = True

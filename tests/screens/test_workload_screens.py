@@ -89,7 +89,7 @@ def test_the_button_says_what_it_does() -> None:
 def test_the_text_outlives_another_screen_another_language_and_goes_when_it_is_cleared() -> None:
     at = screen()
     paste(at, "A\t\tSequel")
-    show_tab(at, "notes")
+    show_tab(at, "architecture")
     assert not at.text_area
     show_tab(at, "workloads")
     at.session_state["workload-paste"] = True

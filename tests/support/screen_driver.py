@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Collection
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -56,16 +57,17 @@ class _Everything(set[str]):
 def opened(
     language: str = "ja",
     design: Design | None = None,
-    tab: str = "advice",
+    tab: str = "why",
     *,
     unfold: bool = False,
     details: bool = False,
     answers: bool = True,
+    parts: Collection[str] = (),
 ) -> AppTest:
     """The page as a browser of that language would see it, with a design if one is given.
 
     ``unfold`` opens every part of the questionnaire, ``details`` every part of the advice; neither
-    is worked out while it is closed.
+    is worked out while it is closed. ``parts`` are the keys of single parts to open.
     """
     at = AppTest.from_file(str(ROOT / "page.py"), default_timeout=600)
     at.context = {"locale": LOCALES[language]}
@@ -79,6 +81,8 @@ def opened(
     at.session_state["all-answers-open"] = answers
     if details:
         at.session_state["opened"] = _Everything()
+    for part in parts:
+        at.session_state[part] = True
     if unfold:
         _unfold(at, design or blank(language))
     at.run()

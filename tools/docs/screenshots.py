@@ -15,7 +15,7 @@ from playwright.sync_api import ViewportSize, expect
 from benchmarks.harness import pages, servers
 from knowledge.text.catalogue import LANGUAGES
 from tests.browser.draft_of import PATIENCE_S
-from tests.browser.driver import LISTENING, LOCALES, at_rest, popover, settle, tab, widget
+from tests.browser.driver import LISTENING, LOCALES, at_rest, popover, settle, tab, why, widget
 from tests.browser.user import User
 
 DOCS, EXAMPLES = servers.ROOT / "docs", servers.ROOT / "examples"
@@ -53,7 +53,9 @@ def job(user: User) -> Iterator[Picture]:
     expect(widget(page, "status-met")).to_be_visible()
     user.sees_all_answers()
     yield "screenshot", 730
-    tab(page, "variants", user.language)
+    why(page, database, user.language)
+    yield "guide/why", 768
+    tab(page, "architecture", user.language)
     user.click(page.get_by_role("button", name=user.text("variants.take")).first)
     user.press("offer-apply")
     tab(page, "fixed", user.language)

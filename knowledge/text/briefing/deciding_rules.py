@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from math import inf
 
 from knowledge.advice import Advice, Reason
 from knowledge.briefing.deciding_rules import (
@@ -25,14 +26,12 @@ from knowledge.estate.blueprint.model import Event, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import facts_of
-from knowledge.reasoning.rule_base import is_tagged
-from knowledge.rules import Tag
 from knowledge.search.methods.designs import STRETCHED, chosen_method
 from knowledge.search.methods.table import Method, MethodTable
 from knowledge.search.proposals.variants import proposal_of
 from knowledge.text.catalogue import phrase
 from knowledge.text.chains import decision_chain
-from knowledge.text.estate.assessment import achieved_text, required_text, span_text, step_text
+from knowledge.text.estate.assessment import required_text, span_text, step_text
 from knowledge.text.estate.machine_sets import subjects_name
 from knowledge.text.estate.method_names import method_label
 from knowledge.text.explanation import duration_text, option_label
@@ -134,6 +133,8 @@ def architecture_why(advice: Advice, language: str) -> WhyText:
     """Explain the chosen variant."""
     proposal = proposal_of(advice)
     reason = sentences(rank_reason(proposal.variant, proposal.variants, language), language)
+    if reason:
+        reason = phrase("deciding_rules.architecture.rank", language, reason=reason)
     if len(proposal.variants) == 1:
         reason = phrase("deciding_rules.architecture.only", language)
     origin = phrase("deciding_rules.origin.adopted", language) if proposal.is_adopted else ""
@@ -192,7 +193,8 @@ def _premise(rule: DecidingRule, language: str) -> str:
 def _facts_read(advice: Advice, reason: Reason, language: str) -> str:
     if facts := facts_clause(with_proposals(advice, reason), language):
         return facts
-    if is_tagged(reason, Tag.PRODUCT):
+    looked_up = any(fact.origin == "knowledge" for fact in reason.facts)
+    if reason.subject == "workload" and looked_up:
         return fact_words(facts_of(advice, reason.subject, reason.name)["product"], language)
     if reason.facts:
         return fact_words(reason.facts[0], language)
@@ -211,10 +213,10 @@ def _conclusion(rule: DecidingRule, language: str) -> str:
 
 
 def _figure(check: Row | None, language: str) -> str:
-    if check is None or check.achieved is None:
+    if check is None or check.achieved is None or check.achieved[1] in (0, inf):
         return ""
     key = "loss" if check.measure is Measure.RPO else "outage"
-    return phrase(f"deciding_rules.{key}", language, span=achieved_text(check, language))
+    return phrase(f"deciding_rules.{key}", language, span=span_text(check.achieved, language))
 
 
 def _statement(rule: DecidingRule, language: str) -> tuple[str, tuple[str, ...]]:

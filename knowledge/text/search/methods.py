@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from math import inf
 
 from knowledge.briefing.alternatives import are_services_watched
+from knowledge.briefing.deciding_rules import compared_methods
 from knowledge.briefing.ratings import method_rating
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import Event, Origin
@@ -22,7 +23,6 @@ from knowledge.search.methods.designs import (
     is_in_guests,
 )
 from knowledge.search.methods.table import (
-    MAIN_COPIES,
     Method,
     MethodTable,
     chosen_method,
@@ -159,16 +159,15 @@ def monitoring_note(table: MethodTable, language: str) -> tuple[str, tuple[Guida
     return phrase("methods.monitoring.heartbeat", language), records[:1]
 
 
-def caveats(table: MethodTable, language: str) -> Iterator[str]:
-    """Notes needed to read the figures of a table."""
+def caveats(table: MethodTable, event: Event, language: str) -> Iterator[str]:
+    """Notes needed to read the figures for an event."""
     if chosen_method(table.workload, Event.SITE) == STRETCHED:
         yield phrase("methods.stretched", language)
     if any((note.id, note.name) == (_USB, table.name) for note in table.advice.findings):
         yield phrase("methods.usb", language)
     if table.on_excerpt:
         yield phrase("methods.on-excerpt", language)
-    rows = (*table.methods(Event.HOST), *table.methods(Event.SITE, MAIN_COPIES))
-    if any(method.sampled for method in rows):
+    if any(method.sampled for method in compared_methods(table, event)):
         yield phrase("methods.sampled", language, count=MAX_SERVERS_TRIED)
 
 

@@ -1,5 +1,4 @@
 # The judgements with their options and reasons. What is filled in ({...}) is escaped before.
-look-at: {en: Site or workload, ja: 表示するサイトまたはワークロード}
 mark.chosen: {en: chosen, ja: 採用}
 mark.provisional: {en: current first choice, ja: 現時点の第一候補}
 mark.contender: {en: other candidate, ja: ほかの候補}

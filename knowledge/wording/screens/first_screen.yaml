@@ -1,6 +1,4 @@
 # The first screen: failures, variants and cures. What is filled in ({...}) is escaped before.
-failures.pick: {en: What fails, ja: 障害}
-failures.site: {en: Where, ja: サイト}
 failures.acts: {en: "Action needed: {acts}", ja: "必要な対応: {acts}"}
 failures.nobody: {en: No action needed., ja: 対応は不要です。}
 failures.outage: {en: "Outage: {time}", ja: "停止時間: {time}"}
@@ -12,14 +10,12 @@ settle.nothing: {en: Nothing is left to decide., ja: 未決事項はありませ
 settle.more: {en: "{count} more", ja: "ほか {count} 件"}
 settle.can-change: {en: "May change: {decisions}", ja: "変わる可能性がある決定事項: {decisions}"}
 
-variants.recommended: {en: Recommended, ja: 推奨}
+variants.first: {en: ranked first, ja: 順位は 1 位}
 variants.saves: {en: Saves, ja: 削減できるもの}
 variants.gains: {en: Gains, ja: 利点}
 variants.gives-up: {en: Gives up, ja: 不利な点}
 variants.takes: {en: Requires, ja: 前提条件}
 variants.table: {en: Compare them in a table, ja: 表で比較}
-variants.adopted: {en: In use, ja: 採用中}
-variants.shown: {en: Shown on the other screens, ja: 他の画面に表示中}
 variants.reopen: {en: Leave the choice to the advisor again, ja: 採用を取り消して提案に戻す}
 variants.take-hosts: {en: "Use {count} hosts", ja: "ホスト {count} 台にする"}
 variants.take: {en: Use this variant, ja: この案を採用}

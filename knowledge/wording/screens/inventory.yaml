@@ -112,6 +112,5 @@ update.owner: {en: "Workload", ja: "ワークロード"}
 update.details: {en: "Details", ja: "内容"}
 
 # the sizings side by side
-tab.sizing: {en: Sizing, ja: サイジング}
 sizing.basis: {en: Size hosts and volumes by, ja: ホストとボリュームの算定基準}
 sizing.working: {en: Sizing the alternatives, ja: ほかの基準で算定しています}

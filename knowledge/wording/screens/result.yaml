@@ -9,8 +9,6 @@ row.load: {en: Load, ja: 負荷}
 row.order: {en: To order, ja: 調達品}
 row.risks: {en: "Risks ({count})", ja: "リスク ({count} 件)"}
 row.more: {en: "{count} more", ja: "ほか {count} 件"}
-row.why: {en: Why, ja: 理由}
-row.change: {en: Change, ja: 条件の変更}
 row.usable: {en: "{size} TB usable", ja: "実効容量{size} TB"}
 row.clusters: {en: "{count} clusters of {hosts} hosts", ja: "クラスター{count}個 (ホスト{hosts}台)"}
 row.unobserved: {en: "{what} (recommended, not observed)", ja: "{what} (推奨構成、現状は未確認)"}
@@ -23,11 +21,8 @@ row.method.nlb: {en: Guest NLB, ja: ゲスト NLB}
 row.method.load-balancer: {en: Load balancer, ja: ロード バランサー}
 row.method.host-cluster: {en: Host cluster, ja: ホスト クラスター}
 row.method.none: {en: Not clustered, ja: クラスター化なし}
-row.new-machines.one: {en: 1 added VM, ja: VM 1 台を追加}
-row.new-machines.many: {en: "{count} added VMs", ja: "VM {count} 台を追加"}
 row.outage: {en: "outage {time}", ja: "復旧時間 {time}"}
 row.loss: {en: "data lost {time}", ja: "データ損失 {time}"}
-row.chain: {en: "What happens to {name}", ja: "{name}に起きること"}
 row.server: {en: "{servers} ({cores} cores, {memory} GB)", ja: "{servers} ({cores} コア、{memory} GB)"}
 row.licences: {en: "Core licences: {licences}", ja: "コア ライセンス: {licences}"}
 load.memory: {en: Memory, ja: メモリ}

@@ -1,17 +1,14 @@
 # The tabs and the steps of the questionnaire.
 tabs.questions: {en: Questions, ja: 質問}
-tabs.result: {en: Result, ja: 結果}
-tabs.details: {en: Details, ja: 詳細}
+tabs.overview: {en: Overview, ja: 概要}
+tabs.why: {en: Why, ja: 理由}
+tabs.order: {en: Order list, ja: 調達品目}
 tabs.documents: {en: Documents, ja: 文書}
 tab.machines: {en: 1 VMs, ja: 1 仮想マシン}
 tab.locations: {en: 2 Locations, ja: 2 設置場所}
 tab.needs: {en: 3 Needs, ja: 3 要件}
 tab.fixed: {en: 4 Already fixed, ja: 4 決定済みの条件}
 tab.follow-up: {en: Follow-up, ja: 追加の確認}
-tab.methods: {en: Methods, ja: 保護方式}
-tab.variants: {en: Alternatives, ja: 構成案の比較}
-tab.requirements: {en: Requirements, ja: 要件の達成状況}
-tab.order: {en: Order list, ja: 調達品目}
 all-answers: {en: All answers, ja: すべての回答}
 search: {en: Search the questions, ja: 質問を検索}
 search.example: {en: "For example RPO, memory, VLAN", ja: "例: RPO、メモリ、VLAN"}
@@ -19,6 +16,7 @@ search.nothing: {en: No question that applies to this site or workload matches.,
 no-answer: {en: (no answer), ja: (未回答)}
 
 step.start: {en: Start a design, ja: 設計を始める}
+step.as-table: {en: Edit as a table, ja: 表形式で編集}
 step.back: {en: Back, ja: 戻る}
 step.next: {en: Next, ja: 次へ}
 step.result: {en: Show the result, ja: 結果を表示}
@@ -170,4 +168,3 @@ models.in-use: {en: "Hosts are chosen from: {names}", ja: "選定対象の機種
 models.file: {en: Host catalogue (YAML), ja: ホストのカタログ (YAML)}
 models.template: {en: Download a template, ja: ひな形をダウンロード}
 models.reset: {en: Use the built-in models, ja: 標準の機種に戻す}
-compare-methods: {en: Compare the methods, ja: 保護方式を比較}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 
 import streamlit as st
 
@@ -19,7 +19,6 @@ from screens.results import override
 from screens.results.details.option_row import option_line, ordered_options
 from screens.results.details.what_if import show_changes
 from screens.results.details.why_tree import WhyTree, show_rules_of
-from screens.session import open_tab
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
@@ -29,14 +28,11 @@ _MANY_OPTIONS = 8
 
 
 def show_decision(index: Index, decision: DecisionTaken) -> None:
-    """Show a decision with its options, each of which expands to its reasons.
-
-    Of the pairs of layers only the one that is built is listed; the methods screen has the others.
-    """
-    with st.container(gap="xsmall"):
+    """Show a decision with its options, each of which expands to its reasons."""
+    with st.container(key=f"options\n{decision.id}", gap=None):
         title = escaped(decision_label(decision.topic, current()))
         mark = "" if decision.chosen else f" {outcome_badge(decision)}"
-        st.markdown(f"## {title}{mark}", anchors=False)
+        st.markdown(f"### {title}{mark}", anchors=False)
         minor: list[Option] = []
         for option in _listed_options(index, decision):
             if _is_minor(decision, option):
@@ -45,17 +41,10 @@ def show_decision(index: Index, decision: DecisionTaken) -> None:
             _show_option_line(index, decision, option)
         if minor:
             name = ui_text("screens.other-options", count=len(minor))
-            with details(name, key=f"{decision.id}\nothers") as opened:
+            with details(name, key=f"{decision.id}\nothers", compact=True) as opened:
                 if opened.open:
-                    _show_compact_options(index, decision, minor)
-        if decision.topic == "pair":
-            st.button(
-                ui_text("screens.compare-methods"),
-                key="compare-methods",
-                icon=":material/table_rows:",
-                on_click=open_tab.go_to,
-                args=("methods",),
-            )
+                    for option in minor:
+                        _show_option_line(index, decision, option)
 
 
 def show_collapsed(index: Index, decision: DecisionTaken) -> None:
@@ -72,18 +61,24 @@ def show_collapsed(index: Index, decision: DecisionTaken) -> None:
         line += f": {escaped(option_label(topic, built, language))}"
     if decision.provisional:
         line += f" ({ui_text('screens.mark.provisional')})"
-    for option in decision.options:
-        if option.wished and option.id not in (built, decision.beside, *decision.racing):
-            key = "screens.plan-lost" if DECISIONS[topic].planned else "screens.wish-lost"
-            mark = badge(ui_text(key), "orange")
-            line += f" {mark} {escaped(option_label(topic, option.id, language))}"
+    for mark, option in lost_wishes(index, decision):
+        line += f" {mark} {escaped(option_label(topic, option, language))}"
     with details(line, key=f"{decision.id}\noptions", compact=True) as opened:
         if opened.open:
             _show_compact_options(index, decision, _listed_options(index, decision))
 
 
+def lost_wishes(index: Index, decision: DecisionTaken) -> Iterator[tuple[str, str]]:
+    """Yield a badge and the option for each wish or plan that is not followed."""
+    built = blueprint_of(index.advice).choice(decision.topic, decision.name).option
+    key = "screens.plan-lost" if DECISIONS[decision.topic].planned else "screens.wish-lost"
+    for option in decision.options:
+        if option.wished and option.id not in (built, decision.beside, *decision.racing):
+            yield badge(ui_text(key), "orange"), option.id
+
+
 def _listed_options(index: Index, decision: DecisionTaken) -> list[Option]:
-    """The options to list; those that only an undecided deployment rules out are hidden."""
+    """The options to list; the table of methods has the other pairs and deployments."""
     options = ordered_options(decision)
     if decision.topic == "pair":
         built = blueprint_of(index.advice).choice("pair", decision.name).option
@@ -97,15 +92,13 @@ def _listed_options(index: Index, decision: DecisionTaken) -> list[Option]:
 def _show_compact_options(index: Index, decision: DecisionTaken, options: Iterable[Option]) -> None:
     with st.container(key=f"options\n{decision.id}", gap="xsmall"):
         for option in options:
-            _show_option_line(index, decision, option, compact=True)
+            _show_option_line(index, decision, option)
 
 
-def _show_option_line(
-    index: Index, decision: DecisionTaken, option: Option, *, compact: bool = False
-) -> None:
+def _show_option_line(index: Index, decision: DecisionTaken, option: Option) -> None:
     """Show an option in one line that expands to its reasons."""
     name = option_line(index, decision, option)
-    with details(name, key=f"{decision.id}\n{option.id}", compact=compact) as opened:
+    with details(name, key=f"{decision.id}\n{option.id}", compact=True) as opened:
         if opened.open:
             show_option(index, decision, option)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from operator import attrgetter
 
 import streamlit as st
@@ -16,20 +16,20 @@ from knowledge.terms import SERIOUS, Severity
 from knowledge.text.explanation import answer_text, areas, noted_name, noted_texts, question_of
 from knowledge.text.sentences import comma_list
 from knowledge.verdicts import FIRM, OPEN
-from screens.common.advice_index import Index, current_index
+from screens.common.advice_index import Index
 from screens.common.reasons import record_list
 from screens.common.summary_text import (
     MAX_NAMED,
     plural_text,
     short_list,
+    truncated,
     whom,
     workload_title,
 )
 from screens.common.verdict_badge import badge, severity_badge
 from screens.questionnaire import goto_question
-from screens.questionnaire.goto_question import leave_fragment_for_jump
 from screens.results.details.why_tree import WhyTree
-from screens.session.design_edits import named_place
+from screens.session.design_edits import WHOLE, Place, named_place
 from screens.streamlit_support.escape_markdown import escaped, small, with_code
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
@@ -42,29 +42,39 @@ Group = list[Noted]
 """The same finding or task for several sites or workloads."""
 
 
-def show() -> None:
-    """Show the notes on every site and workload that has a recommendation."""
-    _show_fragment("notes-findings", _show_findings)
+def show(index: Index, place: Place) -> None:
+    """Show the notes on a site or workload, or on all that have a recommendation."""
+    with st.container(key="notes-findings", gap="xsmall"):
+        _show_findings(index, _groups(index, place, findings_of(index.advice)))
     with st.container(key="notes-open-questions", gap="xsmall"):
-        _show_open_questions(current_index())
-    _show_fragment("notes-tasks", _show_tasks)
-    _show_fragment("notes-assumptions", _show_assumptions)
+        _show_open_questions(index, place)
+    with st.container(key="notes-tasks", gap="xsmall"):
+        _show_tasks(index, _groups(index, place, tasks_of(index.advice)))
+    with st.container(key="notes-assumptions", gap="xsmall"):
+        _show_assumptions(index, place)
 
 
-@st.fragment
-def _show_fragment(key: str, show_content: Callable[[Index], None]) -> None:
-    leave_fragment_for_jump()
-    with st.container(key=key, gap="xsmall"):
-        show_content(current_index())
+def gravest(index: Index, place: Place) -> str:
+    """Return the first serious finding and the number of the others as Markdown; may be empty."""
+    serious = (note for note in findings_of(index.advice) if note.severity in SERIOUS)
+    names = [
+        f"{severity_badge(first.severity)} {with_code(noted_name(first, current()))}"
+        for first, *_ in _groups(index, place, serious)
+    ]
+    return " / ".join(truncated(names, 1, "screens.row.more"))
 
 
-def _groups(index: Index, notes: Iterable[Noted]) -> list[Group]:
-    shown = (note for note in notes if (note.subject, note.name) not in index.silent)
+def _concerns(index: Index, place: Place, entity: str, name: str) -> bool:
+    is_about = place == WHOLE or (place.entity, *place.names) == (entity, name)
+    return is_about and (entity, name) not in index.silent
+
+
+def _groups(index: Index, place: Place, notes: Iterable[Noted]) -> list[Group]:
+    shown = (note for note in notes if _concerns(index, place, note.subject, note.name))
     return list(grouped(((note.id, note.severity, note.subject), note) for note in shown).values())
 
 
-def _show_findings(index: Index) -> None:
-    groups = _groups(index, findings_of(index.advice))
+def _show_findings(index: Index, groups: Sequence[Group]) -> None:
     counts = Counter(group[0].severity for group in groups)
     summary = comma_list(
         (
@@ -75,7 +85,7 @@ def _show_findings(index: Index) -> None:
         current(),
     )
     st.markdown(
-        f"## {ui_text('screens.findings')}\n\n{summary or ui_text('screens.findings.none-grave')}",
+        f"### {ui_text('screens.findings')}\n\n{summary or ui_text('screens.findings.none-grave')}",
         anchors=False,
     )
     for group in groups:
@@ -151,16 +161,15 @@ def _record_ids(index: Index, group: Group) -> list[str]:
     return list(dict.fromkeys((*cited, *(record for note in group for record in note.records))))
 
 
-def _show_tasks(index: Index) -> None:
+def _show_tasks(index: Index, groups: Sequence[Group]) -> None:
     """List the tasks needed before ordering; those of the build plan are collapsed."""
-    groups = _groups(index, tasks_of(index.advice))
     if not groups:
         return
     early = [group for group in groups if _is_before_ordering(group[0].id)]
     lines = "\n".join(_task_line(index, group) for group in early) or ui_text(
         "screens.none-of-these"
     )
-    st.markdown(f"## {ui_text('screens.tasks')}\n\n{lines}", anchors=False)
+    st.markdown(f"### {ui_text('screens.tasks')}\n\n{lines}", anchors=False)
     if later := [group for group in groups if not _is_before_ordering(group[0].id)]:
         with details(ui_text("screens.tasks.later", count=len(later)), "tasks\nlater") as opened:
             if opened.open:
@@ -182,14 +191,14 @@ def _task_line(index: Index, group: Group) -> str:
     return f"- \u2610 {_title(group)}  \n{text}"
 
 
-def _show_open_questions(index: Index) -> None:
+def _show_open_questions(index: Index, place: Place) -> None:
     groups = grouped(
         ((point.entity, point.question), point)
         for point in index.advice.open_questions
-        if _is_shown(index, point)
+        if _concerns(index, place, point.entity, point.name)
     )
     if groups:
-        st.markdown(f"## {ui_text('screens.open-questions')}", anchors=False)
+        st.markdown(f"### {ui_text('screens.open-questions')}", anchors=False)
     for (entity, question), points in list(groups.items())[:_MAX_QUESTIONS]:
         title = escaped(question_of(entity, question).title[current()])
         with st.container(horizontal=True, wrap=False, vertical_alignment="center", gap="small"):
@@ -207,15 +216,15 @@ def _show_open_questions(index: Index) -> None:
         st.markdown(ui_text("screens.open-questions.more", count=len(groups) - _MAX_QUESTIONS))
 
 
-def _is_shown(index: Index, point: OpenPoint | Assumption) -> bool:
-    return (point.entity, point.name) not in index.silent
-
-
-def _show_assumptions(index: Index) -> None:
-    assumed = [point for point in index.advice.assumptions if _is_shown(index, point)]
+def _show_assumptions(index: Index, place: Place) -> None:
+    assumed = [
+        point
+        for point in index.advice.assumptions
+        if _concerns(index, place, point.entity, point.name)
+    ]
     if not assumed:
         return
-    st.markdown(f"## {ui_text('screens.assumptions.head')}", anchors=False)
+    st.markdown(f"### {ui_text('screens.assumptions.head')}", anchors=False)
     with details(ui_text("screens.assumptions", count=len(assumed)), "assumptions") as opened:
         if opened.open:
             st.markdown("\n".join(_assumption_lines(index, assumed)))

@@ -30,7 +30,9 @@ def option_line(index: Index, decision: DecisionTaken, option: Option) -> str:
     name = escaped(option_label(decision.topic, option.id, current()))
     marks = [option_badge(index.advice, decision, option), name]
     if decision.chosen and option.id in (decision.chosen, decision.beside):
-        marks[1:] = [f"**{name}** ({ui_text('screens.mark.chosen')})"]
+        marks[1:] = [f"**{name}**"]
+        if not row_of(index.advice, decision, option.id, current()):  # else the badge says it
+            marks.append(f"({ui_text('screens.mark.chosen')})")
     elif option.id == decision.provisional:
         marks.append(f"({ui_text('screens.mark.provisional')})")
     elif option.id in decision.contenders:

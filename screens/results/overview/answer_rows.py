@@ -47,13 +47,9 @@ def _incident(name: str, briefing: Briefing) -> Incident:
     return [kind for kind in briefing.main_incidents if kind.event is EVENTS[name]][-1]
 
 
-def lines(name: str, briefing: Briefing) -> list[str]:
-    """Return the whole answer of one row as lines of Markdown, the most important first."""
+def _lines(name: str, briefing: Briefing) -> list[str]:
+    """Return a line for each kind of cluster, or for each part of the order."""
     assessment = briefing.assessment
-    if name in EVENTS:
-        return system_lines.recovery(briefing, _incident(name, briefing), brief=False)
-    if name == "protection":
-        return system_lines.protection(briefing)
     if name == "order":
         blueprint = assessment.blueprint
         if any(lacks_sizes(blueprint, site) for site in blueprint.sites) and not assessment.order:
@@ -68,12 +64,12 @@ def lines(name: str, briefing: Briefing) -> list[str]:
 
 
 def overview_lines(name: str, briefing: Briefing) -> list[str]:
-    """Return the shorter answer of a closed row; many clusters are summed up by site."""
+    """Return the answer of a row as lines of Markdown; many clusters are summed up by site."""
     if name in EVENTS:
-        return system_lines.recovery(briefing, _incident(name, briefing), brief=True)
+        return system_lines.recovery(briefing, _incident(name, briefing))
     if name == "protection":
         return system_lines.methods(briefing)
-    texts, blueprint = lines(name, briefing), briefing.blueprint
+    texts, blueprint = _lines(name, briefing), briefing.blueprint
     describe = {"storage": _site_storage, "cluster": _site_clusters}.get(name)
     if describe is None or len(texts) <= MAX_LINES:
         return texts

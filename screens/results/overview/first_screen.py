@@ -1,6 +1,6 @@
-"""The overview: seven answers that expand to their reasons, beside the picture.
+"""The overview: seven answers that lead to their reasons, beside the picture.
 
-Both fit 1366 × 768, and the picture stays visible while a row is open. The table follows.
+Both fit 1366 × 768. A failure that is picked takes the place of the answers. The table follows.
 """
 
 from __future__ import annotations
@@ -11,36 +11,33 @@ from functools import partial
 import streamlit as st
 from streamlit.delta_generator import DeltaGenerator
 
+from knowledge.briefing import checks
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.deciding_rules import sites_by_load
 from knowledge.estate.assessment.risks import MAX_NAMED, risks_of
+from knowledge.estate.blueprint.model import Event
 from knowledge.search.cheaper_model import cheaper_model
 from knowledge.search.proposals.variants import variant_of
 from knowledge.text.estate.risks import risk_title
 from knowledge.text.search.trade_offs import conditions
 from screens.common.advice_index import Index, current_index
-from screens.questionnaire.goto_question import focus_widget
 from screens.results import cure, picture_panel
 from screens.results.cheaper_model import show as show_cheaper_model
+from screens.results.details import failures
 from screens.results.notices import Notice, current_notice
-from screens.results.overview import answer_rows, decision_list, refusal, row_details, what_happens
-from screens.session import open_tab
+from screens.results.overview import answer_rows, decision_list, refusal, what_happens
+from screens.session import open_tab, selection
+from screens.session.design_edits import Place
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current, ui_text
 from screens.versions import since
-
-_OPEN_ROW = "result-open-row"
 
 
 def show() -> Callable[[], None] | None:
     """Show the overview; returns the searches that run after the rest of the page."""
     index = current_index()
     if index.waiting or not index.ready:
-        st.button(
-            ui_text("screens.step.continue"),
-            key="to-questions",
-            on_click=open_tab.go_to,
-            args=("follow-up" if index.waiting else "machines",),
-        )
+        show_way_to_questions(index)
         return None
     with st.container(key="result", gap="xsmall"):
         with st.container(key="result-cure", gap="xsmall"):
@@ -51,21 +48,15 @@ def show() -> Callable[[], None] | None:
             search = partial(_offer_changes, index, refusal.show(index.advice), st.empty())
         rows, beside = st.columns([31, 69], gap="small")
         with beside:
-            picture_panel.show()
-        with rows.container(key="result-rows", gap=None):
-            for name in answer_rows.ROWS:
-                is_open = name == st.session_state.get(_OPEN_ROW)
-                _show_row(index, name, is_open=is_open)
-                if is_open:
-                    with st.container(key="result-detail", border=True, gap="xsmall"):
-                        row_details.show(index, name)
-                else:
-                    st.empty()  # the rows below keep their places, and the focus
-            if needed := " / ".join(conditions(variant_of(index.advice), current())):
-                st.container(key="result-requires").markdown(
-                    f"**{ui_text('screens.variants.takes')}**: {escaped(needed)}"
-                )
-            _show_risks(index)
+            failure = picture_panel.show()
+        if failure:
+            rows.empty()
+            with rows.container(key="failure-words"):
+                failures.show(index.advice, failure)
+        else:
+            with rows.container(key="result-rows", gap=None):
+                _show_answers(index)
+            rows.empty()
         what_happens.show(index.advice)
         decision_list.show(index)
 
@@ -76,6 +67,26 @@ def show() -> Callable[[], None] | None:
                 show_cheaper_model(index.advice)
 
     return finish
+
+
+def show_way_to_questions(index: Index) -> None:
+    """Show the button that leads to the answers without which there is no result."""
+    st.button(
+        ui_text("screens.step.continue"),
+        key="to-questions",
+        on_click=open_tab.go_to,
+        args=("follow-up" if index.waiting else "machines",),
+    )
+
+
+def _show_answers(index: Index) -> None:
+    for name in answer_rows.ROWS:
+        _show_row(index, name)
+    if needed := " / ".join(conditions(variant_of(index.advice), current())):
+        st.container(key="result-requires").markdown(
+            f"**{ui_text('screens.variants.takes')}**: {escaped(needed)}"
+        )
+    _show_risks(index)
 
 
 def _offer_changes(index: Index, way_out: Callable[[], None] | None, where: DeltaGenerator) -> None:
@@ -93,7 +104,7 @@ def _show_risks(index: Index) -> None:
         st.container(key="result-risks").markdown(f"**{label}**: {escaped(' / '.join(titles))}")
 
 
-def _show_row(index: Index, name: str, *, is_open: bool) -> None:
+def _show_row(index: Index, name: str) -> None:
     briefing = briefing_of(index.advice)
     lines = [] if name == "load" else answer_rows.overview_lines(name, briefing)
     shown = lines[: answer_rows.MORE_LINES.get(name, answer_rows.MAX_LINES)]
@@ -104,9 +115,9 @@ def _show_row(index: Index, name: str, *, is_open: bool) -> None:
             f"**{answer_rows.title(name, briefing)}**",
             key=f"open-row-{name}",
             type="tertiary",
-            icon=":material/expand_more:" if is_open else ":material/chevron_right:",
+            icon=":material/chevron_right:",
             on_click=_open_row,
-            args=("" if is_open else name,),
+            args=(index, name),
         )
         if more := len(lines) - len(shown):
             st.button(
@@ -114,7 +125,7 @@ def _show_row(index: Index, name: str, *, is_open: bool) -> None:
                 key=f"more-of-{name}",
                 type="tertiary",
                 on_click=_open_row,
-                args=(name,),
+                args=(index, name),
             )
         if name == "load":
             st.html(answer_rows.load_bars(briefing, list(briefing.blueprint.clusters)))
@@ -122,7 +133,16 @@ def _show_row(index: Index, name: str, *, is_open: bool) -> None:
             st.markdown("\n\n".join(shown), width="stretch")
 
 
-def _open_row(name: str) -> None:
-    st.session_state[_OPEN_ROW] = name
-    if name:
-        focus_widget(f"open-row-{name}")  # scrolls the row up, so that its details are visible
+def _open_row(index: Index, name: str) -> None:
+    """Callback: open the place that explains a row."""
+    if name == "order":
+        open_tab.go_to("order")
+    elif name in answer_rows.EVENTS or name == "protection":
+        event = answer_rows.EVENTS.get(name, Event.HOST)
+        briefing = briefing_of(index.advice)
+        check = checks.most_urgent_check(briefing, event)
+        system = check.workload if check else briefing.systems[0].workload
+        st.session_state[open_tab.SITE_LOSS] = event is Event.SITE
+        selection.explain(Place("workload", (system,)))
+    else:
+        selection.explain(Place("site", (sites_by_load(index.advice)[0],)))

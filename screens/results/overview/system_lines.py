@@ -7,7 +7,6 @@ from collections.abc import Sequence
 from documents.writing.grouping import grouped
 from facts.visible_text import columns
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.outcomes.classes import Route
 from knowledge.briefing.outlook import Alike, outlook
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.systems import Method
@@ -17,10 +16,9 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.text.briefing.what_happens import entries, incident_text
 from knowledge.text.estate.assessment import subject_text
 from knowledge.text.estate.machine_sets import vm_count
-from knowledge.text.explanation import option_label
 from knowledge.text.sentences import comma_list
 from screens.common.status import standing_badge
-from screens.common.summary_text import plain_whom, plural_text, reason, whom
+from screens.common.summary_text import plain_whom, reason
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current, ui_text
 
@@ -37,29 +35,7 @@ def methods(briefing: Briefing) -> list[str]:
     ]
 
 
-def protection(briefing: Briefing) -> list[str]:
-    """Return the methods together with the copies and the VMs that the design adds."""
-    routes = grouped(
-        (part.name, _route_text(briefing, route))
-        for group in briefing.classes
-        for part in group.parts
-        for route in group.traits.routes
-    )
-    alike = grouped(
-        ((system.method, tuple(dict.fromkeys(routes.get(system.workload, ())))), system)
-        for system in briefing.systems
-    )
-    lines = []
-    for (method, copies), systems in alike.items():
-        parts = [ui_text(f"screens.row.method.{method}"), *copies]
-        if added := sum(system.added for system in systems):
-            parts.append(plural_text("screens.row.new-machines", added))
-        names = whom([system.workload for system in systems], start=True)
-        lines.append(f"**{names}**: {escaped(comma_list(parts, current()))}")
-    return lines
-
-
-def recovery(briefing: Briefing, incident: Incident, *, brief: bool) -> list[str]:
+def recovery(briefing: Briefing, incident: Incident) -> list[str]:
     """Return who fares how in an incident and in those like it, the worst first."""
     events = [incident.event]
     if incident.event is Event.SITE:
@@ -71,8 +47,7 @@ def recovery(briefing: Briefing, incident: Incident, *, brief: bool) -> list[str
             name = escaped(subject_text(entry, briefing.blueprint, current()))
         else:
             standing, text = entry.recovery.cell.standing, _outcome(briefing, entry)
-            names = entry.workloads
-            name = _short_name(briefing, names) if brief else whom(names, start=True)
+            name = _short_name(briefing, entry.workloads)
             if entry.recovery.incident is not incident:
                 name += f" – {incident_text(entry.recovery.incident, current())}"
         lines.append(f"{standing_badge(standing)} **{name}**: {text}")
@@ -89,13 +64,6 @@ def _outcome(briefing: Briefing, group: Alike) -> str:
         if entry.standing.is_exception and cell.way.recovers
     ]
     return escaped(comma_list([*missed, way.text], current()))
-
-
-def _route_text(briefing: Briefing, route: Route) -> str:
-    kind = option_label("second_copy", route.kind, current())
-    if not route.target:
-        return kind
-    return f"{kind} → {briefing.blueprint.clusters[route.target].site}"
 
 
 def _short_name(briefing: Briefing, names: Sequence[str]) -> str:

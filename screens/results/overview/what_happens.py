@@ -22,15 +22,20 @@ from knowledge.text.briefing.what_happens import (
 )
 from knowledge.text.briefing.worded_table import SIGNS, WordedRow, legend, worded_rows
 from knowledge.text.catalogue import phrase
+from knowledge.text.estate.assessment import unchecked_text
+from screens.common.summary_text import plain_whom
+from screens.streamlit_support.escape_markdown import prose, small
 from screens.streamlit_support.language import current
 
 
 def show(advice: Advice) -> None:
-    """Show the table, if the design has a system."""
+    """Show the table, if the design has a system, and what was not checked."""
     briefing, language = briefing_of(advice), current()
     if briefing.systems:
         html = advice.once(f"what happens {language}", lambda: table_html(briefing, language))
         st.container(key="what-happens").html(html)
+    if unchecked := unchecked_text(briefing.assessment, language, plain_whom):
+        st.container(key="not-checked").markdown(small(prose(unchecked)))
 
 
 def table_html(briefing: Briefing, language: str) -> str:

@@ -196,7 +196,7 @@ def test_of_many_servers_one_is_tried_and_the_row_is_that_of_all(event, monkeypa
     sampled = methods.method(event, "application")
     assert len(sampled.advice.design.workloads) == 2
     assert (sampled.servers, sampled.adds.machines) == (6, 6)
-    assert any("largest" in caveat for caveat in caveats(methods, "en"))
+    assert any("largest" in caveat for caveat in caveats(methods, HOST, "en"))
     assert sampled.adds.licences or event is HOST  # there a passive partner may be covered
     assert_row_comes_true(methods, sampled)
     monkeypatch.setattr(method_designs, "MAX_SERVERS_TRIED", 6)

@@ -1,0 +1,21 @@
+"""Why the design has this architecture: the variants, and the neighbouring numbers of hosts."""
+
+from __future__ import annotations
+
+from knowledge.briefing.deciding_rules import strictest_system
+from knowledge.text.briefing.deciding_rules import architecture_why
+from screens.common.advice_index import Index
+from screens.results import variants
+from screens.session.design_edits import WHOLE
+from screens.streamlit_support.language import current
+from screens.why import ending, head, rule_cards
+
+
+def show(index: Index) -> None:
+    """Show the page of the architecture."""
+    why = architecture_why(index.advice, current())
+    head.show(why, strictest_system(index.advice), of_several=True)
+    variants.show(index)
+    rule_cards.show(why.rules, "architecture")
+    variants.show_sizes(index)
+    ending.show(index, WHOLE)

@@ -1,0 +1,59 @@
+"""The top of a page of Why: the winner and its deciding reason, beside the requirement."""
+
+from __future__ import annotations
+
+import streamlit as st
+
+from knowledge.estate.blueprint.model import Event, Workload
+from knowledge.text.briefing.deciding_rules import WhyText, requirement_words
+from screens.common.summary_text import workload_title
+from screens.questionnaire.goto_question import jump_to
+from screens.session.design_edits import Place
+from screens.streamlit_support.escape_markdown import escaped, prose, small, with_code
+from screens.streamlit_support.language import current, ui_text
+
+_QUESTIONS = {
+    Event.HOST: ("tolerated.outage", "survive.host"),
+    Event.SITE: ("disaster.outage", "survive.site"),
+}
+"""The question for the limit, and the one to ask first while the failure need not be survived."""
+
+
+def show(why: WhyText, workload: Workload | None, *, of_several: bool = False) -> None:
+    """Show the head with the limits of a system; ``of_several`` names it as the strictest."""
+    with st.container(key="reasoning-head", horizontal=True, vertical_alignment="center"):
+        st.markdown(
+            f"## {escaped(why.headline)}\n\n{reason_line(why)}", anchors=False, width="stretch"
+        )
+        if workload:
+            show_requirement(workload, Event.HOST, of_several=of_several)
+
+
+def reason_line(why: WhyText) -> str:
+    """Return the deciding reason and who settled the matter, as Markdown."""
+    reason = with_code(why.reason)
+    return f"{f'**{reason}**' if reason else ''} {prose(why.origin)}"
+
+
+def show_requirement(workload: Workload, event: Event, *, of_several: bool = False) -> None:
+    """Show the limits of a system, with a button that leads to their question."""
+    title = ui_text("screens.why.requirement")
+    if of_several:
+        title = ui_text("screens.why.strictest", name=workload_title(workload.name))
+    limit, survive = _QUESTIONS[event]
+    is_required = any(need.event is event for need in workload.requirements)
+    with st.container(
+        key=f"reasoning-requirement-{event}",
+        border=True,
+        horizontal=True,
+        vertical_alignment="center",
+        width="content",
+    ):
+        words = escaped(requirement_words(workload, event, current()))
+        st.markdown(f"{small(title)}  \n**{words}**", width="content")
+        st.button(
+            ui_text("screens.why.edit"),
+            key=f"edit-requirement-{event}",
+            on_click=jump_to,
+            args=(Place("workload", (workload.name,)), limit if is_required else survive),
+        )

@@ -1,0 +1,45 @@
+"""The rules that decided, as cards with their sources."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import streamlit as st
+
+from knowledge.guidance import guidance
+from knowledge.text.briefing.deciding_rules import RuleCard
+from knowledge.text.explanation import primary_text
+from screens.common.knowledge_links import record_link
+from screens.common.verdict_badge import badge
+from screens.streamlit_support.escape_markdown import escaped, link, small, with_code
+from screens.streamlit_support.language import ui_text
+
+
+def show(rules: Sequence[RuleCard], key: str) -> None:
+    """Show the cards side by side; nothing if no rule had to decide."""
+    if not rules:
+        return
+    with st.container(key=f"deciding-rules-{key}", gap="xsmall"):
+        st.markdown(f"### {ui_text('deciding_rules.title')}", anchors=False)
+        columns = st.columns(len(rules), gap="xsmall", border=True)
+        for number, (column, rule) in enumerate(zip(columns, rules, strict=True), 1):
+            column.markdown(_card(number, rule))
+
+
+def _card(number: int, rule: RuleCard) -> str:
+    premise = small(escaped(f"{number}. {rule.premise}"))
+    sources = "  \n".join(map(_source, rule.records))
+    return (
+        f"{premise}  \n**{escaped(rule.conclusion)}**\n\n{with_code(rule.statement)}\n\n{sources}"
+    )
+
+
+def _source(record_id: str) -> str:
+    """The primary source, how sure the record is unless it is stated there, and the record."""
+    record, parts = guidance()[record_id], []
+    if record.certainty != "stated":
+        parts.append(badge(ui_text(f"certainty.{record.certainty}"), "gray"))
+    if source := primary_text(record):
+        title, _, address = source
+        parts.append(link(title, address))
+    return " · ".join([*parts, record_link(record_id, ui_text("why.chain.record"))])

@@ -1,0 +1,85 @@
+"""The choice of a subject, and its page."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import streamlit as st
+
+from facts.visible_text import visible
+from knowledge.search.methods.table import alike
+from screens.common.advice_index import Index
+from screens.session import open_tab, selection
+from screens.session.design_edits import WHOLE, Place, places_of
+from screens.streamlit_support.controlled import choice
+from screens.streamlit_support.escape_markdown import escaped, small
+from screens.streamlit_support.language import current, ui_text
+from screens.why import architecture, site, system
+
+MAX_PILLS = 12
+"""With more subjects, a list that can be searched replaces the pills."""
+
+
+def show(index: Index) -> None:
+    """Show the page of the selected subject; only that one is worked out."""
+    sites = places_of(index.design, "site")
+    systems = [Place("workload", (name,)) for names in alike(index.advice) for name in names]
+    subject = WHOLE
+    if open_tab.name() != open_tab.ARCHITECTURE:
+        subject = selection.last_selected(index.design, next(iter(systems), None)) or WHOLE
+    if 1 + len(sites) + len(systems) > MAX_PILLS:
+        _show_list([WHOLE, *sites, *systems], subject)
+    else:
+        _show_pills({"design": [WHOLE], "site": sites, "workload": systems}, subject)
+    for entity in ("design", "site", "workload"):
+        # one slot for each kind, or the old page would linger until the new one is rendered
+        if entity != subject.entity or subject in index.waiting:
+            st.empty()
+            continue
+        with st.container(key="reasoning", gap="xsmall"):
+            _show_page(index, subject)
+
+
+def _show_page(index: Index, subject: Place) -> None:
+    if subject == WHOLE:
+        architecture.show(index)
+    elif subject.entity == "site":
+        site.show(index, subject)
+    else:
+        system.show(index, subject)
+
+
+def _show_pills(groups: dict[str, Sequence[Place]], subject: Place) -> None:
+    with st.container(key="subjects", horizontal=True, vertical_alignment="center", gap="xsmall"):
+        for entity, places in groups.items():
+            title = ui_text(f"screens.why.subjects.{entity}")
+            if entity != "design":
+                st.markdown(small(title), width="content")
+            choice(
+                st.pills,
+                title,
+                {place: escaped(place.names[0]) if place.names else title for place in places},
+                f"subject-{entity}-{current()}",
+                subject if subject in places else None,
+                selection.explain,
+                required=True,
+                wrap=True,
+                label_visibility="collapsed",
+            )
+
+
+def _show_list(places: Sequence[Place], subject: Place) -> None:
+    kinds = {entity: ui_text(f"screens.why.subject.{entity}") for entity in ("site", "workload")}
+    labels = {WHOLE: ui_text("screens.why.subjects.design")}
+    labels |= {place: f"{kinds[place.entity]}: {visible(place.names[0])}" for place in places[1:]}
+    label, key = ui_text("screens.why.subject"), f"subject-{current()}"
+    with st.container(key="subjects", width=520):
+        choice(
+            st.selectbox,
+            label,
+            labels,
+            key,
+            subject,
+            selection.explain,
+            label_visibility="collapsed",
+        )

@@ -1,0 +1,169 @@
+"""Why: one subject at a time, its winner and rivals, and the rules that decided."""
+
+import pytest
+
+from documents.explanations.short_why import short_why
+from knowledge.search.methods.table import MethodTable
+from knowledge.text.catalogue import LANGUAGES, phrase
+from screens.session import open_tab
+from screens.session.design_edits import WHOLE, Place
+from screens.why.ending import NOTES, REQUIREMENTS
+from tests.knowledge.test_compare import one_site
+from tests.support.screen_driver import (
+    answer,
+    design_of,
+    example,
+    look_at,
+    markdown,
+    opened,
+    plain,
+)
+
+REFERENCE = "reference-design-2022"
+
+
+def shown(at):
+    return plain(markdown(at))
+
+
+def test_the_most_urgent_system_comes_first_with_the_rule_against_a_restart():
+    text = shown(opened("en", example(REFERENCE), answers=False))
+    parts = [
+        "## If a host fails, SQL-ERP relies on: Availability group",
+        "the outage is 2 to 6 min, and the limit is 1 min.** You stated this choice.",
+        "**Back within 1 min, no data lost**",
+        ":green-badge[chosen]",
+        ":red-badge[not enough]",
+        "### The rules that decided",
+        "If less than 2 minutes of outage can be tolerated",
+        "records/host-cluster-restart-takes-minutes",
+    ]
+    assert sorted(parts, key=text.index) == parts
+
+
+@pytest.mark.parametrize(
+    ("screen", "place", "decision"),
+    [
+        ("why", Place("workload", ("MAIL",)), "pair/MAIL"),
+        ("why", Place("site", ("Yokohama",)), "platform/Yokohama"),
+        ("architecture", Place("site", ("Yokohama",)), ""),
+    ],
+)
+def test_the_verb_names_the_same_rules(screen, place, decision):
+    at = opened("en", example(REFERENCE), screen, answers=False)
+    look_at(at, place)
+    cards = [
+        text.value
+        for text in at.main.markdown
+        if text.value.startswith(":small[") and "records/" in text.value
+    ]
+    told = short_why(at.session_state["advice"], "en", decision).partition(
+        "The rules that decided:"
+    )[2]
+    records = [
+        line.partition("[")[2].partition("]")[0] for line in told.partition("\n\n")[0].splitlines()
+    ]
+    assert cards
+    for card, record in zip(cards, filter(None, records), strict=True):
+        assert f"records/{record}&" in card
+
+
+def test_a_method_has_the_verdict_that_the_rationale_gives_it():
+    at = opened("en", example(REFERENCE), answers=False)
+    answer(at, "subject-workload-en", Place("workload", ("MAIL",)))
+    assert ":orange-badge[at risk]" in markdown(at)  # a restart of 2 to 7 min, for a limit of 5
+    assert "discouraged" not in markdown(at)
+
+
+def test_only_the_open_table_is_worked_out(monkeypatch):
+    tried, judged = set(), MethodTable.judged
+
+    def noting(table, event, method):
+        tried.add((table.name, event))
+        return judged(table, event, method)
+
+    monkeypatch.setattr(MethodTable, "judged", noting)
+    opened("en", one_site(A={"tolerated.outage": 600}, B={"tolerated.outage": 3600}), answers=False)
+    assert tried == {("A", "host-loss")}
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_beyond_twelve_subjects_a_list_replaces_the_pills(language):
+    at = opened(language, one_site(**{f"W{number:02}": {} for number in range(11)}), answers=False)
+    answer(at, f"subject-{language}", Place("workload", ("W07",)))
+    assert any(line.startswith("## ") and "W07" in line for line in shown(at).splitlines())
+    answer(at, f"subject-{language}", WHOLE)
+    assert at.session_state["tab"] == open_tab.ARCHITECTURE
+    assert "W07" not in str(at.query_params)
+
+
+def test_edit_leads_to_the_limit_of_the_system():
+    at = opened("en", example(REFERENCE), answers=False)
+    at.button(key="edit-requirement-host-loss").click().run()
+    assert at.session_state["all-answers-open"]
+    assert at.session_state["focus-workload"] == Place("workload", ("SQL-ERP",))
+
+
+def test_a_barred_method_is_overridden_from_its_row_and_the_exception_ended_there():
+    design = one_site(MAIL={"product": "exchange"})
+    at = opened("en", design, answers=False)
+    at.button(key="method-open\nMAIL\nhost-loss\nguest-cluster").click().run()
+    key = "override\nguest_layer/workload:MAIL\nguest-cluster\nhost-loss"
+    at.button(key=key).click().run()
+    at.text_input(key="override-reason").set_value("Agreed with the vendor")
+    at.text_input(key="override-decided_by").set_value("Sato")
+    at.button(key="offer-apply").click().run()
+    (override,) = design_of(at).workload("MAIL").overrides
+    assert (override.decision, override.option) == ("guest_layer", "guest-cluster")
+    assert phrase("deciding_rules.origin.overridden", "en") in shown(at)
+    at.button(key=f"{key}\nend").click().run()
+    at.button(key="offer-apply").click().run()
+    assert not design_of(at).workload("MAIL").overrides
+
+
+def test_a_subject_ends_with_its_requirements_and_notes_and_no_others():
+    at = opened("en", example(REFERENCE), answers=False, parts=[REQUIREMENTS, NOTES])
+    look_at(at, Place("workload", ("PRINT",)))
+    assert "| PRINT |" in shown(at)
+    assert "SQL-ERP" not in shown(at)
+    assert not any("badge[Warning]" in part.label for part in at.main.expander)
+    look_at(at, Place("workload", ("SQL-ERP",)))
+    assert "| SQL-ERP |" in shown(at)
+    assert any(
+        "**Risks and tasks** :orange-badge[Warning]" in part.label for part in at.main.expander
+    )
+
+
+def test_a_miss_shows_while_its_part_is_closed():
+    design = one_site({"host_memory": 64, "host_count": 2}, APP={"memory": 100})
+    at = opened("en", design, answers=False)
+    assert at.main.markdown[1].value.startswith(":red-badge[not met]")
+    labels = [part.label for part in at.main.expander]
+    assert ":red-badge[not met] **Required against achieved**" in labels
+
+
+def test_the_overview_says_what_was_not_checked():
+    assert "Not checked" in shown(opened("en", one_site(), "overview", answers=False))
+
+
+@pytest.mark.parametrize(
+    ("address", "screen"),
+    [
+        *(("methods", "why"), ("advice", "why"), ("variants", "architecture")),
+        *(("requirements", "architecture"), ("notes", "architecture"), ("sizing", "order")),
+        *(("failures", "overview"), ("workloads", "workloads")),
+    ],
+)
+def test_an_address_of_an_earlier_release_leads_to_the_new_place(address, screen):
+    at = opened("en", example("two-workgroup-hosts-2022"), address, answers=False)
+    assert at.session_state["tab"] == screen
+
+
+def test_the_first_step_is_edited_as_a_table_and_back():
+    at = opened("en", example("two-workgroup-hosts-2022"), "machines", answers=False)
+    assert not at.dataframe
+    at.toggle(key="as-table").set_value(True).run()
+    assert at.dataframe
+    at.toggle(key="as-table").set_value(False).run()
+    assert not at.dataframe
+    assert not at.exception
