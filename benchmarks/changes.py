@@ -1,13 +1,15 @@
-"""From a change to the new status and picture, in Chromium and beside a bare page.
+"""From a change to its result, in Chromium and beside a bare page.
 
 ``python -m benchmarks changes`` takes the example with 300 machines, and the same workloads
 repeated up to 795 machines. ``python -m benchmarks.changes DESIGN`` takes a design file.
 
 *A size* is the growth of all machines of the first site, and *a tier* that of the largest workload.
-Both are typed under "All answers", beside the overview. *Use this* takes the first method that is
-offered, and *Use this variant* the second variant; each is undone before the next round. A figure
-is the median of the rounds. *Complete* includes what follows the picture: the tables of methods,
-the search for a cure, and the next question. The bare page has as many widgets and a picture.
+Both are typed under "All answers", beside the overview. *Why* is opened from the overview after
+such a change of size. *A method* opens the dialog for the first one that is offered, and *a
+variant* for the second variant; a change of size before each round keeps them from being cached.
+A figure is the median of the rounds. *The result* is the status with the picture, the page of Why,
+or the dialog's table. *Complete* includes what follows: the search for a cure, and the next
+question. The bare page has as many widgets and a picture.
 The processor times of server and page are for the complete page; on a busy machine, go by them.
 """
 
@@ -35,7 +37,7 @@ from tests.browser import driver
 EXAMPLE = servers.ROOT / "examples" / "sized-vmware-exit-2025.yaml"
 _ORDINARY, _LARGE = 300, 795
 _TARGET_MS, _LARGE_TARGET_MS = 1000, 3000
-_TARGET_RATIO = 2.5
+_TYPED_RATIO, _OPENED_RATIO = 2.5, 3
 _ROUNDS = 15
 """With five, the median of a ratio moves by a quarter from run to run."""
 _Change = Callable[[int], tuple[Locator, str]]
@@ -66,7 +68,7 @@ def measured(design: Design) -> Iterator[Figure]:
         folder, picture = Path(name), clicks.picture_of(design)
         file = folder / "design.yaml"
         file.write_bytes(clicked_designs.as_file(design))
-        for kind, prepare in _KINDS.items():
+        for kind, (prepare, target_ratio) in _KINDS.items():
             page = pages.opened(browser, server.address)
             driver.settle(page)
             driver.upload(page, file)
@@ -79,10 +81,10 @@ def measured(design: Design) -> Iterator[Figure]:
             page.context.close()
             what = f"{kind}, {machines:,} VMs"
             shown, complete, plain, *spent = map(statistics.median, zip(*rounds, strict=True))
-            yield Figure(f"{what}, to the status and the picture", shown, " ms", target)
+            yield Figure(f"{what}, to the result", shown, " ms", target)
             if machines <= _ORDINARY:
-                ratio = f"{what}, to the status and the picture ÷ a click on a bare page"
-                yield Figure(ratio, shown / plain, " times", _TARGET_RATIO)
+                ratio = f"{what}, to the result ÷ a click on a bare page"
+                yield Figure(ratio, shown / plain, " times", target_ratio)
             yield Figure(f"{what}, the slowest round", max(rounds)[0], " ms")
             yield Figure(f"{what}, to the complete page", complete, " ms", listed=True)
             yield Figure(f"{what}, the same click on a bare page", plain, " ms", listed=True)
@@ -93,7 +95,7 @@ def measured(design: Design) -> Iterator[Figure]:
 def _round(
     turn: int, change: _Change, page: Page, beside: Page, server: servers.Server
 ) -> tuple[float, ...]:
-    """Milliseconds to the picture, the complete page and the bare one; then processor times."""
+    """Milliseconds to the result, the complete page and the bare one; then processor times."""
     plain = pages.clicked(beside, pages.bare_answer(beside, turn))
     where, key = change(turn)
     clocks = (server.processor_seconds, pages.processor_clock(page))
@@ -118,20 +120,41 @@ def _tier(page: Page, design: Design) -> _Change:
     return lambda turn: _typed(field, others[turn % len(others)])
 
 
-def _method(page: Page, _design: Design) -> _Change:
-    driver.tab(page, "methods", "en")
-    return lambda turn: _button(page, "methods", "methods.screen.use", 0, undo=turn > 0)
+def _why(page: Page, design: Design) -> _Change:
+    tab = page.get_by_role("tab", name=phrase("screens.tabs.why", "en"), exact=True)
+    return _after_a_change(page, design, "overview", tab)
 
 
-def _variant(page: Page, _design: Design) -> _Change:
-    return lambda turn: _button(page, "variants", "screens.variants.take", 1, undo=turn > 0)
+def _method(page: Page, design: Design) -> _Change:
+    button = page.get_by_role("button", name=phrase("methods.screen.use", "en")).first
+    return _after_a_change(page, design, "why", button)
 
 
-_KINDS: Mapping[str, Callable[[Page, Design], _Change]] = {
-    "a changed size": _size,
-    "a changed tier": _tier,
-    "**Use this**": _method,
-    "**Use this variant**": _variant,
+def _variant(page: Page, design: Design) -> _Change:
+    button = page.get_by_role("button", name=phrase("screens.variants.take", "en")).nth(1)
+    return _after_a_change(page, design, "architecture", button)
+
+
+def _after_a_change(page: Page, design: Design, screen: str, target: Locator) -> _Change:
+    size = _size(page, design)
+
+    def prepare(turn: int) -> tuple[Locator, str]:
+        if page.get_by_role("dialog").count():
+            pages.clicked(page, driver.widget(page, "offer-cancel").get_by_role("button"))
+        driver.tab(page, screen, "en")
+        field, key = size(turn)
+        pages.clicked(page, field, key=key)
+        return target, ""
+
+    return prepare
+
+
+_KINDS: Mapping[str, tuple[Callable[[Page, Design], _Change], float]] = {
+    "a changed size": (_size, _TYPED_RATIO),
+    "a changed tier": (_tier, _TYPED_RATIO),
+    "opening Why": (_why, _OPENED_RATIO),
+    "the dialog for a method": (_method, _OPENED_RATIO),
+    "the dialog for a variant": (_variant, _OPENED_RATIO),
 }
 
 
@@ -144,17 +167,6 @@ def _field(page: Page, kind: str, entity: Entity, question: str) -> Locator:
 def _typed(field: Locator, text: str) -> tuple[Locator, str]:
     field.fill(text)
     return field, "Enter"
-
-
-def _button(
-    page: Page, screen: str, label: str, position: int, *, undo: bool
-) -> tuple[Locator, str]:
-    if undo:
-        pages.clicked(page, driver.widget(page, "undo-button").get_by_role("button").first)
-        page.keyboard.press("Escape")  # its tooltip would cover the choice of screens
-        page.mouse.move(0, 0)
-    driver.tab(page, screen, "en")
-    return page.get_by_role("button", name=phrase(label, "en"), exact=True).nth(position), ""
 
 
 def _loaded(file: Path) -> Design:

@@ -1,7 +1,7 @@
 """A changed answer in the browser against the previous release, to the complete page.
 
 Both servers run side by side with the same design, and are clicked in turns. A figure is the ratio
-of the medians. Our overview also has the table of what happens, which the release lacks.
+of the medians. Why is compared with the screen of methods that it replaces.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ _WARM_UP, _ROUNDS = 2, 20
 
 
 def figures() -> Iterator[Figure]:
-    """Yield the ratio for the overview and the methods of a small and a large design."""
+    """Yield the ratio for the overview and Why of a small and a large design."""
     with (
         released_code() as released,
         tempfile.TemporaryDirectory() as folder,

@@ -21,8 +21,10 @@ from knowledge.search.proposals.variants import recommended
 from screens.questionnaire.sections import MORE
 from tests.browser import driver
 
-TABS = ("overview", "methods")
-"""Both show a drawing, which is drawn anew with each answer."""
+TABS = ("overview", "why")
+"""The overview has a drawing, which is drawn anew with each answer."""
+_ADDRESSES = {"overview": "overview", "why": "methods"}
+"""What opens each tab both here and in the previous release."""
 _WARM_UP = 2
 """Clicks before those that count."""
 
@@ -92,8 +94,8 @@ def compared(
     """Measure the designs of these names on every tab; so many clicks of each kind."""
     for name in names:
         design = clicked_designs.designs()[name]
-        picture = picture_of(design)
         for tab in TABS:
+            picture = picture_of(design) if tab == "overview" else ""
             page = prepared(browser, server, folder, design, tab)
             shown = pages.widgets(page)
             with servers.bare(folder, shown, picture, picture_follows=True) as bare:
@@ -109,7 +111,7 @@ def compared(
 
 
 def picture_of(design: Design) -> str:
-    """The drawing that both tabs show first."""
+    """The drawing that the overview shows first."""
     picture = Picture(assessment_of(recommended(design, "2026-11-22")), "en")
     svg = render(as_dot(picture.canvas()), "svg")
     return "" if svg is None else svg.decode("utf-8")
@@ -119,12 +121,11 @@ def prepared(
     browser: Browser, server: servers.Server, folder: Path, design: Design, tab: str
 ) -> Page:
     """A page with the design open, the questions on its first workload, and the tab."""
-    page = pages.opened(browser, server.address)
+    page = pages.opened(browser, f"{server.address}?screen={_ADDRESSES[tab]}")
     driver.settle(page)
     file = folder / "design.yaml"
     file.write_bytes(clicked_designs.as_file(design))
     driver.upload(page, file)
-    driver.tab(page, tab, "en")
     driver.sidebar(page)
     driver.unfold(page, "\n".join(("workload", design.workloads[0].name, MORE)))
     return page

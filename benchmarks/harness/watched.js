@@ -4,7 +4,7 @@
   const QUIET_MS = 150; // so long nothing may change before a click counts as answered
   const APP = "[data-testid=stApp]";
   const CONTENT = "[data-testid=stMain], [data-testid=stSidebar]";
-  const RESULT = ".st-key-recommendation, .st-key-picture-image"; // the status and the picture
+  const RESULT = ".st-key-recommendation, .st-key-picture-image, .st-key-reasoning, .st-key-offer";
   const noted = { clicked: 0, sent: 0, received: 0, messages: 0, bytes: 0 };
   const first = { content: 0 };
   let changed = 0, painted = 0, pictured = 0, rest = 0, armed = false;

@@ -84,14 +84,14 @@ def rules_of_system(table: MethodTable, event: Event) -> list[DecidingRule]:
     ]
     # The host cluster is the plainest method, so what stops it comes first.
     rivals.sort(key=lambda row: row.id != HOST_CLUSTER)
-    against = _distinct(_against(table.advice, rival) for rival in rivals)
-    own = _distinct(rule for row in methods if row.chosen for rule in _about_chosen(row))
+    against = _distinct(_against(table, rival) for rival in rivals)
+    own = _distinct(rule for row in methods if row.chosen for rule in _about_chosen(table, row))
     return [*against[: MAX_RULES - len(own)], *own]
 
 
-def _about_chosen(method: Method) -> Iterator[DecidingRule | None]:
+def _about_chosen(table: MethodTable, method: Method) -> Iterator[DecidingRule | None]:
     advice = method.advice
-    yield _against(advice, method)
+    yield _against(table, method)
     options = (advice.decision(topic, name).option(key) for topic, name, key in method.choices)
     if merit := _best_merit(advice, options):
         yield DecidingRule(Side.FOR, advice, merit, method)
@@ -99,13 +99,13 @@ def _about_chosen(method: Method) -> Iterator[DecidingRule | None]:
         yield DecidingRule(Side.RECOVERS, advice, step, method, method.outage)
 
 
-def _against(advice: Advice, method: Method) -> DecidingRule | None:
+def _against(table: MethodTable, method: Method) -> DecidingRule | None:
     """Return the rule behind the verdict of a method; None if nothing speaks against it."""
     check, ground = method.miss, ground_of(method)
     if ground is Ground.PEER_ANSWERS:
         return None  # the step by which the chosen method recovers says it
-    if check and (foreseen := _foreseen(advice, method, check)):
-        return DecidingRule(Side.AGAINST, advice, foreseen, method)
+    if check and (foreseen := _foreseen(table, method, check)):
+        return DecidingRule(Side.AGAINST, table.advice, foreseen, method)
     if is_only_manual(method):
         check = method.outage
     if check and (step := _failing_step(check)):
@@ -116,14 +116,15 @@ def _against(advice: Advice, method: Method) -> DecidingRule | None:
     return None
 
 
-def _foreseen(advice: Advice, method: Method, miss: Row) -> Reason | None:
+def _foreseen(table: MethodTable, method: Method, miss: Row) -> Reason | None:
     """Return the design rule that expects the limit to be missed, as the assessment finds it."""
     limit = _LIMITS.get((miss.event, miss.measure))
     if limit is None:
         return None
-    choices = choices_of(advice, method.name, method.event, method.id)
+    advice = table.advice  # a trial may have divided the workload, and names a part of it
+    choices = choices_of(advice, table.name, method.event, method.id)
     if method.id == HOST_CLUSTER:
-        choices = (("pair", method.name, pair("nothing", RESTARTING[0])),)
+        choices = (("pair", table.name, pair("nothing", RESTARTING[0])),)
     options = (advice.decision(topic, name).option(key) for topic, name, key in choices)
     objections = _firm(advice, (key for option in options for key in option.objections))
     return next((reason for reason in objections if reason.slots.get("misses") == limit), None)

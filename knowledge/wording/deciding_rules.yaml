@@ -9,7 +9,7 @@ none-needed: {en: No requirement asks for one., ja: 保護を必要とする要�
 none-holds: {en: "It has to survive this failure, but the design has no method for it.", ja: この障害に耐える要件があるが、本設計には対応する方式がない。}
 slow-restart:
   en: "With the host cluster alone, the outage is {span}, and the limit is {limit}."
-  ja: "ホスト クラスターだけでは停止時間が{span}となり、上限の{limit}以内に収まるとはいえない。"
+  ja: "ホスト クラスターだけでは停止時間が{span}となり、要件の{limit}以内を保証できない。"
 site.host-cluster: {en: "{name} has a host cluster", ja: "{name}のホスト構成: ホスト クラスター"}
 site.standalone: {en: "{name} has standalone hosts", ja: "{name}のホスト構成: スタンドアロン ホスト"}
 site.open: {en: "Whether {name} has a host cluster is still open", ja: "{name}のホスト構成: 未確定"}

@@ -29,12 +29,11 @@ from screens.common.reasons import primary_link
 from screens.common.summary_text import workload_title
 from screens.common.verdict_badge import verdict_badge
 from screens.common.why_chain import show_chain
-from screens.results import cure
+from screens.results import cure, override
 from screens.results.change_dialog import Offer, offer_button
 from screens.results.details.why_tree import show_rules_of
 from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
-from screens.versions import override
 
 OPEN_ROW = "method-open-row"
 _WIDTHS = {

@@ -54,7 +54,7 @@ def _show_banner(index: Index) -> None:
             briefing = briefing_of(index.advice)
             lines = [status.verdict(briefing)]
             if not briefing.misses:  # a cure needs this line's room, and the rows say the same
-                lines.append(small(_headline(index, briefing)))
+                lines.append(small(design_sentence(index, briefing)))
             st.container(key=f"status-{briefing.standing}").markdown("  \n".join(lines))
         else:
             described = index.design.sites or index.design.workloads
@@ -75,7 +75,7 @@ def _waiting_lines(index: Index) -> Iterator[str]:
         yield f"{badge(ui_text('screens.waiting'), 'gray')} **{name_list(names)}**: {needed}"
 
 
-def _headline(index: Index, briefing: Briefing) -> str:
+def design_sentence(index: Index, briefing: Briefing) -> str:
     """How many machines run on which hosts; main sites first."""
     blueprint = briefing.blueprint
     alike: dict[str, list[str]] = {}

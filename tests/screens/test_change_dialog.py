@@ -20,8 +20,8 @@ from tests.support.screen_driver import design_of, opened, plain, take
 
 OFFERS = {
     "overview": ("cure-apply", "way-out"),
-    "methods": ("method-use", "method-remedy"),
-    "variants": ("take\n", "hosts-"),
+    "why": ("method-use", "method-remedy"),
+    "architecture": ("take\n", "hosts-"),
 }
 
 

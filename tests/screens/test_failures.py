@@ -8,7 +8,6 @@ from streamlit.testing.v1 import AppTest
 from knowledge.text.catalogue import LANGUAGES, phrase
 from tests.knowledge.test_compare import one_site
 from tests.support.screen_driver import (
-    answer,
     asking,
     example,
     markdown,
@@ -22,21 +21,23 @@ def shown(at: AppTest) -> str:
     return plain(markdown(at))
 
 
-def pick(at: AppTest, failure: str, language: str = "en") -> None:
-    answer(at, f"picture-failure-{language}", failure)
+def pick(at: AppTest, label: str, language: str = "en") -> None:
+    choice = asking(at, f"picture-failure-{language}")
+    choice.select_index(choice.options.index(label)).run()
+    assert not at.exception
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_what_is_picked_is_told_in_the_place_of_the_rows(language: str) -> None:
     at = opened(language, example("reference-design-2022"), "overview")
-    pick(at, "host Yokohama", language)
+    pick(at, f"Yokohama: {phrase('drill.failure.host', language)}", language)
     assert phrase("screens.failures.nobody", language) in shown(at)
     assert "open-row-host" not in [button.key for button in at.button]
-    pick(at, "site Yokohama", language)
+    pick(at, f"Yokohama: {phrase('drill.failure.site', language)}", language)
     text = shown(at)
     assert phrase("drill.act.start-copies", language) in text
     assert f"{phrase('briefing.way.replica-start', language)} (" in text
-    pick(at, "none", language)
+    pick(at, phrase("screens.picture.no-failure", language), language)
     assert at.button(key="open-row-host")
 
 
@@ -52,14 +53,14 @@ def test_every_failure_of_the_list_is_told() -> None:
 
 def test_the_choice_outlives_a_look_at_another_screen() -> None:
     at = opened("en", example("reference-design-2022"), "overview")
-    pick(at, "witness Okayama")
+    pick(at, f"Okayama: {phrase('drill.failure.witness', 'en')}")
     show_tab(at, "why")
     show_tab(at, "overview")
-    assert asking(at, "picture-failure-en").value == "witness Okayama"
+    assert f"## {phrase('drill.failure.witness', 'en')}" in shown(at)
 
 
 def test_what_may_not_start_again_for_want_of_memory_is_told_first() -> None:
     short = one_site({"host_memory": 64, "host_count": 2}, APP={"memory": 100})
     at = opened("en", short, "overview")
-    pick(at, "host Main")
+    pick(at, "A host fails")
     assert phrase("capacity.fit.no", "en") in shown(at)

@@ -62,7 +62,7 @@ def test_the_judgements_of_each_cluster_can_be_picked() -> None:
     open_part(at, DECISIONS)
 
     def resiliency() -> str:
-        return plain(next(part.label for part in at.expander if "Resiliency" in part.label))
+        return plain(next(part.label for part in at.expander if "**Resiliency" in part.label))
 
     assert "three-way" in resiliency()
     at.selectbox("cluster\nMain").select("Main-DMZ").run()
@@ -144,7 +144,8 @@ def test_of_workloads_alike_the_one_looked_at_is_led_to() -> None:
     given: dict[str, Any] = {"survive.host": "yes"}
     at = opened("en", one_site(A=given, B=given))
     key = "pair/workload:B\nnothing+restart-and-live-migration"
-    at.session_state["opened"] = Beneath(DECISIONS, "pair/workload:B", f"why\n{key}")
+    at.session_state["opened"] = Beneath("pair/workload:B", f"why\n{key}")
+    at.session_state[DECISIONS] = True
     look_at(at, Place("workload", ("B",)))
     button = next(
         button for button in at.main.button if (button.key or "").endswith("\nsurvive_host")

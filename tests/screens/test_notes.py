@@ -79,7 +79,9 @@ def test_a_finding_about_many_is_told_once() -> None:
         "en", one_site(**{name: dict(single) for name in names}), "architecture", details=True
     )
     about = [
-        label for label in labels(at) if "A cluster failure stops every domain controller" in label
+        label
+        for label in labels(at)
+        if "**A cluster failure stops every domain controller" in label
     ]
     assert len(about) == 1
     assert "12 VMs" in about[0]

@@ -75,11 +75,13 @@ def test_the_whole_design_comes_first_in_sentences(stem: str, language: str) -> 
 def test_one_standalone_host_is_named_in_the_singular() -> None:
     design = example("two-workgroup-hosts-2022")
     design = changed(design, at_site("Branch", {"host_count": 1}))
-    assert "on a standalone host at Branch (1 host" in summary(opened("en", design, "overview"))
+    assert "on a standalone host at Branch (1 host" in plain(
+        markdown(opened("en", design, "architecture"))
+    )
 
 
 def test_what_is_open_is_not_claimed() -> None:
-    text = summary(opened("en", one_site({"host_trust": "unknown"}), "overview"))
+    text = plain(markdown(opened("en", one_site({"host_trust": "unknown"}), "architecture")))
     assert "cluster not decided yet" in text
 
 

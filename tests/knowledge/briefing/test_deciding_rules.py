@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from documents.explanations.short_why import short_why
-from facts.design_file import parse
+from facts.design_file import load, parse
 from knowledge.advice import Reason
 from knowledge.briefing.deciding_rules import (
     MAX_RULES,
@@ -22,6 +22,7 @@ from knowledge.search.methods.table import method_table
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.text.briefing.deciding_rules import architecture_why, site_why, system_why
 from knowledge.text.catalogue import LANGUAGES, phrase
+from tests.support.example_advice import ROOT
 from tests.support.random_designs import random_design
 from tests.support.random_systems import AS_OF
 
@@ -73,6 +74,12 @@ def test_a_ban_of_the_vendor_is_named_with_the_product():
     why = system_why(table_of(advice_on("exchange, tolerated: {outage: 1 min}")), Event.HOST, "en")
     (ban,) = (rule for rule in why.rules if rule.records == ("exchange-no-shared-disk-cluster",))
     assert "Exchange" in ban.premise
+
+
+def test_unrelated_servers_are_explained_although_a_trial_divides_them():
+    design = load(ROOT / "examples" / "sized-vmware-exit-2025.yaml").design
+    rules = rules_of_system(table_of(recommended(design, AS_OF), "Files"), Event.SITE)
+    assert (Side.RECOVERS, "replica-is-started-by-hand") in picked(rules)
 
 
 def test_a_site_names_what_rules_out_its_cluster():
