@@ -13,10 +13,11 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import Point, at_site, changed
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES
+from screens.session.design_edits import Place
 from tests.knowledge.briefing.test_change_preview import TWO_SITES
 from tests.support.hospital import DATABASE, HOSPITAL, SITE
 from tests.support.random_estates import TOPOLOGIES, random_estate
-from tests.support.screen_driver import design_of, opened, plain, take
+from tests.support.screen_driver import design_of, look_at, opened, plain, take
 
 OFFERS = {
     "overview": ("cure-apply", "way-out"),
@@ -67,6 +68,7 @@ def test_the_group_can_be_dropped_and_cancelling_changes_nothing():
 
 def test_where_only_cancelling_keeps_the_protection_that_is_the_primary_button():
     at = opened("en", parse(TWO_SITES).design, "why", answers=False)
+    look_at(at, Place("workload", ("DB",)))
     at.button(key="method-use\nDB\nhost-loss\nhost-cluster").click().run()
     assert dialog_buttons(at) == {"offer-cancel": "primary", "offer-apply": "secondary"}
 
