@@ -32,7 +32,7 @@ def selected(design: Design, entity: str) -> Place | None:
 
 
 def last_selected(design: Design, default: Place | None = None) -> Place | None:
-    """The site or workload that was selected last, on any screen; else ``default``."""
+    """The site or workload that Why showed last; else ``default``."""
     places = entity_places(design)
     kept: Place | None = st.session_state.get(_LAST)
     if kept in places:
@@ -43,9 +43,9 @@ def last_selected(design: Design, default: Place | None = None) -> Place | None:
 
 
 def select(place: Place) -> None:
-    """Select a site, workload or link on every screen."""
+    """Select a site, workload or link. Why follows only while it is open."""
     st.session_state[f"{_SELECTED}-{place.entity}"] = place
-    if place.entity in ("site", "workload"):
+    if place.entity in ("site", "workload") and open_tab.name() == open_tab.WHY:
         st.session_state[_LAST] = place
 
 
@@ -54,8 +54,8 @@ def explain(place: Place) -> None:
     if place == WHOLE:
         open_tab.go_to(open_tab.ARCHITECTURE)
     else:
-        select(place)
         open_tab.go_to(open_tab.WHY)
+        select(place)
 
 
 def note_rename(old: Place, new: Place) -> None:
