@@ -147,8 +147,9 @@ open-deployment:
 no-workloads: {en: The design has no workload yet., ja: この設計には、まだワークロードがありません。}
 screen.use: {en: Choose…, ja: 選択…}
 screen.column.method: {en: Method, ja: 方式}
-screen.column.support: {en: Vendor's support, ja: ベンダーのサポート}
+screen.column.support: {en: Vendor's support, ja: サポート}
 screen.column.reason: {en: Reason, ja: 理由}
+screen.house-rule: {en: The house rule advises against a cluster on a cluster., ja: 社内基準では、クラスターの併用を推奨していません。}
 screen.rule: {en: "(rule {number})", ja: "(ルール {number})"}
 screen.sentence: {en: "{text}.", ja: "{text}。"}
 screen.how: {en: "Open a row for its conditions, for what would make it work, or to override the rules.", ja: 行を開くと、サポート条件と対処を確認でき、ルールの例外も設定できます。}

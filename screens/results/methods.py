@@ -139,9 +139,11 @@ def _figure(column: str, text: str, check: Row | None) -> str:
 
 
 def _short_reason(method: Method, words: MethodText, rules: Sequence[RuleCard]) -> str:
-    """The first sentence of the reason, or the rule that says it at length; then what it adds."""
+    """The first sentence of the reason, the number of its rule, and what the method adds."""
     numbers = [str(place) for place, rule in enumerate(rules, 1) if rule.method == method.id]
     parts = [prose(first_sentence(words.reason, current()))]
+    if house_rule_way(method):  # both views stand in its rule, and in the open row
+        parts = [ui_text("methods.screen.house-rule")]
     if numbers and not method.chosen:
         parts.append(ui_text("methods.screen.rule", number=numbers[0]))
     if words.wait:

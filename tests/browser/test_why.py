@@ -61,7 +61,7 @@ def test_one_click_shows_the_winner_its_rivals_and_the_rule_that_decided(
         phrase("verdict.insufficient", language)
     )
     rules = widget(page, "deciding-rules-host-loss")
-    expect(rules.get_by_role("link").first).to_be_in_viewport()
+    expect(rules).to_be_in_viewport(ratio=0.9)
     expect(rules.locator('a[href^="https://learn.microsoft.com"]').first).to_be_visible()
     assert [*violations(page), *sideways(page)] == []
     user.click(rules.get_by_role("link", name=phrase("why.chain.record", language)).first)
