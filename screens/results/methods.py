@@ -142,7 +142,9 @@ def _short_reason(method: Method, words: MethodText, rules: Sequence[RuleCard]) 
     """The first sentence of the reason, the number of its rule, and what the method adds."""
     numbers = [str(place) for place, rule in enumerate(rules, 1) if rule.method == method.id]
     parts = [prose(first_sentence(words.reason, current()))]
-    if house_rule_way(method):  # both views stand in its rule, and in the open row
+    if not method.chosen and house_rule_way(
+        method
+    ):  # both views stand in its rule, and in the open row
         parts = [ui_text("methods.screen.house-rule")]
     if numbers and not method.chosen:
         parts.append(ui_text("methods.screen.rule", number=numbers[0]))

@@ -195,11 +195,11 @@ def test_a_restore_that_needs_new_hosts_is_never_green(language, survives, stand
 
 @pytest.mark.parametrize(("seed", "language"), [(4, "en"), (8, "ja")])
 def test_the_status_and_the_requirements_lead_with_the_first_miss(seed, language):
-    at = opened(
-        language, random_systems(seed, 8), "architecture", parts=[REQUIREMENTS], answers=False
-    )
+    at = opened(language, random_systems(seed, 8), "overview", answers=False)
     first, _, *_ = briefing_of(at.session_state["advice"]).misses
     assert requirement_text(first.rows[0], language) in plain(at.main.markdown[1].value)
+    at.session_state[REQUIREMENTS] = True
+    show_tab(at, "architecture")
     line = next(line for line in plain(markdown(at)).splitlines() if re.match(r"\|.*badge", line))
     assert any(required_text(row, language) in line for row in first.rows)
     assert phrase(f"briefing.standing.{first.standing}", language) in line

@@ -123,15 +123,14 @@ def test_a_barred_method_is_overridden_from_its_row_and_the_exception_ended_ther
 
 def test_a_subject_ends_with_its_requirements_and_notes_and_no_others():
     at = opened("en", example(REFERENCE), answers=False, parts=[REQUIREMENTS, NOTES])
+    warning = "Data can be lost while synchronous commit is interrupted"  # of the database
     look_at(at, Place("workload", ("PRINT",)))
     assert "| PRINT |" in shown(at)
     assert "SQL-ERP" not in shown(at)
-    assert not any("badge[Warning]" in part.label for part in at.main.expander)
+    assert not any(warning in part.label for part in at.main.expander)
     look_at(at, Place("workload", ("SQL-ERP",)))
     assert "| SQL-ERP |" in shown(at)
-    assert any(
-        "**Risks and tasks** :orange-badge[Warning]" in part.label for part in at.main.expander
-    )
+    assert any(warning in part.label for part in at.main.expander)
 
 
 def test_a_miss_shows_while_its_part_is_closed():
