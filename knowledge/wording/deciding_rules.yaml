@@ -25,8 +25,8 @@ origin.adopted: {en: You took this proposal., ja: 提案の中から採用した
 not-required: {en: Need not survive it, ja: この障害に耐える要件なし}
 always: {en: in every design, ja: 設計によらず該当}
 limit: {en: "the limit is {limit}", ja: "要件は{limit}"}
-outage: {en: "Outage: {span}.", ja: "停止時間: {span}。"}
-loss: {en: "Data lost: {span}.", ja: "データ損失: {span}。"}
+outage: {en: "Outage: {span} (our estimate).", ja: "停止時間の目安: {span}。"}
+loss: {en: "Data lost: {span} (our estimate).", ja: "データ損失の目安: {span}。"}
 against: {en: "Against: {what}", ja: "懸念点: {what}"}
 for: {en: "For: {what}", ja: "利点: {what}"}
 recovers: {en: "How it recovers: {what}", ja: "復旧の仕組み: {what}"}
