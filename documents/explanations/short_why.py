@@ -12,9 +12,9 @@ from knowledge.advice import Advice, DecisionTaken
 from knowledge.briefing.deciding_rules import SITE_TOPICS
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.methods.table import method_table
-from knowledge.text.briefing.deciding_rules import WhyText, architecture_why, site_why, system_why
 from knowledge.text.catalogue import phrase
 from knowledge.text.chains import ChainText, decision_chain, option_chain, row_of
+from knowledge.text.deciding_rules import WhyText, architecture_why, site_why, system_why
 from knowledge.text.explanation import option_label
 from knowledge.text.search.methods import method_text
 

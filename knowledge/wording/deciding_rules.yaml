@@ -1,4 +1,4 @@
-# Why, on screen and in the command (knowledge/text/briefing/deciding_rules.py).
+# Why, on screen and in the command (knowledge/text/deciding_rules.py).
 title: {en: The rules that decided, ja: 決め手となったルール}
 when.host-loss: {en: If a host fails, ja: ホスト障害時}
 when.site-loss: {en: If its site is lost, ja: サイト被災時}

@@ -16,9 +16,9 @@ from knowledge.search.cures import cure_of
 from knowledge.search.methods.rows import choices_of
 from knowledge.search.methods.table import Method, MethodTable
 from knowledge.search.methods.unblocking import advice_after_way, house_rule_way, remedy_of
-from knowledge.text.briefing.deciding_rules import RuleCard
 from knowledge.text.briefing.worded_table import SIGNS
 from knowledge.text.chains import method_chain
+from knowledge.text.deciding_rules import RuleCard
 from knowledge.text.search.methods import MethodText, method_text, not_applicable_text
 from knowledge.text.search.support import support_text
 from knowledge.text.search.unblocking import remedy_text, way_words

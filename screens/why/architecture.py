@@ -6,7 +6,7 @@ import streamlit as st
 
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.deciding_rules import strictest_system
-from knowledge.text.briefing.deciding_rules import architecture_why
+from knowledge.text.deciding_rules import architecture_why
 from screens.common.advice_index import Index
 from screens.results import summary, variants
 from screens.session.design_edits import WHOLE

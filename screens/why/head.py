@@ -5,9 +5,10 @@ from __future__ import annotations
 import streamlit as st
 
 from knowledge.estate.blueprint.model import Event, Workload
-from knowledge.text.briefing.deciding_rules import WhyText, requirement_words
+from knowledge.text.deciding_rules import WhyText, requirement_words
 from screens.common.summary_text import workload_title
 from screens.questionnaire.goto_question import jump_to
+from screens.session import state
 from screens.session.design_edits import Place
 from screens.streamlit_support.escape_markdown import escaped, prose, small, with_code
 from screens.streamlit_support.language import current, ui_text
@@ -49,7 +50,7 @@ def show_requirement(workload: Workload, event: Event, *, of_several: bool = Fal
         vertical_alignment="center",
         width="content",
     ):
-        words = escaped(requirement_words(workload, event, current()))
+        words = escaped(requirement_words(state.advice(), workload, event, current()))
         st.markdown(f"{small(title)}  \n**{words}**", width="content")
         st.button(
             ui_text("screens.why.edit"),

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 import streamlit as st
 
 from knowledge.guidance import guidance
-from knowledge.text.briefing.deciding_rules import RuleCard
+from knowledge.text.deciding_rules import RuleCard
 from knowledge.text.explanation import primary_text
 from screens.common.knowledge_links import record_link
 from screens.common.verdict_badge import badge

@@ -13,7 +13,7 @@ from knowledge.briefing.briefing import Briefing, briefing_of
 from knowledge.briefing.deciding_rules import SITE_TOPICS, strictest_system
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.grouping import group_rows
-from knowledge.text.briefing.deciding_rules import site_why
+from knowledge.text.deciding_rules import site_why
 from knowledge.text.estate.assessment import achieved_text, required_text, row_event_text
 from knowledge.text.estate.places import cluster_name
 from screens.common.advice_index import Index

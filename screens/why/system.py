@@ -11,7 +11,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.deciding_rules import compared_methods
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.methods.table import METHODS, MethodTable, method_table
-from knowledge.text.briefing.deciding_rules import RuleCard, system_headline, system_why
+from knowledge.text.deciding_rules import RuleCard, system_headline, system_why
 from knowledge.text.search.methods import caveats, monitoring_note
 from screens.common.advice_index import Index
 from screens.common.status import standing_badge

@@ -7,6 +7,7 @@ from knowledge.search.methods.table import MethodTable
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.session import open_tab
 from screens.session.design_edits import WHOLE, Place
+from screens.session.tier_edits import with_initial_tiers
 from screens.why.ending import NOTES, REQUIREMENTS
 from tests.knowledge.test_compare import one_site
 from tests.support.screen_driver import (
@@ -102,6 +103,14 @@ def test_edit_leads_to_the_limit_of_the_system():
     at.button(key="edit-requirement-host-loss").click().run()
     assert at.session_state["all-answers-open"]
     assert at.session_state["focus-workload"] == Place("workload", ("SQL-ERP",))
+
+
+def test_a_limit_that_nobody_has_confirmed_is_marked():
+    design = with_initial_tiers(one_site(), "en")
+    (requirement,) = (
+        line for line in shown(opened("en", design)).splitlines() if "Back within" in line
+    )
+    assert "(assumed)" in requirement
 
 
 def test_a_barred_method_is_overridden_from_its_row_and_the_exception_ended_there():

@@ -20,8 +20,8 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.guidance import guidance
 from knowledge.search.methods.table import method_table
 from knowledge.search.proposals.variants import adopted, recommended
-from knowledge.text.briefing.deciding_rules import architecture_why, site_why, system_why
 from knowledge.text.catalogue import LANGUAGES, phrase
+from knowledge.text.deciding_rules import architecture_why, site_why, system_why
 from tests.support.example_advice import ROOT
 from tests.support.random_designs import random_design
 from tests.support.random_systems import AS_OF

@@ -24,6 +24,7 @@ from knowledge.briefing.deciding_rules import (
 from knowledge.estate.assessment.model import Measure, Row, Step
 from knowledge.estate.blueprint.model import Event, Workload
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.workloads import limit_question
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import facts_of
 from knowledge.search.methods.designs import STRETCHED, chosen_method
@@ -152,20 +153,20 @@ def architecture_why(advice: Advice, language: str) -> WhyText:
     return WhyText(name, reason, origin, rules[:MAX_RULES])
 
 
-def requirement_words(workload: Workload, event: Event, language: str) -> str:
-    """Return the outage and the loss that a system may suffer in an event."""
+def requirement_words(advice: Advice, workload: Workload, event: Event, language: str) -> str:
+    """Return the outage and the loss that a system may suffer in an event; presets are marked."""
     need = next((need for need in workload.requirements if need.event is event), None)
     if need is None:
         return phrase("deciding_rules.not-required", language)
-    limits = [
-        phrase(
-            f"why_design.limit.{measure}" if seconds else f"why_design.limit.{measure}.none",
-            language,
-            time=duration_text(seconds, language),
-        )
-        for measure, seconds in (("rto", need.rto), ("rpo", need.rpo))
-        if seconds is not None
-    ]
+    limits = []
+    for measure, seconds in ((Measure.RTO, need.rto), (Measure.RPO, need.rpo)):
+        if seconds is None:
+            continue
+        key = f"why_design.limit.{measure}" if seconds else f"why_design.limit.{measure}.none"
+        text = phrase(key, language, time=duration_text(seconds, language))
+        if advice.design.workload(workload.name).is_assumed(limit_question(event, measure)):
+            text = phrase("why.assumed", language, fact=text)
+        limits.append(text)
     return capitalised(comma_list(limits, language) or phrase("why_design.limit.none", language))
 
 
