@@ -126,7 +126,8 @@ def test_one_cluster_and_the_nearest_change_are_applied_in_one_step(name, standi
 
 def test_the_overview_names_three_risks():
     text = markdown(opened("en", stated("7"), "overview"))
-    assert "**Risks (4)**: Oracle may require licences" in text
+    assert "**Risks (5)**: One storage system can stop its VMs" in text
+    assert "Oracle may require licences" in text
     assert "not encrypted" not in text
 
 

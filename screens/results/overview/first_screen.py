@@ -14,11 +14,11 @@ from streamlit.delta_generator import DeltaGenerator
 from knowledge.briefing import checks
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.deciding_rules import sites_by_load
-from knowledge.estate.assessment.risks import MAX_NAMED, risks_of
+from knowledge.estate.assessment.risks import MAX_NAMED
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.cheaper_model import cheaper_model
 from knowledge.search.proposals.variants import variant_of
-from knowledge.text.estate.risks import risk_title
+from knowledge.text.briefing.risks import risk_names
 from knowledge.text.search.trade_offs import conditions
 from screens.common.advice_index import Index, current_index
 from screens.results import cure, picture_panel
@@ -98,9 +98,9 @@ def _offer_changes(index: Index, way_out: Callable[[], None] | None, where: Delt
 
 
 def _show_risks(index: Index) -> None:
-    if ranked := risks_of(index.advice):
-        titles = (risk_title(index.advice, risk.findings, current()) for risk in ranked[:MAX_NAMED])
-        label = ui_text("screens.row.risks", count=len(ranked))
+    if names := risk_names(index.advice, current()):
+        titles = names[:MAX_NAMED]
+        label = ui_text("screens.row.risks", count=len(names))
         st.container(key="result-risks").markdown(f"**{label}**: {escaped(' / '.join(titles))}")
 
 
