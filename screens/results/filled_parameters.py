@@ -26,8 +26,8 @@ def uploaded(advice: Advice) -> Parameters:
     return cached(_VALUES, inputs, lambda: parameters(*inputs))
 
 
-def show(advice: Advice) -> None:
-    """Show the upload field for the sheet, and the result of reading it."""
+def show_field(advice: Advice) -> None:
+    """Show the upload field for the sheet, and how many values were read."""
     values = uploaded(advice)
     box = details(ui_text("screens.parameters-take"), "parameters-take", compact=True)
     if box.open:
@@ -43,7 +43,11 @@ def show(advice: Advice) -> None:
             box.success(
                 ui_text("screens.parameters-taken", file=file, count=sum(map(len, values.rows)))
             )
-    # Outside the box: a later change of the design can leave values unused.
+
+
+def show_problems(advice: Advice) -> None:
+    """Show the values that cannot be used; a later change of the design can add to them."""
+    values = uploaded(advice)
     if values.problems:
         report = st.warning if values.readable else st.error
         report(bullets(map(escaped, values.problems)))

@@ -13,12 +13,24 @@ _SPECIAL = re.compile(r"([!-/:-@\[-`{-~])")
 # joiner, which has no width, keeps them apart.
 _LATE = re.compile(r"(?<=:)(?=[\w+\-/])|(?<=[-<>=~])(?=[-<>=])|(?<=www)(?=\.)|(?<=@)(?=\w)")
 _JOINER = "\u2060"
+# The same places in text that is escaped already. Code, addresses and the line below the head of a
+# table are matched first, and stay as they are.
+_LATE_IN_MARKDOWN = re.compile(
+    r"(?P<kept>^\|(?: -+:? \|)+$|(?<!\\)(?P<ticks>`+).*?(?P=ticks)|(?<!\\)\]\([^)\s]*\))"
+    r"|(?<=:)(?=\\?[\w+\-/])|(?<=www)(?=\\?\.)|(?<=@)(?=\\?\w)"
+    r"|(?:(?<=[-=~])|(?<=&[lg]t;))(?=[-=]|&[lg]t;)"
+)
 
 
 def escaped(text: str) -> str:
     """The text escaped so that Streamlit shows it literally."""
     plain = visible(" ".join(text.split()))
     return _SPECIAL.sub(r"\\\1", _LATE.sub(_JOINER, plain))
+
+
+def line_kept_literal(markdown: str) -> str:
+    """A line of one of our documents, in which Streamlit finds no more than other readers do."""
+    return _LATE_IN_MARKDOWN.sub(lambda found: found["kept"] or _JOINER, markdown)
 
 
 def prose(text: str) -> str:

@@ -17,6 +17,8 @@ from screens.streamlit_support.session_cache import cached, last_cached
 _CACHE = "since-signed"
 DETAILS_KEY = "since-signed-whole"
 """The key of the expander that lists all changes."""
+DIALOG_KEY, COMPARE = "versions-dialog", "compare"
+"""Where the session names the open dialog of the Documents tab, and the one that compares."""
 
 
 def since_signed(advice: Advice) -> signing.Since | None:
@@ -56,4 +58,5 @@ def show_line() -> None:
 
 def _open_details() -> None:
     st.session_state[DETAILS_KEY] = True
-    open_tab.go_to("versions")
+    st.session_state[DIALOG_KEY] = COMPARE
+    open_tab.go_to("hand-over")

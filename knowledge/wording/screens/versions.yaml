@@ -1,5 +1,11 @@
 # Compare and sign, and options taken by override (screens/versions/).
 tab.versions: {en: Compare and sign, ja: 比較と署名}
+versions.title: {en: Version, ja: 版の管理}
+versions.unsigned: {en: Not signed yet., ja: まだ署名されていません。}
+versions.last: {en: "Last signed: {name} ({date}) {signer}", ja: "最新の署名: {name} ({date}) {signer}"}
+versions.open-sign: {en: Sign…, ja: 署名…}
+versions.open-compare: {en: Compare…, ja: 比較…}
+versions.needs-name: {en: Enter a name for the version., ja: 版の名前を入力してください。}
 versions.compare: {en: Compare, ja: 条件を変えた場合との比較}
 versions.what-if: {en: Compare the design with, ja: 比較する条件}
 versions.other-file: {en: Or with another design file, ja: または別の設計ファイルと比較}

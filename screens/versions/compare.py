@@ -1,25 +1,22 @@
-"""The screen to compare and sign: changes since a signature, comparisons, and signing."""
+"""The changes since a signature, and comparisons with other versions, releases and files."""
 
 from __future__ import annotations
 
 import datetime
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import replace
 from functools import partial
 
 import streamlit as st
 
 from documents.summaries import comparison as written
 from documents.writing.markdown import bullets, table
-from facts.design_file import parse, within_limits
+from facts.design_file import parse
 from facts.releases import HOST_RELEASES
-from facts.scalars import MAX_NAME_LENGTH
-from facts.sections.signatures import MAX_SIGNATURES
 from knowledge.advice import Advice
 from knowledge.search.comparison import signing
 from knowledge.search.comparison.advices import compared
 from knowledge.search.comparison.next_release import Way, moved, way_there
-from knowledge.search.comparison.signing import Since, signed
+from knowledge.search.comparison.signing import Since
 from knowledge.search.proposals.variants import proposal_of, recommended, with_variant
 from knowledge.text.search.comparison import Table, migration_lines, remarks, tables, what_if_name
 from knowledge.text.search.proposals import names
@@ -32,18 +29,16 @@ from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
 from screens.versions.since import DETAILS_KEY, since_signed
 
-_CHOICE, _FILE, _NAME = "compare-with", "compare-file", "sign-name"
-_SIGNER = "sign-signer"
+_CHOICE, _FILE = "compare-with", "compare-file"
 _YEARS = (1, 3, 5)
 """The future dates offered for comparison, in years from today."""
 
 
-def show_versions() -> None:
-    """Show the changes since the last signature, the comparisons and the form to sign."""
+def show() -> None:
+    """Show the changes since the last signature, and the comparisons."""
     with st.container(key="versions"):
         _show_since_signed()
         _show_comparisons()
-        _show_sign_form()
 
 
 def _show_since_signed() -> None:
@@ -72,7 +67,7 @@ def _download(key: str, write: Callable[[], str]) -> None:
 def _show_causes(changes: Since, key: str) -> None:
     _download(key, partial(written.since_signed, changes, current()))
     for cause, differences in causes(changes, current()):
-        st.markdown(f"## {escaped(cause)}", anchors=False)
+        st.markdown(f"### {escaped(cause)}", anchors=False)
         _show_tables(differences)
     for record in records(changes, current()):
         sources = ", ".join(link(title, address) for title, address in record.sources)
@@ -80,7 +75,6 @@ def _show_causes(changes: Since, key: str) -> None:
 
 
 def _show_comparisons() -> None:
-    st.markdown(f"## {ui_text('screens.versions.compare')}", anchors=False)
     advice = state.advice()
     offered = dict(_comparisons(advice))
     versions = {
@@ -178,35 +172,3 @@ def _show_tables(differences: Iterable[Table]) -> None:
     for difference in differences:
         head, *rows = ([prose(cell) for cell in row] for row in (difference.head, *difference.rows))
         st.markdown(f"**{escaped(difference.title)}**\n\n{table(head, rows)}")
-
-
-def _show_sign_form() -> None:
-    st.markdown(
-        f"## {ui_text('screens.versions.sign')}\n\n{ui_text('screens.versions.sign-explained')}",
-        anchors=False,
-    )
-    for version in state.design().signed:
-        st.markdown(
-            f"- {escaped(version.name)} ({version.date}) {escaped(version.signer)}".rstrip()
-        )
-    with st.container(horizontal=True, vertical_alignment="bottom"):
-        st.text_input(ui_text("screens.versions.name"), key=_NAME, max_chars=MAX_NAME_LENGTH)
-        st.text_input(ui_text("screens.versions.signer"), key=_SIGNER, max_chars=MAX_NAME_LENGTH)
-        st.button(ui_text("screens.versions.sign-now"), key="sign-now", on_click=_on_sign)
-
-
-def _on_sign() -> None:
-    """Put the signature into the design; this can be undone."""
-    name = str(st.session_state.get(_NAME, "")).strip()
-    if len(state.design().signed) >= MAX_SIGNATURES:
-        st.toast(ui_text("cli.not-signed-count", most=MAX_SIGNATURES))
-    elif name:
-        signer = str(st.session_state.get(_SIGNER, "")).strip()
-        latest = signed(state.advice(), name, datetime.date.today().isoformat(), signer).signed
-        design = replace(state.design(), signed=latest)
-        if not within_limits(design):
-            st.toast(ui_text("cli.not-signed"))
-            return
-        state.commit_as_judged(design)
-        state.forget_last_change()  # the advice is the same
-        st.session_state[_NAME] = ""

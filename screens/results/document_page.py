@@ -1,0 +1,75 @@
+"""A Markdown document as a page, chapter by chapter, so that a list can link to each."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+import streamlit as st
+
+from screens.streamlit_support.escape_markdown import line_kept_literal
+
+_HEADING = re.compile(r"(#{1,2}) (.+)")
+_FENCE = re.compile(r" *(`{3,})")
+_DEFINITION = re.compile(r"(\[[\w-]+\]): \S+")
+
+
+@dataclass(frozen=True, slots=True)
+class Chapter:
+    """A heading of level 1 or 2 and all up to the next; the texts are Markdown for Streamlit."""
+
+    level: int
+    title: str
+    anchor: str
+    body: str
+
+
+def chapters_of(markdown: str) -> tuple[Chapter, ...]:
+    """Divide a document that begins with a heading; each part gets the pictures that it shows."""
+    parts: list[tuple[int, str, list[str]]] = []
+    definitions: dict[str, str] = {}
+    for line, is_code in _lines(markdown):
+        if is_code:
+            parts[-1][2].append(line)
+        elif heading := _HEADING.fullmatch(line):
+            parts.append((len(heading[1]), line_kept_literal(heading[2]), []))
+        elif definition := _DEFINITION.fullmatch(line):
+            definitions[definition[1]] = line
+        else:
+            parts[-1][2].append(line_kept_literal(line))
+    chapters = []
+    for number, (level, title, lines) in enumerate(parts):
+        body = "\n".join(lines)
+        used = (line for label, line in definitions.items() if label in body)
+        chapters.append(Chapter(level, title, f"chapter-{number}", "\n\n".join((body, *used))))
+    return tuple(chapters)
+
+
+def _lines(markdown: str) -> Iterator[tuple[str, bool]]:
+    """Yield each line, and whether it belongs to a block of code."""
+    fence = ""
+    for line in markdown.split("\n"):
+        if fence:
+            yield line, True
+            if line.strip() == fence:
+                fence = ""
+        elif opening := _FENCE.match(line):
+            fence = opening[1]
+            yield line, True
+        else:
+            yield line, False
+
+
+def show_contents(chapters: Sequence[Chapter]) -> None:
+    """Show a link to each appendix, or to each chapter of a single document."""
+    tops = [chapter for chapter in chapters if chapter.level == 1]
+    listed = tops if len(tops) > 1 else chapters[1:]
+    st.markdown("\n".join(f"- [{chapter.title}](#{chapter.anchor})" for chapter in listed))
+
+
+def show(chapters: Sequence[Chapter]) -> None:
+    """Show the whole document."""
+    for chapter in chapters:
+        st.header(chapter.title, anchor=chapter.anchor)
+        st.markdown(chapter.body, anchors=False)

@@ -1,0 +1,52 @@
+"""The form that signs a version."""
+
+from __future__ import annotations
+
+import datetime
+from dataclasses import replace
+
+import streamlit as st
+
+from facts.design_file import within_limits
+from facts.scalars import MAX_NAME_LENGTH
+from facts.sections.signatures import MAX_SIGNATURES
+from knowledge.search.comparison.signing import signed
+from screens.session import state
+from screens.streamlit_support.escape_markdown import escaped
+from screens.streamlit_support.language import ui_text
+
+
+def show() -> bool:
+    """Show the signed versions and the form; returns whether a version has just been signed."""
+    st.markdown(ui_text("screens.versions.sign-explained"))
+    if versions := state.design().signed:
+        lines = (f"- {escaped(old.name)} ({old.date}) {escaped(old.signer)}" for old in versions)
+        st.markdown("\n".join(lines))
+    with st.form("sign", border=False):
+        name, signer = (
+            st.text_input(
+                ui_text(f"screens.versions.{field}"), key=f"sign-{field}", max_chars=MAX_NAME_LENGTH
+            )
+            for field in ("name", "signer")
+        )
+        label = ui_text("screens.versions.sign-now")
+        if not st.form_submit_button(label, key="sign-now", type="primary"):
+            return False
+    if problem := _sign(name.strip(), signer.strip()):
+        st.error(problem)
+    return not problem
+
+
+def _sign(name: str, signer: str) -> str:
+    """Put the signature into the design, which can be undone; returns why that is not possible."""
+    if not name:
+        return ui_text("screens.versions.needs-name")
+    if len(state.design().signed) >= MAX_SIGNATURES:
+        return ui_text("cli.not-signed-count", most=MAX_SIGNATURES)
+    latest = signed(state.advice(), name, datetime.date.today().isoformat(), signer).signed
+    design = replace(state.design(), signed=latest)
+    if not within_limits(design):
+        return ui_text("cli.not-signed")
+    state.commit_as_judged(design)
+    state.forget_last_change()  # the advice is the same
+    return ""
