@@ -34,7 +34,14 @@ from knowledge.text.questions import reason
 from screens.questionnaire.overridden_wish import wish_note
 from screens.session import selection, state
 from screens.session.dependency_edits import dependency_text, possible_providers
-from screens.session.design_edits import Place, answered, answers_at, naming_problem, renamed
+from screens.session.design_edits import (
+    Place,
+    answers_at,
+    naming_problem,
+    places_of,
+    renamed,
+    with_changes,
+)
 from screens.streamlit_support import finish_callbacks
 from screens.streamlit_support.escape_markdown import escaped, small
 from screens.streamlit_support.language import current, ui_text
@@ -57,6 +64,8 @@ class Style:
     advised: bool = True
     label: Literal["visible", "collapsed"] = "visible"
     hint: str = ""
+    for_all_sites: bool = False
+    """Whether a number that is entered for one site is the answer of every site."""
 
 
 SIDEBAR = Style()
@@ -213,6 +222,7 @@ def _show_number(
         step=1,
         placeholder=hint if style.label == "visible" else "",
         label_visibility=style.label,
+        kwargs={"for_all_sites": style.for_all_sites},
         **_binding(place, question, key, titled=bool(short)),
     )
     if question.may_be_unknown and not style.scope:
@@ -332,7 +342,7 @@ def _choices(question: Question, answers: Mapping[str, Answer]) -> tuple[str, ..
     return question.choices({other: answers[other].value for other in question.choices_for})
 
 
-def _on_change(place: Place, question: Question, key: str) -> None:
+def _on_change(place: Place, question: Question, key: str, *, for_all_sites: bool = False) -> None:
     """Put a widget's value into the design, or leave it in the field with its problem."""
     text = st.session_state[key]
     if isinstance(text, bool):
@@ -348,17 +358,16 @@ def _on_change(place: Place, question: Question, key: str) -> None:
         text = _providers_text(place, text)
     if not text and question.id == "host_release" and key == key_of(place, question, "main"):
         text = UNKNOWN  # outside the sidebar, an empty field asks for a proposal
-    if not text:
-        state.commit(answered(state.design(), place, question, None))
-        return
     try:
-        value = _parse(question, text)
+        value = _parse(question, text) if text else None
     except ScalarProblem as problem:
         _refused()[key] = Problem(
             problem.code, 1, 1, problem.expected, text, question.label[current()], problem.nearest
         )
     else:
-        state.commit(answered(state.design(), place, question, value))
+        places = places_of(state.design(), "site") if for_all_sites else (place,)
+        changes = ((owner.point(question.id), value) for owner in places)
+        state.commit(with_changes(state.design(), changes))
 
 
 def _parse(question: Question, text: str) -> Value:

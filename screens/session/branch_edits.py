@@ -14,6 +14,7 @@ from knowledge.search.changes import edited
 from knowledge.text.catalogue import phrase
 from screens.session.dependency_edits import dependency_text, rename_workloads, with_dependencies
 from screens.session.design_edits import Place, numbered_names, unused_name, without
+from screens.session.growth_edits import growth_for_new_site
 from screens.session.twin_edits import claim_name_at
 
 
@@ -22,7 +23,8 @@ def with_branch(design: Design, language: str) -> Design:
     name = unused_name(phrase("screens.branch.default", language), design.sites)
     release = design.sites[0].answers.get("host_release", UNKNOWN)
     in_operation = design.sites[0].answers.get("standing") == "yes"
-    branch = Entity(name, {"host_release": UNKNOWN if in_operation else release})
+    answers = {"host_release": UNKNOWN if in_operation else release}
+    branch = Entity(name, answers | growth_for_new_site(design))
     return replace(design, sites=(*design.sites, branch))
 
 

@@ -31,6 +31,10 @@ _STARTING_VALUES = {
     "low": ("1 d", "1 d", "1 d", "3 d"),
 }
 """RPO and RTO within the site, then after its loss. A restart on another host meets all three."""
+_BY_RESTORE = {"critical": ("2 d", "3 d"), "standard": ("2 d", "7 d"), "low": ("7 d", "14 d")}
+"""RPO and RTO where only a backup is left: made daily, a day on its way, restored on new hosts."""
+_TAKING_OVER = frozenset({("role", "dr"), (TWO_PLACES, "yes"), ("offsite.azure", "yes")})
+_RESTORING = frozenset({("offsite.backup", "yes")})
 _PROTECTED_TIERS = 2
 
 
@@ -42,13 +46,11 @@ def machine_count(workloads: Iterable[Entity]) -> int:
 
 def has_second_location(design: Design) -> bool:
     """Whether there is a place that is meant to take over."""
-    signs = {
-        ("role", "dr"),
-        (TWO_PLACES, "yes"),
-        ("offsite.azure", "yes"),
-        ("offsite.backup", "yes"),
-    }
-    return any(site.answers.items() & signs for site in design.sites)
+    return _has_any(design, _TAKING_OVER | _RESTORING)
+
+
+def _has_any(design: Design, answers: frozenset[tuple[str, str]]) -> bool:
+    return any(site.answers.items() & answers for site in design.sites)
 
 
 def with_default_tiers(design: Design, language: str) -> Design:
@@ -67,6 +69,8 @@ def _preset_limits(design: Design, level: str) -> dict[str, Value]:
     limits = _STARTING_VALUES[level]
     if level == "critical" and any(site.answers.get(TWO_PLACES) == "yes" for site in design.sites):
         limits = (*limits[:2], *limits[:2])
+    elif _has_any(design, _RESTORING) and not _has_any(design, _TAKING_OVER):
+        limits = (*limits[:2], *_BY_RESTORE[level])
     return dict(zip(tiers.LIMITS, map(parse_duration, limits), strict=True))
 
 
@@ -94,10 +98,11 @@ def following_locations(before: Design, after: Design) -> Design:
             if tier.is_assumed(tiers.SURVIVE_SITE):
                 survives = "yes" if protected and position < _PROTECTED_TIERS else "no"
                 after = _with_preset(after, position, tiers.SURVIVE_SITE, survives)
-    old, new = _preset_limits(before, "critical"), _preset_limits(after, "critical")
-    for question in tiers.LIMITS:
-        if after.tiers[0].assumed.get(question) == old[question] != new[question]:
-            after = _with_preset(after, 0, question, new[question])
+    for position, level in enumerate([*_STARTING_VALUES][: len(after.tiers)]):
+        old, new = _preset_limits(before, level), _preset_limits(after, level)
+        for question in tiers.LIMITS:
+            if after.tiers[position].assumed.get(question) == old[question] != new[question]:
+                after = _with_preset(after, position, question, new[question])
     return after
 
 

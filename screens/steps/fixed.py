@@ -9,25 +9,26 @@ import streamlit as st
 from facts.answers import site_answers
 from facts.question_bank import PROPOSE, by_id
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.estate.planning.storage_parts import SECOND_STORAGE
 from knowledge.search.proposals.open_points import STORAGE, storage_is_open
 from knowledge.text.sentences import comma_list
 from screens.questionnaire.questionnaire import choose_place
 from screens.questionnaire.widgets import Style, seed
 from screens.session import selection, state
-from screens.session.design_edits import WHOLE, Place, with_answers
-from screens.steps import host_models
-from screens.steps.fields import ADVISED, checkbox, grid, short_field
+from screens.session.design_edits import Place, with_answers
+from screens.session.growth_edits import GROWTH
+from screens.steps import growth, host_models, owned
+from screens.steps.fields import ADVISED, grid, short_field
+from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
 
-HOSTS = ("host_count", "host_release", "host_cores", "host_memory", "standing", "host_edition")
-_RESERVES = ("growth_percent", "spare_hosts", "vcpu_per_core")
+HOSTS = ("host_count", "host_release", "host_cores", "host_memory", "host_edition")
+_RESERVES = (GROWTH, "spare_hosts", "vcpu_per_core")
 DISKS = ("volume_gb", "s2d.drives", "s2d.drive_gb")
 
 
 def show() -> None:
-    """Show hosts, storage and reserves of one site."""
+    """Show hosts, storage and reserves of one site, and what is there already."""
     place = choose_place(state.design(), "site", "main")
     if place is None:
         return
@@ -38,20 +39,14 @@ def show() -> None:
     with storage:
         st.markdown(f"### {ui_text('screens.row.storage')}", anchors=False)
         show_storage(place)
-        if not storage_is_open(state.design().site(*place.names)):
-            checkbox(place, ui_text("screens.fixed.storage-owned"), {"existing.storage": "yes"})
-            answers = state.design().site(*place.names).answers
-            if answers.get("existing.storage") == answers.get("witness.two_places") == "yes":
-                checkbox(place, ui_text("screens.fixed.storage-in-both"), {SECOND_STORAGE: "yes"})
         grid(place, DISKS, 1, _hinted(place))
     with reserves:
         st.markdown(f"### {ui_text('screens.fixed.reserves')}", anchors=False)
         show_reserves(place)
-    left, right = st.columns(2)
-    with left, details(ui_text("screens.fixed.owned"), "fixed-owned") as owned:
-        if owned.open:
-            show_owned(place)
-    with right, details(ui_text("screens.models"), "fixed-models") as models:
+    with st.container(key="owned", border=True, gap="xsmall"):
+        st.markdown(f"### {ui_text('screens.fixed.owned')}", anchors=False)
+        owned.show(place)
+    with details(ui_text("screens.models"), "fixed-models") as models:
         if models.open:
             host_models.show()
 
@@ -67,14 +62,10 @@ def show_reserves(place: Place) -> None:
     cluster = blueprint_of(state.advice()).clusters_at(*place.names)[0]
     for question in _RESERVES:
         style = replace(ADVISED, hint=ui_text("screens.assumed", value=getattr(cluster, question)))
-        short_field(place, question, style)
-
-
-def show_owned(place: Place, columns: int = 2) -> None:
-    """Show the questions on equipment and licences that need not be ordered."""
-    grid(place, (name for name in by_id("site") if name.startswith("existing.")), columns)
-    assurance = (name for name in by_id("design") if name.startswith("software_assurance."))
-    grid(WHOLE, assurance, columns)
+        if question == GROWTH:
+            growth.show(place, escaped(by_id("site")[GROWTH].label[current()]), style)
+        else:
+            short_field(place, question, style)
 
 
 def show_storage(place: Place) -> None:

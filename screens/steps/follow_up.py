@@ -26,15 +26,25 @@ from screens.questionnaire.progress import PendingQuestion, most_valuable
 from screens.questionnaire.questionnaire import answers_for
 from screens.session import selection, state
 from screens.session.design_edits import WHOLE, Place, answered, answers_at, missing, named_place
-from screens.steps import method_questions, owned_licences
-from screens.steps.fields import field
+from screens.session.growth_edits import GROWTH, is_growth_shared
+from screens.steps import growth, method_questions
+from screens.steps.fields import ADVISED, field
 from screens.steps.fixed import HOSTS
 from screens.streamlit_support.escape_markdown import escaped, small
 from screens.streamlit_support.language import current, ui_text
 
 MAX_QUESTIONS = 3
 _KEY, _PURCHASE = "follow-up-questions", "purchase"
-_ASKED_BEFORE = (*OBJECTIVES, *HOSTS, STORAGE, TWO_PLACES, "offsite.", "role", "instances")
+_ASKED_BEFORE = (
+    *OBJECTIVES,
+    *HOSTS,
+    STORAGE,
+    TWO_PLACES,
+    "offsite.",
+    "role",
+    "instances",
+    "standing",
+)
 _OF_METHODS = (*NEEDS, *SHARED_DISKS)
 _HARDWARE = ("s2d.", "smb3.", "persistent_reservation.", "places.", "host_processors", "adapters")
 """Asked only of existing hosts; for new ones the design specifies it."""
@@ -64,11 +74,21 @@ def show() -> None:
             )
         else:
             why = ui_text("screens.step.needed")
-        about.markdown(f"**{place_title(pending.place)}**  \n{small(why)}")
+        about.markdown(f"**{place_title(_subject(design, pending))}**  \n{small(why)}")
         with answer:
-            field(pending.place, pending.question.id, escaped(pending.question.title[current()]))
-    with st.container(horizontal=True, gap="large"):
-        owned_licences.show()
+            _show_field(pending)
+
+
+def _subject(design: Design, pending: PendingQuestion) -> Place:
+    return WHOLE if pending.question.id == GROWTH and is_growth_shared(design) else pending.place
+
+
+def _show_field(pending: PendingQuestion) -> None:
+    title = escaped(pending.question.title[current()])
+    if pending.question.id == GROWTH:
+        growth.show(pending.place, title, ADVISED)
+    else:
+        field(pending.place, pending.question.id, title)
 
 
 def _without_answers(design: Design, questions: list[PendingQuestion]) -> Design:
@@ -77,7 +97,8 @@ def _without_answers(design: Design, questions: list[PendingQuestion]) -> Design
             design = answered(design, pending.place, pending.question, None)
     unanswered = dict.fromkeys(_OF_METHODS)
     workloads = tuple(edited(workload, unanswered) for workload in design.workloads)
-    return replace(design, workloads=workloads)
+    sites = tuple(edited(site, {GROWTH: None}) for site in design.sites)
+    return replace(design, sites=sites, workloads=workloads)
 
 
 def _candidates(design: Design) -> Iterator[PendingQuestion]:
@@ -116,7 +137,7 @@ def _purchase_questions(design: Design) -> Iterator[tuple[Place, str]]:
         if len(sources.get(site.name, ())) > 1:
             yield Place("site", (site.name,)), "clusters.by_source"
         if site.name in sources:
-            yield Place("site", (site.name,)), "growth_percent"
+            yield Place("site", (site.name,)), GROWTH
     if databases:
         yield WHOLE, "software_assurance.sql"
     for cluster in assessment_of(state.advice()).blueprint.clusters.values():

@@ -27,6 +27,7 @@ from screens.session.design_edits import (
     with_answers,
     workloads_at,
 )
+from screens.session.growth_edits import growth_for_new_site
 from screens.session.tier_edits import has_second_location, with_initial_tiers, with_site_protection
 from screens.steps import branches
 from screens.steps.fields import PLAIN, checkbox, grid, short_field
@@ -152,7 +153,7 @@ def _add_distant_site() -> None:
     design = state.design()
     name = unused_name(ui_text("screens.distant.default"), design.sites)
     release = design.sites[0].answers.get("host_release", UNKNOWN)
-    site = Entity(name, {"role": "dr", "host_release": release})
+    site = Entity(name, {"role": "dr", "host_release": release, **growth_for_new_site(design)})
     _commit(replace(design, sites=(*design.sites, site)))
 
 

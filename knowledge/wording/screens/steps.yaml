@@ -157,12 +157,14 @@ tier.too-many: {en: "This would make more than {limit} workloads. Move whole wor
 fixed.hosts: {en: Hosts, ja: ホスト}
 fixed.reserves: {en: Reserves, ja: 余裕の見込み}
 fixed.by-cluster: {en: proposed for each cluster, ja: クラスターごとに提案}
+fixed.owned: {en: What you already have, ja: すでに保有しているもの}
+fixed.at-sites: {en: "{what} ({names})", ja: "{what} ({names})"}
+fixed.to-owned: {en: Say what you already have, ja: 保有しているものを入力}
+growth.shared: {en: It applies to all sites., ja: すべてのサイトに適用します。}
+growth.own: {en: "The sites have different figures; this one is for {site}.", ja: "サイトごとに値が異なります。この値は{site}に適用します。"}
 fixed.storage: {en: Kind of storage, ja: ストレージの種類}
-fixed.storage-owned: {en: We already have this storage, ja: 保有しているストレージを使う}
-fixed.storage-in-both: {en: The second building has one too, ja: 2 棟目にも保有している}
 storage.propose: {en: Propose it, ja: 提案に任せる}
 storage.local: {en: No shared storage, ja: 共有ストレージなし}
-fixed.owned: {en: Equipment and licences that you already have, ja: 保有している機器とライセンス}
 models: {en: Your own host models, ja: ホストの機種を指定}
 models.in-use: {en: "Hosts are chosen from: {names}", ja: "選定対象の機種: {names}"}
 models.file: {en: Host catalogue (YAML), ja: ホストのカタログ (YAML)}

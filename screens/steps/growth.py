@@ -1,0 +1,26 @@
+"""The one field for the growth of all sites."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import streamlit as st
+
+from screens.questionnaire.widgets import Style
+from screens.session import state
+from screens.session.design_edits import Place
+from screens.session.growth_edits import GROWTH, is_growth_shared
+from screens.steps.fields import field
+from screens.streamlit_support.escape_markdown import escaped, small
+from screens.streamlit_support.language import ui_text
+
+
+def show(place: Place, label: str, style: Style) -> None:
+    """Show the field; where the sites have different figures, it is that of one ``place``."""
+    design = state.design()
+    is_shared = is_growth_shared(design)
+    field(place, GROWTH, label, replace(style, for_all_sites=is_shared))
+    if is_shared:
+        st.markdown(small(ui_text("screens.growth.shared")))
+    elif len(design.sites) > 1:
+        st.markdown(small(ui_text("screens.growth.own", site=escaped(place.names[0]))))

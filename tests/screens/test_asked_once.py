@@ -1,0 +1,93 @@
+"""Growth and what is owned are asked once, and presets for a disaster suit the way of recovery."""
+
+import pytest
+
+from facts.design_file import parse
+from facts.question_bank import by_id
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.changes import at_site, changed
+from knowledge.search.proposals.variants import recommended
+from screens.session.branch_edits import with_branch
+from screens.session.design_edits import with_answers
+from screens.session.tier_edits import following_locations, move
+from tests.screens.test_presets import AS_OF, FOUR, SITE
+from tests.support.screen_driver import answer, design_of, key, markdown, opened, plain
+
+DEPOTS = parse("""
+schema: 1
+sites: [{name: HQ, host_release: 2025}, {name: Depot, host_release: 2025}]
+workloads:
+- {name: APP, site: HQ, product: other, memory: 8, processors: 2, disk_gb: 100}
+- {name: WMS, site: Depot, product: other, memory: 8, processors: 2, disk_gb: 100}
+""").design
+GROWTH = key("en", "growth_percent", "site", "HQ", "main")
+BACKUP = {
+    "offsite.backup": "yes",
+    "offsite.backup_hours": 36,
+    "offsite.restore_mb_s": 100,
+    "offsite.lead_hours": 48,
+}
+
+
+def growths(design):
+    return [site.answers.get("growth_percent") for site in design.sites]
+
+
+@pytest.mark.parametrize("step", ["fixed", "follow-up"])
+def test_one_growth_serves_all_sites(step):
+    at = opened("en", DEPOTS, step, answers=False)
+    answer(at, GROWTH, "20")
+    assert growths(design_of(at)) == [20, 20]
+    answer(at, GROWTH, None)
+    assert growths(design_of(at)) == [None, None]
+
+
+def test_a_new_site_gets_the_growth_of_the_others():
+    answers = {"growth_percent": 20}
+    design = changed(DEPOTS, [*at_site("HQ", answers), *at_site("Depot", answers)])
+    assert growths(with_branch(design, "en")) == [20, 20, 20]
+    at = opened("en", design, "locations", answers=False)
+    assert growths(design_of(at.button(key="add-distant-site").click().run())) == [20, 20, 20]
+
+
+def test_different_growths_are_not_overwritten():
+    design = changed(DEPOTS, at_site("Depot", {"growth_percent": 5}))
+    at = opened("en", design, "fixed", answers=False)
+    assert "this one is for HQ" in plain(markdown(at))
+    answer(at, GROWTH, "20")
+    assert growths(design_of(at)) == [20, 5]
+
+
+def test_what_is_owned_is_asked_once_and_in_one_box():
+    design = changed(DEPOTS, at_site("HQ", {"shared_storage.fc-san": "yes"}))
+    at = opened("en", design, "fixed", answers=False)
+    fields = (*at.button_group, *at.selectbox, *at.checkbox, *at.radio)
+    asked = [field.key for field in fields if "existing." in field.key or "standing" in field.key]
+    expected = {name for name in by_id("site") if name.startswith(("existing.", "standing"))}
+    expected.remove("existing.second_storage")  # the site has one building
+    assert sorted(asked) == sorted(key("en", name, "site", "HQ", "main") for name in expected)
+    answer(at, key("en", "existing.storage", "site", "HQ", "main"), "yes")
+    assert [site.answers.get("existing.storage") for site in design_of(at).sites] == ["yes", None]
+
+
+def after(design, answers):
+    return following_locations(design, with_answers(design, SITE, answers))
+
+
+def test_an_off_site_backup_alone_can_meet_the_presets_of_every_tier():
+    design = after(move(FOUR, [("SQL Server", None)], FOUR.tiers[0]), BACKUP)
+    advice = recommended(design, AS_OF)
+    assert assessment_of(advice).status.is_met
+    assert blueprint_of(advice).workloads["SQL Server"].offsite.kind == "backup-restore"
+
+
+def test_the_presets_return_with_a_faster_way_and_confirmed_limits_stay():
+    restoring = after(FOUR, BACKUP)
+    azure = after(restoring, {"offsite.azure": "yes"})
+    assert [tier.assumed["disaster.outage"] for tier in azure.tiers[:2]] == [3600, 4 * 3600]
+    at = opened("en", azure, "needs", answers=False)
+    confirmed = design_of(at.button(key="tier-confirm-1").click().run())
+    later = after(confirmed, {"offsite.azure": "no"})
+    assert later.tiers[1].stated["disaster.outage"] == 4 * 3600
+    assert later.tiers[0].assumed["disaster.outage"] > 24 * 3600
