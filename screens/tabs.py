@@ -8,13 +8,12 @@ import streamlit as st
 
 from knowledge.estate.planning.measurements import measurements_of
 from screens.common.advice_index import current_index
-from screens.results import downloads, order, sizing, summary
+from screens.results import documents_tab, downloads, order, sizing, summary
 from screens.results.overview import first_screen
 from screens.session import open_tab
 from screens.steps import frame
 from screens.streamlit_support.controlled import choice
 from screens.streamlit_support.language import current, ui_text
-from screens.versions.tab import show_versions
 from screens.why import tab as why
 
 Search = Callable[[], None]
@@ -39,9 +38,7 @@ def show() -> Search | None:
         _show_beside_tabs(opened)
         with st.container(key="summary", gap="xsmall"):
             summary.show()
-        if opened == "documents":
-            _show_screen_choice(opened, open_tab.TABS[opened], screen)
-        elif not current_index().ready:
+        if opened != "documents" and not current_index().ready:
             first_screen.show_way_to_questions(current_index())
             return None
         return _SCREENS[screen]()
@@ -105,6 +102,5 @@ _SCREENS: dict[str, Callable[[], Search | None]] = {
     open_tab.WHY: lambda: why.show(current_index()),
     open_tab.ARCHITECTURE: lambda: why.show(current_index()),
     "order": _show_order,
-    "hand-over": downloads.show,
-    "versions": show_versions,
+    "hand-over": documents_tab.show,
 }

@@ -29,7 +29,7 @@ from screens.inventory.upload import MAX_MB
 from screens.session import state
 from screens.session.design_edits import Place
 from screens.session.selection import edit_answers
-from screens.steps import owned_licences
+from screens.steps import frame
 from screens.streamlit_support.controlled import choice
 from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
@@ -57,10 +57,13 @@ def _show_reservations(advice: Advice) -> None:
     assessment = assessment_of(advice)
     for text in reservation_texts(assessment, current()):
         st.markdown(escaped(text))
-    if reservations(assessment.blueprint, assessment.order).undecided:
+    found = reservations(assessment.blueprint, assessment.order)
+    if found.undecided:
         label = ui_text("order.screen.keep-undecided")
         st.button(label, key="order-keep-undecided", on_click=_keep_undecided)
-    owned_licences.show()
+    if found.licences:
+        label = ui_text("screens.fixed.to-owned")
+        st.button(label, key="order-to-owned", on_click=frame.jump_to, args=("fixed",))
 
 
 def _keep_undecided() -> None:

@@ -14,7 +14,7 @@ TABS = {
     "overview": (FIRST,),
     "why": (WHY, ARCHITECTURE),
     "order": ("order",),
-    "documents": ("hand-over", "versions"),
+    "documents": ("hand-over",),
 }
 _FORMER = {
     "methods": WHY,
@@ -24,6 +24,7 @@ _FORMER = {
     "notes": ARCHITECTURE,
     "sizing": "order",
     "failures": FIRST,
+    "versions": "hand-over",
 }
 """Where the addresses of earlier releases lead."""
 SITE_LOSS = "part-site-loss"

@@ -13,11 +13,10 @@ from streamlit.testing.v1 import AppTest
 from documents.handover.files import FILES, HEARING
 from documents.handover.questionnaire.reading import read_questionnaire
 from documents.illustrated import embedded
-from documents.report import engineer_notes, report
+from documents.report import engineer_notes
 from facts.design_file import parse
 from facts.question_bank import by_id
 from knowledge.reasoning.advisor import advise
-from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES, catalogue, phrase
 from screens.common.file_buttons import file_stem
 from screens.session import undo
@@ -137,7 +136,6 @@ def marked() -> Any:
 @pytest.mark.parametrize("tab", thinned((*_SCREENS, GRID), 2))
 def test_after_clearing_the_server_knows_nothing_of_the_design(tab: str) -> None:
     at = opened("en", marked(), tab, unfold=True)
-    at.session_state["report-preview"] = True
     answer(at, key("en", "host_count", "site", f"{MARK} Main"), "8")
     assert MARK in repr(at.session_state)
     at.session_state["clear-everything"] = True
@@ -150,36 +148,15 @@ def test_after_clearing_the_server_knows_nothing_of_the_design(tab: str) -> None
     assert MARK not in repr(at.session_state)
 
 
-def test_no_report_is_written_before_somebody_asks(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_no_file_is_written_before_somebody_asks(monkeypatch: pytest.MonkeyPatch) -> None:
     def never(*_: object, **__: object) -> str:
         raise AssertionError("nobody has asked for this")
 
-    for name in ("report", "embedded", "bundle", "json_text", "write", "make_file"):
+    for name in ("bundle", "json_text", "write", "make_file", "engineer_notes"):
         monkeypatch.setattr(f"screens.results.downloads.{name}", never)
     monkeypatch.setattr("documents.handover.questionnaire.workbook.hearing_workbook", never)
-    at = opened("en", example("reference-design-2022"), "hand-over")
-    assert not at.code
-
-
-@pytest.mark.parametrize("language", LANGUAGES)
-def test_the_preview_is_the_report_and_is_written_once(
-    language: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    written = []
-
-    def counted(*arguments: Any) -> str:
-        written.append(arguments)
-        return report(*arguments)
-
-    monkeypatch.setattr("screens.results.downloads.report", counted)
-    design = example("two-workgroup-hosts-2022")
-    at = opened(language, design, "hand-over")
-    at.session_state["report-preview"] = True
-    for _ in range(3):
-        at.run()
-    advice = recommended(design, str(design.answers["as_of"]))
-    assert [element.value.strip() for element in at.code] == [report(advice, language).strip()]
-    assert len(written) == 1
+    at = opened("en", example("reference-design-2022"), "hand-over", details=True)
+    assert "download-word" in {button.key for button in at.download_button}
 
 
 @pytest.mark.parametrize("language", LANGUAGES)

@@ -3,18 +3,19 @@
 from facts.inventory.reading import read_text
 from screens.inventory.intake import Intake
 from screens.inventory.review import new_review, reviewed_design
-from tests.support.screen_driver import markdown, opened
+from tests.support.screen_driver import answer, key, markdown, opened, show_tab
 
 TWO_SITES = (
     "VM,CPU,RAM,Disk,OS,Site,In scope\n"
     "a,2,8,50,Windows Server 2022,East,yes\nb,2,8,50,Windows Server 2022,West,TBD"
 )
+LICENCES = key("en", "existing.windows_licences", "site", "East", "main")
 
 
 def test_one_answer_on_licences_serves_all_sites():
     design = reviewed_design(new_review(read_text(TWO_SITES)), "en")
-    at = opened("en", design, "follow-up", answers=False)
-    at.radio(key="owned-windows_licences-en").set_value("yes").run()
+    at = opened("en", design, "fixed", answers=False)
+    answer(at, LICENCES, "yes")
     sites = at.session_state["design"].sites
     assert [site.answers["existing.windows_licences"] for site in sites] == ["yes", "yes"]
 
@@ -26,7 +27,9 @@ def test_the_order_list_drops_each_reservation_once_it_is_answered():
     at.button(key="order-keep-undecided").click().run()
     assert "leaves open" not in markdown(at)
     assert "assuming that none can be reused" in markdown(at)
-    at.radio(key="owned-windows_licences-en").set_value("no").run()
+    at.button(key="order-to-owned").click().run()
+    answer(at, LICENCES, "no")
+    show_tab(at, "order")
     assert "assuming that none can be reused" not in markdown(at)
 
 

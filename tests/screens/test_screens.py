@@ -9,11 +9,9 @@ from pathlib import Path
 import pytest
 from streamlit.testing.v1 import AppTest
 
-from documents.report import report
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import advise
-from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.chains import row_of
 from knowledge.text.explanation import option_label, source_text
@@ -119,16 +117,6 @@ def test_a_conflict_shows_both_sides() -> None:
     assert "decided by the house rule" in shown
     for side in ("combined-clustering-discouraged", "combined-clustering-recommended"):
         assert plain(guidance()[side].text["en"]) in shown
-
-
-@pytest.mark.parametrize("language", LANGUAGES)
-def test_the_report_is_that_of_the_documents_room(language: str) -> None:
-    design = example("two-workgroup-hosts-2022")
-    at = opened(language, design, "hand-over")
-    at.session_state["report-preview"] = True
-    at.run()
-    advice = recommended(design, str(design.answers["as_of"]))
-    assert report(advice, language).strip() in [element.value.strip() for element in at.code]
 
 
 @pytest.mark.parametrize("language", LANGUAGES)

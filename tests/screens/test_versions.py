@@ -14,7 +14,7 @@ from knowledge.search.comparison.signing import signed
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.session.design_edits import Place
-from screens.versions import tab
+from screens.versions import compare
 from tests.support.example_advice import changed
 from tests.support.screen_driver import (
     design_of,
@@ -33,7 +33,10 @@ FCI = example("fci-on-vhd-set-2019")
 
 
 def test_a_version_is_signed_and_the_overview_tells_later_what_is_different() -> None:
-    at = opened("en", FCI, "versions")
+    at = opened("en", FCI, "hand-over")
+    at.button(key="open-sign").click().run()
+    at.button(key="sign-now").click().run()
+    assert (design_of(at), len(at.error)) == (FCI, 1), "a version needs a name"
     at.text_input(key="sign-name").set_value("1.0, K. Abe")
     at.text_input(key="sign-signer").set_value("Architect")
     at.button(key="sign-now").click().run()
@@ -41,6 +44,8 @@ def test_a_version_is_signed_and_the_overview_tells_later_what_is_different() ->
     design = design_of(at)
     assert [(version.name, version.date) for version in design.signed] == [("1.0, K. Abe", TODAY)]
     assert design.signed[0].signer == "Architect"
+    assert "Last signed: 1.0, K. Abe" in plain(markdown(at))
+    at.button(key="open-compare").click().run()
     at.selectbox(key="compare-with-en").select_index(0).run()
     assert plain(markdown(at)).count("Nothing has changed since then") == 2
     assert parse(write(design)).design == design
@@ -55,7 +60,8 @@ def test_a_version_is_signed_and_the_overview_tells_later_what_is_different() ->
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_hosts_of_another_release_are_compared_with_the_way_there(language: str) -> None:
-    at = opened(language, FCI, "versions")
+    at = opened(language, FCI, "versions")  # the address of the former screen
+    at.button(key="open-compare").click().run()
     box = at.selectbox(key=f"compare-with-{language}")
     box.set_value(next(option for option in box.options if "2025" in option)).run()
     assert not at.exception
@@ -113,7 +119,7 @@ def test_signed_versions_and_overrides_outlive_an_answer() -> None:
 def test_what_is_compared_can_be_downloaded(monkeypatch: pytest.MonkeyPatch) -> None:
     files = {}
     monkeypatch.setattr(
-        tab, "download_button", lambda _, make, *rest, **__: files.update({rest[-1]: make})
+        compare, "download_button", lambda _, make, *rest, **__: files.update({rest[-1]: make})
     )
     design = signed(advise(FCI, TODAY), "1.0", TODAY)
     at = opened("en", changed(design, site="Main", answers={"host_count": 4}), "overview")

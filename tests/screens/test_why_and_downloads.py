@@ -1,9 +1,10 @@
 """The screens show chains with one verdict, one notice of change, and the Markdown first."""
 
-from documents.report import report
+from documents.illustrated import embedded
 from knowledge.search.changes import at_site, changed
 from knowledge.search.comparison.signing import signed
 from knowledge.search.proposals.variants import recommended
+from knowledge.text.catalogue import phrase
 from screens.why.ending import DECISIONS
 from tests.screens.test_method_questions import APP, CLUSTER, design_with
 from tests.support.screen_driver import markdown, opened, plain, show_tab, take
@@ -61,11 +62,11 @@ def test_the_markdown_comes_first_and_names_the_file_with_all_parts(monkeypatch)
     monkeypatch.setattr(
         "streamlit.download_button", lambda label, data, **_: buttons.update({label: data})
     )
-    at = opened("en", design_with(APP), "hand-over", answers=False)
-    first, second, *_ = buttons
-    short, whole = buttons[first]().decode(), buttons[second]().decode()
-    assert short == report(at.session_state["advice"], "en")
-    assert second in plain(short)
+    at = opened("en", design_with(APP), "hand-over", answers=False, details=True)
+    first, named = next(iter(buttons)), phrase("screens.download.whole", "en")
+    short, whole = buttons[first]().decode(), buttons[named]().decode()
+    assert short == embedded(at.session_state["advice"], "en").text
+    assert named in plain(short)
     for heading in ("\n# Appendix A", "\n# Appendix F", "\n# Notes for the engineer"):
         assert heading in whole
         assert heading not in short

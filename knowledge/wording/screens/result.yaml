@@ -28,6 +28,6 @@ row.licences: {en: "Core licences: {licences}", ja: "コア ライセンス: {li
 load.memory: {en: Memory, ja: メモリ}
 load.processors: {en: Processors, ja: プロセッサ}
 load.disk: {en: Disk, ja: ディスク}
-load.planned-free: {en: "incl. {n} % planned free", ja: "予備 {n} % を含む"}
+load.planned-free: {en: "+ {n} % planned free", ja: "+ 計画上の空き {n} %"}
 load.unknown: {en: No figures to compare, ja: 比較する数値なし}
 download.rationale: {en: Download the rationale (Markdown), ja: 基本設計書をダウンロード (Markdown)}

@@ -1,5 +1,4 @@
 # Compare and sign, and options taken by override (screens/versions/).
-tab.versions: {en: Compare and sign, ja: 比較と署名}
 versions.title: {en: Version, ja: 版の管理}
 versions.unsigned: {en: Not signed yet., ja: まだ署名されていません。}
 versions.last: {en: "Last signed: {name} ({date}) {signer}", ja: "最新の署名: {name} ({date}) {signer}"}

@@ -188,7 +188,7 @@ def load_bars(briefing: Briefing, clusters: Sequence[str]) -> str:
         if len(clusters) > 1:
             case = f"{cluster_name(assessment.blueprint, name, current())}: {case}"
         bars.append(
-            f"<div>{label} <b>{'' if usage.complete else '≥ '}{usage.percent} %</b>"
+            f"<div>{label} <b>{'' if usage.complete else '≥ '}{usage.used_percent} %</b>"
             f"<div class='bar {standing}'><div style='width:{used}%'></div>"
             f"<span style='width:{min(free, 100 - used)}%'></span></div>"
             f"<small>{escape(case)}</small></div>"
