@@ -8,8 +8,8 @@
   label: {en: "Move from vSphere", ja: "vSphere からの移行"}
   title: {en: "Will VMs be moved to this site from VMware vSphere?", ja: "このサイトの仮想マシンは VMware vSphere から移行しますか"}
   help:
-    en: "If so, the report plans the move in waves: how each VM moves, when each vSphere host becomes free, and how to go back."
-    ja: "「はい」の場合、報告書に段階移行の計画を記載します。仮想マシンごとの移行方法、vSphere ホストを空ける順序、切り戻しの方法が含まれます。"
+    en: "If so, the rationale plans the move in waves: how each VM moves, when each vSphere host becomes free, and how to go back."
+    ja: "「はい」の場合、基本設計書に段階移行の計画を記載します。仮想マシンごとの移行方法、vSphere ホストを空ける順序、切り戻しの方法が含まれます。"
 - id: vsphere.hosts
   kind: count
   least: 1

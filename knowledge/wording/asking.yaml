@@ -5,7 +5,7 @@ others: {en: "{count} more decisions", ja: "ほか {count} 件"}
 finding: {en: "the finding “{name}”", ja: "指摘事項「{name}」"}
 task: {en: "the task “{name}”", ja: "作業項目「{name}」"}
 calculation: {en: "Used to calculate capacity, replication and recovery.", ja: "容量、レプリケーション、復旧の計算に使用します。"}
-title-block: {en: "Shown in the title block of the report.", ja: "基本設計書の表紙に記載します。"}
+title-block: {en: "Shown in the title block of the rationale.", ja: "基本設計書の表紙に記載します。"}
 not-asked: {en: "Because {what}", ja: "{what}のため"}
 open: {en: "Not known yet, because {what}", ja: "{what}のため未定"}
 answer: {en: "“{question}” is “{value}”", ja: "「{question}」が「{value}」"}

@@ -44,7 +44,7 @@ chain.kind.Task: {en: Task, ja: 作業項目}
 
 sheet.title: {en: Requirements questionnaire for Hyper-V high availability, ja: Hyper-V 高可用性 ヒアリングシート}
 sheet.about:
-  en: Words in code font are those of the design file. If a question is not answered, its default is used, and the report marks it as assumed.
+  en: Words in code font are those of the design file. If a question is not answered, its default is used, and the rationale marks it as assumed.
   ja: 等幅フォントの語は、設計ファイルでの表記である。回答のない質問は既定値で判定し、基本設計書に仮定として記載する。
 sheet.design: {en: Design as a whole, ja: 設計全体}
 sheet.site: {en: For each site, ja: サイトごと}

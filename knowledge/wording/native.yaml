@@ -1,6 +1,6 @@
 # What is unavailable when a library with native code does not load.
 word:
-  en: "Word documents cannot be written here, because a library did not load ({reason}). The design document is still available as Markdown."
+  en: "Word documents cannot be written here, because a library did not load ({reason}). The rationale is still available as Markdown."
   ja: "ライブラリを読み込めないため、この環境では Word 文書を作成できません ({reason})。基本設計書は Markdown 形式で出力できます。"
 slides:
   en: "PowerPoint decks cannot be written here, because a library did not load ({reason}). The drawings are still available for draw.io."

@@ -19,8 +19,8 @@ def show(place: Place, label: str, style: Style) -> None:
     """Show the field; where the sites have different figures, it is that of one ``place``."""
     design = state.design()
     is_shared = is_growth_shared(design)
-    field(place, GROWTH, label, replace(style, for_all_sites=is_shared))
     if is_shared:
-        st.markdown(small(ui_text("screens.growth.shared")))
-    elif len(design.sites) > 1:
+        label += f" :gray-badge[{ui_text('screens.growth.shared')}]"
+    field(place, GROWTH, label, replace(style, for_all_sites=is_shared))
+    if len(design.sites) > 1 and not is_shared:
         st.markdown(small(ui_text("screens.growth.own", site=escaped(place.names[0]))))

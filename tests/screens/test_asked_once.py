@@ -2,9 +2,13 @@
 
 import pytest
 
+from documents.report import report
 from facts.design_file import parse
 from facts.question_bank import by_id
+from knowledge.briefing.briefing import briefing_of
 from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Measure
+from knowledge.estate.assessment.utilisation import utilisation
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import at_site, changed
 from knowledge.search.proposals.variants import recommended
@@ -12,6 +16,7 @@ from screens.session.branch_edits import with_branch
 from screens.session.design_edits import with_answers
 from screens.session.tier_edits import following_locations, move
 from tests.screens.test_presets import AS_OF, FOUR, SITE
+from tests.support.hospital import HOSPITAL
 from tests.support.screen_driver import answer, design_of, key, markdown, opened, plain
 
 DEPOTS = parse("""
@@ -69,6 +74,21 @@ def test_what_is_owned_is_asked_once_and_in_one_box():
     assert sorted(asked) == sorted(key("en", name, "site", "HQ", "main") for name in expected)
     answer(at, key("en", "existing.storage", "site", "HQ", "main"), "yes")
     assert [site.answers.get("existing.storage") for site in design_of(at).sites] == ["yes", None]
+
+
+def test_new_storage_shows_its_use_apart_from_its_planned_free_space():
+    advice = recommended(HOSPITAL, AS_OF)
+    briefing = briefing_of(advice)
+    (use,) = utilisation(briefing.assessment).values()
+    (disk,) = (usage for usage in use.usages if usage.resource is Measure.DISK)
+    free = disk.percent - disk.used_percent
+    assert disk.used_percent < 80 < 90 < disk.percent
+    at = opened("en", HOSPITAL, "overview", answers=False)
+    (bars,) = (part.proto.body for part in at.get("html") if "class='load-bars'" in part.proto.body)
+    assert f"Disk <b>{disk.used_percent} %" in bars
+    text = report(advice, "en").replace("\xa0", " ")
+    assert f"{disk.used_percent} % + {free} % planned free" in text
+    assert f"{disk.percent} %" not in text
 
 
 def after(design, answers):

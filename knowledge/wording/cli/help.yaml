@@ -11,7 +11,7 @@ verb.propose: {en: "show complete variants side by side", ja: "構成案を比�
 verb.methods: {en: "compare the methods that could protect each workload", ja: "ワークロードごとに保護方式を比較"}
 help.workload: {en: "only this workload; may be repeated", ja: "対象のワークロード (複数指定可)"}
 help.json: {en: "print JSON", ja: "JSON で出力"}
-verb.report: {en: "write the design document (Markdown)", ja: "基本設計書 (Markdown) を作成"}
+verb.report: {en: "write the rationale (Markdown)", ja: "基本設計書 (Markdown) を作成"}
 verb.assess: {en: "print required against achieved, the clusters and the order list as JSON", ja: "要件の充足状況、クラスター、調達品を JSON で出力"}
 verb.json: {en: "print the advice as data", ja: "判定結果をデータとして出力"}
 verb.why: {en: "show the reasons, down to the answers", ja: "判定の根拠を回答までさかのぼって表示"}
@@ -19,7 +19,7 @@ verb.what-if: {en: "find the changes that would make an option possible", ja: "�
 verb.hangs-on: {en: "find the answers that would change a decision", ja: "決定を左右する回答を検索"}
 verb.sign: {en: "store this version in the design file under a name", ja: "現在の版に名前を付けて設計ファイルに記録"}
 verb.compare: {en: "compare a design with another, with a change to it, or with its signed version", ja: "別の設計、条件を変えた場合、または署名版と比較"}
-verb.word: {en: "write the design document with drawings and appendices (Word)", ja: "構成図と付録を含む基本設計書 (Word) を作成"}
+verb.word: {en: "write the rationale with drawings and appendices (Word)", ja: "構成図と付録を含む基本設計書 (Word) を作成"}
 verb.order: {en: "write the order list with cells for prices (Excel)", ja: "単価の記入欄付きの調達品一覧 (Excel) を作成"}
 verb.prices: {en: "store the prices of a filled order list in the design", ja: "記入済みの調達品一覧の単価を設計に保存"}
 help.priced-workbook: {en: "an order list with unit prices filled in", ja: "単価を入力した調達品一覧"}

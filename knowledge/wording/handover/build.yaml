@@ -18,7 +18,7 @@ build.use.5:
   en: Follow the numbers, across sites and including the manual steps. The scripts are written for new hosts with Windows Server 2016 or later; older releases lack some of the commands.
   ja: 手作業の手順も含め、サイトをまたいで番号順に実施します。スクリプトの対象は、Windows Server 2016 以降の新規ホストです。それより前のバージョンでは、一部のコマンドを使用できません。
 build.not-met:
-  en: "**This design misses a requirement or cannot be built as stated.** Read the summary of the design document before you build it."
+  en: "**This design misses a requirement or cannot be built as stated.** Read the summary of the rationale before you build it."
   ja: "**この設計には、満たしていない要件または指定どおりに構成できない項目があります。** 構築の前に、基本設計書の概要を確認してください。"
 build.standing:
   en: This site is in operation, but the steps below build it from new hosts. On running hosts, use `Test-Built.ps1`, which only reads, and plan each change yourself.

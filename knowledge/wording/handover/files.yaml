@@ -7,7 +7,7 @@ file.drawio: {en: "drawings that can be edited (draw.io)", ja: "編集可能な�
 file.slides: {en: "slides with the drawings (PowerPoint)", ja: "構成図のスライド (PowerPoint)"}
 file.decisions: {en: "decision records (ZIP of Markdown, MADR)", ja: "意思決定記録 (MADR 形式の Markdown の ZIP)"}
 file.sarif: {en: "findings for code scanning (SARIF)", ja: "コード スキャン用の指摘事項 (SARIF)"}
-file.word: {en: "design document with drawings and appendices (Word)", ja: 構成図と付録を含む基本設計書 (Word)}
+file.word: {en: "rationale with drawings and appendices (Word)", ja: 構成図と付録を含む基本設計書 (Word)}
 file.hearing: {en: "requirements questionnaire (Excel)", ja: 記入用のヒアリングシート (Excel)}
 contents: {en: Contents, ja: 目次}
 
@@ -16,7 +16,7 @@ page.network: {en: "Networks: {name}", ja: "ネットワーク構成: {name}"}
 slides.omitted: {en: Not in these slides, ja: このスライドに含まれない図}
 slides.omitted.alike: {en: "Further sites that are built like {site}: {count}. The overview names them.", ja: "{site}と同じ構成の {count} サイト (サイトの全体像を参照)"}
 slides.omitted.physical: {en: "Further pages of the topology: {count}. The file for draw.io has them.", ja: "物理構成図の残り {count} ページ (draw.io 用のファイルに収録)"}
-slides.omitted.failures: {en: "Further required failures: {count}. The design document has the results.", ja: "要件の対象となる障害の残り {count} 件 (結果は基本設計書に記載)"}
+slides.omitted.failures: {en: "Further required failures: {count}. The rationale has the results.", ja: "要件の対象となる障害の残り {count} 件 (結果は基本設計書に記載)"}
 slides.omitted.network: {en: "Further pages of the networks: {count}. The file for draw.io has them.", ja: "ネットワーク構成図の残り {count} ページ (draw.io 用のファイルに収録)"}
 
 sarif.refused: {en: Preference or requirement that cannot be met, ja: 満たせない希望または要件}

@@ -8,7 +8,7 @@ choose.workload: {en: Answer for workload, ja: 回答するワークロード}
 choose.link: {en: Answer for connection, ja: 回答するサイト間接続}
 all-of.workload: {en: Workloads, ja: ワークロード}
 whole: {en: Whole design, ja: 設計全体}
-title-block: {en: Title block of the report, ja: 基本設計書の表紙}
+title-block: {en: Title block of the rationale, ja: 基本設計書の表紙}
 environment: {en: Environment and house rules, ja: 環境と社内基準}
 name-of.site: {en: Name of the site, ja: サイト名}
 name-of.workload: {en: Name of the workload, ja: ワークロード名}

@@ -160,7 +160,7 @@ fixed.by-cluster: {en: proposed for each cluster, ja: クラスターごとに�
 fixed.owned: {en: What you already have, ja: すでに保有しているもの}
 fixed.at-sites: {en: "{what} ({names})", ja: "{what} ({names})"}
 fixed.to-owned: {en: Say what you already have, ja: 保有しているものを入力}
-growth.shared: {en: It applies to all sites., ja: すべてのサイトに適用します。}
+growth.shared: {en: for all sites, ja: 全サイト共通}
 growth.own: {en: "The sites have different figures; this one is for {site}.", ja: "サイトごとに値が異なります。この値は{site}に適用します。"}
 fixed.storage: {en: Kind of storage, ja: ストレージの種類}
 storage.propose: {en: Propose it, ja: 提案に任せる}

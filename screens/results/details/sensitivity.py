@@ -56,7 +56,7 @@ def _show_rows(index: Index, lines: Sequence[tuple[Point, str]], key: str) -> No
 
 
 def _show_row(point: Point, line: str, key: str) -> None:
-    with st.container(horizontal=True, wrap=False, vertical_alignment="top", gap="small"):
+    with st.container(gap="xsmall"):
         st.markdown(line, width="stretch")
         st.button(
             ui_text("screens.inquiry.check-answer"),
@@ -68,7 +68,8 @@ def _show_row(point: Point, line: str, key: str) -> None:
 def show_all_checks() -> None:
     """Show the expander with the assumed answers that would change any decision."""
     index = current_index()
-    with slow_details(index.built, ui_text("screens.inquiry.check-all"), "check-all") as opened:
+    label = ui_text("screens.inquiry.check-all")
+    with slow_details(index.built, label, "check-all", compact=True) as opened:
         if not opened.open:
             return
         with showing_progress() as progress:

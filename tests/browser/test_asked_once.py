@@ -1,0 +1,29 @@
+"""The steps in Chromium: presets for a backup, one growth, and one box for what is owned."""
+
+from playwright.sync_api import expect
+
+from facts.question_bank import by_id
+from tests.browser.driver import design_of, widget
+from tests.browser.user import User
+
+
+def test_presets_follow_a_backup_and_one_growth_serves_a_branch_too(open_page):
+    user, site = User(open_page("en", answers=False), "en"), "Site 1"
+    user.press("start-steps")
+    user.press("add-role-file-server")
+    user.next("locations")
+    user.tick(by_id("site")["offsite.backup"].label["en"])
+    user.next("needs")
+    expect(user.field("tier", "1", "disaster.outage")).to_have_value("7 days")
+    user.press("step-back")
+    user.press("add-branch")
+    user.next("needs")
+    user.next("fixed")
+    user.type(user.field("site", site, "main", "growth_percent"), "20")
+    owned = widget(user.page, "owned")
+    switches = widget(user.page, f"site\n{site}\nmain\nexisting.switches\nen")
+    expect(owned).to_contain_text(by_id("site")["standing"].label["en"])
+    user.click(switches.get_by_role("radio", name="Yes"))
+    sites = design_of(user.page, "en").sites
+    assert [site.answers["growth_percent"] for site in sites] == [20, 20]
+    assert [site.answers.get("existing.switches") for site in sites] == ["yes", None]
