@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from itertools import zip_longest
 from typing import Generic, TypeVar
 
+from facts.sections.prices import Kind
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.checks import standing_of
@@ -303,13 +304,13 @@ def _order(results: Sequence[Advice]) -> Iterator[Line[None, Item]]:
     """The items that not all results have; those of one site and kind stand side by side."""
     orders = [assessment_of(advice).order for advice in results]
     common = set(orders[0]).intersection(*orders[1:])
-    alike: dict[tuple[str, str], list[list[Item]]] = {}
+    alike: dict[tuple[str, Kind], list[list[Item]]] = {}
     for column, order in enumerate(orders):
         for item in order:
             if item not in common:
                 alike.setdefault((item.site, item.kind), [[] for _ in orders])[column].append(item)
-    for (site, _), columns in alike.items():
-        for items in zip_longest(*columns):
+    for site, kind in sorted(alike, key=lambda key: list(Kind).index(key[1])):
+        for items in zip_longest(*alike[site, kind]):
             yield Line(None, (site,), _values(items))
 
 

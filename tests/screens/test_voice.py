@@ -50,8 +50,14 @@ def test_forms_are_looked_up_and_never_guessed(written, spoken):
 
 
 def shown(at):
+    """The texts of the screen. A document on it keeps its own written form."""
     elements = (*at.markdown, *at.caption, *at.warning, *at.info, *at.error)
-    return [*(element.value for element in elements), *(box.label for box in at.expander)]
+    document = (
+        at.container(key="document").markdown if at.session_state["tab"] == "hand-over" else ()
+    )
+    written = {element.value for element in document}
+    texts = (element.value for element in elements if element.value not in written)
+    return [*texts, *(box.label for box in at.expander)]
 
 
 @pytest.mark.parametrize(
