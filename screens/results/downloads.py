@@ -5,7 +5,7 @@ A file is generated only when its button is clicked.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Any
 
@@ -28,7 +28,7 @@ from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
 
 _HANDED_OVER = ("word", "slides", "order", "parameters", "tests", "build", "drawio", HEARING)
-_FOR_TOOLS = ("decisions", "sarif")
+_VERBS = (*_HANDED_OVER, "decisions", "sarif")
 _MARKDOWN = "text/markdown"
 _MAIN = {"icon": ":material/download:", "wrap": True}
 _LISTED = {"type": "tertiary", "wrap": True}
@@ -42,10 +42,11 @@ def show(advice: Advice) -> None:
     archive = partial(bundle, advice, language, filled_parameters.uploaded(advice))
     _download_button("bundle", f"{language}.zip", "application/zip", archive, **_MAIN)
     st.markdown(small(ui_text("screens.bundle-explained")))
+    verbs = [verb for verb in _VERBS if require_file(verb)]  # the archive lacks the others too
     with details(ui_text("screens.files.single"), "files-more", compact=True) as single:
         if single.open:
             with st.container(key="single-files", gap=None):
-                _show_single_files(advice)
+                _show_single_files(advice, verbs)
             filled_parameters.show_field(advice)
     filled_parameters.show_problems(advice)
     _download_button(
@@ -56,7 +57,7 @@ def show(advice: Advice) -> None:
     st.markdown(small(text), help=ui_text("screens.draft-explained"))
 
 
-def _show_single_files(advice: Advice) -> None:
+def _show_single_files(advice: Advice, verbs: Sequence[str]) -> None:
     language = current()
 
     def whole() -> str:
@@ -66,10 +67,8 @@ def _show_single_files(advice: Advice) -> None:
     notes = partial(engineer_notes, advice, language)
     _download_button("notes", f"engineer-notes.{language}.md", _MARKDOWN, notes, **_LISTED)
     values = filled_parameters.uploaded(advice)
-    for verb in (*_HANDED_OVER, *_FOR_TOOLS):
-        if require_file(verb):
-            make = partial(make_file, verb, advice, language, parameters=values)
-            file_button(verb, make, **_LISTED)
+    for verb in verbs:
+        file_button(verb, partial(make_file, verb, advice, language, parameters=values), **_LISTED)
     _download_button("json", "json", "application/json", partial(json_text, advice), **_LISTED)
 
 

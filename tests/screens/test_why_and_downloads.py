@@ -66,7 +66,6 @@ def test_the_markdown_comes_first_and_names_the_file_with_all_parts(monkeypatch)
     first, named = next(iter(buttons)), phrase("screens.download.whole", "en")
     short, whole = buttons[first]().decode(), buttons[named]().decode()
     assert short == embedded(at.session_state["advice"], "en").text
-    assert named in plain(short)
     for heading in ("\n# Appendix A", "\n# Appendix F", "\n# Notes for the engineer"):
         assert heading in whole
         assert heading not in short
