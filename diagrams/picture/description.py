@@ -21,7 +21,7 @@ _MAX_LISTED = 4
 
 def describe(picture: Picture, index: int = 0) -> str:
     """Return a page in words, below its headline."""
-    lines = [str(picture.headline.label)]
+    lines = [str(picture.page_headline(index).label)]
     if picture.pages:
         lines += Describer(picture.topology, picture.words).page(picture.pages[index])
     return "\n".join(map(visible, lines))
@@ -86,7 +86,8 @@ class Describer:
 
     def note(self, note: Note) -> str:
         """Return a note with its names and its tag."""
-        return self._aside(note.text, str(note.names), note.tag.text if note.tag else "")
+        state = self._words.text("mark.lost") if note.is_lost else ""
+        return self._aside(note.text, str(note.names), note.tag.text if note.tag else "", state)
 
     def loss(self, card: Card) -> str:
         """Return what the loss of a site means."""
@@ -117,13 +118,10 @@ class Describer:
             for band in map(topology.bands.__getitem__, page.bands):
                 if band.card == card.key:
                     yield self.line(str(band.names), [*self.band(band), *self._copies(band)])
-        for card in partners:
-            if link := topology.link(hub.key, card.key):
-                ends = self._phrase("between", first=hub.title, second=card.title)
-                mark = (
-                    self._words.text(f"mark.{link.standing}") if link.standing.is_exception else ""
-                )
-                yield self.line(ends, [link.speed, mark])
+        for key, link in topology.links_from(hub.key, (card.key for card in partners)).items():
+            ends = self._phrase("between", first=hub.title, second=topology.cards[key].title)
+            mark = self._words.text(f"mark.{link.standing}") if link.standing.is_exception else ""
+            yield self.line(ends, [link.speed, link.remark, mark])
 
     def _card(self, card: Card) -> Iterator[str]:
         words, title = self._words, self._aside(str(card.title), card.role, card.release)

@@ -10,8 +10,8 @@ from diagrams.canvas import Canvas
 from diagrams.picture.content.bands import bands_and_arrows, drawn_classes
 from diagrams.picture.content.cards import topology_of
 from diagrams.picture.content.failures import damaged, failure_headline, fate_label
-from diagrams.picture.content.headline import headline_of
-from diagrams.picture.content.model import Topology
+from diagrams.picture.content.headline import headline_of, headline_without_misses
+from diagrams.picture.content.model import Headline, Topology
 from diagrams.picture.content.stacks import stacked, stacks_of
 from diagrams.picture.content.words import Label, Words
 from diagrams.picture.drawing.page import (
@@ -117,10 +117,19 @@ class Picture:
             return self.words.text("page.continued", name=name, number=earlier.count(keys) + 1)
         return name
 
+    def page_headline(self, index: int) -> Headline:
+        """Return the headline of a page; a further page names only systems that it shows."""
+        named = set(self.briefing.misses[0].workloads) if self.briefing.misses else set()
+        if index and named:
+            bands = (self.topology.bands[key] for key in self.pages[index].bands)
+            if all(named.isdisjoint(band.workloads) for band in bands):
+                return headline_without_misses(self.briefing, self.words)
+        return self.headline
+
     def canvas(self, index: int = 0, *, stress_copies: bool = False) -> Canvas:
         """Draw a page; ``stress_copies`` fades the equipment."""
         canvas = Canvas()
-        draw_headline(canvas, self.headline, self._number(index))
+        draw_headline(canvas, self.page_headline(index), self._number(index))
         if not self.pages:
             return canvas
         page = self.pages[index]

@@ -64,6 +64,7 @@ failure.corruption: {en: "If data at {name} is destroyed: {results}", ja: "{name
 failure.isolation: {en: "If {name} is cut off: {results}", ja: "{name}の回線断時: {results}"}
 loss.site: {en: "If this site is lost", ja: "このサイトの被災時"}
 loss.buildings: {en: "If both buildings are lost", ja: "2 棟とも被災した場合"}
+loss.clusters: {en: "If the whole site ({count} clusters) is lost", ja: "サイト全体 ({count} クラスター) の被災時"}
 loss.stack: {en: "If one of these {count} sites is lost", ja: "{count} サイトのうち 1 つの被災時"}
 result.none: {en: "no system stops", ja: "停止するシステムなし"}
 result.recovers: {en: "{count} systems recover", ja: "{count} システムが復旧"}
@@ -76,8 +77,8 @@ result.at-most: {en: "up to {count} systems stay down", ja: "最大 {count} シ�
 result.at-most.one: {en: "1 system may stay down", ja: "最大 1 システムが停止"}
 result.down: {en: "{count} systems stay down", ja: "{count} システムは停止"}
 result.down.one: {en: "1 system stays down", ja: "1 システムは停止"}
-result.elsewhere: {en: "{count} at other sites stop too", ja: "他サイトの {count} システムも停止"}
-result.elsewhere.one: {en: "1 at another site stops too", ja: "他サイトの 1 システムも停止"}
+result.elsewhere: {en: "{count} at other sites included", ja: "他サイトの {count} システムを含む"}
+result.elsewhere.one: {en: "1 at another site included", ja: "他サイトの 1 システムを含む"}
 votes.yes: {en: "keeps quorum: {left} of {before} votes", ja: "クォーラム維持 ({before} 票中 {left} 票)"}
 votes.no: {en: "loses quorum: {left} of {before} votes", ja: "クォーラム喪失 ({before} 票中 {left} 票)"}
 votes.depends: {en: "may lose quorum", ja: "クォーラム喪失のおそれ"}
@@ -114,6 +115,7 @@ each: {en: "each {size}", ja: "各 {size}"}
 sizes.various: {en: "sizes differ", ja: "規模はサイト別"}
 line: {en: "Line", ja: "回線"}
 line.local: {en: "LAN", ja: "LAN"}
+line.shared: {en: "shared", ja: "共用"}
 line.none: {en: "No line", ja: "回線なし"}
 line.various: {en: "Lines", ja: "各回線"}
 tag.owned: {en: "Owned", ja: "既存"}
@@ -190,11 +192,12 @@ method.nlb: {en: "NLB farm", ja: "NLB で負荷分散"}
 method.load-balancer: {en: "behind a load balancer", ja: "ロード バランサーで分散"}
 method.host-cluster: {en: "restarts on another host", ja: "別のホストで再起動"}
 method.none: {en: "tied to one host", ja: "1 台のホストに固定"}
-method.added: {en: "controller added for this site", ja: "このサイトに DC を追加"}
+method.added: {en: "added DC, AD replication", ja: "追加の DC (AD の複製あり)"}
 method.copy: {en: "a copy is kept here", ja: "複製を保持"}
 method.third-copy: {en: "third copy, not assessed", ja: "第 3 の複製 (評価対象外)"}
 method.copy-damaged: {en: "copy is damaged too", ja: "複製も破損"}
 method.copy-lost: {en: "copy not available", ja: "複製は利用不可"}
+method.not-judged: {en: "not assessed for this failure", ja: "この障害では評価対象外"}
 method.various: {en: "differs by system", ja: "システムごとに異なる"}
 method.in-doubt: {en: "may stay down", ja: "停止のおそれ"}
 disk.iscsi: {en: "shared disk: iSCSI", ja: "共有ディスク: iSCSI"}

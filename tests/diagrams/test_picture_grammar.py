@@ -121,7 +121,10 @@ def test_a_site_whose_loss_stops_others_says_so():
     )
     canvas = picture.canvas()
     assert words(canvas, "title") == ["Losing Main also stops 1 system at other sites"]
-    assert ["stops too" in text for text in words(canvas, "loss")] == [True, False]
+    assert words(canvas, "loss") == [
+        "If this site is lost\u20022 systems stay down, 1 at another site included",
+        "If this site is lost\u20021 system stays down",
+    ]
     assert names(canvas, "mark") == ["needs-site"]
     assert "Needs Main" in words(canvas, "legend")
     assert "unusable without APP" in words(after(picture, "site", "Main"), "band")
@@ -221,7 +224,7 @@ def test_two_clusters_share_one_array_and_tell_of_their_site_once():
     canvas = picture.canvas()
     assert [len(parts(canvas, kind)) for kind in ("cluster", "storage", "loss")] == [2, 1, 1]
     assert words(canvas, "note").count("2 FC switches") == 1
-    assert names(after(picture, "storage"), "cross") == ["storage"]
+    assert names(after(picture, "storage"), "cross") == ["storage", *["host-witness"] * 2]
     assert mermaid(picture.briefing, "en").count("FC storage") == 1
     assert len(parts(two_clusters("s2d").canvas(), "storage")) == 2
 
@@ -314,3 +317,102 @@ def test_the_controller_at_the_other_site_takes_over_from_an_only_one():
     assert [(len(band.machines), str(band.line)) for band in bands] == [
         (1, "automatic takeover")
     ] * 2
+
+
+def test_the_clusters_of_a_site_share_one_line_one_speed_and_one_loss():
+    main = "name: Main, host_release: 2025, shared_storage: {s2d: yes}"
+    copied = f"product: other, {REPLICA}, second_copy: {{site: Far}}"
+    picture = design(
+        f"name: A, cluster: general, {copied}",
+        f"name: B, cluster: DMZ, {copied}",
+        *(f"site: Far, name: F{n}, product: web-server, instances: {n}" for n in (1, 2)),
+        "site: Far, name: AD, product: ad-domain-controller",
+        f"site: Far, {FCI}",
+        sites=[main + ", clusters: {plan: 'general: 4; DMZ: 2'}", FAR],
+    )
+    check(picture.assessment)
+    canvas = picture.canvas()
+    assert picture.title(0).startswith("Far")
+    assert (len(parts(canvas, "cluster")), words(canvas, "line")) == (3, ["Line", "shared"])
+    assert {card.speed for card in picture.topology.cards.values() if card.end == "Main"} == {
+        "25 GbE"
+    }
+    assert words(canvas, "loss")[1].startswith("If the whole site (2 clusters) is lost")
+
+
+def test_the_loss_of_a_site_counts_those_elsewhere_that_wait_for_it():
+    picture = design(
+        f"{APP}, {REPLICA}",
+        "site: Far, name: Till, product: other, depends_on: APP",
+        "site: Far, name: Print, product: other",
+        sites=[MAIN, FAR],
+    )
+    assert picture.topology.cards["Main-1"].loss == (
+        "2 systems recover",
+        "1 at another site included",
+    )
+    assert words(after(picture, "site", "Main"), "title") == ["If Main is lost: 2 systems recover"]
+    cut_off = words(after(picture, "isolation", "Main"), "band")
+    assert cut_off[cut_off.index("Print") + 1] == "keeps running"
+    assert cut_off[cut_off.index("Till") + 1] == "not assessed for this failure"
+
+
+def test_what_lies_on_a_lost_array_is_lost_with_it():
+    on_the_array = {"storage", "host-witness", "shared-disk"}
+    shares = design("name: Shares, product: file-server, deployment: clustered")
+    assert "Disk witness:\u2002for the hosts, Shares" in words(shares.canvas(), "note")
+    assert set(names(after(shares, "storage"), "cross")) == on_the_array
+    assert names(after(shares, "host"), "cross") == ["host"]
+    apart = pictured(DESIGNS["one site"])  # its guests have an array of their own
+    assert "shared-disk" not in names(after(apart, "storage"), "cross")
+    assert "shared-disk" in names(after(apart, "site"), "cross")
+
+
+@pytest.mark.parametrize("hosts", [4, 7])
+def test_a_skype_pool_stands_in_one_building_and_stops_with_it(hosts):
+    site = f"name: Main, host_release: 2022, host_count: {hosts}, shared_storage: {{fc-san: yes}}"
+    picture = design(
+        "name: Skype, product: skype-for-business, deployment: pool, guest_system: 2022",
+        sites=[site + ", witness: {two_places: yes, azure: yes}, places: {replication: array}"],
+    )
+    check(picture.assessment)
+    for kind in ("place" if hosts == 4 else "smaller-place", "line"):
+        canvas = after(picture, kind)
+        assert (set(names(canvas, "chip")), parts(canvas, "takeover")) == ({"lost"}, [])
+        assert words(canvas, "band") == ["Skype", "stays down"]
+
+
+def test_a_vm_that_is_tied_to_a_host_stands_in_its_lane():
+    site = "name: Main, host_release: 2025, host_count: 2, wishes: {platform: standalone}"
+    canvas = design(APP + ", survive: {host: no}", sites=[site]).canvas()
+    chip, host = outline(parts(canvas, "chip")[0]), outline(parts(canvas, "host")[0])
+    assert host.left <= chip.left < chip.right <= host.right
+    assert (words(canvas, "chip"), parts(canvas, "span")) == (["1 VM"], [])
+
+
+def test_log_shipping_and_the_few_users_of_a_witness_are_named():
+    picture = design(
+        "name: Cargo, product: sql-server, deployment: log-shipping, survive: {site: yes}",
+        "name: Warehouse DB, product: sql-server, deployment: ag",
+        sites=[MAIN.replace("iscsi", "s2d") + ", witness: {azure: yes}", FAR],
+    )
+    assert words(picture.canvas(), "copy")[0] == "Log shipping"
+    assert "Cloud witness in Azure:\u2002for the hosts, Warehouse DB" in words(
+        picture.canvas(), "note"
+    )
+
+
+def test_a_page_has_the_systems_of_a_site_together_and_names_only_its_own():
+    copied = f"product: other, {REPLICA}, second_copy:"
+    picture = design(
+        f"name: APP, {copied} {{site: South}}, tolerated: {{outage: 30 s}}",
+        f"name: CRM, {copied} {{site: South}}",
+        FCI,
+        FARM,
+        f"site: South, name: Pay, {copied} {{site: Far}}",
+        "site: South, name: Print, product: other",
+        sites=[MAIN, MAIN.replace("Main", "South"), FAR],
+    )
+    first, second = picture.canvas(0), picture.canvas(1)
+    assert {"Pay", "Print"} <= set(words(second, "band")) - set(words(first, "band"))
+    assert ["APP" in words(canvas, "title")[0] for canvas in (first, second)] == [True, False]

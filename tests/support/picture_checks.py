@@ -4,12 +4,14 @@ from collections import Counter
 from itertools import combinations, pairwise
 
 from diagrams.canvas import CLEAR, HEIGHT, RAIL, WIDTH, Line, Rect, Shape, Text
+from diagrams.picture.content.failures import failure_headline
 from diagrams.picture.content.model import AZURE, NEEDS_SITE, OFF_SITE, State
 from diagrams.picture.content.siblings import without_repeats
 from diagrams.picture.drawing.bands import colours_of
 from diagrams.picture.picture import Picture
 from diagrams.table_looks import looks_of
 from facts.design_file import parse
+from facts.sections.prices import Kind
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.outcomes.fates import Result
 from knowledge.briefing.systems import method_of
@@ -147,6 +149,8 @@ def check_drawn(canvas, topology, page, wording):
         )
     switched = [topology.cards[key].end for key in {one.name for one in parts(canvas, "switch")}]
     assert len(switched) == len(set(switched)), "a site has one set of switches"
+    lined = [topology.cards[part.name].end for part in parts(canvas, "line")]
+    assert len(lined) == len(set(lined)), "two sites have one line"
     if not page.cards[-1].frame.short:
         assert page.cards[-1].rect.bottom == page.cards[0].rect.bottom
     arrows = {int(part.name): part for part in parts(canvas, "copy")}
@@ -159,7 +163,17 @@ def check_drawn(canvas, topology, page, wording):
             (drawn,) = (part for part in parts(canvas, "band") if outline(part) == rect)
             assert words_of(drawn)[-1] == str(band.line) or "{name}" in phrase(band.line.key, "en")
             chips = [part for part in parts(canvas, "chip") if inside(outline(part), rect)]
-            assert len(chips) == len(band.members) or words_of(chips[0]) == [band.total.text]
+            is_counted = words_of(chips[0]) == [band.total.text]
+            assert len(chips) == (len(band.members) or band.is_on_one_host) or is_counted
+            if band.stays_in_one_building and not band.kept:
+                sides = outlines(canvas, "building")
+                used = {
+                    n
+                    for n, side in enumerate(sides)
+                    for chip in chips
+                    if overlap(outline(chip), side)
+                }
+                assert len(used) == 1
             assert all(caption in said for caption in band.captions)
         if len(row.bands) > 1:
             arrow, drawn = topology.arrows[row.bands[1]], arrows[row.bands[1]]
@@ -237,12 +251,38 @@ def check_claims(picture):
     for card in topology.cards.values():
         for site in card.sites:
             assert card.stops_others == any(site in one.needed_sites for one in systems.values())
+    check_switch_speeds(picture)
     if assessment.status is Status.MET:
         assert picture.headline.mark in ("", NEEDS_SITE)
     else:
         assert picture.headline.mark == assessment.status
         first = system_list(blueprint, picture.briefing.misses[0].workloads, picture.language)
         assert all(name in str(picture.headline.label) for name in first)
+
+
+def check_switch_speeds(picture):
+    """The switches of a site have one speed, which is that of the order list."""
+    speeds = {}
+    for card in picture.unstacked.cards.values():
+        assert speeds.setdefault(card.end, card.speed) == card.speed
+    for item in picture.assessment.order:
+        if item.kind is Kind.SWITCH and item.of != "fc":
+            assert speeds[item.site] == item.of.replace("g", " GbE")
+
+
+def check_site_loss(picture, failure, topology, canvas):
+    """The footer counts as the headline does, and nothing at the site looks healthy."""
+    headline = str(failure_headline(picture.briefing, picture.played(failure), picture.words).label)
+    elsewhere = picture.briefing.site_losses[failure.site].interrupted_elsewhere
+    for card in (card for card in topology.cards.values() if failure.site in card.sites):
+        assert headline.endswith(
+            ": " + picture.words.series(card.loss[: -1 if elsewhere else None])
+        )
+        for note in (note for note in card.notes if note.parts):
+            is_there = all(part.place.site == failure.site for part in note.parts)
+            assert note.is_lost == (is_there and note.kind != PartKind.REPLICATION_LICENCE)
+        assert all(band.disk_is_lost for band in topology.bands_on(card.key) if band.shared_disk)
+    assert "storage" in [cross.name for cross in parts(canvas, "cross")]
 
 
 def check_failure(picture, failure, before):
@@ -280,8 +320,11 @@ def check_failure(picture, failure, before):
         elif any(found):
             assert band.line.key.endswith("various")
             assert len({recoveries[one.workload].cell if one else None for one in found}) > 1
-        else:
-            assert band.line == picture.topology.bands[band.key].line
+        elif band.workloads:
+            is_judged = failure.id != "isolation" or not band.line.key.endswith("not-judged")
+            assert band.line.key == "briefing.way.unaffected" or not is_judged
+    if failure.id == "site":
+        check_site_loss(picture, failure, topology, canvas)
     if failure.id in ("host", "site", "place", "storage"):
         assert parts(canvas, "cross"), failure.id
 

@@ -69,7 +69,9 @@ def route_texts(route: Route, words: Words) -> tuple[str, str]:
     if route.extends:
         method = words.text("copy.extended")
     else:
-        method = words.first(f"copy.{route.product}", f"copy.{route.kind}")
+        method = words.first(
+            f"copy.{route.deployment}", f"copy.{route.product}", f"copy.{route.kind}"
+        )
     if route.interval_s % _HOUR:
         time = duration_text(route.interval_s, words.language)
         return method, words.text("copy.interval", time=time)
@@ -117,6 +119,7 @@ def _home_band(key: int, group: SystemClass, blueprint: Blueprint, words: Words)
         needed_sites=traits.needed_sites,
         is_copied=any(route.kind != BACKUP_RESTORE for route in traits.routes),
         shared_disk=words.text(f"disk.{traits.shared_disk}") if traits.shared_disk else "",
+        stays_in_one_building=traits.stays_in_one_building,
         local=local,
         local_text=words.series(route_texts(local, words)) if local else "",
         kept=counted(len(replicas), State.OFF, words) if replicas else None,

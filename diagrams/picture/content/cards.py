@@ -14,9 +14,7 @@ from diagrams.picture.content.words import Words
 from facts.question_bank import by_id
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.outcomes.classes import SystemClass
-from knowledge.briefing.outcomes.fates import Result, results_of
 from knowledge.decisions import SITE_RECOVERY
-from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Cluster
 from knowledge.estate.blueprint.parts import Area, PartKind
 from knowledge.estate.capacity.site_capacity import Space
@@ -50,16 +48,12 @@ def _card(briefing: Briefing, cluster: Cluster, role: str, notes: Notes, words: 
     ports = [port for port in cluster.host.ports if port.switch]
     # Ports that are still open count as the pair which the failure drill assumes.
     paths = max((port.switch for port in ports), default=1 if cluster.hosts == 1 else _PATHS)
-    gigabits = max((_GIGABITS.get(port.speed, 0) for port in ports), default=0)
     title = site.name
     if len(cluster.plan) > 1:
         title, role = f"{site.name} / {name_within_site(cluster, language)}", ""
-    ends = results_of(briefing.recoveries(Incident.SITE)[name] for name in loss.down)
-    results = words.results(
-        {**ends, Result.RECOVERS: loss.recovering, Result.IN_DOUBT: loss.in_doubt}
-    )
-    if loss.stopped_elsewhere:
-        results.append(words.count_systems("result.elsewhere", loss.stopped_elsewhere))
+    results = words.results(loss.results)
+    if loss.interrupted_elsewhere:
+        results.append(words.count_systems("result.elsewhere", loss.interrupted_elsewhere))
     return Card(
         key=cluster.name,
         sites=(site.name,),
@@ -73,14 +67,27 @@ def _card(briefing: Briefing, cluster: Cluster, role: str, notes: Notes, words: 
         clustered=cluster.clustered,
         broker=_has_broker(briefing, cluster),
         paths=1 if "guest-service" in cluster.single_networks else min(paths, _PATHS),
-        speed=f"{gigabits} GbE" if gigabits else "",
+        speed=_switch_speed(blueprint, cluster.site),
         storage=tuple(_storage(briefing, cluster, notes, words)),
         mirror=_mirror(cluster, words),
         notes=notes.of_cluster(cluster),
-        loss_heading=words.text("loss.buildings" if cluster.stretched else "loss.site"),
+        loss_heading=_loss_heading(blueprint, cluster, words),
         loss=tuple(results or [words.text("result.none")]),
         stops_others=bool(loss.stopped_elsewhere),
     )
+
+
+def _switch_speed(blueprint: Blueprint, site: str) -> str:
+    """Return the speed of the switches of a site, which is that of the fastest port on them."""
+    ports = (port for cluster in blueprint.clusters_at(site) for port in cluster.host.ports)
+    gigabits = max((_GIGABITS.get(port.speed, 0) for port in ports if port.switch), default=0)
+    return f"{gigabits} GbE" if gigabits else ""
+
+
+def _loss_heading(blueprint: Blueprint, cluster: Cluster, words: Words) -> str:
+    if (count := len(blueprint.clusters_at(cluster.site))) > 1:
+        return words.text("loss.clusters", count=count)
+    return words.text("loss.buildings" if cluster.stretched else "loss.site")
 
 
 def _has_broker(briefing: Briefing, cluster: Cluster) -> bool:
@@ -178,9 +185,11 @@ def _links(briefing: Briefing, words: Words) -> dict[frozenset[str], Link]:
     speeds.update({ends: link.mbps for ends, link in blueprint.links.items()})
     links = {ends: Link(_speed(mbps, words)) for ends, mbps in speeds.items()}
     links.update(dict.fromkeys(blueprint.unconnected & links.keys(), Link(words.text("line.none"))))
-    for site in blueprint.sites:
-        if len(blueprint.clusters_at(site)) > 1:
-            links[frozenset([site])] = Link(words.text("line.local"))
+    divided = [site for site in blueprint.sites if len(blueprint.clusters_at(site)) > 1]
+    for ends in links.keys() - blueprint.unconnected:
+        if not ends.isdisjoint(divided):
+            links[ends] = replace(links[ends], remark=words.text("line.shared"))
+    links.update({frozenset([site]): Link(words.text("line.local")) for site in divided})
     named = {link.name: ends for ends, link in blueprint.links.items()}
     for miss in reversed(briefing.misses):
         for row in miss.rows:

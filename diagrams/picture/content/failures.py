@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Set
 from dataclasses import replace
 
 from diagrams.picture.content.bands import counted, route_texts
+from diagrams.picture.content.lost_equipment import are_disks_lost, with_lost_notes
 from diagrams.picture.content.model import Band, Card, Chip, Damage, Headline, State, Topology
 from diagrams.picture.content.words import Label, Words
 from knowledge.briefing.briefing import Briefing
@@ -21,6 +22,7 @@ from knowledge.briefing.outcomes.fates import (
 from knowledge.briefing.outcomes.recoveries import Recovery
 from knowledge.briefing.standing import Standing, worst_standing
 from knowledge.briefing.systems import Method
+from knowledge.estate.assessment.failures.ways import Way
 from knowledge.estate.capacity.failures import Failure
 from knowledge.estate.capacity.votes import NO, YES
 from knowledge.text.estate.places import building_names, cluster_name
@@ -76,11 +78,22 @@ def damaged(topology: Topology, briefing: Briefing, played: Played, words: Words
         key: _band(band, cards[band.card], briefing, recoveries, words)
         for key, band in topology.bands.items()
     }
+    dependants = set(briefing.site_losses[failure.site].interrupted_elsewhere)
+    for key, band in bands.items():
+        if band.workloads and not band.route and recoveries.keys().isdisjoint(band.workloads):
+            bands[key] = replace(band, line=_line_out_of_reach(band, dependants, words))
     arrows = dict(topology.arrows)
     for key, arrow in arrows.items():
         if _is_silent(cards[bands[arrow.source].card]) or _is_silent(cards[bands[key].card]):
             arrows[key] = replace(arrow, interval=words.text("copy.interrupted"), interrupted=True)
     return Topology(cards, bands, arrows, topology.links)
+
+
+def _line_out_of_reach(band: Band, dependants: Set[str], words: Words) -> Label:
+    """Return the line of systems without a fate. A cut-off site's ``dependants`` are not judged."""
+    if dependants.isdisjoint(band.workloads):
+        return words.way(Way.UNAFFECTED)
+    return words.label("method.not-judged")
 
 
 def _damaged_card(card: Card, failure: Failure, words: Words) -> Card:
@@ -90,7 +103,8 @@ def _damaged_card(card: Card, failure: Failure, words: Words) -> Card:
     if failure.pool not in ("", YES):
         state = words.text("space.offline" if failure.pool == NO else "space.in-doubt")
         storage = tuple(replace(pool, size=state) for pool in storage)
-    return replace(card, mirror=mirror, storage=storage, damage=_damage(card, failure, words))
+    damage = _damage(card, failure, words)
+    return with_lost_notes(replace(card, mirror=mirror, storage=storage, damage=damage))
 
 
 def _damage(card: Card, failure: Failure, words: Words) -> Damage:
@@ -119,13 +133,9 @@ def _damage(card: Card, failure: Failure, words: Words) -> Damage:
     )
 
 
-def _is_stopped(card: Card) -> bool:
-    return len(card.damage.stopped) >= (card.host_count or 1)
-
-
 def _is_silent(card: Card) -> bool:
     """Whether a card neither sends nor receives copies."""
-    return _is_stopped(card) or card.damage.failure == "isolation" or _has_no_network(card)
+    return card.is_stopped or card.damage.failure == "isolation" or _has_no_network(card)
 
 
 def _has_no_network(card: Card) -> bool:
@@ -138,13 +148,7 @@ def _band(
     found = [recoveries.get(name) for name in band.workloads]
     fate, route = shared_fate(found), band.route or band.local
     by_copy = route is not None and all(goes_on_by(briefing.blueprint, one, route) for one in found)
-    band = replace(band, standing=Standing.MET, needed_sites=())
-    if band.local and (
-        card.damage.stopped or card.damage.drained is not None or _has_no_network(card)
-    ):
-        method, _ = route_texts(band.local, words)
-        text = words.series((method, words.text("copy.interrupted")))
-        band = replace(band, local_text=text, local_interrupted=True)
+    band = replace(_with_hit_storage(band, card, words), standing=Standing.MET, needed_sites=())
     if any(found) and (by_copy or not band.route):
         standing = fate.standing if fate else Standing.MET
         band = replace(band, fate=fate, line=fate_label(fate, words), standing=standing)
@@ -159,6 +163,19 @@ def _band(
     )
 
 
+def _with_hit_storage(band: Band, card: Card, words: Words) -> Band:
+    """Return a band with what becomes of its shared disk and of its copy within the cluster."""
+    if band.shared_disk:
+        band = replace(band, disk_is_lost=are_disks_lost(card, band.workloads))
+    if band.local and (
+        card.damage.stopped or card.damage.drained is not None or _has_no_network(card)
+    ):
+        method, _ = route_texts(band.local, words)
+        text = words.series((method, words.text("copy.interrupted")))
+        band = replace(band, local_text=text, local_interrupted=True)
+    return band
+
+
 def _taken_over(band: Band, words: Words) -> Band:
     """Return a band whose copies have been started."""
     if band.route:
@@ -171,7 +188,7 @@ def _taken_over(band: Band, words: Words) -> Band:
 
 def _hit(band: Band, card: Card, words: Words) -> Band:
     """Return a band in which the VMs that are down or unusable are crossed."""
-    if _is_stopped(card) or (band.fate and band.fate.result is Result.DOWN):
+    if card.is_stopped or (band.fate and band.fate.result is Result.DOWN):
         return _crossed(band, words.label("method.copy-lost"))
     if card.damage.failure == "domain-controller" and band.method is Method.CONTROLLERS:
         return replace(band, members=(*map(_lost, band.members[:1]), *band.members[1:]))

@@ -16,7 +16,7 @@ from knowledge.text.explanation import duration_text
 
 
 def headline_of(briefing: Briefing, words: Words) -> Headline:
-    """Return the statement that stands above every page of a design."""
+    """Return the statement that stands above the first page of a design."""
     if not briefing.systems and not briefing.misses:
         return Headline(words.label("headline.empty"))
     if briefing.misses:
@@ -24,6 +24,11 @@ def headline_of(briefing: Briefing, words: Words) -> Headline:
         return Headline(
             _miss(briefing.blueprint, miss, words), miss.standing, _figures(briefing, miss, words)
         )
+    return headline_without_misses(briefing, words)
+
+
+def headline_without_misses(briefing: Briefing, words: Words) -> Headline:
+    """Return the statement above a page to which the first miss does not belong."""
     for loss in briefing.site_losses.values():
         if loss.stopped_elsewhere:
             systems = words.count_systems("systems", loss.stopped_elsewhere)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
 
@@ -60,6 +60,8 @@ class Band:
     route: Route | None = None
     is_copied: bool = False
     shared_disk: str = ""
+    disk_is_lost: bool = False
+    stays_in_one_building: bool = False
     local: Route | None = None
     local_text: str = ""
     local_interrupted: bool = False
@@ -68,6 +70,11 @@ class Band:
     """What the failure that is played does to all its systems."""
     class_number: int | None = None
     """The place of its class among those that are drawn; None if it stands for no single class."""
+
+    @property
+    def is_on_one_host(self) -> bool:
+        """Whether it is a single VM that cannot leave its host."""
+        return self.method is Method.NONE and len(self.machines) == 1 and not self.route
 
     @property
     def captions(self) -> list[str]:
@@ -113,6 +120,7 @@ class Note:
     parts: tuple[Part, ...] = field(default=(), compare=False)
     is_of_site: bool = False
     """Whether several clusters of a site may have this note and mean the same thing."""
+    is_lost: bool = field(default=False, compare=False)
 
     @property
     def heading(self) -> str:
@@ -190,6 +198,20 @@ class Card:
         return sum(map(len, self.hosts))
 
     @property
+    def is_stopped(self) -> bool:
+        """Whether none of its hosts runs a VM any more."""
+        return len(self.damage.stopped) >= (self.host_count or 1)
+
+    @property
+    def stopped_building(self) -> int | None:
+        """The building, counted from 0, whose hosts have stopped while the other one goes on."""
+        hosts, middle = range(self.host_count), len(self.hosts[0]) if self.hosts else 0
+        stopped = [
+            self.damage.stopped.issuperset(side) for side in (hosts[:middle], hosts[middle:])
+        ]
+        return stopped.index(True) if self.buildings and stopped.count(True) == 1 else None
+
+    @property
     def shares_storage(self) -> bool:
         """Whether its hosts use one array or pool, and not each its own disks."""
         return not any(storage.is_local for storage in self.storage)
@@ -206,6 +228,8 @@ class Link:
 
     speed: str
     standing: Standing = Standing.MET
+    remark: str = ""
+    """Says that it serves several clusters of a site."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -230,6 +254,18 @@ class Topology:
     def link(self, first: str, second: str) -> Link | None:
         """Return the line between two cards."""
         return self.links.get(frozenset((self.cards[first].end, self.cards[second].end)))
+
+    def links_from(self, hub: str, partners: Iterable[str]) -> dict[str, Link]:
+        """Return the lines from a card by partner; the line to a site ends at its first card."""
+        links: dict[str, Link] = {}
+        reached: set[str] = set()
+        for key in partners:
+            end = self.cards[key].end
+            if (link := self.link(hub, key)) and end not in reached:
+                links[key] = link
+            if end != self.cards[hub].end:
+                reached.add(end)
+        return links
 
     def bands_on(self, card: str) -> list[Band]:
         """Return the bands of a card, with the copies that it receives."""

@@ -68,31 +68,47 @@ def draw_band(
         with canvas.part("mark", kind):
             marks.mark(canvas, column.lanes - 17 - _MARK * number, top, kind)
     area = _captions(canvas, band, Rect(column.lanes, rect.top, column.lanes_width, rect.height))
-    if lanes := frame.lanes_for(len(band.members)):
-        _members(canvas, band, area, lanes, card, words)
-        users = sorted(lane.centre for lane in lanes)
-    elif band.kept:
-        users = [_local_copy(canvas, band, band.kept, area)]
-    else:
-        running = _where_running(area, card)
-        _counted(canvas, band.total, running, ink)
-        users = [running.centre[0]]
+    users = _machines(canvas, band, area, card, frame, words)
     if band.shared_disk:
         return _shared_disk(canvas, band, area, users, _disk_gap(band, rect.height))
     return None
 
 
-def _where_running(area: Rect, card: Card) -> Rect:
+def _machines(
+    canvas: Canvas, band: Band, area: Rect, card: Card, frame: Frame, words: Words
+) -> list[float]:
+    """Draw the VMs of a band, and return where those stand that run."""
+    buildings = _buildings_of(band, card)
+    if band.is_on_one_host and len(frame.lanes) > 1:
+        band = replace(band, members=(band.total,))
+    if lanes := frame.lanes_for(len(band.members), buildings):
+        _members(canvas, band, area, lanes, card, words)
+        return sorted(lane.centre for lane in lanes)
+    if band.kept:
+        return [_local_copy(canvas, band, band.kept, area)]
+    running = _where_running(area, card, buildings)
+    _counted(canvas, band.total, running, colours_of(band)[0])
+    return [running.centre[0]]
+
+
+def _buildings_of(band: Band, card: Card) -> tuple[int, ...]:
+    """Return the buildings that a band may use. If only one, it is at worst the one that fails."""
+    if band.stays_in_one_building or band.is_on_one_host:
+        return (card.stopped_building or 0,)
+    return 0, 1
+
+
+def _where_running(area: Rect, card: Card, buildings: Sequence[int]) -> Rect:
     """Return the lanes of the one building in which the VMs run, or else all lanes."""
     if not card.buildings:
         return area
     first = replace(area, width=area.width / 2 - 8)
-    hosts, middle = range(card.host_count), len(card.hosts[0])
-    stopped = [card.damage.stopped.issuperset(side) for side in (hosts[:middle], hosts[middle:])]
-    if stopped == [True, False]:
-        return replace(first, left=area.right - first.width)
-    is_one_way = card.mirror and not card.mirror.synchronous
-    return first if is_one_way or stopped == [False, True] else area
+    halves = first, replace(first, left=area.right - first.width)
+    if len(buildings) == 1:
+        return halves[buildings[0]]
+    if card.stopped_building is not None:
+        return halves[1 - card.stopped_building]
+    return first if card.mirror and not card.mirror.synchronous else area
 
 
 def _disk_gap(band: Band, height: float) -> float:
@@ -120,6 +136,8 @@ def _shared_disk(
         canvas.box(box, WHITE, ink, 1.5, "box")
         canvas.shape((x + 10, y), (16, 18), ink, WHITE, 1.5, "cylinder")
         canvas.text((x + 24, y), width - 24, band.shared_disk, ink, size=SMALL)
+    if band.disk_is_lost:
+        marks.cross(canvas, x + 10, y, 9, "shared-disk")
     return box
 
 

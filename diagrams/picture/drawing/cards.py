@@ -141,7 +141,7 @@ def _network(canvas: Canvas, card: Card, placed: PlacedCard, *, has_switches: bo
             continue
         with canvas.part("switch", card.key, key=key):
             icons.switch(canvas, x, rect.top + 82, path)
-        if path == 0 and card.damage.failure == "switch":
+        if card.damage.failure == "site" or (path == 0 and card.damage.failure == "switch"):
             marks.cross(canvas, x + 12, rect.top + 82, 13, "switch")
         x += icons.SWITCH_WIDTH + 10
     canvas.text((x - 40, rect.top + 82), 100, card.speed, MUTED, size=SMALL, on=("card", card.key))

@@ -43,7 +43,8 @@ from diagrams.picture.layout.page import PlacedCard
 from diagrams.picture.layout.slots import ICON, LEFT, LINE, PADDING, SMALL, fitted
 from knowledge.estate.blueprint.parts import PartKind
 
-_FAILED = {"storage": STORAGE, "disk": STORAGE, "witness": HOST_WITNESS, "line": PartKind.LINE}
+_OF_STORAGE = ("storage", "disk", "site")
+"""The failures that cross out the storage of a card."""
 
 
 def draw_equipment(canvas: Canvas, card: Card, placed: PlacedCard, words: Words) -> None:
@@ -66,8 +67,8 @@ def draw_equipment(canvas: Canvas, card: Card, placed: PlacedCard, words: Words)
                     Rect(spot.left - 6, y - 18, spot.room + 12, 36), WHITE, AMBER[0], form="box"
                 )
         _note(canvas, note, spot.left, y, spot.room)
-        is_offline = card.damage.pool_is_offline and note.kind == STORAGE
-        if is_offline or _FAILED.get(card.damage.failure) == note.kind:
+        has_failed = card.damage.pool_is_offline or card.damage.failure in _OF_STORAGE
+        if note.is_lost or (has_failed and note.kind == STORAGE):
             marks.cross(canvas, spot.left + 13, y, 10, note.kind)
     if card.loss_heading:
         _loss(canvas, card, placed, words)
@@ -142,7 +143,7 @@ def _storage(canvas: Canvas, card: Card, placed: PlacedCard) -> None:
         _storage_paths(canvas, storage, lanes, rect, key)
         _storage_box(canvas, storage, rect, key)
         is_lost = all(card.damage.lost.issuperset(lane.hosts) for lane in lanes)
-        has_failed = building == 0 and _FAILED.get(card.damage.failure) == STORAGE
+        has_failed = building == 0 and card.damage.failure in _OF_STORAGE
         if has_failed or card.damage.pool_is_offline or (is_lost and card.damage.failure != "host"):
             x = rect.left + 32 if rect.width >= STORAGE_BOX else rect.right - 14
             marks.cross(canvas, x, rect.centre[1], 13, STORAGE)

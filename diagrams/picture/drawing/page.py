@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from diagrams import icons
 from diagrams.canvas import CLEAR, EDGE, MUTED, RAIL, STEEL, WIDTH, Canvas, Line, Rect, Shape
-from diagrams.picture.content.model import LOST, NEEDS_SITE, Headline, State, Topology
+from diagrams.picture.content.model import LOST, NEEDS_SITE, Headline, Link, State, Topology
 from diagrams.picture.content.siblings import without_repeats
 from diagrams.picture.content.words import Label, Words
 from diagrams.picture.drawing import marks
@@ -57,8 +57,10 @@ def draw_page(canvas: Canvas, topology: Topology, page: Page, words: Words) -> N
         if card.hosts:
             draw_equipment(canvas, card, placed, words)
     hub, *partners = page.cards
+    links = topology.links_from(hub.key, (partner.key for partner in partners))
     for partner in partners:
-        _link(canvas, topology, hub, partner)
+        if partner.key in links:
+            _link(canvas, topology, hub, partner, links[partner.key])
     if all(
         partner.rect.top > hub.rect.top + 160 or not partner.frame.short for partner in partners
     ):
@@ -168,10 +170,9 @@ def _arrow(canvas: Canvas, topology: Topology, row: PlacedRow) -> None:
         )
 
 
-def _link(canvas: Canvas, topology: Topology, hub: PlacedCard, partner: PlacedCard) -> None:
-    link = topology.link(hub.key, partner.key)
-    if link is None:
-        return
+def _link(
+    canvas: Canvas, topology: Topology, hub: PlacedCard, partner: PlacedCard, link: Link
+) -> None:
     x, y = LEFT.right + CORRIDOR / 2, partner.rect.top + RAIL_LEVEL
     ends = ("card", hub.key), ("card", partner.key)
     line = canvas.line([(hub.rect.right, y), (partner.rect.left, y)], STEEL, 2.5, ends=ends)
@@ -182,6 +183,7 @@ def _link(canvas: Canvas, topology: Topology, hub: PlacedCard, partner: PlacedCa
         icons.cloud(canvas, x, y - 10, 1.2)
         plate = canvas.shape((x, y), (116, 24), CLEAR)
         canvas.text((x, y - 1), 116, link.speed, size=SMALL, bold=True, align="centre", on=plate)
+        canvas.text((x - 3, y - 24), 80, link.remark, MUTED, size=SMALL, align="centre", on=plate)
     if link.standing.is_exception:
         with canvas.part("mark", link.standing):
             marks.mark(canvas, x + 54, y - 28, link.standing)

@@ -22,7 +22,7 @@ _IN_HEADER = (HOSTS, PartKind.LOAD_BALANCER, PartKind.STORAGE_SWITCH)
 STORAGE, OVERLEAF = "storage", "overleaf"
 ARRAY_LINE, _TRUNK = 44, 10
 """The height of the line with the guests' array, and the room for the cable that leads to it."""
-_POOL_STATE = 132
+_POOL_STATE, _FEW_NAMES = 132, 3
 _MIN_LANE, _BETWEEN_BUILDINGS, _NAMES_ROOM, _NOTE_GAP = 88, 16, 210, 18
 
 
@@ -72,9 +72,9 @@ class Frame:
     joins_storage: bool = False
     """Whether its rails lead to the array on the left card, so that it has no box for it."""
 
-    def lanes_for(self, members: int) -> list[Lane]:
-        """Return a lane for each member, in both buildings by turns; none if there are too few."""
-        sides = ([lane for lane in self.lanes if lane.building == side] for side in (0, 1))
+    def lanes_for(self, members: int, buildings: Sequence[int]) -> list[Lane]:
+        """Return a lane for each member, in the buildings by turns; none if there are too few."""
+        sides = ([lane for lane in self.lanes if lane.building == side] for side in buildings)
         lanes = [lane for pair in zip_longest(*sides) for lane in pair if lane]
         return lanes[:members] if members <= len(lanes) else []
 
@@ -209,7 +209,8 @@ def _beside_storage(left: float, narrow: float, below: int, storage: float | Non
 
 
 def _note_width(note: Note, column: Column) -> float:
-    room = column.width if note.kind in (*Standing, PartKind.ARRAY) else _NAMES_ROOM
+    is_told_whole = note.kind in (*Standing, PartKind.ARRAY) or len(note.names.names) <= _FEW_NAMES
+    room = column.width if is_told_whole else _NAMES_ROOM
     names = width_of(fitted(note.names, room), SMALL)
     if note.kind == STORAGE and not note.parts:
         names = max(names, _POOL_STATE)  # after a failure, its state stands in place of its size

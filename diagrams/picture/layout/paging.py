@@ -22,9 +22,9 @@ def pages_of(topology: Topology, words: Words) -> list[Page]:
 
 
 def _shared_receiver(topology: Topology) -> str:
-    """Return the cluster that keeps the copies of most others, if they can all stand beside it."""
+    """Return the cluster that keeps the copies of most sites, if they can all stand beside it."""
     routes = {
-        (band.home, band.card)
+        (topology.cards[band.home].end, band.card)
         for band in topology.bands.values()
         if band.route and band.route.target and not band.route.extends
     }
@@ -38,16 +38,33 @@ def _pages(topology: Topology, arranger: Arranger, hubs: Sequence[str]) -> list[
     pending, pages = list(_rows(topology)), []
     for hub in hubs:
         while any(hub in row.cards for row in pending):
-            offers = _offers(topology, hub, pending)
-            rows = [row for offer in offers for row in offer]
-            if not arranger.fits(hub, rows):
-                rows = offers[0]
-                for offer in offers[1:]:
-                    if arranger.fits(hub, rows + offer):
-                        rows = rows + offer
+            rows = _next_rows(arranger, hub, _offers(topology, hub, pending), pending)
             pages.append(arranger.page(hub, rows))
             pending = [row for row in pending if row not in rows]
     return pages
+
+
+def _next_rows(
+    arranger: Arranger, hub: str, offers: Sequence[list[Row]], pending: Sequence[Row]
+) -> list[Row]:
+    rows = [row for offer in offers for row in offer]
+    if not any(_is_early(offer, hub, rows, pending) for offer in offers) and arranger.fits(
+        hub, rows
+    ):
+        return rows
+    rows = offers[0]
+    for offer in offers[1:]:
+        if not _is_early(offer, hub, rows, pending) and arranger.fits(hub, rows + offer):
+            rows = rows + offer
+    return rows
+
+
+def _is_early(offer: Sequence[Row], hub: str, rows: Sequence[Row], pending: Sequence[Row]) -> bool:
+    """Whether a partner's own bands should wait for the page that has the rest of its systems."""
+    card = offer[0].cards[0]
+    return hub not in offer[0].cards and any(
+        len(row.cards) > 1 and row.cards[0] == card and row not in rows for row in pending
+    )
 
 
 def _rows(topology: Topology) -> Iterator[Row]:

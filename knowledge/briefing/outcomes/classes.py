@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from math import inf
 
 from knowledge.briefing.outcomes.recoveries import Recovery
@@ -28,6 +28,8 @@ class Route:
     """The product, if it makes the copy itself."""
     extends: bool = False
     """Whether it sends replicas on to a third site."""
+    deployment: str = ""
+    """How the ``product`` is deployed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,6 +40,8 @@ class Traits:
     method: Method
     shared_disk: str
     """For a guest cluster, an option of the decision ``guest_storage``."""
+    stays_in_one_building: bool
+    """Whether its cluster has two buildings, and its product may not be spread over them."""
     routes: tuple[Route, ...]
     ways: tuple[Way | None, ...]
     """How their own VMs come back in each of the main incidents that they can meet."""
@@ -91,6 +95,7 @@ def classes_of(
                 part.cluster,
                 method,
                 disk,
+                part.stays_in_one_place and blueprint.clusters[part.cluster].stretched,
                 routes,
                 ways,
                 system.standing,
@@ -117,8 +122,10 @@ def _ending(recovery: Recovery) -> tuple[bool, bool, Standing]:
 def _routes(workload: Workload) -> Iterator[Route]:
     copy = workload.copy
     if copy and workload.machines_as(Role.STANDBY, Role.REPLICA):
-        product = workload.product if copy.kind == "application" else ""
-        yield Route(copy.kind, copy.source, copy.target, copy.interval_s, copy.synchronous, product)
+        route = Route(copy.kind, copy.source, copy.target, copy.interval_s, copy.synchronous)
+        if copy.kind == "application":
+            route = replace(route, product=workload.product, deployment=workload.deployment)
+        yield route
         extended = workload.machines_as(Role.EXTENDED)
         if workload.extension and extended:
             interval = workload.extension.interval_s

@@ -2,36 +2,39 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from math import inf
 
+from knowledge.briefing.outcomes.fates import Result, results_of
 from knowledge.briefing.outcomes.recoveries import Recovery
 from knowledge.estate.assessment.failures.ways import Incident
 
 
 @dataclass(frozen=True, slots=True)
 class SiteLoss:
-    """The workloads of a lost site by their fate, and those of other sites that it can stop."""
+    """The workloads that the loss of a site interrupts, wherever they run, by their result."""
 
     site: str
-    recovering: tuple[str, ...]
-    in_doubt: tuple[str, ...]
-    down: tuple[str, ...]
+    results: Mapping[Result, Sequence[str]]
+    interrupted_elsewhere: tuple[str, ...]
+    """Those of them that run at other sites."""
     stopped_elsewhere: tuple[str, ...]
+    """Those at other sites that may never come back."""
 
 
-def site_loss_of(site: str, recoveries: Iterable[Recovery]) -> SiteLoss:
-    """Sort the recoveries after the loss of a site by their fate."""
-    recovering, in_doubt, down, elsewhere = [], [], [], []
-    for recovery in recoveries:
-        if recovery.incident is Incident.OTHER_SITE:
-            if recovery.cell.outage.worst == inf:
-                elsewhere.append(recovery.workload)
-        elif recovery.is_sure:
-            recovering.append(recovery.workload)
-        elif recovery.cell.way.stays_down:
-            down.append(recovery.workload)
-        else:
-            in_doubt.append(recovery.workload)
-    return SiteLoss(site, tuple(recovering), tuple(in_doubt), tuple(down), tuple(elsewhere))
+def site_loss_of(site: str, recoveries: Sequence[Recovery]) -> SiteLoss:
+    """Sort the recoveries after the loss of a site by their result."""
+    results = results_of(recoveries)
+    running = set(results.pop(Result.RUNS))
+    elsewhere = [
+        recovery
+        for recovery in recoveries
+        if recovery.incident is Incident.OTHER_SITE and recovery.workload not in running
+    ]
+    return SiteLoss(
+        site,
+        results,
+        tuple(recovery.workload for recovery in elsewhere),
+        tuple(recovery.workload for recovery in elsewhere if recovery.cell.outage.worst == inf),
+    )

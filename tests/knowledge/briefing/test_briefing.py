@@ -130,8 +130,9 @@ def test_a_restart_stands_beside_its_limit(limit, standing):
 def test_the_loss_of_a_site_names_what_it_stops_elsewhere():
     briefing = briefed(BRANCH)
     head, branch = briefing.site_losses["Head"], briefing.site_losses["Branch"]
-    assert (head.down, head.stopped_elsewhere) == (("ERP",), ("Till",))
-    assert (branch.recovering, branch.down, branch.stopped_elsewhere) == (("Scans",), ("Till",), ())
+    assert (head.results["down"], head.stopped_elsewhere) == (["ERP", "Till"], ("Till",))
+    assert (branch.results["recovers"], branch.results["down"]) == (["Scans"], ["Till"])
+    assert branch.stopped_elsewhere == ()
     scans = briefing.recoveries(Incident.SITE)["Scans"]
     assert (scans.cell.way, scans.site, scans.needs_operator) == (Way.REPLICA_START, "Head", True)
 

@@ -1,0 +1,43 @@
+"""What is lost together with a site, or with the storage of a cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from diagrams.picture.content.model import Card, Note
+from diagrams.picture.content.notes import HOST_WITNESS
+from knowledge.estate.blueprint.parts import Part, PartKind
+
+
+def with_lost_notes(card: Card) -> Card:
+    """Return a damaged card on which the notes about lost equipment say so."""
+    notes = tuple(replace(note, is_lost=_is_note_lost(note, card)) for note in card.notes)
+    return replace(card, notes=notes)
+
+
+def are_disks_lost(card: Card, workloads: Iterable[str]) -> bool:
+    """Whether the shared disks of some guests are lost; without guests, those of the hosts."""
+    if card.damage.failure == "site":
+        return True
+    arrays = (part for note in card.notes if note.kind == PartKind.ARRAY for part in note.parts)
+    on_other_array = {name for part in arrays for name in part.workloads}
+    has_failed = card.damage.failure == "storage" and not card.mirror
+    return (has_failed or card.damage.pool_is_offline) and on_other_array.isdisjoint(workloads)
+
+
+def _is_note_lost(note: Note, card: Card) -> bool:
+    if note.kind == HOST_WITNESS and card.damage.failure == "witness":
+        return True
+    if note.parts:
+        return any(_is_part_lost(part, card) for part in note.parts)
+    return note.kind in (HOST_WITNESS, PartKind.WITNESS) and card.is_stopped  # a witness VM
+
+
+def _is_part_lost(part: Part, card: Card) -> bool:
+    if part.kind is PartKind.WITNESS and part.of == "disk":
+        return are_disks_lost(card, part.workloads)
+    if part.kind is PartKind.LINE and card.damage.failure == "line":
+        return True
+    is_equipment = part.kind is not PartKind.REPLICATION_LICENCE
+    return is_equipment and card.damage.failure == "site" and part.place.site == card.end
