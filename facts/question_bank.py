@@ -11,7 +11,7 @@ from typing import Any
 from facts.copy_kinds import CopyKind, copy_kinds
 from facts.files.own_yaml import read_own
 from facts.once import Once
-from facts.products import products
+from facts.products import Trait, products, products_with
 from facts.releases import RELEASE_RANGES
 from facts.storage_kinds import StorageKind, storage_kinds
 
@@ -179,6 +179,8 @@ def _from_products(question_id: str) -> dict[str, Any]:
             key: product.deployments for key, product in products().items() if product.deployments
         }
         return {"choices_for": {"product": choices}, "ask_when": {"product": list(choices)}}
+    if question_id == "backup.log_minutes":
+        return {"ask_when": {"product": list(products_with(Trait.TRANSACTION_LOG))}}
     return {}
 
 

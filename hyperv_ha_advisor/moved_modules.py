@@ -117,6 +117,7 @@ MOVED = {
     "knowledge.condition_words": "knowledge.text.rule_conditions",
     "knowledge.conflicts": "knowledge.reasoning.engine.conflicts",
     "knowledge.engine": "knowledge.reasoning.engine",
+    "knowledge.estate.assessment.corruption.schedule": "knowledge.estate.capacity.restore_schedule",
     "knowledge.estate.assessment.as_found": "knowledge.estate.assessment.checks.as_found",
     "knowledge.estate.assessment.assumed_changes": (
         "knowledge.estate.assessment.checks.assumed_changes"

@@ -52,6 +52,16 @@
   help:
     en: "Farms, pools and Exchange DAGs need them; with two buildings, one in each. If empty, they are ordered for a planned site and for a new farm."
     ja: "ファーム、プール、Exchange の DAG で使用します。建物が 2 棟の場合は各棟に必要です。空欄の場合、計画中のサイトと新設するファームでは新規とします。"
+- id: existing.backup
+  kind: word
+  rare: true
+  words: *words
+  default: not-stated
+  label: {en: "Existing backup store", ja: "既存のバックアップ保管先"}
+  title: {en: "Will an existing backup store be used?", ja: "既存のバックアップ保管先を使用しますか"}
+  help:
+    en: "This matters only with a limit on the restore. A new store is ordered, and its open figures are proposed; those of an existing one are asked for. If empty, yes for a site in operation and no for a planned one."
+    ja: "復元の目標値がある場合にだけ使用します。新規の保管先は調達品一覧に含め、未記入の値を提案します。既存の保管先では、値の入力が必要です。空欄の場合、稼働中のサイトでは既存、計画中のサイトでは新規とします。"
 - id: existing.switches
   kind: word
   unknown: false

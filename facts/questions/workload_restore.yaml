@@ -36,3 +36,26 @@
   help:
     en: "Damage can go unnoticed for weeks. For example 14 d, 6 months, 1 year, or any (nothing is required). A month counts as 30 days, a year as 365."
     ja: "破損の発見には、数週間かかることがあります。入力例: 14 日、6 か月、1 年、any (指定なし)。1 か月は 30 日、1 年は 365 日として扱います。"
+- id: backup.log_minutes
+  kind: count
+  unit: min
+  least: 5
+  most: 1440
+  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  default: not-stated
+  label: {en: "Log backup interval (minutes)", ja: "ログ バックアップの間隔 (分)"}
+  title: {en: "How many minutes pass between two backups of the database's log at most?", ja: "データベースのログ バックアップの間隔は、最大で何分ですか"}
+  help:
+    en: "A restore then loses only this interval, and takes longer because the logs are applied. For SQL Server with a new backup store, it is proposed where the RPO needs it."
+    ja: "復元時のデータ損失はこの間隔までに収まり、ログの適用の分だけ復元時間が延びます。SQL Server でバックアップ保管先が新規の場合は、RPO に応じて提案します。"
+- id: backup.server
+  kind: word
+  rare: true
+  unknown: false
+  words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}, not-stated: {en: Not stated, ja: 記入なし}}
+  default: not-stated
+  label: {en: "Backup server of its site", ja: "サイトのバックアップ サーバー"}
+  title: {en: "Does it run the backup software that protects its own site?", ja: "このシステムで、同じサイトを保護するバックアップ ソフトウェアを実行しますか"}
+  help:
+    en: "A backup server that is lost with the other VMs has to be rebuilt before anything can be restored."
+    ja: "バックアップ サーバーがほかの仮想マシンとともに失われると、再構築するまで復元を開始できません。"

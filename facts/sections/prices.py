@@ -35,6 +35,7 @@ class Kind(StrEnum):
     WITNESS = "witness"
     LINE = "line"
     CAMPUS_LINK = "campus-link"
+    BACKUP_STORE = "backup-store"
     BACKUP_CAPACITY = "backup-capacity"
     AZURE_INSTANCE = "azure-instance"
     AZURE_CAPACITY = "azure-capacity"

@@ -6,17 +6,28 @@ from collections.abc import Iterator
 from dataclasses import replace
 from math import ceil
 
+from facts.products import Trait, has_trait
 from knowledge.estate.assessment.checks.offsite import RESTORE_TIME
 from knowledge.estate.assessment.corruption.restores import Restores
-from knowledge.estate.assessment.corruption.schedule import requirement_of
 from knowledge.estate.assessment.model import TIMES, Measure, Row
-from knowledge.estate.blueprint.backup import DAY_S, INTERVAL, ISOLATED, RESTORE_RATE, RETENTION
+from knowledge.estate.blueprint.backup import (
+    DAY_S,
+    INTERVAL,
+    ISOLATED,
+    LOG_INTERVAL,
+    RESTORE_RATE,
+    RETENTION,
+    SPEED,
+    RateDoubt,
+)
 from knowledge.estate.blueprint.model import Blueprint, Event, Origin, Requirement
+from knowledge.estate.capacity.restore_limits import RestoreLimits
 from knowledge.estate.planning.offsite import HOUR_S
 from knowledge.guidance import figure
 from knowledge.search.changes import Change, Point
 from knowledge.search.declared_cures import declared_changes
 from knowledge.search.trials import MISSED
+from knowledge.tables.log_backups import log_minutes_for
 
 
 def backup_changes(restores: Restores, row: Row) -> Iterator[Change]:
@@ -59,21 +70,29 @@ def _figures(restores: Restores, part: Row) -> Iterator[Change]:
         case Measure.RETENTION if part.achieved and part.achieved[0] < limit:
             yield Point("site", (site,), RETENTION), ceil(limit / DAY_S)
         case Measure.RPO if part.achieved and part.achieved[0] > limit:
-            yield Point("site", (site,), INTERVAL), max(1, limit // HOUR_S)
-        case Measure.RTO if restores.slots[part.workload].outage[1] > limit > _start_up():
-            yield Point("site", (site,), RESTORE_RATE), _throughput_needed(restores, site)
+            yield _more_often(restores.blueprint, part.workload, limit)
+        case Measure.RTO:
+            yield from _faster(restores, part.workload, limit)
 
 
-def _start_up() -> int:
-    return figure(RESTORE_TIME, "longest_s")
+def _more_often(blueprint: Blueprint, name: str, limit: int) -> Change:
+    """Back up the log of a database, unless others need a short enough interval anyway."""
+    workload = blueprint.workloads[name]
+    others = frozenset(
+        other
+        for other in blueprint.by_site[workload.site]
+        if not has_trait(blueprint.workloads[other].product, Trait.TRANSACTION_LOG)
+    )
+    hours = RestoreLimits(blueprint).hours_between_backups(others)
+    if name in others or (hours and hours * HOUR_S <= limit):
+        return Point("site", (workload.site,), INTERVAL), max(1, limit // HOUR_S)
+    return Point("workload", (name,), LOG_INTERVAL), log_minutes_for(workload.product, limit)
 
 
-def _throughput_needed(restores: Restores, site: str) -> int:
-    """Return the MB/s with which a site meets every limit that any throughput can meet."""
-    rates, local = [1.0], restores.blueprint.by_site[site]
-    for name, workload in restores.blueprint.workloads.items():
-        need = requirement_of(workload)
-        if need and need.rto and need.rto > _start_up():
-            slots = (restores.slots[one] for one in restores.needed[name] if one in local)
-            rates += (slot.restored_mb / (need.rto - _start_up()) for slot in slots)
-    return ceil(max(rates))
+def _faster(restores: Restores, name: str, limit: int) -> Iterator[Change]:
+    site = restores.blueprint.sites[restores.blueprint.workloads[name].site]
+    if site.backup.rate_doubt is RateDoubt.SLOW_PORTS:
+        yield Point("site", (site.name,), SPEED), "from-10"
+    if restores.slots[name].outage[1] > limit > figure(RESTORE_TIME, "longest_s"):
+        if rate := RestoreLimits(restores.blueprint).throughput(site.name, restores.slots):
+            yield Point("site", (site.name,), RESTORE_RATE), rate

@@ -96,7 +96,8 @@ def _cure(advice: Advice, row: Row) -> Cure | None:
         cures += _joining(advice, row)
     if all(cure.concedes for cure in cures):
         cures += _by_methods(methods_after_a_change(advice, row), row, inf)
-    if not cures and (limit := achievable_limit(row)):
+    limit = achievable_limit(row)
+    if not cures and limit and limit > (row.required or 0):
         return _concession(advice, row, limit)
     return min(cures, key=_distance, default=None)
 

@@ -10,10 +10,15 @@ from knowledge.search.changes import Change, Point
 
 
 def declared_changes(blueprint: Blueprint, denials: Iterable[Denial]) -> Iterator[Change]:
-    """Yield the cures of some denials, each about the workload or about its site."""
+    """Yield the cures of some denials, about the subject, its site or its workloads."""
     for denial in denials:
         for question, value in denial.effect.cure:
             entity, name = denial.subject, denial.name
-            if question not in by_id(entity):
-                entity, name = "site", blueprint.workloads[name].site
-            yield Point(entity, (name,), question), value
+            if question in by_id(entity):
+                yield Point(entity, (name,), question), value
+            elif entity == "workload":
+                yield Point("site", (blueprint.workloads[name].site,), question), value
+            else:
+                for workload in sorted(blueprint.by_site[name]):
+                    if blueprint.entities[workload].answers.get(question, value) != value:
+                        yield Point("workload", (workload,), question), value

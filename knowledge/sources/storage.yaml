@@ -358,3 +358,45 @@
   edition: "2012"
   read_on: 2026-12-29
   note: Read in a stored copy of the page's source; the address was not opened.
+
+- id: dpm-backup-of-the-server
+  title: Back up the DPM server
+  url: https://learn.microsoft.com/system-center/dpm/back-up-the-dpm-server
+  edition: "2018-03-05"
+  read_on: 2026-12-29
+
+- id: dpm-exchange-backup
+  title: Back up Exchange with DPM
+  url: https://learn.microsoft.com/system-center/dpm/back-up-exchange
+  edition: "2019-06-18"
+  read_on: 2026-12-29
+
+- id: sql-transaction-log-backups
+  title: Transaction log backups (SQL Server)
+  url: https://learn.microsoft.com/sql/relational-databases/backup-restore/transaction-log-backups-sql-server
+  edition: "2024-07-08"
+  read_on: 2026-12-29
+
+- id: oracle-backup-glossary
+  title: Glossary (Oracle Database Backup and Recovery Basics, 10g Release 2)
+  publisher: Oracle
+  url: https://docs.oracle.com/cd/B19306_01/backup.102/b14192/glossary.htm
+  edition: "2005"
+  read_on: 2026-12-29
+  note: Only the opening was read; the year is an estimate.
+
+- id: veeam-repository-storage
+  title: Repository storage (Veeam Backup & Replication Best Practice Guide)
+  publisher: Veeam
+  url: https://bp.veeam.com/vbr/2_Design_Structures/D_Veeam_Components/D_backup_repositories/repositories%20storage.html
+  edition: "2026"
+  read_on: 2026-12-29
+  note: Only the opening was read; the year is that of the copy.
+
+- id: veeam-repository-sizing
+  title: Sizing (Veeam Backup & Replication Best Practices, earlier edition)
+  publisher: Veeam
+  url: https://old.veeambp.com/repository_server/repository_planning/repository_planning_sizing
+  edition: "2026"
+  read_on: 2026-12-29
+  note: Only the opening was read; the year is that of the copy.

@@ -191,6 +191,7 @@
 # Recovery is slower, or fails only with a second or a rare fault.
 - consequence: weaker-recovery
   findings:
+    backup-server-on-protected-hosts: {undermines: [{status: at-risk, via: *restores, cure: {backup.server: "no"}}]}
     vendor-pair-needs-the-switch: {nothing: provision}
     witness-needs-controller: {nothing: second-fault}
     witness-needs-local-account: {nothing: setting}

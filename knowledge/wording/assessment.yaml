@@ -200,6 +200,13 @@ reason.data-outside-backup: {en: "Its data may lie on shared or directly attache
 reason.backup-expires-early: {en: A backup can expire before the next one is made., ja: 次のバックアップを取得する前に、保持期間が切れることがある。}
 reason.no-isolated-backup: {en: "No copy is offline or immutable, so an attack can destroy the backups too.", ja: オフラインまたは変更不可のコピーがないため、攻撃によりバックアップも失われるおそれがある。}
 reason.backup-is-isolated: {en: One copy of the backups is offline or immutable., ja: オフラインまたは変更不可のコピーを保管している。}
+reason.backup-is-proposed: {en: "The proposed backup meets this requirement. Its figures are on the order list.", ja: "提案するバックアップで、この要件を満たす。仕様は調達品一覧に示す。"}
+reason.logs-are-replayed: {en: "The database is restored up to its last log backup.", ja: "データベースは、最後のログ バックアップの時点まで復元する。"}
+reason.logs-may-lag: {en: "Microsoft advises more than 15 minutes between the log backups of Exchange.", ja: "Microsoft は、Exchange のログ バックアップに 15 分を超える間隔を求めている。"}
+reason.proposed-rate-is-very-high: {en: "The limit needs a throughput that no store can be counted on to deliver without a test.", ja: "目標の達成には、試験なしでは見込めないほど高い復元速度が必要である。"}
+reason.proposed-rate-exceeds-the-ports: {en: "The limit needs a throughput that the network ports of the hosts may not carry.", ja: "目標の達成に必要な復元速度に対して、ホストのネットワーク ポートの速度が不足するおそれがある。"}
+reason.restore-to-new-host: {en: "An operator restores the VMs from the backup to a replacement host.", ja: "担当者がバックアップから代替のホストに仮想マシンを復元する。"}
+reason.backup-server-on-protected-hosts: {en: "The backup server is lost with the other VMs, and has to be rebuilt before the restore starts.", ja: "バックアップ サーバーもほかの仮想マシンとともに失われるため、復元の前に再構築が必要である。"}
 reason.restore-needs-provider: {en: "It depends on the restore of {provider}.", ja: "依存先の{provider}の復元が必要である。"}
 reason.does-not-survive: {en: "It does not come back, so the requirement is missed.", ja: 復旧しないため、要件を満たさない。}
 reason.too-slow: {en: That can take longer than the RTO allows., ja: この所要時間は RTO を超えることがある。}
@@ -384,6 +391,9 @@ hint.no-live-migration-with-alua: {en: "Move the clustered roles and shut the no
 hint.iscsi-disks-not-copied: {en: "State under “Disks of the VM” which VMs hold iSCSI disks. Move their data into virtual hard disks, or replicate it by the array.", ja: "どの仮想マシンが iSCSI ディスクを使用するかを、「仮想マシンのディスク」で回答する。該当するデータは、仮想ハード ディスクに移すか、ストレージ装置の機能で複製する。"}
 hint.generic-role-sees-little: {en: "Use a generic script that checks the application itself.", ja: "アプリケーション自体の状態を確認する汎用スクリプトを使用する。"}
 hint.data-outside-backup: {en: "Back it up inside the guests.", ja: "ゲスト OS 内でバックアップする。"}
+hint.proposed-rate-is-very-high: {en: "Allow more time for the restore, or have the supplier show the throughput by a timed restore and state it.", ja: "復元の許容時間を延ばすか、調達先による実測で復元速度を確認し、その値を入力する。"}
+hint.proposed-rate-exceeds-the-ports: {en: "Give the hosts ports of 10 Gbps, or allow more time for the restore.", ja: "ホストのポートを 10 Gbps にするか、復元の許容時間を延ばす。"}
+hint.backup-server-on-protected-hosts: {en: "Run the backup server outside the hosts that it protects.", ja: "バックアップ サーバーを、保護対象のホストの外部に配置する。"}
 hint.gpu-needs-datacenter: {en: "Use the Datacenter edition on the hosts.", ja: "ホストを Datacenter エディションにする。"}
 hint.guest-s2d-needs-datacenter: {en: "Use the Datacenter edition on the hosts.", ja: "ホストを Datacenter エディションにする。"}
 hint.guest-not-listed-for-shared-gpu: {en: "Upgrade the guest OS, or assign a whole GPU.", ja: "ゲスト OS をアップグレードするか、GPU を 1 枚ずつ割り当てる。"}

@@ -21,6 +21,7 @@ group.usb-server: {en: USB device servers, ja: USB デバイス サーバー}
 group.witness: {en: the witness, ja: クォーラム監視}
 group.lines: {en: lines, ja: 回線}
 group.backup-capacity: {en: the off-site backup, ja: 遠隔地バックアップ}
+group.backup-store: {en: "the backup store", ja: "バックアップ保管先"}
 group.azure: {en: Azure, ja: Azure}
 group.new-machine: {en: new VMs, ja: 追加の仮想マシン}
 group.windows-licence: {en: Windows Server licences, ja: Windows Server ライセンス}

@@ -32,6 +32,7 @@ doubted: {en: "another Microsoft page says otherwise: {text}", ja: "Microsoft �
 
 act.nobody: {en: none, ja: 対応不要}
 act.restore-backup: {en: provide hosts and restore the off-site backup, ja: ホストの用意と遠隔地バックアップからの復元}
+act.restore-to-new-host: {en: "provide a replacement host and restore the backup", ja: "代替ホストの用意とバックアップからの復元"}
 act.start-in-azure: {en: fail over to Azure, ja: Azure へのフェールオーバー}
 act.start-copies: {en: start the replicas, ja: レプリカの起動}
 act.check-own-copies: {en: fail over to the standby servers, ja: 待機サーバーへの切り替え}

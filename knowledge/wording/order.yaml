@@ -53,6 +53,25 @@ item.witness: {en: "Witness", ja: "クォーラム監視"}
 item.line: {en: "Line bandwidth for copies", ja: "複製用の回線帯域"}
 item.campus-link: {en: "Redundant link between the two locations, as fast as the storage network", ja: "2 つの設置場所を結ぶ冗長回線 (ストレージ用ネットワークと同じ速度)"}
 item.backup-capacity: {en: "Off-site backup capacity for one full copy", ja: "遠隔地バックアップの容量 (フル バックアップ 1 世代分)"}
+item.backup-store: {en: "Backup store, usable capacity", ja: "バックアップ保管先の実効容量"}
+name.backup-store: {en: "Backup store", ja: "バックアップ保管先"}
+brief.backup-store: {en: "{n} of backup store", ja: "バックアップ保管先{n}"}
+buy.unsized.backup-store: {en: "a backup store", ja: "バックアップ保管先"}
+part.backup-store: {en: "backup store", ja: "バックアップ保管先"}
+spec.always.backup-store: {en: "usable capacity, estimated", ja: "実効容量 (概算)"}
+detail.protected-tb: {en: "for {value} TB of data", ja: "対象データ {value} TB"}
+detail.backup-hours: {en: "a backup every {value} h", ja: "{value}時間ごとに取得"}
+detail.backup-hours.proposed: {en: "a backup every {value} h (proposed)", ja: "{value}時間ごとに取得 (提案)"}
+detail.log-minutes: {en: "database logs every {value} min", ja: "ログは{value}分ごとに取得"}
+detail.log-minutes.proposed: {en: "database logs every {value} min (proposed)", ja: "ログは{value}分ごとに取得 (提案)"}
+detail.kept-days: {en: "kept {value} d", ja: "{value}日保持"}
+detail.kept-days.proposed: {en: "kept {value} d (proposed)", ja: "{value}日保持 (提案)"}
+detail.kept-longer.proposed: {en: "some systems up to {value} d (proposed)", ja: "一部のシステムは最長{value}日保持 (提案)"}
+detail.restore-rate: {en: "restores at {value} MB/s", ja: "復元速度 {value} MB/s"}
+detail.restore-rate.proposed: {en: "restores at {value} MB/s (proposed)", ja: "復元速度 {value} MB/s (提案)"}
+detail.isolated: {en: "one copy offline or immutable", ja: "コピーの 1 つはオフラインまたは変更不可"}
+detail.isolated.proposed: {en: "immutable (proposed)", ja: "変更不可 (提案)"}
+detail.store-ports: {en: "ports of {value} Gbps", ja: "{value} Gbps のポート"}
 item.azure-instance: {en: "VM protected by Azure Site Recovery", ja: "Azure Site Recovery で保護する仮想マシン"}
 item.azure-capacity: {en: "Azure storage for replicas", ja: "レプリカ用の Azure ストレージ"}
 item.new-machine: {en: "New VM", ja: "追加する仮想マシン"}
@@ -238,6 +257,25 @@ note.owned: {en: "The design uses the existing {parts}.", ja: "{parts}は、既�
 note.not-known: {en: "The list does not include the {parts}; check what exists before ordering.", ja: "{parts}は調達品に含まない。発注前に有無を確認する。"}
 note.file-server: {en: "Windows file servers provide the SMB 3 shares, and the storage system holds their disks. Their size is a starting value, not worked out from the load.", ja: "SMB 3 共有は Windows のファイル サーバーで提供し、そのディスクをストレージ装置に置く。ファイル サーバーの仕様は目安であり、負荷から算定した値ではない。"}
 note.usb-server: {en: "For {names}, each USB device server needs the USB devices plugged into it. Ask the software vendor for a dongle for each place.", ja: "{names}の USB デバイスは、USB デバイス サーバーごとに必要である。設置場所の数だけドングルを用意できるか、ソフトウェアの提供元に確認する。"}
+backup: {en: "Backup", ja: "バックアップ"}
+note.backup.size: {en: "The store protects {data} TB with any planned growth. Before compression, it needs {full} TB for a full backup with its merging, and {changes} TB for daily changes and logs.", ja: "保護対象は {data} TB (増加の計画を含む) である。圧縮前の必要量は、フル バックアップとその統合用に {full} TB、日々の変更分とログに {changes} TB となる。"}
+note.backup.size.with-old: {en: "The store protects {data} TB with any planned growth. Before compression, it needs {full} TB for a full backup with its merging, {changes} TB for daily changes and logs, and {old} TB for monthly and yearly full backups.", ja: "保護対象は {data} TB (増加の計画を含む) である。圧縮前の必要量は、フル バックアップとその統合用に {full} TB、日々の変更分とログに {changes} TB、月次と年次のフル バックアップに {old} TB となる。"}
+note.backup.estimate: {en: "The capacity is an estimate, with a compression of {ratio}:1 and {free} % free space. Double it for data that does not compress.", ja: "容量は、圧縮率 {ratio}:1、空き容量 {free}% とした概算である。圧縮できないデータでは、2 倍の容量が必要である。"}
+note.backup.change: {en: "Where it is not stated, the daily change is taken as {percent} %, and as {database} % for databases. Measure it before ordering.", ja: "1 日の変更量は、記入がない場合 {percent}%、データベースでは {database}% と仮定する。発注前に実測して確認する。"}
+note.backup.longer: {en: "For {names}, monthly and yearly full backups reach back {days} days.", ja: "{names}は、月次と年次のフル バックアップで{days}日前までの世代を保持する。"}
+note.backup.left-out: {en: "The store has no room for {names}, for which no restore is required.", ja: "{names}は復元の対象外のため、容量に含まない。"}
+note.backup.apart: {en: "Keep the store and the backup server outside the hosts and their storage, with accounts of their own. The backup software and its server are not on the order list.", ja: "保管先とバックアップ サーバーは、ホストとそのストレージの外部に置き、専用のアカウントで管理する。バックアップ ソフトウェアとそのサーバーは、調達品に含まない。"}
+note.backup.rate: {en: "The proposed throughput is what the RTOs need plus {margin} %, and at least {least} MB/s. Confirm it by a timed restore.", ja: "提案する復元速度は、RTO の達成に必要な値に {margin}% を加えたもので、{least} MB/s を下限とする。復元の所要時間を実測して確認する。"}
+note.backup.lost-with-site: {en: "The store is lost with the site, and no copy of it is kept elsewhere.", ja: "保管先はサイトの被災時に失われ、遠隔地のコピーもない。"}
+note.backup.logs: {en: "For {names}, the log is backed up to the store every {minutes} min.", ja: "{names}は、{minutes}分ごとにログを保管先へバックアップする。"}
+note.backup.logs.proposed: {en: "For {names}, a log backup to the store every {minutes} min is proposed.", ja: "{names}は、{minutes}分ごとにログを保管先へバックアップする (提案)。"}
+note.backup.log-backups-shorten-the-loss: {en: "Have the vendor confirm how the log is backed up.", ja: "ログのバックアップ方法は、ベンダーに確認する。"}
+note.backup.sql-log-backups-need-a-recovery-model: {en: "Set the SQL Server databases to the full recovery model.", ja: "SQL Server のデータベースは、完全復旧モデルに設定する。"}
+note.backup.oracle-log-backups-need-archivelog: {en: "Run Oracle Database in ARCHIVELOG mode.", ja: "Oracle Database は、ARCHIVELOG モードに設定する。"}
+note.backup.exchange-logs-are-backed-up-less-often: {en: "Exchange needs incremental backups by a product that supports it. Have its vendor confirm that circular logging has to be off.", ja: "Exchange には、対応製品による増分バックアップが必要である。循環ログの無効化の要否は、製品のベンダーに確認する。"}
+note.backup.log-shipping: {en: "For {names}, only the job of log shipping may back up the log; copy its files to the store.", ja: "{names}のログ バックアップはログ配布のジョブだけで取得し、そのファイルを保管先にコピーする。"}
+note.backup.replay: {en: "The restore time includes applying the logs of one interval between backups, at an assumed {rate} MB/s.", ja: "復元時間には、バックアップ 1 間隔分のログの適用 ({rate} MB/s と仮定) を含む。"}
+note.backup.new-host: {en: "A replacement host is not on the order list. Agree with a supplier that one is ready within {hours} h, weekends included.", ja: "代替のホストは、調達品に含まない。休日を含めて{hours}時間以内に用意できるよう、調達先と事前に取り決める。"}
 note.shared-disks: {en: "For {names}, the shared disks count once. They are taken to be all but {system} GB of a node's disks.", ja: "{names}の共有ディスクは、1 回だけ計上する。ノードのディスクのうち、{system} GB を除いた分を共有ディスクとみなす。"}
 note.direct-disks: {en: "For {names}, the storage of the guests needs {size} GB for the shared disks. The hosts' volumes do not hold them.", ja: "{names}の共有ディスク ({size} GB) は、ホストのボリュームではなく、ゲスト用のストレージに確保する。"}
 note.attached: {en: "The hosts keep their VMs on the existing storage system, each on volumes of its own.", ja: "仮想マシンは、既存のストレージ装置上にホストごとのボリュームを作成して格納する。"}

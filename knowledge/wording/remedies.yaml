@@ -30,6 +30,7 @@ machine_backup.in-guests: {en: "back up the VMs of {who} inside the guests", ja:
 shared_data_backup.in-guests: {en: "back up the shared data of {who} inside the guests", ja: "{who}の共有データをゲスト OS 内でバックアップする"}
 offsite.azure.yes: {en: "replicate from {who} to Azure with Azure Site Recovery", ja: "Azure Site Recovery で{who}から Azure にレプリケートする"}
 offsite.backup.yes: {en: "keep backups outside {who} and restore from them", ja: "{who}の外部にバックアップを保管し、そこから復元する"}
+backup.server.no: {en: "move the backup software from {who} to a server outside these hosts", ja: "{who}のバックアップ ソフトウェアを、これらのホストの外部のサーバーに移す"}
 connected.yes: {en: "provide a line between the sites ({who})", ja: "サイト間 ({who}) に回線を用意する"}
 round_trip.up-to-5: {en: "provide a line with a round trip of 5 ms at most ({who})", ja: "サイト間 ({who}) に往復遅延が 5 ms 以下の回線を用意する"}
 directory.outside.yes: {en: "keep a domain controller for {who} outside these hosts", ja: "{who}のドメイン コントローラーを、これらのホストの外部にも置く"}
@@ -48,6 +49,8 @@ guest_storage.s2d.yes: {en: "run Storage Spaces Direct inside the guests of {who
 itself: {en: the system, ja: 対象システム}
 exact.offsite.backup_hours: {en: "keep the off-site copy of {who} at most {value} h old", ja: "{who}の遠隔地バックアップを{value}時間以内のものに保つ"}
 exact.backup.hours: {en: "back up {who} every {value} h", ja: "{who}のバックアップの間隔を{value}時間にする"}
+exact.backup.log_minutes: {en: "back up the log of {who} every {value} min", ja: "{who}のログ バックアップの間隔を{value}分にする"}
+exact.backup.host_hours: {en: "have a replacement host ready at {who} within {value} h", ja: "{who}の代替ホストの準備を{value}時間以内にする"}
 exact.backup.kept_days: {en: "extend the backup retention at {who} to {value} days", ja: "{who}のバックアップの保持期間を{value}日にする"}
 exact.backup.restore_mb_s: {en: "provide a restore throughput of {value} MB/s at {who}", ja: "{who}での復元速度を{value} MB/s にする"}
 exact.backup.isolated.yes: {en: "keep one copy of the backups of {who} offline or immutable", ja: "{who}のバックアップのコピーの 1 つを、オフラインまたは変更不可にする"}

@@ -98,6 +98,7 @@ adds.part.file-server: {en: "a file server", ja: "ファイル サーバー"}
 adds.part.usb-server: {en: "a USB device server", ja: "USB デバイス サーバー"}
 adds.part.witness: {en: "a witness", ja: "クォーラム監視"}
 adds.part.backup: {en: "an off-site backup", ja: "遠隔地バックアップ"}
+adds.part.backup-store: {en: "a backup store", ja: "バックアップ保管先"}
 adds.part.azure: {en: "an Azure subscription", ja: "Azure のサブスクリプション"}
 support-of-method:
   en: The statements on support concern the method; the operating system of these VMs is itself out of support.

@@ -25,6 +25,7 @@ class Mechanism(StrEnum):
     START_IN_AZURE = "start-in-azure"
     RESTORE_BACKUP = "restore-backup"
     RESTORE_CLEAN_BACKUP = "restore-clean-backup"
+    RESTORE_TO_NEW_HOST = "restore-to-new-host"
 
 
 BY_COPY = frozenset(
@@ -39,7 +40,12 @@ BY_COPY = frozenset(
 BY_HOST_CLUSTER = frozenset({Mechanism.RESTART, Mechanism.SWITCH_VOLUMES, Mechanism.FORCED_HOSTS})
 """These mechanisms start a VM again on its cluster."""
 FROM_IMAGE = frozenset(
-    {Mechanism.RESTORE_BACKUP, Mechanism.START_IN_AZURE, Mechanism.START_REPLICA}
+    {
+        Mechanism.RESTORE_BACKUP,
+        Mechanism.RESTORE_TO_NEW_HOST,
+        Mechanism.START_IN_AZURE,
+        Mechanism.START_REPLICA,
+    }
 )
 """These mechanisms bring a whole VM back as it was at its last copy."""
 

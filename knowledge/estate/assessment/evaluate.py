@@ -34,6 +34,10 @@ from knowledge.estate.assessment.corruption.effects import (
     restore_effect,
     with_restore_fates,
 )
+from knowledge.estate.assessment.corruption.new_host import (
+    recoveries_on_new_hosts,
+    with_doubts_on_new_hosts,
+)
 from knowledge.estate.assessment.corruption.restores import Restores
 from knowledge.estate.assessment.failures.drill import Trial, trials, with_fates
 from knowledge.estate.assessment.failures.effects import Effects
@@ -47,6 +51,7 @@ from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Event, Origin
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.estate.capacity.failures import FAILURES, Failure
 from knowledge.estate.capacity.replication import Replication, replications
+from knowledge.estate.capacity.restore_limits import waits_for_new_host
 from knowledge.estate.capacity.site_capacity import SiteCapacity, cluster_capacity
 from knowledge.estate.exit_codes import ADVICE_GIVEN, SOMETHING_IN_THE_WAY
 from knowledge.estate.planning.build import blueprint_of
@@ -184,7 +189,9 @@ def evaluate(blueprint: Blueprint) -> Assessment:
     lines = tuple(replications(blueprint))
     support = tuple(support_rows(blueprint))
     unfit = frozenset((row.workload, row.cluster) for row in support if row.reason in CANNOT_START)
-    estate = Estate(blueprint, capacities, unfit, recoveries(blueprint))
+    restores = Restores(blueprint)
+    on_new_host = recoveries_on_new_hosts(restores)
+    estate = Estate(blueprint, capacities, unfit, recoveries(blueprint), on_new_host)
     drilled = tuple(trials(estate, {(line.source, line.target): line for line in lines}))
     results = [
         *_with_gaps_and_denials(estate, list(Recoveries(blueprint, drilled).rows())),
@@ -211,7 +218,7 @@ def evaluate(blueprint: Blueprint) -> Assessment:
     rows = list(
         with_assumed_changes(blueprint, lines, _unknown_if_figures_missing(blueprint, rows, rows))
     )
-    rows += Restores(blueprint).rows()
+    rows += restores.rows()
     unknown = {
         *blueprint.unknown,
         *(key for cluster in clusters.values() for key in cluster.unknown),
@@ -224,8 +231,10 @@ def evaluate(blueprint: Blueprint) -> Assessment:
 
 
 def _with_gaps_and_denials(estate: Estate, rows: list[Row]) -> Iterator[Row]:
-    """Rows on recoveries, lowered where off-site figures are missing or a finding denies them."""
-    return with_denials(estate.blueprint, with_gaps(estate.blueprint, estate.offsite, rows))
+    """Rows on recoveries, lowered where figures of a backup are missing or a finding denies them."""
+    blueprint = estate.blueprint
+    known = with_gaps(blueprint, estate.offsite, rows)
+    return with_denials(blueprint, with_doubts_on_new_hosts(blueprint, estate.on_new_host, known))
 
 
 def _unknown_if_figures_missing(
@@ -295,6 +304,8 @@ def _outside_the_design(blueprint: Blueprint) -> Iterator[Unchecked]:
             yield Unchecked("database", name)
         if any(vm.guest_system in ("linux", "other") for vm in workload.machines):
             yield Unchecked("guest", name)
+        if waits_for_new_host(blueprint, workload):
+            yield Unchecked("restore-hosts", workload.site)
         if workload.copy and workload.copy.is_stretched_cluster:
             yield Unchecked("whole-site", workload.site)
     for site in dict.fromkeys(workload.site for workload in blueprint.workloads.values()):

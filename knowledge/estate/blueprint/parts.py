@@ -27,6 +27,7 @@ class PartKind(StrEnum):
     WITNESS = "witness"
     LINE = "line"
     BACKUP = "backup"
+    BACKUP_STORE = "backup-store"
     AZURE = "azure"
 
 

@@ -9,6 +9,7 @@ from facts.question_bank import UNKNOWN
 from facts.tiers import RESTORE_LIMITS, SURVIVE_CORRUPTION, asks_for_restore
 from knowledge.estate.blueprint.backup import (
     DAY_S,
+    HOST_TIME,
     INTERVAL,
     ISOLATED,
     METHOD,
@@ -16,7 +17,7 @@ from knowledge.estate.blueprint.backup import (
     RETENTION,
     Backup,
 )
-from knowledge.estate.blueprint.model import Event, Origin, Requirement
+from knowledge.estate.blueprint.model import DAILY_CHANGE, Event, Origin, Requirement
 from knowledge.estate.planning.offsite import AGE, HOUR_S, LEAD_TIME, THROUGHPUT
 from knowledge.estate.planning.reader import Reader, number
 
@@ -36,6 +37,9 @@ def build_backup(answers: Mapping[str, Answer]) -> Backup:
         restore_mb_s=stated(THROUGHPUT if is_fetched else RESTORE_RATE),
         lead_s=stated(LEAD_TIME, HOUR_S) if is_fetched else 0,
         is_isolated={"yes": True, "no": False}.get(str(answers[ISOLATED].value)),
+        host_s=stated(HOST_TIME, HOUR_S),
+        changed_percent=stated(DAILY_CHANGE),
+        is_change_unknown=answers[DAILY_CHANGE].value == UNKNOWN,
     )
 
 

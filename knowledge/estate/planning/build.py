@@ -28,6 +28,7 @@ from knowledge.estate.blueprint.model import (
 )
 from knowledge.estate.planning.added_controllers import with_added_controllers
 from knowledge.estate.planning.backup import build_backup
+from knowledge.estate.planning.backup_proposal import with_backups
 from knowledge.estate.planning.clusters import build_cluster, build_link
 from knowledge.estate.planning.denials import denials
 from knowledge.estate.planning.dependencies import (
@@ -70,7 +71,7 @@ def blueprint_of(advice: Advice) -> Blueprint:
 
     def planned() -> Blueprint:
         placed = divided(with_added_controllers(_build(advice), advice), advice)
-        return with_parts(with_purchase_terms(placed, advice), advice)
+        return with_parts(with_backups(with_purchase_terms(placed, advice), advice), advice)
 
     return advice.once("blueprint", planned)
 

@@ -4,17 +4,18 @@ from __future__ import annotations
 
 from facts.question_bank import UNKNOWN
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
+from knowledge.estate.blueprint.backup import HOUR_S as HOUR_S
 from knowledge.estate.blueprint.backup import INTERVAL
+from knowledge.estate.blueprint.backup import LEAD_TIME as LEAD_TIME
 from knowledge.estate.blueprint.model import CHANGE_RATE, DAILY_CHANGE, HYPER_V_REPLICA, OffsiteCopy
 from knowledge.estate.planning.reader import Reader, number
 from knowledge.guidance import figure
 from knowledge.reasoning.resolved_answers import answers_of
 
 BANDWIDTH, AGE = "offsite.azure_mbps", "offsite.backup_hours"
-THROUGHPUT, LEAD_TIME = "offsite.restore_mb_s", "offsite.lead_hours"
+THROUGHPUT = "offsite.restore_mb_s"
 OFFSITE_FIGURES = (BANDWIDTH, AGE, THROUGHPUT, LEAD_TIME)
 AZURE_DISKS = "second_copy.azure_disks"
-HOUR_S = 3600
 _INTERVALS = "replica-may-lose-two-intervals"
 _GB_PER_TB = 1024
 

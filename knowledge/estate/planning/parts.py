@@ -59,6 +59,7 @@ def with_parts(blueprint: Blueprint, advice: Advice) -> Blueprint:
         parts += storage_parts(blueprint, site, answers, workloads)
         parts += _balancers(blueprint, site, answers)
         parts += _usb_servers(blueprint, site)
+        parts += _backup_store(blueprint, site)
         parts += _offsite(site, answers, workloads)
         parts += _witnesses(blueprint, site, workloads)
         for cluster in blueprint.clusters_at(site):
@@ -117,6 +118,13 @@ def _usb_servers(blueprint: Blueprint, site: str) -> Iterator[Part]:
     for building in BUILDINGS if cluster.stretched else (0,):
         place = Place(Area.SITE, site, building)
         yield Part(PartKind.USB_SERVER, site, place, state, workloads=names)
+
+
+def _backup_store(blueprint: Blueprint, site: str) -> Iterator[Part]:
+    """The store stands apart from the hosts, in the first of two buildings."""
+    if state := blueprint.sites[site].backup.store:
+        place = Place(Area.SITE, site, int(blueprint.clusters_at(site)[0].stretched))
+        yield Part(PartKind.BACKUP_STORE, site, place, state)
 
 
 def _offsite(

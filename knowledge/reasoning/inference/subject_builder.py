@@ -29,7 +29,7 @@ _TARGET_FIELDS = (
 _READ_THERE = (*_TARGET_FIELDS, "host_trust")
 """Questions about another site that bear on a workload with its second copy there."""
 _READ_APART = (
-    *("survive.corruption", "restore.loss", "restore.outage"),
+    *("survive.corruption", "restore.loss", "restore.outage", "backup.log_minutes"),
     *("site", "second_copy.site", "memory", "processors", "disk_gb", "cluster"),
     *(
         "second_copy.changed_gb",

@@ -23,7 +23,8 @@ _SURVIVE_LOCALLY = ("guest_system", "service", "host", "maintenance")
 _PROCESSORS = ("host_processors", "host_count", "host_partners")
 _TWO_OF_EACH_MAKER = 4
 _ARRAYS = ("fc_san", "iscsi")
-_DAY_S = 86400
+_HOUR_S, _DAY_S = 3600, 86400
+_NEW_HOST = ("backup_host_hours", "tolerated_outage")
 _MIN_NODES = 2
 """Machines of a cluster whose number is left to the design."""
 _OTHER_CONTROLLERS = (
@@ -50,6 +51,7 @@ def add_traits(fact: WideFact, as_of: str) -> None:
     named = NOT_APPLICABLE if instances == NO_LIMIT else instances
     fact.derive("instances_named", named, "instances")
     fact.derive("back_to_days", _in_days(fact.values["restore_back_to"]), "restore_back_to")
+    fact.derive("new_host_in_time", _new_host_in_time(fact.values), *_NEW_HOST)
     fact.derive("spare_host", _spare_host(fact), "instances_named", "host_count")
     fact.derive("moves_between_hosts", _moves(fact.values), *_PROCESSORS)
     arrays = [
@@ -74,6 +76,16 @@ def _in_days(limit: Value) -> Value:
     if limit == NO_LIMIT:
         return NOT_APPLICABLE
     return ceil(limit / _DAY_S) if isinstance(limit, int) else limit
+
+
+def _new_host_in_time(values: Mapping[str, Value]) -> str:
+    """Whether a host to restore to is ready within the limit; the assessment adds the restore."""
+    hours, limit = (values[field] for field in _NEW_HOST)
+    if hours == NO_LIMIT or NOT_APPLICABLE in (hours, limit):
+        return "no"
+    if not (isinstance(hours, int) and isinstance(limit, int)):
+        return UNKNOWN
+    return "yes" if hours * _HOUR_S < limit else "no"
 
 
 def _moves(values: Mapping[str, Value]) -> str:

@@ -9,6 +9,7 @@ from decimal import Decimal
 from facts.scalars import several
 from facts.sections.prices import Kind, Prices, price_of
 from facts.visible_text import visible
+from knowledge.estate.assessment.backup_notes import backup_notes
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.order_notes import Note, hardware_notes, sql_notes, windows_notes
 from knowledge.estate.assessment.ordering.doubts import reservations
@@ -36,7 +37,13 @@ MINOR_KINDS = (
 )
 """A summary leaves these out, unless nothing else is ordered."""
 _LICENCES = (Kind.WINDOWS_LICENCE, Kind.SQL_LICENCE)
-_CAPACITIES = (Kind.HOST_CAPACITY, Kind.ARRAY_CAPACITY, Kind.BACKUP_CAPACITY, Kind.AZURE_CAPACITY)
+_CAPACITIES = (
+    Kind.HOST_CAPACITY,
+    Kind.ARRAY_CAPACITY,
+    Kind.BACKUP_STORE,
+    Kind.BACKUP_CAPACITY,
+    Kind.AZURE_CAPACITY,
+)
 _MEASURED = (*_CAPACITIES, Kind.LINE)
 _UNITS = {
     **dict.fromkeys(_LICENCES, "cores"),
@@ -249,6 +256,7 @@ def site_orders(assessment: Assessment, language: str) -> Iterator[SiteOrder]:
             if item.site == site
         )
         topics = {phrase("order.hardware", language): hardware_notes(assessment, site)}
+        topics[phrase("order.backup", language)] = backup_notes(blueprint, site)
         clusters = blueprint.clusters_at(site)
         for cluster in clusters:
             suffix = f" ({name_within_site(cluster, language)})" if len(clusters) > 1 else ""

@@ -13,7 +13,13 @@ from knowledge.text.search.estate_changes import NOTHING
 from knowledge.text.sentences import comma_list, series, with_separators
 
 PORTS = (Kind.HOST_PORT, Kind.HBA_PORT, Kind.SWITCH_PORT)
-_OF_ONE_TYPE = (Kind.HOST_CAPACITY, Kind.LOAD_BALANCER, Kind.CAMPUS_LINK, Kind.BACKUP_CAPACITY)
+_OF_ONE_TYPE = (
+    Kind.HOST_CAPACITY,
+    Kind.LOAD_BALANCER,
+    Kind.CAMPUS_LINK,
+    Kind.BACKUP_STORE,
+    Kind.BACKUP_CAPACITY,
+)
 """Items that the order list of the rationale calls by a short name alone."""
 _MAX_LINES = 3
 _WITH_COUNTERS = ("ja",)

@@ -62,3 +62,182 @@
     en: Microsoft puts identity systems first. An attack can hit all systems at once, so those of a site share its throughput.
     ja: Microsoft は ID 基盤を最優先としている。攻撃は全システムに同時に及ぶことがあるため、スループットはサイト内で共有するものとする。
   checked: 2026-12-28
+
+- id: new-backup-store-follows-the-limits
+  en: >-
+    A new backup store is specified from the limits. It takes a backup at least every {longest_hours} hours, and restores {margin_percent} % faster than needed, in steps of {step_mb_s} MB/s and at {least_mb_s} MB/s or more.
+  ja: >-
+    新規のバックアップ保管先の仕様は、目標値から決める。バックアップの間隔は {longest_hours} 時間以内とし、復元速度は必要な値に {margin_percent}% を加えて {step_mb_s} MB/s 単位に切り上げ、{least_mb_s} MB/s 以上とする。
+  sources:
+    - {id: ransomware-backup-plan, section: "Steps to take before an attack"}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Microsoft asks for regular backups and recovery objectives, and gives no figures. A restore rarely reaches the rated throughput.
+    ja: Microsoft は定期的なバックアップと復旧目標の設定を求めているが、数値は示していない。復元では公称の速度が出ないことが多いためである。
+  values: {longest_hours: 24, margin_percent: 25, step_mb_s: 10, least_mb_s: 50}
+  checked: 2026-12-29
+
+- id: backup-store-ports-follow-its-throughput
+  en: >-
+    A backup store gets {ports} ports, of {ordinary_gbps} Gbps up to {ordinary_mb_s} MB/s, of {fast_gbps} Gbps up to {fast_mb_s} MB/s, and of {fastest_gbps} Gbps beyond. A faster restore, or one beyond the ports of the hosts, has to be shown by a test.
+  ja: >-
+    バックアップ保管先のポートは {ports} 個とし、{ordinary_mb_s} MB/s までは {ordinary_gbps} Gbps、{fast_mb_s} MB/s までは {fast_gbps} Gbps、それを超える場合は {fastest_gbps} Gbps とする。これより速い復元や、ホストのポートの速度を超える復元は、試験で確認する必要がある。
+  sources:
+    - {id: ransomware-backup-plan, section: "Steps to take before an attack"}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: A port carries about four fifths of its nominal speed. At the highest rates, disks and software set the limit.
+    ja: ポートの実効速度は、公称値の 8 割程度である。高速になるほど、ディスクとソフトウェアの性能が上限となる。
+  values: {ports: 2, ordinary_gbps: 1, ordinary_mb_s: 100, fast_gbps: 10, fast_mb_s: 1000, fastest_gbps: 25}
+  checked: 2026-12-29
+
+- id: backup-store-size
+  en: >-
+    A backup store holds {full_percent} % of the data for one full backup and its merging, and the changes of the days kept and of {chain_days} more. The sum is compressed {compression} to 1, and {free_percent} % stay free.
+  ja: >-
+    バックアップ保管先には、フル バックアップ 1 世代とその統合用にデータ量の {full_percent}%、および保持日数に {chain_days} 日を加えた期間の変更量を見込む。合計は {compression} 分の 1 に圧縮されるものとし、{free_percent}% の空きを確保する。
+  sources:
+    - {id: veeam-repository-storage, section: "Estimating repository capacity"}
+    - {id: veeam-repository-sizing, section: "Estimating Repository Capacity"}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: The room for merging and the compression are one vendor's typical figures. We add that a week of backups expires as a whole, and the free space. Weekly full backups have to share their blocks.
+    ja: 統合用の領域と圧縮率は、あるベンダーが示す目安である。1 週間分がまとめて期限切れになる分と空き容量は、独自に加えた。週次のフル バックアップは、ブロックを共有することが前提である。
+  values: {full_percent: 225, chain_days: 7, compression: 2, free_percent: 20}
+  checked: 2026-12-29
+
+- id: backup-store-daily-change
+  en: >-
+    Unless it is measured, a backup store is sized for a daily change of {percent} %, and of {database_percent} % for databases.
+  ja: >-
+    実測値がない場合、バックアップ保管先の容量は、1 日の変更量を {percent}%、データベースでは {database_percent}% として見積もる。
+  sources:
+    - {id: veeam-repository-storage, section: "Estimating repository capacity"}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: These are the upper ends of one vendor's typical figures. A busy database changes far more.
+    ja: あるベンダーが示す目安のうち、大きい側の値である。更新の多いデータベースでは、これを大きく上回る。
+  values: {percent: 5, database_percent: 10}
+  checked: 2026-12-29
+
+- id: backup-store-thins-out-old-backups
+  en: >-
+    Daily backups are kept for up to {daily_days} days, and for {usual_days} if nothing is required. Beyond that, a full backup is kept for each month of the first year, and one for each year.
+  ja: >-
+    日次のバックアップは最長 {daily_days} 日、指定がない場合は {usual_days} 日保持する。それ以前の分は、1 年目は月ごと、以降は年ごとのフル バックアップを保持する。
+  sources:
+    - {id: veeam-repository-storage, section: "Estimating repository capacity"}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Old states are rarely needed to the day, and daily backups for years would multiply the store.
+    ja: 古い時点を日単位で必要とすることは少なく、日次の世代を何年も保持すると容量が大きく増えるためである。
+  values: {usual_days: 30, daily_days: 35}
+  checked: 2026-12-29
+
+- id: backup-store-is-lost-with-its-site
+  en: >-
+    A backup at the site is lost with the site, so one copy belongs elsewhere.
+  ja: >-
+    サイト内のバックアップはサイトとともに失われるため、コピーの 1 つは別の場所に保管する。
+  sources:
+    - {id: ransomware-backup-plan, section: "Steps to take before an attack"}
+  strength: recommended
+  certainty: implied
+  checked: 2026-12-29
+
+- id: log-backups-shorten-the-loss
+  en: >-
+    With log backups, a database loses only what was written since the last of them. We plan them every {usual_minutes} minutes, and no more often than every {shortest_minutes}.
+  ja: >-
+    ログ バックアップを取得すると、データベースの損失は最後のログ バックアップ以降の更新だけになる。間隔は {usual_minutes} 分を標準とし、最短で {shortest_minutes} 分とする。
+  sources:
+    - {id: sql-transaction-log-backups, section: "Introduction; Recommendations"}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: The source is about SQL Server. Other databases with a log work alike.
+    ja: 出典は SQL Server のものであるが、ログを持つほかのデータベースも仕組みは同じである。
+  values: {usual_minutes: 15, shortest_minutes: 5}
+  checked: 2026-12-29
+
+- id: sql-log-backups-need-a-recovery-model
+  en: >-
+    Log backups of SQL Server need the full or the bulk-logged recovery model. We plan them every {usual_minutes} minutes, or as often as every {shortest_minutes} for a shorter RPO.
+  ja: >-
+    SQL Server のログ バックアップには、完全復旧モデルまたは一括ログ復旧モデルが必要である。間隔は {usual_minutes} 分を標準とし、RPO が短い場合は {shortest_minutes} 分まで短縮する。
+  sources:
+    - {id: sql-transaction-log-backups, section: "Introduction; Recommendations"}
+  applies: {product: {sql-server: any}}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Microsoft says that a quarter to half an hour may be enough, and names no shortest interval.
+    ja: Microsoft は 15 ～ 30 分間隔で足りる場合があるとしているが、最短の間隔は示していない。
+  values: {usual_minutes: 15, shortest_minutes: 5}
+  checked: 2026-12-29
+
+- id: oracle-log-backups-need-archivelog
+  en: >-
+    Oracle Database keeps its redo logs for a backup only in ARCHIVELOG mode. As a cure we name {usual_minutes} minutes, and at least {shortest_minutes}.
+  ja: >-
+    Oracle Database の REDO ログをバックアップするには、ARCHIVELOG モードが必要である。対策として示す間隔は {usual_minutes} 分を標準とし、最短で {shortest_minutes} 分とする。
+  sources:
+    - {id: oracle-backup-glossary, section: "archived redo log; ARCHIVELOG mode"}
+  applies: {product: {oracle-database: any}}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: The mode is Oracle's statement. The intervals are those that we plan for SQL Server.
+    ja: モードについては Oracle の記載による。間隔は、SQL Server と同じ値とした。
+  values: {usual_minutes: 15, shortest_minutes: 5}
+  checked: 2026-12-29
+
+- id: exchange-logs-are-backed-up-less-often
+  en: >-
+    The logs of Exchange are counted on every {shortest_minutes} minutes at the most often. As a cure we name {usual_minutes} minutes.
+  ja: >-
+    Exchange のログ バックアップの間隔は、最短で {shortest_minutes} 分とする。対策として示す間隔は、{usual_minutes} 分を標準とする。
+  sources:
+    - {id: dpm-exchange-backup, section: "Prerequisites and limitations"}
+  applies: {product: {exchange: any}}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Microsoft asks for more than a quarter of an hour with its own backup product. That circular logging has to be off is not confirmed by this page.
+    ja: Microsoft は、自社のバックアップ製品で 15 分を超える間隔を求めている。循環ログの無効化が必要な点は、このページでは確認できていない。
+  values: {usual_minutes: 30, shortest_minutes: 16}
+  checked: 2026-12-29
+
+- id: log-replay-lengthens-a-restore
+  en: >-
+    After a restore, a database applies the logs of up to one interval between backups, at {mb_s} MB/s.
+  ja: >-
+    データベースは、復元後に最大でバックアップ 1 間隔分のログを適用する。その速度は {mb_s} MB/s とする。
+  sources:
+    - {id: sql-transaction-log-backups, section: "Introduction; Recommendations"}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Microsoft says that many log backups lengthen a restore, and gives no rate.
+    ja: Microsoft は、ログ バックアップの数が多いと復元に時間がかかるとしているが、速度は示していない。
+  values: {mb_s: 50}
+  checked: 2026-12-29
+
+- id: lost-host-is-replaced-and-restored
+  en: >-
+    The VMs of a lost standalone host are back once a replacement is ready and their backups are restored to it. They lose one interval between backups.
+  ja: >-
+    故障したスタンドアロン ホストの仮想マシンは、代替のホストを用意し、バックアップを復元すると再開できる。バックアップ 1 間隔分のデータを失う。
+  sources:
+    - {id: ransomware-backup-plan, section: "Steps to take before an attack"}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Microsoft asks for a tested recovery from nothing. Only the user can say how soon a host is ready.
+    ja: Microsoft は、何もない状態からの復旧を試験するよう求めている。ホストの準備にかかる時間は、利用者の回答による。
+  checked: 2026-12-29

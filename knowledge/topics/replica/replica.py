@@ -136,7 +136,7 @@ REQUIREMENTS = (
     ),
     rule(
         "without_a_copy_the_host_failure_stays_uncovered",
-        when(NEEDS_A_COPY, controller_at_another_site=unlike("yes")),
+        when(NEEDS_A_COPY, controller_at_another_site=unlike("yes"), new_host_in_time=NO),
         then=About("second_copy", "nothing").objection(INSUFFICIENT, "host"),
         cites=("host-failure-is-watched", "replica-copies-to-another-host"),
     ),

@@ -13,6 +13,7 @@ from knowledge.rules import (
     Conclusion,
     Finding,
     FromRecord,
+    Need,
     Predicate,
     ReleaseBefore,
     Stage,
@@ -200,4 +201,26 @@ DIRECTORY = in_stage(
     ),
 )
 
-RULES = (*DISKS, *SHARED_DATA, *SERVER_BACKUP, *DIRECTORY)
+_BACKUP_SERVER = "backup-server-is-rebuilt-first"
+BACKUP_SERVER = (
+    *in_stage(
+        Stage.COPIES,
+        rule(
+            "backup_server_is_lost_with_what_it_protects",
+            when(backup_server=YES),
+            then=Need(what="backup-server-rebuilt"),
+            cites=_BACKUP_SERVER,
+        ),
+    ),
+    *in_stage(
+        Stage.LAYOUT,
+        rule(
+            "restores_wait_for_the_backup_server",
+            when(Need(what="backup-server-rebuilt")),
+            then=_warning("backup-server-on-protected-hosts"),
+            cites=_BACKUP_SERVER,
+        ),
+    ),
+)
+
+RULES = (*DISKS, *SHARED_DATA, *SERVER_BACKUP, *DIRECTORY, *BACKUP_SERVER)

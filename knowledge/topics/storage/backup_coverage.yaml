@@ -32,3 +32,17 @@
   strength: forbidden
   certainty: implied
   checked: 2026-12-29
+
+- id: backup-server-is-rebuilt-first
+  en: >-
+    A backup server that is lost has to be rebuilt before its backups can be restored, so it belongs outside the hosts that it protects.
+  ja: >-
+    バックアップ サーバーが失われると、再構築するまでバックアップを復元できない。そのため、保護対象のホストの外部に配置する。
+  sources:
+    - {id: dpm-backup-of-the-server, section: "Introduction; Back up the DPM database"}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Microsoft says this of its own product. Other products keep a catalogue too, and the time to rebuild one is not known.
+    ja: Microsoft の記載は自社製品についてのものであるが、ほかの製品もカタログを持ち、再構築にかかる時間は不明である。
+  checked: 2026-12-29

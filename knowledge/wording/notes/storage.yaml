@@ -379,3 +379,8 @@ finding.outside-disks-not-copied:
   name: {en: Disks outside the copy, ja: 複製の対象外となるディスク}
   en: The copy holds only virtual hard disks, so the VM would start without the data on its other disks. Move that data into virtual hard disks, or replicate it by the array.
   ja: 複製されるのは仮想ハード ディスクだけであるため、仮想マシンは他のディスクのデータがない状態で起動する。データを仮想ハード ディスクに移すか、ストレージ装置の機能で複製する。
+need.backup-server-rebuilt: {en: a rebuilt backup server before any restore, ja: 復元に先立つバックアップ サーバーの再構築}
+finding.backup-server-on-protected-hosts:
+  name: {en: The backup server runs on what it protects, ja: 保護対象のホスト上にあるバックアップ サーバー}
+  en: An attack or a disaster destroys the backup server with the other VMs, and no restore starts until it is rebuilt. Run it outside these hosts, with accounts of its own.
+  ja: 攻撃や災害ではバックアップ サーバーもほかの仮想マシンとともに失われ、再構築するまで復元を開始できない。これらのホストの外部に配置し、専用のアカウントで管理する。

@@ -74,6 +74,8 @@ class Denials:
     ) -> Iterator[Denial]:
         """What denies one measure of a workload that comes back by some mechanisms."""
         workload = self._blueprint.workloads[name]
+        if Mechanism.RESTORE_TO_NEW_HOST in taken:  # it restores the same backup
+            taken = {*taken, Mechanism.RESTORE_CLEAN_BACKUP}
         subjects = [("workload", name), ("site", workload.site)]
         if workload.copy and Mechanism.START_REPLICA in taken:
             subjects.append(("site", self._blueprint.clusters[workload.copy.target].site))

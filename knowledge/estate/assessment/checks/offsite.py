@@ -22,20 +22,23 @@ from knowledge.estate.blueprint.model import (
     Role,
     Workload,
 )
+from knowledge.estate.capacity.backup_store import MB_PER_GB
 from knowledge.estate.capacity.failures import Span
 from knowledge.estate.capacity.replica_changes import sent_of
 from knowledge.estate.capacity.replica_line import backlog
 from knowledge.estate.capacity.replication import Replication, replication_over
+from knowledge.estate.capacity.restore_schedule import MAX_NAMED as MAX_NAMED
+from knowledge.estate.capacity.restore_schedule import RESTORE_TIME as RESTORE_TIME
+from knowledge.estate.capacity.restore_schedule import restore_time
 from knowledge.estate.planning.offsite import AGE, AZURE_DISKS, BANDWIDTH, LEAD_TIME, THROUGHPUT
 from knowledge.guidance import figure
-from knowledge.tables.storage_space import GIB
 
-RESTORE_TIME = "restore-time-follows-size-and-throughput"
 AZURE_TIME = "site-recovery-within-two-hours"
 OFFSITE_WAYS = {Mechanism.RESTORE_BACKUP: RESTORE_TIME, Mechanism.START_IN_AZURE: AZURE_TIME}
 """The off-site mechanisms, with the record on their times."""
-MAX_NAMED = 5
-MB_PER_GB = GIB / 10**6
+NEW_HOST_TIME = "lost-host-is-replaced-and-restored"
+PLANNED_WAYS = {**OFFSITE_WAYS, Mechanism.RESTORE_TO_NEW_HOST: NEW_HOST_TIME}
+"""The mechanisms whose times a ``Recovery`` gives."""
 _Protected = Sequence[tuple[Workload, OffsiteCopy]]
 
 
@@ -79,15 +82,6 @@ def deadlines(blueprint: Blueprint) -> dict[str, float]:
             for provider in dependency.providers:
                 result[provider] = min(result[provider], result[name])
     return result
-
-
-def restore_time(size_mb: float, growth: float, mb_s: int | None, lead_s: int | None) -> Span:
-    """Return the seconds until restored VMs run; a missing figure adds nothing."""
-    lead, transfer = lead_s or 0, size_mb / mb_s if mb_s else 0
-    return (
-        lead + ceil(transfer) + figure(RESTORE_TIME, "shortest_s"),
-        lead + ceil(transfer * growth) + figure(RESTORE_TIME, "longest_s"),
-    )
 
 
 def throughput_needed(blueprint: Blueprint, site: str, lead_s: int) -> int | None:

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
 from facts.question_bank import UNKNOWN
+from facts.tiers import SURVIVE_CORRUPTION
 from knowledge.estate.blueprint.backup import METHOD, SHARED_METHOD
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Workload
 
@@ -39,6 +40,8 @@ def _coverage(blueprint: Blueprint, workload: Workload) -> Coverage:
     if workload.guest_layer == "guest-cluster" and SHARED_METHOD in answers:
         methods[AnswerKey("workload", workload.name, SHARED_METHOD)] = str(answers[SHARED_METHOD])
     gaps = {key: _ABSENT[method] for key, method in methods.items() if method in _ABSENT}
+    if workload.name in blueprint.sites[workload.site].backup.left_out:
+        gaps[AnswerKey("workload", workload.name, SURVIVE_CORRUPTION)] = "no_backup"
     unknown = (key for key, method in methods.items() if method == UNKNOWN)
     return Coverage(gaps, (*_open_answers(blueprint, workload), *unknown))
 

@@ -7,12 +7,12 @@ from dataclasses import replace
 from math import inf
 
 from knowledge.estate.assessment.corruption.restores import Restores
-from knowledge.estate.assessment.corruption.schedule import requirement_of
 from knowledge.estate.assessment.failures.effects import Effect
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import Blueprint, Event, Origin, Requirement
 from knowledge.estate.capacity.failures import BY_HAND, DOWN, Failure, Fate, Span
+from knowledge.estate.capacity.restore_schedule import requirement_of
 from knowledge.estate.capacity.votes import YES
 
 _NO_LIMITS = Requirement(Event.CORRUPTION, Origin.ASSUMED)

@@ -12,15 +12,18 @@ from knowledge.estate.assessment.checks.denials import Denials, lowered
 from knowledge.estate.assessment.checks.offsite import MAX_NAMED
 from knowledge.estate.assessment.corruption.coverage import Coverage, coverages
 from knowledge.estate.assessment.corruption.rules import conclude
-from knowledge.estate.assessment.corruption.schedule import (
-    Slot,
-    needed_workloads,
-    requirement_of,
-    schedule,
-)
 from knowledge.estate.assessment.model import TIMES, Measure, Row, Status, Step
-from knowledge.estate.blueprint.backup import INTERVAL, ISOLATED, RETENTION, Backup
+from knowledge.estate.blueprint.backup import (
+    INTERVAL,
+    ISOLATED,
+    LOG_INTERVAL,
+    MINUTE_S,
+    RESTORE_RATE,
+    RETENTION,
+    Backup,
+)
 from knowledge.estate.blueprint.model import (
+    CONTROLLER,
     HYPER_V_REPLICA,
     AnswerKey,
     Blueprint,
@@ -30,10 +33,24 @@ from knowledge.estate.blueprint.model import (
     Workload,
 )
 from knowledge.estate.capacity.failures import Span
+from knowledge.estate.capacity.restore_schedule import (
+    Slot,
+    needed_workloads,
+    requirement_of,
+    schedule,
+)
+from knowledge.tables.log_backups import shortest_log_minutes
+
+_FIGURES = {
+    Measure.RTO: RESTORE_RATE,
+    Measure.RPO: INTERVAL,
+    Measure.RETENTION: RETENTION,
+    Measure.ISOLATED_BACKUP: ISOLATED,
+}
 
 
 @dataclass(frozen=True, slots=True)
-class _Reading:
+class Reading:
     """What a backup achieves in one measure, and how that compares with the limit."""
 
     achieved: Span | None = None
@@ -130,6 +147,8 @@ class Restores:
         names = self._databases[name] if measure is Measure.RPO else self.needed[name]
         parts = []
         for needed in names:
+            if needed != name and measure is Measure.RETENTION and self._is_spared(needed, limit):
+                continue
             denials = self.denials(needed, measure)
             if needed != name:
                 denials = [denial for denial in denials if not denial.effect.spares_dependants]
@@ -137,9 +156,22 @@ class Restores:
             parts.append(reduce(_denied, denials, part))
         return parts
 
+    def own_loss(self, name: str) -> Reading:
+        """Return what a workload loses of its own data, before any finding lowers that."""
+        workload = self.blueprint.workloads[name]
+        backup = self.blueprint.sites[workload.site].backup
+        return _loss(workload, backup, None) if workload.stateful else Reading((0, 0))
+
+    def _is_spared(self, provider: str, back_to: int | None) -> bool:
+        """Old data is restored beside today's directory, so no store is sized for its history."""
+        workload = self.blueprint.workloads[provider]
+        backup = self.blueprint.sites[workload.site].backup
+        is_short = (backup.kept_for(provider) or 0) < (back_to or 0)
+        return workload.product == CONTROLLER and RETENTION in backup.proposed and is_short
+
     def _part(self, workload: Workload, measure: Measure, limit: int | None) -> Row:
         backup, coverage = self.blueprint.sites[workload.site].backup, self.coverage[workload.name]
-        reading = self._reading(workload, measure, limit) if coverage.has_backup else _Reading()
+        reading = self._reading(workload, measure, limit) if coverage.has_backup else Reading()
         achieved, missing, facts = reading.achieved, reading.missing, set[str]()
         if measure in TIMES:
             facts.update(coverage.gaps.values())
@@ -152,8 +184,10 @@ class Restores:
             missing += coverage.missing
         if workload.copy and workload.copy.kind == HYPER_V_REPLICA:
             facts.add("has_replica")
+        facts.update(_origins(backup, workload, measure))
         status, steps = conclude(frozenset({*facts, reading.fact}))
-        if missing and status is Status.MET:
+        missing += backup.unknown
+        if backup.unknown or (missing and status is Status.MET):
             status = Status.UNKNOWN
         return Row(
             *(workload.name, workload.cluster, Event.CORRUPTION, measure, status),
@@ -166,13 +200,13 @@ class Restores:
             stateless_image=not workload.stateful,
         )
 
-    def _reading(self, workload: Workload, measure: Measure, limit: int | None) -> _Reading:
+    def _reading(self, workload: Workload, measure: Measure, limit: int | None) -> Reading:
         site, backup = workload.site, self.blueprint.sites[workload.site].backup
         match measure:
             case Measure.RPO:
-                return _loss(site, backup, limit) if workload.stateful else _Reading((0, 0))
+                return _loss(workload, backup, limit) if workload.stateful else Reading((0, 0))
             case Measure.RETENTION:
-                return _retention(site, backup, limit or 0)
+                return _retention(site, backup.kept_for(workload.name), limit or 0)
             case Measure.ISOLATED_BACKUP:
                 return _isolation(site, backup)
         return _outage(self.slots[workload.name], limit)
@@ -189,33 +223,49 @@ def _denied(part: Row, denial: Denial) -> Row:
     return replace(row, chain=(*row.chain, step), missing=(*part.missing, *row.missing))
 
 
-def _outage(slot: Slot, limit: int | None) -> _Reading:
+def _outage(slot: Slot, limit: int | None) -> Reading:
     (shortest, longest), fact = slot.outage, ""
     if limit is not None and limit < shortest:
         fact = "too_slow"
     elif limit is not None and limit < longest and not slot.missing:
         fact = "may_be_slow"
-    return _Reading(slot.outage, fact, slot.missing)
+    return Reading(slot.outage, fact, slot.missing)
 
 
-def _loss(site: str, backup: Backup, limit: int | None) -> _Reading:
-    if backup.interval_s is None:
-        return _Reading((0, inf), missing=(AnswerKey("site", site, INTERVAL),))
-    is_too_rare = limit is not None and limit < backup.interval_s
-    return _Reading((backup.interval_s, backup.interval_s), "too_rare" if is_too_rare else "")
+def _origins(backup: Backup, workload: Workload, measure: Measure) -> Iterator[str]:
+    """Yield the facts on where the figure of a measure comes from."""
+    logs = backup.logs.get(workload.name)
+    if logs and measure is Measure.RPO:
+        yield "proposed" if logs.is_proposed else "by_logs"
+    elif _FIGURES.get(measure) in backup.proposed:
+        yield "proposed"
+    if backup.rate_doubt and measure is Measure.RTO:
+        yield backup.rate_doubt.name.lower()
 
 
-def _retention(site: str, backup: Backup, back_to: int) -> _Reading:
-    if backup.kept_s is None:
-        return _Reading(missing=(AnswerKey("site", site, RETENTION),))
-    fact = "reaches_too_short" if backup.kept_s < back_to else "reaches_back"
-    return _Reading((backup.kept_s, backup.kept_s), fact)
+def _loss(workload: Workload, backup: Backup, limit: int | None) -> Reading:
+    has_logs, loss = workload.name in backup.logs, backup.loss_of(workload.name)
+    if loss is None and has_logs:
+        return Reading((0, inf), missing=(AnswerKey("workload", workload.name, LOG_INTERVAL),))
+    if loss is None:
+        return Reading((0, inf), missing=(AnswerKey("site", workload.site, INTERVAL),))
+    longest = max(loss, shortest_log_minutes(workload.product) * MINUTE_S) if has_logs else loss
+    fact = ""
+    if limit is not None and limit < longest:
+        fact = "too_rare" if limit < loss else "logs_may_lag"
+    return Reading((loss, longest), fact)
 
 
-def _isolation(site: str, backup: Backup) -> _Reading:
+def _retention(site: str, kept_s: int | None, back_to: int) -> Reading:
+    if kept_s is None:
+        return Reading(missing=(AnswerKey("site", site, RETENTION),))
+    return Reading((kept_s, kept_s), "reaches_too_short" if kept_s < back_to else "reaches_back")
+
+
+def _isolation(site: str, backup: Backup) -> Reading:
     if backup.is_isolated is None:
-        return _Reading(missing=(AnswerKey("site", site, ISOLATED),))
-    return _Reading(fact="isolated" if backup.is_isolated else "exposed")
+        return Reading(missing=(AnswerKey("site", site, ISOLATED),))
+    return Reading(fact="isolated" if backup.is_isolated else "exposed")
 
 
 def _badness(row: Row) -> tuple[int, float]:

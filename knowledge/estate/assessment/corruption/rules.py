@@ -7,14 +7,19 @@ from functools import cache
 from knowledge.estate.assessment.causes import Mechanism
 from knowledge.estate.assessment.failures.consequences import step_of
 from knowledge.estate.assessment.model import Status, Step
+from knowledge.estate.blueprint.backup import RateDoubt
 from knowledge.reasoning.engine.reasoner import Reasoner
 from knowledge.rules import NO, YES, Absent, Draft, Stage, State, When, in_stage, rule, when
+from knowledge.tables.log_backups import GENERAL
 
 _ONLY_BACKUP = "destroyed-data-needs-a-backup"
 _TIME = "destroyed-data-is-restored-in-order"
 _INTERVAL = "backup-interval-follows-the-rpo"
 _RETENTION = "backups-outlast-unnoticed-damage"
 _ISOLATED = "one-backup-is-out-of-reach"
+_PROPOSED = "new-backup-store-follows-the-limits"
+_PORTS = "backup-store-ports-follow-its-throughput"
+_EXCHANGE = "exchange-logs-are-backed-up-less-often"
 
 DAMAGED = State(what="damaged")
 RESTORABLE = State(what="restorable")
@@ -59,6 +64,13 @@ RULES = in_stage(
         "backup-expires-early", when(RESTORABLE, expires_early=YES), Status.AT_RISK, _RETENTION
     ),
     _verdict("restore-may-be-slow", when(RESTORABLE, may_be_slow=YES), Status.AT_RISK, _TIME),
+    _verdict("logs-may-lag", when(RESTORABLE, logs_may_lag=YES), Status.AT_RISK, _EXCHANGE),
+    *(
+        _verdict(doubt.value, when(RESTORABLE, **{doubt.name.lower(): YES}), Status.AT_RISK, _PORTS)
+        for doubt in RateDoubt
+    ),
+    _verdict("backup-is-proposed", when(RESTORABLE, proposed=YES), Status.MET, _PROPOSED),
+    _verdict("logs-are-replayed", when(RESTORABLE, by_logs=YES), Status.MET, GENERAL),
     _verdict("no-isolated-backup", when(RESTORABLE, exposed=YES), Status.AT_RISK, _ISOLATED),
     _verdict("backup-is-isolated", when(RESTORABLE, isolated=YES), Status.MET, _ISOLATED),
     _verdict("retention-suffices", when(RESTORABLE, reaches_back=YES), Status.MET, _RETENTION),

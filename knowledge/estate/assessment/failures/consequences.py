@@ -188,6 +188,11 @@ WAYS = _rules(
         cites="site-recovery-within-two-hours",
     ),
     _way(
+        Mechanism.RESTORE_TO_NEW_HOST,
+        when(MEMBER_DOWN, host_is_replaced=YES),
+        cites="lost-host-is-replaced-and-restored",
+    ),
+    _way(
         Mechanism.RESTORE_BACKUP,
         when(MEMBER_DOWN, backup_restore=YES),
         cites="restore-needs-an-off-site-backup",

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from math import inf
 
 from knowledge.estate.assessment.causes import BY_COPY, FROM_IMAGE, Mechanism
-from knowledge.estate.assessment.checks.offsite import OFFSITE_WAYS
+from knowledge.estate.assessment.checks.offsite import PLANNED_WAYS
 from knowledge.estate.assessment.failures import timing
 from knowledge.estate.assessment.failures.outcomes import Aftermath, Lines, Outcome, OwnOutcomes
 from knowledge.estate.assessment.failures.situation import Estate
@@ -39,11 +39,12 @@ _FATES: dict[Mechanism | None, tuple[str, str]] = {
     Mechanism.SWITCH_VOLUMES: (failures.BY_HAND, "second_copy"),
     Mechanism.FORCED_HOSTS: (failures.BY_HAND, ""),
     Mechanism.START_REPLICA: (failures.BY_HAND, "replica_interval"),
-    **dict.fromkeys(OFFSITE_WAYS, (failures.BY_HAND, "second_copy")),
+    **dict.fromkeys(PLANNED_WAYS, (failures.BY_HAND, "second_copy")),
+    Mechanism.RESTORE_TO_NEW_HOST: (failures.BY_HAND, ""),
 }
 """For each way to recover its fate, and the decision whose published figures describe it."""
 _ACTS = {
-    **{mechanism: mechanism.value for mechanism in OFFSITE_WAYS},
+    **{mechanism: mechanism.value for mechanism in PLANNED_WAYS},
     Mechanism.SWITCH_VOLUMES: "start-copies",
     Mechanism.START_REPLICA: "start-copies",
     Mechanism.MANUAL_SWITCH: "check-own-copies",
@@ -191,7 +192,8 @@ def _fate_when_hit(workload: Workload, trial: Trial, estate: Estate) -> Fate:
         return Fate(failures.DOWN, (), waits_for=waits_for)
     what, topic = _FATES[best.mechanism]
     site = estate.blueprint.clusters[cluster].site
-    gaps = estate.offsite[workload.name].missing if best.mechanism in OFFSITE_WAYS else {}
+    is_planned = best.mechanism in PLANNED_WAYS
+    gaps = estate.planned(best.mechanism, workload.name).missing if is_planned else {}
     return Fate(
         what,
         (),

@@ -33,6 +33,7 @@ _WAYS = {
     Mechanism.START_IN_AZURE: Way.AZURE_FAILOVER,
     Mechanism.RESTORE_BACKUP: Way.RESTORE,
     Mechanism.RESTORE_CLEAN_BACKUP: Way.RESTORE,
+    Mechanism.RESTORE_TO_NEW_HOST: Way.RESTORE,
 }
 _UNAVOIDABLE = (
     Incident.HOST,

@@ -9,7 +9,7 @@ from math import inf
 from facts.products import Trait, has_trait
 from facts.value_class import value_class, with_fields
 from knowledge.estate.assessment.causes import BY_COPY, Mechanism
-from knowledge.estate.assessment.checks.offsite import OFFSITE_WAYS
+from knowledge.estate.assessment.checks.offsite import PLANNED_WAYS
 from knowledge.estate.assessment.failures import timing
 from knowledge.estate.assessment.failures.consequences import REQUIREMENTS, derive, is_down, step_of
 from knowledge.estate.assessment.failures.isolation import is_served_at
@@ -100,10 +100,10 @@ class OwnOutcomes:
         work = self.estate.work[workload.name]
         outage, outage_record = timing.outage(mechanism, workload, self.failure, work)
         loss, loss_record, loss_reason = self._data_loss(workload, mechanism, facts)
-        if mechanism in OFFSITE_WAYS:
-            recovery = self.estate.offsite[workload.name]
+        if mechanism in PLANNED_WAYS:
+            recovery = self.estate.planned(mechanism, workload.name)
             outage, loss = recovery.outage, recovery.loss if workload.stateful else loss
-            outage_record = loss_record = OFFSITE_WAYS[mechanism]
+            outage_record = loss_record = PLANNED_WAYS[mechanism]
         if seconds := timing.measured(mechanism, workload, cluster, self.failure, outage):
             outage, outage_record = (seconds, seconds), timing.MEASURED
         # without a copy, what was on a lost host or site is gone with it
@@ -272,4 +272,4 @@ def _mechanism_without_partners(facts: frozenset[str]) -> Mechanism | None:
         return Mechanism.RESTART
     alone = facts - {"controller-left", "partner-left", "standby-left"}
     mechanism, down, _ = _concluded(alone, None)
-    return None if down or mechanism in OFFSITE_WAYS else mechanism
+    return None if down or mechanism in PLANNED_WAYS else mechanism

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 
 from facts.question_bank import UNKNOWN
 from facts.releases import possible_releases, within
 from knowledge.decisions import RESTARTING
+from knowledge.estate.assessment.causes import Mechanism
 from knowledge.estate.assessment.checks.as_found import on_one_host
 from knowledge.estate.assessment.checks.offsite import Recovery
 from knowledge.estate.assessment.failures.consequences import SERVICE_MONITORING
@@ -46,6 +47,12 @@ class Estate:
     capacities: Mapping[str, SiteCapacity]
     unfit: frozenset[tuple[str, str]]
     offsite: Mapping[str, Recovery]
+    on_new_host: Mapping[str, Recovery] = field(default_factory=dict)
+
+    def planned(self, mechanism: Mechanism | None, name: str) -> Recovery:
+        """Return how a workload comes back by one of the ``PLANNED_WAYS``."""
+        is_local = mechanism is Mechanism.RESTORE_TO_NEW_HOST
+        return self.on_new_host[name] if is_local else self.offsite[name]
 
     @cached_property
     def work(self) -> Mapping[str, Work]:
@@ -206,6 +213,8 @@ class Estate:
 
     def _copies_left(self, workload: Workload, failure: Failure, total: bool) -> Iterator[str]:
         copy = workload.copy
+        if failure.id == "host" and workload.name in self.on_new_host:
+            yield "host-is-replaced"
         # the host in maintenance is back long before a backup would be restored
         kind = workload.offsite.kind if workload.offsite else ""
         waits = (failure.id, kind) == ("host-in-maintenance", "backup-restore")

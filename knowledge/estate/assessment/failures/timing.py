@@ -95,6 +95,8 @@ def measured(
     """The outage that a test of this failure has shown, if it holds for this way to recover."""
     if mechanism in (None, Mechanism.MOVE, Mechanism.FORCED_QUORUM, Mechanism.FORCED_HOSTS):
         return None
+    if mechanism is Mechanism.RESTORE_TO_NEW_HOST:
+        return None  # no test shows when the replacement arrives
     seconds = workload.measured.get(_TESTED.get(failure.id, Event.NORMAL))
     # a proposal was not what was tested, so a slower method must not pass by that figure
     origins = (cluster.origins.get("host_count"), workload.origins.get("deployment"))

@@ -27,6 +27,7 @@ _PLAIN = {
     Kind.WITNESS: "witness",
     Kind.LINE: "line-mbps",
     Kind.CAMPUS_LINK: "campus-link",
+    Kind.BACKUP_STORE: "backup-tb",
     Kind.BACKUP_CAPACITY: "backup-tb",
     Kind.AZURE_INSTANCE: "azure-instance",
     Kind.AZURE_CAPACITY: "azure-tb",

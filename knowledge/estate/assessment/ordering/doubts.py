@@ -16,6 +16,7 @@ _SIZED_BY_DISKS = (
     Kind.DRIVE,
     Kind.HOST_CAPACITY,
     Kind.ARRAY_CAPACITY,
+    Kind.BACKUP_STORE,
     Kind.BACKUP_CAPACITY,
     Kind.AZURE_CAPACITY,
     Kind.LINE,

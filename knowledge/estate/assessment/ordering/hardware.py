@@ -8,11 +8,13 @@ from dataclasses import replace
 from math import ceil
 
 from facts.sections.prices import Kind
+from knowledge.estate.blueprint.backup import Backup
 from facts.storage_kinds import Link, storage_kinds, storage_linked_by
 from knowledge.estate.assessment.ordering.item import FLASH, HARD_DISKS, Item
 from knowledge.estate.blueprint.model import Blueprint, Cluster
-from knowledge.estate.blueprint.parts import Part, PartKind
+from knowledge.estate.blueprint.parts import Ownership, Part, PartKind
 from knowledge.estate.blueprint.storage_traffic import smb_ports
+from knowledge.estate.capacity.backup_store import PORTS, port_gbps
 from knowledge.estate.capacity.bulk_data import bulk_share, keeps_bulk_data
 from knowledge.estate.capacity.site_capacity import SiteCapacity, reserve_of
 from knowledge.estate.planning.storage_parts import PATHS
@@ -27,6 +29,7 @@ _SWITCH_SPEEDS = {
     "rdma-25": "25g",
 }
 _ADAPTER_SPEEDS = {**_SWITCH_SPEEDS, "rdma": "10g-rdma", "rdma-25": "25g-rdma"}
+_BY_SPEED = ("", *_SWITCH_SPEEDS.values())
 _ON_ETHERNET = storage_linked_by(Link.ISCSI, Link.SMB)
 _ISCSI_NETWORKS = {"iscsi-host", "iscsi-guest"}
 _HBAS = {kind: link.value for link in (Link.FC, Link.SAS) for kind in storage_linked_by(link)}
@@ -58,7 +61,7 @@ def hardware(
             space = usable(blueprint, cluster, capacities[cluster.name])
             yield from _drives(blueprint, cluster, attached, space)
     if "switches" not in terms.owned:
-        yield from _ethernet(site, clusters, arrays)
+        yield from _ethernet(site, clusters, arrays, blueprint.sites[site].backup)
 
 
 def servers(cluster: Cluster, count: int) -> Iterator[Item]:
@@ -135,7 +138,9 @@ def usable(blueprint: Blueprint, cluster: Cluster, capacity: SiteCapacity) -> _U
     return space.with_moves[1] * 100 // (100 - reserve), incomplete
 
 
-def _ethernet(site: str, clusters: Sequence[Cluster], arrays: Sequence[Part]) -> Iterator[Item]:
+def _ethernet(
+    site: str, clusters: Sequence[Cluster], arrays: Sequence[Part], backup: Backup
+) -> Iterator[Item]:
     ports: Counter[str] = Counter()
     sides = 0
     for cluster in clusters:
@@ -145,7 +150,7 @@ def _ethernet(site: str, clusters: Sequence[Cluster], arrays: Sequence[Part]) ->
                 sides = max(sides, port.switch)
     if not ports:
         return
-    fastest = max(ports, key=["", *_SWITCH_SPEEDS.values()].index)
+    fastest = max(ports, key=_BY_SPEED.index)
     iscsi = (
         _SWITCH_SPEEDS.get(port.speed, "")
         for cluster in clusters
@@ -158,6 +163,10 @@ def _ethernet(site: str, clusters: Sequence[Cluster], arrays: Sequence[Part]) ->
             ports[speeds[storage_kinds()[array.of].link]] += figure(PATHS, "array_ports")
     attached = (cluster for cluster in clusters if cluster.storage.attached in _ON_ETHERNET)
     ports[fastest] += sum(cluster.hosts or 1 for cluster in attached) * figure(PATHS, "paths")
+    if backup.store is Ownership.NEW:
+        gbps = port_gbps(backup)
+        ports[f"{gbps}g" if gbps else fastest] += figure(PORTS, "ports")
+        fastest = fastest and max(ports, key=_BY_SPEED.index)
     at_least = not all(cluster.host.ports_settled and cluster.hosts for cluster in clusters)
     count = _switches(ports.total(), sides, clusters)
     yield Item(site, Kind.SWITCH, count, fastest, at_least)

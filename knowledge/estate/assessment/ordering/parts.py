@@ -8,6 +8,7 @@ from math import ceil
 
 from facts.sections.prices import Kind
 from knowledge.estate.assessment.model import Values
+from knowledge.estate.assessment.ordering.backup_store import store_item
 from knowledge.estate.assessment.ordering.hardware import by_media, usable
 from knowledge.estate.assessment.ordering.item import FOR_FILE_SERVER, Item
 from knowledge.estate.blueprint.model import Blueprint, Role
@@ -41,6 +42,8 @@ def part_items(
             yield from _array(blueprint, part, capacities, alike)
         elif part.kind is PartKind.FILE_SERVER:
             yield from _file_server(blueprint, part)
+        elif part.kind is PartKind.BACKUP_STORE:
+            yield store_item(blueprint, site, _building(part))
         elif part.kind in (PartKind.BACKUP, PartKind.AZURE):
             yield from _offsite(blueprint, part)
         else:

@@ -12,6 +12,7 @@ NEEDS_PRICE = frozenset(
     {
         *(Kind.SERVER, Kind.DRIVE, Kind.HOST_CAPACITY, Kind.STORAGE_SYSTEM, Kind.SWITCH),
         *(Kind.BACKUP_CAPACITY, Kind.AZURE_INSTANCE, Kind.WINDOWS_LICENCE, Kind.SQL_LICENCE),
+        Kind.BACKUP_STORE,
     }
 )
 """Without a price, an item of any other kind counts as included in these or as free."""

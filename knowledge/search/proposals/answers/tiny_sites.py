@@ -11,6 +11,7 @@ from knowledge.advice import Advice
 from knowledge.estate.blueprint.cable_plan import SWITCHES
 from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Blueprint
 from knowledge.estate.blueprint.parts import PartKind
+from knowledge.estate.capacity.backup_store import PORTS
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import HOUR_S
 from knowledge.estate.planning.reader import number
@@ -35,6 +36,8 @@ def ordinary_network(advice: Advice, site: Entity) -> dict[str, Value]:
         return {}
     blueprint = blueprint_of(advice)
     if not _has_plain_hosts(blueprint, site.name) or _has_fast_line(blueprint, site.name):
+        return {}
+    if _needs_fast_restore(blueprint, site.name):
         return {}
     if "switches" in blueprint.terms.at(site.name).owned:
         return {}
@@ -75,6 +78,12 @@ def _has_fast_line(blueprint: Blueprint, site: str) -> bool:
     """Say whether a line of the site is faster than ordinary ports."""
     speeds = (mbps for ends, mbps in blueprint.line_speeds.items() if site in ends)
     return max(speeds, default=0) > figure(TINY_SITE, "mbps")
+
+
+def _needs_fast_restore(blueprint: Blueprint, site: str) -> bool:
+    """Say whether a limit counts on a store that restores faster than ordinary ports."""
+    backup = blueprint.sites[site].backup
+    return bool(backup.store) and (backup.restore_mb_s or 0) > figure(PORTS, "ordinary_mb_s")
 
 
 def _is_tiny(design: Design, site: Entity) -> bool:

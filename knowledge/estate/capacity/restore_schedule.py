@@ -5,21 +5,34 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import groupby
-from math import inf
+from math import ceil, inf
 
 from facts.question_bank import UNKNOWN
-from knowledge.estate.assessment.checks.offsite import MAX_NAMED, MB_PER_GB, restore_time
-from knowledge.estate.blueprint.backup import RESTORE_RATE
+from knowledge.estate.blueprint.backup import (
+    DAY_S,
+    INTERVAL,
+    LEAD_TIME,
+    LOG_INTERVAL,
+    RESTORE_RATE,
+    SPEED,
+)
 from knowledge.estate.blueprint.model import (
+    CHANGE_RATE,
     CONTROLLER,
+    DAILY_CHANGE,
     AnswerKey,
     Blueprint,
     Event,
     Requirement,
     Workload,
 )
+from knowledge.estate.capacity.backup_store import MB_PER_GB, daily_change_mb
 from knowledge.estate.capacity.failures import Span
-from knowledge.estate.planning.offsite import LEAD_TIME
+from knowledge.guidance import figure
+
+RESTORE_TIME = "restore-time-follows-size-and-throughput"
+REPLAY = "log-replay-lengthens-a-restore"
+MAX_NAMED = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +43,17 @@ class Slot:
     restored_mb: float
     """All that its site has restored when it is back, with growth."""
     missing: tuple[AnswerKey, ...]
+    replay_s: int = 0
+    """The part of the longest outage in which its logs are applied."""
+
+
+def restore_time(size_mb: float, growth: float, mb_s: int | None, lead_s: int | None) -> Span:
+    """Return the seconds until restored VMs run; a missing figure adds nothing."""
+    lead, transfer = lead_s or 0, size_mb / mb_s if mb_s else 0
+    return (
+        lead + ceil(transfer) + figure(RESTORE_TIME, "shortest_s"),
+        lead + ceil(transfer * growth) + figure(RESTORE_TIME, "longest_s"),
+    )
 
 
 def requirement_of(workload: Workload) -> Requirement | None:
@@ -64,6 +88,8 @@ def schedule(blueprint: Blueprint, needed: Mapping[str, Sequence[str]]) -> dict[
         missing += (
             key for key in blueprint.unknown if key == AnswerKey("site", site, "growth_percent")
         )
+        if backup.are_ports_unknown:
+            missing.append(AnswerKey("site", site, SPEED))
         missing += _unknown_ranks(blueprint, sorted(names))
         size_mb = 0.0
         for _, equals in groupby(sorted(sorted(names), key=rank), rank):
@@ -73,8 +99,34 @@ def schedule(blueprint: Blueprint, needed: Mapping[str, Sequence[str]]) -> dict[
                 missing += _missing_sizes(blueprint, workload)
             outage = restore_time(size_mb, growth, backup.restore_mb_s, backup.lead_s)
             for workload in batch:
-                slots[workload.name] = Slot(outage, size_mb * growth, tuple(missing[:MAX_NAMED]))
+                replay_s = _replay_time(blueprint, workload)
+                unknown = (*missing[:MAX_NAMED], *_missing_for_replay(blueprint, workload))
+                span = outage[0], outage[1] + replay_s
+                slots[workload.name] = Slot(span, size_mb * growth, unknown[:MAX_NAMED], replay_s)
     return slots
+
+
+def _replay_time(blueprint: Blueprint, workload: Workload) -> int:
+    """Return the seconds in which the logs of a whole interval between backups are applied."""
+    backup = blueprint.sites[workload.site].backup
+    logs = backup.logs.get(workload.name)
+    if logs is None or logs.interval_s is None:
+        return 0
+    changed_mb = daily_change_mb(blueprint, workload) * (backup.interval_s or 0) / DAY_S
+    return ceil(changed_mb / figure(REPLAY, "mb_s"))
+
+
+def _missing_for_replay(blueprint: Blueprint, workload: Workload) -> Iterator[AnswerKey]:
+    backup = blueprint.sites[workload.site].backup
+    if workload.name not in backup.logs:
+        return
+    if backup.interval_s is None:
+        yield AnswerKey("site", workload.site, INTERVAL)
+    if backup.is_change_unknown:
+        yield AnswerKey("site", workload.site, DAILY_CHANGE)
+    for question in (LOG_INTERVAL, CHANGE_RATE):
+        if blueprint.entities[workload.name].answers.get(question) == UNKNOWN:
+            yield AnswerKey("workload", workload.name, question)
 
 
 def _ranks(

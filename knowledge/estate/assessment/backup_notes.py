@@ -1,0 +1,91 @@
+"""Notes on the backup of a site: the basis of a new store, and what the restores count on."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from knowledge.estate.assessment.checks.offsite import NEW_HOST_TIME
+from knowledge.estate.assessment.order_notes import Note
+from knowledge.estate.blueprint.backup import DAY_S, HOUR_S, MINUTE_S, RESTORE_RATE
+from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.blueprint.parts import Ownership, PartKind
+from knowledge.estate.capacity.backup_store import CHANGE, HISTORY, SIZE, store_size
+from knowledge.estate.capacity.restore_limits import waits_for_new_host
+from knowledge.estate.capacity.restore_schedule import REPLAY
+from knowledge.estate.planning.backup_proposal import PROPOSAL
+from knowledge.guidance import figure
+from knowledge.tables.log_backups import log_record
+
+_OFF_SITE = "backup-store-is-lost-with-its-site"
+_LOG_SHIPPING = "log-shipping"
+
+
+def backup_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
+    """Yield the notes on the store of a site, its log backups and the host that it waits for."""
+    backup = blueprint.sites[site].backup
+    if backup.store is Ownership.NEW:
+        yield from _size_notes(blueprint, site)
+    if RESTORE_RATE in backup.proposed:
+        margin, least = figure(PROPOSAL, "margin_percent"), figure(PROPOSAL, "least_mb_s")
+        yield _note("rate", PROPOSAL, margin=margin, least=least)
+    if store_is_only_backup(blueprint, site):
+        yield _note("lost-with-site", _OFF_SITE)
+    yield from _log_notes(blueprint, site)
+    workloads = (blueprint.workloads[name] for name in blueprint.by_site.get(site, ()))
+    if backup.host_s and any(waits_for_new_host(blueprint, workload) for workload in workloads):
+        yield _note("new-host", NEW_HOST_TIME, hours=backup.host_s // HOUR_S)
+
+
+def store_is_only_backup(blueprint: Blueprint, site: str) -> bool:
+    """Tell whether a site has a store of which no copy leaves the site."""
+    kinds = {part.kind for part in blueprint.parts_of(site)}
+    return PartKind.BACKUP_STORE in kinds and PartKind.BACKUP not in kinds
+
+
+def _note(key: str, record: str, **values: int | str) -> Note:
+    return Note(f"backup.{key}", (record,), tuple(values.items()))
+
+
+def _size_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
+    backup, size = blueprint.sites[site].backup, store_size(blueprint, site)
+    if size.data:
+        sizes = {"data": size.data, "full": size.full, "changes": size.changes, "old": size.longer}
+        terabytes = {name: f"{value:,.1f}" for name, value in sizes.items()}
+        yield _note("size.with-old" if size.longer else "size", SIZE, **terabytes)
+    yield _note(
+        "estimate", SIZE, ratio=figure(SIZE, "compression"), free=figure(SIZE, "free_percent")
+    )
+    if backup.changed_percent is None:
+        usual, database = figure(CHANGE, "percent"), figure(CHANGE, "database_percent")
+        yield _note("change", CHANGE, percent=usual, database=database)
+    by_days: dict[int, list[str]] = {}
+    for name, kept_s in sorted(backup.kept_longer_s.items()):
+        by_days.setdefault(kept_s // DAY_S, []).append(name)
+    for days, names in sorted(by_days.items()):
+        yield _note("longer", HISTORY, names="\n".join(names), days=days)
+    if backup.left_out:
+        yield _note("left-out", SIZE, names="\n".join(sorted(backup.left_out)))
+    yield _note("apart", "one-backup-is-out-of-reach")
+
+
+def _log_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
+    """Yield for each group of alike databases their interval, and what their product needs."""
+    alike: dict[tuple[str, int, bool], list[str]] = {}
+    shipping = []
+    for name, logs in sorted(blueprint.sites[site].backup.logs.items()):
+        workload = blueprint.workloads[name]
+        if logs.interval_s:
+            key = log_record(workload.product), logs.interval_s // MINUTE_S, logs.is_proposed
+            alike.setdefault(key, []).append(name)
+        if _LOG_SHIPPING in (workload.deployment, workload.copy and workload.copy.kind):
+            shipping.append(name)
+    for (record, minutes, is_proposed), names in alike.items():
+        wording = "logs.proposed" if is_proposed else "logs"
+        yield _note(wording, record, names="\n".join(names), minutes=minutes)
+    for record in dict.fromkeys(record for record, _, _ in alike):
+        yield _note(record, record)
+    if shipping:
+        record = log_record(blueprint.workloads[shipping[0]].product)
+        yield _note("log-shipping", record, names="\n".join(shipping))
+    if alike:
+        yield _note("replay", REPLAY, rate=figure(REPLAY, "mb_s"))

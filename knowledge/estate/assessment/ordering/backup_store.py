@@ -1,0 +1,52 @@
+"""A new backup store as an item of the order list, with the figures that it has to deliver."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from facts.sections.prices import Kind
+from knowledge.estate.assessment.model import Values
+from knowledge.estate.assessment.ordering.item import Item
+from knowledge.estate.blueprint.backup import (
+    DAY_S,
+    HOUR_S,
+    INTERVAL,
+    ISOLATED,
+    MINUTE_S,
+    RESTORE_RATE,
+    RETENTION,
+    Backup,
+)
+from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.capacity.backup_store import port_gbps, store_size
+
+
+def store_item(blueprint: Blueprint, site: str, where: Values) -> Item:
+    """Return the store of a site in usable TB."""
+    size, backup = store_size(blueprint, site), blueprint.sites[site].backup
+    details: list[tuple[str, int | str]] = (
+        [("protected-tb", f"{size.data:,.1f}")] if size.data else []
+    )
+    for name, value, is_proposed in _figures(backup):
+        details.append((f"{name}.proposed" if is_proposed else name, value))
+    if gbps := port_gbps(backup):
+        details.append(("store-ports", gbps))
+    return Item(site, Kind.BACKUP_STORE, size.terabytes, "", size.at_least, "", (*details, *where))
+
+
+def _figures(backup: Backup) -> Iterator[tuple[str, int | str, bool]]:
+    """Yield the name and value of each known figure, and whether it is proposed."""
+    if backup.interval_s:
+        yield "backup-hours", backup.interval_s // HOUR_S, INTERVAL in backup.proposed
+    logs = [(logs.interval_s, logs.is_proposed) for logs in backup.logs.values() if logs.interval_s]
+    if logs:
+        interval_s, is_proposed = min(logs)
+        yield "log-minutes", interval_s // MINUTE_S, is_proposed
+    if backup.kept_s:
+        yield "kept-days", backup.kept_s // DAY_S, RETENTION in backup.proposed
+    if backup.kept_longer_s:
+        yield "kept-longer", max(backup.kept_longer_s.values()) // DAY_S, True
+    if backup.restore_mb_s:
+        yield "restore-rate", backup.restore_mb_s, RESTORE_RATE in backup.proposed
+    if backup.is_isolated:
+        yield "isolated", "", ISOLATED in backup.proposed

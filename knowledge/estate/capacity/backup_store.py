@@ -1,0 +1,106 @@
+"""How large a new backup store has to be, and how fast its ports."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from math import ceil
+
+from facts.products import Trait, has_trait
+from facts.question_bank import NO_LIMIT, UNKNOWN
+from knowledge.estate.blueprint.backup import DAY_S, Backup
+from knowledge.estate.blueprint.model import CHANGE_RATE, Blueprint, Workload
+from knowledge.guidance import figure
+from knowledge.tables.storage_space import GIB, TB
+
+SIZE, CHANGE = "backup-store-size", "backup-store-daily-change"
+HISTORY, PORTS = "backup-store-thins-out-old-backups", "backup-store-ports-follow-its-throughput"
+MB_PER_GB = GIB / 10**6
+_MB_PER_TB = TB / 10**6
+_MONTH_DAYS, _YEAR_DAYS, _MONTHS = 30, 365, 12
+
+
+@dataclass(frozen=True, slots=True)
+class StoreSize:
+    """The usable ``terabytes`` to order, which missing figures may raise, and what they hold.
+
+    The other figures are TB before compression: the ``data`` with growth, and the room for its
+    full backup, the daily ``changes`` with the logs, and the full backups that are kept ``longer``.
+    """
+
+    terabytes: int
+    at_least: bool
+    data: float
+    full: float
+    changes: float
+    longer: float
+
+
+def store_size(blueprint: Blueprint, site: str) -> StoreSize:
+    """Return the size of the store that holds the backups of a site."""
+    backup = blueprint.sites[site].backup
+    stored = [
+        blueprint.workloads[name] for name in sorted(blueprint.by_site[site] - backup.left_out)
+    ]
+    data = changes = longer = 0.0
+    for workload in stored:
+        kept_s = backup.kept_for(workload.name)
+        days = ceil(kept_s / DAY_S) if kept_s else figure(HISTORY, "usual_days")
+        daily_points = min(days, figure(HISTORY, "daily_days"))
+        changed_days = daily_points + figure(SIZE, "chain_days")
+        if workload.name in backup.logs:
+            changed_days += daily_points
+        size = _disks_mb(blueprint, workload) / _MB_PER_TB
+        data += size
+        changes += daily_change_mb(blueprint, workload) / _MB_PER_TB * changed_days
+        longer += size * _long_term_fulls(days)
+    full = data * figure(SIZE, "full_percent") / 100
+    compressed = (full + changes + longer) / figure(SIZE, "compression")
+    terabytes = ceil(compressed * 100 / (100 - figure(SIZE, "free_percent")))
+    is_incomplete = any(_lacks_sizes(blueprint, workload) for workload in stored)
+    at_least = is_incomplete or backup.kept_s is None
+    return StoreSize(max(1, terabytes), at_least, data, full, changes, longer)
+
+
+def daily_change_mb(blueprint: Blueprint, workload: Workload) -> float:
+    """Return what changes in a workload's own disks in a day, with growth."""
+    changed_gb = blueprint.entities[workload.name].answers.get(CHANGE_RATE)
+    if isinstance(changed_gb, int) and changed_gb != NO_LIMIT:
+        return changed_gb * len(workload.own_machines) * MB_PER_GB * _growth(blueprint, workload)
+    percent = blueprint.sites[workload.site].backup.changed_percent
+    if percent is None:
+        has_log = has_trait(workload.product, Trait.TRANSACTION_LOG)
+        percent = figure(CHANGE, "database_percent" if has_log else "percent")
+    return _disks_mb(blueprint, workload) * percent / 100
+
+
+def port_gbps(backup: Backup) -> int | None:
+    """Return the speed of the store's ports; None while its throughput is not known."""
+    if backup.restore_mb_s is None:
+        return None
+    for speed in ("ordinary", "fast"):
+        if backup.restore_mb_s <= figure(PORTS, f"{speed}_mb_s"):
+            return figure(PORTS, f"{speed}_gbps")
+    return figure(PORTS, "fastest_gbps")
+
+
+def _long_term_fulls(days: int) -> int:
+    """Return how many monthly and yearly full backups reach so far back."""
+    if days <= figure(HISTORY, "daily_days"):
+        return 0
+    monthly = min(_MONTHS, ceil(days / _MONTH_DAYS))
+    return monthly + ceil(days / _YEAR_DAYS) if days > _YEAR_DAYS else monthly
+
+
+def _disks_mb(blueprint: Blueprint, workload: Workload) -> float:
+    disks_gb = sum(vm.size.disk or 0 for vm in workload.own_machines)
+    return disks_gb * MB_PER_GB * _growth(blueprint, workload)
+
+
+def _growth(blueprint: Blueprint, workload: Workload) -> float:
+    return 1 + blueprint.growth_at(workload.site) / 100
+
+
+def _lacks_sizes(blueprint: Blueprint, workload: Workload) -> bool:
+    if blueprint.entities[workload.name].answers.get("instances") == UNKNOWN:
+        return True
+    return any(vm.size.disk is None for vm in workload.own_machines)

@@ -1,0 +1,136 @@
+"""What the limits of all workloads ask of the backup of each one, and so of its site."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from functools import cached_property
+from math import ceil
+
+from facts.tiers import SURVIVE_CORRUPTION
+from knowledge.decisions import BACKUP_RESTORE
+from knowledge.estate.blueprint.backup import HOUR_S
+from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event, Requirement, Workload
+from knowledge.estate.capacity.restore_schedule import (
+    RESTORE_TIME,
+    Slot,
+    needed_workloads,
+    requirement_of,
+)
+from knowledge.guidance import figure
+
+
+def limited_restores(blueprint: Blueprint, workload: Workload) -> Iterator[Requirement]:
+    """Yield the requirements for which a workload relies on a backup with certain figures."""
+    need = requirement_of(workload)
+    if need and (need.rpo, need.rto, need.back_to) != (None, None, None):
+        yield need
+    if waits_for_new_host(blueprint, workload):
+        yield from (need for need in workload.requirements if need.event is Event.HOST)
+
+
+def waits_for_new_host(blueprint: Blueprint, workload: Workload) -> bool:
+    """Tell whether a workload has nothing but its backup when its standalone host is lost."""
+    if blueprint.sites[workload.site].backup.host_s is None:
+        return False
+    cluster = blueprint.clusters[workload.cluster]
+    has_partner = workload.group is not None and cluster.hosts != 1
+    return not (cluster.clustered or workload.copy or has_partner)
+
+
+class RestoreLimits:
+    """The limits on each workload's backup: its own, and those of all that need it."""
+
+    def __init__(self, blueprint: Blueprint) -> None:
+        self._blueprint = blueprint
+        self._needs = [
+            (name, need)
+            for name, workload in blueprint.workloads.items()
+            for need in limited_restores(blueprint, workload)
+        ]
+
+    @cached_property
+    def needed(self) -> dict[str, tuple[str, ...]]:
+        """Each workload, followed by all that have to be restored for it."""
+        return needed_workloads(self._blueprint)
+
+    @cached_property
+    def sites(self) -> frozenset[str]:
+        """The sites on whose backup a limit relies."""
+        reached = (provider for provider, _, _ in self._passed_on(self.needed))
+        return frozenset(self._blueprint.workloads[name].site for name in reached)
+
+    @cached_property
+    def losses(self) -> dict[str, set[int]]:
+        """The tolerated losses of each workload that keeps data."""
+        losses: dict[str, set[int]] = {}
+        databases = needed_workloads(self._blueprint, kind="database")
+        for provider, _, need in self._passed_on(databases):
+            if need.rpo is not None and self._blueprint.workloads[provider].stateful:
+                losses.setdefault(provider, set()).add(need.rpo)
+        return losses
+
+    @cached_property
+    def outages(self) -> dict[str, set[int]]:
+        """The seconds within which each workload has to be restored, once there are hosts."""
+        outages: dict[str, set[int]] = {}
+        for provider, _, need in self._passed_on(self.needed):
+            if need.rto is not None:
+                backup = self._blueprint.sites[self._blueprint.workloads[provider].site].backup
+                wait_s = (backup.host_s or 0) if need.event is Event.HOST else 0
+                outages.setdefault(provider, set()).add(need.rto - wait_s)
+        return outages
+
+    def reaches(self, site: str) -> Iterator[tuple[str, int, bool]]:
+        """Yield how far back a site's workloads must reach, and whether only as a directory."""
+        yield from self._reaches.get(site, ())
+
+    @cached_property
+    def _reaches(self) -> dict[str, list[tuple[str, int, bool]]]:
+        reaches: dict[str, list[tuple[str, int, bool]]] = {}
+        for name, asking, need in self._passed_on(self.needed):
+            if need.back_to is not None:
+                provider = self._blueprint.workloads[name]
+                is_directory = name != asking and provider.product == CONTROLLER
+                reaches.setdefault(provider.site, []).append((name, need.back_to, is_directory))
+        return reaches
+
+    @cached_property
+    def stored(self) -> frozenset[str]:
+        """All workloads but those that waive a restore and that nothing else needs."""
+        limited = {name for name, _ in self._needs}
+        wanted = (
+            name
+            for name, workload in self._blueprint.workloads.items()
+            if self._blueprint.entities[name].answers.get(SURVIVE_CORRUPTION) != "no"
+            or name in limited
+            or (workload.offsite and workload.offsite.kind == BACKUP_RESTORE)
+        )
+        return frozenset(provider for name in wanted for provider in self.needed[name])
+
+    def hours_between_backups(self, names: frozenset[str]) -> int | None:
+        """Return the longest interval that meets the losses of some workloads from an hour on."""
+        limits = (limit for name in names for limit in self.losses.get(name, ()))
+        return min((limit // HOUR_S for limit in limits if limit >= HOUR_S), default=None)
+
+    def throughput(self, site: str, slots: Mapping[str, Slot]) -> int | None:
+        """Return the MB/s that meet every limit of a site that any can meet; None without one."""
+        rates, start_up = [], figure(RESTORE_TIME, "longest_s")
+        for name in self._blueprint.by_site[site]:
+            slot = slots[name]
+            for limit in self.outages.get(name, ()):
+                seconds = limit - start_up
+                if seconds > slot.replay_s:
+                    seconds -= slot.replay_s
+                if seconds > 0:
+                    rates.append(max(1, ceil(slot.restored_mb / seconds)))
+        return max(rates, default=None)
+
+    def _passed_on(
+        self, needed: Mapping[str, tuple[str, ...]]
+    ) -> Iterator[tuple[str, str, Requirement]]:
+        """Yield each provider with the workload that needs it and that workload's requirement."""
+        for name, need in self._needs:
+            local = self._blueprint.by_site[self._blueprint.workloads[name].site]
+            for provider in needed[name]:
+                if need.event is Event.CORRUPTION or provider in local:
+                    yield provider, name, need

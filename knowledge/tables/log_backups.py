@@ -1,0 +1,30 @@
+"""How often the log of each product can be backed up, by the record on that product."""
+
+from __future__ import annotations
+
+from knowledge.guidance import figure
+
+GENERAL = "log-backups-shorten-the-loss"
+PROPOSED_FOR = "sql-server"
+"""Log backups of other products are stated or a cure, since no source gives their interval."""
+_RECORDS = {
+    PROPOSED_FOR: "sql-log-backups-need-a-recovery-model",
+    "oracle-database": "oracle-log-backups-need-archivelog",
+    "exchange": "exchange-logs-are-backed-up-less-often",
+}
+
+
+def log_record(product: str) -> str:
+    """Return the record that says what the log backups of a product need."""
+    return _RECORDS.get(product, GENERAL)
+
+
+def shortest_log_minutes(product: str) -> int:
+    """Return the shortest interval between log backups on which a design may count."""
+    return figure(log_record(product), "shortest_minutes")
+
+
+def log_minutes_for(product: str, limit_s: int) -> int:
+    """Return the usual interval, or the shorter one that comes closest to a tolerated loss."""
+    usual = figure(log_record(product), "usual_minutes")
+    return max(shortest_log_minutes(product), min(usual, limit_s // 60))
