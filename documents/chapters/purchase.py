@@ -11,6 +11,7 @@ from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
 from facts.question_bank import NO_LIMIT
 from facts.sections.prices import Kind, price_of
+from knowledge.estate.assessment.backup_notes import backup_notes
 from knowledge.estate.assessment.order_notes import Note, hardware_notes
 from knowledge.estate.assessment.ordering.item import Item, summed
 from knowledge.estate.assessment.ordering.prices import amount, subtotal, unpriced
@@ -132,7 +133,10 @@ def section(context: Context) -> Iterator[str]:
     notes = {
         site: [
             note_text(context, note)
-            for note in hardware_notes(context.assessment, site)
+            for note in (
+                *hardware_notes(context.assessment, site),
+                *backup_notes(context.blueprint, site),
+            )
             if note.key not in _ELSEWHERE
         ]
         for site in context.sites

@@ -66,7 +66,20 @@ class _Trials:
                 yield from (
                     self._trial(site, name, names) for name in ("test-failover", "planned-failover")
                 )
-            yield from (self._trial(site, entry) for entry in ("restore", "power-cycle"))
+            yield self._trial(site, "restore")
+            yield from self._backup_trials(site)
+            yield self._trial(site, "power-cycle")
+
+    def _backup_trials(self, site: str) -> Iterator[tuple[str, ...]]:
+        """What shows that the store and the log backups deliver the figures that were assessed."""
+        backup = self.blueprint.sites[site].backup
+        if backup.store and backup.restore_mb_s:
+            rate = self.text("handover.trial.store.expected", rate=f"{backup.restore_mb_s:,}")
+            yield self._trial(site, "store", expected=rate)
+        if backup.store and backup.is_isolated:
+            yield self._trial(site, "isolated-store")
+        if backup.logs:
+            yield self._trial(site, "logs", self._named(sorted(backup.logs)))
 
     def _trial(self, site: str, name: str, names: str = "", expected: str = "") -> tuple[str, ...]:
         key = f"handover.trial.{name}"

@@ -13,7 +13,7 @@ from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.assessment.utilisation import Utilisation, utilisation
-from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Workload
+from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Site, Workload
 from knowledge.estate.capacity.measured_use import overcommitted_gb
 from knowledge.estate.capacity.product_ratios import product_ratio
 from knowledge.estate.capacity.site_capacity import planned_ratio, ratio_for
@@ -62,6 +62,7 @@ def assessment_json(advice: Advice, language: str) -> str:
         ],
         "workloads": [_workload(workload, blueprint) for workload in workloads],
         "parts": [asdict(part) for part in blueprint.infrastructure],
+        "backups": [_backup(site) for site in blueprint.sites.values() if site.backup.store],
         "order": [
             {
                 "site": item.site,
@@ -215,4 +216,22 @@ def _machine(machine: Machine) -> Data:
         "processors": machine.size.processors,
         "memory_gb": machine.size.memory,
         "disk_gb": machine.size.disk,
+    }
+
+
+def _backup(site: Site) -> Data:
+    backup = site.backup
+    return {
+        "site": site.name,
+        "state": backup.store,
+        "interval_s": backup.interval_s,
+        "kept_s": backup.kept_s,
+        "kept_longer_s": dict(sorted(backup.kept_longer_s.items())),
+        "restore_mb_s": backup.restore_mb_s,
+        "isolated": backup.is_isolated,
+        "proposed": sorted(backup.proposed),
+        "logs": [
+            {"workload": name, "interval_s": logs.interval_s, "proposed": logs.is_proposed}
+            for name, logs in sorted(backup.logs.items())
+        ],
     }

@@ -20,6 +20,7 @@ from facts.design import Design, Entity, same_name
 from facts.design_builder import MAX_SITES, MAX_WORKLOADS
 from facts.design_file import within_limits
 from facts.environments import ENVIRONMENT, TESTING
+from facts.inventory.cells.backup_servers import is_backup_server
 from facts.inventory.cells.guest_systems import common_system
 from facts.inventory.cells.products import CONTROLLER
 from facts.inventory.records import ListedHost, ListedMachine
@@ -281,7 +282,7 @@ def _workload(proposal: ProposedWorkload, name: str, known: Mapping[str, Value])
 
 
 def machine_answers(product: str, machines: Sequence[Machine]) -> dict[str, Value]:
-    """The answers implied by the values that all machines of a workload share."""
+    """The answers implied by the values that all machines share, and by their purposes."""
     figures = {}
     for question, field in _FIGURES.items():
         values = {getattr(machine, field) or 0 for machine in machines}
@@ -290,6 +291,8 @@ def machine_answers(product: str, machines: Sequence[Machine]) -> dict[str, Valu
     answers["guest_system"] = common_system(vm.guest_system for vm in machines) or UNKNOWN
     if pair_names(machines):
         answers[SHARES_LOAD] = TO_CONFIRM
+    if any(is_backup_server(vm.purpose) for vm in machines if vm.purpose):
+        answers["backup.server"] = "yes"
     running = sum(not machine.power for machine in machines)
     if product == CONTROLLER and running > 1:
         # domain controllers side by side hold the same directory: none is the only one

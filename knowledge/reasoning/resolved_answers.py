@@ -30,7 +30,8 @@ from knowledge.tables.windows_releases import support_facts
 SITE_ALONE = (
     *("offsite.azure_mbps", "offsite.backup_hours", "offsite.restore_mb_s", "offsite.lead_hours"),
     *("wishes.", "networks.", "live_migration.", "s2d.", "smb3.", "adapters", "switches"),
-    *("backup.", "backup_over_management", "local_controller"),
+    *("backup.hours", "backup.kept_days", "backup.restore_mb_s", "backup.isolated"),
+    *("backup_over_management", "local_controller"),
     *("upgrade_to", "witness.azure", "witness.share", "virtualization_mode"),
     *("host_memory", "host_cores", "volume_gb", "growth_percent", "vsphere.", "existing."),
     *("volume_reserve_percent", "old_hosts.", "places.first_name", "places.second_name"),

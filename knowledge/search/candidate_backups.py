@@ -93,6 +93,8 @@ def _faster(restores: Restores, name: str, limit: int) -> Iterator[Change]:
     site = restores.blueprint.sites[restores.blueprint.workloads[name].site]
     if site.backup.rate_doubt is RateDoubt.SLOW_PORTS:
         yield Point("site", (site.name,), SPEED), "from-10"
-    if restores.slots[name].outage[1] > limit > figure(RESTORE_TIME, "longest_s"):
-        if rate := RestoreLimits(restores.blueprint).throughput(site.name, restores.slots):
-            yield Point("site", (site.name,), RESTORE_RATE), rate
+    can_be_met = restores.slots[name].outage[1] > limit > figure(RESTORE_TIME, "longest_s")
+    if can_be_met and (
+        rate := RestoreLimits(restores.blueprint).throughput(site.name, restores.slots)
+    ):
+        yield Point("site", (site.name,), RESTORE_RATE), rate

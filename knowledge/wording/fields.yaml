@@ -70,6 +70,7 @@ spare_host: {en: there are more hosts than VMs, ja: ホストの台数が仮想�
 may_hold_iscsi_disks: {en: the system may hold the iSCSI disks of its site, ja: サイトの iSCSI ディスクをこのシステムが使用している可能性}
 has_raw_disk: {en: the inventory lists a raw disk, ja: 仮想マシンの一覧に RAW ディスクがある}
 back_to_days: {en: days that a restore has to go back, ja: 復元でさかのぼる必要がある日数}
+new_host_in_time: {en: "a replacement host is ready within the RTO", ja: "代替ホストを RTO 以内に用意できる"}
 instances_named: {en: maximum number of VMs, ja: 仮想マシンの最大台数}
 product_guest_cluster: {en: published guidance on the product in a guest cluster, ja: 製品のゲスト クラスターに関する公開情報}
 product_application: {en: "published guidance on the product's own high availability", ja: 製品独自の高可用性機能に関する公開情報}

@@ -169,6 +169,8 @@ note.file-server.general-use: {en: "File server cluster, {count} nodes", ja: "�
 note.file-server.single: {en: "File server without a spare", ja: "単体のファイル サーバー (予備なし)"}
 note.replication-licence: {en: "Replication licence", ja: "複製ライセンス"}
 note.backup.third-place: {en: "Off-site backup, not assessed", ja: "遠隔地バックアップ (評価対象外)"}
+note.backup-store: {en: "Backup store", ja: "バックアップ保管先"}
+note.backup-store.sized: {en: "Backup store, {size}", ja: "バックアップ保管先 {size}"}
 note.line: {en: "Building link", ja: "建物間の回線"}
 note.line.up-to-1: {en: "Building link, round trip ≤ 1 ms", ja: "建物間の回線 (往復 1 ms 以下)"}
 note.line.up-to-5: {en: "Building link, round trip ≤ 5 ms", ja: "建物間の回線 (往復 5 ms 以下)"}

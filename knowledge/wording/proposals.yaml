@@ -156,6 +156,9 @@ with.azure-site-recovery: {en: "{name}, with Azure Site Recovery", ja: "{name} +
 with.backup-restore: {en: "{name}, with an off-site backup", ja: "{name} + 遠隔地バックアップ"}
 takes.azure-site-recovery: {en: an Azure subscription and permission to keep the data there, ja: Azure のサブスクリプションと、データを保管する許可}
 takes.backup-restore: {en: "an off-site backup, and replacement hosts after a disaster", ja: 遠隔地バックアップと、被災後に使用する代替のホスト}
+with.replacement-host: {en: "{name} and a backup", ja: "{name}とバックアップ"}
+takes.replacement-host: {en: "a replacement host after a failure", ja: "故障時に使用する代替のホスト"}
+takes.backup.host_hours: {en: "the host ready within {value} h, weekends included", ja: "休日を含めて {value} 時間以内のホストの準備"}
 takes.offsite.azure_mbps: {en: "up to {value} Mbps to Azure, depending on the daily change", ja: "Azure への帯域幅 最大 {value} Mbps (1 日の変更量による)"}
 takes.offsite.backup_hours: {en: "a backup no older than {value} h", ja: "{value} 時間以内に取得したバックアップ"}
 takes.offsite.restore_mb_s: {en: "a restore at {value} MB/s", ja: "復元のスループット {value} MB/s"}

@@ -1,18 +1,39 @@
-"""The figures of each site's backup, asked in step 3 once a restore is required."""
+"""The backup of each site and of its databases, asked in step 3 once a restore is required."""
 
 from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
 
 import streamlit as st
 
 from facts.design import Design
+from facts.products import Trait, has_trait
 from facts.tiers import asks_for_restore
-from knowledge.estate.blueprint.backup import INTERVAL, ISOLATED, METHOD, RESTORE_RATE, RETENTION
-from screens.session.design_edits import Place
-from screens.steps.fields import PLAIN, grid
+from facts.visible_text import visible
+from knowledge.estate.blueprint.backup import (
+    HOST_TIME,
+    INTERVAL,
+    ISOLATED,
+    LOG_INTERVAL,
+    METHOD,
+    OWNED,
+    RESTORE_RATE,
+    RETENTION,
+    SERVER,
+)
+from knowledge.estate.blueprint.parts import Ownership
+from knowledge.estate.planning.backup_proposal import store_state
+from screens.questionnaire.questionnaire import answers_for, choose_place
+from screens.session import selection, state
+from screens.session.design_edits import Place, with_changes
+from screens.steps.fields import PLAIN, field, grid
+from screens.streamlit_support.controlled import choice
 from screens.streamlit_support.escape_markdown import escaped, small
-from screens.streamlit_support.language import ui_text
+from screens.streamlit_support.language import current, ui_text
 
-_QUESTIONS = (INTERVAL, RETENTION, RESTORE_RATE, METHOD, ISOLATED)
+_COLUMNS = 3
 
 
 def show(design: Design) -> None:
@@ -23,6 +44,60 @@ def show(design: Design) -> None:
     for site in design.sites:
         if site.name in working:
             with st.container(border=True, gap="xsmall"):
-                st.markdown(ui_text("screens.backup.title", site=escaped(site.name)))
-                grid(Place("site", (site.name,)), _QUESTIONS, 3, PLAIN)
+                _show_site(site.name)
+    if design.workloads:
+        with st.container(border=True, gap="xsmall"):
+            _show_logs(design)
+            _show_servers(design)
     st.markdown(small(ui_text("screens.backup.about")))
+
+
+def _show_site(name: str) -> None:
+    place = Place("site", (name,))
+    is_new = store_state(answers_for(place, advised=False)) is Ownership.NEW
+    open_figure = replace(PLAIN, hint=ui_text("screens.left-to-propose") if is_new else "")
+    st.markdown(ui_text("screens.backup.title", site=escaped(name)))
+    grid(place, (OWNED, METHOD, ISOLATED), _COLUMNS, PLAIN)
+    grid(place, (INTERVAL, RETENTION, RESTORE_RATE), _COLUMNS, open_figure)
+    grid(place, (HOST_TIME,), _COLUMNS, PLAIN)
+
+
+def _show_logs(design: Design) -> None:
+    """Show a field for each database, or for the chosen one of many."""
+    places = tuple(
+        Place("workload", (workload.name,))
+        for workload in design.workloads
+        if has_trait(workload.answers.get("product"), Trait.TRANSACTION_LOG)
+    )
+    if len(places) > _COLUMNS:
+        chosen = choose_place(design, "workload", "backup", places)
+        places = (chosen,) if chosen else ()
+    for place, cell in zip(places, st.columns(_COLUMNS) if places else (), strict=False):
+        with cell:
+            label = ui_text("screens.backup.logs", name=escaped(place.names[0]))
+            field(place, LOG_INTERVAL, label, PLAIN)
+
+
+def _show_servers(design: Design) -> None:
+    workloads = design.workloads
+    stated = [workload.name for workload in workloads if workload.answers.get(SERVER) == "yes"]
+    choice(
+        st.multiselect,
+        ui_text("screens.backup.servers"),
+        {workload.name: visible(workload.name) for workload in workloads},
+        f"backup-servers-{current()}",
+        stated,
+        partial(_set_servers, stated),
+        placeholder=ui_text("screens.backup.servers.none"),
+        help=ui_text("screens.backup.servers.help"),
+    )
+
+
+def _set_servers(before: Sequence[str], chosen: Sequence[str]) -> None:
+    design = state.design()
+    changes = [
+        (place.point(SERVER), "yes" if name in chosen else "no")
+        for name in sorted(set(before) ^ set(chosen))
+        if (place := selection.resolve(design, Place("workload", (name,))))
+    ]
+    state.commit(with_changes(design, changes))

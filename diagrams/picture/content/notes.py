@@ -7,12 +7,14 @@ from dataclasses import replace
 
 from diagrams.picture.content.model import Note, Tag
 from diagrams.picture.content.words import Words
+from facts.sections.prices import Kind
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.grouping import grouped
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.provisos import provisos
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Location, Role
 from knowledge.estate.blueprint.parts import ALTERNATE, Area, Ownership, Part, PartKind
+from knowledge.text.estate.order import is_unsized, quantity
 from knowledge.text.estate.places import building_names
 
 HOSTS, HOST_WITNESS, SHARED_ARRAY = "hosts", "host-witness", "shared-array"
@@ -104,10 +106,20 @@ class Notes:
                 names = tuple(
                     buildings[part.place.building - 1] for part in same if part.place.building
                 )
+            elif kind is PartKind.BACKUP_STORE:
+                text = self._store(cluster.site) or text
             elif kind is PartKind.WITNESS and any(part.clusters for part in same):
                 icon, names = HOST_WITNESS, (words.text("the-hosts"), *names)
             label = words.label("names.for" if kind is PartKind.WITNESS else "names", names)
             yield Note(icon, text, label, tag, tuple(same), is_of_site=True)
+
+    def _store(self, site: str) -> str:
+        """Return a store with the capacity that is ordered; empty if none is."""
+        for item in self._briefing.assessment.order:
+            if (item.site, item.kind) == (site, Kind.BACKUP_STORE) and not is_unsized(item):
+                size = quantity(item, self._words.language)
+                return self._words.text("note.backup-store.sized", size=size)
+        return ""
 
     def _shared_array(self, cluster: Cluster) -> Iterator[Note]:
         kinds = [one.storage.array for one in self._blueprint.clusters_at(cluster.site)]

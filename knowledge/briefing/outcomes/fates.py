@@ -91,9 +91,11 @@ def goes_on_by(blueprint: Blueprint, recovery: Recovery | None, route: Route) ->
     if recovery.incident is Incident.CORRUPTION:
         return False  # It is restored to its own hosts.
     way, workload = recovery.own_way, blueprint.workloads[recovery.workload]
-    if way is Way.RESTORE and recovery.incident is Incident.HOST:
-        if blueprint.sites[workload.site].backup.host_s:
-            return False  # It is restored from the backup at its own site.
+    is_replaced = (
+        recovery.incident is Incident.HOST and blueprint.sites[workload.site].backup.host_s
+    )
+    if way is Way.RESTORE and is_replaced:
+        return False  # It is restored from the backup at its own site.
     if not route.target:
         return way is (Way.AZURE_FAILOVER if route.kind == SITE_RECOVERY else Way.RESTORE)
     if way is Way.TAKEOVER and Role.STANDBY not in workload.roles:

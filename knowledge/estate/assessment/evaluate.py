@@ -231,7 +231,7 @@ def evaluate(blueprint: Blueprint) -> Assessment:
 
 
 def _with_gaps_and_denials(estate: Estate, rows: list[Row]) -> Iterator[Row]:
-    """Rows on recoveries, lowered where figures of a backup are missing or a finding denies them."""
+    """Rows on recoveries, lowered where a backup lacks figures or a finding denies them."""
     blueprint = estate.blueprint
     known = with_gaps(blueprint, estate.offsite, rows)
     return with_denials(blueprint, with_doubts_on_new_hosts(blueprint, estate.on_new_host, known))

@@ -1,4 +1,4 @@
-"""Completes the backups of a placed blueprint: the open figures of a new store follow the limits."""
+"""Completes the backups of a blueprint: the open figures of a new store follow the limits."""
 
 from __future__ import annotations
 

@@ -8,7 +8,9 @@ from dataclasses import dataclass, replace
 from facts.answers import ASSUMED, BLANKS, GIVEN, NOT_ASKED, Answer, blocking_answers, resolve
 from facts.design import Design
 from facts.question_bank import PROPOSE, UNKNOWN, Question, Value
+from facts.tiers import asks_for_restore
 from knowledge.decisions import WISHES
+from knowledge.estate.blueprint.model import CHANGE_RATE
 from knowledge.estate.planning.guest_groups import SITE_QUESTIONS
 from knowledge.reasoning.resolved_answers import Answers, resolve_all
 
@@ -33,8 +35,11 @@ def set_aside(design: Design, answers: Answers | None = None) -> tuple[SetAside,
     """Every ignored answer of a design; equal ones of several sites or workloads are merged."""
     alike: dict[tuple[object, ...], list[tuple[str, SetAside]]] = {}
     answers = answers or resolve_all(design)
+    sizes_a_backup = any(asks_for_restore(workload.answers) for workload in design.workloads)
     for entity, name, given, resolved in _entities(design, answers):
         for ignored in _of_entity(entity, given, resolved):
+            if sizes_a_backup and ignored.question.id == CHANGE_RATE:
+                continue
             if ignored.kind == "not-asked" and _is_built(ignored.question.id, name, answers):
                 continue
             reasons = tuple((other.question.id, other.value) for other in ignored.because)

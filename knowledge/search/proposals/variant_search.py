@@ -22,13 +22,22 @@ from knowledge.search.changes import Change, Point, answer_at, changed
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.branch_patterns import BranchSearch
 from knowledge.search.proposals.candidates import (
+    STANDALONE,
     Candidate,
     OwnPatterns,
     candidates,
     leaves_large_site_unclustered,
+    pattern_named,
     takes,
 )
 from knowledge.search.proposals.offers import offers
+from knowledge.search.proposals.one_host import (
+    REPLACEMENT_HOST,
+    one_host_suffices,
+    sites_to_offer,
+    with_host_times,
+    with_single_hosts,
+)
 from knowledge.search.proposals.open_points import (
     open_sites,
     storage_is_open,
@@ -140,6 +149,7 @@ def with_offers(design: Design, ranking: Ranking, pool: AdvicePool) -> tuple[Var
     last = [
         *_with_branch_clusters(design, best, own, pool),
         *_with_restores(design, best, own, pool),
+        *_with_one_host(design, best, own, pool),
         *_with_replica_building(design, best, own, pool),
     ]
     # These displace the third platform, but neither the first rival nor an offer that meets more.
@@ -169,6 +179,24 @@ def _with_restores(
             return
 
 
+def _with_one_host(
+    design: Design, best: Variant, patterns: OwnPatterns, pool: AdvicePool
+) -> Iterator[Variant]:
+    """Yield the design in which tiny sites have one host and a backup, if that misses no more."""
+    if not (sites := sites_to_offer(best.advice)):
+        return
+    offered = with_host_times(design, sites)
+    own = {
+        site: pattern_named(STANDALONE) if site in sites else patterns[site] for site in patterns
+    }
+    for pattern in dict.fromkeys((best.pattern, STANDALONE)):
+        for variant in islice(_built(offered, REPLACEMENT_HOST, pattern, own, pool), 1):
+            is_no_worse = shortfall(variant.advice) <= shortfall(best.advice)
+            if is_no_worse and one_host_suffices(variant.advice, sites):
+                yield variant
+                return
+
+
 def _failing_ones_last(shown: Sequence[Variant]) -> tuple[Variant, ...]:
     """A variant with a condition goes before the first one that misses what it meets."""
 
@@ -188,7 +216,10 @@ def _failing_ones_last(shown: Sequence[Variant]) -> tuple[Variant, ...]:
 
 def _search(design: Design, pool: AdvicePool, own: OwnPatterns, *, for_best: bool) -> Ranking:
     """Rank the best variant of each family; the first that was tried if none can be built."""
-    platforms, search = list(candidates(design, pool.as_of, own)), Completer(pool)
+    platforms, search = (
+        list(with_single_hosts(candidates(design, pool.as_of, own))),
+        Completer(pool),
+    )
     is_whole = True
     families: dict[str, list[Variant]] = {}
     refused: list[Variant] = []
@@ -240,7 +271,7 @@ def _built(
         for site in offered.sites
         if site.name in own and takes(site, own[site.name])
     }
-    platforms = list(candidates(offered, pool.as_of, kept))
+    platforms = list(with_single_hosts(candidates(offered, pool.as_of, kept)))
     same = [platform for platform in platforms if platform.name == pattern]
     for platform in same or platforms[:2]:
         advice = Completer(pool).complete(platform)

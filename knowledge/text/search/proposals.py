@@ -15,6 +15,7 @@ from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.assessment.ordering.cost import RelativeCost
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint
 from knowledge.estate.capacity.failures import FAILURES
+from knowledge.estate.capacity.restore_limits import waits_for_new_host
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import guidance
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles
@@ -220,6 +221,8 @@ def name_of(variant: Variant, language: str, only_at: Sequence[str] = ()) -> str
         sites = subjects_name(blueprint, sorted(copying), language, "site")
         key = "proposals.with.replica" if copying == busy else "proposals.with.replica.at"
         main = phrase(key, language, name=main, sites=sites)
+    if any(waits_for_new_host(blueprint, workload) for workload in workloads):
+        main = phrase("proposals.with.replacement-host", language, name=main)
     for kind in sorted({workload.offsite.kind for workload in workloads if workload.offsite}):
         main = phrase(f"proposals.with.{kind}", language, name=main)
     return capitalised(main) if main else phrase("proposals.as-stated", language)

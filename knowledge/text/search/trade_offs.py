@@ -15,12 +15,14 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.assessment.ordering.prices import total
 from knowledge.estate.assessment.utilisation import utilisation
+from knowledge.estate.blueprint.backup import HOST_TIME
 from knowledge.estate.capacity.site_capacity import RESERVE, reserve_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import OFFSITE_FIGURES
 from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure
 from knowledge.search.proposals.conditions import condition_keys, redeployed
+from knowledge.search.proposals.one_host import REPLACEMENT_HOST
 from knowledge.search.proposals.ranking import manual_workloads
 from knowledge.search.proposals.regrouping import ONE_STRETCHED
 from knowledge.search.proposals.variants import Variant
@@ -35,6 +37,8 @@ from knowledge.text.estate.machine_sets import subjects_name
 from knowledge.text.estate.one_cluster import cluster_needs
 from knowledge.text.estate.places import cluster_name
 from knowledge.text.explanation import answer_text
+
+_FIGURES_OF_OFFERS = {**dict.fromkeys(OFFSITE, OFFSITE_FIGURES), REPLACEMENT_HOST: (HOST_TIME,)}
 
 
 def architecture(variant: Variant, language: str) -> Iterator[str]:
@@ -85,8 +89,8 @@ def _details_of_offer(variant: Variant, language: str) -> Iterator[str]:
     for cluster in blueprint.clusters.values() if variant.condition == ONE_STRETCHED else ():
         if cluster.stretched:
             yield from cluster_needs(cluster, language)
-    for site in variant.design.sites if variant.condition in OFFSITE else ():
-        for question in OFFSITE_FIGURES:
+    for site in variant.design.sites:
+        for question in _FIGURES_OF_OFFERS.get(variant.condition, ()):
             if (value := number(site.answers.get(question, ""))) is not None:
                 text = phrase(f"proposals.takes.{question}", language, value=f"{value:,}")
                 yield phrase("proposals.of", language, what=text, names=site.name)

@@ -92,6 +92,15 @@ trial.restore.how:
   en: Restore one VM and one file from the latest backup to another location.
   ja: 最新のバックアップから、仮想マシン 1 台とファイル 1 つを別の場所へ復元
 trial.restore.expected: {en: Both can be used. The time taken is recorded., ja: どちらも利用可能。所要時間を記録}
+trial.store: {en: "Timed restore from the backup store", ja: "バックアップ保管先からの復元速度の測定"}
+trial.store.how: {en: "Restore several large VMs at once to another location, and divide their size by the time taken.", ja: "大きな仮想マシン数台を別の場所へ同時に復元し、容量と所要時間から速度を算出"}
+trial.store.expected: {en: "At least {rate} MB/s in total.", ja: "合計 {rate} MB/s 以上"}
+trial.isolated-store: {en: "Protection of the backup store", ja: "バックアップ保管先の保護"}
+trial.isolated-store.how: {en: "Make a backup of a test VM. With an administrator's account of the hosts and the domain, try to delete its offline or immutable copy.", ja: "試験用の仮想マシンをバックアップし、ホストとドメインの管理者アカウントで、オフラインまたは変更不可のコピーの削除を試行"}
+trial.isolated-store.expected: {en: "It cannot be deleted, and can still be restored.", ja: "削除できず、復元も可能"}
+trial.logs: {en: "Restore with log backups", ja: "ログ バックアップを使用した復元"}
+trial.logs.how: {en: "Restore the database to another location, and apply its logs up to a chosen time.", ja: "データベースを別の場所へ復元し、指定した時点までログを適用"}
+trial.logs.expected: {en: "The data is as it was at that time. The time taken is recorded.", ja: "指定した時点のデータを確認可能。所要時間を記録"}
 trial.power-cycle: {en: Complete shutdown and start, ja: 全停止と全起動}
 trial.power-cycle.how:
   en: Shut down all systems and start them again in the order of the runbook.

@@ -128,7 +128,6 @@ tier.restore.outage: {en: Restore RTO, ja: 破損時の目標復旧時間 (RTO)}
 tier.restore.back_to: {en: Must reach back, ja: さかのぼって復元できる期間}
 tier.lost-restore: {en: "**No longer required to be restorable ({count}):** {names}", ja: "**{count} 台がデータ破損対策の対象から外れました:** {names}"}
 backup.title: {en: "**Backup at {site}**", ja: "**{site}のバックアップ**"}
-backup.about: {en: "Only a backup brings back deleted, corrupted or encrypted data. No figure is assumed for it.", ja: "削除、破損、暗号化されたデータは、バックアップからしか戻せません。入力した値だけで判定します。"}
 tier.disaster.loss: {en: Disaster RPO, ja: 災害時の目標復旧時点 (RPO)}
 tier.disaster.outage: {en: Disaster RTO, ja: 災害時の目標復旧時間 (RTO)}
 tier.assumed: {en: assumed, ja: 仮定}

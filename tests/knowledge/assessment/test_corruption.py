@@ -81,7 +81,9 @@ def test_the_off_site_figures_stand_in_and_give_the_time_of_a_disaster():
         "offsite.restore_mb_s": 200,
         "offsite.lead_hours": 4,
     }
-    advice = advised(dict.fromkeys(BACKUP) | offsite, {"survive.site": "yes"})
+    advice = advised(
+        dict.fromkeys(BACKUP) | offsite | {"existing.backup": "yes"}, {"survive.site": "yes"}
+    )
     disaster = next(row for row in assessment_of(advice).rows if row.event == "site-loss")
     assert rows(advice)["rto"].achieved == disaster.achieved == (36775, 39475)
     assert rows(advice)["rpo"].achieved == (30 * HOUR, 30 * HOUR)
@@ -154,7 +156,7 @@ def test_a_conceded_limit_allows_for_the_later_turn():
     list(zip(BACKUP, ("rpo", "retention", "rto", "isolated-backup"), strict=True)),
 )
 def test_a_missing_figure_is_asked_for(question, measure, answer):
-    advice = advised({question: answer})
+    advice = advised({question: answer, "existing.backup": "no" if answer else "yes"})
     assert missed(advice) == {measure: "unknown"}
     assert [key.question for key in rows(advice)[measure].missing] == [question]
 
@@ -218,7 +220,7 @@ def test_a_requirement_reaches_the_table_the_decisions_and_the_json(language):
     )
 
 
-@pytest.mark.parametrize("site", [{}, {"machine_backup": "none"}])
+@pytest.mark.parametrize("site", [{"existing.backup": "yes"}, {"machine_backup": "none"}])
 @pytest.mark.parametrize(
     "app", [{}, {"tolerated.outage": DAY}, {"product": "sql-server", "tolerated.outage": 60}]
 )

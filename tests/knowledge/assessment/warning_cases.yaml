@@ -24,6 +24,10 @@ parts:
 
 cases:
   # Backups
+  - finding: backup-server-on-protected-hosts
+    design: {A: *backed_up, APP: *restored, BK: {backup: {server: yes}}}
+    row: APP corruption rto at-risk
+    twin: {BK: {backup: {server: no}}}
   - finding: server-backup-not-on-csv
     design: {A: {<<: *backed_up, host_release: 2012R2, machine_backup: server-backup}, APP: {<<: *restored, product: file-server}}
     row: APP corruption rto not-met

@@ -149,3 +149,16 @@
     findings: [old-controller-in-host-backup of DC1, old-controller-in-host-backup of DC2]
     severities: {old-controller-in-host-backup of DC1: warning, old-controller-in-host-backup of DC2: warning}
     absent_findings: [old-controller-in-host-backup of DC3, old-controller-in-host-backup of DC4]
+
+- name: A backup server among the VMs is a risk to the restores of its own site.
+  covers: [backup-server-is-rebuilt-first]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}
+      - {name: Sub, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}
+    workloads:
+      - {name: Backup, site: Main, product: other, backup: {server: yes}}
+      - {name: APP, site: Sub, product: other}
+  expect:
+    findings: [backup-server-on-protected-hosts of Main]
+    absent_findings: [backup-server-on-protected-hosts of Sub]

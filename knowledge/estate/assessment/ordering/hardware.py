@@ -8,9 +8,9 @@ from dataclasses import replace
 from math import ceil
 
 from facts.sections.prices import Kind
-from knowledge.estate.blueprint.backup import Backup
 from facts.storage_kinds import Link, storage_kinds, storage_linked_by
 from knowledge.estate.assessment.ordering.item import FLASH, HARD_DISKS, Item
+from knowledge.estate.blueprint.backup import Backup
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.parts import Ownership, Part, PartKind
 from knowledge.estate.blueprint.storage_traffic import smb_ports

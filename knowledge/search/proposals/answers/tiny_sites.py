@@ -32,7 +32,7 @@ _NETWORK_PLAN = ("networks.", "live_migration.", "s2d.network", "wishes.network"
 
 def ordinary_network(advice: Advice, site: Entity) -> dict[str, Value]:
     """Propose 1 Gbps for a tiny site, and one switch if all can wait for its replacement."""
-    if not (_network_is_open(site) and _is_tiny(advice.design, site)):
+    if not (_network_is_open(site) and is_tiny(advice.design, site)):
         return {}
     blueprint = blueprint_of(advice)
     if not _has_plain_hosts(blueprint, site.name) or _has_fast_line(blueprint, site.name):
@@ -43,7 +43,7 @@ def ordinary_network(advice: Advice, site: Entity) -> dict[str, Value]:
         return {}
     answers: dict[str, Value] = {SPEED: ORDINARY}
     hosts = sum(cluster.hosts or 1 for cluster in blueprint.clusters_at(site.name))
-    if hosts > 1 and _can_wait(advice, site):
+    if hosts > 1 and waiting_time(advice.design, site):
         answers[SWITCHES] = 1
     return {key: value for key, value in answers.items() if is_blank(site.answers, key)}
 
@@ -86,7 +86,7 @@ def _needs_fast_restore(blueprint: Blueprint, site: str) -> bool:
     return bool(backup.store) and (backup.restore_mb_s or 0) > figure(PORTS, "ordinary_mb_s")
 
 
-def _is_tiny(design: Design, site: Entity) -> bool:
+def is_tiny(design: Design, site: Entity) -> bool:
     """Say whether the machines are few and small."""
     sizes = machines_at(design, site)
     return (
@@ -97,14 +97,15 @@ def _is_tiny(design: Design, site: Entity) -> bool:
     )
 
 
-def _can_wait(advice: Advice, site: Entity) -> bool:
-    """Say whether every workload states an RTO within which a switch can be replaced."""
+def waiting_time(design: Design, site: Entity) -> int | None:
+    """Return the shortest RTO, if every workload states one that allows for a replacement."""
     outages = []
-    for workload in advice.design.workloads_at(site.name):
+    for workload in design.workloads_at(site.name):
         outage = number(workload.answers.get(_OUTAGE, ""))
         if outage is None and workload.answers.get("product") == CONTROLLER:
             continue  # it is needed no sooner than those that it serves
         if outage is None or workload.is_assumed(_OUTAGE):
-            return False
+            return None
         outages.append(outage)
-    return min(outages, default=0) >= figure(TINY_SITE, "outage_hours") * HOUR_S
+    shortest = min(outages, default=0)
+    return shortest if shortest >= figure(TINY_SITE, "outage_hours") * HOUR_S else None
