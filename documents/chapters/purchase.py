@@ -133,10 +133,7 @@ def section(context: Context) -> Iterator[str]:
     notes = {
         site: [
             note_text(context, note)
-            for note in (
-                *hardware_notes(context.assessment, site),
-                *backup_notes(context.blueprint, site),
-            )
+            for note in hardware_notes(context.assessment, site)
             if note.key not in _ELSEWHERE
         ]
         for site in context.sites
@@ -144,7 +141,18 @@ def section(context: Context) -> Iterator[str]:
     if not (rows or any(notes.values())):
         yield context.text("front_page.buy.items", what=context.text("order.nothing"))
     yield from remarks(context, notes, "site")
+    yield from _on_backups(context)
     yield escape(context.text("order.not-covered"))
+
+
+def _on_backups(context: Context) -> Iterator[str]:
+    """The basis of each backup store, and what the restores count on."""
+    notes = {
+        site: [note_text(context, note) for note in backup_notes(context.blueprint, site)]
+        for site in context.sites
+    }
+    if any(notes.values()):
+        yield from remarks(context, notes, "site")
 
 
 def _row(context: Context, lines: Sequence[Line], sites: Sequence[str]) -> list[str]:

@@ -18,6 +18,7 @@ _CALCULATIONS = (
     *(_ROOT / "knowledge/estate").rglob("*.py"),
     _ROOT / "knowledge/tables/resiliency.py",
     _ROOT / "knowledge/tables/cost_weights.py",
+    _ROOT / "knowledge/tables/log_backups.py",
 )
 _LITERAL = re.compile(r'"([a-z0-9.-]+)"')
 """A string that could be an id. Parsing the files instead would take a second."""

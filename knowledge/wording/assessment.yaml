@@ -392,7 +392,7 @@ hint.iscsi-disks-not-copied: {en: "State under “Disks of the VM” which VMs h
 hint.generic-role-sees-little: {en: "Use a generic script that checks the application itself.", ja: "アプリケーション自体の状態を確認する汎用スクリプトを使用する。"}
 hint.data-outside-backup: {en: "Back it up inside the guests.", ja: "ゲスト OS 内でバックアップする。"}
 hint.proposed-rate-is-very-high: {en: "Allow more time for the restore, or have the supplier show the throughput by a timed restore and state it.", ja: "復元の許容時間を延ばすか、調達先による実測で復元速度を確認し、その値を入力する。"}
-hint.proposed-rate-exceeds-the-ports: {en: "Give the hosts ports of 10 Gbps, or allow more time for the restore.", ja: "ホストのポートを 10 Gbps にするか、復元の許容時間を延ばす。"}
+hint.proposed-rate-exceeds-the-ports: {en: "Give the hosts ports of 10 Gbps, or allow more time for the restore.", ja: "ホストのポートを 10 Gbps にするか、復元の許容時間を長くする。"}
 hint.backup-server-on-protected-hosts: {en: "Run the backup server outside the hosts that it protects.", ja: "バックアップ サーバーを、保護対象のホストの外部に配置する。"}
 hint.gpu-needs-datacenter: {en: "Use the Datacenter edition on the hosts.", ja: "ホストを Datacenter エディションにする。"}
 hint.guest-s2d-needs-datacenter: {en: "Use the Datacenter edition on the hosts.", ja: "ホストを Datacenter エディションにする。"}

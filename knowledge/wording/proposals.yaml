@@ -64,6 +64,7 @@ wished: {en: "{option} (preference)", ja: "{option} (希望)"}
 asks.s2d-is-run-by-the-team-of-the-hosts: {en: the host team also operates the storage, ja: ホストの担当者がストレージも運用}
 asks.san-is-run-beside-the-hosts: {en: operation of the storage system, ja: ストレージ装置の運用}
 asks.replica-is-failed-over-by-hand: {en: manual start of the replicas after a failure, ja: 障害時のレプリカの手動起動}
+asks.lost-host-is-replaced-and-restored: {en: "a restore to a replacement host after a failure", ja: "障害時の代替ホストへの復元"}
 reasons: {en: Reasons in detail, ja: 理由の詳細}
 
 # Cards (knowledge/text/search/trade_offs.py).

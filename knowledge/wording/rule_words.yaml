@@ -175,8 +175,10 @@ clause.back_to_days: {en: "the number of days that a restore has to go back is {
 clause.restore_back_to: {en: "how far a restore has to go back is {value}", ja: "復元でさかのぼる期間が{value}"}
 clause.new_host_in_time.yes: {en: "a replacement host is ready within the RTO", ja: "代替ホストを RTO 以内に用意できる"}
 clause.new_host_in_time.no: {en: "no replacement host is stated to be ready within the RTO", ja: "RTO 以内に用意できる代替ホストがない"}
+clause.backup_host_hours: {en: "the number of hours until a replacement host is ready is {value}", ja: "代替ホストの準備にかかる時間数が{value}"}
 clause.backup_server.yes: {en: "the system is the backup server of its site", ja: "システムがサイトのバックアップ サーバーである"}
 clause.backup_server.no: {en: "the system is not the backup server of its site", ja: "システムがサイトのバックアップ サーバーではない"}
+clause.backup_server: {en: "whether the system is the backup server of its site is {value}", ja: "サイトのバックアップ サーバーかどうかが{value}"}
 clause.instances_named: {en: "the number of VMs given is {value}", ja: "回答された仮想マシンの台数が{value}"}
 clause.controllers_share_a_site.yes: {en: several domain controllers run at the site, ja: 同じサイトで複数のドメイン コントローラーが稼働している}
 clause.shares_load.yes: {en: the VMs share the load, ja: 仮想マシンが負荷を分担している}

@@ -53,6 +53,7 @@ host.restart-and-live-migration:
 host.restart-only: {en: "A move for maintenance causes a short outage; after a failure, the cluster restarts the VMs.", ja: 保守時の移動には短時間の停止を伴う。故障時は、クラスターが自動で再起動する。}
 host.restart-alone: {en: "A move for maintenance needs a shutdown; after a failure, the cluster restarts the VMs.", ja: 保守時の移動にはシャットダウンが必要である。故障時は、クラスターが自動で再起動する。}
 host.copy: {en: "No cluster restarts the VMs, so a host failure is covered only by the second copy.", ja: クラスターによる再起動がないため、ホストの故障には複製だけで備える。}
+host.restore: {en: "No cluster restarts the VMs. After a host failure they are restored from the backup to a replacement host.", ja: "クラスターによる再起動はない。ホストの故障時は、バックアップから代替のホストに復元する。"}
 host.nothing: {en: "No cluster restarts the VMs: they stay down until their host is repaired.", ja: クラスターによる再起動がないため、ホストが復旧するまで仮想マシンは停止する。}
 host.one-maker: {en: Running VMs can move only between hosts with processors of one vendor., ja: 稼働させたまま移動できるのは、プロセッサのメーカーが同じホストの間に限られる。}
 partners: {en: "Another server is already running and takes over for {whom}.", ja: "{whom}では、1 台が停止しても、残るサーバーが処理を引き継ぐ。"}

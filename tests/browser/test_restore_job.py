@@ -11,17 +11,22 @@ from tests.browser.user import User
 pytestmark = pytest.mark.browser
 
 
+def require_restore(user, role):
+    """Start a design with one role, and tick the restore of its tier in step 3."""
+    user.press("start-steps")
+    user.press(f"add-role-{role}")
+    user.next("locations")
+    user.next("needs")
+    user.click(widget(user.page, f"tier\n1\nsurvive.corruption\n{user.language}").locator("label"))
+
+
 @pytest.mark.parametrize(
     ("language", "site", "yes", "cure"),
     [("en", "Site 1", "Yes", "to 30 days"), ("ja", "サイト 1", "はい", "30 日にする")],
 )
 def test_too_short_a_retention_is_reported_with_its_cure(open_page, language, site, yes, cure):
     user = User(open_page(language, answers=False), language)
-    user.press("start-steps")
-    user.press("add-role-file-server")
-    user.next("locations")
-    user.next("needs")
-    user.click(widget(user.page, f"tier\n1\nsurvive.corruption\n{language}").locator("label"))
+    require_restore(user, "file-server")
     for limit, days in (("loss", 1), ("outage", 3), ("back_to", 30)):
         user.choose(
             user.field("tier", "1", f"restore.{limit}"), duration_text(days * 86400, language)
@@ -38,3 +43,31 @@ def test_too_short_a_retention_is_reported_with_its_cure(open_page, language, si
     assert heading in rationale
     assert phrase("briefing.note.clean-up", language) in rationale
     assert cure in rationale
+
+
+@pytest.mark.parametrize(("language", "half_a_year"), [("en", "6 months"), ("ja", "6か月")])
+def test_a_required_restore_ends_on_the_order_list(open_page, language, half_a_year):
+    """300 GB with logs for 35 days and six monthly fulls: 0.322 * (9.95 + 6) / 1.6 = 3.2 TB."""
+    user = User(open_page(language, answers=False), language)
+    require_restore(user, "sql-server")
+    for limit, seconds in (("loss", 3600), ("outage", 86400)):
+        user.choose(user.field("tier", "1", f"restore.{limit}"), duration_text(seconds, language))
+    back_to = user.field("tier", "1", "restore.back_to")
+    user.click(back_to)
+    user.type(back_to, "6M")
+    refusal = phrase("screens.tier.bad-minutes-or-months", language, text="6M", number=6)
+    expect(user.page.get_by_text(refusal)).to_be_visible()
+    user.click(back_to)
+    user.type(back_to, half_a_year)
+    user.page.screenshot(path=f"/tmp/backup_step3_{language}.png", full_page=True)
+    for step in ("fixed", "follow-up", "result"):
+        user.next(step)
+    expect(widget(user.page, "status-met")).to_be_visible()
+    user.page.screenshot(path=f"/tmp/backup_result_{language}.png")
+    store = phrase("order.brief.backup-store", language, n="4 TB")
+    expect(widget(user.page, "answer-order")).to_contain_text(store)
+    rationale = user.rationale()
+    assert phrase("order.detail.log-minutes.proposed", language, value=15) in rationale
+    assert phrase("order.detail.kept-longer.proposed", language, value=180) in rationale
+    user.press("open-row-order")
+    expect(user.page.get_by_text(phrase("order.item.backup-store", language)).first).to_be_visible()

@@ -185,7 +185,9 @@ def _limits_of_hosts(context: Context, workload: Workload) -> Iterator[str]:
         workload.host_layer != _LIVE and not protections_of(context.advice)[workload.name].by_guests
     ):
         way = briefing_of(context.advice).recoveries(Incident.HOST)[workload.name].own_way
-        if way.is_manual:
+        if way is Way.RESTORE:
+            yield context.text("why_design.host.restore")
+        elif way.is_manual:
             yield context.text("why_design.host.copy")
         elif way.stays_down:
             yield context.text("why_design.host.nothing")

@@ -8,7 +8,8 @@ from facts.visible_text import folded
 
 _SERVER = re.compile(
     r"^(?:backups?|バックアップ用?)$"
-    r"|back-?up[ _-]?(?:server|srv|software|manage)|バックアップ ?(?:用|管理)? ?(?:サーバ|ソフト)|バックアップ管理"
+    r"|back-?up[ _-]?(?:server|srv|software|manage)"
+    r"|バックアップ ?(?:用|管理)? ?(?:サーバ|ソフト)|バックアップ管理"
     r"|veeam|arcserve|backup ?exec|netbackup|commvault|acronis|networker|nakivo|activeimage"
     r"|data protection manager|(?<![a-z])(?:sc)?dpm(?![a-z])"
 )

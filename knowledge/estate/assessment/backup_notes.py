@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from knowledge.estate.assessment.checks.offsite import NEW_HOST_TIME
 from knowledge.estate.assessment.order_notes import Note
 from knowledge.estate.blueprint.backup import DAY_S, HOUR_S, MINUTE_S, RESTORE_RATE
 from knowledge.estate.blueprint.model import Blueprint
@@ -28,22 +27,22 @@ def backup_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
     if RESTORE_RATE in backup.proposed:
         margin, least = figure(PROPOSAL, "margin_percent"), figure(PROPOSAL, "least_mb_s")
         yield _note("rate", PROPOSAL, margin=margin, least=least)
-    if store_is_only_backup(blueprint, site):
+    if _is_only_backup(blueprint, site):
         yield _note("lost-with-site", _OFF_SITE)
     yield from _log_notes(blueprint, site)
     workloads = (blueprint.workloads[name] for name in blueprint.by_site.get(site, ()))
     if backup.host_s and any(waits_for_new_host(blueprint, workload) for workload in workloads):
-        yield _note("new-host", NEW_HOST_TIME, hours=backup.host_s // HOUR_S)
+        yield _note("new-host", hours=backup.host_s // HOUR_S)
 
 
-def store_is_only_backup(blueprint: Blueprint, site: str) -> bool:
+def _is_only_backup(blueprint: Blueprint, site: str) -> bool:
     """Tell whether a site has a store of which no copy leaves the site."""
     kinds = {part.kind for part in blueprint.parts_of(site)}
     return PartKind.BACKUP_STORE in kinds and PartKind.BACKUP not in kinds
 
 
-def _note(key: str, record: str, **values: int | str) -> Note:
-    return Note(f"backup.{key}", (record,), tuple(values.items()))
+def _note(key: str, *records: str, **values: int | str) -> Note:
+    return Note(f"backup.{key}", records, tuple(values.items()))
 
 
 def _size_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
@@ -51,7 +50,7 @@ def _size_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
     if size.data:
         sizes = {"data": size.data, "full": size.full, "changes": size.changes, "old": size.longer}
         terabytes = {name: f"{value:,.1f}" for name, value in sizes.items()}
-        yield _note("size.with-old" if size.longer else "size", SIZE, **terabytes)
+        yield _note("size.with-old" if size.longer else "size", **terabytes)
     yield _note(
         "estimate", SIZE, ratio=figure(SIZE, "compression"), free=figure(SIZE, "free_percent")
     )
@@ -64,7 +63,7 @@ def _size_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
     for days, names in sorted(by_days.items()):
         yield _note("longer", HISTORY, names="\n".join(names), days=days)
     if backup.left_out:
-        yield _note("left-out", SIZE, names="\n".join(sorted(backup.left_out)))
+        yield _note("left-out", names="\n".join(sorted(backup.left_out)))
     yield _note("apart", "one-backup-is-out-of-reach")
 
 
@@ -79,13 +78,12 @@ def _log_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
             alike.setdefault(key, []).append(name)
         if _LOG_SHIPPING in (workload.deployment, workload.copy and workload.copy.kind):
             shipping.append(name)
-    for (record, minutes, is_proposed), names in alike.items():
+    for (_, minutes, is_proposed), names in alike.items():
         wording = "logs.proposed" if is_proposed else "logs"
-        yield _note(wording, record, names="\n".join(names), minutes=minutes)
+        yield _note(wording, names="\n".join(names), minutes=minutes)
     for record in dict.fromkeys(record for record, _, _ in alike):
         yield _note(record, record)
     if shipping:
-        record = log_record(blueprint.workloads[shipping[0]].product)
-        yield _note("log-shipping", record, names="\n".join(shipping))
+        yield _note("log-shipping", names="\n".join(shipping))
     if alike:
         yield _note("replay", REPLAY, rate=figure(REPLAY, "mb_s"))

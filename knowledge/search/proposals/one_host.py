@@ -8,11 +8,13 @@ from dataclasses import replace
 from facts.design import Design, Entity
 from facts.question_bank import by_id
 from knowledge.advice import Advice
+from knowledge.estate.assessment.checks.offsite import NEW_HOST_TIME
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.backup import HOST_TIME, HOUR_S
 from knowledge.estate.blueprint.model import Blueprint, Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.reader import number
+from knowledge.guidance import figure
 from knowledge.search.changes import at_site, changed
 from knowledge.search.proposals.answers.tiny_sites import is_tiny, waiting_time
 from knowledge.search.proposals.candidates import STANDALONE, Candidate, pattern_at
@@ -85,7 +87,7 @@ def _may_have_one_host(design: Design, site: Entity) -> bool:
     workloads = design.workloads_at(site.name)
     if any(workload.answers.get("survive.maintenance", "no") != "no" for workload in workloads):
         return False
-    return waiting_time(design, site) is not None
+    return (waiting_time(design, site) or 0) >= figure(NEW_HOST_TIME, "outage_hours") * HOUR_S
 
 
 def _has_several_standalone_hosts(design: Design, site: Entity) -> bool:

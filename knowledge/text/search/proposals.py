@@ -10,6 +10,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.worst_cases import WorstCase, worst_cases
 from knowledge.decisions import DECISIONS
+from knowledge.estate.assessment.checks.offsite import NEW_HOST_TIME
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.assessment.ordering.cost import RelativeCost
@@ -232,6 +233,8 @@ def _name_at_sites(blueprint: Blueprint, only_at: Sequence[str], language: str) 
     """Describe the platforms of some sites, and say where standalone hosts rely on Replica."""
     workloads = blueprint.workloads.values()
     name = _platforms_text(blueprint, set(only_at), language)
+    if any(own.site in only_at and waits_for_new_host(blueprint, own) for own in workloads):
+        name = phrase("proposals.with.replacement-host", language, name=name)
     relies_on_replica = any(
         workload.site in only_at and workload.copy and workload.copy.kind == HYPER_V_REPLICA
         for workload in workloads
@@ -364,6 +367,10 @@ def _run(variant: Variant, language: str) -> tuple[str, ...]:
 
 def _asked(variant: Variant) -> tuple[str, ...]:
     """The records on what operating a variant requires."""
+    blueprint = assessment_of(variant.advice).blueprint
+    workloads = blueprint.workloads.values()
+    if workloads and all(waits_for_new_host(blueprint, workload) for workload in workloads):
+        return (NEW_HOST_TIME,)
     return next(
         (pattern.asks for pattern in design_patterns() if pattern.id == variant.pattern), ()
     )

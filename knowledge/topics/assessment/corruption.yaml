@@ -65,9 +65,9 @@
 
 - id: new-backup-store-follows-the-limits
   en: >-
-    A new backup store is specified from the limits. It takes a backup at least every {longest_hours} hours, and restores {margin_percent} % faster than needed, in steps of {step_mb_s} MB/s and at {least_mb_s} MB/s or more.
+    A new backup store is specified from the limits. It takes a backup at least every 24 hours, and restores 25 % faster than needed, in steps of 10 MB/s and at 50 MB/s or more.
   ja: >-
-    新規のバックアップ保管先の仕様は、目標値から決める。バックアップの間隔は {longest_hours} 時間以内とし、復元速度は必要な値に {margin_percent}% を加えて {step_mb_s} MB/s 単位に切り上げ、{least_mb_s} MB/s 以上とする。
+    新規のバックアップ保管先の仕様は、目標値から決める。バックアップの間隔は 24 時間以内とし、復元速度は必要な値に 25% を加えて 10 MB/s 単位に切り上げ、50 MB/s 以上とする。
   sources:
     - {id: ransomware-backup-plan, section: "Steps to take before an attack"}
   strength: recommended
@@ -80,9 +80,9 @@
 
 - id: backup-store-ports-follow-its-throughput
   en: >-
-    A backup store gets {ports} ports, of {ordinary_gbps} Gbps up to {ordinary_mb_s} MB/s, of {fast_gbps} Gbps up to {fast_mb_s} MB/s, and of {fastest_gbps} Gbps beyond. A faster restore, or one beyond the ports of the hosts, has to be shown by a test.
+    A backup store gets 2 ports, of 1 Gbps up to 100 MB/s, of 10 Gbps up to 1000 MB/s, and of 25 Gbps beyond. A faster restore, or one beyond the ports of the hosts, has to be shown by a test.
   ja: >-
-    バックアップ保管先のポートは {ports} 個とし、{ordinary_mb_s} MB/s までは {ordinary_gbps} Gbps、{fast_mb_s} MB/s までは {fast_gbps} Gbps、それを超える場合は {fastest_gbps} Gbps とする。これより速い復元や、ホストのポートの速度を超える復元は、試験で確認する必要がある。
+    バックアップ保管先のポートは 2 個とし、100 MB/s までは 1 Gbps、1000 MB/s までは 10 Gbps、それを超える場合は 25 Gbps とする。これより速い復元や、ホストのポートの速度を超える復元は、試験で確認する必要がある。
   sources:
     - {id: ransomware-backup-plan, section: "Steps to take before an attack"}
   strength: recommended
@@ -95,9 +95,9 @@
 
 - id: backup-store-size
   en: >-
-    A backup store holds {full_percent} % of the data for one full backup and its merging, and the changes of the days kept and of {chain_days} more. The sum is compressed {compression} to 1, and {free_percent} % stay free.
+    A backup store holds 225 % of the data for one full backup and its merging, and the changes of the days kept and of 7 more. The sum is compressed 2 to 1, and 20 % stay free.
   ja: >-
-    バックアップ保管先には、フル バックアップ 1 世代とその統合用にデータ量の {full_percent}%、および保持日数に {chain_days} 日を加えた期間の変更量を見込む。合計は {compression} 分の 1 に圧縮されるものとし、{free_percent}% の空きを確保する。
+    バックアップ保管先には、フル バックアップ 1 世代とその統合用にデータ量の 225%、および保持日数に 7 日を加えた期間の変更量を見込む。合計は 2 分の 1 に圧縮されるものとし、20% の空きを確保する。
   sources:
     - {id: veeam-repository-storage, section: "Estimating repository capacity"}
     - {id: veeam-repository-sizing, section: "Estimating Repository Capacity"}
@@ -111,24 +111,24 @@
 
 - id: backup-store-daily-change
   en: >-
-    Unless it is measured, a backup store is sized for a daily change of {percent} %, and of {database_percent} % for databases.
+    Unless it is measured, a backup store is sized for a daily change of 5 %, and of 10 % for databases.
   ja: >-
-    実測値がない場合、バックアップ保管先の容量は、1 日の変更量を {percent}%、データベースでは {database_percent}% として見積もる。
+    実測値がない場合、バックアップ保管先の容量は、1 日の変更量を 5%、データベースでは 10% として見積もる。
   sources:
     - {id: veeam-repository-storage, section: "Estimating repository capacity"}
   strength: recommended
   certainty: judgement
   reasoning:
     en: These are the upper ends of one vendor's typical figures. A busy database changes far more.
-    ja: あるベンダーが示す目安のうち、大きい側の値である。更新の多いデータベースでは、これを大きく上回る。
+    ja: あるベンダーが示す目安のうち、大きい側の値である。更新の多いデータベースでは、これより大幅に多い。
   values: {percent: 5, database_percent: 10}
   checked: 2026-12-29
 
 - id: backup-store-thins-out-old-backups
   en: >-
-    Daily backups are kept for up to {daily_days} days, and for {usual_days} if nothing is required. Beyond that, a full backup is kept for each month of the first year, and one for each year.
+    Daily backups are kept for up to 35 days, and for 30 if nothing is required. Beyond that, a full backup is kept for each month of the first year, and one for each year.
   ja: >-
-    日次のバックアップは最長 {daily_days} 日、指定がない場合は {usual_days} 日保持する。それ以前の分は、1 年目は月ごと、以降は年ごとのフル バックアップを保持する。
+    日次のバックアップは最長 35 日、指定がない場合は 30 日保持する。それ以前の分は、1 年目は月ごと、以降は年ごとのフル バックアップを保持する。
   sources:
     - {id: veeam-repository-storage, section: "Estimating repository capacity"}
   strength: recommended
@@ -152,9 +152,9 @@
 
 - id: log-backups-shorten-the-loss
   en: >-
-    With log backups, a database loses only what was written since the last of them. We plan them every {usual_minutes} minutes, and no more often than every {shortest_minutes}.
+    With log backups, a database loses only what was written since the last of them. We plan them every 15 minutes, and no more often than every 5.
   ja: >-
-    ログ バックアップを取得すると、データベースの損失は最後のログ バックアップ以降の更新だけになる。間隔は {usual_minutes} 分を標準とし、最短で {shortest_minutes} 分とする。
+    ログ バックアップを取得すると、データベースの損失は最後のログ バックアップ以降の更新だけになる。間隔は 15 分を標準とし、最短で 5 分とする。
   sources:
     - {id: sql-transaction-log-backups, section: "Introduction; Recommendations"}
   strength: recommended
@@ -167,9 +167,9 @@
 
 - id: sql-log-backups-need-a-recovery-model
   en: >-
-    Log backups of SQL Server need the full or the bulk-logged recovery model. We plan them every {usual_minutes} minutes, or as often as every {shortest_minutes} for a shorter RPO.
+    Log backups of SQL Server need the full or the bulk-logged recovery model. We plan them every 15 minutes, or as often as every 5 for a shorter RPO.
   ja: >-
-    SQL Server のログ バックアップには、完全復旧モデルまたは一括ログ復旧モデルが必要である。間隔は {usual_minutes} 分を標準とし、RPO が短い場合は {shortest_minutes} 分まで短縮する。
+    SQL Server のログ バックアップには、完全復旧モデルまたは一括ログ復旧モデルが必要である。間隔は 15 分を標準とし、RPO が短い場合は 5 分まで短縮する。
   sources:
     - {id: sql-transaction-log-backups, section: "Introduction; Recommendations"}
   applies: {product: {sql-server: any}}
@@ -183,9 +183,9 @@
 
 - id: oracle-log-backups-need-archivelog
   en: >-
-    Oracle Database keeps its redo logs for a backup only in ARCHIVELOG mode. As a cure we name {usual_minutes} minutes, and at least {shortest_minutes}.
+    Oracle Database keeps its redo logs for a backup only in ARCHIVELOG mode. As a cure we name 15 minutes, and at least 5.
   ja: >-
-    Oracle Database の REDO ログをバックアップするには、ARCHIVELOG モードが必要である。対策として示す間隔は {usual_minutes} 分を標準とし、最短で {shortest_minutes} 分とする。
+    Oracle Database の REDO ログをバックアップするには、ARCHIVELOG モードが必要である。対策として示す間隔は 15 分を標準とし、最短で 5 分とする。
   sources:
     - {id: oracle-backup-glossary, section: "archived redo log; ARCHIVELOG mode"}
   applies: {product: {oracle-database: any}}
@@ -199,9 +199,9 @@
 
 - id: exchange-logs-are-backed-up-less-often
   en: >-
-    The logs of Exchange are counted on every {shortest_minutes} minutes at the most often. As a cure we name {usual_minutes} minutes.
+    The logs of Exchange are counted on every 16 minutes at the most often. As a cure we name 30 minutes.
   ja: >-
-    Exchange のログ バックアップの間隔は、最短で {shortest_minutes} 分とする。対策として示す間隔は、{usual_minutes} 分を標準とする。
+    Exchange のログ バックアップの間隔は、最短で 16 分とする。対策として示す間隔は、30 分を標準とする。
   sources:
     - {id: dpm-exchange-backup, section: "Prerequisites and limitations"}
   applies: {product: {exchange: any}}
@@ -215,9 +215,9 @@
 
 - id: log-replay-lengthens-a-restore
   en: >-
-    After a restore, a database applies the logs of up to one interval between backups, at {mb_s} MB/s.
+    After a restore, a database applies the logs of up to one interval between backups, at 50 MB/s.
   ja: >-
-    データベースは、復元後に最大でバックアップ 1 間隔分のログを適用する。その速度は {mb_s} MB/s とする。
+    データベースは、復元後に最大でバックアップ 1 間隔分のログを適用する。その速度は 50 MB/s とする。
   sources:
     - {id: sql-transaction-log-backups, section: "Introduction; Recommendations"}
   strength: recommended
@@ -230,9 +230,9 @@
 
 - id: lost-host-is-replaced-and-restored
   en: >-
-    The VMs of a lost standalone host are back once a replacement is ready and their backups are restored to it. They lose one interval between backups.
+    The VMs of a lost standalone host are back once a replacement is ready and their backups are restored to it. They lose one interval between backups. One host is offered where every RTO is at least 24 hours.
   ja: >-
-    故障したスタンドアロン ホストの仮想マシンは、代替のホストを用意し、バックアップを復元すると再開できる。バックアップ 1 間隔分のデータを失う。
+    故障したスタンドアロン ホストの仮想マシンは、代替のホストを用意し、バックアップを復元すると再開できる。バックアップ 1 間隔分のデータを失う。ホスト 1 台の構成は、すべての RTO が 24 時間以上の場合に提示する。
   sources:
     - {id: ransomware-backup-plan, section: "Steps to take before an attack"}
   strength: recommended
@@ -240,4 +240,5 @@
   reasoning:
     en: Microsoft asks for a tested recovery from nothing. Only the user can say how soon a host is ready.
     ja: Microsoft は、何もない状態からの復旧を試験するよう求めている。ホストの準備にかかる時間は、利用者の回答による。
+  values: {outage_hours: 24}
   checked: 2026-12-29

@@ -62,8 +62,9 @@ def rows(advice, name="APP"):
     return {row.measure: row for row in found if (row.workload, row.event) == (name, "corruption")}
 
 
-def missed(advice):
-    return {measure: row.status for measure, row in rows(advice).items() if row.status != "met"}
+def missed(advice, name="APP"):
+    found = rows(advice, name).items()
+    return {measure: row.status for measure, row in found if row.status != "met"}
 
 
 def test_a_restore_takes_the_transfer_and_the_start():

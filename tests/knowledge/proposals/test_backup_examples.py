@@ -145,7 +145,7 @@ def test_the_store_reaches_every_output(language):
     advice = proposal("ledger").advice
     text = report(advice, language)
     assert phrase("order.note.backup.lost-with-site", language) in text
-    assert phrase("order.note.backup.sql-log-backups-need-a-recovery-model", language) in text
+    assert phrase("order.note.backup.logs.proposed", language, names="Ledger", minutes=15) in text
     assert phrase("order.detail.log-minutes.proposed", language, value=15) in text
     (card,) = Picture(briefing_of(advice), language).topology.cards.values()
     drawn = phrase("picture.note.backup-store.sized", language, size="11 TB")
@@ -170,3 +170,4 @@ def test_the_workbook_carries_the_new_keys(language):
 def test_one_host_is_told_with_what_it_counts_on(language):
     text = report(advise(design_of("practice", ONE_HOST), AS_OF), language)
     assert phrase("order.note.backup.new-host", language, hours=12) in text
+    assert phrase("why_design.host.restore", language) in text
