@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import duration_text
-from tests.browser.driver import widget
+from tests.browser.driver import tab, widget
 from tests.browser.user import User
 
 pytestmark = pytest.mark.browser
@@ -59,15 +59,13 @@ def test_a_required_restore_ends_on_the_order_list(open_page, language, half_a_y
     expect(user.page.get_by_text(refusal)).to_be_visible()
     user.click(back_to)
     user.type(back_to, half_a_year)
-    user.page.screenshot(path=f"/tmp/backup_step3_{language}.png", full_page=True)
     for step in ("fixed", "follow-up", "result"):
         user.next(step)
     expect(widget(user.page, "status-met")).to_be_visible()
-    user.page.screenshot(path=f"/tmp/backup_result_{language}.png")
     store = phrase("order.brief.backup-store", language, n="4 TB")
     expect(widget(user.page, "answer-order")).to_contain_text(store)
     rationale = user.rationale()
     assert phrase("order.detail.log-minutes.proposed", language, value=15) in rationale
     assert phrase("order.detail.kept-longer.proposed", language, value=180) in rationale
-    user.press("open-row-order")
+    tab(user.page, "order", language)
     expect(user.page.get_by_text(phrase("order.item.backup-store", language)).first).to_be_visible()
