@@ -178,7 +178,7 @@ clause.new_host_in_time.no: {en: "no replacement host is stated to be ready with
 clause.backup_host_hours: {en: "the number of hours until a replacement host is ready is {value}", ja: "代替ホストの準備にかかる時間数が{value}"}
 clause.backup_server.yes: {en: "the system is the backup server of its site", ja: "システムがサイトのバックアップ サーバーである"}
 clause.backup_server.no: {en: "the system is not the backup server of its site", ja: "システムがサイトのバックアップ サーバーではない"}
-clause.backup_server: {en: "whether the system is the backup server of its site is {value}", ja: "サイトのバックアップ サーバーかどうかが{value}"}
+clause.backup_server: {en: "whether the system is the backup server of its site is {value}", ja: "サイトのバックアップ サーバーかどうかが{value}である"}
 clause.instances_named: {en: "the number of VMs given is {value}", ja: "回答された仮想マシンの台数が{value}"}
 clause.controllers_share_a_site.yes: {en: several domain controllers run at the site, ja: 同じサイトで複数のドメイン コントローラーが稼働している}
 clause.shares_load.yes: {en: the VMs share the load, ja: 仮想マシンが負荷を分担している}

@@ -153,7 +153,9 @@ def _unknown_ranks(blueprint: Blueprint, names: Sequence[str]) -> Iterator[Answe
     """Yield the unknown answers that could move a workload ahead of the others."""
     for name in names:
         need = requirement_of(blueprint.workloads[name])
-        unknown = (*blueprint.workloads[name].unknown, *(need.unknown if need else ()))
+        unknown = blueprint.workloads[name].unknown
+        if need:
+            unknown += need.unknown
         yield from (key for key in unknown if key.question in ("product", "restore.outage"))
 
 

@@ -100,6 +100,7 @@ class Estate:
         total = not facts.isdisjoint(_TOTAL)
         facts.update(self._without_quorum(workload, failure, facts & _TOTAL))
         facts.update(self._survivors(workload, failure, total))
+        facts.update(self._backups_left(workload, failure, total))
         facts.update(self._copies_left(workload, failure, total))
         facts -= denied
         votes = None
@@ -211,8 +212,8 @@ class Estate:
             return True
         return self.blueprint.choice("monitoring", workload.name).option == "heartbeat-and-services"
 
-    def _copies_left(self, workload: Workload, failure: Failure, total: bool) -> Iterator[str]:
-        copy = workload.copy
+    def _backups_left(self, workload: Workload, failure: Failure, total: bool) -> Iterator[str]:
+        """Yield the ways back that need no hosts of the design."""
         if failure.id == "host" and workload.name in self.on_new_host:
             yield "host-is-replaced"
         # the host in maintenance is back long before a backup would be restored
@@ -220,6 +221,9 @@ class Estate:
         waits = (failure.id, kind) == ("host-in-maintenance", "backup-restore")
         if kind and not waits and (total or "host-down" in failure.causes):
             yield kind
+
+    def _copies_left(self, workload: Workload, failure: Failure, total: bool) -> Iterator[str]:
+        copy = workload.copy
         if copy is None or copy.is_stretched_cluster:
             return
         # a manual failover answers neither a fault in the guest nor maintenance

@@ -163,14 +163,20 @@ def _ethernet(
             ports[speeds[storage_kinds()[array.of].link]] += figure(PATHS, "array_ports")
     attached = (cluster for cluster in clusters if cluster.storage.attached in _ON_ETHERNET)
     ports[fastest] += sum(cluster.hosts or 1 for cluster in attached) * figure(PATHS, "paths")
-    if backup.store is Ownership.NEW:
-        gbps = port_gbps(backup)
-        ports[f"{gbps}g" if gbps else fastest] += figure(PORTS, "ports")
-        fastest = fastest and max(ports, key=_BY_SPEED.index)
+    ports.update(_store_ports(backup, fastest))
+    fastest = fastest and max(ports, key=_BY_SPEED.index)
     at_least = not all(cluster.host.ports_settled and cluster.hosts for cluster in clusters)
     count = _switches(ports.total(), sides, clusters)
     yield Item(site, Kind.SWITCH, count, fastest, at_least)
     yield from (Item(site, Kind.SWITCH_PORT, ports[speed], speed, at_least) for speed in ports)
+
+
+def _store_ports(backup: Backup, speed_of_hosts: str) -> dict[str, int]:
+    """The switch ports of a new backup store, by their speed."""
+    if backup.store is not Ownership.NEW:
+        return {}
+    gbps = port_gbps(backup)
+    return {f"{gbps}g" if gbps else speed_of_hosts: figure(PORTS, "ports")}
 
 
 def _switches(ports: int, sides: int, clusters: Sequence[Cluster]) -> int:
