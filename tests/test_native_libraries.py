@@ -13,11 +13,11 @@ from tests.support.edited_workbook import RELEASED
 ROOT = Path(__file__).parents[1]
 DESIGN = "examples/two-workgroup-hosts-2022.yaml"
 EVERY_TAB = """
-from screens.session.open_tab import FIRST
+from screens.session.open_tab import GRID
 from screens.tabs import _SCREENS
 from tests.support.screen_driver import example, opened
 opened("en")
-for tab in (FIRST, *_SCREENS):
+for tab in (GRID, *_SCREENS):
     page = opened("en", example("two-workgroup-hosts-2022"), tab)
     print(*(warning.value for warning in page.warning))
 """
