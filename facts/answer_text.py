@@ -25,6 +25,8 @@ from facts.scalars import (
 from facts.visible_text import folded
 
 MAX_NAME_LIST = 4000
+_HOST_RELEASES = ("host_release", "upgrade_to")
+_AZURE_LOCAL = re.compile(r"azure[-_ ]?(local|stack)|^(hci|2[234]h2)$", re.IGNORECASE)
 _DIGITS = re.compile(r"[0-9]{1,9}")
 MAX_SECONDS = 3650 * 86400
 """Ten years."""
@@ -149,6 +151,8 @@ def write_scalar(question: Question, value: Value) -> str:
 def _word(question: Question, text: str) -> str:
     if text in question.words:
         return text
+    if question.id in _HOST_RELEASES and _AZURE_LOCAL.search(text):
+        raise ScalarProblem("azure-local")
     words = [*question.words, *([UNKNOWN] if question.may_be_unknown else [])]
     close = nearest(text, words)
     raise ScalarProblem("word-near" if close else "word", ", ".join(words), close)
