@@ -143,7 +143,7 @@ def write_scalar(question: Question, value: Value) -> str:
     """The text ``read_scalar`` reads back as this value."""
     if isinstance(value, str):
         return value
-    if question.kind == "duration":
+    if question.kind == "duration" and not (value == NO_LIMIT and question.may_be_left_out):
         return format_duration(value)
     return next(iter(question.words)) if value == NO_LIMIT else str(value)
 
@@ -188,6 +188,8 @@ def _in_unit_of(question: Question, text: str) -> Fraction | None:
 
 
 def _duration(question: Question, text: str) -> int:
+    if text in question.words:
+        return NO_LIMIT
     try:
         return _seconds(text, _units_of(question), MAX_SECONDS)
     except MinutesOrMonthsError as error:

@@ -53,6 +53,8 @@ class CopyTrait(StrEnum):
     """The arrays at both ends make the copy, and each needs a licence."""
     NEEDS_DATACENTER = "needs-datacenter"
     """Hosts that are proposed for it get the Datacenter edition."""
+    OTHER_VENDOR = "other-vendor"
+    """Software that is bought separately: judged as stated, ordered, and never proposed."""
 
 
 @dataclass(frozen=True)
@@ -129,5 +131,7 @@ def _check_meaning(kind: CopyKind) -> None:
         raise ValueError("a lag has a record exactly if it is by range or by intervals")
     if kind.interval_question and kind.lag is not Lag.INTERVALS:
         raise ValueError("a stated interval needs a lag by intervals")
+    if CopyTrait.OTHER_VENDOR in kind.traits and kind.keeps is not Keeps.MACHINES:
+        raise ValueError("another vendor's copy keeps machines")
     if kind.copies_whole_machines and not kind.support_rows:
         raise ValueError("a copy of machines or volumes names its rows of support")

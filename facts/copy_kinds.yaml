@@ -66,6 +66,15 @@ array-replication:
   traits: [started-by-hand, synchronous-nearby, needs-arrays]
   record: array-replication-is-the-vendors
   support: {rows: copied-volumes, from: null, limits: [array-replication-is-the-vendors]}
+vendor-replication:
+  name: {en: "VM replication by another vendor's product", ja: 他社製品による仮想マシンの複製}
+  listed: 10
+  keeps: machines
+  lag: {by: intervals, record: vendor-replica-may-lose-two-intervals}
+  interval: second_copy.interval
+  traits: [started-by-hand, virtual-disks-only, other-vendor]
+  record: vendor-replication-copies-machines
+  support: {rows: copied-volumes, from: null, limits: [vendor-replication-is-the-vendors]}
 stretched-cluster:
   name: {en: Stretched cluster, ja: ストレッチ クラスター}
   listed: 9

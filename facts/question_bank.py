@@ -8,7 +8,7 @@ from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
-from facts.copy_kinds import CopyKind, copy_kinds
+from facts.copy_kinds import CopyKind, CopyTrait, copies_with, copy_kinds
 from facts.files.own_yaml import read_own
 from facts.once import Once
 from facts.products import Trait, products, products_with
@@ -54,6 +54,9 @@ _FIELD_OF_KEY = {"unknown": "may_be_unknown", "propose": "may_be_proposed", "ope
 """The keys of a question file that differ from the names of their fields."""
 CHANGES = ("settings", "house-rule", "purchase", "release", "requirement")
 """The effort of changing an answer; ``requirement`` means giving up a requirement."""
+
+_OF_OTHER_VENDORS = "copy-of-another-vendor"
+"""An ``ask_when`` that holds where such a kind of second copy is stated."""
 
 Text = Mapping[str, str]
 Value = str | int
@@ -185,11 +188,13 @@ def _from_products(question_id: str) -> dict[str, Any]:
 
 
 def _from_kinds(raw: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the words of a question about kinds: its first word, the kinds, its other words."""
+    """Return the keys that the tables of kinds supply; kinds follow a question's first word."""
     tables: Mapping[str, Mapping[str, CopyKind | StorageKind]] = {
         "wishes.second_copy": copy_kinds(),
         "wishes.host_storage": storage_kinds(),
     }
+    if raw.get("ask_when") == _OF_OTHER_VENDORS:
+        return {"ask_when": {"wishes.second_copy": list(copies_with(CopyTrait.OTHER_VENDOR))}}
     kinds = tables.get(raw["id"])
     if kinds is None:
         return {}

@@ -20,7 +20,11 @@ DISASTER_LIMITS = ("disaster.loss", "disaster.outage")
 LIMITS = ("tolerated.loss", "tolerated.outage", *DISASTER_LIMITS)
 SURVIVE_CORRUPTION = "survive.corruption"
 RESTORE_LIMITS = ("restore.loss", "restore.outage", "restore.back_to")
-OBJECTIVES = (SURVIVE_SITE, SURVIVE_ISOLATION, *LIMITS, SURVIVE_CORRUPTION, *RESTORE_LIMITS)
+COPY_INTERVAL = "second_copy.interval"
+OBJECTIVES = (
+    *(SURVIVE_SITE, SURVIVE_ISOLATION, *LIMITS, SURVIVE_CORRUPTION, *RESTORE_LIMITS),
+    COPY_INTERVAL,
+)
 
 
 def asks_for_restore(answers: Mapping[str, Value]) -> bool:

@@ -43,6 +43,9 @@ SITE_RECOVERY, BACKUP_RESTORE = "azure-site-recovery", "backup-restore"
 OFFSITE = copies_keeping(Keeps.OFF_SITE)
 """Second copies that need no hosts at a second site."""
 VOLUME_COPIES = copies_keeping(Keeps.VOLUMES)
+MACHINE_COPIES = copies_keeping(Keeps.MACHINES)
+VENDOR_COPIES = copies_with(CopyTrait.OTHER_VENDOR)
+"""Second copies that are judged where they are stated, and never proposed."""
 WHOLE_MACHINES = copies_keeping(Keeps.MACHINES, Keeps.VOLUMES)
 """Second copies from which the same machines start on other hosts."""
 FAILURES = ("guest-system", "service", "host", "maintenance")

@@ -46,8 +46,31 @@
   label: {en: "Preferred replication", ja: "希望する複製方法"}
   title: {en: "Preference: replication to another host or site", ja: "希望: 別ホストや別サイトへの複製方法"}
   help:
-    en: "Hyper-V Replica copies VMs to another host at intervals, like vSphere Replication; some applications replicate their data themselves. A stretched cluster has hosts and storage in two locations. Windows Server has no counterpart to SRM. A preference is followed if it is possible; any drawback is named."
-    ja: "Hyper-V レプリカは、vSphere Replication と同じように、仮想マシンを一定の間隔で別のホストにレプリケートします。独自の複製機能を持つアプリケーションもあります。ストレッチ クラスターでは、ホストとストレージを 2 か所に分けて配置します。SRM にあたる機能は、Windows Server にはありません。希望した構成は、実現できる限り採用し、懸念点があれば示します。"
+    en: "Hyper-V Replica copies VMs to another host at intervals, like vSphere Replication; some applications replicate their data themselves. A stretched cluster has hosts and storage in two locations. Windows Server has no counterpart to SRM. Products of other vendors, such as Veeam, Zerto or NAKIVO, are judged only if you choose them here. A preference is followed if it is possible; any drawback is named."
+    ja: "Hyper-V レプリカは、vSphere Replication と同じように、仮想マシンを一定の間隔で別のホストにレプリケートします。独自の複製機能を持つアプリケーションもあります。ストレッチ クラスターでは、ホストとストレージを 2 か所に分けて配置します。SRM にあたる機能は、Windows Server にはありません。Veeam、Zerto、NAKIVO などの他社製品は、ここで選択した場合にだけ判定します。希望した構成は、実現できる限り採用し、懸念点があれば示します。"
+- id: second_copy.interval
+  kind: duration
+  change: settings
+  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  default: not-stated
+  ask_when: copy-of-another-vendor
+  label: {en: "Interval of the replication product", ja: "複製製品の複製間隔"}
+  title: {en: "How often does the other vendor's product replicate the VMs?", ja: "他社製品は、どの間隔で仮想マシンを複製しますか"}
+  help:
+    en: "For a scheduled product such as Veeam or NAKIVO, the interval of the job, for example 15 min or 1 h. For a continuous one such as Zerto, the lag that its vendor confirms, for example 10 s. One to two intervals can be lost. Without an answer, the data loss is unknown."
+    ja: "Veeam や NAKIVO のように定期的に実行する製品では、ジョブの間隔を入力します (例: 15 min、1 h)。Zerto のように常時複製する製品では、ベンダーに確認した遅延を入力します (例: 10 s)。間隔の 1～2 回分のデータが失われる可能性があります。記入がない場合、データ損失は判定できません。"
+- id: second_copy.shared_disks
+  kind: word
+  rare: true
+  change: purchase
+  words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
+  default: "no"
+  ask_when: copy-of-another-vendor
+  label: {en: "The product copies shared disks", ja: "複製製品の共有ディスク対応"}
+  title: {en: "Does the vendor confirm that its product replicates a VHD Set or shared VHDX?", ja: "他社製品が VHD セットや共有 VHDX を複製できることを、ベンダーに確認済みですか"}
+  help:
+    en: "It matters only for a guest cluster with its data on such a disk. Veeam, for example, does not replicate these VMs."
+    ja: "これらのディスクにデータを置くゲスト クラスターの場合にだけ使用します。たとえば Veeam は、このような仮想マシンを複製できません。"
 - id: wishes.guest_storage
   kind: word
   change: settings

@@ -26,6 +26,7 @@ class Kind(StrEnum):
     FILE_SERVER = "file-server"
     ARRAY_CAPACITY = "array-capacity"
     REPLICATION_LICENCE = "replication-licence"
+    REPLICATION_SOFTWARE = "replication-software"
     HOST_PORT = "host-port"
     HBA_PORT = "hba-port"
     SWITCH = "switch"

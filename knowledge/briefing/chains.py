@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from facts.answers import ASSUMED, GIVEN, NOT_ASKED
 from facts.question_bank import NO_LIMIT
 from knowledge.advice import Advice, DecisionTaken, Fact, Option, Reason
-from knowledge.decisions import DECISIONS, layer_of, pair
+from knowledge.decisions import DECISIONS, MACHINE_COPIES, layer_of, pair
 from knowledge.estate.assessment.model import Step
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.explain.causes import cause_of, causes, is_not_offered
 from knowledge.reasoning.explain.fact_origins import FactOrigins
@@ -55,7 +55,7 @@ def method_row(
     table, topic = method_table(advice, decision.name, new_site), decision.topic
     local, remote = (chosen_method(table.workload, event) for event in (Event.HOST, Event.SITE))
     if topic == "second_copy" and option in METHODS[Event.SITE]:
-        stays_here = option == local == HYPER_V_REPLICA and option != remote
+        stays_here = option == local and option in MACHINE_COPIES and option != remote
         return table.method(Event.HOST if stays_here else Event.SITE, option)
     if topic == "guest_layer" and option in METHODS[Event.HOST]:
         only_remote = option == table.workload.guest_layer and option != local

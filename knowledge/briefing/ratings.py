@@ -6,8 +6,9 @@ from dataclasses import dataclass
 from enum import Enum, StrEnum, auto
 
 from knowledge.briefing.alternatives import worse_rows
+from knowledge.decisions import MACHINE_COPIES
 from knowledge.estate.assessment.model import Row, Status
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.methods.designs import HOST_CLUSTER
 from knowledge.search.methods.rows import Method, level_of
@@ -102,7 +103,7 @@ def _cannot_be_had(method: Method) -> bool:
 
 def _peer_answers(method: Method) -> bool:
     """Tell whether a replica of a domain controller is idle, since another controller serves."""
-    is_replica = (method.event, method.id) == (Event.HOST, HYPER_V_REPLICA)
+    is_replica = method.event is Event.HOST and method.id in MACHINE_COPIES
     is_outdone = method.verdict is Verdict.DISCOURAGED and not method.chosen
     return method.has_peers and is_replica and is_outdone and method.workload is not None
 
@@ -111,7 +112,7 @@ def is_only_manual(method: Method) -> bool:
     """Tell whether the rules fault Replica alone for the operator that it needs, and no more."""
     if method.miss or method.objection is None:
         return False
-    return method.id == HYPER_V_REPLICA and method.objection.slots["decision"] == "pair"
+    return method.id in MACHINE_COPIES and method.objection.slots["decision"] == "pair"
 
 
 def ground_of(method: Method) -> Ground:

@@ -317,6 +317,8 @@ def _protection(blueprint: Blueprint, workload: Workload, row: Row) -> Iterator[
     name, group, copy = workload.name, workload.group, workload.copy
     if row.measure is Measure.RPO and copy and copy.kind == HYPER_V_REPLICA:
         yield _workload(name, "wishes.replica_interval", "30-seconds")
+    if row.measure is Measure.RPO and row.required and copy and copy.entry.interval_question:
+        yield _workload(name, copy.entry.interval_question, max(1, row.required // 2))
     if group and group.votes and any(step.cause is Cause.QUORUM_IS_LOST for step in row.chain):
         witness = _workload(
             name, "guest_witness", "third-place" if row.event is Event.SITE else "file-share"

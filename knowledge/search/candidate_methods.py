@@ -20,7 +20,7 @@ from knowledge.search.changes import Change, Point, answer_at, changed
 from knowledge.search.effort import effort_of
 from knowledge.search.methods.designs import Other, chosen_method, with_method
 from knowledge.search.methods.rows import Method, level_of
-from knowledge.search.methods.table import METHODS, MethodTable, method_table
+from knowledge.search.methods.table import OFFERED, MethodTable, method_table
 from knowledge.search.methods.unblocking import ways_of
 from knowledge.tables.worthwhile_answers import is_ruled_out
 from knowledge.terms import BARRING, Verdict
@@ -138,7 +138,7 @@ def _other_rows(advice: Advice, target: Row) -> Iterator[tuple[MethodTable, Meth
         table = method_table(advice, name, _TRIAL_SITE)
         if table.on_excerpt and (name != target.workload or is_shortage(target)):
             continue  # An excerpt has neither the dependants nor the load of the others.
-        for method in METHODS[event]:
+        for method in OFFERED[event]:
             if method in _STARTED_BY_HAND and _is_too_urgent_for_an_operator(
                 table.workload, target
             ):

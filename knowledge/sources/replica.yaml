@@ -438,3 +438,18 @@
   edition: "2019-11-16"
   read_on: 2026-12-28
   note: A user's report that quotes the message of Microsoft's installer. The support matrix does not name this limit.
+
+- id: veeam-replication-chain
+  title: Replication Chain (Veeam Backup & Replication, User Guide for Microsoft Hyper-V)
+  publisher: Veeam
+  url: https://helpcenter.veeam.com/docs/backup/hyperv/replication_chain.html
+  edition: "2023-06-08"
+  read_on: 2026-12-29
+
+- id: veeam-replica-limitations
+  title: Requirements and Limitations (Veeam Backup & Replication, User Guide for Microsoft Hyper-V)
+  publisher: Veeam
+  url: https://helpcenter.veeam.com/docs/backup/hyperv/replica_limitations.html
+  edition: "2023"
+  read_on: 2026-12-29
+  note: The stored copy bears no date; the year is that of the guide's page on the replication chain.

@@ -11,6 +11,7 @@ from facts.copy_kinds import copy_kinds
 from facts.products import Trait, has_trait
 from facts.question_bank import UNKNOWN, Value
 from facts.releases import is_release, order
+from knowledge.decisions import VENDOR_COPIES
 from knowledge.guidance import guidance
 from knowledge.rules import FromRecord, ReleaseBefore, applies_to
 from knowledge.tables.cluster_software import deployments_to_consider, has_cluster_software
@@ -218,6 +219,15 @@ def _of_whole_machines(method: str, options: tuple[str, ...], facts: Facts) -> S
     return _provided(support, *(key for refusal in refusals for key in refusal.conditions))
 
 
+def _of_another_vendor(method: str, facts: Facts) -> Support:
+    """Microsoft stands behind no such product, and some of its own rule out every such copy."""
+    kind = copy_kinds()[method]
+    said = _of_whole_machines(method, (str(kind.support_rows),), facts)
+    if said.level is SupportLevel.NOT_SUPPORTED:
+        return said
+    return Support(SupportLevel.CONDITIONAL, kind.record)
+
+
 def _backup(facts: Facts) -> Support:
     """Where a product excludes backups from the hosts, others remain."""
     support = _said(facts, "host-backup") or _of_the_platform(facts, "backup-restore")
@@ -399,6 +409,7 @@ _METHODS: Mapping[str, Callable[[Facts], Support]] = {
         for key, kind in copy_kinds().items()
         if kind.support_rows
     },
+    **{method: partial(_of_another_vendor, method) for method in VENDOR_COPIES},
     _AZURE: _site_recovery,
     "backup-restore": _backup,
     "guest-cluster": _guest_cluster,

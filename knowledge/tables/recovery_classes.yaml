@@ -20,6 +20,7 @@
 - {topic: second_copy, option: dfs-replication, case: failure, loss: product, outage: hand, records: [dfs-replication-copies-late]}
 - {topic: second_copy, option: storage-replica, case: failure, loss: replicated, outage: hand, records: [storage-replica-between-clusters]}
 - {topic: second_copy, option: array-replication, case: failure, loss: replicated, outage: hand, records: [arrays-copy-between-sites]}
+- {topic: second_copy, option: vendor-replication, case: failure, loss: product, outage: hand, records: [vendor-replication-copies-machines]}
 - {topic: second_copy, option: azure-site-recovery, case: failure, loss: product, outage: hand, records: [site-recovery-within-two-hours]}
 - {topic: second_copy, option: backup-restore, case: failure, loss: product, outage: hand, records: [restore-time-follows-size-and-throughput]}
 - {topic: second_copy, option: stretched-cluster, case: failure, loss: replicated, outage: experience, time: host-cluster-restart-takes-minutes.usual_outage_s, records: [stretched-cluster-survives-a-place, host-cluster-restart-takes-minutes]}

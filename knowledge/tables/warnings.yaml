@@ -35,6 +35,8 @@
         - {status: at-risk, via: [restore-clean-backup], measures: data, reason: data-outside-backup, cure: {machine_backup: in-guests}}
         - {status: not-met, via: [restore-backup], measures: data, reason: outside-disks-not-copied, cure: {machine_backup: in-guests}}
     outside-disks-not-copied: {undermines: [{status: not-met, via: [start-replica, manual-switch, start-in-azure], measures: data}]}
+    shared-disks-not-copied: {undermines: [{status: not-met, via: [start-replica], measures: data}]}
+    further-copies-unconfirmed: {undermines: [{status: at-risk, via: [start-replica]}]}
     iscsi-disks-not-copied: {undermines: [{status: at-risk, event: site-loss, measures: data, asks: second_copy.data}]}
     iscsi-disks-not-in-host-backup:
       undermines:
@@ -146,6 +148,8 @@
     sharepoint-on-replicated-volumes: {undermines: [{status: at-risk}]}
     dag-on-replicated-volumes: {nothing: provision}
     exchange-on-replicated-volumes: {undermines: [{status: at-risk}]}
+    product-rules-out-copied-machines: {undermines: [{status: not-met, via: [start-replica]}]}
+    copied-machines-unconfirmed: {undermines: [{status: at-risk, via: [start-replica]}]}
     azure-does-not-extend-a-replica: {nothing: design-avoids-it}
     host-backup-not-for-product: {undermines: [{status: at-risk, via: *restores, measures: data, cure: {machine_backup: in-guests}}]}
     exchange-on-a-file-share: {nothing: setting}

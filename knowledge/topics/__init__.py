@@ -77,6 +77,7 @@ ORDER = (
     "two_sites.storage_replication",
     "two_sites.campus_cluster",
     "two_sites.copies_by_name",
+    "replica.vendor_replication",
     "hosts.live_migration",
     "hosts.host_prerequisites",
     "products.workload_prerequisites",

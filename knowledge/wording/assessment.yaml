@@ -315,6 +315,10 @@ reason.server-backup-keeps-no-history: {en: "On a shared folder, Windows Server 
 reason.backup-older-than-tombstone-lifetime: {en: "A backup of the directory can be used only within the tombstone lifetime, by default {days} days.", ja: "ディレクトリのバックアップを使用できるのは、廃棄 (Tombstone) の有効期間 (既定は {days} 日) 内に限られる。"}
 reason.mirror-is-refused: {en: "The storage cannot be mirrored between the two locations as planned.", ja: "2 か所の間で、計画どおりにストレージをミラーリングできない。"}
 reason.outside-disks-not-copied: {en: "The copy leaves out the data outside the virtual hard disks.", ja: "仮想ハード ディスク以外に置いたデータは、複製に含まれない。"}
+reason.copied-machines-unconfirmed: {en: "It is not documented that this deployment can be started from copies of its VMs.", ja: "この構成を仮想マシンの複製から起動できるかは、公開資料で確認できない。"}
+reason.product-rules-out-copied-machines: {en: "The product does not support starting a copy of its VMs.", ja: "この製品では、仮想マシンの複製からの起動がサポートされない。"}
+reason.further-copies-unconfirmed: {en: "The required earlier states or third copy depend on the replication product, and are not checked.", ja: "要件にある過去の時点や 3 つ目の複製は、複製製品の機能によるため、確認できていない。"}
+reason.shared-disks-not-copied: {en: "The replication product leaves out the shared disks of the guest cluster.", ja: "ゲスト クラスターの共有ディスクは、複製製品の対象外である。"}
 reason.part-replicated: {en: "The disks take {needed} GB, but the replicated volumes hold only {limit} GB. The rest has no copy.", ja: "ディスクの合計 {needed} GB に対し、レプリケートするボリュームは {limit} GB である。残りには複製がない。"}
 reason.no-such-cluster: {en: "It is to run on the cluster {names}, which its site does not have.", ja: "配置先に指定したクラスター ({names}) が、サイトにない。"}
 reason.hosts-do-not-add-up: {en: "The clusters have {names} hosts, which is not the stated number of hosts.", ja: "各クラスターのホスト数の合計 ({names} 台) が、指定したホスト数と一致しない。"}
@@ -409,6 +413,10 @@ hint.server-backup-keeps-no-history: {en: "Use a backup product with a retention
 hint.backup-older-than-tombstone-lifetime: {en: "Give the domain controllers a limit of their own within that lifetime.", ja: "ドメイン コントローラーには、この有効期間内の要件を個別に設定する。"}
 hint.mirror-is-refused: {en: "First correct the configuration that cannot be built.", ja: "まず、構築できない構成を修正する。"}
 hint.outside-disks-not-copied: {en: "Move the data into virtual hard disks, or replicate it by the array.", ja: "データを仮想ハード ディスクに移すか、ストレージ装置の機能で複製する。"}
+hint.copied-machines-unconfirmed: {en: "Have both vendors confirm it and test it, or use the product's own replication.", ja: "両方のベンダーに確認して試験するか、製品独自の複製機能を使用する。"}
+hint.product-rules-out-copied-machines: {en: "Use the product's own replication, or restore it from a backup.", ja: "製品独自の複製機能を使用するか、バックアップから復元する。"}
+hint.further-copies-unconfirmed: {en: "Have the vendor confirm them, and add the space that they take.", ja: "ベンダーに対応を確認し、必要な容量を追加する。"}
+hint.shared-disks-not-copied: {en: "Replicate the data in another way, or have the vendor confirm that the product copies shared disks.", ja: "データを別の方式で複製するか、共有ディスクを複製できることをベンダーに確認する。"}
 hint.part-replicated: {en: "Replicate volumes that hold all these disks.", ja: "これらのディスクがすべて収まる容量のボリュームをレプリケートする。"}
 hint.no-such-cluster: {en: "Add that cluster to the site, or name another.", ja: サイトにそのクラスターを追加するか、配置先を変更する。}
 hint.hosts-do-not-add-up: {en: "Correct the number of hosts, or leave it empty.", ja: ホスト数を修正するか、空欄にする。}

@@ -137,6 +137,10 @@ matter.disks-not-in-host-backup: *shared-data-not-in-host-backup
 matter.raw-disks-not-in-host-backup: *shared-data-not-in-host-backup
 matter.outside-disks-not-copied: &outside-disks-not-copied {en: "How will the disks that are not replicated reach the recovery site for {whom}?", ja: "{whom}の、複製されないディスクの災害対策"}
 matter.iscsi-disks-not-copied: *outside-disks-not-copied
+matter.copied-machines-unconfirmed: {en: "Can {whom} be started from copies of the VMs?", ja: "{whom}を仮想マシンの複製から起動できるかの確認"}
+matter.product-rules-out-copied-machines: {en: "Protect {whom} in a way that the product supports?", ja: "{whom}の複製方式の見直し"}
+matter.further-copies-unconfirmed: {en: "Does the replication product keep the further copies of {whom}?", ja: "{whom}の過去の時点と 3 つ目の複製の確認"}
+matter.shared-disks-not-copied: {en: "How will the shared disks of {whom} reach the recovery site?", ja: "{whom}の共有ディスクの災害対策"}
 matter.backup-older-than-tombstone-lifetime: {en: "How far back must {whom} be restorable?", ja: "{whom}を復元できる期間"}
 matter.controller-on-file-share: &controller-on-file-share {en: "Run a domain controller that does not depend on the cluster for {whom}?", ja: "{whom}の、クラスターに依存しないドメイン コントローラーの設置"}
 matter.no-start-without-controller: *controller-on-file-share

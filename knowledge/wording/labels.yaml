@@ -82,6 +82,7 @@ option.second_copy.storage-replica: {en: Storage Replica between the sites, ja: 
 option.second_copy.azure-site-recovery: {en: Azure Site Recovery, ja: Azure Site Recovery による複製}
 option.second_copy.backup-restore: {en: restore from an off-site backup, ja: 遠隔地バックアップからの復元}
 option.second_copy.array-replication: {en: replication by the storage arrays, ja: 筐体間ミラー}
+option.second_copy.vendor-replication: {en: "another vendor's VM replication", ja: 他社製品による複製}
 option.second_copy.stretched-cluster: {en: stretched cluster, ja: ストレッチ クラスター}
 option.second_copy.nothing: {en: no replication, ja: 複製なし}
 option.replica_interval.30-seconds: {en: every 30 seconds, ja: 30 秒}

@@ -43,6 +43,7 @@ item.storage-system: {en: "Storage system", ja: "ストレージ装置"}
 item.file-server: {en: "File server for the SMB 3 shares", ja: "SMB 3 共有用のファイル サーバー"}
 item.array-capacity: {en: "Usable array capacity", ja: "ストレージ装置の実効容量"}
 item.replication-licence: {en: "Replication licence for a storage system", ja: "筐体間ミラーのライセンス"}
+item.replication-software: {en: "Replication software, for each protected VM", ja: "複製ソフトウェア (保護する仮想マシンの台数)"}
 item.host-port: {en: "Network adapter port", ja: "NIC のポート"}
 item.hba-port: {en: "HBA port", ja: "HBA のポート"}
 item.switch: {en: "Switch", ja: "スイッチ"}
@@ -107,6 +108,7 @@ detail.installed: {en: "{value} GB of memory", ja: "メモリ {value} GB"}
 detail.for-machines: {en: "{value} GB of memory for VMs plus the host's own", ja: "仮想マシン用メモリ {value} GB (ホスト用は別途)"}
 detail.drive-tb: {en: "{value} TB", ja: "{value} TB"}
 detail.per-host: {en: "{value} per host", ja: "ホストあたり{value}台"}
+detail.source-hosts: {en: "source hosts: {value}", ja: "複製元のホスト{value}台"}
 detail.flash: {en: "SSD or NVMe", ja: "SSD または NVMe"}
 detail.hard-disks: {en: "HDD with a flash cache", ja: "フラッシュ キャッシュ付きの HDD"}
 detail.per-array: {en: "{value} TB in each", ja: "装置あたり {value} TB"}
@@ -141,6 +143,8 @@ brief.file-server.one: {en: "{n} file server", ja: "ファイル サーバー{n}
 brief.array-capacity: {en: "{n} of usable storage", ja: "実効容量{n}"}
 brief.azure-instance.one: {en: "Azure Site Recovery for {n} VM", ja: "Azure Site Recovery {n} 台分"}
 brief.replication-licence: {en: "replication licences", ja: "筐体間ミラーのライセンス"}
+brief.replication-software: {en: "replication software for {n} VMs", ja: "複製ソフトウェア (仮想マシン{n}台分)"}
+brief.replication-software.one: {en: "replication software for {n} VM", ja: "複製ソフトウェア (仮想マシン{n}台分)"}
 brief.campus-link: {en: "a link between the two locations", ja: "建物間の回線"}
 brief.switch: {en: "{n} switches", ja: "スイッチ{n}台"}
 brief.switch.one: {en: "{n} switch", ja: "スイッチ{n}台"}
@@ -175,6 +179,7 @@ name.cache-drive: {en: "Cache drive", ja: "キャッシュ ドライブ"}
 name.gpu: {en: "GPU", ja: "GPU"}
 name.host-capacity: {en: "Internal storage of the hosts", ja: "ホストの内蔵ストレージ"}
 name.replication-licence: {en: "Replication licence", ja: "筐体間ミラーのライセンス"}
+name.replication-software: {en: "Replication software", ja: "複製ソフトウェア"}
 name.load-balancer: {en: "Load balancer", ja: "ロード バランサー"}
 name.witness: {en: "File share for the witness", ja: "クォーラム監視用の共有"}
 name.witness.disk: {en: "Disk for the witness", ja: "クォーラム監視用のディスク"}
@@ -200,6 +205,7 @@ spec.always.gpu: {en: "model not chosen", ja: "機種は未選定"}
 spec.always.cache-drive: {en: "SSD or NVMe", ja: "SSD または NVMe"}
 spec.always.storage-system: {en: "redundant controllers", ja: "コントローラー冗長構成"}
 spec.always.replication-licence: {en: "one for each storage system", ja: "ストレージ装置ごとに 1 式"}
+spec.always.replication-software: {en: "counted in protected VMs; the vendor's licence unit, management server and restore points are to be confirmed", ja: "数量は保護する仮想マシンの台数 (ライセンスの単位、管理サーバー、復元ポイントの容量はベンダーに要確認)"}
 spec.always.load-balancer: {en: "appliance or virtual", ja: "専用装置または仮想アプライアンス"}
 spec.always.usb-server: {en: "connects USB devices to VMs over the network", ja: "USB デバイスをネットワーク経由で仮想マシンに接続"}
 spec.always.campus-link: {en: "redundant, as fast as the storage network", ja: "冗長構成、ストレージ用ネットワークと同じ速度"}
@@ -242,6 +248,7 @@ part.sql_licences: {en: "SQL Server licences", ja: "SQL Server のライセン�
 part.array: {en: "storage system", ja: "ストレージ装置"}
 part.storage-switch: {en: "Fibre Channel switches", ja: "FC スイッチ"}
 part.replication-licence: {en: "replication licence", ja: "レプリケーション ライセンス"}
+part.replication-software: {en: "replication software", ja: "複製ソフトウェア"}
 part.load-balancer: {en: "load balancer", ja: "ロード バランサー"}
 part.gpu: {en: "GPUs", ja: "GPU"}
 part.file-server: {en: "file server", ja: "ファイル サーバー"}

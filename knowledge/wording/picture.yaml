@@ -168,6 +168,7 @@ note.file-server.sofs: {en: "Scale-Out File Server, {count} nodes", ja: "スケ�
 note.file-server.general-use: {en: "File server cluster, {count} nodes", ja: "ファイル サーバー クラスター {count} ノード"}
 note.file-server.single: {en: "File server without a spare", ja: "単体のファイル サーバー (予備なし)"}
 note.replication-licence: {en: "Replication licence", ja: "複製ライセンス"}
+note.replication-software: {en: "Replication software", ja: "複製ソフトウェア"}
 note.backup.third-place: {en: "Off-site backup, not assessed", ja: "遠隔地バックアップ (評価対象外)"}
 note.backup-store: {en: "Backup store", ja: "バックアップ保管先"}
 note.backup-store.sized: {en: "Backup store, {size}", ja: "バックアップ保管先 {size}"}
@@ -228,6 +229,7 @@ copy.log-shipping: {en: "Log shipping", ja: "ログ配布"}
 copy.dfs-replication: {en: "DFS Replication", ja: "DFS の複製"}
 copy.storage-replica: {en: "Storage Replica", ja: "記憶域レプリカ"}
 copy.array-replication: {en: "Array replication", ja: "筐体間ミラー"}
+copy.vendor-replication: {en: "Replication product", ja: "他社製品で複製"}
 copy.backup-restore: {en: "Backup", ja: "バックアップ"}
 copy.azure-site-recovery: {en: "Site Recovery", ja: "Site Recovery"}
 copy.extended: {en: "Extended replica", ja: "拡張レプリカ"}

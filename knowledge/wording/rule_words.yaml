@@ -223,6 +223,8 @@ clause.second_copy_data: {en: "the disks of the VM are {value}", ja: "仮想マ�
 clause.second_copy_azure_disks: {en: "the answer on the disks for Azure Site Recovery is {value}", ja: "Azure Site Recovery のディスク要件への回答が{value}である"}
 clause.gpu: {en: "the use of a GPU is {value}", ja: "GPU の使用方法が{value}である"}
 clause.second_copy_back_to: {en: "the earliest recovery point required is {value}", ja: "必要な最も古い回復ポイントが{value}である"}
+clause.second_copy_shared_disks.yes: {en: the replication product copies shared disks, ja: 複製製品が共有ディスクを複製する}
+clause.second_copy_shared_disks.no: {en: the replication product copies no shared disks, ja: 複製製品が共有ディスクを複製しない}
 clause.second_copy_third_place.yes: {en: the copy is to be replicated further to a third site, ja: 複製をさらに 3 つ目の拠点へレプリケートする}
 clause.second_copy_third_place.no: {en: the copy is not to be replicated further to a third site, ja: 複製を 3 つ目の拠点へレプリケートしない}
 

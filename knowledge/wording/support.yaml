@@ -33,6 +33,7 @@ site-recovery-needs-azure: {en: "It needs hosts with Windows Server 2012 R2 or l
 storage-replica-2016-datacenter: {en: "On 2016 it needs the Datacenter edition.", ja: 2016 では Datacenter エディションが必要。}
 storage-replica-standard-from-2019: {en: "Standard edition: one volume of up to 2 TB.", ja: Standard エディションでは 2 TB 以下の 1 ボリュームに限る。}
 array-replication-is-the-vendors: {en: "The maker of the array sets the terms.", ja: 構成の条件は、ストレージ装置のベンダーの定めによる。}
+vendor-replication-is-the-vendors: {en: "The vendor of the replication product sets the terms.", ja: 構成の条件は、複製製品のベンダーの定めによる。}
 guest-cluster-2003-not-supported: {en: "The guests need Windows Server 2008 or later.", ja: Windows Server 2008 以降のゲストが必要。}
 guest-cluster-is-windows-failover-clustering: {en: "Windows failover clustering needs Windows Server guests.", ja: Windows のフェールオーバー クラスタリングには、Windows Server のゲストが必要。}
 guest-nlb-is-windows: {en: "NLB is a feature of Windows Server.", ja: NLB は Windows Server の機能である。}

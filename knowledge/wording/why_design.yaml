@@ -94,6 +94,7 @@ adds.licences: {en: licences, ja: ライセンス}
 adds.each: {en: "a second VM for each", ja: "仮想マシン各 1 台"}
 adds.part.array: {en: "a storage system", ja: "ストレージ装置"}
 adds.part.replication-licence: {en: "replication licences", ja: "筐体間ミラーのライセンス"}
+adds.part.replication-software: {en: "replication software", ja: "複製ソフトウェア"}
 adds.part.load-balancer: {en: "a load balancer", ja: "ロード バランサー"}
 adds.part.file-server: {en: "a file server", ja: "ファイル サーバー"}
 adds.part.usb-server: {en: "a USB device server", ja: "USB デバイス サーバー"}
@@ -144,6 +145,7 @@ copy.log-shipping: {en: "With log shipping, a second SQL Server restores the log
 copy.dfs-replication: {en: DFS Replication keeps the files on a second file server., ja: DFS レプリケーションは、2 台目のファイル サーバーにファイルを複製する。}
 copy.storage-replica: {en: "Storage Replica copies the volumes, and an operator starts the VMs from the copy.", ja: 記憶域レプリカはボリュームを複製し、被災時は担当者が複製先で仮想マシンを起動する。}
 copy.array-replication: {en: "The storage systems copy the volumes, and an operator starts the VMs from the copy.", ja: ストレージ装置がボリュームを複製し、被災時は担当者が複製先で仮想マシンを起動する。}
+copy.vendor-replication: {en: "Another vendor's product copies {whom} to {sites}, and an operator starts the copies with it.", ja: "{whom}は他社製品で{sites}に複製し、被災時は担当者がその製品で複製を起動する。"}
 copy.stretched-cluster: {en: "The cluster has hosts and storage in both locations, so VMs can restart in the one that remains.", ja: "クラスターのホストとストレージを 2 つの建物に置くため、被災していない側で仮想マシンを再起動できる。"}
 copy.azure-site-recovery: {en: "Azure Site Recovery copies whole VMs to Azure, where an operator starts them.", ja: Azure Site Recovery は仮想マシン全体を Azure に複製し、被災時は担当者が切り替える。}
 copy.backup-restore: {en: "After a disaster, an operator restores {whom} from the off-site backup to replacement hosts. The recovery time holds only if these hosts and their storage are ready when the restore is due to start; they are not on the order list.", ja: "{whom}は、被災後に遠隔地バックアップから代替のホストへ復元する。代替のホストとストレージは調達品に含まない。復旧時間は、復元の開始までにこれらを用意できることを前提とする。"}

@@ -34,7 +34,7 @@ CALCULATED = (
     *("existing.backup", "backup.log_minutes"),
     *("host_cores", "volume_gb", "growth_percent", "processors", "disk_gb"),
     *("tier", "local_controller", "depends_on", "guest_witness", "second_copy.instances"),
-    *("second_copy.changed_gb", "second_copy.busy_hours", "replica_mbps"),
+    *("second_copy.changed_gb", "second_copy.busy_hours", "second_copy.interval", "replica_mbps"),
     *("memory", "host_memory", "places.first_name", "places.second_name"),
     *("daily_change_percent", "measured.host_seconds", "measured.site_minutes"),
     *("vsphere.hosts", "vsphere.host_memory", "vsphere.reused"),

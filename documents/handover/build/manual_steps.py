@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from documents.handover.build.values import ClusterValues
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
+from facts.copy_kinds import CopyTrait
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA
 from knowledge.estate.blueprint.storage_traffic import replica_path, smb_ports
 from knowledge.text.estate.assessment import group_text
@@ -41,7 +42,8 @@ def _steps(site: ClusterValues) -> Iterator[tuple[str, str]]:
             kind = option_label("second_copy", copy.kind, language)
             target = escape(site.blueprint.clusters[copy.target].site)
             mode = text(f"handover.manual.{'synchronous' if copy.synchronous else 'asynchronous'}")
-            yield text("handover.manual.copy", kind=kind, site=target, mode=mode), workload.name
+            key = "copy.vendor" if copy.has(CopyTrait.OTHER_VENDOR) else "copy"
+            yield text(f"handover.manual.{key}", kind=kind, site=target, mode=mode), workload.name
 
 
 def _storage_networks(site: ClusterValues) -> Iterator[str]:

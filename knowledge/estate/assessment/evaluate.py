@@ -29,6 +29,7 @@ from knowledge.estate.assessment.checks.support import (
     release_needed,
     support_rows,
 )
+from knowledge.estate.assessment.checks.vendor_figures import with_vendor_gaps
 from knowledge.estate.assessment.corruption.effects import (
     corruption_failures,
     restore_effect,
@@ -231,9 +232,9 @@ def evaluate(blueprint: Blueprint) -> Assessment:
 
 
 def _with_gaps_and_denials(estate: Estate, rows: list[Row]) -> Iterator[Row]:
-    """Rows on recoveries, lowered where a backup lacks figures or a finding denies them."""
+    """Rows on recoveries, lowered where figures are missing or a finding denies them."""
     blueprint = estate.blueprint
-    known = with_gaps(blueprint, estate.offsite, rows)
+    known = with_vendor_gaps(blueprint, with_gaps(blueprint, estate.offsite, rows))
     return with_denials(blueprint, with_doubts_on_new_hosts(blueprint, estate.on_new_host, known))
 
 

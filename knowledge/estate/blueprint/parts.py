@@ -21,6 +21,7 @@ class PartKind(StrEnum):
     STORAGE_SWITCH = "storage-switch"
     FILE_SERVER = "file-server"
     REPLICATION_LICENCE = "replication-licence"
+    REPLICATION_SOFTWARE = "replication-software"
     LOAD_BALANCER = "load-balancer"
     GPU = "gpu"
     USB_SERVER = "usb-server"

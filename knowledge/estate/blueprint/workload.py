@@ -114,6 +114,11 @@ class Copy:
         """Whether the host cluster itself keeps it, by spanning two locations."""
         return self.entry.keeps is Keeps.CLUSTER
 
+    @property
+    def lacks_interval(self) -> bool:
+        """Whether its lag follows from an interval that nobody has stated."""
+        return bool(self.entry.interval_question) and not self.interval_s
+
     def has(self, trait: CopyTrait) -> bool:
         """Return whether its kind has a trait."""
         return trait in self.entry.traits

@@ -41,6 +41,7 @@ from knowledge.estate.planning.offsite import AGE, BANDWIDTH, HOUR_S
 from knowledge.estate.planning.procurement import ownership
 from knowledge.estate.planning.reader import number
 from knowledge.estate.planning.storage_parts import licences, storage_parts
+from knowledge.estate.planning.vendor_parts import vendor_parts
 from knowledge.guidance import figure
 from knowledge.reasoning.resolved_answers import answers_of
 
@@ -60,6 +61,7 @@ def with_parts(blueprint: Blueprint, advice: Advice) -> Blueprint:
         parts += _balancers(blueprint, site, answers)
         parts += _usb_servers(blueprint, site)
         parts += _backup_store(blueprint, site)
+        parts += vendor_parts(blueprint, site, workloads)
         parts += _offsite(site, answers, workloads)
         parts += _witnesses(blueprint, site, workloads)
         for cluster in blueprint.clusters_at(site):

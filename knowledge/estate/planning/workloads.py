@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from facts.copy_kinds import CopyTrait, Keeps, copy_has, copy_kinds
+from facts.copy_kinds import CopyTrait, Keeps, Lag, copy_has, copy_kinds
 from facts.products import product_of
 from facts.question_bank import UNKNOWN, Value, field_of
 from knowledge.advice import Advice
@@ -69,7 +69,7 @@ def build_workload(
     copy, host_layer = _copy(reader, cluster, target, link), reader.option("host_layer")
     if _runs_unclustered(cluster, members):
         host_layer = "nothing"
-    if copy and copy.kind == HYPER_V_REPLICA and any(vm.unclustered for vm in members):
+    if copy and copy.entry.keeps is Keeps.MACHINES and any(vm.unclustered for vm in members):
         if reader.value("wishes.second_copy") == copy.kind:
             members = [replace(vm, unclustered=False) for vm in members]  # its replica protects it
         elif not copy.remote:
@@ -173,10 +173,6 @@ def _copy(reader: Reader, cluster: Cluster, target: str, link: Link | None) -> C
     if copy_kinds()[kind].keeps is Keeps.CLUSTER:
         target = cluster.name
         automatic = synchronous = not cluster.storage.asynchronous
-    interval = 0
-    if kind == HYPER_V_REPLICA:
-        key = _INTERVALS.get(reader.option("replica_interval"), "five_minutes_s")
-        interval = figure("replica-loses-up-to-an-interval", key)
     history = _HISTORY_HOURS.get(str(reader.value("second_copy.back_to")), 0)
     return Copy(
         kind=kind,
@@ -184,7 +180,7 @@ def _copy(reader: Reader, cluster: Cluster, target: str, link: Link | None) -> C
         target=target,
         synchronous=synchronous,
         automatic=automatic,
-        interval_s=interval,
+        interval_s=_interval_s(reader, kind),
         changed_gb=reader.number(CHANGE_RATE),
         busy_hours=reader.number("second_copy.busy_hours"),
         history_hours=history if kind == HYPER_V_REPLICA else 0,
@@ -193,6 +189,19 @@ def _copy(reader: Reader, cluster: Cluster, target: str, link: Link | None) -> C
         # a clustered role is one partner of its copy, which stands outside the cluster
         joins_group=own not in ("", "clustered"),
     )
+
+
+def _interval_s(reader: Reader, kind: str) -> int:
+    """The interval of a copy; 0 if it has none, or none is stated."""
+    if kind == HYPER_V_REPLICA:
+        key = _INTERVALS.get(reader.option("replica_interval"), "five_minutes_s")
+        return figure("replica-loses-up-to-an-interval", key)
+    entry = copy_kinds()[kind]
+    if entry.lag is not Lag.INTERVALS:
+        return 0
+    if entry.interval_question is None:
+        raise ValueError(f"no question states the interval of {kind}")
+    return reader.number(entry.interval_question) or 0
 
 
 def _requirements(reader: Reader) -> Iterator[Requirement]:

@@ -34,6 +34,7 @@ _READ_APART = (
     *(
         "second_copy.changed_gb",
         "second_copy.busy_hours",
+        "second_copy.interval",
         "second_copy.instances",
         "measured.host_seconds",
         "measured.site_minutes",

@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from facts.copy_kinds import CopyTrait
+from knowledge.decisions import MACHINE_COPIES
 from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.assessment.ordering.order import licences_added
 from knowledge.estate.blueprint.model import (
-    HYPER_V_REPLICA,
     Blueprint,
     Event,
     Machine,
@@ -86,7 +86,7 @@ def _serving_machines(
 
     def serves(vm: Machine) -> bool:
         away = built.clusters[vm.cluster].site != workload.site
-        if method == HYPER_V_REPLICA:
+        if method in MACHINE_COPIES:
             return vm.copied
         # the only partner may stand at the other site, and serve both events
         remote = event is Event.SITE or len(workload.machines_as(Role.MEMBER)) == 1
@@ -130,7 +130,7 @@ def _newly_clustered_target(present: Blueprint, built: Blueprint, workload: Work
 def _parts(built: Blueprint, workload: Workload, event: Event, method: str) -> tuple[Part, ...]:
     """The parts that the owner lacks, and that the workload would not use without the method."""
     stretched = workload.copy is not None and workload.copy.is_stretched_cluster
-    in_guests = event is Event.HOST and method not in (HOST_CLUSTER, HYPER_V_REPLICA)
+    in_guests = event is Event.HOST and method not in (HOST_CLUSTER, *MACHINE_COPIES)
     copy = workload.copy
     volumes_to = copy.target if copy and copy.has(CopyTrait.NEEDS_ARRAYS) else ""
 

@@ -19,9 +19,11 @@ from facts.sections.overrides import Override
 from knowledge.advice import Advice
 from knowledge.decisions import (
     BACKUP_RESTORE,
+    MACHINE_COPIES,
     ON_HOST_CLUSTER,
     RESTARTING,
     SITE_RECOVERY,
+    VENDOR_COPIES,
     VOLUME_COPIES,
 )
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -65,6 +67,7 @@ _GUEST_WISH, _HOST_WISH, _COPY_WISH = (
 _OFFSITE_ANSWERS = {SITE_RECOVERY: "offsite.azure", BACKUP_RESTORE: "offsite.backup"}
 _OF_A_DEPLOYMENT = (DEPLOYMENT, "wishes.guest_storage", "guest_witness", "second_copy.instances")
 _OF_A_REPLICA = ("wishes.replica_interval", "wishes.replica_authentication")
+_OF_A_VENDOR = ("second_copy.interval", "second_copy.shared_disks")
 _OF_PARTNERS = (DEPLOYMENT, "instances", "guest_storage.", "stateful", "cluster_aware")
 _OF_A_COPY = ("second_copy", "replica_interval", "replica_authentication")
 _DECIDING = {
@@ -109,7 +112,7 @@ def chosen_method(workload: Workload, event: Event) -> str:
         return workload.guest_layer
     if restarts:
         return HOST_CLUSTER
-    return HYPER_V_REPLICA if copy and copy.kind == HYPER_V_REPLICA else ""
+    return copy.kind if copy and copy.kind in MACHINE_COPIES else ""
 
 
 def _has_no_partner_here(workload: Workload) -> bool:
@@ -121,7 +124,7 @@ def _has_no_partner_here(workload: Workload) -> bool:
 
 def is_in_guests(method: str) -> bool:
     """Whether a method for the failure of a host takes a second machine that runs."""
-    return method not in (HOST_CLUSTER, HYPER_V_REPLICA, "")
+    return method not in (HOST_CLUSTER, *MACHINE_COPIES, "")
 
 
 def with_method(
@@ -155,7 +158,7 @@ def with_method(
         if other is Other.KEPT:
             edits |= _keeping_the_copy(workload, method)
             forced = [] if edits[_GUEST_WISH] is None else forced
-        elif other is Other.DROPPED and method != HYPER_V_REPLICA:
+        elif other is Other.DROPPED and method not in MACHINE_COPIES:
             edits |= dict.fromkeys((_COPY_WISH, *_OF_A_REPLICA))
             decisions = (*decisions, "second_copy")
     else:
@@ -199,7 +202,7 @@ def _may_need_a_replica(blueprint: Blueprint, workload: Workload) -> bool:
 def _forcing(event: Event, method: str) -> list[Override]:
     if event is Event.SITE:
         options = {"second_copy": method}
-    elif method == HYPER_V_REPLICA:
+    elif method in MACHINE_COPIES:
         options = {"second_copy": method, "guest_layer": "nothing", "host_layer": "nothing"}
     else:
         options = {"guest_layer": "nothing" if method == HOST_CLUSTER else method}
@@ -212,7 +215,7 @@ def _size(server: Entity) -> list[tuple[float, float]]:
 
 def _decided_anew(method: str) -> Collection[str]:
     layers = ("pair", "guest_layer", "guest_storage")
-    if method == HYPER_V_REPLICA:
+    if method in MACHINE_COPIES:
         return (*layers, "host_layer", "second_copy")
     return (*layers, "host_layer") if method == HOST_CLUSTER else layers
 
@@ -239,11 +242,11 @@ def _host_edits(design: Design, entity: Entity, workload: Workload, method: str)
         edits |= dict.fromkeys(_OF_A_DEPLOYMENT)
     in_site = workload.copy is not None and not workload.copy.remote
     copy_goes = in_site or (not in_guests and answers.get(_COPY_WISH) == "application")
-    if method == HYPER_V_REPLICA:
+    if method in MACHINE_COPIES:
         edits |= {_COPY_WISH: method, "second_copy.other_host": None}
     elif copy_goes and answers.get(_COPY_WISH) != STRETCHED:
         edits |= dict.fromkeys((_COPY_WISH, *_OF_A_REPLICA))
-    if method == HYPER_V_REPLICA:
+    if method in MACHINE_COPIES:
         edits[_HOST_WISH] = "nothing"
     elif method == HOST_CLUSTER and answers.get(_HOST_WISH) == "nothing":
         edits[_HOST_WISH] = None
@@ -253,7 +256,7 @@ def _host_edits(design: Design, entity: Entity, workload: Workload, method: str)
 def _keeping_the_copy(workload: Workload, method: str) -> Edits:
     """Answers that hold the copy at another site while the protection at this one changes."""
     copy = chosen_method(workload, Event.SITE)
-    if not copy or method == HYPER_V_REPLICA:
+    if not copy or method in MACHINE_COPIES:
         return {}
     if (method, copy) == (HOST_CLUSTER, "application"):
         # one server here, whose partner stays at the other site
@@ -264,6 +267,8 @@ def _keeping_the_copy(workload: Workload, method: str) -> Edits:
 
 def _site_edits(design: Design, entity: Entity, workload: Workload, method: str) -> Edits:
     edits: Edits = {_COPY_WISH: method}
+    if method not in VENDOR_COPIES:
+        edits |= dict.fromkeys(key for key in _OF_A_VENDOR if key in entity.answers)
     local = workload.copy is not None and not workload.copy.remote
     if method != HYPER_V_REPLICA and not (method == BACKUP_RESTORE and local):
         edits |= dict.fromkeys(_OF_A_REPLICA)

@@ -10,6 +10,7 @@ from math import inf
 from facts.question_bank import Value
 from knowledge.advice import Advice, Reason
 from knowledge.decisions import (
+    MACHINE_COPIES,
     OFFSITE,
     RESTARTING,
     VOLUME_COPIES,
@@ -217,7 +218,7 @@ def choices_of(advice: Advice, name: str, event: Event, method: str) -> tuple[Ch
     """The options that make up a method."""
     if event is Event.SITE:
         return (("second_copy", name, method),)
-    if method == HYPER_V_REPLICA:
+    if method in MACHINE_COPIES:
         return ("second_copy", name, method), ("pair", name, pair("nothing", "nothing"))
     if method != HOST_CLUSTER:
         return (("guest_layer", name, method),)

@@ -11,7 +11,7 @@ from facts.design import Design
 from facts.design_builder import MAX_WORKLOADS
 from facts.products import Trait, has_trait
 from knowledge.advice import Advice, Reason
-from knowledge.decisions import DECISIONS, RESTARTING
+from knowledge.decisions import DECISIONS, MACHINE_COPIES, RESTARTING, VENDOR_COPIES
 from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Row, Status
@@ -60,7 +60,7 @@ from knowledge.tables.method_support import SupportLevel
 from knowledge.terms import BARRING, Verdict
 
 METHODS: Mapping[Event, tuple[str, ...]] = {
-    Event.HOST: (HOST_CLUSTER, "application", "guest-cluster", *BALANCERS, HYPER_V_REPLICA),
+    Event.HOST: (HOST_CLUSTER, "application", "guest-cluster", *BALANCERS, *MACHINE_COPIES),
     Event.SITE: (
         HYPER_V_REPLICA,
         *(
@@ -70,6 +70,11 @@ METHODS: Mapping[Event, tuple[str, ...]] = {
         ),
     ),
 }
+OFFERED: Mapping[Event, tuple[str, ...]] = {
+    event: tuple(method for method in methods if method not in VENDOR_COPIES)
+    for event, methods in METHODS.items()
+}
+"""The methods that are tried without being stated."""
 _DFS = "dfs-replication"
 MAIN_COPIES = (HYPER_V_REPLICA, "application", _DFS)
 """The methods for the loss of a site that are shown wherever room is short."""
@@ -131,7 +136,7 @@ class MethodTable:
 
     def methods(self, event: Event, ids: Iterable[str] = ()) -> list[Method]:
         """All methods for an event, or some, the chosen and the recommended one; the best first."""
-        wanted = set(ids or METHODS[event])
+        wanted = set(ids or METHODS[event]).intersection(OFFERED[event])
         if event is Event.SITE:
             wanted -= self._repeated_copies()
         wanted |= {chosen_method(self.workload, event), self._advised_method(event)}
@@ -243,7 +248,7 @@ class MethodTable:
             method = "application" if single else method
             if method and _falls_short_by_itself(self.judged(event, method)):
                 # what runs already is not replaced by a proposal, but a cure is recommended
-                rows = (self.judged(event, other) for other in METHODS[event])
+                rows = (self.judged(event, other) for other in OFFERED[event])
                 if suitable := [row for row in rows if row.verdict is Verdict.SUITABLE]:
                     method = min(suitable, key=lambda row: row.effort).id
             if event is Event.SITE and method and self._own_copy_is_better_supported(method):
@@ -406,7 +411,7 @@ class MethodTable:
 
     def _is_necessary(self, chosen: Method) -> bool:
         """Whether a discouraged method is chosen because no other is known to hold."""
-        others = (method for method in METHODS[chosen.event] if method != chosen.id)
+        others = (method for method in OFFERED[chosen.event] if method != chosen.id)
         return (
             chosen.verdict is Verdict.DISCOURAGED
             and chosen.holds

@@ -23,7 +23,7 @@ from knowledge.search.candidate_changes import achievable_limit, is_shortage, re
 from knowledge.search.changes import Change, Point, answer_at, at_site, changed, fitting_words
 from knowledge.search.methods.designs import HOST_CLUSTER, STRETCHED
 from knowledge.search.methods.rows import Method, Need
-from knowledge.search.methods.table import METHODS, MethodTable
+from knowledge.search.methods.table import OFFERED, MethodTable
 from knowledge.search.proposals.open_points import TWO_PLACES
 from knowledge.search.proposals.variant_search import OneCluster, one_cluster_for
 from knowledge.search.proposals.variants import recommended
@@ -125,7 +125,7 @@ def _remedy(table: MethodTable, row: Method) -> Remedy:
     if ways := ways_of(table, row):
         return Remedy(ways, later_disks=_lacks_shared_vhdx(row) and not ways[-1].since)
     chosen = table.methods(row.event, [row.id])
-    others = (table.method(row.event, method) for method in METHODS[row.event])
+    others = (table.method(row.event, method) for method in OFFERED[row.event])
     holding = (other for other in chain(chosen, others) if other.holds)
     instead = next(holding, None)
     if instead and instead.verdict is Verdict.DISCOURAGED and not instead.chosen:

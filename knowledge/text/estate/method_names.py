@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.decisions import MACHINE_COPIES
+from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.methods.designs import (
     HOST_CLUSTER,
@@ -35,7 +36,7 @@ def method_label(method: Method, language: str) -> str:
         workload = tried if overridden and tried.deployment != "standalone" else None
     if method.id == HOST_CLUSTER:
         return phrase("methods.host-cluster", language)
-    if workload and method.id == HYPER_V_REPLICA:
+    if workload and method.id in MACHINE_COPIES:
         return copy_label(blueprint_of(method.advice), workload, language)
     if workload and method.id == STRETCHED:
         return copy_option_label(blueprint_of(method.advice), workload, method.id, language)

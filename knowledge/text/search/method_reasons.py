@@ -9,7 +9,7 @@ from facts.answers import ASSUMED
 from knowledge.advice import Advice, Reason
 from knowledge.briefing.checks import is_late_only_by_waiting
 from knowledge.briefing.ratings import Ground, conflict_decides, fails_its_event, ground_of
-from knowledge.decisions import SITE_RECOVERY
+from knowledge.decisions import MACHINE_COPIES, SITE_RECOVERY
 from knowledge.estate.assessment.checks.denials import is_denied
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
@@ -242,7 +242,7 @@ def _without_limit(method: Method, language: str) -> str:
 
 def _against(method: Method, reason: Reason, language: str) -> _Cited:
     """An objection, followed by the assumptions that it rests on."""
-    if method.id == HYPER_V_REPLICA and reason.slots["decision"] == "pair":
+    if method.id in MACHINE_COPIES and reason.slots["decision"] == "pair":
         return phrase("methods.by-hand", language), (guidance()[_BY_HAND],)
     cause = cause_of(method.advice, reason)
     # an objection to a storage that was only proposed would answer what nobody asked

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import HYPER_V_REPLICA, SITE_RECOVERY, About
+from knowledge.decisions import HYPER_V_REPLICA, SITE_RECOVERY, VENDOR_COPIES, About
 from knowledge.rules import (
     YES,
     Below,
@@ -27,6 +27,7 @@ _OF_VIRTUAL_DISKS = {
     HYPER_V_REPLICA.option: "replica-copies-virtual-disks-only",
     "storage-replica": "storage-replica-between-clusters",
     SITE_RECOVERY: "site-recovery-takes-virtual-disks",
+    **dict.fromkeys(VENDOR_COPIES, "vendor-replication-leaves-out-disks"),
 }
 _DISKS_LEFT_OUT = (
     ("is_built_without_stated_disks", when(second_copy_data=_OUTSIDE), "outside-disks-not-copied"),

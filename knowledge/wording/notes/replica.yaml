@@ -331,3 +331,23 @@ finding.recovery-site-of-one-host:
   name: {en: The recovery site has only one host, ja: 復旧先のホストが 1 台だけの構成}
   en: After a disaster, a failure or an update of this host stops everything that was recovered there. Accept that for the time until the main site is back, or build a cluster of two hosts.
   ja: 災害で切り替えた後は、このホストの障害や更新で、復旧したシステムがすべて停止する。被災したサイトの復旧までこれを許容するか、ホスト 2 台のクラスターを構成する。
+finding.shared-disks-not-copied:
+  name: {en: "Shared disks outside the copy", ja: "複製の対象外となる共有ディスク"}
+  en: "The replication product is taken to copy no VHD Set or shared VHDX, so the guest cluster would have no data at the other end. Replicate the data in another way, or have the vendor confirm that the product copies shared disks."
+  ja: "複製製品は VHD セットと共有 VHDX を複製しないものとしたため、複製先ではゲスト クラスターのデータがない状態になる。データを別の方式で複製するか、共有ディスクを複製できることをベンダーに確認する。"
+finding.further-copies-unconfirmed:
+  name: {en: "Earlier states and third copies are not checked", ja: "過去の時点と 3 つ目の複製は未確認"}
+  en: "Earlier states or a copy at a third site are required. With another vendor's product they are neither checked nor sized. Have the vendor confirm them, and add the space that they take."
+  ja: "過去の時点への復元、または 3 つ目の拠点への複製が要件にある。他社製品の場合、これらは判定にもサイジングにも含まれない。ベンダーに対応を確認し、必要な容量を追加する。"
+finding.product-rules-out-copied-machines:
+  name: {en: "The product rules out copies of its VMs", ja: "仮想マシンの複製がサポートされない製品"}
+  en: "The product supports neither Hyper-V Replica nor copied volumes, and another vendor's copy also takes its VMs back in time. Use the product's own replication, or restore it from a backup."
+  ja: "この製品は、Hyper-V レプリカもボリュームの複製もサポートしない。他社製品の複製でも、仮想マシンは過去の時点に戻る。製品独自の複製機能を使用するか、バックアップから復元する。"
+finding.copied-machines-unconfirmed:
+  name: {en: "Copies of these VMs are not documented", ja: "仮想マシンの複製のサポートが未確認"}
+  en: "Each VM is copied at a time of its own, so the members may not fit together when they start. No statement of support was found. Have both vendors confirm it and test it, or use the product's own replication."
+  ja: "仮想マシンごとに複製の時点が異なるため、起動時にメンバー間で整合しないおそれがある。サポートを明記した資料は確認できていない。両方のベンダーに確認して試験するか、製品独自の複製機能を使用する。"
+task.copy-by-another-vendor:
+  name: {en: Set up the replication product, ja: 複製製品の構成}
+  en: Follow the vendor's guide, and have the supported releases and the licences confirmed. Put the management server where it survives the source, add space for restore points, monitor that each run ends within its interval, and rehearse the failover.
+  ja: ベンダーの手順書に従って構成し、対応バージョンとライセンスを確認する。管理サーバーは複製元が停止しても使用できる場所に置き、復元ポイント用の容量を追加する。毎回の転送が間隔内に完了することを監視し、切り替えを訓練する。

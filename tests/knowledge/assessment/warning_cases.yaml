@@ -8,6 +8,7 @@ parts:
   - &restored {restore: {loss: 1 d, outage: 8 h}}
   - &by_backup {survive: {site: yes}, disaster: {loss: 2 d, outage: 2 d}, wishes: {second_copy: backup-restore}}
   - &replicated {survive: {site: yes}, disaster: {loss: 15 min, outage: 4 h}, second_copy: {site: B, changed_gb: 5}, wishes: {second_copy: hyper-v-replica}}
+  - &by_vendor {survive: {site: yes}, disaster: {loss: 1 h, outage: 4 h}, second_copy: &vendor_copy {site: B, changed_gb: 5, interval: 15 min}, wishes: {second_copy: vendor-replication}}
   - &in_guests {A: {machine_backup: in-guests}}
   - &by_product {A: {machine_backup: from-host}}
   - &iscsi {shared_storage: {fc-san: null, iscsi: yes}}
@@ -242,3 +243,21 @@ cases:
     design: {APP: {<<: *watched, guest_system: linux, wishes: {monitoring: heartbeat-and-services}}}
     row: APP service-failure survival at-risk
     twin: {APP: {guest_system: 2025}}
+
+  # Other vendors
+  - finding: shared-disks-not-copied
+    design: {APP: {<<: [*by_vendor, *file_cluster], guest_storage: {vhd-set: yes}}}
+    row: APP site-loss rpo not-met
+    twin: {APP: {second_copy: {<<: *vendor_copy, shared_disks: yes}}}
+  - finding: further-copies-unconfirmed
+    design: {APP: {<<: *by_vendor, second_copy: {<<: *vendor_copy, back_to: longer}}}
+    row: APP site-loss rto at-risk
+    twin: {APP: {second_copy: {<<: *vendor_copy, back_to: latest}}}
+  - finding: product-rules-out-copied-machines
+    design: {APP: {<<: *by_vendor, product: exchange, deployment: standalone}}
+    row: APP site-loss rto not-met
+    twin: {APP: {product: file-server}}
+  - finding: copied-machines-unconfirmed
+    design: {APP: {<<: *by_vendor, product: sql-server, deployment: ag}}
+    row: APP site-loss rto at-risk
+    twin: {APP: {deployment: standalone}}

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from math import inf
 
+from facts.copy_kinds import CopyTrait
 from knowledge.estate.assessment.causes import BY_COPY, FROM_IMAGE, Mechanism
 from knowledge.estate.assessment.checks.offsite import PLANNED_WAYS
 from knowledge.estate.assessment.failures import timing
@@ -191,16 +192,20 @@ def _fate_when_hit(workload: Workload, trial: Trial, estate: Estate) -> Fate:
     if best.outage == inf and (stays_down or not best.mechanism):
         return Fate(failures.DOWN, (), waits_for=waits_for)
     what, topic = _FATES[best.mechanism]
+    if topic == "replica_interval" and copy and copy.has(CopyTrait.OTHER_VENDOR):
+        topic = "second_copy"
     site = estate.blueprint.clusters[cluster].site
     is_planned = best.mechanism in PLANNED_WAYS
     gaps = estate.planned(best.mechanism, workload.name).missing if is_planned else {}
+    lacks_interval = bool(elsewhere and workload.stateful and copy and copy.lacks_interval)
+    most_lost = inf if gaps.get(Measure.RPO) or lacks_interval else max(best.loss, worst.loss)
     return Fate(
         what,
         (),
         workload.recovery.get(topic, ()),
         site if site != workload.site else "",
         (best.outage, inf if gaps.get(Measure.RTO) else max(best.outage, worst.outage)),
-        (min(best.loss, worst.loss), inf if gaps.get(Measure.RPO) else max(best.loss, worst.loss)),
+        (min(best.loss, worst.loss), most_lost),
         waits_for,
         best.mechanism if best.mechanism in FROM_IMAGE else "",
         best.mechanism in FROM_IMAGE and not workload.stateful,

@@ -40,6 +40,8 @@ def part_items(
         if part.kind is PartKind.ARRAY:
             alike = sum((other.kind, other.of) == (part.kind, part.of) for other in new)
             yield from _array(blueprint, part, capacities, alike)
+        elif part.kind is PartKind.REPLICATION_SOFTWARE:
+            yield _replication_software(blueprint, part)
         elif part.kind is PartKind.FILE_SERVER:
             yield from _file_server(blueprint, part)
         elif part.kind is PartKind.BACKUP_STORE:
@@ -90,6 +92,16 @@ def line_items(blueprint: Blueprint, site: str, lines: Sequence[Replication]) ->
 
 def _building(part: Part) -> Values:
     return (("building", part.place.building),) if part.place.building else ()
+
+
+def _replication_software(blueprint: Blueprint, part: Part) -> Item:
+    """Vendors count VMs, hosts or sockets, so the hosts are named beside the VMs."""
+    machines = [
+        vm for name in part.workloads for vm in blueprint.workloads[name].machines_as(Role.MEMBER)
+    ]
+    hosts = [blueprint.clusters[name].hosts or 0 for name in {vm.cluster for vm in machines}]
+    details: Values = (("source-hosts", sum(hosts)),) if all(hosts) else ()
+    return Item(part.site, Kind.REPLICATION_SOFTWARE, len(machines), details=details)
 
 
 def _file_server(blueprint: Blueprint, part: Part) -> Iterator[Item]:

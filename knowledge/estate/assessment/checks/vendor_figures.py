@@ -1,0 +1,38 @@
+"""Rows that rest on a figure of another vendor's product which the design does not state."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from knowledge.estate.assessment.causes import BY_COPY, Cause
+from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.model import AnswerKey, Blueprint
+
+
+def with_vendor_gaps(blueprint: Blueprint, rows: Iterable[Row]) -> Iterator[Row]:
+    """Mark such rows as unknown; a limit that is missed whatever the figure is stays missed."""
+    for row in rows:
+        missing = _missing_interval(blueprint, row)
+        if missing is None:
+            yield row
+        elif row.status is Status.NOT_MET:
+            yield replace(row, achieved=None)
+        else:
+            yield replace(
+                row,
+                status=Status.UNKNOWN,
+                reason=Cause.FIGURE_MISSING,
+                achieved=None,
+                missing=(missing,),
+            )
+
+
+def _missing_interval(blueprint: Blueprint, row: Row) -> AnswerKey | None:
+    workload = blueprint.workloads[row.workload]
+    copy = workload.copy
+    if row.measure is not Measure.RPO or not (workload.stateful and copy and copy.lacks_interval):
+        return None
+    if not any(step.mechanism in BY_COPY for step in row.chain):
+        return None
+    return AnswerKey("workload", workload.name, str(copy.entry.interval_question))
