@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from functools import cache
 from pathlib import Path
 
+from facts.copy_kinds import copy_kinds
 from knowledge.guidance import guidance
 from knowledge.tables.design_patterns import design_patterns
 
@@ -28,8 +29,9 @@ _ROLLBACK = "source-machine-is-the-way-back"
 
 @cache
 def calculated() -> frozenset[str]:
-    """The records that the calculations name."""
-    return _named_in(_CALCULATIONS)
+    """The records that the calculations name, themselves or through the table of copies."""
+    lags = (kind.lag_record for kind in copy_kinds().values())
+    return _named_in(_CALCULATIONS).union(filter(None, lags))
 
 
 def _named_in(paths: Iterable[Path]) -> frozenset[str]:

@@ -53,7 +53,7 @@
   en: >-
     Where a product rules out or discourages Hyper-V Replica, a copy of its VMs by another vendor is at risk too, until
     the product's vendor confirms it.
-  ja: Hyper-V レプリカがサポート対象外または非推奨の製品では、他社製品で仮想マシンを複製する場合も、その製品のベンダーに確認するまでリスクが残る。
+  ja: Hyper-V レプリカがサポートされない、または推奨されない製品では、他社製品で仮想マシンを複製する場合も、その製品のベンダーに確認するまでリスクが残る。
   sources: [{id: veeam-replication-chain, section: Replication Chain}]
   strength: discouraged
   certainty: judgement

@@ -7,7 +7,7 @@ import pytest
 
 from documents.handover.files import make_file
 from documents.report import in_one
-from facts.design_file import parse, write
+from facts.design_file import parse
 from hyperv_ha_advisor.api import assess
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.methods.table import method_table
@@ -76,7 +76,7 @@ def test_software_is_ordered_and_nothing_of_hyper_v_replica_is_built():
     result = assess(design("15 min", "1 h"))
     assert {item.code: item.count for item in result.assessment.order}["replication-software"] == 1
     with zipfile.ZipFile(io.BytesIO(make_file("build", result.advice, "en"))) as plan:
-        text = "".join(plan.read(name).decode("utf-8") for name in plan.namelist())
+        text = "".join(plan.read(name).decode("utf-8", "replace") for name in plan.namelist())
     assert "By the vendor's guide" in text
     assert "Enable-VMReplication" not in text
     assert "Set-VMReplicationServer" not in text
@@ -92,7 +92,7 @@ def test_it_is_a_row_of_the_methods_only_where_it_is_stated(wish, is_shown):
 
 
 def test_a_tier_carries_the_interval():
-    text = write(design("", "30 min")).replace("- name: App\n", "- name: App\n    tier: Gold\n")
-    tiers = "tiers: [{name: Gold, second_copy: {interval: 1 h}}]\n"
+    text = f"{TWO_SITES}  product: other\n  tier: Gold\n  {STATED}\n"
+    tiers = "tiers: [{name: Gold, disaster: {loss: 1 h}, second_copy: {interval: 1 h}}]\n"
     result = assess(parse(text + tiers).design)
     assert row_of(result, "rpo").achieved == (3600, 7200)

@@ -246,18 +246,18 @@ cases:
 
   # Other vendors
   - finding: shared-disks-not-copied
-    design: {APP: {<<: [*by_vendor, *file_cluster], guest_storage: {vhd-set: yes}}}
+    design: {B: {}, APP: {<<: [*by_vendor, *file_cluster], guest_storage: {vhd-set: yes}}}
     row: APP site-loss rpo not-met
     twin: {APP: {second_copy: {<<: *vendor_copy, shared_disks: yes}}}
   - finding: further-copies-unconfirmed
-    design: {APP: {<<: *by_vendor, second_copy: {<<: *vendor_copy, back_to: longer}}}
+    design: {B: {}, APP: {<<: *by_vendor, second_copy: {<<: *vendor_copy, back_to: longer}}}
     row: APP site-loss rto at-risk
     twin: {APP: {second_copy: {<<: *vendor_copy, back_to: latest}}}
   - finding: product-rules-out-copied-machines
-    design: {APP: {<<: *by_vendor, product: exchange, deployment: standalone}}
+    design: {B: {}, APP: {<<: *by_vendor, product: exchange, deployment: standalone}}
     row: APP site-loss rto not-met
     twin: {APP: {product: file-server}}
   - finding: copied-machines-unconfirmed
-    design: {APP: {<<: *by_vendor, product: sql-server, deployment: ag}}
+    design: {B: {}, APP: {<<: *by_vendor, product: sql-server, deployment: ag}}
     row: APP site-loss rto at-risk
     twin: {APP: {deployment: standalone}}
