@@ -219,6 +219,7 @@
   words:
     none: {en: Not replicated (or one S2D pool), ja: レプリケーションなし (または 1 つの S2D プール)}
     array: {en: "By the storage system, synchronously", ja: 筐体間ミラー (同期)}
+    array-active: {en: "By storage systems that are writable at both locations", ja: 筐体間ミラー (アクティブ/アクティブ)}
     array-asynchronous: {en: "By the storage system, asynchronously", ja: 筐体間ミラー (非同期)}
     storage-replica: {en: "By Storage Replica, synchronously", ja: 記憶域レプリカによる同期レプリケーション}
     storage-replica-asynchronous: {en: "By Storage Replica, asynchronously", ja: 記憶域レプリカによる非同期レプリケーション}
@@ -228,8 +229,24 @@
   label: {en: "Storage replication between the locations", ja: "2 か所の間のストレージ レプリケーション"}
   title: {en: "How is the storage of the VMs replicated between the two locations?", ja: "仮想マシンのストレージは、2 か所の間でどのようにレプリケートしますか"}
   help:
-    en: "The cluster survives the loss of one location only if the other one has the data too. Storage Replica is the volume replication of Windows Server. Instead of replication, Storage Spaces Direct (S2D) can span both rooms with one pool. In vSphere, such a cluster is a Metro Storage Cluster."
-    ja: "一方が停止してもクラスターを継続するには、もう一方にも同じデータが必要です。記憶域レプリカは、Windows Server 標準のボリューム レプリケーション機能です。記憶域スペース ダイレクト (S2D) では、レプリケーションの代わりに、2 つの部屋にまたがる 1 つのプールを構成できます。このようなクラスターは、vSphere Metro Storage Cluster にあたります。"
+    en: "The cluster survives the loss of one location only if the other one has the data too. Storage Replica is the volume replication of Windows Server. Instead of replication, Storage Spaces Direct (S2D) can span both rooms with one pool. Storage that is writable at both locations includes NetApp SnapMirror active sync, Pure Storage ActiveCluster and HPE Peer Persistence. In vSphere, such a cluster is a Metro Storage Cluster."
+    ja: "一方が停止してもクラスターを継続するには、もう一方にも同じデータが必要です。記憶域レプリカは、Windows Server 標準のボリューム レプリケーション機能です。記憶域スペース ダイレクト (S2D) では、レプリケーションの代わりに、2 つの部屋にまたがる 1 つのプールを構成できます。アクティブ/アクティブの製品には、NetApp SnapMirror active sync、Pure Storage ActiveCluster、HPE Peer Persistence などがあります。このようなクラスターは、vSphere Metro Storage Cluster にあたります。"
+- id: places.arbiter
+  kind: word
+  change: settings
+  words:
+    not-stated: {en: Not stated, ja: 記入なし}
+    third-place: {en: At a third location or in the cloud, ja: 第 3 の拠点またはクラウド}
+    first: {en: In the building of the preferred storage system, ja: 優先側のストレージ装置と同じ建物}
+    second: {en: In the other building, ja: 非優先側の建物}
+    none: {en: No arbiter, ja: アービターなし}
+  default: not-stated
+  ask_when: {places.replication: [array-active]}
+  label: {en: "Arbiter of the storage systems", ja: "ストレージ装置のアービター"}
+  title: {en: "Where does the arbiter of the two storage systems run?", ja: "2 台のストレージ装置のアービターは、どこに置きますか"}
+  help:
+    en: "The arbiter decides which storage system goes on when they lose contact. NetApp and Pure Storage call it a mediator, HPE a quorum witness. It is not the witness of the cluster, which is needed as well. Building 1 counts as the preferred side. Without an answer, the outage after the loss of a building is unknown."
+    ja: "アービターは、2 台のストレージ装置が互いに通信できなくなったときに、どちらが処理を継続するかを決めます。NetApp と Pure Storage ではメディエーター、HPE では Quorum Witness と呼びます。クラスターのクォーラム監視とは別のもので、両方が必要です。建物 1 を優先側とみなします。記入がない場合、建物が停止したときの停止時間は判定できません。"
 - id: places.round_trip
   kind: word
   change: purchase

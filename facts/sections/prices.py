@@ -34,6 +34,7 @@ class Kind(StrEnum):
     LOAD_BALANCER = "load-balancer"
     USB_SERVER = "usb-server"
     WITNESS = "witness"
+    ARBITER = "arbiter"
     LINE = "line"
     CAMPUS_LINK = "campus-link"
     BACKUP_STORE = "backup-store"

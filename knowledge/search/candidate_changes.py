@@ -296,6 +296,8 @@ def _platform(cluster: Cluster, row: Row) -> Iterator[Changes]:
         yield _site(cluster, "host_count", (cluster.hosts or 0) + 1)
     if Cause.STORAGE_STOPS in causes:
         yield _site(cluster, "places.replication", "array")
+    if row.event is Event.SITE and cluster.storage.waits_for_operator:
+        yield _site(cluster, "places.arbiter", "third-place")
     if row.event is Event.SITE and cluster.storage.asynchronous:
         synchronous = _site(cluster, "places.replication", cluster.storage.replicated_by)
         yield synchronous

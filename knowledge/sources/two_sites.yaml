@@ -97,3 +97,19 @@
   edition: "2026"
   read_on: 2026-12-26
   note: Blog of the Failover Clustering team; the opening was read.
+
+- id: netapp-active-sync-hyper-v
+  title: SnapMirror Active Sync with Microsoft Stretch Clusters
+  publisher: NetApp
+  url: https://github.com/NetAppDocs/netapp-solutions/blob/main/hyperv/hyperv-smas.adoc
+  edition: "2024"
+  read_on: 2026-12-29
+  note: The page bears no date. It is written for ONTAP 9.15.1 and Windows Server 2022.
+
+- id: netapp-active-sync-failures
+  title: SnapMirror active sync failure scenarios
+  publisher: NetApp
+  url: https://github.com/NetAppDocs/ontap-apps-dbs/blob/main/_include/smas-failure-scenarios.adoc
+  edition: "2026"
+  read_on: 2026-12-29
+  note: The page bears no date; the year is that of the stored copy.

@@ -73,6 +73,8 @@
     share-on-same-cluster: {nothing: design-avoids-it}
     storage-in-one-place: {judged_by: nothing-takes-over}
     disk-at-one-place: {judged_by: cluster-stops}
+    arrays-wait-for-an-operator: {judged_by: force-array}
+    arbiter-in-second-building: {undermines: [{status: at-risk, event: site-loss, via: [restart, takeover, copy-takeover, other-controller], cure: {places.arbiter: third-place}}]}
     more-hosts-in-one-place: {judged_by: cluster-stops}
     reserve-short: {judged_by: memory-short}
     reserve-in-pieces: {judged_by: memory-in-pieces}

@@ -21,6 +21,7 @@ site:
   shared_storage.s2d: ["yes"]
   witness.two_places: ["yes"]
   places.replication: [array, storage-replica, array-asynchronous, storage-replica-asynchronous]
+  places.arbiter: [third-place]
   places.round_trip: [up-to-1, up-to-5]
   places.replicated_tb: less
   host_edition: [datacenter]

@@ -75,6 +75,7 @@ ORDER = (
     "products.domain_controllers",
     "two_sites.stretched_cluster",
     "two_sites.storage_replication",
+    "two_sites.active_arrays",
     "two_sites.campus_cluster",
     "two_sites.copies_by_name",
     "replica.vendor_replication",

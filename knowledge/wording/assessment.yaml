@@ -154,6 +154,7 @@ reason.takeover: {en: Another member takes over automatically., ja: 別のメン
 reason.copy-takeover: {en: The standby server takes over automatically., ja: 待機サーバーが自動的に引き継ぐ。}
 reason.restart: {en: The host cluster restarts the VMs., ja: ホスト クラスターが仮想マシンを再起動する。}
 reason.switch-volumes: {en: "The volumes are replicated asynchronously, so an operator has to bring them online at the other location.", ja: ボリュームの複製が非同期のため、担当者がもう一方の拠点でオンラインにする。}
+reason.force-array: {en: "No arbiter is left, so an operator has to force the other storage system online.", ja: アービターを使用できないため、担当者がもう一方のストレージ装置を強制的にオンラインにする。}
 reason.forced-hosts: {en: An operator has to start the remaining hosts by forcing quorum., ja: 残ったホストで、担当者がクラスターを強制的に起動する。}
 reason.quorum-at-second-site: {en: "If the second site is lost, the members at the first lose quorum too (votes left: {left} of {before}).", ja: "複製先のサイトが停止すると、複製元のメンバーもクォーラムを失う ({before} 票中、残り {left} 票)。"}
 reason.no-alternate-witness: {en: "After a switchover the DAG needs an alternate witness, and {name} has no Windows server outside its hosts for the share.", ja: "切り替え後の DAG には代替ミラーリング監視サーバーが必要だが、{name}には、その共有を置ける Windows サーバーがホストの外にない。"}
@@ -315,6 +316,7 @@ reason.server-backup-keeps-no-history: {en: "On a shared folder, Windows Server 
 reason.backup-older-than-tombstone-lifetime: {en: "A backup of the directory can be used only within the tombstone lifetime, by default {days} days.", ja: "ディレクトリのバックアップを使用できるのは、廃棄 (Tombstone) の有効期間 (既定は {days} 日) 内に限られる。"}
 reason.mirror-is-refused: {en: "The storage cannot be mirrored between the two locations as planned.", ja: "2 か所の間で、計画どおりにストレージをミラーリングできない。"}
 reason.outside-disks-not-copied: {en: "The copy leaves out the data outside the virtual hard disks.", ja: "仮想ハード ディスク以外に置いたデータは、複製に含まれない。"}
+reason.arbiter-in-second-building: {en: "The arbiter is lost with building 2, and whether the storage then goes on depends on its vendor.", ja: "アービターは建物 2 とともに停止する。その場合にストレージが継続するかは、製品による。"}
 reason.copied-machines-unconfirmed: {en: "It is not documented that this deployment can be started from copies of its VMs.", ja: "この構成を仮想マシンの複製から起動できるかは、公開資料で確認できない。"}
 reason.product-rules-out-copied-machines: {en: "The product does not support starting a copy of its VMs.", ja: "この製品では、仮想マシンの複製からの起動がサポートされない。"}
 reason.further-copies-unconfirmed: {en: "The required earlier states or third copy depend on the replication product, and are not checked.", ja: "要件にある過去の時点や 3 つ目の複製は、複製製品の機能によるため、確認できていない。"}
@@ -413,6 +415,7 @@ hint.server-backup-keeps-no-history: {en: "Use a backup product with a retention
 hint.backup-older-than-tombstone-lifetime: {en: "Give the domain controllers a limit of their own within that lifetime.", ja: "ドメイン コントローラーには、この有効期間内の要件を個別に設定する。"}
 hint.mirror-is-refused: {en: "First correct the configuration that cannot be built.", ja: "まず、構築できない構成を修正する。"}
 hint.outside-disks-not-copied: {en: "Move the data into virtual hard disks, or replicate it by the array.", ja: "データを仮想ハード ディスクに移すか、ストレージ装置の機能で複製する。"}
+hint.arbiter-in-second-building: {en: "Run the arbiter at a third location or in the cloud.", ja: "アービターを第 3 の拠点またはクラウドに置く。"}
 hint.copied-machines-unconfirmed: {en: "Have both vendors confirm it and test it, or use the product's own replication.", ja: "両方のベンダーに確認して試験するか、製品独自の複製機能を使用する。"}
 hint.product-rules-out-copied-machines: {en: "Use the product's own replication, or restore it from a backup.", ja: "製品独自の複製機能を使用するか、バックアップから復元する。"}
 hint.further-copies-unconfirmed: {en: "Have the vendor confirm them, and add the space that they take.", ja: "ベンダーに対応を確認し、必要な容量を追加する。"}

@@ -137,6 +137,8 @@ matter.disks-not-in-host-backup: *shared-data-not-in-host-backup
 matter.raw-disks-not-in-host-backup: *shared-data-not-in-host-backup
 matter.outside-disks-not-copied: &outside-disks-not-copied {en: "How will the disks that are not replicated reach the recovery site for {whom}?", ja: "{whom}の、複製されないディスクの災害対策"}
 matter.iscsi-disks-not-copied: *outside-disks-not-copied
+matter.arbiter-in-second-building: {en: "Move the arbiter of {whom} to a third location?", ja: "{whom}のアービターの設置場所"}
+matter.arrays-wait-for-an-operator: {en: "Move the arbiter of {whom} to a third location?", ja: "{whom}のアービターの設置場所"}
 matter.copied-machines-unconfirmed: {en: "Can {whom} be started from copies of the VMs?", ja: "{whom}を仮想マシンの複製から起動できるかの確認"}
 matter.product-rules-out-copied-machines: {en: "Protect {whom} in a way that the product supports?", ja: "{whom}の複製方式の見直し"}
 matter.further-copies-unconfirmed: {en: "Does the replication product keep the further copies of {whom}?", ja: "{whom}の過去の時点と 3 つ目の複製の確認"}

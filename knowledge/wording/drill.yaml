@@ -35,6 +35,7 @@ act.restore-backup: {en: provide hosts and restore the off-site backup, ja: ホ�
 act.restore-to-new-host: {en: "provide a replacement host and restore the backup", ja: "代替ホストの用意とバックアップからの復元"}
 act.start-in-azure: {en: fail over to Azure, ja: Azure へのフェールオーバー}
 act.start-copies: {en: start the replicas, ja: レプリカの起動}
+act.force-array: {en: force the other storage system online, ja: もう一方のストレージ装置の強制オンライン}
 act.check-own-copies: {en: fail over to the standby servers, ja: 待機サーバーへの切り替え}
 act.force-guest-quorum: {en: force quorum in the clusters of the guests, ja: ゲストのクラスターでのクォーラムの強制}
 act.repair: {en: "repair the failed part, or restore from backup", ja: 障害箇所の復旧またはバックアップからの復元}
@@ -52,6 +53,7 @@ depends: {en: the failure hits the side that the cluster cannot do without, ja: 
 assumed.adapters-on-two-switches: {en: each host is connected to two switches, ja: 各ホストの NIC を 2 台のスイッチに分けて接続すること}
 assumed.disks-are-redundant: {en: the disks are redundant, ja: ディスクが冗長化されていること}
 assumed.storage-takes-over: {en: the storage in the other location takes over, ja: もう一方の場所のストレージが引き継ぐこと}
+assumed.paths-to-both-arrays: {en: every host has paths to both storage systems, ja: 全ホストに両方のストレージ装置へのパスがあること}
 assumed.hosts-halved: {en: "the hosts are divided as evenly as possible between the two locations", ja: "ホストを 2 つの建物にできるだけ均等に配置すること"}
 assumed.members-in-both-places: {en: "the VMs of each service are divided between the two locations", ja: "冗長化したサーバーを 2 つの建物に分けて配置すること"}
 assumed.disk-witness-in-one-place: {en: the witness disk is in the lost location, ja: ディスク監視が停止した側にあること}

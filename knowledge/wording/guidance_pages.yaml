@@ -152,6 +152,7 @@ topic.workload_prerequisites: {en: Prerequisites of guests and products, ja: ゲ
 topic.virtualization_mode: {en: Virtualization mode of Windows Admin Center, ja: Windows Admin Center の仮想化モード}
 topic.usb_devices: {en: USB devices, ja: USB デバイス}
 topic.copies_by_name: {en: Other replication methods, ja: その他の別サイトへの複製}
+topic.active_arrays: {en: Storage that is writable at both locations, ja: アクティブ/アクティブのストレージ装置}
 topic.vendor_replication: {en: VM replication by other vendors, ja: 他社製品による仮想マシンの複製}
 topic.hosts_to_buy: {en: Hosts and storage to buy, ja: 購入するホストとストレージ}
 topic.load_balancer: {en: Load balancers outside the guests, ja: ゲスト外のロード バランサー}

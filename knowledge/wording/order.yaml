@@ -51,6 +51,7 @@ item.switch-port: {en: "Switch port in use", ja: "スイッチの使用ポート
 item.load-balancer: {en: "Load balancer, appliance or virtual", ja: "ロード バランサー (専用装置または仮想アプライアンス)"}
 item.usb-server: {en: "USB device server", ja: "USB デバイス サーバー"}
 item.witness: {en: "Witness", ja: "クォーラム監視"}
+item.arbiter: {en: "Arbiter of the storage", ja: "ストレージのアービター"}
 item.line: {en: "Line bandwidth for copies", ja: "複製用の回線帯域"}
 item.campus-link: {en: "Redundant link between the two locations, as fast as the storage network", ja: "2 つの設置場所を結ぶ冗長回線 (ストレージ用ネットワークと同じ速度)"}
 item.backup-capacity: {en: "Off-site backup capacity for one full copy", ja: "遠隔地バックアップの容量 (フル バックアップ 1 世代分)"}
@@ -114,6 +115,8 @@ detail.hard-disks: {en: "HDD with a flash cache", ja: "フラッシュ キャッ
 detail.per-array: {en: "{value} TB in each", ja: "装置あたり {value} TB"}
 detail.iops: {en: "for {value} IOPS at the site", ja: "サイト全体で {value} IOPS"}
 detail.replicating: {en: "with replication", ja: "レプリケーション機能付き"}
+detail.active-active: {en: "writable at both locations", ja: "アクティブ/アクティブ構成に対応"}
+detail.at-third-place: {en: "at a third location or in the cloud", ja: "第 3 の拠点またはクラウドに設置"}
 detail.reservations: {en: "with SCSI-3 persistent reservations", ja: "SCSI-3 の永続的予約に対応"}
 detail.to: {en: "to {value}", ja: "{value}向け"}
 detail.for-hosts: {en: "for the hosts", ja: "ホスト用"}
@@ -143,6 +146,7 @@ brief.file-server.one: {en: "{n} file server", ja: "ファイル サーバー{n}
 brief.array-capacity: {en: "{n} of usable storage", ja: "実効容量{n}"}
 brief.azure-instance.one: {en: "Azure Site Recovery for {n} VM", ja: "Azure Site Recovery {n} 台分"}
 brief.replication-licence: {en: "replication licences", ja: "筐体間ミラーのライセンス"}
+brief.arbiter: {en: "an arbiter for the storage", ja: "ストレージのアービター"}
 brief.replication-software: {en: "replication software for {n} VMs", ja: "複製ソフトウェア (仮想マシン{n}台分)"}
 brief.replication-software.one: {en: "replication software for {n} VM", ja: "複製ソフトウェア (仮想マシン{n}台分)"}
 brief.campus-link: {en: "a link between the two locations", ja: "建物間の回線"}
@@ -205,6 +209,7 @@ spec.always.gpu: {en: "model not chosen", ja: "機種は未選定"}
 spec.always.cache-drive: {en: "SSD or NVMe", ja: "SSD または NVMe"}
 spec.always.storage-system: {en: "redundant controllers", ja: "コントローラー冗長構成"}
 spec.always.replication-licence: {en: "one for each storage system", ja: "ストレージ装置ごとに 1 式"}
+spec.always.arbiter: {en: "a small server, VM or cloud service by the vendor's terms, which both sides reach; not the witness of the cluster", ja: "ベンダーが指定する小規模なサーバー、仮想マシン、またはクラウド サービス (両側から接続でき、クラスターのクォーラム監視とは別のもの)"}
 spec.always.replication-software: {en: "counted in protected VMs; the vendor's licence unit, management server and restore points are to be confirmed", ja: "数量は保護する仮想マシンの台数 (ライセンスの単位、管理サーバー、復元ポイントの容量はベンダーに要確認)"}
 spec.always.load-balancer: {en: "appliance or virtual", ja: "専用装置または仮想アプライアンス"}
 spec.always.usb-server: {en: "connects USB devices to VMs over the network", ja: "USB デバイスをネットワーク経由で仮想マシンに接続"}
@@ -248,6 +253,7 @@ part.sql_licences: {en: "SQL Server licences", ja: "SQL Server のライセン�
 part.array: {en: "storage system", ja: "ストレージ装置"}
 part.storage-switch: {en: "Fibre Channel switches", ja: "FC スイッチ"}
 part.replication-licence: {en: "replication licence", ja: "レプリケーション ライセンス"}
+part.arbiter: {en: "arbiter of the storage", ja: "ストレージのアービター"}
 part.replication-software: {en: "replication software", ja: "複製ソフトウェア"}
 part.load-balancer: {en: "load balancer", ja: "ロード バランサー"}
 part.gpu: {en: "GPUs", ja: "GPU"}

@@ -136,6 +136,7 @@ space.in-doubt: {en: "may go offline", ja: "停止のおそれ"}
 mirror.s2d: {en: "Mirrored pool", ja: "プールをミラー"}
 mirror.storage-replica: {en: "Storage Replica", ja: "記憶域レプリカ"}
 mirror.array: {en: "Array mirror", ja: "筐体間ミラー"}
+mirror.array-active: {en: "Active-active", ja: "両系アクティブ"}
 
 note.memory: {en: "{size} GB for VMs per host", ja: "VM 用メモリ 各 {size} GB"}
 note.shared-array: {en: "{count} clusters share the storage", ja: "ストレージは {count} クラスター共用"}
@@ -168,6 +169,8 @@ note.file-server.sofs: {en: "Scale-Out File Server, {count} nodes", ja: "スケ�
 note.file-server.general-use: {en: "File server cluster, {count} nodes", ja: "ファイル サーバー クラスター {count} ノード"}
 note.file-server.single: {en: "File server without a spare", ja: "単体のファイル サーバー (予備なし)"}
 note.replication-licence: {en: "Replication licence", ja: "複製ライセンス"}
+note.arbiter: {en: "Storage arbiter", ja: "ストレージのアービター"}
+note.arbiter.third-place: {en: "Storage arbiter in a third place", ja: "第 3 の拠点のアービター"}
 note.replication-software: {en: "Replication software", ja: "複製ソフトウェア"}
 note.backup.third-place: {en: "Off-site backup, not assessed", ja: "遠隔地バックアップ (評価対象外)"}
 note.backup-store: {en: "Backup store", ja: "バックアップ保管先"}

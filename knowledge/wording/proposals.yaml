@@ -145,6 +145,7 @@ join.hosts: {en: "{count} identical hosts in each location", ja: "同じ構成�
 join.campus: {en: "one Storage Spaces Direct pool with the Datacenter edition, and a round trip of 1 ms or less", ja: Datacenter エディションの記憶域スペース ダイレクトと 1 ms 以下の往復遅延}
 join.storage-replica: {en: "an array in each location, mirrored synchronously by Storage Replica with the Datacenter edition", ja: 記憶域レプリカ (Datacenter エディション) で同期する各拠点のストレージ装置}
 join.array: {en: "an array in each location, mirrored synchronously by the arrays with automatic failover", ja: 同期レプリケーションと自動切り替えに対応した各拠点のストレージ装置}
+join.array-active: {en: "an array in each location, writable at both, and their arbiter", ja: アクティブ/アクティブに対応した各拠点のストレージ装置とアービター}
 join.line: {en: "a line with a round trip of 5 ms at most", ja: 往復遅延が 5 ms 以下の回線}
 join.network: {en: "addresses of the VMs that work in both locations", ja: どちらの拠点でも使える仮想マシンの IP アドレス}
 takes.round-trip: {en: a round trip of 1 ms or less between the buildings, ja: 建物間の往復遅延が 1 ms 以下であること}

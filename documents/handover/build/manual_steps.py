@@ -25,6 +25,8 @@ def _steps(site: ClusterValues) -> Iterator[tuple[str, str]]:
     language, text = site.context.language, site.context.text
     scripted = (HYPER_V_REPLICA, "stretched-cluster") if site.cluster.campus else (HYPER_V_REPLICA,)
     yield from ((step, site.label) for step in _storage_networks(site))
+    if site.cluster.storage.is_active_active:
+        yield text("handover.manual.active-arrays"), site.label
     for name in site.apart_groups():
         yield text(f"handover.manual.{'rooms' if site.cluster.stretched else 'apart'}"), name
     for workload in site.workloads:

@@ -16,6 +16,7 @@ class Mechanism(StrEnum):
     TAKEOVER = "takeover"
     COPY_TAKEOVER = "copy-takeover"
     SWITCH_VOLUMES = "switch-volumes"
+    FORCE_ARRAY = "force-array"
     RESTART = "restart"
     FORCED_QUORUM = "forced-quorum"
     FORCED_COPY = "forced-copy"
@@ -37,7 +38,9 @@ BY_COPY = frozenset(
     }
 )
 """These mechanisms go on with the second copy."""
-BY_HOST_CLUSTER = frozenset({Mechanism.RESTART, Mechanism.SWITCH_VOLUMES, Mechanism.FORCED_HOSTS})
+BY_HOST_CLUSTER = frozenset(
+    {Mechanism.RESTART, Mechanism.SWITCH_VOLUMES, Mechanism.FORCE_ARRAY, Mechanism.FORCED_HOSTS}
+)
 """These mechanisms start a VM again on its cluster."""
 FROM_IMAGE = frozenset(
     {

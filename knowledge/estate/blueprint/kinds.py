@@ -45,3 +45,13 @@ class Location(StrEnum):
     STORAGE = "storage"
     SITE = "site"
     THIRD = "third-place"
+
+
+class Arbiter(StrEnum):
+    """Where the tie-breaker of mirrored storage stands; the values are the answers."""
+
+    NOT_STATED = "not-stated"
+    THIRD_PLACE = "third-place"
+    FIRST_BUILDING = "first"
+    SECOND_BUILDING = "second"
+    NONE = "none"

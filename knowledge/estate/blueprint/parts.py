@@ -26,6 +26,7 @@ class PartKind(StrEnum):
     GPU = "gpu"
     USB_SERVER = "usb-server"
     WITNESS = "witness"
+    ARBITER = "arbiter"
     LINE = "line"
     BACKUP = "backup"
     BACKUP_STORE = "backup-store"

@@ -10,7 +10,7 @@ from facts.question_bank import UNKNOWN
 from knowledge.estate.blueprint.answer_key import AnswerKey
 from knowledge.estate.blueprint.backup import Backup
 from knowledge.estate.blueprint.cable_plan import Cable, Port
-from knowledge.estate.blueprint.kinds import Location, Origin
+from knowledge.estate.blueprint.kinds import Arbiter, Location, Origin
 from knowledge.estate.blueprint.parts import ARRAYS
 
 _ASYNCHRONOUS = {"array-asynchronous": "array", "storage-replica-asynchronous": "storage-replica"}
@@ -122,6 +122,23 @@ class Storage:
     """Whether it is a pool of hard disks behind cache drives."""
     file_server: str = ""
     """What serves the shares of ``smb3``: a word of the question ``smb3.server``."""
+    arbiter: Arbiter | None = None
+    """None for storage whose kind has no arbiter to ask about."""
+
+    @property
+    def is_active_active(self) -> bool:
+        """Whether two arrays are writable at both locations."""
+        return self.replication == "array-active" and bool(self.array)
+
+    @property
+    def waits_for_operator(self) -> bool:
+        """Whether the loss of the first building takes the array in the second one offline."""
+        return self.is_active_active and self.arbiter in (Arbiter.FIRST_BUILDING, Arbiter.NONE)
+
+    @property
+    def keeps_witness_disk(self) -> bool:
+        """Whether a witness disk may outlive either building; an open arbiter leaves rows open."""
+        return self.is_active_active and self.arbiter in (Arbiter.THIRD_PLACE, Arbiter.NOT_STATED)
 
     @property
     def array(self) -> str:

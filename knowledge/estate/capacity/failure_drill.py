@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from facts.releases import HOST_RELEASES, is_release
 from facts.storage_kinds import Link, storage_linked_by
+from knowledge.estate.blueprint.kinds import Arbiter
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.blueprint.parts import Part
 from knowledge.estate.capacity import pool_votes
@@ -20,6 +21,7 @@ OWN_VOTES = "isolated-site-keeps-only-its-own-votes"
 _FORCED = "forced-start-after-a-disaster"
 _PAUSED = "lost-storage-pauses-the-machine"
 _BOTH_PLACES = "storage-stands-in-both-places"
+_ACTIVE_ARRAYS = "witness-disk-on-active-arrays"
 _SWITCHES = "redundant-network-takes-two-adapters"
 _REPAIR = "s2d-reserve-for-repair"
 _BOTH_LOST = "one-place-of-two-is-survived"
@@ -97,6 +99,8 @@ class Platform:
             causes.add("pool-short")
         records = [self.votes.counting, *([pool_votes.RULE] if pool else [])]
         remedy = "restore-pool" if goes_on == of_pool != votes.survived else "force-quorum"
+        if votes.survived == of_pool == YES and one_sided == ("array-offline",):
+            remedy = "force-array"
         failure = self._failure(name, goes_on, causes, *records, lost=missing, remedy=remedy)
         return replace(
             self._with_room(failure, missing), votes=votes, pool=pool, doubted_by=doubted
@@ -147,9 +151,13 @@ class Platform:
         votes = self._votes_left(hosts)
         if self.witness and not self.witness.place.site:
             assumed.append("witness-in-third-place")
+        elif self.witness and self.witness.of == "disk" and self.cluster.storage.keeps_witness_disk:
+            records.append(_ACTIVE_ARRAYS)
         elif self.votes.lose(hosts, witness=True).survived != votes.survived:
             assumed.append("disk-witness-in-one-place")
             one_sided.append("hosts-in-minority")
+        if self.cluster.storage.waits_for_operator:
+            one_sided.append("array-offline")
         if not self.cluster.storage.replication and not self.pooled:
             assumed.append("storage-in-one-place")
             one_sided.append("storage-lost")
@@ -194,7 +202,13 @@ class Platform:
 
     def _storage(self) -> Failure:
         """The shared storage fails as a whole; with two locations, that of one of them."""
-        if self.cluster.storage.replication:
+        storage = self.cluster.storage
+        if storage.is_active_active and storage.arbiter is Arbiter.NONE:
+            return self._failure("storage", DEPENDS, {"storage-switched", "array-offline"})
+        if storage.is_active_active and storage.arbiter is not Arbiter.NOT_STATED:
+            failure = self._failure("storage", YES, set(), _ACTIVE_ARRAYS)
+            return _assuming(failure, "paths-to-both-arrays")
+        if storage.replication:
             failure = self._failure("storage", YES, {"storage-switched"}, _BOTH_PLACES)
             return _assuming(failure, "storage-takes-over", "members-in-both-places")
         return self._failure("storage", NO, {"storage-lost"}, _PAUSED)

@@ -14,6 +14,7 @@ from facts.tiers import SURVIVE_ISOLATION
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.cable_plan import ports
 from knowledge.estate.blueprint.choices import choice_of
+from knowledge.estate.blueprint.kinds import Arbiter
 from knowledge.estate.blueprint.model import (
     DAILY_CHANGE,
     Cluster,
@@ -186,7 +187,13 @@ def _storage(reader: Reader, clustered: bool, stretched: bool) -> Storage:
         attached="" if clustered else owned_array(reader.answers),
         cached=kind == "s2d" and reader.answers["s2d.media"].value == "hdd-and-cache",
         file_server=str(reader.answers["smb3.server"].value) if kind == "smb3" else "",
+        arbiter=_arbiter(reader, "places.arbiter") if replication == "array-active" else None,
     )
+
+
+def _arbiter(reader: Reader, question: str) -> Arbiter:
+    answer = reader.value(question)
+    return Arbiter.NOT_STATED if answer == UNKNOWN else Arbiter(str(answer))
 
 
 def owned_array(answers: Mapping[str, Answer]) -> str:

@@ -5,18 +5,45 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from facts.copy_kinds import CopyTrait
+from knowledge.estate.blueprint.kinds import Arbiter
 from knowledge.estate.blueprint.model import Blueprint, Workload
-from knowledge.estate.blueprint.parts import Ownership, Part, PartKind, at_site
+from knowledge.estate.blueprint.parts import (
+    BUILDINGS,
+    THIRD_PLACE,
+    Area,
+    Ownership,
+    Part,
+    PartKind,
+    Place,
+    at_site,
+)
 
 
 def vendor_parts(blueprint: Blueprint, site: str, workloads: Sequence[Workload]) -> Iterator[Part]:
     """Yield the parts of other vendors that a site and its workloads rely on."""
+    clusters = blueprint.clusters_at(site)
+    # a site in operation may or may not have them
+    state = Ownership.UNKNOWN if clusters[0].existing else Ownership.NEW
     copied = tuple(
         workload.name
         for workload in workloads
         if workload.copy and workload.copy.has(CopyTrait.OTHER_VENDOR)
     )
     if copied:
-        # a site in operation may or may not have it
-        state = Ownership.UNKNOWN if blueprint.clusters_at(site)[0].existing else Ownership.NEW
         yield Part(PartKind.REPLICATION_SOFTWARE, site, at_site(site), state, workloads=copied)
+    if place := _place_of_arbiter(site, clusters[0].storage.arbiter):
+        names = tuple(cluster.name for cluster in clusters)
+        yield Part(PartKind.ARBITER, site, place, state, clusters=names)
+
+
+def _place_of_arbiter(site: str, arbiter: Arbiter | None) -> Place | None:
+    match arbiter:
+        case Arbiter.THIRD_PLACE:
+            return THIRD_PLACE
+        case Arbiter.FIRST_BUILDING:
+            return Place(Area.SITE, site, BUILDINGS[0])
+        case Arbiter.SECOND_BUILDING:
+            return Place(Area.SITE, site, BUILDINGS[1])
+        case Arbiter.NOT_STATED:
+            return at_site(site)
+    return None

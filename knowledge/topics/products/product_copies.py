@@ -25,7 +25,11 @@ _ON_REPLICATED_VOLUMES = {
     "host_cluster_chosen": YES,
     "witness_two_places": YES,
     "places_replication": one_of(
-        "array", "array-asynchronous", "storage-replica", "storage-replica-asynchronous"
+        "array",
+        "array-active",
+        "array-asynchronous",
+        "storage-replica",
+        "storage-replica-asynchronous",
     ),
 }
 

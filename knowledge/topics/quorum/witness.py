@@ -84,7 +84,7 @@ DISK = (
     ),
     rule(
         "disk_witness_lies_at_one_place",
-        when(witness_two_places=YES),
+        when(witness_two_places=YES, places_replication=unlike("array-active")),
         then=(
             About("witness", "disk").objection(DISCOURAGED),
             About("witness", "disk").finding("disk-at-one-place", WARNING),

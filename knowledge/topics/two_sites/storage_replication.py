@@ -39,7 +39,7 @@ _BY_STORAGE_REPLICA: dict[str, Predicate] = {
     **_STRETCHED,
 }
 _BY_ARRAY: dict[str, Predicate] = {
-    "places_replication": one_of("array", "array-asynchronous"),
+    "places_replication": one_of("array", "array-active", "array-asynchronous"),
     "host_storage_chosen": unlike("s2d"),
     **_STRETCHED,
 }

@@ -103,7 +103,7 @@ WHAT_IT_BRINGS = in_stage(
         when(
             survive_site=YES,
             target_kind=unlike("other-site"),
-            places_replication=one_of("array", "storage-replica"),
+            places_replication=one_of("array", "array-active", "storage-replica"),
             **_STRETCHED,
         ),
         then=_BY_STRETCHING.merit(),

@@ -93,8 +93,8 @@ task.keep-to-one-volume:
   ja: Standard エディションでは、保護する仮想マシンをすべて 2 TB 以下の 1 つのボリュームに置く。ほかのボリュームはレプリケートされない。
 task.ask-the-storage-vendor:
   name: {en: Ask the storage vendor, ja: ストレージ ベンダーへの確認}
-  en: Ask the vendor to confirm in writing that storage replication and failover are supported with failover clusters on this release and over this distance, and how to test them.
-  ja: 使用する Windows Server のバージョンのフェールオーバー クラスターで、この距離でのストレージのレプリケーションとフェールオーバーがサポートされることと、そのテスト方法を、書面でベンダーに確認する。
+  en: Ask the vendor to confirm in writing that storage replication and failover are supported with failover clusters on this release and over this distance, and how to test them. Ask whether automatic failover needs an arbiter, and where it has to stand.
+  ja: 使用する Windows Server のバージョンのフェールオーバー クラスターで、この距離でのストレージのレプリケーションとフェールオーバーがサポートされることと、そのテスト方法を、書面でベンダーに確認する。自動切り替えにアービターが必要かどうかと、その設置場所も確認する。
 task.define-places-as-sites:
   name: {en: Define the locations as sites in the cluster, ja: クラスターのサイトの定義}
   en: Define both locations with `New-ClusterFaultDomain -Type Site`, assign each host to its location with `Set-ClusterFaultDomain`, and set `(Get-Cluster).PreferredSite`.
@@ -183,3 +183,15 @@ finding.reads-stay-in-the-room:
   name: {en: Reads stay in the room, ja: 同じ場所のコピーからの読み取り}
   en: A VM reads from the nearest healthy copy, normally in its own room. Writes and repairs still cross the link between the rooms, so size it for them.
   ja: 仮想マシンは、最も近い正常なコピー (通常は同じ場所のコピー) から読み取る。書き込みと修復は 2 か所の間の回線を通るため、帯域幅はこれらに合わせて見積もる。
+finding.arbiter-in-second-building:
+  name: {en: "Arbiter in one of the two buildings", ja: "一方の建物にあるアービター"}
+  en: "Building 2 takes the arbiter with it. That the preferred storage system then goes on is documented by NetApp only. Run the arbiter at a third location or in the cloud."
+  ja: "建物 2 が停止すると、アービターも停止する。その場合に優先側の装置が処理を継続することは、NetApp の資料でしか確認できていない。アービターを第 3 の拠点またはクラウドに置く。"
+finding.arrays-wait-for-an-operator:
+  name: {en: No arbiter outlives building 1, ja: 建物 1 の停止時に使用できるアービターがない}
+  en: If building 1 is lost, the other storage system stays offline, and all VMs stop until an operator forces it online. Run the arbiter at a third location or in the cloud.
+  ja: 建物 1 が停止すると、もう一方のストレージ装置はオフラインになり、担当者が強制的にオンラインにするまで、すべての仮想マシンが停止する。アービターを第 3 の拠点またはクラウドに置く。
+task.set-up-active-arrays:
+  name: {en: Set up the storage pair and its arbiter, ja: ストレージ装置のペアとアービターの構成}
+  en: Follow the vendor's guide. Give every host paths to both storage systems, and each location its own route to the arbiter. Make the same building the preferred side of storage and cluster, and test the loss of each building and of the link.
+  ja: ベンダーの手順書に従って構成する。全ホストに両方の装置へのパスを設け、アービターへの経路は場所ごとに用意する。ストレージとクラスターの優先側を同じ建物に合わせ、各建物の停止と回線断を試験する。

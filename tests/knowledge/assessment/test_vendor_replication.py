@@ -76,8 +76,12 @@ def test_software_is_ordered_and_nothing_of_hyper_v_replica_is_built():
     result = assess(design("15 min", "1 h"))
     assert {item.code: item.count for item in result.assessment.order}["replication-software"] == 1
     with zipfile.ZipFile(io.BytesIO(make_file("build", result.advice, "en"))) as plan:
-        text = "".join(plan.read(name).decode("utf-8", "replace") for name in plan.namelist())
-    assert "By the vendor's guide" in text
+        text = "".join(
+            plan.read(name).decode() for name in plan.namelist() if name.endswith(".ps1")
+        )
+        document = next(name for name in plan.namelist() if name.endswith(".docx"))
+        with zipfile.ZipFile(io.BytesIO(plan.read(document))) as word:
+            assert "guide, not by these scripts" in word.read("word/document.xml").decode()
     assert "Enable-VMReplication" not in text
     assert "Set-VMReplicationServer" not in text
     assert "Create the Hyper-V Replica Broker" not in in_one(result.advice, "en")

@@ -261,3 +261,11 @@ cases:
     design: {B: {}, APP: {<<: *by_vendor, product: sql-server, deployment: ag}}
     row: APP site-loss rto at-risk
     twin: {APP: {deployment: standalone}}
+  - finding: arrays-wait-for-an-operator
+    design: {A: {<<: *stretched, places: {replication: array-active, arbiter: first}}, APP: {<<: *survives_site, disaster: {outage: 10 min}}}
+    row: APP site-loss rto not-met
+    twin: {A: {places: {arbiter: third-place}}}
+  - finding: arbiter-in-second-building
+    design: {A: {<<: *stretched, places: {replication: array-active, arbiter: second}}, APP: *survives_site}
+    row: APP site-loss survival at-risk
+    twin: {A: {places: {arbiter: third-place}}}

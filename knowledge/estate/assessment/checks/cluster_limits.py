@@ -56,7 +56,7 @@ def _distance_rows(cluster: Cluster) -> Iterator[Row]:
     """Writes that wait for both locations need a short round trip."""
     if cluster.campus:
         reason, record, near = Cause.CAMPUS_TOO_FAR, "campus-cluster-within-1-ms", ["up-to-1"]
-    elif cluster.storage.replication == "array":
+    elif cluster.storage.replication in ("array", "array-active"):
         reason, record = Cause.SYNCHRONOUS_TOO_FAR, "replicated-storage-loses-nothing-nearby"
         near = ["up-to-1", "up-to-5"]
     else:

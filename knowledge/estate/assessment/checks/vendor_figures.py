@@ -7,25 +7,32 @@ from dataclasses import replace
 
 from knowledge.estate.assessment.causes import BY_COPY, Cause
 from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.kinds import Arbiter
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint
 
 
 def with_vendor_gaps(blueprint: Blueprint, rows: Iterable[Row]) -> Iterator[Row]:
     """Mark such rows as unknown; a limit that is missed whatever the figure is stays missed."""
     for row in rows:
-        missing = _missing_interval(blueprint, row)
-        if missing is None:
-            yield row
-        elif row.status is Status.NOT_MET:
-            yield replace(row, achieved=None)
-        else:
+        interval = _missing_interval(blueprint, row)
+        missing = interval or _missing_arbiter(blueprint, row)
+        if missing and row.status is not Status.NOT_MET:
+            keys = (*row.missing, missing)
             yield replace(
-                row,
-                status=Status.UNKNOWN,
-                reason=Cause.FIGURE_MISSING,
-                achieved=None,
-                missing=(missing,),
+                row, status=Status.UNKNOWN, reason=Cause.FIGURE_MISSING, achieved=None, missing=keys
             )
+        else:
+            yield replace(row, achieved=None) if interval else row
+
+
+def _missing_arbiter(blueprint: Blueprint, row: Row) -> AnswerKey | None:
+    """Whether the other array takes over by itself depends on the arbiter; no data is lost."""
+    if row.measure is Measure.RPO or not row.one_location:
+        return None
+    site = row.lost_sites[0]
+    if blueprint.clusters_at(site)[0].storage.arbiter is not Arbiter.NOT_STATED:
+        return None
+    return AnswerKey("site", site, "places.arbiter")
 
 
 def _missing_interval(blueprint: Blueprint, row: Row) -> AnswerKey | None:

@@ -161,6 +161,12 @@ WAYS = _rules(
         cites="asynchronous-volumes-need-an-operator",
     ),
     _way(
+        Mechanism.FORCE_ARRAY,
+        when(MEMBER_DOWN, Absent(PLATFORM_DOWN), array_offline=YES),
+        NEEDS_HOST,
+        cites="array-without-its-arbiter-waits",
+    ),
+    _way(
         Mechanism.RESTART,
         when(MEMBER_DOWN, Absent(PLATFORM_DOWN), restartable=YES),
         NEEDS_HOST,

@@ -38,6 +38,7 @@ _FATES: dict[Mechanism | None, tuple[str, str]] = {
     Mechanism.FORCED_COPY: (failures.OWN_COPY, "second_copy"),
     Mechanism.MANUAL_SWITCH: (failures.OWN_COPY, "second_copy"),
     Mechanism.SWITCH_VOLUMES: (failures.BY_HAND, "second_copy"),
+    Mechanism.FORCE_ARRAY: (failures.BY_HAND, ""),
     Mechanism.FORCED_HOSTS: (failures.BY_HAND, ""),
     Mechanism.START_REPLICA: (failures.BY_HAND, "replica_interval"),
     **dict.fromkeys(PLANNED_WAYS, (failures.BY_HAND, "second_copy")),
@@ -47,6 +48,7 @@ _FATES: dict[Mechanism | None, tuple[str, str]] = {
 _ACTS = {
     **{mechanism: mechanism.value for mechanism in PLANNED_WAYS},
     Mechanism.SWITCH_VOLUMES: "start-copies",
+    Mechanism.FORCE_ARRAY: "force-array",
     Mechanism.START_REPLICA: "start-copies",
     Mechanism.MANUAL_SWITCH: "check-own-copies",
     Mechanism.FORCED_QUORUM: "force-guest-quorum",
@@ -156,7 +158,7 @@ def with_fates(trial: Trial, estate: Estate) -> Failure:
     return replace(
         failure,
         fates=tuple(grouped),
-        acts=tuple(acts),
+        acts=tuple(dict.fromkeys(acts)),
         room=room,
         room_at=room_at,
         records=tuple(dict.fromkeys((*failure.records, *published))),

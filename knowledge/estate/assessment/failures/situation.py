@@ -34,7 +34,14 @@ from knowledge.estate.capacity.votes import YES, Loss
 from knowledge.guidance import guidance
 
 IN_GUEST = (Event.GUEST, Event.SERVICE)
-_TOTAL = {"site-lost", "no-host-left", "hosts-in-minority", "pool-short", "storage-lost"}
+_TOTAL = {
+    "site-lost",
+    "no-host-left",
+    "hosts-in-minority",
+    "pool-short",
+    "storage-lost",
+    "array-offline",
+}
 Situation = tuple[frozenset[str], Loss | None]
 """The facts about a workload after a failure, and its votes."""
 
@@ -140,7 +147,7 @@ class Estate:
         self, workload: Workload, failure: Failure, causes: set[str]
     ) -> Iterator[str]:
         """What is left if nothing but their votes stops the hosts."""
-        if causes != {"hosts-in-minority"}:
+        if causes - {"array-offline"} != {"hosts-in-minority"}:
             return
         cluster = self.blueprint.clusters[workload.cluster]
         pooled = cluster.storage.kind == "s2d"

@@ -25,6 +25,7 @@ _PLAIN = {
     Kind.LOAD_BALANCER: "load-balancer",
     Kind.USB_SERVER: "usb-server",
     Kind.WITNESS: "witness",
+    Kind.ARBITER: "witness",
     Kind.LINE: "line-mbps",
     Kind.CAMPUS_LINK: "campus-link",
     Kind.BACKUP_STORE: "backup-tb",

@@ -72,6 +72,9 @@ def _counted(part: Part) -> Iterator[Item]:
             kind = "third-place" if part.place == THIRD_PLACE else part.of
             purpose = "for-hosts" if part.clusters else "for-guests"
             yield Item(site, Kind.WITNESS, 1, kind, details=((purpose, ""),))
+        case PartKind.ARBITER:
+            where = (("at-third-place", ""),) if part.place == THIRD_PLACE else _building(part)
+            yield Item(site, Kind.ARBITER, part.count, details=where)
         case PartKind.LINE if part.clusters:
             yield Item(site, Kind.CAMPUS_LINK, 1)
 
@@ -139,6 +142,8 @@ def _array(
     where = _building(array) if alike == 1 else ()
     replicating = any(cluster.storage.replication.startswith("array") for cluster in clusters)
     feature: Values = (("replicating", ""),) if replicating else ()
+    if any(cluster.storage.is_active_active for cluster in clusters):
+        feature = (("active-active", ""),)
     if array.of != "smb3":  # a cluster reserves its disks on every kind of block storage
         feature += (("reservations", ""),)
     yield Item(site, Kind.STORAGE_SYSTEM, 1, array.of, details=(*purpose, *feature, *where))

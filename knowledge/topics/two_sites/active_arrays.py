@@ -1,0 +1,58 @@
+"""Arrays that are writable at both locations: their arbiter, and the witness disk on them."""
+
+from __future__ import annotations
+
+from knowledge.decisions import About
+from knowledge.rules import (
+    YES,
+    Finding,
+    Predicate,
+    Stage,
+    Task,
+    in_stage,
+    one_of,
+    rule,
+    unlike,
+    when,
+)
+from knowledge.terms import DISCOURAGED, WARNING
+
+_ACTIVE: dict[str, Predicate] = {
+    "host_cluster_chosen": YES,
+    "witness_two_places": YES,
+    "host_storage_chosen": unlike("s2d"),
+    "places_replication": one_of("array-active"),
+}
+_DISK = About("witness", "disk")
+
+RULES = in_stage(
+    Stage.LAYOUT,
+    rule(
+        "active_arrays_are_set_up_with_their_arbiter",
+        when(**_ACTIVE),
+        then=Task(id="set-up-active-arrays"),
+        cites=("active-arrays-need-an-arbiter", "preferred-array-goes-on-alone"),
+    ),
+    rule(
+        "other_array_waits_without_an_arbiter",
+        when(**_ACTIVE, places_arbiter=one_of("first", "none")),
+        then=Finding(id="arrays-wait-for-an-operator", severity=WARNING),
+        cites="array-without-its-arbiter-waits",
+    ),
+    rule(
+        "arbiter_is_lost_with_the_second_building",
+        when(**_ACTIVE, places_arbiter=one_of("second")),
+        then=Finding(id="arbiter-in-second-building", severity=WARNING),
+        cites=("active-arrays-need-an-arbiter", "preferred-array-goes-on-alone"),
+    ),
+    rule(
+        "witness_disk_needs_the_arbiter_at_a_third_place",
+        when(
+            witness_two_places=YES,
+            places_replication=one_of("array-active"),
+            places_arbiter=one_of("first", "second", "none"),
+        ),
+        then=(_DISK.objection(DISCOURAGED), _DISK.finding("disk-at-one-place", WARNING)),
+        cites=("disk-witness-lies-at-one-place", "witness-disk-on-active-arrays"),
+    ),
+)

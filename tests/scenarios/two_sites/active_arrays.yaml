@@ -1,0 +1,19 @@
+# Arrays that are writable at both locations. Model-labelled.
+- name: Only an arbiter at a third place lets active arrays take over and keep a witness disk.
+  covers: [active-arrays-need-an-arbiter, array-without-its-arbiter-waits, preferred-array-goes-on-alone, witness-disk-on-active-arrays]
+  design: |
+    sites:
+      - {name: Third, host_release: 2025, host_count: 4, shared_storage: {iscsi: yes}, witness: {two_places: yes}, places: {replication: array-active, arbiter: third-place}, wishes: {witness: disk}}
+      - {name: First, host_release: 2025, host_count: 4, shared_storage: {iscsi: yes}, witness: {two_places: yes}, places: {replication: array-active, arbiter: first}, wishes: {witness: disk}}
+      - {name: Second, host_release: 2025, host_count: 4, shared_storage: {iscsi: yes}, witness: {two_places: yes}, places: {replication: array-active, arbiter: second}}
+    workloads:
+      - {name: A, site: Third, product: other}
+      - {name: B, site: First, product: other}
+      - {name: C, site: Second, product: other}
+  expect:
+    decisions: {witness of Third: disk}
+    verdicts: {disk of witness of First: discouraged}
+    tasks: [set-up-active-arrays of Third, ask-the-storage-vendor of Third]
+    findings: [disk-at-one-place of First]
+    severities: {arrays-wait-for-an-operator of First: warning, arbiter-in-second-building of Second: warning}
+    absent_findings: [disk-at-one-place of Third, arrays-wait-for-an-operator of Third, arrays-wait-for-an-operator of Second]
