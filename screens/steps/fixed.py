@@ -16,7 +16,7 @@ from screens.questionnaire.widgets import Style, seed
 from screens.session import selection, state
 from screens.session.design_edits import Place, with_answers
 from screens.session.growth_edits import GROWTH
-from screens.steps import growth, host_models, owned
+from screens.steps import growth, host_models, other_vendors, owned
 from screens.steps.fields import ADVISED, grid, short_field
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current, ui_text
@@ -49,6 +49,9 @@ def show() -> None:
     with details(ui_text("screens.models"), "fixed-models") as models:
         if models.open:
             host_models.show()
+    with details(ui_text("screens.vendors"), "fixed-vendors") as vendors:
+        if vendors.open:
+            other_vendors.show(place)
 
 
 def _hinted(place: Place) -> Style:

@@ -203,11 +203,11 @@ def _note(canvas: Canvas, note: Note, left: float, y: float, room: float) -> Non
 
 
 def _icon(canvas: Canvas, x: float, y: float, kind: str) -> None:
-    if kind in (PartKind.WITNESS, HOST_WITNESS):
+    if kind in (PartKind.WITNESS, HOST_WITNESS, PartKind.ARBITER):
         icons.vote(canvas, x, y, 24)
     elif kind in (STORAGE, SHARED_ARRAY, PartKind.ARRAY):
         canvas.shape((x, y), (18, 21), PALE, NAVY, 2, "cylinder")
-    elif kind == PartKind.REPLICATION_LICENCE:
+    elif kind in (PartKind.REPLICATION_LICENCE, PartKind.REPLICATION_SOFTWARE):
         icons.licence(canvas, x, y)
     elif kind == PartKind.LOAD_BALANCER:
         icons.glyph(canvas, x, y, "balancer", GREEN)

@@ -35,7 +35,7 @@
   certainty: judgement
   reasoning:
     en: Otherwise the cluster's witness may favour the hosts whose storage system has gone offline.
-    ja: 合わせていないと、ストレージ装置がオフラインになった側のホストが、クォーラムを得るおそれがあるためである。
+    ja: 合わせていないと、ストレージ装置がオフラインになった側のホストを、クォーラム監視が優先するおそれがあるためである。
   checked: 2026-12-29
 
 - id: witness-disk-on-active-arrays

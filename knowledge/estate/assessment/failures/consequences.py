@@ -162,7 +162,7 @@ WAYS = _rules(
     ),
     _way(
         Mechanism.FORCE_ARRAY,
-        when(MEMBER_DOWN, Absent(PLATFORM_DOWN), array_offline=YES),
+        when(MEMBER_DOWN, Absent(PLATFORM_DOWN), restartable=YES, array_offline=YES),
         NEEDS_HOST,
         cites="array-without-its-arbiter-waits",
     ),
