@@ -14,6 +14,6 @@
     decisions: {witness of Third: disk}
     verdicts: {disk of witness of First: discouraged}
     tasks: [set-up-active-arrays of Third, ask-the-storage-vendor of Third]
-    findings: [disk-at-one-place of First]
+    findings: [disk-at-one-place of First, arrays-wait-for-an-operator of First]
     severities: {arrays-wait-for-an-operator of First: warning, arbiter-in-second-building of Second: warning}
     absent_findings: [disk-at-one-place of Third, arrays-wait-for-an-operator of Third, arrays-wait-for-an-operator of Second]
