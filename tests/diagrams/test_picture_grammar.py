@@ -376,7 +376,7 @@ def test_a_skype_pool_stands_in_one_building_and_stops_with_it(hosts):
         sites=[site + ", witness: {two_places: yes, azure: yes}, places: {replication: array}"],
     )
     check(picture.assessment)
-    for kind in ("place" if hosts == 4 else "smaller-place", "line"):
+    for kind in ("place" if hosts == 4 else "smaller-place", "line", "storage"):
         canvas = after(picture, kind)
         assert (set(names(canvas, "chip")), parts(canvas, "takeover")) == ({"lost"}, [])
         assert words(canvas, "band") == ["Skype", "stays down"]

@@ -170,7 +170,7 @@ class Estate:
 
     def _parts(self, failure: Failure) -> int:
         """Of how many equal parts of the cluster, hosts or locations, one fails."""
-        if failure.id in PLACES or "storage-switched" in failure.causes:
+        if _stops_one_place(failure):
             return 2
         hosts = self.blueprint.clusters[failure.cluster].hosts or 1
         # the machines of a host in maintenance have moved to the others
@@ -334,10 +334,14 @@ class Estate:
         return case.memory.best == packing.NO
 
 
+def _stops_one_place(failure: Failure) -> bool:
+    return failure.id in PLACES or "storage-switched" in failure.causes
+
+
 def _causes_for(workload: Workload, failure: Failure) -> frozenset[str]:
     if failure.id == "domain-controller" and workload.product == CONTROLLER:
         return failure.causes | {"guest-failed"}
-    if failure.id in PLACES and workload.stays_in_one_place:
+    if _stops_one_place(failure) and workload.stays_in_one_place:
         return failure.causes | {"site-lost"}  # at worst, it is the place of all its machines
     return failure.causes
 
