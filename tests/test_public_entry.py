@@ -33,6 +33,8 @@ def test_the_entry_and_the_verbs_agree(tmp_path, rto, status, code):
     assert result.to_dict()["clusters"][0]["hosts"] >= 2
     for verb, text in (("assess", result.to_json("ja")), ("report", report(result, "ja"))):
         arguments = [verb, str(path), "--as-of", DAY, "--lang", "ja", "-o", str(output)]
+        if verb == "report":
+            arguments += ["--pictures", "mermaid"]
         assert advise.main(arguments) == code
         assert output.read_text(encoding="utf-8") == text
 

@@ -268,7 +268,7 @@ def test_a_single_host_is_not_said_to_restart_its_machines(hosts, restarts):
     text = report(advice, "en")
     unprotected = [row["VMs"] for row in protection(text) if "cluster" not in row[LOCAL]]
     assert unprotected == ([] if restarts else ["EDGE"])
-    assert ("EDGE<br/>1 VM<br/>restarts on another host" in text) == restarts
+    assert ("EDGE<br/>1 VM, restarts on another host" in text) == restarts
     assert "1 hosts" not in text
 
 

@@ -285,5 +285,6 @@ def _span(calculated: Row, qualified: Row) -> Span | None:
     if qualified.status is Status.UNKNOWN:
         return None
     if qualified.achieved is None:
-        return inf, inf
+        lacks_figure = calculated.achieved and qualified.status is not Status.NOT_MET
+        return None if lacks_figure else (inf, inf)
     return qualified.achieved if qualified.achieved == calculated.achieved else None
