@@ -243,9 +243,9 @@ def screens_offered(page: Page, language: str) -> Iterator[str]:
 
 
 def outcomes(page: Page, language: str) -> Locator:
-    """The table of what happens, which names each workload; its tab is opened."""
-    tab(page, "overview", language)
-    return widget(page, "what-happens")
+    """The tab Why, opened; it names each workload."""
+    tab(page, WHY, language)
+    return page.get_by_role("tabpanel")
 
 
 def look_at(page: Page, name: str) -> None:
