@@ -81,7 +81,7 @@ column.why: {en: What it is for, ja: 用途と分ける理由}
 division: {en: Clusters, ja: クラスターの分け方}
 division.about: {en: "The VMs are divided among the clusters {table}.", ja: "仮想マシンは、表 {table} のクラスターに分けて配置する。"}
 division.general: {en: "Runs all VMs that need no dedicated hosts.", ja: "専用のホストを必要としない仮想マシンを配置する。"}
-division.asked: {en: "Kept apart as specified.", ja: 指定に従って分離する。}
+division.asked: {en: "Kept apart by a setting of this design.", ja: 本設計の設定により分離する。}
 division.source: {en: "Stays separate, as today, on the assumption that security or licensing requires it.", ja: "セキュリティまたはライセンス上の分離が必要とみなし、現行どおり専用のホストを使用する。"}
 division.licences: {en: "Runs the SQL Server VMs. Licensing these hosts takes fewer Enterprise licences than licensing each VM.", ja: "専用のホストにすると、SQL Server Enterprise のライセンスが仮想マシン単位の場合より少なくて済む。"}
 division.exchange: {en: "Keeps Exchange's limit from applying to other VMs. Exchange supports {per_core} vCPUs per core at most.", ja: "ほかの仮想マシンに Exchange の制限が及ばないように分離する。Exchange は、1 コアあたり {per_core} vCPU までをサポートする。"}

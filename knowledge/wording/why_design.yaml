@@ -121,7 +121,7 @@ combining.allow: {en: "This design follows Microsoft and allows the combination.
 combining.against: {en: "Two layers of clusters are harder to run.", ja: "クラスターの二層化により、運用が複雑になる。"}
 combining.unused: {en: "No VM runs in a guest cluster with shared disks.", ja: "本設計では、ディスクを共有するゲスト クラスターは使用しない。"}
 combining.would-need: {en: "Such a cluster would need one of these kinds of shared storage:", ja: "使用する場合は、次のいずれかの共有ストレージが必要である。"}
-combining.used.specified: {en: "For {whom}, the two are combined as specified.", ja: "{whom}は、指定に従って併用する。"}
+combining.used.specified: {en: "For {whom}, combining the two is fixed for the design.", ja: "{whom}は、併用することが確定済みである。"}
 combining.used.slow-restart: {en: "For {whom}, the two are combined because a restart can take too long.", ja: "{whom}は、再起動では間に合わないおそれがあるため併用する。"}
 combining.used.best: {en: "For {whom}, the two are combined because no other method suits the requirements better.", ja: "{whom}は、ほかに要件に適した方式がないため併用する。"}
 combining.storage: {en: The shared storage is among the settings., ja: 共有ストレージは基盤設計に示す。}
