@@ -26,6 +26,7 @@ from knowledge.text.estate.places import cluster_name
 from knowledge.text.explanation import option_label
 from knowledge.text.sentences import comma_list
 
+_OVER_ISCSI = storage_linked_by(Link.ISCSI)
 ATTACHED = storage_linked_by(Link.FC, Link.SAS)
 """Storage on adapters of its own, which are not among the numbered ports."""
 INSIDE = ("s2d", "local")
@@ -173,9 +174,9 @@ class HostNetworks:
         kind = self.storage.kind if self.storage else ""
         iscsi = sorted({port.switch for port in self.ports if port.networks[0] not in CONVERGING})
         result = []
-        if self.storage and kind in ("iscsi", "smb3"):
-            result.append((self.storage, (kind == "iscsi" and iscsi) or self.switches))
-        if iscsi and kind != "iscsi":
+        if self.storage and kind in storage_linked_by(Link.ISCSI, Link.SMB):
+            result.append((self.storage, (kind in _OVER_ISCSI and iscsi) or self.switches))
+        if iscsi and kind not in _OVER_ISCSI:
             guests = all("iscsi-host" not in port.networks for port in self.ports)
             name = self.text("storage.guests" if guests else "storage.iscsi")
             result.append((Box("iscsi", name), iscsi))
@@ -191,7 +192,7 @@ class HostNetworks:
     def _needed(self) -> set[str]:
         """The kinds of traffic that the hosts surely have."""
         kinds = CONVERGING if self.cluster.clustered else ("guest-service", "management")
-        if self.cluster.storage.kind == "iscsi":
+        if self.cluster.storage.kind in _OVER_ISCSI:
             return {*kinds, "iscsi-host"}
         return set(kinds)
 

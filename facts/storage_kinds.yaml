@@ -5,6 +5,12 @@
 # offers    what the hosts see (`Offers` in storage_kinds.py)
 # link      what connects them to it (`Link`)
 # traits    `StorageTrait` in storage_kinds.py
+virtual-san:  # first, since whoever states it beside iSCSI means the protocol that it offers
+  name: {en: "Another vendor's virtual SAN", ja: 他社製の仮想 SAN}
+  listed: 6
+  offers: disks
+  link: iscsi
+  traits: [mirrors-local-disks]
 fc-san:
   name: {en: FC-SAN, ja: FC-SAN}
   listed: 1

@@ -11,7 +11,13 @@ from types import MappingProxyType
 from facts.copy_kinds import CopyTrait, Keeps, copies_keeping, copies_with, copy_kinds
 from facts.question_bank import field_of
 from facts.sections.overrides import Override
-from facts.storage_kinds import Offers, storage_kinds, storage_offering
+from facts.storage_kinds import (
+    Offers,
+    StorageTrait,
+    storage_kinds,
+    storage_offering,
+    storage_with,
+)
 from knowledge.rules import (
     YES,
     Chosen,
@@ -29,6 +35,9 @@ from knowledge.terms import Severity, Verdict
 
 BLOCK_STORAGE = storage_offering(Offers.DISKS)
 """Kinds of host storage whose disks every host of a cluster sees."""
+VIRTUAL_SANS = storage_with(StorageTrait.MIRRORS_LOCAL_DISKS)
+BLOCK_ARRAYS = tuple(kind for kind in BLOCK_STORAGE if kind in storage_with(StorageTrait.ARRAY))
+"""Those of them that are a device apart from the hosts."""
 CSV_STORAGE = storage_offering(Offers.DISKS, Offers.POOL)
 """Kinds of host storage that carry Cluster Shared Volumes."""
 GUEST_LAYERS = ("application", "nothing", "guest-nlb", "load-balancer", "guest-cluster")

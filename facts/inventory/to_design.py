@@ -211,7 +211,11 @@ def _running_site(hosts: Sequence[ListedHost]) -> dict[str, Value]:
 
 
 def _storage_questions() -> list[str]:
-    return [key for key in by_id("site") if key.startswith("shared_storage.")]
+    return [
+        key
+        for key, question in by_id("site").items()
+        if key.startswith("shared_storage.") and question.may_be_proposed
+    ]
 
 
 def _cluster_size(hosts: Sequence[ListedHost]) -> dict[str, int]:

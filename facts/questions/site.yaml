@@ -196,6 +196,56 @@
   help:
     en: "Storage Spaces Direct (S2D) turns the local disks of several hosts into shared storage, as vSAN does in vSphere. A host cluster needs storage that every host can access."
     ja: "S2D は、複数ホストの内蔵ディスクを共有ストレージとして使用する機能で、vSphere の vSAN にあたります。ホスト クラスターには、すべてのホストから使用できるストレージが必要です。"
+- id: shared_storage.virtual-san
+  kind: word
+  rare: true
+  change: purchase
+  words: *yes_no
+  default: "no"
+  label: {en: "Another vendor's virtual SAN", ja: "他社製の仮想 SAN"}
+  title: {en: "Does another vendor's virtual SAN mirror the local disks of the hosts?", ja: "他社製の仮想 SAN で、ホストの内蔵ディスクをミラーしますか"}
+  help:
+    en: "A virtual SAN, such as StarWind Virtual SAN, StorMagic SvSAN or DataCore SANsymphony, mirrors local disks and offers them to the hosts as shared iSCSI storage. It is judged on two or three hosts in one location, and never proposed."
+    ja: "仮想 SAN は、内蔵ディスクをミラーし、iSCSI の共有ストレージとしてホストに提供するソフトウェアです。StarWind Virtual SAN、StorMagic SvSAN、DataCore SANsymphony などがあります。1 か所に置いた 2～3 台のホストの場合に判定します。本ツールから提案することはありません。"
+- id: virtual_san.copies
+  kind: count
+  change: purchase
+  least: 2
+  most: 3
+  default: 2
+  ask_when: &virtual_san {shared_storage.virtual-san: ["yes"]}
+  label: {en: "Copies in the virtual SAN", ja: "仮想 SAN のコピー数"}
+  title: {en: "On how many hosts does the virtual SAN keep a copy of the data?", ja: "仮想 SAN は、何台のホストにデータのコピーを保持しますか"}
+  help:
+    en: "Each of these hosts needs local disks for all the volumes."
+    ja: "コピーを保持するホストごとに、全ボリューム分の内蔵ディスクが必要です。"
+- id: virtual_san.arbiter
+  kind: word
+  change: settings
+  words:
+    not-stated: {en: Not stated, ja: 記入なし}
+    outside: {en: Outside the hosts that hold a copy, ja: コピーを保持するホストの外部}
+    heartbeat: {en: "No arbiter, only heartbeat links", ja: アービターなし (ハートビートのみ)}
+    same-cluster: {en: On a host that holds a copy, ja: コピーを保持するホスト上}
+  default: not-stated
+  ask_when: *virtual_san
+  label: {en: "Arbiter of the virtual SAN", ja: "仮想 SAN のアービター"}
+  title: {en: "Where does the arbiter of the virtual SAN run?", ja: "仮想 SAN のアービターは、どこに置きますか"}
+  help:
+    en: "The arbiter decides which of two copies goes on when they lose contact. StorMagic and StarWind call it a witness; it is not the witness of the cluster. With two copies and no answer, the verdict is unknown."
+    ja: "アービターは、2 つのコピーが互いに通信できなくなったときに、どちらが処理を継続するかを決めます。StorMagic と StarWind では Witness と呼びますが、クラスターのクォーラム監視とは別のものです。コピー数が 2 で記入がない場合は、判定できません。"
+- id: virtual_san.memory
+  kind: count
+  least: 0
+  most: 1024
+  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  default: not-stated
+  ask_when: *virtual_san
+  label: {en: "Memory of the virtual SAN per host (GB)", ja: "仮想 SAN のメモリ (ホストあたり GB)"}
+  title: {en: "How much memory does the virtual SAN take on each host, in GB?", ja: "仮想 SAN は、ホスト 1 台あたり何 GB のメモリを使用しますか"}
+  help:
+    en: "The vendor's figure for its appliance, with its cache. It is taken from the memory for VMs. Without an answer, the verdict is unknown."
+    ja: "ベンダーが示すアプライアンスのメモリ容量 (キャッシュを含む) です。仮想マシン用のメモリから差し引きます。記入がない場合は、判定できません。"
 - id: witness.two_places
   kind: word
   change: purchase
@@ -207,6 +257,7 @@
     - {shared_storage.shared-sas: ["yes"]}
     - {shared_storage.smb3: ["yes"]}
     - {shared_storage.s2d: ["yes"]}
+    - *virtual_san
   label: {en: "Hosts in two locations", ja: "ホストの分散設置 (2 か所)"}
   title: {en: "Are the hosts of one cluster divided between two rooms or buildings that can fail independently?", ja: "1 つのクラスターのホストを、火災や停電が同時に及ばない 2 つの部屋または建物に分けて設置しますか"}
   help:
@@ -300,6 +351,7 @@
     shared_storage.fc-san: {"yes": &clustering [enterprise, standard]}
     shared_storage.iscsi: {"yes": *clustering}
     shared_storage.shared-sas: {"yes": *clustering}
+    shared_storage.virtual-san: {"yes": *clustering}
   ask_when:
     - {shared_storage.s2d: ["yes"]}
     - {host_release: ["2008R2"]}

@@ -43,6 +43,7 @@
     shared_storage.iscsi: ["no"]
     shared_storage.smb3: ["no"]
     shared_storage.s2d: ["no"]
+    shared_storage.virtual-san: ["no"]
   label: {en: "Switches for standalone hosts", ja: "スタンドアロン ホストのスイッチ数"}
   title: {en: "To how many switches are the standalone hosts connected?", ja: "スタンドアロン ホストを何台のスイッチに接続しますか"}
   help:
@@ -91,6 +92,7 @@
     - {shared_storage.iscsi: ["yes"], host_release: ["2016", "2019", "2022", "2025"]}
     - {shared_storage.shared-sas: ["yes"], host_release: ["2016", "2019", "2022", "2025"]}
     - {shared_storage.smb3: ["yes"], host_release: ["2016", "2019", "2022", "2025"]}
+    - {shared_storage.virtual-san: ["yes"], host_release: ["2016", "2019", "2022", "2025"]}
   label: {en: "RDMA for live migration", ja: "ライブ マイグレーション用の RDMA"}
   title: {en: "Can live migration use RDMA with at least 5 Gbps?", ja: "ライブ マイグレーションに RDMA を使用し、5 Gbps 以上の帯域幅を割り当てられますか"}
   help:

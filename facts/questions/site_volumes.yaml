@@ -27,6 +27,7 @@
     - {shared_storage.fc-san: ["yes"]}
     - {shared_storage.iscsi: ["yes"]}
     - {shared_storage.shared-sas: ["yes"]}
+    - {shared_storage.virtual-san: ["yes"]}
     - {shared_storage.s2d: ["yes"]}
   label: {en: "Preferred file system of the CSVs", ja: "希望する CSV のファイル システム"}
   title: {en: "Preference: file system of the CSVs", ja: "希望: CSV のファイル システム"}

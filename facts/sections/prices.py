@@ -22,6 +22,7 @@ class Kind(StrEnum):
     DRIVE = "drive"
     CACHE_DRIVE = "cache-drive"
     HOST_CAPACITY = "host-capacity"
+    STORAGE_SOFTWARE = "storage-software"
     STORAGE_SYSTEM = "storage-system"
     FILE_SERVER = "file-server"
     ARRAY_CAPACITY = "array-capacity"

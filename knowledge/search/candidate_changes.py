@@ -201,8 +201,10 @@ def _sizes(assessment: Assessment, cluster: Cluster, row: Row) -> Iterator[Chang
     elif row.measure is Measure.PROCESSORS:
         yield _site(cluster, "host_cores", _orderable_cores(int(values["cores"])))
     elif row.measure is Measure.MEMORY:
-        if int(values["per_host"]) > (cluster.host.memory_gb or 0):
-            yield _site(cluster, "host_memory", values["per_host"])
+        if int(values["per_host"]) > (cluster.memory_per_host or 0):
+            yield _site(
+                cluster, "host_memory", int(values["per_host"]) + cluster.storage.appliance_gb
+            )
         more = int(values.get("more_hosts", 1)) * (1 + cluster.stretched)
         yield _site(cluster, "host_count", hosts + more)
     elif cluster.storage.kind != "s2d":
@@ -294,7 +296,9 @@ def _platform(cluster: Cluster, row: Row) -> Iterator[Changes]:
         yield _site(cluster, "witness.share", "outside") | _site(cluster, "wishes.witness", "none")
     if causes & PLATFORM_STOPS or (Cause.QUORUM_IS_LOST in causes and row.event is Event.HOST):
         yield _site(cluster, "host_count", (cluster.hosts or 0) + 1)
-    if Cause.STORAGE_STOPS in causes:
+    if Cause.STORAGE_STOPS in causes and cluster.storage.is_virtual_san:
+        yield _site(cluster, "virtual_san.arbiter", "outside")
+    elif Cause.STORAGE_STOPS in causes:
         yield _site(cluster, "places.replication", "array")
     if row.event is Event.SITE and cluster.storage.waits_for_operator:
         yield _site(cluster, "places.arbiter", "third-place")

@@ -400,3 +400,27 @@
   edition: "2026"
   read_on: 2026-12-29
   note: Only the opening was read; the year is that of the copy.
+
+- id: stormagic-svsan-faq
+  title: StorMagic SvSAN FAQ
+  publisher: StorMagic
+  url: https://stormagic.com/svsan/svsan-faq/
+  edition: "2026"
+  read_on: 2026-12-29
+  note: The opening was read. It bears no date; the year is that of reading.
+
+- id: stormagic-witness
+  title: SvSAN Witness Data Sheet
+  publisher: StorMagic
+  url: https://stormagic.com/resources/data-sheets/svsan-witness-data-sheet/
+  edition: "2020-07-22"
+  read_on: 2026-12-29
+  note: The opening was read.
+
+- id: starwind-heartbeat
+  title: Heartbeat Failover Strategy (StarWind VSAN Help)
+  publisher: StarWind
+  url: https://www.starwindsoftware.com/help/HeartbeatFailoverStrategy.html
+  edition: "2026"
+  read_on: 2026-12-29
+  note: The opening was read. It bears no date; the year is that of reading.

@@ -51,6 +51,13 @@
   hosts: host-cluster-restarts-machines
   equipment: [storage-system]
   asks: [san-is-run-beside-the-hosts]
+- id: virtual-san
+  family: hyper-converged
+  on_request: "yes"
+  answers: {shared_storage.virtual-san: "yes"}
+  hosts: host-cluster-restarts-machines
+  equipment: [drives]
+  asks: [virtual-san-is-the-vendors]
 - id: standalone
   family: standalone
   answers:

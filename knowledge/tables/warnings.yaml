@@ -37,6 +37,7 @@
     outside-disks-not-copied: {undermines: [{status: not-met, via: [start-replica, manual-switch, start-in-azure], measures: data}]}
     shared-disks-not-copied: {undermines: [{status: not-met, via: [start-replica], measures: data}]}
     further-copies-unconfirmed: {undermines: [{status: at-risk, via: [start-replica]}]}
+    virtual-san-may-split: {nothing: second-fault}
     iscsi-disks-not-copied: {undermines: [{status: at-risk, event: site-loss, measures: data, asks: second_copy.data}]}
     iscsi-disks-not-in-host-backup:
       undermines:
@@ -74,6 +75,7 @@
     storage-in-one-place: {judged_by: nothing-takes-over}
     disk-at-one-place: {judged_by: cluster-stops}
     arrays-wait-for-an-operator: {judged_by: force-array}
+    arbiter-beside-a-copy: {judged_by: nothing-takes-over}
     arbiter-in-second-building: {undermines: [{status: at-risk, event: site-loss, via: [restart, takeover, copy-takeover, other-controller], cure: {places.arbiter: third-place}}]}
     more-hosts-in-one-place: {judged_by: cluster-stops}
     reserve-short: {judged_by: memory-short}
@@ -152,6 +154,8 @@
     exchange-on-replicated-volumes: {undermines: [{status: at-risk}]}
     product-rules-out-copied-machines: {undermines: [{status: not-met, via: [start-replica]}]}
     copied-machines-unconfirmed: {undermines: [{status: at-risk, via: [start-replica]}]}
+    virtual-san-beyond-what-is-known: {undermines: [{status: at-risk}]}
+    more-copies-than-hosts: {undermines: [{status: not-met, cure: {virtual_san.copies: 2}}]}
     azure-does-not-extend-a-replica: {nothing: design-avoids-it}
     host-backup-not-for-product: {undermines: [{status: at-risk, via: *restores, measures: data, cure: {machine_backup: in-guests}}]}
     exchange-on-a-file-share: {nothing: setting}

@@ -21,6 +21,8 @@ site:
   shared_storage.s2d: ["yes"]
   witness.two_places: ["yes"]
   places.replication: [array, storage-replica, array-asynchronous, storage-replica-asynchronous]
+  shared_storage.virtual-san: []
+  virtual_san.arbiter: [outside]
   places.arbiter: [third-place]
   places.round_trip: [up-to-1, up-to-5]
   places.replicated_tb: less

@@ -11,6 +11,7 @@ ORDER = (
     "storage.s2d",
     "storage.s2d_resiliency",
     "storage.file_shares",
+    "storage.virtual_san",
     "guests.guest_cluster",
     "guests.guest_nodes",
     "guests.guest_storage",

@@ -316,6 +316,8 @@ reason.server-backup-keeps-no-history: {en: "On a shared folder, Windows Server 
 reason.backup-older-than-tombstone-lifetime: {en: "A backup of the directory can be used only within the tombstone lifetime, by default {days} days.", ja: "ディレクトリのバックアップを使用できるのは、廃棄 (Tombstone) の有効期間 (既定は {days} 日) 内に限られる。"}
 reason.mirror-is-refused: {en: "The storage cannot be mirrored between the two locations as planned.", ja: "2 か所の間で、計画どおりにストレージをミラーリングできない。"}
 reason.outside-disks-not-copied: {en: "The copy leaves out the data outside the virtual hard disks.", ja: "仮想ハード ディスク以外に置いたデータは、複製に含まれない。"}
+reason.more-copies-than-hosts: {en: "The virtual SAN is to keep more copies than there are hosts.", ja: "仮想 SAN のコピー数が、ホスト数を超えている。"}
+reason.virtual-san-beyond-what-is-known: {en: "A virtual SAN is judged only on two or three hosts in one location.", ja: "仮想 SAN を判定できるのは、1 か所に置いた 2～3 台のホストの場合だけである。"}
 reason.arbiter-in-second-building: {en: "The arbiter is lost with building 2, and whether the storage then goes on depends on its vendor.", ja: "アービターは建物 2 とともに停止する。その場合にストレージが継続するかは、製品による。"}
 reason.copied-machines-unconfirmed: {en: "It is not documented that this deployment can be started from copies of its VMs.", ja: "この構成を仮想マシンの複製から起動できるかは、公開資料で確認できない。"}
 reason.product-rules-out-copied-machines: {en: "The product does not support starting a copy of its VMs.", ja: "この製品では、仮想マシンの複製からの起動がサポートされない。"}
@@ -415,6 +417,8 @@ hint.server-backup-keeps-no-history: {en: "Use a backup product with a retention
 hint.backup-older-than-tombstone-lifetime: {en: "Give the domain controllers a limit of their own within that lifetime.", ja: "ドメイン コントローラーには、この有効期間内の要件を個別に設定する。"}
 hint.mirror-is-refused: {en: "First correct the configuration that cannot be built.", ja: "まず、構築できない構成を修正する。"}
 hint.outside-disks-not-copied: {en: "Move the data into virtual hard disks, or replicate it by the array.", ja: "データを仮想ハード ディスクに移すか、ストレージ装置の機能で複製する。"}
+hint.more-copies-than-hosts: {en: "Keep two copies, or add a host.", ja: "コピー数を 2 にするか、ホストを追加する。"}
+hint.virtual-san-beyond-what-is-known: {en: "Have the vendor confirm the layout and its failures, and test them.", ja: "構成と障害時の動作をベンダーに確認し、試験する。"}
 hint.arbiter-in-second-building: {en: "Run the arbiter at a third location or in the cloud.", ja: "アービターを第 3 の拠点またはクラウドに置く。"}
 hint.copied-machines-unconfirmed: {en: "Have both vendors confirm it and test it, or use the product's own replication.", ja: "両方のベンダーに確認して試験するか、製品独自の複製機能を使用する。"}
 hint.product-rules-out-copied-machines: {en: "Use the product's own replication, or restore it from a backup.", ja: "製品独自の複製機能を使用するか、バックアップから復元する。"}

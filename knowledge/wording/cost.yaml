@@ -18,6 +18,7 @@ group.array: {en: storage systems, ja: ストレージ装置}
 group.network: {en: switches and ports, ja: スイッチとポート}
 group.load-balancer: {en: load balancers, ja: ロード バランサー}
 group.usb-server: {en: USB device servers, ja: USB デバイス サーバー}
+group.storage-software: {en: virtual SAN software, ja: 仮想 SAN ソフトウェア}
 group.arbiter: {en: the arbiter of the storage, ja: ストレージのアービター}
 group.replication-software: {en: replication software, ja: 複製ソフトウェア}
 group.witness: {en: the witness, ja: クォーラム監視}

@@ -137,7 +137,11 @@ matter.disks-not-in-host-backup: *shared-data-not-in-host-backup
 matter.raw-disks-not-in-host-backup: *shared-data-not-in-host-backup
 matter.outside-disks-not-copied: &outside-disks-not-copied {en: "How will the disks that are not replicated reach the recovery site for {whom}?", ja: "{whom}の、複製されないディスクの災害対策"}
 matter.iscsi-disks-not-copied: *outside-disks-not-copied
+matter.more-copies-than-hosts: {en: "Correct the copies of the virtual SAN of {whom}?", ja: "{whom}の仮想 SAN のコピー数の見直し"}
+matter.virtual-san-beyond-what-is-known: {en: "Does the vendor confirm the virtual SAN of {whom}?", ja: "{whom}の仮想 SAN の構成の確認"}
 matter.arbiter-in-second-building: {en: "Move the arbiter of {whom} to a third location?", ja: "{whom}のアービターの設置場所"}
+matter.arbiter-beside-a-copy: {en: "Move the arbiter of {whom} off the hosts?", ja: "{whom}の仮想 SAN のアービターの設置場所"}
+matter.virtual-san-may-split: {en: "Add an arbiter to the virtual SAN of {whom}?", ja: "{whom}の仮想 SAN へのアービターの追加"}
 matter.arrays-wait-for-an-operator: {en: "Move the arbiter of {whom} to a third location?", ja: "{whom}のアービターの設置場所"}
 matter.copied-machines-unconfirmed: {en: "Can {whom} be started from copies of the VMs?", ja: "{whom}を仮想マシンの複製から起動できるかの確認"}
 matter.product-rules-out-copied-machines: {en: "Protect {whom} in a way that the product supports?", ja: "{whom}の複製方式の見直し"}

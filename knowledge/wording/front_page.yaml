@@ -21,6 +21,7 @@ storage.s2d: {en: Storage Spaces Direct, ja: 記憶域スペース ダイレク�
 storage.iscsi: {en: iSCSI storage, ja: iSCSI ストレージ}
 storage.fc-san: {en: Fibre Channel storage, ja: FC ストレージ}
 storage.shared-sas: {en: shared SAS storage, ja: 共有 SAS ストレージ}
+storage.virtual-san: {en: "a virtual SAN", ja: "仮想 SAN"}
 storage.smb3: {en: SMB 3 storage, ja: SMB 3 ストレージ}
 in-guests: {en: "For {whom}, we add redundancy inside the guests ({method}).", ja: "{whom}は、{method}で冗長化する。"}
 copies: {en: "Copies from {sources} are kept at {target}.", ja: "{sources}の複製は、{target}に置く。"}

@@ -76,6 +76,7 @@ topic.host_storage: {en: Storage of the host cluster, ja: ホスト クラスタ
 topic.s2d: {en: Storage Spaces Direct, ja: 記憶域スペース ダイレクト (S2D)}
 topic.s2d_resiliency: {en: Resiliency of S2D volumes, ja: S2D ボリュームの回復性}
 topic.file_shares: {en: File servers for VMs, ja: 仮想マシン用のファイル サーバー}
+topic.virtual_san: {en: Virtual SANs of other vendors, ja: 他社製の仮想 SAN}
 topic.guest_cluster: {en: Guest cluster, ja: ゲスト クラスター}
 topic.guest_nodes: {en: Nodes of the guest cluster, ja: ゲスト クラスターのノード}
 topic.guest_storage: {en: Storage of the guest cluster, ja: ゲスト クラスターのストレージ}

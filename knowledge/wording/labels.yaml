@@ -55,6 +55,7 @@ option.platform.host-cluster: {en: host cluster, ja: ホスト クラスター}
 option.host_storage.fc-san: {en: FC-SAN, ja: FC-SAN}
 option.host_storage.iscsi: {en: iSCSI, ja: iSCSI}
 option.host_storage.shared-sas: {en: shared SAS, ja: 共有 SAS}
+option.host_storage.virtual-san: {en: "virtual SAN", ja: "仮想 SAN"}
 option.host_storage.smb3: {en: SMB 3 file share, ja: SMB 3 ファイル共有}
 option.host_storage.s2d: {en: Storage Spaces Direct (S2D), ja: 記憶域スペース ダイレクト (S2D)}
 option.guest_layer.application: {en: high availability of the application, ja: アプリケーション独自の高可用性機能}

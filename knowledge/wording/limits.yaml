@@ -30,7 +30,7 @@ ignored: {en: "{count} stated answers, which other answers leave without effect.
 times: {en: "Actual outages. All times are planning ranges; measure them in the acceptance tests.", ja: 実際の停止時間 (本書の値は計画上の目安であり、受け入れ試験で測定する)}
 operator: {en: "That an operator is on call and has rehearsed each manual failover.", ja: 手動の切り替えに必要な体制 (担当者が常時対応でき、手順を訓練済みであることを前提とする)}
 licences: {en: "Licence terms. Have the reseller confirm them before ordering.", ja: ライセンス条件 (発注前に販売店に確認する)}
-absent: {en: "Storage Replica inside guests, Azure Local and other vendors' virtual SANs. The verdicts assume that none is used.", ja: "ゲスト内の記憶域レプリカ、Azure Local、他社製の仮想 SAN (判定は、いずれも使用しないことを前提とする)"}
+absent: {en: "Storage Replica inside guests, Azure Local, and other vendors' replication or storage software that this document does not name. The verdicts assume that none is used.", ja: "ゲスト内の記憶域レプリカ、Azure Local、本書に記載のない他社製の複製製品とストレージ ソフトウェア (判定は、いずれも使用しないことを前提とする)"}
 others: {en: "Backup products, security and access rights, and performance tuning, which this document does not cover.", ja: バックアップ製品の選定、セキュリティとアクセス権、性能調整 (本書の対象外)}
 stated.title: {en: "Further values used", ja: "設計に使用したその他の値"}
 column.item: {en: Item, ja: 項目}

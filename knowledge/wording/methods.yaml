@@ -98,7 +98,7 @@ price.none: {en: "It is preferred to the recommended method ({method}), at no co
 price.outage: {en: "an outage of {own} instead of {other}", ja: "停止時間が{other}から{own}に延びる"}
 price.loss: {en: "a loss of {own} instead of {other}", ja: "データ損失が{other}から{own}に増える"}
 price.adds: {en: "{what}", ja: "{what}が必要になる"}
-no-storage.site: {en: This design has no shared storage that these hosts could use. Other vendors' virtual SANs and disk mirrors are not considered., ja: これらのホストで使用できる共有ストレージが、本設計にはない。他社製の仮想 SAN やディスク ミラーは想定していない。}
+no-storage.site: {en: This design has no shared storage that these hosts could use. Other vendors' virtual SANs and disk mirrors are not proposed; a virtual SAN can be stated., ja: これらのホストで使用できる共有ストレージが、本設計にはない。他社製の仮想 SAN やディスク ミラーは提案しない。仮想 SAN は、指定があれば判定する。}
 no-storage.workload: {en: This design has no storage that these guests could share., ja: これらのゲストで共有できるストレージが、本設計にはない。}
 cure.host-loss: {en: "change the protection of {who} to “{method}”", ja: "{who}のサイト内の保護方式を「{method}」にする"}
 cure.site-loss: {en: "protect {who} against the loss of the site by “{method}”", ja: "{who}の災害対策の方式を「{method}」にする"}

@@ -52,6 +52,7 @@ item.load-balancer: {en: "Load balancer, appliance or virtual", ja: "ロード �
 item.usb-server: {en: "USB device server", ja: "USB デバイス サーバー"}
 item.witness: {en: "Witness", ja: "クォーラム監視"}
 item.arbiter: {en: "Arbiter of the storage", ja: "ストレージのアービター"}
+item.storage-software: {en: "Virtual SAN software, for each host", ja: "仮想 SAN ソフトウェア (ホストの台数)"}
 item.line: {en: "Line bandwidth for copies", ja: "複製用の回線帯域"}
 item.campus-link: {en: "Redundant link between the two locations, as fast as the storage network", ja: "2 つの設置場所を結ぶ冗長回線 (ストレージ用ネットワークと同じ速度)"}
 item.backup-capacity: {en: "Off-site backup capacity for one full copy", ja: "遠隔地バックアップの容量 (フル バックアップ 1 世代分)"}
@@ -87,6 +88,7 @@ type.fc-san: {en: "Fibre Channel", ja: "ファイバー チャネル"}
 type.fc: {en: "Fibre Channel", ja: "ファイバー チャネル"}
 type.iscsi: {en: "iSCSI", ja: "iSCSI"}
 type.shared-sas: {en: "shared SAS", ja: "共有 SAS"}
+type.virtual-san: {en: "virtual SAN", ja: "仮想 SAN"}
 type.sas: {en: "SAS", ja: "SAS"}
 type.smb3: {en: "SMB 3", ja: "SMB 3"}
 type.1g: {en: "1 Gbps", ja: "1 Gbps"}
@@ -116,6 +118,9 @@ detail.per-array: {en: "{value} TB in each", ja: "装置あたり {value} TB"}
 detail.iops: {en: "for {value} IOPS at the site", ja: "サイト全体で {value} IOPS"}
 detail.replicating: {en: "with replication", ja: "レプリケーション機能付き"}
 detail.active-active: {en: "writable at both locations", ja: "アクティブ/アクティブ構成に対応"}
+detail.per-copy: {en: "{value} TB in each host that holds a copy", ja: "コピーを保持するホストごとに {value} TB"}
+detail.for-mirror: {en: "for the mirror links of the virtual SAN", ja: "仮想 SAN のミラー用"}
+detail.outside-hosts: {en: "outside the hosts that hold a copy", ja: "コピーを保持するホストの外部に設置"}
 detail.at-third-place: {en: "at a third location or in the cloud", ja: "第 3 の拠点またはクラウドに設置"}
 detail.reservations: {en: "with SCSI-3 persistent reservations", ja: "SCSI-3 の永続的予約に対応"}
 detail.to: {en: "to {value}", ja: "{value}向け"}
@@ -147,6 +152,7 @@ brief.array-capacity: {en: "{n} of usable storage", ja: "実効容量{n}"}
 brief.azure-instance.one: {en: "Azure Site Recovery for {n} VM", ja: "Azure Site Recovery {n} 台分"}
 brief.replication-licence: {en: "replication licences", ja: "筐体間ミラーのライセンス"}
 brief.arbiter: {en: "an arbiter for the storage", ja: "ストレージのアービター"}
+brief.storage-software: {en: "virtual SAN software for {n} hosts", ja: "仮想 SAN ソフトウェア (ホスト{n}台分)"}
 brief.replication-software: {en: "replication software for {n} VMs", ja: "複製ソフトウェア (仮想マシン{n}台分)"}
 brief.replication-software.one: {en: "replication software for {n} VM", ja: "複製ソフトウェア (仮想マシン{n}台分)"}
 brief.campus-link: {en: "a link between the two locations", ja: "建物間の回線"}
@@ -183,6 +189,7 @@ name.cache-drive: {en: "Cache drive", ja: "キャッシュ ドライブ"}
 name.gpu: {en: "GPU", ja: "GPU"}
 name.host-capacity: {en: "Internal storage of the hosts", ja: "ホストの内蔵ストレージ"}
 name.replication-licence: {en: "Replication licence", ja: "筐体間ミラーのライセンス"}
+name.storage-software: {en: "Virtual SAN software", ja: "仮想 SAN ソフトウェア"}
 name.replication-software: {en: "Replication software", ja: "複製ソフトウェア"}
 name.load-balancer: {en: "Load balancer", ja: "ロード バランサー"}
 name.witness: {en: "File share for the witness", ja: "クォーラム監視用の共有"}
@@ -204,12 +211,14 @@ spec.line.unsized: {en: "bandwidth to be sized", ja: "帯域幅は未算定"}
 spec.line.assumed: {en: "{speed} (the need is assumed to be {needed})", ja: "{speed} (必要量は{needed}と仮定)"}
 spec.local: {en: "usable capacity after RAID", ja: "RAID 構成後の実効容量"}
 spec.s2d: {en: "usable capacity of the S2D pool", ja: "S2D のプールの実効容量"}
+spec.virtual-san: {en: "usable after RAID, for all copies of the virtual SAN", ja: "仮想 SAN の全コピー分の実効容量 (RAID 構成後)"}
 spec.each-cluster: {en: "one for each cluster", ja: "クラスターごとに 1 つ"}
 spec.always.gpu: {en: "model not chosen", ja: "機種は未選定"}
 spec.always.cache-drive: {en: "SSD or NVMe", ja: "SSD または NVMe"}
 spec.always.storage-system: {en: "redundant controllers", ja: "コントローラー冗長構成"}
 spec.always.replication-licence: {en: "one for each storage system", ja: "ストレージ装置ごとに 1 式"}
 spec.always.arbiter: {en: "a small server, VM or cloud service by the vendor's terms, which both sides reach; not the witness of the cluster", ja: "ベンダーが指定する小規模なサーバー、仮想マシン、またはクラウド サービス (両側から接続でき、クラスターのクォーラム監視とは別のもの)"}
+spec.always.storage-software: {en: "counted in hosts; the vendor's licence unit is to be confirmed", ja: "数量はホストの台数 (ライセンスの単位はベンダーに要確認)"}
 spec.always.replication-software: {en: "counted in protected VMs; the vendor's licence unit, management server and restore points are to be confirmed", ja: "数量は保護する仮想マシンの台数 (ライセンスの単位、管理サーバー、復元ポイントの容量はベンダーに要確認)"}
 spec.always.load-balancer: {en: "appliance or virtual", ja: "専用装置または仮想アプライアンス"}
 spec.always.usb-server: {en: "connects USB devices to VMs over the network", ja: "USB デバイスをネットワーク経由で仮想マシンに接続"}
@@ -254,6 +263,7 @@ part.array: {en: "storage system", ja: "ストレージ装置"}
 part.storage-switch: {en: "Fibre Channel switches", ja: "FC スイッチ"}
 part.replication-licence: {en: "replication licence", ja: "レプリケーション ライセンス"}
 part.arbiter: {en: "arbiter of the storage", ja: "ストレージのアービター"}
+part.storage-software: {en: "virtual SAN software", ja: "仮想 SAN ソフトウェア"}
 part.replication-software: {en: "replication software", ja: "複製ソフトウェア"}
 part.load-balancer: {en: "load balancer", ja: "ロード バランサー"}
 part.gpu: {en: "GPUs", ja: "GPU"}

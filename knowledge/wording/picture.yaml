@@ -124,6 +124,7 @@ tag.unknown: {en: "Owned?", ja: "有無未確認"}
 storage.fc-san: {en: "FC storage", ja: "FC ストレージ"}
 storage.iscsi: {en: "iSCSI storage", ja: "iSCSI ストレージ"}
 storage.shared-sas: {en: "SAS storage", ja: "SAS ストレージ"}
+storage.virtual-san: {en: "Virtual SAN", ja: "仮想 SAN"}
 storage.smb3: {en: "SMB 3 storage", ja: "SMB ストレージ"}
 storage.s2d: {en: "S2D storage", ja: "S2D ストレージ"}
 storage.local: {en: "Local disks", ja: "内蔵ディスク"}
@@ -170,6 +171,7 @@ note.file-server.general-use: {en: "File server cluster, {count} nodes", ja: "�
 note.file-server.single: {en: "File server without a spare", ja: "単体のファイル サーバー (予備なし)"}
 note.replication-licence: {en: "Replication licence", ja: "複製ライセンス"}
 note.arbiter: {en: "Storage arbiter", ja: "ストレージのアービター"}
+note.storage-software: {en: "Virtual SAN software", ja: "仮想 SAN ソフトウェア"}
 note.arbiter.third-place: {en: "Storage arbiter in a third place", ja: "第 3 の拠点のアービター"}
 note.replication-software: {en: "Replication software", ja: "複製ソフトウェア"}
 note.backup.third-place: {en: "Off-site backup, not assessed", ja: "遠隔地バックアップ (評価対象外)"}

@@ -7,6 +7,7 @@ variant: {en: "{number}. {name}", ja: "案 {number}: {name}"}
 recommended: {en: "{name} (recommended)", ja: "{name} (推奨)"}
 storage.s2d: {en: Storage Spaces Direct, ja: S2D}
 storage.shared-sas: {en: SAS storage, ja: 共有 SAS}
+storage.virtual-san: {en: "a virtual SAN", ja: "仮想 SAN"}
 storage.fc-san: {en: Fibre Channel SAN, ja: FC-SAN}
 storage.smb3: {en: an SMB 3 file server, ja: SMB 3 ファイル サーバー}
 storage.iscsi: {en: iSCSI storage, ja: iSCSI ストレージ}

@@ -65,6 +65,7 @@ exact.places.round_trip.up-to-1: {en: "connect the two locations of {who} with a
 exact.places.round_trip.up-to-5: {en: "connect the two locations of {who} with a round trip of 5 ms at most", ja: "{who}の 2 か所の間に、往復遅延が 5 ms 以下の回線を用意する"}
 exact.places.replication.array: {en: "mirror the storage systems of {who} synchronously", ja: "{who}のストレージを筐体間ミラー (同期) にする"}
 exact.places.arbiter.third-place: {en: "run the arbiter of the storage of {who} at a third location or in the cloud", ja: "{who}のストレージのアービターを、第 3 の拠点またはクラウドに置く"}
+exact.virtual_san.arbiter.outside: {en: "run the arbiter of the virtual SAN of {who} outside its hosts", ja: "{who}の仮想 SAN のアービターを、ホストの外部に置く"}
 exact.places.replication.storage-replica: {en: "run Storage Replica synchronously between the locations of {who}", ja: "{who}の 2 か所の間を、記憶域レプリカによる同期複製にする"}
 exact.wishes.witness.disk: {en: "use a disk witness at {who}", ja: "{who}のクォーラム監視をディスク監視にする"}
 exact.wishes.witness.file-share: {en: "use a file share witness at {who}", ja: "{who}のクォーラム監視をファイル共有監視にする"}

@@ -74,6 +74,8 @@ clause.places_replication.not-none: {en: "the storage is replicated between the 
 clause.places_replication: {en: "the storage replication between the two locations is {value}", ja: "2 か所の間のストレージのレプリケーションが{value}である"}
 clause.places_round_trip: {en: "the round trip between the two locations is {value}", ja: "2 か所の間の往復遅延が{value}である"}
 clause.places_arbiter: {en: "the answer on the arbiter of the storage systems is {value}", ja: "ストレージ装置のアービターが{value}である"}
+clause.virtual_san_arbiter: {en: "the answer on the arbiter of the virtual SAN is {value}", ja: "仮想 SAN のアービターが{value}である"}
+clause.virtual_san_copies: {en: "the number of copies in the virtual SAN is {value}", ja: "仮想 SAN のコピー数が{value}である"}
 clause.places_replicated_tb: {en: "the size of the volumes to be replicated is {value}", ja: "レプリケートするボリュームの容量が{value}"}
 clause.live_migration_rdma.yes: {en: live migration can use RDMA, ja: ライブ マイグレーションに RDMA を使用できる}
 clause.live_migration_rdma.no: {en: live migration cannot use RDMA, ja: ライブ マイグレーションに RDMA を使用できない}

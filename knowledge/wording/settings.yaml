@@ -75,6 +75,7 @@ storage.s2d: {en: It needs no storage system., ja: ストレージ装置が不�
 storage.iscsi: {en: It needs no Fibre Channel equipment., ja: FC の機器が不要である。}
 storage.fc-san: {en: It takes none of the network ports., ja: ホストの NIC ポートを使用しない。}
 storage.shared-sas: {en: It needs no storage network., ja: ホストと直結するため、ストレージ用のネットワークが不要である。}
+storage.virtual-san: {en: "It needs no storage system. Its vendor sets the terms.", ja: "ストレージ装置が不要である。構成の条件は、ベンダーの定めによる。"}
 storage.smb3: {en: The hosts have no LUNs to manage., ja: ホストでの LUN の管理が不要である。}
 mirror.hosts: {en: VMs can restart in the other location only if their storage is there too., ja: もう一方の場所で仮想マシンを再起動するには、そこにもストレージが必要である。}
 mirror.arrays: {en: "Both locations need the data. The vendor specifies the supported latency, configuration and failover.", ja: 両方の場所にデータが必要である。対応する遅延、構成、切り替え方法はベンダーが定める。}

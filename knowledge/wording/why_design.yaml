@@ -95,6 +95,7 @@ adds.each: {en: "a second VM for each", ja: "仮想マシン各 1 台"}
 adds.part.array: {en: "a storage system", ja: "ストレージ装置"}
 adds.part.replication-licence: {en: "replication licences", ja: "筐体間ミラーのライセンス"}
 adds.part.arbiter: {en: "an arbiter for the storage", ja: "ストレージのアービター"}
+adds.part.storage-software: {en: "virtual SAN software", ja: "仮想 SAN ソフトウェア"}
 adds.part.replication-software: {en: "replication software", ja: "複製ソフトウェア"}
 adds.part.load-balancer: {en: "a load balancer", ja: "ロード バランサー"}
 adds.part.file-server: {en: "a file server", ja: "ファイル サーバー"}

@@ -25,6 +25,7 @@ from screens.streamlit_support.lazy_expander import details
 HOSTS = ("host_count", "host_release", "host_cores", "host_memory", "host_edition")
 _RESERVES = (GROWTH, "spare_hosts", "vcpu_per_core")
 DISKS = ("volume_gb", "s2d.drives", "s2d.drive_gb")
+_VIRTUAL_SAN = ("virtual_san.copies", "virtual_san.memory", "virtual_san.arbiter")
 
 
 def show() -> None:
@@ -39,7 +40,7 @@ def show() -> None:
     with storage:
         st.markdown(f"### {ui_text('screens.row.storage')}", anchors=False)
         show_storage(place)
-        grid(place, DISKS, 1, _hinted(place))
+        grid(place, (*_VIRTUAL_SAN, *DISKS), 1, _hinted(place))
     with reserves:
         st.markdown(f"### {ui_text('screens.fixed.reserves')}", anchors=False)
         show_reserves(place)
@@ -99,8 +100,13 @@ def _set_storage(place: Place, key: str) -> None:
     if present := selection.resolve(design, place):
         for kind in _kinds():
             value = None if "propose" in chosen else "yes" if kind in chosen else "no"
+            is_proposed = by_id("site")[STORAGE + kind].may_be_proposed
+            if value == "no" and not is_proposed:
+                value = None  # its default says so
             design = with_answers(design, present, {STORAGE + kind: value})
             if value is None and STORAGE + kind in site_answers(design.site(*present.names)):
                 # its details stay, and would otherwise go on implying it
-                design = with_answers(design, present, {STORAGE + kind: PROPOSE})
+                design = with_answers(
+                    design, present, {STORAGE + kind: PROPOSE if is_proposed else "no"}
+                )
         state.commit(design)

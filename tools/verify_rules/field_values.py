@@ -35,7 +35,7 @@ CALCULATED = (
     *("host_cores", "volume_gb", "growth_percent", "processors", "disk_gb"),
     *("tier", "local_controller", "depends_on", "guest_witness", "second_copy.instances"),
     *("second_copy.changed_gb", "second_copy.busy_hours", "second_copy.interval", "replica_mbps"),
-    *("memory", "host_memory", "places.first_name", "places.second_name"),
+    *("memory", "host_memory", "virtual_san.memory", "places.first_name", "places.second_name"),
     *("daily_change_percent", "measured.host_seconds", "measured.site_minutes"),
     *("vsphere.hosts", "vsphere.host_memory", "vsphere.reused"),
     *("volume_reserve_percent", "old_hosts.cores", "old_hosts.busy_cores"),

@@ -140,7 +140,7 @@ def _storage(briefing: Briefing, cluster: Cluster, notes: Notes, words: Words) -
     title = words.text(f"storage.{kind or 'none'}")
     if not cluster.storage.array:
         size = _space([capacities[cluster.name].space], words)
-        drives = Storage(title, size, 0, None, is_local=kind != "s2d")
+        drives = Storage(title, size, 0, None, is_local=not cluster.storage.lies_in_hosts)
         yield drives
         if cluster.stretched:
             yield replace(drives, size=words.text("space.same")) if cluster.campus else drives

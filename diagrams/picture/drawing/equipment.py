@@ -207,7 +207,11 @@ def _icon(canvas: Canvas, x: float, y: float, kind: str) -> None:
         icons.vote(canvas, x, y, 24)
     elif kind in (STORAGE, SHARED_ARRAY, PartKind.ARRAY):
         canvas.shape((x, y), (18, 21), PALE, NAVY, 2, "cylinder")
-    elif kind in (PartKind.REPLICATION_LICENCE, PartKind.REPLICATION_SOFTWARE):
+    elif kind in (
+        PartKind.REPLICATION_LICENCE,
+        PartKind.REPLICATION_SOFTWARE,
+        PartKind.STORAGE_SOFTWARE,
+    ):
         icons.licence(canvas, x, y)
     elif kind == PartKind.LOAD_BALANCER:
         icons.glyph(canvas, x, y, "balancer", GREEN)

@@ -97,7 +97,7 @@ def hosts(context: Context) -> Iterator[str]:
 def _host(context: Context, cluster: Cluster) -> list[str]:
     host, ratio = as_stated(context.blueprint, cluster), planned_ratio(context.blueprint, cluster)
     figures = (cluster.hosts, host.cores, host.cores and processors_offered(1, host.cores, ratio))
-    memory = f"{host.memory_gb:,} GB" if host.memory_gb else ""
+    memory = f"{cluster.storage.less_appliance(host.memory_gb):,} GB" if host.memory_gb else ""
     if memory and (installed := host.installed_memory_gb):
         memory = context.text("calculations.hosts.memory", free=memory, installed=f"{installed:,}")
     return [*(f"{number:,}" if number else "" for number in figures), memory]

@@ -27,6 +27,8 @@ def _steps(site: ClusterValues) -> Iterator[tuple[str, str]]:
     yield from ((step, site.label) for step in _storage_networks(site))
     if site.cluster.storage.is_active_active:
         yield text("handover.manual.active-arrays"), site.label
+    if site.cluster.storage.is_virtual_san:
+        yield text("handover.manual.virtual-san"), site.label
     for name in site.apart_groups():
         yield text(f"handover.manual.{'rooms' if site.cluster.stretched else 'apart'}"), name
     for workload in site.workloads:

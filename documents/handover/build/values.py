@@ -17,6 +17,7 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import visible
 from facts.releases import is_release
+from facts.storage_kinds import Link, storage_linked_by
 from knowledge.decisions import BLOCK_STORAGE
 from knowledge.estate.blueprint.model import Copy, Machine, Role, Workload
 from knowledge.tables.storage_space import GIB
@@ -34,7 +35,8 @@ _RESILIENCIES: dict[str, Values] = {
 _CAMPUS_COLUMNS = 3
 """As in Microsoft's example of a volume with four copies; each copy takes so many drives."""
 _MEDIA = {"all-flash": "SSD", "hdd-and-cache": "HDD", "hdd-alone": "HDD"}
-_BUSES = {"iscsi": "iSCSI", "shared-sas": "SAS"}
+_OVER_ISCSI = storage_linked_by(Link.ISCSI)
+_BUSES = dict.fromkeys(_OVER_ISCSI, "iSCSI") | dict.fromkeys(storage_linked_by(Link.SAS), "SAS")
 _MIGRATION = {"move-over-smb": "SMB", "keep-compression": "Compression"}
 _HIGH_PRIORITY = 3000
 _MAX_VOLUME_GB, _MAX_VOLUME_GB_2016 = 64 * 1024, 32 * 1024
@@ -70,7 +72,7 @@ class ClusterValues(ClusterScope):
     @property
     def iscsi_paths(self) -> range:
         """The numbers of a host's paths to the iSCSI target."""
-        return range(1, len(self.ports_of("iscsi-host")) + 1 if self.storage == "iscsi" else 1)
+        return range(1, len(self.ports_of("iscsi-host")) + 1 if self.storage in _OVER_ISCSI else 1)
 
     def values(self) -> Values:
         """Everything that a step may need, in the order in which it is needed."""

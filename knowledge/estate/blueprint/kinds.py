@@ -55,3 +55,6 @@ class Arbiter(StrEnum):
     FIRST_BUILDING = "first"
     SECOND_BUILDING = "second"
     NONE = "none"
+    OUTSIDE = "outside"
+    HEARTBEAT = "heartbeat"
+    BESIDE_A_COPY = "same-cluster"

@@ -19,6 +19,7 @@ class PartKind(StrEnum):
 
     ARRAY = "array"
     STORAGE_SWITCH = "storage-switch"
+    STORAGE_SOFTWARE = "storage-software"
     FILE_SERVER = "file-server"
     REPLICATION_LICENCE = "replication-licence"
     REPLICATION_SOFTWARE = "replication-software"

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 
 from facts.cluster_plan import GENERAL, Plan
 from facts.question_bank import UNKNOWN
+from knowledge.decisions import VIRTUAL_SANS
 from knowledge.estate.blueprint.answer_key import AnswerKey
 from knowledge.estate.blueprint.backup import Backup
 from knowledge.estate.blueprint.cable_plan import Cable, Port
@@ -124,6 +125,24 @@ class Storage:
     """What serves the shares of ``smb3``: a word of the question ``smb3.server``."""
     arbiter: Arbiter | None = None
     """None for storage whose kind has no arbiter to ask about."""
+    copies: int = 0
+    """The hosts of a virtual SAN that each hold all its data."""
+    appliance_gb: int = 0
+    """The memory that a virtual SAN takes on each host."""
+
+    @property
+    def is_virtual_san(self) -> bool:
+        """Whether another vendor's software mirrors the disks of the hosts."""
+        return self.kind in VIRTUAL_SANS
+
+    @property
+    def lies_in_hosts(self) -> bool:
+        """Whether the hosts of a cluster share their own drives."""
+        return self.kind == "s2d" or self.is_virtual_san
+
+    def less_appliance(self, memory_gb: int) -> int:
+        """Return what is left of a host's memory for VMs; never 0, which stands for unknown."""
+        return max(1, memory_gb - self.appliance_gb)
 
     @property
     def is_active_active(self) -> bool:
@@ -212,9 +231,14 @@ class Cluster:
     """Whether a workload at its site has to keep running while the site is cut off."""
 
     @property
+    def memory_per_host(self) -> int | None:
+        """The GB that each host offers to the workloads, if that is known."""
+        return self.host.memory_gb and self.storage.less_appliance(self.host.memory_gb)
+
+    @property
     def total_memory_gb(self) -> int:
         """Return the memory for virtual machines on all hosts, or 0 if it is unknown."""
-        return self.hosts * self.host.memory_gb if self.hosts and self.host.memory_gb else 0
+        return (self.hosts or 0) * (self.memory_per_host or 0)
 
     @property
     def spare_after_takeover(self) -> int:

@@ -22,6 +22,7 @@ _FORCED = "forced-start-after-a-disaster"
 _PAUSED = "lost-storage-pauses-the-machine"
 _BOTH_PLACES = "storage-stands-in-both-places"
 _ACTIVE_ARRAYS = "witness-disk-on-active-arrays"
+_MIRROR_VOTES = "virtual-san-needs-its-arbiter-outside"
 _SWITCHES = "redundant-network-takes-two-adapters"
 _REPAIR = "s2d-reserve-for-repair"
 _BOTH_LOST = "one-place-of-two-is-survived"
@@ -52,9 +53,10 @@ class Platform:
         """Each failure that it can have, without the fates of its workloads."""
         clustered = self.cluster.clustered and self.hosts > 1
         if clustered:
-            yield self._hosts_lost("host", self._votes_left(1), 1)
+            yield self._with_mirror(self._hosts_lost("host", self._votes_left(1), 1), 1)
             # a host that was shut down in order costs no majority
-            yield self._hosts_lost("host-in-maintenance", self._votes_left(1, down=1), 2)
+            both = self._hosts_lost("host-in-maintenance", self._votes_left(1, down=1), 2)
+            yield self._with_mirror(both, 2)
         elif self.hosts > 1:
             yield self._with_room(self._failure("host", YES, {"host-down"}, lost=1), 1)
         else:
@@ -68,7 +70,8 @@ class Platform:
             yield replace(failure, votes=votes)
         yield self._switch()
         yield self._disk()
-        if (self.cluster.clustered and not self.pooled) or self.cluster.storage.attached:
+        storage = self.cluster.storage
+        if (self.cluster.clustered and not storage.lies_in_hosts) or storage.attached:
             yield self._storage()
         if runs_controller:
             yield self._failure("domain-controller", YES, set())
@@ -105,6 +108,15 @@ class Platform:
         return replace(
             self._with_room(failure, missing), votes=votes, pool=pool, doubted_by=doubted
         )
+
+    def _with_mirror(self, failure: Failure, missing: int) -> Failure:
+        """Stop a virtual SAN if the missing hosts may take all copies, or most votes, with them."""
+        storage = self.cluster.storage
+        outlasts = missing == 1 and storage.arbiter is not Arbiter.BESIDE_A_COPY
+        if not storage.is_virtual_san or outlasts or failure.goes_on == NO:
+            return failure
+        causes, records = failure.causes | {"storage-lost"}, (*failure.records, _MIRROR_VOTES)
+        return replace(failure, goes_on=NO, causes=causes, records=records, room=None, room_at="")
 
     def _with_room(self, failure: Failure, missing: int) -> Failure:
         room = self.capacity.case(missing) if failure.goes_on != NO else None
@@ -186,7 +198,8 @@ class Platform:
         """One of the switches between hosts; networks on a single adapter are lost with it."""
         single = self.cluster.single_networks
         if self.cluster.hosts == 1 or self.cluster.one_switch:
-            if self.cluster.storage.array in storage_linked_by(Link.ISCSI):
+            storage = self.cluster.storage
+            if (storage.array or storage.kind) in storage_linked_by(Link.ISCSI):
                 return self._failure("switch", NO, {"storage-lost"}, _SWITCHES)
             return self._failure("switch", YES, {"network-lost"}, _SWITCHES)
         if "iscsi-host" in single:

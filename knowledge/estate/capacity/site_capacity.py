@@ -329,7 +329,7 @@ class _Hosting:
     """Works out the cases of one cluster."""
 
     def __init__(self, blueprint: Blueprint, cluster: Cluster) -> None:
-        self.cluster, self.hosts, self.memory = cluster, cluster.hosts or 0, cluster.host.memory_gb
+        self.cluster, self.hosts, self.memory = cluster, cluster.hosts or 0, cluster.memory_per_host
         self.growth = _growth(blueprint, cluster, blueprint.machines_on(cluster.name))
         self._packed = {
             id(vm): packing.Machine(

@@ -8,10 +8,11 @@ from dataclasses import replace
 from facts.answers import ASSUMED, GIVEN, Answer, resolve
 from facts.design import Design
 from facts.host_catalogue import catalogue_of
-from facts.question_bank import UNKNOWN
+from facts.question_bank import UNKNOWN, by_id
 from facts.sizing_basis import basis_of
 from facts.tiers import SURVIVE_ISOLATION
 from knowledge.advice import Advice
+from knowledge.decisions import VIRTUAL_SANS
 from knowledge.estate.blueprint.cable_plan import ports
 from knowledge.estate.blueprint.choices import choice_of
 from knowledge.estate.blueprint.kinds import Arbiter
@@ -37,6 +38,7 @@ from knowledge.tables.storage_space import GB, GIB, TIB
 
 _EDITIONS = ("standard", "enterprise", "datacenter")
 _ROUND_TRIP = "places.round_trip"
+_COPIES, _APPLIANCE, _ARBITER = "virtual_san.copies", "virtual_san.memory", "virtual_san.arbiter"
 
 
 def build_cluster(advice: Advice, site: str) -> Cluster:
@@ -171,11 +173,12 @@ def _witness(reader: Reader, stretched: bool) -> Witness | None:
 
 def _storage(reader: Reader, clustered: bool, stretched: bool) -> Storage:
     kind = reader.option("host_storage", "none") if clustered else "local"
-    replication = reader.require("places.replication") if stretched else "none"
+    mirrored = stretched and kind not in VIRTUAL_SANS
+    replication = reader.require("places.replication") if mirrored else "none"
     volumes = reader.number("volume_gb")
     replicated = reader.number("places.replicated_tb") if stretched else None
     pool = number(facts_of(reader.advice, "site", reader.name)["s2d_usable_gb"].value)
-    return Storage(
+    storage = Storage(
         kind=kind,
         resiliency=reader.option("pool_resiliency", "") if kind == "s2d" else "",
         replication="" if replication == "none" else replication,
@@ -188,6 +191,22 @@ def _storage(reader: Reader, clustered: bool, stretched: bool) -> Storage:
         cached=kind == "s2d" and reader.answers["s2d.media"].value == "hdd-and-cache",
         file_server=str(reader.answers["smb3.server"].value) if kind == "smb3" else "",
         arbiter=_arbiter(reader, "places.arbiter") if replication == "array-active" else None,
+    )
+    return _with_virtual_san(reader, storage) if storage.is_virtual_san else storage
+
+
+def _with_virtual_san(reader: Reader, storage: Storage) -> Storage:
+    """Add the vendor's figures; no recovery can be judged while one of them is missing."""
+    reader.require(_COPIES)
+    copies = reader.number(_COPIES) or int(by_id("site")[_COPIES].least)
+    memory, arbiter = reader.number(_APPLIANCE), _arbiter(reader, _ARBITER)
+    has_majority = copies % 2 == 1
+    if memory is None:
+        reader.unknown[reader.key(_APPLIANCE)] = None
+    if arbiter is Arbiter.NOT_STATED and not has_majority:
+        reader.unknown[reader.key(_ARBITER)] = None
+    return replace(
+        storage, copies=copies, appliance_gb=memory or 0, arbiter=None if has_majority else arbiter
     )
 
 

@@ -31,9 +31,22 @@ def vendor_parts(blueprint: Blueprint, site: str, workloads: Sequence[Workload])
     )
     if copied:
         yield Part(PartKind.REPLICATION_SOFTWARE, site, at_site(site), state, workloads=copied)
+    for cluster in clusters:
+        if cluster.storage.is_virtual_san:
+            count = cluster.hosts or cluster.storage.copies
+            yield Part(
+                PartKind.STORAGE_SOFTWARE,
+                site,
+                at_site(site),
+                state,
+                count=count,
+                clusters=(cluster.name,),
+            )
     if place := _place_of_arbiter(site, clusters[0].storage.arbiter):
         names = tuple(cluster.name for cluster in clusters)
-        yield Part(PartKind.ARBITER, site, place, state, clusters=names)
+        yield Part(
+            PartKind.ARBITER, site, place, state, str(clusters[0].storage.arbiter), clusters=names
+        )
 
 
 def _place_of_arbiter(site: str, arbiter: Arbiter | None) -> Place | None:
@@ -44,6 +57,6 @@ def _place_of_arbiter(site: str, arbiter: Arbiter | None) -> Place | None:
             return Place(Area.SITE, site, BUILDINGS[0])
         case Arbiter.SECOND_BUILDING:
             return Place(Area.SITE, site, BUILDINGS[1])
-        case Arbiter.NOT_STATED:
+        case Arbiter.NOT_STATED | Arbiter.OUTSIDE:
             return at_site(site)
     return None

@@ -225,6 +225,7 @@ class Demand:
 
     def memory_fits(self, hosts: int, memory_gb: int, *, reserve: bool) -> bool:
         """Whether restarted machines find room in any order, and all others if placed well."""
+        memory_gb = self.terms.cluster.storage.less_appliance(memory_gb)
         cases = (
             (self.running_mb, self.left(hosts)),
             (self.memory_mb, self.left_after_takeover(hosts)),

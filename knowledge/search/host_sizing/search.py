@@ -59,7 +59,8 @@ class GroupSearch:
     def __init__(self, group: str, batches: Sequence[Batch], terms: Terms) -> None:
         self.group, self.batches, self.terms = group, batches, terms
         hosts = configurations(terms.catalogue, terms.wanted)
-        self._max_memory_gb = max(host.memory_gb for host in hosts)
+        offered = terms.cluster.storage.less_appliance
+        self._max_memory_gb = offered(max(host.memory_gb for host in hosts))
         self._loads: dict[Batch, Load] = {}
         self._pieces: dict[int, list[Batch]] = {}
         self._demands: dict[Layout, list[Demand]] = {}
@@ -68,7 +69,7 @@ class GroupSearch:
         self._pools: dict[tuple[int, Drives], int] = {}
         self.total = self._demand(batches)
         largest = max((vm.size for vm in self.total.machines), default=0)
-        roomy = [host for host in hosts if host.memory_gb * MB >= largest]
+        roomy = [host for host in hosts if offered(host.memory_gb) * MB >= largest]
         cores = min(self.total.least_cores, max(host.cores for host in roomy))
         # a site with one cluster is signed without the name of its group
         self.signed = tuple(c for c in terms.signed if c.group == group or len(terms.signed) == 1)

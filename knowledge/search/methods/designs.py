@@ -491,7 +491,7 @@ def _with_storage_for_copy(design: Design, before: Advice, name: str, tried: Des
     copies = (*VOLUME_COPIES, HYPER_V_REPLICA) if shares_a_disk else VOLUME_COPIES
     if answers.get("wishes.second_copy") not in copies or target == "none":
         return design
-    if not (home.clustered and storage_is_open(design.site(target))):
+    if home.storage.is_virtual_san or not (home.clustered and storage_is_open(design.site(target))):
         return design
     if design.site(target).answers.get("host_count") == 1:
         return design

@@ -10,6 +10,7 @@ from facts.answers import BLANKS, site_answers
 from facts.design import Design, Entity
 from facts.question_bank import PROPOSE, UNKNOWN, Value, by_id
 from facts.tiers import SURVIVE_ISOLATION
+from knowledge.decisions import VIRTUAL_SANS
 
 STORAGE = "shared_storage."
 TWO_PLACES = "witness.two_places"
@@ -83,9 +84,16 @@ def storage_is_open(site: Entity) -> bool:
     """Whether the design states neither a shared storage nor that there is none."""
     asked, given = _kinds_of_storage(), site_answers(site)
     stated = [given[key] for key in asked if not is_open(given, key)]
+    if any(given.get(STORAGE + kind) == "yes" for kind in VIRTUAL_SANS):
+        return False
     return "yes" not in stated and len(stated) < len(asked)
 
 
 @cache
 def _kinds_of_storage() -> tuple[str, ...]:
-    return tuple(question for question in by_id("site") if question.startswith(STORAGE))
+    """Those that may be proposed: a design that denies them all has no shared storage."""
+    return tuple(
+        key
+        for key, question in by_id("site").items()
+        if key.startswith(STORAGE) and question.may_be_proposed
+    )

@@ -10,9 +10,8 @@ from facts.answers import site_answers
 from facts.design import Design, Entity, Link, same_name
 from facts.question_bank import Value, by_id
 from facts.scalars import ScalarProblem, check_name
-from facts.storage_kinds import StorageTrait, storage_with
 from knowledge.advice import Advice
-from knowledge.decisions import BLOCK_STORAGE
+from knowledge.decisions import BLOCK_ARRAYS
 from knowledge.estate.blueprint.model import BUILDING_NAMES, Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.storage_parts import SECOND_STORAGE
@@ -32,9 +31,7 @@ Pair = tuple[str, str]
 """Two near sites; the first gives its name to the joined one."""
 _TARGET, _COPY_WISH, _REPLICATION = "second_copy.site", "wishes.second_copy", "places.replication"
 _VOLUME_COPIES = {"storage-replica": "storage-replica", "array-replication": "array"}
-_ARRAYS = tuple(
-    STORAGE + kind for kind in BLOCK_STORAGE if kind in storage_with(StorageTrait.ARRAY)
-)
+_ARRAYS = tuple(STORAGE + kind for kind in BLOCK_ARRAYS)
 _HOST_SIZES = ("host_memory", "host_cores", "s2d.drives", "s2d.drive_gb")
 _OF_ANY_SITE = ("role", "host_release")
 _OF_BOTH_BUILDINGS = ("host_release", "host_edition", "host_trust", "host_memory", "host_cores")
@@ -237,7 +234,11 @@ def _answers_by_building(site: Entity) -> tuple[dict[str, Value], dict[str, Valu
     second = {"role": "dr", **{key: first[key] for key in _OF_BOTH_BUILDINGS if key in first}}
     if isinstance(hosts := first.get("host_count"), int):
         first["host_count"] = hosts - hosts // 2
-        local = {key: "no" for key in by_id("site") if key.startswith(STORAGE)}
+        local = {
+            key: "no"
+            for key, asked in by_id("site").items()
+            if key.startswith(STORAGE) and asked.may_be_proposed
+        }
         second |= {"host_count": hosts // 2, **local}
     if first.pop(SECOND_STORAGE, None) == "yes":
         second |= {

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import BLOCK_STORAGE, HOST_CLUSTER, About
+from knowledge.decisions import BLOCK_ARRAYS, HOST_CLUSTER, About
 from knowledge.rules import (
     YES,
     Finding,
@@ -43,7 +43,7 @@ EQUAL = in_stage(
             then=About("host_storage", kind).task("mask-luns"),
             cites="luns-belong-to-one-cluster",
         )
-        for kind in BLOCK_STORAGE
+        for kind in BLOCK_ARRAYS
     ),
 )
 

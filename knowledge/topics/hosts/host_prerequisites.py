@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from facts.storage_kinds import Link, storage_linked_by
-from knowledge.decisions import BLOCK_STORAGE, HOST_CLUSTER, About
+from knowledge.decisions import BLOCK_ARRAYS, BLOCK_STORAGE, HOST_CLUSTER, About
 from knowledge.rules import NO, YES, Stage, Task, in_stage, one_of, rule, unlike, when
 
 HOSTS = in_stage(
@@ -37,7 +37,7 @@ HOSTS = in_stage(
     ),
     rule(
         "array_is_compatible_with_the_release",
-        when(host_storage_chosen=one_of(*BLOCK_STORAGE)),
+        when(host_storage_chosen=one_of(*BLOCK_ARRAYS)),
         then=HOST_CLUSTER.task("confirm-array-compatibility"),
         cites="array-is-compatible-with-the-release",
     ),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from facts.storage_kinds import Offers, storage_offering
-from knowledge.decisions import BLOCK_STORAGE, About
+from knowledge.decisions import BLOCK_ARRAYS, About
 from knowledge.rules import (
     NO,
     YES,
@@ -52,7 +52,7 @@ WITHOUT_RESERVATIONS = in_stage(
                 *(("iscsi-needs-persistent-reservation",) if kind == "iscsi" else ()),
             ),
         )
-        for kind in BLOCK_STORAGE
+        for kind in BLOCK_ARRAYS
     ),
 )
 

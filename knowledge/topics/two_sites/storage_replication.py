@@ -6,7 +6,7 @@ against the stretched cluster as the second copy of each of them.
 
 from __future__ import annotations
 
-from knowledge.decisions import BLOCK_STORAGE, About
+from knowledge.decisions import BLOCK_ARRAYS, About
 from knowledge.rules import (
     YES,
     Above,
@@ -49,7 +49,7 @@ _ASYNCHRONOUS: dict[str, Predicate] = {
     **_STRETCHED,
 }
 _BETWEEN_DISKS: dict[str, Predicate] = {
-    "host_storage_chosen": one_of(*BLOCK_STORAGE),
+    "host_storage_chosen": one_of(*BLOCK_ARRAYS),
     **_BY_STORAGE_REPLICA,
 }
 _FLAWS: tuple[tuple[str, str, str, str, Verdict, dict[str, Predicate]], ...] = (

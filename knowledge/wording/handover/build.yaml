@@ -173,6 +173,7 @@ manual.replica-network:
   en: "Limit Storage Replica to the network “{network}” (ports: {ports}) with `Set-SRNetworkConstraint`. That network has to reach the hosts that hold the other copy."
   ja: "`Set-SRNetworkConstraint` で、記憶域レプリカの通信を{network}ネットワーク (ポート {ports}) に限定する。このネットワークは、複製相手のホストまで到達できる必要がある。"
 manual.copy: {en: "Set up {kind} ({mode}, target: {site}).", ja: "{kind}を構成する ({mode}、複製先: {site})。"}
+manual.virtual-san: {en: "By the vendor's guide, not by these scripts: install the virtual SAN with its mirror links and arbiter, and create its iSCSI disks before the hosts connect to them.", ja: "ホストから接続する前に、ベンダーの手順書に従って仮想 SAN、ミラー用の回線、アービターを構成し、iSCSI ディスクを作成する (本書のスクリプトの対象外)。"}
 manual.active-arrays: {en: "By the vendor's guide, not by these scripts: pair the storage systems, set up their arbiter, and give every host paths to both.", ja: "ベンダーの手順書に従い、ストレージ装置のペアとアービターを構成し、全ホストに両方の装置へのパスを設ける (本書のスクリプトの対象外)。"}
 manual.copy.vendor: {en: "By the vendor's guide, not by these scripts: set up {kind} and its management server (target: {site}).", ja: "ベンダーの手順書に従い、{kind}と管理サーバーを構成する (複製先: {site}、本書のスクリプトの対象外)。"}
 manual.extend: {en: "Let the hosts at {site} receive replicas (a cluster needs a Replica Broker), then extend the replication from the replica site to them, every {minutes} minutes.", ja: "{site}のホストでレプリカの受信を有効にし (クラスターではレプリカ ブローカーが必要)、レプリカ サイトから {minutes} 分間隔の拡張レプリケーションを構成する。"}

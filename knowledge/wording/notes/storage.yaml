@@ -384,3 +384,23 @@ finding.backup-server-on-protected-hosts:
   name: {en: The backup server runs on what it protects, ja: 保護対象のホスト上にあるバックアップ サーバー}
   en: An attack or a disaster destroys the backup server with the other VMs, and no restore starts until it is rebuilt. Run it outside these hosts, with accounts of its own.
   ja: 攻撃や災害ではバックアップ サーバーもほかの仮想マシンとともに失われ、再構築するまで復元を開始できない。これらのホストの外部に配置し、専用のアカウントで管理する。
+finding.virtual-san-beyond-what-is-known:
+  name: {en: "A virtual SAN beyond what is judged", ja: "判定の範囲を超える仮想 SAN"}
+  en: "The virtual SAN has more hosts than are judged, or stands in two locations. Its behaviour then depends on the product. Have the vendor confirm the layout and its failures, and test them."
+  ja: "仮想 SAN のホスト数が判定の範囲を超えているか、ホストが 2 か所に分かれている。この場合の動作は、製品による。構成と障害時の動作をベンダーに確認し、試験する。"
+finding.more-copies-than-hosts:
+  name: {en: "More copies than hosts", ja: "ホスト数を超えるコピー数"}
+  en: "The virtual SAN cannot be built, since each copy takes a host of its own. Keep two copies, or add a host."
+  ja: "コピーごとに別のホストが必要なため、この仮想 SAN は構成できない。コピー数を 2 にするか、ホストを追加する。"
+finding.arbiter-beside-a-copy:
+  name: {en: Arbiter on a host of the virtual SAN, ja: 仮想 SAN のホスト上にあるアービター}
+  en: If the host with the arbiter fails, the other copy has no majority, and all VMs stop. Run the arbiter outside these hosts.
+  ja: アービターのあるホストが故障すると、残るコピーが過半数を得られず、すべての仮想マシンが停止する。アービターは、これらのホストの外部に置く。
+finding.virtual-san-may-split:
+  name: {en: Virtual SAN without an arbiter, ja: アービターのない仮想 SAN}
+  en: If all links between the hosts fail at once, both may go on writing, and data is lost. Add an arbiter, or lay the heartbeat links over separate adapters and switches.
+  ja: ホスト間のすべての回線が同時に切れると、両方のホストが書き込みを続け、データが失われるおそれがある。アービターを追加するか、ハートビートの回線を別々の NIC とスイッチに分ける。
+task.set-up-virtual-san:
+  name: {en: Set up the virtual SAN, ja: 仮想 SAN の構成}
+  en: Have the vendor confirm the release, hardware, licences and the processors of the appliance. Follow its guide for the appliances, mirror links and arbiter. After restarting a host, wait until the mirror is in step before the next.
+  ja: 対応バージョン、ハードウェア、ライセンス、アプライアンスに必要なプロセッサをベンダーに確認する。アプライアンス、ミラー用の回線、アービターは、ベンダーの手順書に従って構成する。ホストを再起動したら、ミラーの同期が完了してから次のホストを再起動する。

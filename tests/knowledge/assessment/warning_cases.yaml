@@ -9,6 +9,7 @@ parts:
   - &by_backup {survive: {site: yes}, disaster: {loss: 2 d, outage: 2 d}, wishes: {second_copy: backup-restore}}
   - &replicated {survive: {site: yes}, disaster: {loss: 15 min, outage: 4 h}, second_copy: {site: B, changed_gb: 5}, wishes: {second_copy: hyper-v-replica}}
   - &by_vendor {survive: {site: yes}, disaster: {loss: 1 h, outage: 4 h}, second_copy: &vendor_copy {site: B, changed_gb: 5, interval: 15 min}, wishes: {second_copy: vendor-replication}}
+  - &virtual_san {host_count: 2, shared_storage: {fc-san: null, virtual-san: yes}, virtual_san: {memory: 8, arbiter: outside}}
   - &in_guests {A: {machine_backup: in-guests}}
   - &by_product {A: {machine_backup: from-host}}
   - &iscsi {shared_storage: {fc-san: null, iscsi: yes}}
@@ -269,3 +270,15 @@ cases:
     design: {A: {<<: *stretched, places: {replication: array-active, arbiter: second}}, APP: *survives_site}
     row: APP site-loss survival at-risk
     twin: {A: {places: {arbiter: third-place}}}
+  - finding: arbiter-beside-a-copy
+    design: {A: {<<: *virtual_san, virtual_san: {memory: 8, arbiter: same-cluster}}, APP: {}}
+    row: APP host-loss survival not-met
+    twin: {A: {virtual_san: {arbiter: outside}}}
+  - finding: virtual-san-beyond-what-is-known
+    design: {A: {<<: *virtual_san, host_count: 4}, APP: {}}
+    row: "- normal-operation support at-risk"
+    twin: {A: {host_count: 3}}
+  - finding: more-copies-than-hosts
+    design: {A: {<<: *virtual_san, virtual_san: {memory: 8, arbiter: outside, copies: 3}}, APP: {}}
+    row: "- normal-operation support not-met"
+    twin: {A: {host_count: 3}}

@@ -167,7 +167,7 @@ def required_cases(
 
 def _memory(cluster: Cluster, event: Event, case: Case, vital: bool) -> Row:
     memory, left = case.memory, (cluster.hosts or 0) - case.missing
-    offered = cluster.host.memory_gb and cluster.host.memory_gb * left
+    offered = cluster.memory_per_host and cluster.memory_per_host * left
     reason: str
     status, reason = Status.MET, Cause.FITS
     # an operator can place machines well; a cluster that restarts them does not

@@ -187,8 +187,8 @@ def _release_fault(guest: str, host: str) -> _Fault | None:
 def _size_faults(size: Size, system: str, cluster: Cluster) -> Iterator[_Fault]:
     host = cluster.host
     memory, processors = ceil(size.memory or 0), size.processors or 0
-    if host.memory_gb and memory > host.memory_gb:
-        yield _exceeded(Cause.MACHINE_TOO_LARGE, _FITS_A_HOST, memory, host.memory_gb)
+    if (offered := cluster.memory_per_host) and memory > offered:
+        yield _exceeded(Cause.MACHINE_TOO_LARGE, _FITS_A_HOST, memory, offered)
     if host.cores and cores_to_start(processors) > host.cores:
         threads = host.cores * figure(LOGICAL_PROCESSORS, "threads")
         yield _exceeded(Cause.MACHINE_TOO_WIDE, LOGICAL_PROCESSORS, processors, threads)

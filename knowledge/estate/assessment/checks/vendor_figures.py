@@ -30,7 +30,8 @@ def _missing_arbiter(blueprint: Blueprint, row: Row) -> AnswerKey | None:
     if row.measure is Measure.RPO or not row.one_location:
         return None
     site = row.lost_sites[0]
-    if blueprint.clusters_at(site)[0].storage.arbiter is not Arbiter.NOT_STATED:
+    storage = blueprint.clusters_at(site)[0].storage
+    if not storage.is_active_active or storage.arbiter is not Arbiter.NOT_STATED:
         return None
     return AnswerKey("site", site, "places.arbiter")
 

@@ -60,6 +60,9 @@ def hardware(
         if not array and cluster.storage.kind in ("s2d", "local"):
             space = usable(blueprint, cluster, capacities[cluster.name])
             yield from _drives(blueprint, cluster, attached, space)
+        elif cluster.storage.is_virtual_san and attached:
+            space = usable(blueprint, cluster, capacities[cluster.name])
+            yield from _mirrored_drives(cluster, attached, space)
     if "switches" not in terms.owned:
         yield from _ethernet(site, clusters, arrays, blueprint.sites[site].backup)
 
@@ -111,6 +114,18 @@ def _drives(blueprint: Blueprint, cluster: Cluster, hosts: int, space: _Usable) 
             yield capacity
     if kind == "s2d" and terms.media == "hdd-and-cache":
         yield Item(site, Kind.CACHE_DRIVE, hosts * figure(PATHS, "cache_drives"), at_least=True)
+
+
+def _mirrored_drives(cluster: Cluster, hosts: int, space: _Usable) -> Iterator[Item]:
+    """All volumes in each host that holds a copy, and two direct links to each other copy."""
+    (size, at_least), site, copies = space, cluster.site, cluster.storage.copies
+    each, equipped = max(1, ceil(size / TB)), min(hosts, copies)
+    details = (("per-copy", each),)
+    yield Item(
+        site, Kind.HOST_CAPACITY, each * equipped, cluster.storage.kind, at_least, details=details
+    )
+    ports = equipped * (copies - 1) * figure(PATHS, "paths")
+    yield Item(site, Kind.HOST_PORT, ports, at_least=True, details=(("for-mirror", ""),))
 
 
 def by_media(blueprint: Blueprint, clusters: Sequence[Cluster], capacity: Item) -> list[Item]:

@@ -11,6 +11,7 @@ from knowledge.estate.assessment.model import Values
 from knowledge.estate.assessment.ordering.backup_store import store_item
 from knowledge.estate.assessment.ordering.hardware import by_media, usable
 from knowledge.estate.assessment.ordering.item import FOR_FILE_SERVER, Item
+from knowledge.estate.blueprint.kinds import Arbiter
 from knowledge.estate.blueprint.model import Blueprint, Role
 from knowledge.estate.blueprint.parts import THIRD_PLACE, Ownership, Part, PartKind
 from knowledge.estate.capacity.replication import Replication, is_to_be_ordered
@@ -25,6 +26,10 @@ _WITH_HOSTS = (
     *(PartKind.FILE_SERVER, PartKind.GPU, PartKind.WITNESS),
 )
 """Parts that are listed only where the hosts can be sized."""
+_ARBITERS: Mapping[str, Values] = {
+    Arbiter.THIRD_PLACE: (("at-third-place", ""),),
+    Arbiter.OUTSIDE: (("outside-hosts", ""),),
+}
 
 
 def part_items(
@@ -73,8 +78,11 @@ def _counted(part: Part) -> Iterator[Item]:
             purpose = "for-hosts" if part.clusters else "for-guests"
             yield Item(site, Kind.WITNESS, 1, kind, details=((purpose, ""),))
         case PartKind.ARBITER:
-            where = (("at-third-place", ""),) if part.place == THIRD_PLACE else _building(part)
-            yield Item(site, Kind.ARBITER, part.count, details=where)
+            yield Item(
+                site, Kind.ARBITER, part.count, details=_ARBITERS.get(part.of, _building(part))
+            )
+        case PartKind.STORAGE_SOFTWARE:
+            yield Item(site, Kind.STORAGE_SOFTWARE, part.count)
         case PartKind.LINE if part.clusters:
             yield Item(site, Kind.CAMPUS_LINK, 1)
 

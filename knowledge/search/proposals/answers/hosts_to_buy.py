@@ -179,6 +179,7 @@ def _terms(advice: Advice, site: Entity, answers: Mapping[str, Value], fewest: i
     catalogue = catalogue_of(advice.design)
     if are_to_be_bought(site) and is_open(site.answers, "host_count"):
         fewest = max(fewest, hosts_for_disks(blueprint, cluster, catalogue))
+    fewest = max(fewest, cluster.storage.copies)
     if cluster.spare_is_stated:
         fewest = max(fewest, limits.hosts_for_spares(cluster.spare_hosts, pooled=pooled))
     wishes = [
@@ -232,5 +233,7 @@ def _max_hosts(
         return most
     if pooled:
         most = figure(limits.CAMPUS if cluster.stretched else _S2D, "most_hosts")
+    if cluster.storage.is_virtual_san:
+        most = figure("virtual-san-on-two-or-three-hosts", "most_hosts")
     nodes = guidance()[limits.scale_record(cluster.host.release)].values.get("nodes", most)
     return min(asked or figure(DIVISION, "most_hosts"), most, int(nodes))
