@@ -201,10 +201,8 @@ def _sizes(assessment: Assessment, cluster: Cluster, row: Row) -> Iterator[Chang
     elif row.measure is Measure.PROCESSORS:
         yield _site(cluster, "host_cores", _orderable_cores(int(values["cores"])))
     elif row.measure is Measure.MEMORY:
-        if int(values["per_host"]) > (cluster.memory_per_host or 0):
-            yield _site(
-                cluster, "host_memory", int(values["per_host"]) + cluster.storage.appliance_gb
-            )
+        if int(values["per_host"]) > (cluster.host.memory_gb or 0):
+            yield _site(cluster, "host_memory", values["per_host"])
         more = int(values.get("more_hosts", 1)) * (1 + cluster.stretched)
         yield _site(cluster, "host_count", hosts + more)
     elif cluster.storage.kind != "s2d":

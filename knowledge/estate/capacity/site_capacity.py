@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
 from itertools import groupby
+from math import ceil
 from operator import attrgetter
 
 from facts.question_bank import UNKNOWN
@@ -381,7 +382,7 @@ class _Hosting:
             fewest = self._machines(vm for vm in loads if vm.certain)
         needed = (_gigabytes(fewest), _gigabytes(machines))
         if self.memory is None or not machines:
-            sure = later(_per_host, machines, left, packing.ANY_ORDER)
+            sure = later(self._per_host, machines, left, packing.ANY_ORDER)
             return Memory(NOT_STATED, NOT_STATED, needed, None, sure, left_off=left_off)
         room = self.memory * _MB
         worst = packing.fit(machines, left, room)
@@ -392,7 +393,7 @@ class _Hosting:
             best.verdict,
             needed,
             left * self.memory,
-            later(_per_host, machines, left, worst.verdict),
+            later(self._per_host, machines, left, worst.verdict),
             None if fits else later(_hosts_to_add, machines, room, left),
             tuple(dict.fromkeys(machine.name for machine in worst.at_risk)),
             worst.together,
@@ -401,6 +402,13 @@ class _Hosting:
             left_off,
             later(self._is_packing_bound, machines, left, room),
         )
+
+    def _per_host(self, machines: Sequence[packing.Machine], left: int, verdict: str) -> Interval:
+        """The GB that each host needs, with a virtual SAN: if well distributed, and in any case."""
+        sure = packing.room_needed(machines, left)
+        packed = sure if verdict == packing.ANY_ORDER else packing.packed_room(machines, left)
+        appliance = self.cluster.storage.appliance_gb
+        return appliance + ceil(packed / _MB), appliance + ceil(sure / _MB)
 
     def _is_packing_bound(self, machines: Sequence[packing.Machine], left: int, room: int) -> bool:
         fewer = left - 1
@@ -428,13 +436,6 @@ class _Hosting:
 def processors_offered(hosts: int, cores: int, per_core: Ratio) -> int:
     """The virtual processors that hosts have for machines at a ratio."""
     return int(hosts * (cores * per_core - figure(PER_CORE, "for_the_host")))
-
-
-def _per_host(machines: Sequence[packing.Machine], left: int, verdict: str) -> Interval:
-    """The GB that each host needs: with a good distribution, and with any distribution."""
-    sure = packing.room_needed(machines, left)
-    packed = sure if verdict == packing.ANY_ORDER else packing.packed_room(machines, left)
-    return -(-packed // _MB), -(-sure // _MB)
 
 
 def _hosts_to_add(machines: Sequence[packing.Machine], room: int, left: int) -> Interval | None:
