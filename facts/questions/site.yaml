@@ -208,11 +208,10 @@
     en: "A virtual SAN, such as StarWind Virtual SAN, StorMagic SvSAN or DataCore SANsymphony, mirrors local disks and offers them to the hosts as shared iSCSI storage. It is judged on two or three hosts in one location, and never proposed."
     ja: "仮想 SAN は、内蔵ディスクをミラーし、iSCSI の共有ストレージとしてホストに提供するソフトウェアです。StarWind Virtual SAN、StorMagic SvSAN、DataCore SANsymphony などがあります。1 か所に置いた 2～3 台のホストの場合に判定します。本ツールから提案することはありません。"
 - id: virtual_san.copies
-  kind: count
+  kind: word
   change: purchase
-  least: 2
-  most: 3
-  default: 2
+  words: {"2": {en: 2 copies, ja: 2 つ}, "3": {en: 3 copies, ja: 3 つ}}
+  default: "2"
   ask_when: &virtual_san {shared_storage.virtual-san: ["yes"]}
   label: {en: "Copies in the virtual SAN", ja: "仮想 SAN のコピー数"}
   title: {en: "On how many hosts does the virtual SAN keep a copy of the data?", ja: "仮想 SAN は、何台のホストにデータのコピーを保持しますか"}
@@ -236,7 +235,7 @@
     ja: "アービターは、2 つのコピーが互いに通信できなくなったときに、どちらが処理を継続するかを決めます。StorMagic と StarWind では Witness と呼びますが、クラスターのクォーラム監視とは別のものです。コピー数が 2 で記入がない場合は、判定できません。"
 - id: virtual_san.memory
   kind: count
-  least: 0
+  least: 1
   most: 1024
   words: {not-stated: {en: Not stated, ja: 記入なし}}
   default: not-stated

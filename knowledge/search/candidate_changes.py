@@ -294,16 +294,7 @@ def _platform(cluster: Cluster, row: Row) -> Iterator[Changes]:
         yield _site(cluster, "witness.share", "outside") | _site(cluster, "wishes.witness", "none")
     if causes & PLATFORM_STOPS or (Cause.QUORUM_IS_LOST in causes and row.event is Event.HOST):
         yield _site(cluster, "host_count", (cluster.hosts or 0) + 1)
-    if Cause.STORAGE_STOPS in causes and cluster.storage.is_virtual_san:
-        yield _site(cluster, "virtual_san.arbiter", "outside")
-    elif Cause.STORAGE_STOPS in causes:
-        yield _site(cluster, "places.replication", "array")
-    if row.event is Event.SITE and cluster.storage.waits_for_operator:
-        yield _site(cluster, "places.arbiter", "third-place")
-    if row.event is Event.SITE and cluster.storage.asynchronous:
-        synchronous = _site(cluster, "places.replication", cluster.storage.replicated_by)
-        yield synchronous
-        yield synchronous | _site(cluster, "places.round_trip", "up-to-5")
+    yield from _mirrors(cluster, row)
     if not cluster.clustered and row.event is not Event.SITE:
         hosts = _site(cluster, "host_count", max(2, cluster.hosts or 0))
         hosts |= _site(cluster, "wishes.platform", "none")
@@ -314,6 +305,21 @@ def _platform(cluster: Cluster, row: Row) -> Iterator[Changes]:
         if is_release(cluster.host.release) and order(cluster.host.release) < order(first):
             pool |= _site(cluster, "host_release", first)
         yield pool | hosts
+
+
+def _mirrors(cluster: Cluster, row: Row) -> Iterator[Changes]:
+    """Yield the changes that let the storage outlive a host or a building."""
+    causes = {step.cause for step in row.chain}
+    if Cause.STORAGE_STOPS in causes and cluster.storage.is_virtual_san:
+        yield _site(cluster, "virtual_san.arbiter", "outside")
+    elif Cause.STORAGE_STOPS in causes:
+        yield _site(cluster, "places.replication", "array")
+    if row.event is Event.SITE and cluster.storage.waits_for_operator:
+        yield _site(cluster, "places.arbiter", "third-place")
+    if row.event is Event.SITE and cluster.storage.asynchronous:
+        synchronous = _site(cluster, "places.replication", cluster.storage.replicated_by)
+        yield synchronous
+        yield synchronous | _site(cluster, "places.round_trip", "up-to-5")
 
 
 def _protection(blueprint: Blueprint, workload: Workload, row: Row) -> Iterator[Changes]:

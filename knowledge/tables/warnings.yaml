@@ -155,7 +155,7 @@
     product-rules-out-copied-machines: {undermines: [{status: not-met, via: [start-replica]}]}
     copied-machines-unconfirmed: {undermines: [{status: at-risk, via: [start-replica]}]}
     virtual-san-beyond-what-is-known: {undermines: [{status: at-risk}]}
-    more-copies-than-hosts: {undermines: [{status: not-met, cure: {virtual_san.copies: 2}}]}
+    more-copies-than-hosts: {undermines: [{status: not-met, cure: {virtual_san.copies: "2"}}]}
     azure-does-not-extend-a-replica: {nothing: design-avoids-it}
     host-backup-not-for-product: {undermines: [{status: at-risk, via: *restores, measures: data, cure: {machine_backup: in-guests}}]}
     exchange-on-a-file-share: {nothing: setting}

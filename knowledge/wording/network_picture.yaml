@@ -64,7 +64,7 @@ adapter.fc-san: {en: FC adapter, ja: FC HBA}
 adapter.shared-sas: {en: SAS adapter, ja: SAS HBA}
 storage.fc-san: {en: FC storage, ja: FC ストレージ}
 storage.shared-sas: {en: SAS storage, ja: 共有 SAS}
-storage.virtual-san: {en: "Virtual SAN on the hosts", ja: "ホスト上の仮想 SAN"}
+storage.virtual-san: {en: "Virtual SAN", ja: "仮想 SAN"}
 storage.iscsi: {en: iSCSI storage, ja: iSCSI ストレージ}
 storage.smb3: {en: SMB file server, ja: SMB ファイル共有}
 storage.guests: {en: iSCSI for guests, ja: ゲスト用 iSCSI}

@@ -234,7 +234,7 @@ copy.log-shipping: {en: "Log shipping", ja: "ログ配布"}
 copy.dfs-replication: {en: "DFS Replication", ja: "DFS の複製"}
 copy.storage-replica: {en: "Storage Replica", ja: "記憶域レプリカ"}
 copy.array-replication: {en: "Array replication", ja: "筐体間ミラー"}
-copy.vendor-replication: {en: "Replication product", ja: "他社製品で複製"}
+copy.vendor-replication: {en: "Vendor's replica", ja: "他社製品で複製"}
 copy.backup-restore: {en: "Backup", ja: "バックアップ"}
 copy.azure-site-recovery: {en: "Site Recovery", ja: "Site Recovery"}
 copy.extended: {en: "Extended replica", ja: "拡張レプリカ"}

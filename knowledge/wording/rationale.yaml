@@ -142,6 +142,7 @@ assumed.gpu.none: {en: "No VM uses a GPU.", ja: "仮想マシンは GPU を使�
 assumed.second_copy.other_host.yes: {en: "A copy at the same site is allowed, should the design need one.", ja: "必要であれば、同じサイト内に複製を置くことを認める。"}
 assumed.second_copy.back_to.latest: {en: "The copy need only hold the latest state, not earlier recovery points.", ja: "複製は最新の状態だけを保持すればよく、過去の時点に戻す必要はない。"}
 assumed.second_copy.shared_disks.no: {en: "The replication product copies no VHD Set or shared VHDX.", ja: "複製製品は、VHD セットと共有 VHDX を複製しない。"}
+assumed.virtual_san.copies.2: {en: "The virtual SAN keeps two copies of the data.", ja: "仮想 SAN のコピー数は 2 である。"}
 assumed.second_copy.data.virtual-disks: {en: "All data of the VMs is on virtual hard disks.", ja: "仮想マシンのデータは、すべて仮想ハード ディスクに置く。"}
 assumed.second_copy.third_place.no: {en: "No copy is needed at a third site.", ja: "3 つ目の拠点への複製は求めない。"}
 assumed.replication_encryption.no: {en: "The replication traffic need not be encrypted.", ja: "レプリケーションの通信の暗号化は求めない。"}

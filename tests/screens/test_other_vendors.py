@@ -25,3 +25,12 @@ def test_choosing_a_system_states_the_copy_and_asks_for_its_interval():
     assert not at.exception
     assert design_of(at).workload("App").answers["wishes.second_copy"] == "vendor-replication"
     assert "second_copy.interval" in keys(at)
+
+
+def test_choosing_a_virtual_san_asks_for_its_figures():
+    at = opened("en", parse(DESIGN).design, "fixed", answers=False)
+    assert "virtual_san.memory" not in keys(at)
+    next(box for box in at.selectbox if "\nstorage\n" in box.key).set_value("virtual-san").run()
+    assert not at.exception
+    assert design_of(at).site("Main").answers["shared_storage.virtual-san"] == "yes"
+    assert "virtual_san.memory" in keys(at)

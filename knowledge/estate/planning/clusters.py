@@ -197,8 +197,8 @@ def _storage(reader: Reader, clustered: bool, stretched: bool) -> Storage:
 
 def _with_virtual_san(reader: Reader, storage: Storage) -> Storage:
     """Add the vendor's figures; no recovery can be judged while one of them is missing."""
-    reader.require(_COPIES)
-    copies = reader.number(_COPIES) or int(by_id("site")[_COPIES].least)
+    stated = reader.require(_COPIES)
+    copies = int(str(by_id("site")[_COPIES].default) if stated == UNKNOWN else stated)
     memory, arbiter = reader.number(_APPLIANCE), _arbiter(reader, _ARBITER)
     has_majority = copies % 2 == 1
     if memory is None:

@@ -25,7 +25,7 @@ _BUILT: dict[str, Predicate] = {
     "host_cluster_chosen": YES,
     "host_storage_chosen": one_of(*VIRTUAL_SANS),
 }
-_TWO_COPIES: dict[str, Predicate] = {**_BUILT, "virtual_san_copies": Below(_MOST)}
+_TWO_COPIES: dict[str, Predicate] = {**_BUILT, "virtual_san_copies": one_of("2")}
 _UNJUDGED = Finding(id="virtual-san-beyond-what-is-known", severity=WARNING)
 
 RULES = in_stage(
@@ -53,16 +53,16 @@ RULES = in_stage(
         when(
             **_BUILT,
             host_count=Below(_MOST),
-            virtual_san_copies=Above(FromRecord("host-cluster-restarts-machines", "hosts")),
+            virtual_san_copies=one_of("3"),
         ),
         then=Finding(id="more-copies-than-hosts", severity=WARNING),
-        cites=(_SMALL, "host-cluster-restarts-machines"),
+        cites=_SMALL,
     ),
     rule(
         "arbiter_of_the_virtual_san_is_lost_with_a_copy",
         when(**_TWO_COPIES, virtual_san_arbiter=one_of("same-cluster")),
         then=Finding(id="arbiter-beside-a-copy", severity=WARNING),
-        cites=("virtual-san-needs-its-arbiter-outside", _SMALL),
+        cites="virtual-san-needs-its-arbiter-outside",
     ),
     rule(
         "virtual_san_without_an_arbiter_may_split",

@@ -36,8 +36,8 @@
   strength: recommended
   certainty: judgement
   reasoning:
-    en: StorMagic keeps its witness apart from the nodes. One vote of three is no majority.
-    ja: StorMagic は、Witness をノードとは別に置くとしている。3 票のうち 1 票では、過半数にならないためである。
+    en: StorMagic keeps its arbiter apart from the nodes. One vote of three is no majority.
+    ja: StorMagic は、アービターをノードとは別に置くとしている。3 票のうち 1 票では、過半数にならないためである。
   checked: 2026-12-29
 
 - id: virtual-san-without-arbiter-may-split

@@ -26,6 +26,7 @@ from knowledge.estate.capacity.failure_drill import Platform
 from knowledge.estate.capacity.failures import Failure, Fate
 from knowledge.estate.capacity.site_capacity import Case
 from knowledge.estate.capacity.votes import NO, YES
+from knowledge.tables.recovery_classes import RecoveryClass
 
 _FATES: dict[Mechanism | None, tuple[str, str]] = {
     None: (failures.CUT_OFF, ""),
@@ -194,8 +195,6 @@ def _fate_when_hit(workload: Workload, trial: Trial, estate: Estate) -> Fate:
     if best.outage == inf and (stays_down or not best.mechanism):
         return Fate(failures.DOWN, (), waits_for=waits_for)
     what, topic = _FATES[best.mechanism]
-    if topic == "replica_interval" and copy and copy.has(CopyTrait.OTHER_VENDOR):
-        topic = "second_copy"
     site = estate.blueprint.clusters[cluster].site
     is_planned = best.mechanism in PLANNED_WAYS
     gaps = estate.planned(best.mechanism, workload.name).missing if is_planned else {}
@@ -204,7 +203,7 @@ def _fate_when_hit(workload: Workload, trial: Trial, estate: Estate) -> Fate:
     return Fate(
         what,
         (),
-        workload.recovery.get(topic, ()),
+        _published(workload, topic),
         site if site != workload.site else "",
         (best.outage, inf if gaps.get(Measure.RTO) else max(best.outage, worst.outage)),
         (min(best.loss, worst.loss), most_lost),
@@ -212,6 +211,14 @@ def _fate_when_hit(workload: Workload, trial: Trial, estate: Estate) -> Fate:
         best.mechanism if best.mechanism in FROM_IMAGE else "",
         best.mechanism in FROM_IMAGE and not workload.stateful,
     )
+
+
+def _published(workload: Workload, topic: str) -> tuple[RecoveryClass, ...]:
+    """The published figures of a decision; those of Replica's intervals fit no other product."""
+    by_vendor = workload.copy is not None and workload.copy.has(CopyTrait.OTHER_VENDOR)
+    if by_vendor and topic == "replica_interval":
+        return workload.recovery["second_copy"]
+    return workload.recovery.get(topic, ())
 
 
 def _fate_of_added(controller: Machine, failure: Failure, estate: Estate) -> Fate:
