@@ -72,3 +72,12 @@ def test_partners_in_the_other_building_stop_with_their_array(product):
 def test_the_cure_moves_the_arbiter():
     text = in_one(assessed("first").advice, "en")
     assert "Run the arbiter of the storage of Main at a third location" in text
+
+
+def test_a_pool_is_not_credited_with_arrays():
+    text = DESIGN.replace("iscsi", "s2d").replace("ARBITER", "third-place")
+    result = assess(
+        parse(text.replace("WITNESS", "cloud").replace("PRODUCT", "product: other")).design
+    )
+    assert result.status == "at-risk"  # a campus cluster needs 1 ms
+    assert "arbiter" not in {item.kind for item in result.assessment.order}
