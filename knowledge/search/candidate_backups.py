@@ -7,6 +7,7 @@ from dataclasses import replace
 from math import ceil
 
 from facts.products import Trait, has_trait
+from knowledge.estate.assessment.causes import Mechanism
 from knowledge.estate.assessment.checks.offsite import RESTORE_TIME
 from knowledge.estate.assessment.corruption.restores import Restores
 from knowledge.estate.assessment.model import TIMES, Measure, Row
@@ -21,7 +22,6 @@ from knowledge.estate.blueprint.backup import (
     RateDoubt,
 )
 from knowledge.estate.blueprint.model import Blueprint, Event, Origin, Requirement
-from knowledge.estate.capacity.restore_limits import RestoreLimits
 from knowledge.estate.planning.offsite import HOUR_S
 from knowledge.guidance import figure
 from knowledge.search.changes import Change, Point
@@ -39,6 +39,18 @@ def backup_changes(restores: Restores, row: Row) -> Iterator[Change]:
             if part.measure in TIMES:
                 yield from _complete(restores, part.workload)
             yield from _figures(restores, part)
+
+
+def new_host_changes(restores: Restores, row: Row) -> Iterator[Change]:
+    """Yield the figure of the backup with which a restore to a new host would meet a limit."""
+    ways = {step.mechanism for step in row.chain if not step.provider}
+    if Mechanism.RESTORE_TO_NEW_HOST not in ways or not row.required:
+        return
+    site = restores.blueprint.sites[restores.blueprint.workloads[row.workload].site]
+    if row.measure is Measure.RPO:
+        yield _more_often(restores, row.workload, row.required)
+    else:
+        yield from _faster(restores, row.workload, row.required - (site.backup.host_s or 0))
 
 
 def limit_met_in_turn(blueprint: Blueprint, name: str, limit: int) -> int:
@@ -70,20 +82,21 @@ def _figures(restores: Restores, part: Row) -> Iterator[Change]:
         case Measure.RETENTION if part.achieved and part.achieved[0] < limit:
             yield Point("site", (site,), RETENTION), ceil(limit / DAY_S)
         case Measure.RPO if part.achieved and part.achieved[0] > limit:
-            yield _more_often(restores.blueprint, part.workload, limit)
+            yield _more_often(restores, part.workload, limit)
         case Measure.RTO:
             yield from _faster(restores, part.workload, limit)
 
 
-def _more_often(blueprint: Blueprint, name: str, limit: int) -> Change:
+def _more_often(restores: Restores, name: str, limit: int) -> Change:
     """Back up the log of a database, unless others need a short enough interval anyway."""
+    blueprint = restores.blueprint
     workload = blueprint.workloads[name]
     others = frozenset(
         other
         for other in blueprint.by_site[workload.site]
         if not has_trait(blueprint.workloads[other].product, Trait.TRANSACTION_LOG)
     )
-    hours = RestoreLimits(blueprint).hours_between_backups(others)
+    hours = restores.limits.hours_between_backups(others)
     if name in others or (hours and hours * HOUR_S <= limit):
         return Point("site", (workload.site,), INTERVAL), max(1, limit // HOUR_S)
     return Point("workload", (name,), LOG_INTERVAL), log_minutes_for(workload.product, limit)
@@ -94,7 +107,5 @@ def _faster(restores: Restores, name: str, limit: int) -> Iterator[Change]:
     if site.backup.rate_doubt is RateDoubt.SLOW_PORTS:
         yield Point("site", (site.name,), SPEED), "from-10"
     can_be_met = restores.slots[name].outage[1] > limit > figure(RESTORE_TIME, "longest_s")
-    if can_be_met and (
-        rate := RestoreLimits(restores.blueprint).throughput(site.name, restores.slots)
-    ):
+    if can_be_met and (rate := restores.limits.throughput(site.name, restores.slots)):
         yield Point("site", (site.name,), RESTORE_RATE), rate

@@ -36,7 +36,7 @@ from knowledge.estate.capacity.site_capacity import cores_to_start
 from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.estate.planning.offsite import AGE, AZURE_DISKS, BANDWIDTH, HOUR_S, THROUGHPUT
 from knowledge.guidance import guidance
-from knowledge.search.candidate_backups import backup_changes
+from knowledge.search.candidate_backups import backup_changes, new_host_changes
 from knowledge.search.changes import Point
 from knowledge.search.declared_cures import declared_changes
 from knowledge.search.trials import MISSED
@@ -95,6 +95,7 @@ def _remedies(assessment: Assessment, row: Row) -> Iterator[Changes]:
     elif row.reason == Cause.THIRD_SITE_WITHOUT_CONTROLLER:
         yield _site(blueprint.clusters[row.cluster], "local_controller", "add")
     elif row.measure is not Measure.CONFIGURATION:
+        yield dict(new_host_changes(assessment.restores, row))
         yield from _recovery(assessment, row)
 
 

@@ -31,7 +31,7 @@ CALCULATED = (
     *("offsite.azure_mbps", "offsite.backup_hours", "offsite.restore_mb_s", "offsite.lead_hours"),
     *("backup.hours", "backup.kept_days", "backup.restore_mb_s", "backup.isolated"),
     *("survive.corruption", "restore.loss", "restore.outage"),
-    *("existing.backup", "backup.log_minutes"),
+    *("existing.backup", "backup.log_minutes", "backup.host_hours"),
     *("host_cores", "volume_gb", "growth_percent", "processors", "disk_gb"),
     *("tier", "local_controller", "depends_on", "guest_witness", "second_copy.instances"),
     *("second_copy.changed_gb", "second_copy.busy_hours", "second_copy.interval", "replica_mbps"),

@@ -112,7 +112,8 @@ def _replay_time(blueprint: Blueprint, workload: Workload) -> int:
     logs = backup.logs.get(workload.name)
     if logs is None or logs.interval_s is None:
         return 0
-    changed_mb = daily_change_mb(blueprint, workload) * (backup.interval_s or 0) / DAY_S
+    days = (backup.interval_s or 0) / DAY_S
+    changed_mb = daily_change_mb(blueprint, workload) * days
     return ceil(changed_mb / figure(REPLAY, "mb_s"))
 
 

@@ -17,6 +17,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import Point, at_site, changed
+from knowledge.search.cures import cure_of
 from knowledge.search.proposals.variants import propose, recommended
 from knowledge.text.catalogue import phrase
 from knowledge.text.search.trade_offs import conditions
@@ -132,6 +133,20 @@ def test_one_host_is_not_offered_without_a_limit_on_the_restore():
 def test_a_lost_host_is_no_better_off_than_its_backup(site, records, status):
     design = design_of("practice", ONE_HOST | site, Records=records)
     assert row_of(recommended(design, AS_OF), "Records", "host-loss", "rto").status == status
+
+
+@pytest.mark.parametrize(
+    ("site", "measure", "cure"),
+    [
+        ({"backup.hours": 48}, "rpo", {"backup.hours": 24}),
+        # 536,871 MB in the 2 hours that the host and the start leave are 74.6 MB/s.
+        ({"backup.host_hours": 21, "backup.restore_mb_s": 50}, "rto", {"backup.restore_mb_s": 75}),
+    ],
+)
+def test_a_figure_of_the_backup_cures_the_loss_of_the_only_host(site, measure, cure):
+    advice = recommended(design_of("practice", ONE_HOST | site), AS_OF)
+    changes = cure_of(advice, row_of(advice, "Records", "host-loss", measure)).changes
+    assert {point.question: value for point, value in changes} == cure
 
 
 def test_a_fast_restore_denies_a_tiny_site_its_ordinary_network():

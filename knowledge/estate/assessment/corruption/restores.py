@@ -33,6 +33,7 @@ from knowledge.estate.blueprint.model import (
     Workload,
 )
 from knowledge.estate.capacity.failures import Span
+from knowledge.estate.capacity.restore_limits import RestoreLimits
 from knowledge.estate.capacity.restore_schedule import (
     Slot,
     needed_workloads,
@@ -65,9 +66,14 @@ class Restores:
         self.blueprint = blueprint
 
     @cached_property
+    def limits(self) -> RestoreLimits:
+        """What the limits ask of each backup."""
+        return RestoreLimits(self.blueprint)
+
+    @property
     def needed(self) -> dict[str, tuple[str, ...]]:
         """Each workload, followed by all that have to be restored for it."""
-        return needed_workloads(self.blueprint)
+        return self.limits.needed
 
     @cached_property
     def slots(self) -> dict[str, Slot]:
