@@ -2,21 +2,22 @@
 
 from __future__ import annotations
 
-from knowledge.guidance import figure
+from knowledge.guidance import figure, guidance
 
 GENERAL = "log-backups-shorten-the-loss"
 PROPOSED_FOR = "sql-server"
 """Log backups of other products are stated or a cure, since no source gives their interval."""
-_RECORDS = {
-    PROPOSED_FOR: "sql-log-backups-need-a-recovery-model",
-    "oracle-database": "oracle-log-backups-need-archivelog",
-    "exchange": "exchange-logs-are-backed-up-less-often",
-}
+_RECORDS = (
+    "sql-log-backups-need-a-recovery-model",
+    "oracle-log-backups-need-archivelog",
+    "exchange-logs-are-backed-up-less-often",
+)
 
 
 def log_record(product: str) -> str:
     """Return the record that says what the log backups of a product need."""
-    return _RECORDS.get(product, GENERAL)
+    fitting = (record for record in _RECORDS if product in guidance()[record].applies["product"])
+    return next(fitting, GENERAL)
 
 
 def shortest_log_minutes(product: str) -> int:

@@ -55,6 +55,8 @@ ADDED_LATER = (
     *(("site", f"backup.{key}") for key in ("hours", "kept_days", "restore_mb_s", "isolated")),
     ("workload", "survive.corruption"),
     *(("workload", f"restore.{key}") for key in ("loss", "outage", "back_to")),
+    *(("site", key) for key in ("backup.host_hours", "existing.backup")),
+    *(("workload", key) for key in ("backup.log_minutes", "backup.server")),
 )
 """Questions that draw from a stream of their own, so that a seed keeps its other answers."""
 
