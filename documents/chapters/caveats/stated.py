@@ -19,7 +19,7 @@ from knowledge.briefing.load import is_supply_checked
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.of_advice import leaving
-from knowledge.estate.blueprint.parts import Ownership
+from knowledge.estate.blueprint.parts import Ownership, PartKind
 from knowledge.estate.planning.measurements import measurements_of
 
 _DESCRIPTIVE = (
@@ -102,7 +102,8 @@ def _is_shown(context: Context, name: str, answer: Answer) -> bool:
     if family == "old_hosts":
         return any(old.site == name for old in measurements_of(context.advice.design).old_hosts)
     if key == "existing.storage":
-        return any(part.state is Ownership.OWNED for part in blueprint.parts_of(name))
+        owned = {part.kind for part in blueprint.parts_of(name) if part.state is Ownership.OWNED}
+        return PartKind.ARRAY in owned
     if family == "shared_storage":
         return any(cluster.storage.kind == member for cluster in blueprint.clusters_at(name))
     if key == "second_copy.site":
