@@ -102,8 +102,8 @@ def _is_shown(context: Context, name: str, answer: Answer) -> bool:
     if family == "old_hosts":
         return any(old.site == name for old in measurements_of(context.advice.design).old_hosts)
     if key == "existing.storage":
-        owned = {part.kind for part in blueprint.parts_of(name) if part.state is Ownership.OWNED}
-        return PartKind.ARRAY in owned
+        parts = {(part.kind, part.state) for part in blueprint.parts_of(name)}
+        return (PartKind.ARRAY, Ownership.OWNED) in parts
     if family == "shared_storage":
         return any(cluster.storage.kind == member for cluster in blueprint.clusters_at(name))
     if key == "second_copy.site":
