@@ -65,6 +65,7 @@
     const now = performance.now();
     for (const record of records) {
       noteResult(record.target);
+      for (const added of record.addedNodes) noteResult(added.querySelector?.(RESULT) ?? added);
       // Streamlit marks what it has not yet sent again, so an unchanged picture is noticed too.
       if (record.attributeName === "data-stale") continue;
       if (record.attributeName === "data-test-script-state") {
@@ -115,7 +116,8 @@
       const since = (time) => (performance.timeOrigin + time) / 1000;
       return { content: since(first.content), complete: since(last) };
     },
-    text: () => document.querySelector("[data-testid=stMain]").innerText,
+    text: () => [...document.querySelectorAll("[data-testid=stMain], [role=dialog]")]
+      .map((part) => part.innerText).join("\n"),
     nodes: () => document.querySelectorAll("*").length,
   };
 })();
