@@ -38,6 +38,7 @@
     shared-disks-not-copied: {undermines: [{status: not-met, via: [start-replica], measures: data}]}
     further-copies-unconfirmed: {undermines: [{status: at-risk, via: [start-replica]}]}
     virtual-san-may-split: {nothing: second-fault}
+    raw-disks-not-copied: {undermines: [{status: at-risk, via: [start-replica, manual-switch, start-in-azure], measures: data, asks: second_copy.data}]}
     iscsi-disks-not-copied: {undermines: [{status: at-risk, event: site-loss, measures: data, asks: second_copy.data}]}
     iscsi-disks-not-in-host-backup:
       undermines:
@@ -55,7 +56,10 @@
     server-backup-not-for-databases: {undermines: [{status: at-risk, via: *restores, measures: data, cure: {machine_backup: from-host}}]}
     server-backup-crash-consistent: {nothing: names-no-victim}
     server-backup-not-on-a-share: {undermines: [{status: at-risk, via: *restores, measures: data, cure: {machine_backup: from-host}}]}
+    linux-database-in-host-backup: {undermines: [{status: at-risk, via: *restores, measures: data, cure: {machine_backup: in-guests}}]}
     dfs-member-in-host-backup: {undermines: [{status: at-risk, via: *restores, measures: data, cure: {machine_backup: in-guests}}]}
+    directory-backed-up-too-seldom:
+      undermines: [{status: at-risk, via: *restores, measures: data, reason: backup-older-than-tombstone-lifetime, figures: [days]}]
     backup-older-than-tombstone-lifetime: {undermines: [{status: at-risk, via: *restores, measures: retention, spares_dependants: true, figures: [days]}]}
     no-locks-across-servers: {judged_by: takeover-forgoes-changes}
     third-place-loses-more: {nothing: second-fault}
@@ -98,7 +102,7 @@
     shared-gpu-in-a-cluster: {nothing: provision}
     virtual-tpm-needs-keys: {nothing: setting}
     reserve-scattered: {judged_by: memory-in-pieces}
-    replica-on-an-older-release: {undermines: [{status: at-risk, via: [start-replica], standing: true}]}
+    replica-on-an-older-release: {undermines: [{status: at-risk, via: [start-replica, restore-backup], standing: true}]}
     replica-broker-without-a-domain: {undermines: [{status: at-risk, via: [start-replica]}]}
     exchange-logs-pile-up: {nothing: setting}
     csv-waits-for-controller: {nothing: second-fault}

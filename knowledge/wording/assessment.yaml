@@ -296,7 +296,7 @@ reason.farm-too-large-for-nlb: {en: "The farm has more VMs than one NLB cluster 
 reason.exchange-on-replicated-volumes: {en: "Exchange is on replicated volumes, which needs its Third Party Replication API.", ja: Exchange をレプリケートされるボリュームに置いている。これにはサード パーティ レプリケーション API への対応が必要である。}
 reason.sharepoint-on-replicated-volumes: {en: "The cluster replicates the disks of SharePoint, which Microsoft does not support.", ja: クラスターが SharePoint のディスクをレプリケートするが、この構成はサポートされない。}
 reason.one-machine-of-several: {en: "This deployment needs several servers, but only one is allowed.", ja: "複数のサーバーが必要な構成であるが、仮想マシンが 1 台に制限されている。"}
-reason.replica-on-an-older-release: {en: "The replicas start on the older hosts only if those support the configuration version of the VMs.", ja: "仮想マシンの構成バージョンに複製先の古いホストが対応していなければ、レプリカを起動できない。"}
+reason.replica-on-an-older-release: {en: "The copies start on the older hosts only if those support the configuration version of the VMs.", ja: "仮想マシンの構成バージョンに複製先の古いホストが対応していなければ、複製を起動できない。"}
 reason.replica-broker-without-a-domain: {en: "It is not confirmed that a workgroup cluster can have the Replica Broker that replication needs.", ja: "レプリケーションに必要なレプリカ ブローカーを、ワークグループ クラスターで構成できるかは未確認である。"}
 reason.live-migration-between-domains: {en: "Live migration between hosts in different domains is not confirmed to work.", ja: "異なるドメインのホスト間でライブ マイグレーションを使用できるかは未確認である。"}
 reason.no-live-migration-with-alua: {en: "Live migration is not supported for guests that use MPIO with an ALUA array.", ja: "ゲスト内の MPIO で ALUA のストレージに接続する仮想マシンは、ライブ マイグレーションがサポートされない。"}
@@ -315,6 +315,9 @@ reason.vhd-set-as-csv-not-in-host-backup: {en: "Its VHD Set is a CSV of the gues
 reason.server-backup-keeps-no-history: {en: "On a shared folder, Windows Server Backup keeps only the latest backup.", ja: "Windows Server バックアップは、共有フォルダーには最新の 1 世代しか残さない。"}
 reason.backup-older-than-tombstone-lifetime: {en: "A backup of the directory can be used only within the tombstone lifetime, by default {days} days.", ja: "ディレクトリのバックアップを使用できるのは、廃棄 (Tombstone) の有効期間 (既定は {days} 日) 内に限られる。"}
 reason.mirror-is-refused: {en: "The storage cannot be mirrored between the two locations as planned.", ja: "2 か所の間で、計画どおりにストレージをミラーリングできない。"}
+reason.raw-disks-not-copied: {en: "The inventory lists raw disks, which the copy leaves out.", ja: "仮想マシンの一覧に RAW ディスクがあり、これは複製に含まれない。"}
+reason.linux-database-in-host-backup: {en: "A backup from the hosts does not keep a database on Linux consistent.", ja: "ホスト側からのバックアップでは、Linux 上のデータベースの整合性が保たれない。"}
+reason.changes-too-fast-for-azure: {en: "A VM changes {needed} MB/s, and Site Recovery takes up to {limit} MB/s (to be confirmed).", ja: "仮想マシンの変更量は {needed} MB/秒であるが、Site Recovery の上限は {limit} MB/秒である (要確認)。"}
 reason.outside-disks-not-copied: {en: "The copy leaves out the data outside the virtual hard disks.", ja: "仮想ハード ディスク以外に置いたデータは、複製に含まれない。"}
 reason.more-copies-than-hosts: {en: "The virtual SAN is to keep more copies than there are hosts.", ja: "仮想 SAN のコピー数が、ホスト数を超えている。"}
 reason.virtual-san-beyond-what-is-known: {en: "A virtual SAN is judged only on two or three hosts in one location.", ja: "仮想 SAN を判定できるのは、1 か所に置いた 2～3 台のホストの場合だけである。"}
@@ -414,8 +417,11 @@ hint.server-backup-not-on-a-share: {en: "Use a backup product that supports this
 hint.server-backup-not-on-csv: {en: "Use a backup product that supports this storage.", ja: "このストレージに対応したバックアップ製品を使用する。"}
 hint.vhd-set-as-csv-not-in-host-backup: {en: "Back it up inside the guests.", ja: "ゲスト OS 内でバックアップする。"}
 hint.server-backup-keeps-no-history: {en: "Use a backup product with a retention period.", ja: "保持期間を設定できるバックアップ製品を使用する。"}
-hint.backup-older-than-tombstone-lifetime: {en: "Give the domain controllers a limit of their own within that lifetime.", ja: "ドメイン コントローラーには、この有効期間内の要件を個別に設定する。"}
+hint.backup-older-than-tombstone-lifetime: {en: "Back up the domain controllers within that lifetime, and require no older restore of them.", ja: "ドメイン コントローラーはこの有効期間内にバックアップし、それより前への復元は求めない。"}
 hint.mirror-is-refused: {en: "First correct the configuration that cannot be built.", ja: "まず、構築できない構成を修正する。"}
+hint.raw-disks-not-copied: {en: "Move their data into virtual hard disks, and state that under “Disks of the VM”.", ja: "データを仮想ハード ディスクに移し、その旨を「仮想マシンのディスク」に記入する。"}
+hint.linux-database-in-host-backup: {en: "Back it up inside the guests.", ja: "ゲスト OS 内でバックアップする。"}
+hint.changes-too-fast-for-azure: {en: "Ask Microsoft, or copy it to another site by other means.", ja: "Microsoft に確認するか、別の方式で他のサイトに複製する。"}
 hint.outside-disks-not-copied: {en: "Move the data into virtual hard disks, or replicate it by the array.", ja: "データを仮想ハード ディスクに移すか、ストレージ装置の機能で複製する。"}
 hint.more-copies-than-hosts: {en: "Keep two copies, or add a host.", ja: "コピー数を 2 にするか、ホストを追加する。"}
 hint.virtual-san-beyond-what-is-known: {en: "Have the vendor confirm the layout and its failures, and test them.", ja: "構成と障害時の動作をベンダーに確認し、試験する。"}

@@ -69,6 +69,7 @@ s2d_usable_gb: {en: usable capacity of the S2D pool (GB), ja: S2D のプール�
 spare_host: {en: there are more hosts than VMs, ja: ホストの台数が仮想マシンの台数より多い}
 may_hold_iscsi_disks: {en: the system may hold the iSCSI disks of its site, ja: サイトの iSCSI ディスクをこのシステムが使用している可能性}
 has_raw_disk: {en: the inventory lists a raw disk, ja: 仮想マシンの一覧に RAW ディスクがある}
+backup_age_days: {en: greatest age of the latest backup in days, ja: 最新のバックアップの最大経過日数}
 back_to_days: {en: days that a restore has to go back, ja: 復元でさかのぼる必要がある日数}
 new_host_in_time: {en: "a replacement host is ready within the RTO", ja: "代替ホストを RTO 以内に用意できる"}
 instances_named: {en: maximum number of VMs, ja: 仮想マシンの最大台数}

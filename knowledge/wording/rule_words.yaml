@@ -174,6 +174,7 @@ clause.gpu.whole: {en: each VM has a whole GPU, ja: 仮想マシンが GPU を�
 clause.virtual_tpm.yes: {en: the VMs have a virtual TPM, ja: 仮想マシンが仮想 TPM を使用する}
 clause.virtual_tpm.no: {en: the VMs have no virtual TPM, ja: 仮想マシンが仮想 TPM を使用しない}
 clause.farm_mode: {en: "the operation mode of NLB is {value}", ja: "NLB のクラスター操作モードが{value}である"}
+clause.backup_age_days: {en: "the greatest age of the latest backup in days is {value}", ja: "最新のバックアップの最大経過日数が{value}"}
 clause.back_to_days: {en: "the number of days that a restore has to go back is {value}", ja: "復元でさかのぼる日数が{value}"}
 clause.restore_back_to: {en: "how far a restore has to go back is {value}", ja: "復元でさかのぼる期間が{value}"}
 clause.new_host_in_time.yes: {en: "a replacement host is ready within the RTO", ja: "代替ホストを RTO 以内に用意できる"}

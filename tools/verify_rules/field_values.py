@@ -105,6 +105,7 @@ _ROLLED_UP: Mapping[Stage, Mapping[str, tuple[Value, ...]]] = {
         "may_hold_iscsi_disks": _YES_NO,
         "has_raw_disk": _YES_NO,
         "new_host_in_time": _YES_NO,
+        "backup_age_days": (1, 180, 181, NOT_APPLICABLE),
         "back_to_days": (1, 180, 181, NOT_APPLICABLE),
         "domain_controllers": (1, 2, NOT_APPLICABLE),
         "controller_at_another_site": (*_YES_NO, NOT_APPLICABLE),

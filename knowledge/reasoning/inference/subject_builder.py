@@ -7,12 +7,14 @@ a reason can be followed down to the answers.
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from math import ceil
 
 from facts.answers import GIVEN, Answer, resolve
 from facts.design import Design
 from facts.environments import ENVIRONMENT, PRODUCTION
-from facts.question_bank import NOT_APPLICABLE, NOT_STATED, UNKNOWN
+from facts.question_bank import NO_LIMIT, NOT_APPLICABLE, NOT_STATED, UNKNOWN, Value
 from knowledge.advice import Fact
 from knowledge.decisions import DECISIONS
 from knowledge.reasoning.inference.domain_controllers import controllers_around, put_controllers
@@ -88,6 +90,7 @@ def seen_by(name: str, design: Design, answers: Answers) -> tuple[object, ...]:
         answers.hosts.get(name),
         answers.unstated_disks.get(name),
     )
+    surroundings += _backup_ages(own, answers.sites[site])
     return (own, handed_down, surroundings, links, controllers, overrides)
 
 
@@ -110,11 +113,29 @@ def workload_fact(name: str, design: Design, answers: Answers) -> WideFact:
     for source in override_facts(design.workload(name).overrides, entity):
         fact.take(source)
     put_controllers(fact, site, answers)
+    _put_backup_age(fact, _backup_ages(own, answers.sites[site]), f"site:{site}")
     disks = answers.unstated_disks.get(name, UnstatedDisks())
     fact.derive("may_hold_iscsi_disks", disks.iscsi, "guests_use_iscsi", "second_copy_data")
     fact.derive("has_raw_disk", disks.raw, "second_copy_data")
     add_traits(fact, answers.as_of)
     return fact
+
+
+def _backup_ages(workload: Mapping[str, Answer], site: Mapping[str, Answer]) -> list[Answer]:
+    """Only a controller reads these, so that others are not judged anew for each interval."""
+    if workload["product"].value not in ("ad-domain-controller", UNKNOWN):
+        return []
+    return [site["backup.hours"], site["offsite.backup_hours"]]
+
+
+def _put_backup_age(fact: WideFact, ages: Sequence[Answer], site: str) -> None:
+    """Add how old the latest backup, or its off-site copy, can be."""
+    for age in ages:
+        fact.answer(age.question.field, age, site)
+    values = [age.value for age in ages if age.value != NO_LIMIT]
+    days: list[Value] = [ceil(hours / 24) for hours in values if isinstance(hours, int)]
+    oldest = UNKNOWN if UNKNOWN in values else max(days, key=int, default=NOT_APPLICABLE)
+    fact.derive("backup_age_days", oldest, "product", *(age.question.field for age in ages))
 
 
 def _put_environment(fact: WideFact, answer: Answer, entity: str) -> None:

@@ -36,6 +36,7 @@ _DISKS_LEFT_OUT = (
         when(may_hold_iscsi_disks=YES, second_copy_data=one_of("virtual-disks")),
         "iscsi-disks-not-copied",
     ),
+    ("may_leave_out_raw_disks", when(has_raw_disk=YES), "raw-disks-not-copied"),
 )
 
 DATA = in_stage(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import HYPER_V_REPLICA, WHOLE_MACHINES, About
+from knowledge.decisions import BACKUP_RESTORE, HYPER_V_REPLICA, WHOLE_MACHINES, About
 from knowledge.rules import NO, Predicate, Stage, in_stage, one_of, rule, unlike, when
 from knowledge.terms import DISCOURAGED, NOT_SUPPORTED, WARNING
 
@@ -26,6 +26,14 @@ _FROM_2016 = ("2016", "2019", "2022", "2025")
 
 _COPIES_OF_MACHINES = tuple(About("second_copy", option) for option in WHOLE_MACHINES)
 """Second copies that are whole machines, which have to run at the other end."""
+_ON_OLDER_HOSTS = tuple(
+    conclusion
+    for copy in (*_COPIES_OF_MACHINES, About("second_copy", BACKUP_RESTORE))
+    for conclusion in (
+        copy.finding("replica-on-an-older-release", WARNING),
+        copy.task("keep-machine-version"),
+    )
+)
 
 
 def _ends(primary: tuple[str, ...], replica: tuple[str, ...]) -> dict[str, Predicate]:
@@ -47,10 +55,7 @@ RELEASES = in_stage(
         rule(
             f"replica_of_{own}_machines_lies_on_an_older_release",
             when(**_ends((own,), others)),
-            then=(
-                HYPER_V_REPLICA.finding("replica-on-an-older-release", WARNING),
-                HYPER_V_REPLICA.task("keep-machine-version"),
-            ),
+            then=_ON_OLDER_HOSTS,
             cites="replica-host-runs-the-machine-version",
         )
         for own, others in _OLDER

@@ -57,9 +57,24 @@ DISKS = in_stage(
     ),
     rule(
         "backup_from_the_host_may_leave_out_iscsi_disks",
-        when(machine_backup=_FROM_HOST, may_hold_iscsi_disks=YES, stateful=YES),
+        when(
+            machine_backup=_FROM_HOST,
+            may_hold_iscsi_disks=YES,
+            stateful=YES,
+            product=unlike(_CONTROLLER),
+        ),
         then=_warning("iscsi-disks-not-in-host-backup"),
         cites=_VIRTUAL_ONLY,
+    ),
+    rule(
+        "backup_from_the_host_is_not_enough_for_a_database_on_linux",
+        when(
+            machine_backup=_FROM_HOST,
+            guest_system=one_of("linux"),
+            product=one_of(*products_with(Trait.DATABASE)),
+        ),
+        then=_warning("linux-database-in-host-backup"),
+        cites="host-backup-of-linux-is-file-consistent",
     ),
     rule(
         "backup_from_the_host_may_leave_out_raw_disks",
@@ -123,6 +138,12 @@ SHARED_DATA = in_stage(
         when(deployment=one_of("scale-out"), **_shared_on("vhd-set")),
         then=_left_out("vhd-set", "vhd-set-as-csv-not-in-host-backup"),
         cites="vhd-set-backup-conditions",
+    ),
+    rule(
+        "vhd_set_of_older_guests_is_not_backed_up_from_the_host",
+        when(**_shared_on("vhd-set")),
+        then=_left_out("vhd-set", _SHARED_DATA),
+        cites=("vhd-set-backup-conditions", "vhd-set-in-older-guests"),
     ),
     rule(
         "backup_of_a_vhd_set_has_conditions",
@@ -197,6 +218,12 @@ DIRECTORY = in_stage(
         "backup_of_the_directory_expires_with_its_tombstones",
         when(product=one_of(_CONTROLLER), back_to_days=Above(FromRecord(_TOMBSTONE, "days"))),
         then=_warning("backup-older-than-tombstone-lifetime"),
+        cites=_TOMBSTONE,
+    ),
+    rule(
+        "latest_backup_of_the_directory_may_have_expired",
+        when(product=one_of(_CONTROLLER), backup_age_days=Above(FromRecord(_TOMBSTONE, "days"))),
+        then=_warning("directory-backed-up-too-seldom"),
         cites=_TOMBSTONE,
     ),
 )

@@ -172,9 +172,9 @@ finding.no-site-recovery-between-sites:
   en: The hosts are managed by VMM, but Azure Site Recovery can no longer be set up between two of your own sites. Use Hyper-V Replica with your own scripts, or replicate to Azure.
   ja: ホストを VMM で管理しているが、自社のサイト間のレプリケーションに Azure Site Recovery を新規に構成することはできない。Hyper-V レプリカと独自のスクリプトを使用するか、Azure へレプリケートする。
 finding.replica-on-an-older-release:
-  name: {en: Replicas may not start on the older hosts, ja: 古いホストでレプリカを起動できないおそれ}
-  en: New VMs get the latest configuration version of their host, which the older hosts at the replica side do not support. Their replicas would not start. Use the same or a later release at the replica side to avoid this.
-  ja: 新しい仮想マシンは、ホストの最新の構成バージョンで作成される。レプリカ側の古いバージョンのホストはこれに対応していないため、レプリカを起動できない。レプリカ側のホストを同じバージョンまたは新しいバージョンにすれば、この問題は起こらない。
+  name: {en: Copies may not start on the older hosts, ja: 古いホストで複製を起動できないおそれ}
+  en: New VMs get the latest configuration version of their host, which the older hosts at the other side do not support. Their copies would not start there. Use the same or a later release at the other side to avoid this.
+  ja: 新しい仮想マシンは、ホストの最新の構成バージョンで作成される。複製先の古いバージョンのホストはこれに対応していないため、複製を起動できない。複製先のホストを同じバージョンまたは新しいバージョンにすれば、この問題は起こらない。
 finding.replica-from-2012-to-2012r2:
   name: {en: Replication from 2012 to 2012 R2, ja: 2012 から 2012 R2 へのレプリケーション}
   en: Replication from Windows Server 2012 to 2012 R2 is meant for the duration of an upgrade. Plan when to upgrade the primary site. Replication back to 2012 is not documented.
@@ -351,3 +351,7 @@ task.copy-by-another-vendor:
   name: {en: Set up the replication product, ja: 複製製品の構成}
   en: Follow the vendor's guide, and have the supported releases and the licences confirmed. Put the management server where it survives the source, add space for restore points, monitor that each run ends within its interval, and rehearse the failover.
   ja: ベンダーの手順書に従って構成し、対応バージョンとライセンスを確認する。管理サーバーは複製元が停止しても使用できる場所に置き、復元ポイント用の容量を追加する。毎回の転送が間隔内に完了することを監視し、切り替えを訓練する。
+finding.raw-disks-not-copied:
+  name: {en: Raw disks outside the copy, ja: 複製の対象外となる RAW ディスク}
+  en: The inventory lists raw disks, and the copy holds only virtual hard disks. Move their data into virtual hard disks, or replicate it by the array.
+  ja: 仮想マシンの一覧に RAW ディスクがあるが、複製されるのは仮想ハード ディスクだけである。データを仮想ハード ディスクに移すか、ストレージ装置の機能で複製する。

@@ -404,3 +404,11 @@ task.set-up-virtual-san:
   name: {en: Set up the virtual SAN, ja: 仮想 SAN の構成}
   en: Have the vendor confirm the release, hardware, licences and the processors of the appliance. Follow its guide for the appliances, mirror links and arbiter. After restarting a host, wait until the mirror is in step before the next.
   ja: 対応バージョン、ハードウェア、ライセンス、アプライアンスに必要なプロセッサをベンダーに確認する。アプライアンス、ミラー用の回線、アービターは、ベンダーの手順書に従って構成する。ホストを再起動したら、ミラーの同期が完了してから次のホストを再起動する。
+finding.linux-database-in-host-backup:
+  name: {en: Database on Linux backed up from the host, ja: Linux 上のデータベースのホスト側バックアップ}
+  en: A backup from the host keeps at best the file systems of Linux consistent, so the database may not recover after a restore. Back it up inside the guest, with its own tools.
+  ja: ホスト側からのバックアップで保たれるのは Linux のファイル システムの整合性までであり、復元したデータベースを使用できないおそれがある。ゲスト OS 内で、専用のツールを使用してバックアップする。
+finding.directory-backed-up-too-seldom:
+  name: {en: Directory backed up too seldom, ja: ディレクトリのバックアップの間隔が長すぎる}
+  en: The latest backup of the domain controllers, or its off-site copy, can be older than the tombstone lifetime of {days} days, and is then of no use. Back them up more often.
+  ja: ドメイン コントローラーの最新のバックアップまたはその遠隔地のコピーが、廃棄 (Tombstone) の有効期間である {days} 日より古くなり、使用できなくなるおそれがある。バックアップの間隔を短くする。

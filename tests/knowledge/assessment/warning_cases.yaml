@@ -99,12 +99,32 @@ cases:
     design: {A: *backed_up, DC: {<<: *controllers, restore: {back_to: 181 d}}}
     row: DC corruption retention at-risk
     twin: {DC: {restore: {back_to: 180 d}}}
+  - finding: directory-backed-up-too-seldom
+    design: {A: {backup: {hours: 4400, kept_days: 400, restore_mb_s: 200, isolated: yes}}, DC: {<<: *controllers, restore: {outage: 8 h}}}
+    row: DC corruption rto at-risk
+    twin: {A: {backup: {hours: 4320}}}
+  - finding: linux-database-in-host-backup
+    design: {A: *backed_up, DB: {<<: *restored, product: oracle-database, guest_system: linux}}
+    row: DB corruption rto at-risk
+    twin: *in_guests
+  - finding: shared-data-not-in-host-backup
+    design: {A: *backed_up, FS: {<<: [*file_cluster, *restored], guest_system: 2012R2, guest_storage: {vhd-set: yes}}}
+    row: FS corruption rto at-risk
+    twin: {FS: {guest_system: 2016}}
   - finding: host-backup-not-for-product
     design: {A: *backed_up, DB: {product: sql-server}, WEB: {<<: *restored, product: sharepoint}}
     row: WEB corruption rto at-risk
     twin: *in_guests
 
   # Copies
+  - finding: raw-disks-not-copied
+    design: {B: {}, APP: {<<: *replicated, memory: null, disk_gb: null, machines: "name,processors,memory_gb,disk_gb,obstacles\nVM1,2,16,100,raw-disk\n"}}
+    row: APP site-loss rpo at-risk
+    twin: {APP: {second_copy: {data: virtual-disks}}}
+  - finding: replica-on-an-older-release
+    design: {A: {<<: *off_site, standing: yes}, B: {standing: yes, host_release: 2019}, APP: {<<: *by_backup, guest_system: 2019, second_copy: {site: B}}}
+    row: APP site-loss rto at-risk
+    twin: {B: {host_release: 2025}}
   - finding: outside-disks-not-copied
     design:
       B: {}

@@ -162,3 +162,26 @@
   expect:
     findings: [backup-server-on-protected-hosts of Main]
     absent_findings: [backup-server-on-protected-hosts of Sub]
+
+- name: A database on Linux, a directory backed up too seldom and a raw disk in a replica are warned of.
+  covers: [host-backup-of-linux-is-file-consistent, directory-backups-expire, replica-copies-virtual-disks-only]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 3, shared_storage: {fc-san: yes}, backup: {hours: 4321}}
+      - {name: Sub, host_release: 2025, host_count: 3, shared_storage: {fc-san: yes}, backup: {hours: 4320}, guests_use_iscsi: yes}
+    workloads:
+      - {name: ORA, site: Main, product: oracle-database, guest_system: linux}
+      - {name: WIN, site: Main, product: oracle-database}
+      - {name: WEB, site: Main, product: other, guest_system: linux}
+      - {name: DC1, site: Main, product: ad-domain-controller}
+      - {name: DC2, site: Sub, product: ad-domain-controller}
+      - {name: RAW, site: Main, product: other, survive: {site: yes}, second_copy: {site: Sub}, machines: "name,processors,memory_gb,disk_gb,obstacles\nVM1,2,16,100,raw-disk\n"}
+  expect:
+    findings: [linux-database-in-host-backup of ORA, directory-backed-up-too-seldom of DC1, raw-disks-not-copied of RAW]
+    severities: {linux-database-in-host-backup of ORA: warning, directory-backed-up-too-seldom of DC1: warning, raw-disks-not-copied of RAW: warning}
+    absent_findings:
+      - linux-database-in-host-backup of WIN
+      - linux-database-in-host-backup of WEB
+      - directory-backed-up-too-seldom of DC2
+      - directory-backed-up-too-seldom of WEB
+      - iscsi-disks-not-in-host-backup of DC2

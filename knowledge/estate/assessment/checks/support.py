@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from facts.question_bank import UNKNOWN
 from facts.releases import HOST_RELEASES, WINDOWS_SERVER, is_release, order, possible_releases
+from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.checks.databases import database_rows
 from knowledge.estate.assessment.model import Measure, Row, Status, Values
@@ -31,6 +32,7 @@ from knowledge.estate.planning.guest_groups import KINDS_BY_RELEASE, supports
 from knowledge.estate.planning.machines import DHCP_PAIR
 from knowledge.guidance import applies_to_host, figure, guidance
 from knowledge.rules import applies_to
+from knowledge.tables.storage_space import GIB
 from knowledge.tables.windows_releases import span_of
 
 _OLDEST = "oldest-supported-guest"
@@ -46,6 +48,7 @@ _ONE_VOLUME = "storage-replica-standard-from-2019"
 _NO_VOLUME = "storage-replica-2016-datacenter"
 _LIKE_WITH_LIKE = "storage-replica-joins-like-with-like"
 _SKYPE_GUESTS = "skype-newest-listed-guest"
+_CHURN = "site-recovery-has-newer-limits"
 _FITS_A_HOST = "machine-fits-a-host"
 _MEMORY_LIMITS = (
     "machine-memory-2008r2",
@@ -81,6 +84,7 @@ def support_rows(blueprint: Blueprint) -> Iterator[Row]:
             *_product_guest_faults(workload),
             *_sql_edition_faults(blueprint, workload),
             *_copy_faults(blueprint, workload),
+            *_churn_faults(workload),
         ):
             yield _row(workload.name, workload.cluster, fault)
         if workload.product == "exchange":
@@ -305,6 +309,16 @@ def _copy_faults(blueprint: Blueprint, workload: Workload) -> Iterator[_Fault]:
         ends = (blueprint.clusters[name] for name in (workload.copy.source, workload.copy.target))
         if len({end.clustered for end in ends}) > 1:
             yield _Fault("replica-joins-unlike", _LIKE_WITH_LIKE, (), Status.AT_RISK)
+
+
+def _churn_faults(workload: Workload) -> Iterator[_Fault]:
+    """Yield a fault if a VM's stated changes come faster than Site Recovery takes them."""
+    copy = workload.offsite
+    if copy is None or copy.kind != SITE_RECOVERY or copy.changed_gb is None:
+        return
+    rate = ceil(copy.changed_gb * GIB / 10**6 / ((copy.busy_hours or 24) * 3600))
+    if rate > (limit := figure(_CHURN, "megabytes")):
+        yield _exceeded("changes-too-fast-for-azure", _CHURN, rate, limit, Status.AT_RISK)
 
 
 def _without_controller(blueprint: Blueprint, workload: Workload) -> Iterator[Row]:
