@@ -7,9 +7,9 @@ from dataclasses import dataclass, replace
 from itertools import groupby
 from operator import attrgetter
 
+from facts.kinds.storage_kinds import Link, storage_linked_by
 from facts.question_bank import by_id
 from facts.releases import is_release
-from facts.storage_kinds import Link, storage_linked_by
 from knowledge.decisions import CONVERGING, NETWORKS
 from knowledge.estate.blueprint.cable_plan import Port, paths
 from knowledge.estate.blueprint.choices import Choice, Firmness

@@ -8,12 +8,12 @@ from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
-from facts.copy_kinds import CopyKind, CopyTrait, copies_with, copy_kinds
 from facts.files.own_yaml import read_own
+from facts.kinds.copy_kinds import CopyKind, CopyTrait, copies_with, copy_kinds
+from facts.kinds.storage_kinds import StorageKind, storage_kinds
 from facts.once import Once
 from facts.products import Trait, products, products_with
 from facts.releases import RELEASE_RANGES
-from facts.storage_kinds import StorageKind, storage_kinds
 
 UNKNOWN = "unknown"
 NOT_APPLICABLE = "not_applicable"

@@ -8,16 +8,16 @@ from functools import cache, cached_property
 from itertools import product
 from types import MappingProxyType
 
-from facts.copy_kinds import CopyTrait, Keeps, copies_keeping, copies_with, copy_kinds
-from facts.question_bank import field_of
-from facts.sections.overrides import Override
-from facts.storage_kinds import (
+from facts.kinds.copy_kinds import CopyTrait, Keeps, copies_keeping, copies_with, copy_kinds
+from facts.kinds.storage_kinds import (
     Offers,
     StorageTrait,
     storage_kinds,
     storage_offering,
     storage_with,
 )
+from facts.question_bank import field_of
+from facts.sections.overrides import Override
 from knowledge.rules import (
     YES,
     Chosen,

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from facts.copy_kinds import parse_copy_kinds
-from facts.storage_kinds import parse_storage_kinds
+from facts.kinds.copy_kinds import parse_copy_kinds
+from facts.kinds.storage_kinds import parse_storage_kinds
 from knowledge.guidance import figure
 from tests.support.invented_kinds import COPY, ENTRIES, STORAGE
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from functools import cache
 from pathlib import Path
 
-from facts.copy_kinds import copy_kinds
+from facts.kinds.copy_kinds import copy_kinds
 from knowledge.guidance import guidance
 from knowledge.tables.design_patterns import design_patterns
 

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from functools import cache
 
 from facts import releases
-from facts.copy_kinds import copy_kinds
 from facts.design import Design, Entity
+from facts.kinds.copy_kinds import copy_kinds
 from facts.question_bank import NOT_APPLICABLE, Value, by_id
 from knowledge.advice import Advice
 from knowledge.decisions import DECISIONS

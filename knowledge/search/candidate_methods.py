@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from functools import cached_property
 
-from facts.copy_kinds import CopyTrait, copies_with
 from facts.design import Design
+from facts.kinds.copy_kinds import CopyTrait, copies_with
 from facts.question_bank import Value
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from facts.storage_kinds import StorageTrait, storage_with
+from facts.kinds.storage_kinds import StorageTrait, storage_with
 from knowledge.search.changes import Point
 
 SETTING, MACHINE, PART, SERVER, POOL, PLATFORM, SITE = 1, 2, 3, 4, 5, 6, 10

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from functools import partial
 
-from facts.copy_kinds import copy_kinds
+from facts.kinds.copy_kinds import copy_kinds
 from facts.products import Trait, has_trait
 from facts.question_bank import UNKNOWN, Value
 from facts.releases import is_release, order

@@ -24,7 +24,7 @@ from knowledge.estate.blueprint.backup import (
     SERVER,
 )
 from knowledge.estate.blueprint.parts import Ownership
-from knowledge.estate.planning.backup_proposal import store_state
+from knowledge.estate.planning.other_makers.backup_proposal import store_state
 from screens.questionnaire.questionnaire import answers_for, choose_place
 from screens.session import selection, state
 from screens.session.design_edits import Place, with_changes

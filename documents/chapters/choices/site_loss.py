@@ -8,7 +8,7 @@ from documents.chapters import options
 from documents.chapters.choices import protection
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
-from facts.copy_kinds import CopyTrait, Keeps, copies_keeping, copy_kinds
+from facts.kinds.copy_kinds import CopyTrait, Keeps, copies_keeping, copy_kinds
 from knowledge.briefing.protection import SAFEGUARDS, Safeguard, protections_of
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event, Workload
 from knowledge.estate.blueprint.parts import PartKind

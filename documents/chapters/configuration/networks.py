@@ -11,8 +11,8 @@ from documents.chapters.configuration import setting_rows
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import bullets
+from facts.kinds.storage_kinds import Link, storage_linked_by
 from facts.question_bank import NO_LIMIT
-from facts.storage_kinds import Link, storage_linked_by
 from knowledge.advice import DecisionTaken
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.focus import is_small

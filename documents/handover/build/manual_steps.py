@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from documents.handover.build.values import ClusterValues
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
-from facts.copy_kinds import CopyTrait
+from facts.kinds.copy_kinds import CopyTrait
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA
 from knowledge.estate.blueprint.storage_traffic import replica_path, smb_ports
 from knowledge.text.estate.assessment import group_text

@@ -16,8 +16,8 @@ from documents.handover.build.scope import ClusterScope, Values
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import visible
+from facts.kinds.storage_kinds import Link, storage_linked_by
 from facts.releases import is_release
-from facts.storage_kinds import Link, storage_linked_by
 from knowledge.decisions import BLOCK_STORAGE
 from knowledge.estate.blueprint.model import Copy, Machine, Role, Workload
 from knowledge.tables.storage_space import GIB

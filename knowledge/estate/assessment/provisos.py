@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from enum import StrEnum
 
-from facts.copy_kinds import CopyTrait
+from facts.kinds.copy_kinds import CopyTrait
 from knowledge.decisions import BACKUP_RESTORE
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.failures.effects import Effect

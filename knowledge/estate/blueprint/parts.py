@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from enum import StrEnum
 
-from facts.storage_kinds import StorageTrait, storage_with
+from facts.kinds.storage_kinds import StorageTrait, storage_with
 from facts.value_class import value_class
 
 ARRAYS = storage_with(StorageTrait.ARRAY)

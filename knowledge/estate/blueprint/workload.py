@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import ClassVar
 
-from facts.copy_kinds import CopyKind, CopyTrait, Keeps, copy_kinds
+from facts.kinds.copy_kinds import CopyKind, CopyTrait, Keeps, copy_kinds
 from facts.value_class import value_class
 from knowledge.estate.blueprint.answer_key import AnswerKey
 from knowledge.estate.blueprint.kinds import Event, Origin, Role

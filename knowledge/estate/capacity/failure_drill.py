@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
+from facts.kinds.storage_kinds import Link, storage_linked_by
 from facts.releases import HOST_RELEASES, is_release
-from facts.storage_kinds import Link, storage_linked_by
 from knowledge.estate.blueprint.kinds import Arbiter
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.blueprint.parts import Part

@@ -26,10 +26,12 @@ from knowledge.estate.blueprint.model import (
 )
 from knowledge.estate.capacity import packing
 from knowledge.estate.capacity.measured_use import Ratio, processor_use
+from knowledge.estate.capacity.memory import Interval as Interval
+from knowledge.estate.capacity.memory import Memory as Memory
 from knowledge.estate.capacity.product_ratios import ProductRatio, product_ratio
 from knowledge.estate.capacity.replica_changes import RANGE, sent_of
 from knowledge.guidance import figure
-from knowledge.lazy_fields import later, lazy_fields
+from knowledge.lazy_fields import later
 from knowledge.tables.storage_space import GIB, VolumeSpace
 
 NOT_STATED = "not-stated"
@@ -43,37 +45,6 @@ RESERVE = "new-hosts-keep-a-reserve"
 _MB = 1024
 """In a GB of memory; machines are packed by whole MB."""
 _PERCENT = 100
-
-Interval = tuple[int, int]
-
-
-@lazy_fields("per_host", "hosts", "kept_apart", "packing_bound")
-@dataclass(frozen=True, slots=True)
-class Memory:
-    """Memory in GB: what machines need, at least and at most, and what the hosts left offer.
-
-    ``worst`` and ``best`` are of ``packing.FITS``, or both ``not-stated``. ``at_risk`` are the
-    machines that may find no room, or their workloads where they have no names. ``hosts`` are to be
-    added, or each host needs ``per_host``, so that everything fits: the first number is enough if
-    the machines are distributed well, the second however they are spread.
-    """
-
-    worst: str
-    best: str
-    needed: Interval
-    offered: int | None
-    per_host: Interval
-    hosts: Interval | None = None
-    at_risk: tuple[str, ...] = ()
-    together: tuple[str, ...] = ()
-    kept_apart: bool = True
-    """Whether a distribution was found that spreads every group evenly over the hosts."""
-    started_by_hand: bool = False
-    """Whether an operator chooses the host of each machine, so that a good distribution will do."""
-    left_off: tuple[str, ...] = ()
-    """Guest clusters with a member that is not counted: it fits beside none of its partners."""
-    packing_bound: bool = False
-    """Whether the sum would fit on one host fewer, but the single machines would not."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -28,7 +28,6 @@ from knowledge.estate.blueprint.model import (
 )
 from knowledge.estate.planning.added_controllers import with_added_controllers
 from knowledge.estate.planning.backup import build_backup
-from knowledge.estate.planning.backup_proposal import with_backups
 from knowledge.estate.planning.clusters import build_cluster, build_link
 from knowledge.estate.planning.denials import denials
 from knowledge.estate.planning.dependencies import (
@@ -41,6 +40,7 @@ from knowledge.estate.planning.division import divided
 from knowledge.estate.planning.extended_copies import extended
 from knowledge.estate.planning.guest_groups import SITE_QUESTIONS
 from knowledge.estate.planning.offsite import OFFSITE_FIGURES
+from knowledge.estate.planning.other_makers.backup_proposal import with_backups
 from knowledge.estate.planning.parts import with_parts
 from knowledge.estate.planning.procurement import with_purchase_terms
 from knowledge.estate.planning.reader import number

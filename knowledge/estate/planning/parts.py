@@ -7,8 +7,8 @@ from dataclasses import replace
 from math import ceil
 
 from facts.answers import Answer
-from facts.copy_kinds import CopyTrait
 from facts.design import Design
+from facts.kinds.copy_kinds import CopyTrait
 from facts.question_bank import UNKNOWN
 from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE, RESTARTING, SITE_RECOVERY
@@ -38,10 +38,10 @@ from knowledge.estate.blueprint.parts import (
 from knowledge.estate.blueprint.placement import working_hosts
 from knowledge.estate.planning.needed_lines import needed_lines
 from knowledge.estate.planning.offsite import AGE, BANDWIDTH, HOUR_S
+from knowledge.estate.planning.other_makers.vendor_parts import vendor_parts
 from knowledge.estate.planning.procurement import ownership
 from knowledge.estate.planning.reader import number
 from knowledge.estate.planning.storage_parts import licences, storage_parts
-from knowledge.estate.planning.vendor_parts import vendor_parts
 from knowledge.guidance import figure
 from knowledge.reasoning.resolved_answers import answers_of
 

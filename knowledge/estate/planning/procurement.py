@@ -6,10 +6,10 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from facts.answers import GIVEN, Answer
-from facts.copy_kinds import CopyTrait
 from facts.environments import ENVIRONMENT
+from facts.kinds.copy_kinds import CopyTrait
+from facts.kinds.storage_kinds import StorageTrait, storage_with
 from facts.question_bank import NOT_STATED, UNKNOWN
-from facts.storage_kinds import StorageTrait, storage_with
 from knowledge.advice import Advice
 from knowledge.decisions import RESTARTING
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Cluster, Origin

@@ -7,7 +7,7 @@ from dataclasses import replace
 from math import ceil
 
 from facts.answers import Answer
-from facts.storage_kinds import Link, storage_kinds
+from facts.kinds.storage_kinds import Link, storage_kinds
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Storage, Workload
 from knowledge.estate.blueprint.parts import ARRAYS, Area, Ownership, Part, PartKind, Place
 from knowledge.estate.planning.clusters import owned_array

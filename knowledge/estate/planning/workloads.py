@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from facts.copy_kinds import CopyTrait, Keeps, Lag, copy_has, copy_kinds
+from facts.kinds.copy_kinds import CopyTrait, Keeps, Lag, copy_has, copy_kinds
 from facts.products import product_of
 from facts.question_bank import UNKNOWN, Value, field_of
 from knowledge.advice import Advice

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
+from facts.kinds.storage_kinds import Link, storage_linked_by
 from facts.question_bank import NO_LIMIT, NOT_APPLICABLE, UNKNOWN, Value, field_of
-from facts.storage_kinds import Link, storage_linked_by
 from knowledge.advice import Advice, decision_id
 from knowledge.decisions import CONVERGING, NEEDED_WHERE, NETWORKS, PORT_GROUPS
 from knowledge.guidance import figure

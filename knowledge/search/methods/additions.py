@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from facts.copy_kinds import CopyTrait
+from facts.kinds.copy_kinds import CopyTrait
 from knowledge.decisions import MACHINE_COPIES
 from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.assessment.ordering.order import licences_added

@@ -7,8 +7,7 @@ from dataclasses import dataclass, replace
 from enum import Enum
 from itertools import count
 
-from facts import cluster_plan, dependencies
-from facts.cluster_plan import FIGURES, read_plan, write_plan
+from facts import dependencies
 from facts.dependencies import join_names, resolve_dependencies
 from facts.design import Design, Entity, same_name
 from facts.pairs import SHARES_LOAD
@@ -16,25 +15,16 @@ from facts.products import Trait, product_of
 from facts.question_bank import UNKNOWN, Value
 from facts.scalars import MAX_NAME_LENGTH
 from facts.sections.overrides import Override
-from knowledge.advice import Advice
 from knowledge.decisions import (
     BACKUP_RESTORE,
     MACHINE_COPIES,
-    ON_HOST_CLUSTER,
     RESTARTING,
     SITE_RECOVERY,
     VENDOR_COPIES,
-    VOLUME_COPIES,
 )
-from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Event, Role, Workload
-from knowledge.estate.capacity.limits import CLUSTER
-from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.workloads import MEASURED
-from knowledge.guidance import figure
 from knowledge.search.changes import Change, Point, at_site, changed, edited
-from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.answers.deployments import (
     DEPLOYMENT,
     deployments_for,
@@ -43,18 +33,10 @@ from knowledge.search.proposals.answers.deployments import (
 )
 from knowledge.search.proposals.answers.protection import (
     are_unrelated,
-    can_improve,
-    needed_protection,
 )
 from knowledge.search.proposals.answers.site_loss import SURVIVE, TARGET
-from knowledge.search.proposals.candidates import STANDALONE, prepared, with_pattern_at
-from knowledge.search.proposals.completion import completed
 from knowledge.search.proposals.open_points import (
-    STORAGE,
-    Proposed,
     proposed_for,
-    storage_is_open,
-    with_proposed,
 )
 
 HOST_CLUSTER = "host-cluster"
@@ -75,7 +57,6 @@ _DECIDING = {
     Event.SITE: _OF_A_COPY,
 }
 """The decisions in which a preference can change the method for an event."""
-_SIZES = set(FIGURES.values()) - {"host_count"}
 Edits = dict[str, Value | None]
 """Answers by question; None takes one back."""
 
@@ -421,88 +402,3 @@ def _replaced(design: Design, name: str, parts: tuple[Entity, ...]) -> Design:
         else:
             workloads.append(workload)
     return replace(design, workloads=tuple(workloads))
-
-
-def advice_keeping_proposals(design: Design, before: Advice, names: Collection[str]) -> Advice:
-    """The advice on a design that differs from an advised one in the workloads of some names.
-
-    All other proposals are kept. Hosts that are still to be sized get no size: they would be sized
-    anew, so they have room for whatever is added.
-    """
-    design = _with_present_proposals(prepared(design, before.as_of), before, names)
-    pool = AdvicePool(before.as_of, [before])
-
-    def judge(protection: Proposed) -> Advice:
-        return completed(with_proposed(design, protection), pool, sized=False)
-
-    advice = judge({})
-    # Shared disks are proposed only now, and their replica needs a cluster too.
-    without_storage = design
-    for name in names:
-        design = _with_storage_for_copy(design, before, name, advice.design)
-    if design != without_storage:
-        advice = judge({})
-    groups = {name for name in names if blueprint_of(advice).workloads[name].group}
-    if not (groups and can_improve(advice, groups)):
-        return advice  # not assessed here: the rules may refuse it anyway
-    groups &= {row.workload for row in assessment_of(advice).rows if row.status is not Status.MET}
-    # a faster method is of use only if what it waits for gets faster too
-    rows = (row for row in assessment_of(advice).rows if row.workload in groups and row.wait)
-    groups |= {row.wait.provider for row in rows if row.wait and row.status is not Status.MET}
-    if groups and (layouts := needed_protection(advice, judge, groups)):
-        return judge(layouts)
-    return advice
-
-
-def _with_present_proposals(design: Design, before: Advice, names: Collection[str]) -> Design:
-    new_sites = frozenset(site.name for site in design.sites[len(before.design.sites) :])
-    design = with_pattern_at(design, new_sites, STANDALONE)
-    kept = {f"site:{site.name}": _unsized(before.design, site.name) for site in before.design.sites}
-    for workload in design.workloads:
-        if workload.name not in names:
-            kept[f"workload:{workload.name}"] = dict(
-                proposed_for(before.design, "workload", workload.name)
-            )
-    design = with_proposed(design, kept)
-    for name in names:
-        design = _with_storage_for_copy(design, before, name, design)
-    return design
-
-
-def _unsized(design: Design, site: str) -> dict[str, Value]:
-    proposed = proposed_for(design, "site", site)
-    answers = {question: proposed[question] for question in proposed if question not in _SIZES}
-    if plan := read_plan(str(answers.get(cluster_plan.QUESTION, ""))):
-        answers[cluster_plan.QUESTION] = write_plan(
-            cluster.with_figures({"hosts": cluster.hosts}) for cluster in plan
-        )
-    return answers
-
-
-def _with_storage_for_copy(design: Design, before: Advice, name: str, tried: Design) -> Design:
-    """Copies of volumes or shared disks need a cluster on like storage at the other site.
-
-    ``tried`` holds what is proposed for the workload so far.
-    """
-    answers = {**proposed_for(tried, "workload", name), **design.workload(name).answers}
-    home = blueprint_of(before).clusters_at(str(answers["site"]))[0]
-    target = str(answers.get("second_copy.site", "none"))
-    shares_a_disk = any(answers.get(f"guest_storage.{kind}") == "yes" for kind in ON_HOST_CLUSTER)
-    copies = (*VOLUME_COPIES, HYPER_V_REPLICA) if shares_a_disk else VOLUME_COPIES
-    if answers.get("wishes.second_copy") not in copies or target == "none":
-        return design
-    if home.storage.is_virtual_san or not (home.clustered and storage_is_open(design.site(target))):
-        return design
-    if design.site(target).answers.get("host_count") == 1:
-        return design
-    there = proposed_for(design, "site", target)
-    if answers["wishes.second_copy"] == HYPER_V_REPLICA and any(
-        cluster.clustered
-        for cluster in blueprint_of(before).clusters.values()
-        if cluster.site == target
-    ):
-        return design  # Any cluster can receive a shared disk.
-    hosts = max(int(there.get("host_count", 0)), figure(CLUSTER, "hosts"))
-    storage = {key: "no" for key in there if key.startswith(STORAGE)}
-    storage[STORAGE + home.storage.kind] = "yes"
-    return with_proposed(design, {f"site:{target}": {**storage, "host_count": hosts}})

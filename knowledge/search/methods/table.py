@@ -25,17 +25,22 @@ from knowledge.search.methods.designs import (
     HOST_CLUSTER,
     MethodDesign,
     Other,
-    advice_keeping_proposals,
     is_in_guests,
     with_method,
     without_preferences,
 )
 from knowledge.search.methods.designs import chosen_method as chosen_method
+from knowledge.search.methods.kept_proposals import advice_keeping_proposals
+from knowledge.search.methods.other_event import (
+    OTHER_EVENT,
+    covers_the_host,
+    of_other_event,
+    with_copy_conflict,
+)
 from knowledge.search.methods.rows import (
     Conflict,
     Need,
     assessed,
-    behind_a_remote_partner,
     beneath_controllers,
     by_the_rules,
     choices_of,
@@ -78,7 +83,6 @@ OFFERED: Mapping[Event, tuple[str, ...]] = {
 _DFS = "dfs-replication"
 MAIN_COPIES = (HYPER_V_REPLICA, "application", _DFS)
 """The methods for the loss of a site that are shown wherever room is short."""
-_OTHER_EVENT = {Event.HOST: Event.SITE, Event.SITE: Event.HOST}
 _SUPPORTED = (SupportLevel.SUPPORTED, SupportLevel.CONDITIONAL)
 _SINGLE_CONTROLLER = "single-domain-controller"
 _Attempt = Callable[[Other], Method]
@@ -212,7 +216,7 @@ class MethodTable:
 
         ``changes`` are those after which the row was tried.
         """
-        advice, other = self.advice, _OTHER_EVENT[method.event]
+        advice, other = self.advice, OTHER_EVENT[method.event]
         built = method.workload or self.workload
         shown = [row.achieved for row in (method.outage, method.loss) if row]
         # the fewer answers are written, the more stays open to later proposals
@@ -354,7 +358,7 @@ class MethodTable:
                     return row
             return self._assessed(trial, change, event, method, chosen=False)
 
-        other = _OTHER_EVENT[event]
+        other = OTHER_EVENT[event]
         brought = event is Event.SITE and self._copy_brings_the_partners()
         beside = attempt(Other.OPEN if brought else Other.KEPT)
         present = chosen_method(self.workload, other)
@@ -377,12 +381,12 @@ class MethodTable:
     def _at_the_site(self, beside: Method, chosen: Method, attempt: _Attempt) -> Method:
         """A copy never takes the partners at the first site away: it is refused beside them."""
         if beside.workload is not None and beside.verdict not in BARRING:
-            instead = _of_other_event(beside)
+            instead = of_other_event(beside)
             # partners that come with a copy add to the host cluster, they do not replace it
             if instead and (instead.id == chosen.id or chosen.id == HOST_CLUSTER):
                 return beside
             needed = self._need(Event.HOST) not in (Need.NOT_ASKED, Need.CURES)
-            if needed and not instead and _covers_the_host(beside):
+            if needed and not instead and covers_the_host(beside):
                 instead = beside
             verdict = Verdict.INSUFFICIENT if needed and not instead else beside.verdict
             return replace(beside, verdict=verdict, conflict=Conflict(chosen, instead))
@@ -392,7 +396,7 @@ class MethodTable:
         alone = attempt(Other.DROPPED)
         if alone.workload is None or (alone.objection and level_of(alone.objection) in BARRING):
             return beside
-        instead = _of_other_event(alone) if alone.usable else None
+        instead = of_other_event(alone) if alone.usable else None
         return replace(beside, conflict=Conflict(chosen, instead, beside))
 
     def _within_the_site(self, beside: Method, chosen: Method, attempt: _Attempt) -> Method:
@@ -401,13 +405,13 @@ class MethodTable:
             return beside
         copy = by_the_rules(beside.advice, beside.name, Event.SITE, chosen.id, chosen=False)
         kept = beside.workload is not None and copy.verdict not in REFUSED
-        kept &= (built := _of_other_event(beside)) is not None and built.id == chosen.id
+        kept &= (built := of_other_event(beside)) is not None and built.id == chosen.id
         if kept and not (beside.miss and beside.miss.event is not beside.event):
             return beside
         free = attempt(Other.DROPPED)
         if free.workload is None or (kept and rank(free.verdict) <= rank(beside.verdict)):
             return beside if kept else free
-        return _with_copy_conflict(free, beside, chosen, copy)
+        return with_copy_conflict(free, beside, chosen, copy)
 
     def _is_necessary(self, chosen: Method) -> bool:
         """Whether a discouraged method is chosen because no other is known to hold."""
@@ -482,44 +486,10 @@ class MethodTable:
         )
 
 
-def _with_copy_conflict(free: Method, beside: Method, chosen: Method, copy: Method) -> Method:
-    """Return the row ``free``, tried without the ``chosen`` copy, with what that gives up.
-
-    ``beside`` was tried with that copy, and ``copy`` is what the rules said of the copy there.
-    """
-    instead = _of_other_event(free)
-    if instead and instead.id == chosen.id:
-        return free
-    worse = free.miss is not None and free.miss.event is Event.SITE
-    stays = blueprint_of(beside.advice).workloads[beside.name].copy
-    if worse and free.id == HOST_CLUSTER and stays and stays.automatic:
-        return behind_a_remote_partner(free)
-    refused = copy if copy.verdict in BARRING and beside.id != HYPER_V_REPLICA else None
-    return replace(free, conflict=Conflict(chosen, None if worse else instead, refused))
-
-
 def _proposes_for_sites(before: Design, after: Design) -> bool:
     """Tell whether anything about a site was proposed before a change, or is open after it."""
     proposed = any(proposed_for(before, "site", site.name) for site in before.sites)
     return proposed or bool(open_sites(after))
-
-
-def _of_other_event(row: Method) -> Method | None:
-    """The method that covers the other event in the design of a row, without figures."""
-    event = _OTHER_EVENT[row.event]
-    if row.workload is None or not (method := chosen_method(row.workload, event)):
-        return None
-    other = by_the_rules(row.advice, row.name, event, method, chosen=False)
-    return replace(other, workload=row.workload)
-
-
-def _covers_the_host(row: Method) -> bool:
-    """Whether the copy of a row for the loss of the site also answers a host failure."""
-    return not any(
-        other.status is Status.NOT_MET
-        for other in assessment_of(row.advice).rows
-        if (other.workload, other.event) == (row.name, Event.HOST)
-    )
 
 
 def _falls_short_by_itself(row: Method) -> bool:

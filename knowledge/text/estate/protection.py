@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from facts.copy_kinds import CopyTrait
+from facts.kinds.copy_kinds import CopyTrait
 from knowledge.estate.blueprint.model import Blueprint, Workload
 from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.explanation import duration_text, option_label

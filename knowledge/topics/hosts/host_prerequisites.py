@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from facts.storage_kinds import Link, storage_linked_by
+from facts.kinds.storage_kinds import Link, storage_linked_by
 from knowledge.decisions import BLOCK_ARRAYS, BLOCK_STORAGE, HOST_CLUSTER, About
 from knowledge.rules import NO, YES, Stage, Task, in_stage, one_of, rule, unlike, when
 

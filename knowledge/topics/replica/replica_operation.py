@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from facts.copy_kinds import Keeps, copies_keeping
+from facts.kinds.copy_kinds import Keeps, copies_keeping
 from knowledge.decisions import HYPER_V_REPLICA, NEEDS_A_COPY, About
 from knowledge.rules import YES, Below, FromRecord, Stage, in_stage, one_of, rule, when
 from knowledge.terms import WARNING

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from facts.copy_kinds import copy_kinds
+from facts.kinds.copy_kinds import copy_kinds
 from facts.question_bank import NOT_APPLICABLE, field_of
 from knowledge.decisions import NEEDS_A_COPY, ON_HOST_CLUSTER, VENDOR_COPIES, About
 from knowledge.rules import (

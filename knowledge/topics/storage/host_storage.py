@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from facts.storage_kinds import Offers, storage_offering
+from facts.kinds.storage_kinds import Offers, storage_offering
 from knowledge.decisions import BLOCK_ARRAYS, About
 from knowledge.rules import (
     NO,

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from math import inf
 
-from facts.copy_kinds import CopyTrait
+from facts.kinds.copy_kinds import CopyTrait
 from knowledge.estate.assessment.causes import BY_COPY, FROM_IMAGE, Mechanism
 from knowledge.estate.assessment.checks.offsite import PLANNED_WAYS
 from knowledge.estate.assessment.failures import timing

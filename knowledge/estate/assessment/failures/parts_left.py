@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from facts.copy_kinds import CopyTrait
-from facts.storage_kinds import Link, storage_linked_by
+from facts.kinds.copy_kinds import CopyTrait
+from facts.kinds.storage_kinds import Link, storage_linked_by
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.blueprint.client_access import needs_balancer
 from knowledge.estate.blueprint.model import Blueprint, Copy, Role, Workload

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from math import ceil
 
-from facts.copy_kinds import Lag
+from facts.kinds.copy_kinds import Lag
 from facts.products import Trait, has_trait, product_of
 from knowledge.estate.assessment.causes import BY_COPY, BY_HOST_CLUSTER, Mechanism
 from knowledge.estate.assessment.checks.offsite import OFFSITE_WAYS

@@ -7,8 +7,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import ceil
 
+from facts.kinds.storage_kinds import Link, storage_kinds, storage_linked_by
 from facts.sections.prices import Kind
-from facts.storage_kinds import Link, storage_kinds, storage_linked_by
 from knowledge.estate.assessment.ordering.item import FLASH, HARD_DISKS, Item
 from knowledge.estate.blueprint.backup import Backup
 from knowledge.estate.blueprint.model import Blueprint, Cluster

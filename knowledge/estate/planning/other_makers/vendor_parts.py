@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from facts.copy_kinds import CopyTrait
+from facts.kinds.copy_kinds import CopyTrait
 from knowledge.estate.blueprint.kinds import Arbiter
 from knowledge.estate.blueprint.model import Blueprint, Workload
 from knowledge.estate.blueprint.parts import (

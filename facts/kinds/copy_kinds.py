@@ -8,7 +8,7 @@ from enum import StrEnum
 from pathlib import Path
 
 from facts.files.own_yaml import read_own
-from facts.kind_tables import Entry, exactly, parse_kinds
+from facts.kinds.kind_tables import Entry, exactly, parse_kinds
 from facts.once import Once
 
 

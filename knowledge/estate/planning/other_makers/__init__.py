@@ -1,0 +1,1 @@
+"""What products of other makers add: a backup store, replication, arbiters and appliances."""

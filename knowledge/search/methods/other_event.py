@@ -1,0 +1,57 @@
+"""What a method for one event does to the protection against the other."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Status
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.methods.designs import (
+    HOST_CLUSTER,
+)
+from knowledge.search.methods.designs import chosen_method as chosen_method
+from knowledge.search.methods.rows import (
+    Conflict,
+    Method,
+    behind_a_remote_partner,
+    by_the_rules,
+)
+from knowledge.terms import BARRING
+
+OTHER_EVENT = {Event.HOST: Event.SITE, Event.SITE: Event.HOST}
+
+
+def with_copy_conflict(free: Method, beside: Method, chosen: Method, copy: Method) -> Method:
+    """Return the row ``free``, tried without the ``chosen`` copy, with what that gives up.
+
+    ``beside`` was tried with that copy, and ``copy`` is what the rules said of the copy there.
+    """
+    instead = of_other_event(free)
+    if instead and instead.id == chosen.id:
+        return free
+    worse = free.miss is not None and free.miss.event is Event.SITE
+    stays = blueprint_of(beside.advice).workloads[beside.name].copy
+    if worse and free.id == HOST_CLUSTER and stays and stays.automatic:
+        return behind_a_remote_partner(free)
+    refused = copy if copy.verdict in BARRING and beside.id != HYPER_V_REPLICA else None
+    return replace(free, conflict=Conflict(chosen, None if worse else instead, refused))
+
+
+def of_other_event(row: Method) -> Method | None:
+    """The method that covers the other event in the design of a row, without figures."""
+    event = OTHER_EVENT[row.event]
+    if row.workload is None or not (method := chosen_method(row.workload, event)):
+        return None
+    other = by_the_rules(row.advice, row.name, event, method, chosen=False)
+    return replace(other, workload=row.workload)
+
+
+def covers_the_host(row: Method) -> bool:
+    """Whether the copy of a row for the loss of the site also answers a host failure."""
+    return not any(
+        other.status is Status.NOT_MET
+        for other in assessment_of(row.advice).rows
+        if (other.workload, other.event) == (row.name, Event.HOST)
+    )
