@@ -316,7 +316,7 @@ reason.server-backup-keeps-no-history: {en: "On a shared folder, Windows Server 
 reason.backup-older-than-tombstone-lifetime: {en: "A backup of the directory can be used only within the tombstone lifetime, by default {days} days.", ja: "ディレクトリのバックアップを使用できるのは、廃棄 (Tombstone) の有効期間 (既定は {days} 日) 内に限られる。"}
 reason.mirror-is-refused: {en: "The storage cannot be mirrored between the two locations as planned.", ja: "2 か所の間で、計画どおりにストレージをミラーリングできない。"}
 reason.raw-disks-not-copied: {en: "The inventory lists raw disks, which the copy leaves out.", ja: "仮想マシンの一覧に RAW ディスクがあり、これは複製に含まれない。"}
-reason.linux-database-in-host-backup: {en: "A backup from the hosts does not keep a database on Linux consistent.", ja: "ホスト側からのバックアップでは、Linux 上のデータベースの整合性が保たれない。"}
+reason.linux-database-in-host-backup: {en: "A backup from the hosts does not keep a database on Linux consistent.", ja: "ホスト側からのバックアップでは、Linux 上のデータベースの整合性を保証できない。"}
 reason.changes-too-fast-for-azure: {en: "A VM changes {needed} MB/s, and Site Recovery takes up to {limit} MB/s (to be confirmed).", ja: "仮想マシンの変更量は {needed} MB/秒であるが、Site Recovery の上限は {limit} MB/秒である (要確認)。"}
 reason.outside-disks-not-copied: {en: "The copy leaves out the data outside the virtual hard disks.", ja: "仮想ハード ディスク以外に置いたデータは、複製に含まれない。"}
 reason.more-copies-than-hosts: {en: "The virtual SAN is to keep more copies than there are hosts.", ja: "仮想 SAN のコピー数が、ホスト数を超えている。"}

@@ -29,6 +29,7 @@ from knowledge.search.proposals.completion import completed
 from knowledge.search.proposals.open_points import (
     STORAGE,
     Proposed,
+    open_sites,
     proposed_for,
     storage_is_open,
     with_proposed,
@@ -120,3 +121,9 @@ def _with_storage_for_copy(design: Design, before: Advice, name: str, tried: Des
     storage = {key: "no" for key in there if key.startswith(STORAGE)}
     storage[STORAGE + home.storage.kind] = "yes"
     return with_proposed(design, {f"site:{target}": {**storage, "host_count": hosts}})
+
+
+def proposes_for_sites(before: Design, after: Design) -> bool:
+    """Tell whether anything about a site was proposed before a change, or is open after it."""
+    proposed = any(proposed_for(before, "site", site.name) for site in before.sites)
+    return proposed or bool(open_sites(after))

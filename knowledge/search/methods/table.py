@@ -30,7 +30,7 @@ from knowledge.search.methods.designs import (
     without_preferences,
 )
 from knowledge.search.methods.designs import chosen_method as chosen_method
-from knowledge.search.methods.kept_proposals import advice_keeping_proposals
+from knowledge.search.methods.kept_proposals import advice_keeping_proposals, proposes_for_sites
 from knowledge.search.methods.other_event import (
     OTHER_EVENT,
     covers_the_host,
@@ -57,7 +57,6 @@ from knowledge.search.proposals.answers.deployments import (
     deployments_for,
     deployments_with_own_copy,
 )
-from knowledge.search.proposals.open_points import open_sites, proposed_for
 from knowledge.search.proposals.search import REFUSED
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.trials import MISSED, excerpt, is_small
@@ -454,7 +453,7 @@ class MethodTable:
         clustered = blueprint_of(base).clusters[self.workload.cluster].clustered
         changes_site = any(point.entity == "site" for point, _ in changes)
         if (method == HOST_CLUSTER and not clustered) or (
-            changes_site and _proposes_for_sites(base.design, change.design)
+            changes_site and proposes_for_sites(base.design, change.design)
         ):
             return recommended(change.design, base.as_of, base)  # it may take another platform
         return advice_keeping_proposals(change.design, base, change.names)
@@ -484,12 +483,6 @@ class MethodTable:
             and present.clusters[self.workload.cluster].clustered
             and not after.blueprint.clusters[workload.cluster].clustered,
         )
-
-
-def _proposes_for_sites(before: Design, after: Design) -> bool:
-    """Tell whether anything about a site was proposed before a change, or is open after it."""
-    proposed = any(proposed_for(before, "site", site.name) for site in before.sites)
-    return proposed or bool(open_sites(after))
 
 
 def _falls_short_by_itself(row: Method) -> bool:
