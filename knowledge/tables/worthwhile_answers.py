@@ -11,9 +11,12 @@ from facts.files.own_yaml import read_own
 from facts.once import Once
 from facts.question_bank import NO_LIMIT, NOT_STATED, Question, Value
 from facts.releases import RELEASE_RANGES, is_release
+from knowledge.decisions import VENDOR_COPIES, VIRTUAL_SANS
 
 _TABLE = Path(__file__).parent / "worthwhile_answers.yaml"
 MORE, LESS, LATER = "more", "less", "later"
+_NEVER_PROPOSED = (NOT_STATED, *VENDOR_COPIES, *VIRTUAL_SANS)
+"""Erasing a fact cures nothing, and only the user has the figures of another vendor's product."""
 _MEANS = (
     *("shared_storage.", "guest_storage.", "offsite.", "witness.azure", "witness.two_places"),
     *("second_copy.other_host", "connected", "vmm", "directory.outside"),
@@ -34,7 +37,7 @@ def is_ruled_out(answer: Answer) -> bool:
 
 def worthwhile(question: Question, present: Value, values: Iterable[Value]) -> list[Value]:
     """Those of the values that are worth changing to from the present one."""
-    values = [value for value in values if value != NOT_STATED]  # Erasing a fact cures nothing.
+    values = [value for value in values if value not in _NEVER_PROPOSED]
     wanted = worthwhile_answers()[question.entity].get(question.id)
     if wanted is None:
         return [*values]

@@ -42,6 +42,7 @@ LIKELY: Mapping[str, Sequence[Value]] = {
     "guest_storage.iscsi": ("yes",) * 3,
     "guest_storage.vhd-set": ("yes",) * 2,
     "cluster_aware": ("yes",) * 2,
+    "shared_storage.virtual-san": ("no",) * 4,
 }
 """Answers drawn more often than others, so that not every random design is hopeless."""
 
@@ -54,6 +55,9 @@ ADDED_LATER = (
     ("workload", "environment"),
     *(("site", f"backup.{key}") for key in ("hours", "kept_days", "restore_mb_s", "isolated")),
     ("workload", "survive.corruption"),
+    *(("site", key) for key in ("places.arbiter", "shared_storage.virtual-san")),
+    *(("site", f"virtual_san.{key}") for key in ("copies", "arbiter", "memory")),
+    *(("workload", f"second_copy.{key}") for key in ("interval", "shared_disks")),
     *(("workload", f"restore.{key}") for key in ("loss", "outage", "back_to")),
     *(("site", key) for key in ("backup.host_hours", "existing.backup")),
     *(("workload", key) for key in ("backup.log_minutes", "backup.server")),
@@ -63,6 +67,13 @@ ADDED_LATER = (
     ("workload", "shares_load"),
 )
 """Questions that draw from a stream of their own, so that a seed keeps its other answers."""
+
+WORDS_ADDED_LATER = {
+    "places.replication": "array-active",
+    "wishes.second_copy": "vendor-replication",
+    "wishes.host_storage": "virtual-san",
+}
+"""Answers that now and then replace the drawn one, for the same reason."""
 
 DECISIVE = (
     *("product", "deployment", "product_release", "guest_system", "host_release", "host_count"),
@@ -146,13 +157,19 @@ def _answers(source: random.Random, entity: str, sites: Sequence[str]) -> dict[s
         chance = 1.0 if question.required else 0.15 if seldom else 0.6
         stream = source
         if (entity, question.id) in ADDED_LATER:
-            stream = random.Random(f"{question.id} {hash(source.getstate()[1])}")
+            stream = _side_stream(source, question)
         if question.kind in ("text", "date") or stream.random() > chance:
             continue
         value = _drawn(stream, entity, question, given, sites)
+        if question.id in WORDS_ADDED_LATER and _side_stream(source, question).random() < 0.2:
+            value = WORDS_ADDED_LATER[question.id]
         if value is not None:
             given[question.id] = value
     return given
+
+
+def _side_stream(source: random.Random, question: Question) -> random.Random:
+    return random.Random(f"{question.id} {hash(source.getstate()[1])}")
 
 
 def _drawn(
@@ -167,8 +184,11 @@ def _drawn(
         return source.choice(others) if others else None
     likely = LIKELY.get(question.id, ())
     if question.kind == "word" and source.random() < 0.9:
-        return source.choice([*question.exact_choices(given), *likely])
-    return source.choice([*values_of(entity, question.id), *likely])
+        values: Sequence[Value] = question.exact_choices(given)
+    else:
+        values = values_of(entity, question.id)
+    earlier = (value for value in values if value != WORDS_ADDED_LATER.get(question.id))
+    return source.choice([*earlier, *likely])
 
 
 def entities(design: Design) -> Iterator[tuple[str, int]]:
