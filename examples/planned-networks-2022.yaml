@@ -20,7 +20,7 @@ sites:
     host_processors: same
     host_roles: none
     witness: {two_places: no, azure: no, share: outside}
-    shared_storage: {fc-san: no, iscsi: yes, shared-sas: no, smb3: no, s2d: no}
+    shared_storage: {fc-san: no, iscsi: yes, shared-sas: no, smb3: no, s2d: no, virtual-san: no}
     persistent_reservation: {iscsi: yes}
     guests_use_iscsi: yes
     vmm: no
