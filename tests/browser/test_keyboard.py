@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from typing import Any
 
 import pytest
@@ -25,6 +24,7 @@ HERE = """() => {
   const backgrounds = [];
   for (let at = frame.parentElement; at; at = at.parentElement) {
     const colour = getComputedStyle(at).backgroundColor;
+    if (/\\/ 0\\.0\\d+\\)$/.test(colour)) continue;  // a tint of under a tenth
     if (!/, 0\\)$/.test(colour) && colour !== "transparent") { backgrounds.push(colour); break; }
   }
   const labels = element.labels?.length ? element.labels[0].innerText : "";
@@ -39,7 +39,8 @@ HERE = """() => {
     colour: style.outlineColor, background: backgrounds[0] ?? "rgb(255, 255, 255)",
     seen: box.width > 0 && box.height > 0 && box.bottom > 0 && box.top < innerHeight,
     grid: Boolean(element.closest("[data-testid=stDataFrame]")),
-    bottom: JSON.stringify([box.x, box.y, element.outerHTML.length]),
+    // two fields can look the same and be scrolled to the same place
+    identity: element.stopNumber ??= (window.stops = (window.stops ?? 0) + 1),
   };
 }"""
 
@@ -197,9 +198,9 @@ def test_the_focus_is_always_seen(open_page: OpenPage, place: str, theme: str) -
     for _ in range(MAX_STOPS):
         page.keyboard.press("Tab")
         here = keyboard.here()
-        if here["tag"] == "BODY" or json.dumps(here) in seen:
+        if here["tag"] == "BODY" or here["identity"] in seen:
             break
-        seen.add(json.dumps(here))
+        seen.add(here["identity"])
         if here["tag"] == "MAIN":
             continue  # the half of the page itself, which the arrows scroll
         parts.append(here["part"])

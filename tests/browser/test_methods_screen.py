@@ -64,11 +64,12 @@ def test_three_questions_are_answered_within_7_clicks(open_page, language, relea
     with user.page.expect_download() as download:
         user.press("download-rationale")
     rationale = Path(download.value.path()).read_text(encoding="utf-8")
-    answers = [conditions, *(phrase(f"why_design.{key}", language) for key in COMBINING)]
-    assert [answer for answer in answers if answer.rstrip(".。") not in rationale] == []
-    # The kinds of disk are listed only once a guest cluster is in question, here by allowing it.
-    disks = (phrase(f"why_design.disks.{kind}", language).rstrip(".。") for kind in DISKS[release])
-    assert {text in rationale for text in disks} == {release == "2025"}
+    assert conditions.rstrip(".。") in rationale
+    # Both views and the kinds of disk are told once a guest cluster is in question, here by
+    # allowing it; otherwise they stand in an appendix.
+    keys = [*COMBINING, *(f"disks.{kind}" for kind in DISKS[release])]
+    texts = (phrase(f"why_design.{key}", language).rstrip(".。") for key in keys)
+    assert {text in rationale for text in texts} == {release == "2025"}
 
 
 def test_exchange_is_refused_a_replica_and_a_row_opens_its_rules(open_page):
