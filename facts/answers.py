@@ -5,7 +5,7 @@ Some answers imply others (``site_answers``), so that no default contradicts wha
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from functools import cache
 from itertools import chain
 
@@ -203,19 +203,28 @@ def site_answers(site: Entity) -> dict[str, Value]:
     stated = site.answers
     implied: dict[str, Value] = {}
     for question in filter(gates().__contains__, stated):
-        gate, word = gates()[question]
-        if departs("site", stated, question) and implied.get(gate) != word:
-            implied[gate] = UNKNOWN if stated[question] == UNKNOWN else word
+        for gate, word in _gates_above(question, stated):
+            if departs("site", stated, question) and implied.get(gate) != word:
+                implied[gate] = UNKNOWN if stated[question] == UNKNOWN else word
     if (speed := stated.get("adapters_speed")) in ("below-10", UNKNOWN):
         implied["s2d.network"] = str(speed)
     return {**implied, **stated}
+
+
+def _gates_above(question: str, stated: Collection[str] = ()) -> Iterator[tuple[str, str]]:
+    """Yield the gate of a question, then the gate of that, up to one that is stated."""
+    while question in gates():
+        question, word = gates()[question]
+        yield question, word
+        if question in stated:
+            return
 
 
 def follow_from(question: str) -> list[str]:
     """The site questions for which an answer to this one may imply an answer."""
     if question == "adapters_speed":
         return ["s2d.network"]
-    return [gates()[question][0]] if question in gates() else []
+    return [gate for gate, _ in _gates_above(question)]
 
 
 def listed_count(workload: Entity) -> dict[str, Value]:

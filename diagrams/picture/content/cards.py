@@ -16,7 +16,8 @@ from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.outcomes.classes import SystemClass
 from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Cluster
-from knowledge.estate.blueprint.parts import Area, PartKind
+from knowledge.estate.blueprint.parts import Area, Ownership, PartKind
+from knowledge.estate.capacity.backup_store import port_gbps
 from knowledge.estate.capacity.site_capacity import Space
 from knowledge.tables.storage_space import TB
 from knowledge.text.estate.outline import hosts_by_location
@@ -81,6 +82,9 @@ def _switch_speed(blueprint: Blueprint, site: str) -> str:
     """Return the speed of the switches of a site, which is that of the fastest port on them."""
     ports = (port for cluster in blueprint.clusters_at(site) for port in cluster.host.ports)
     gigabits = max((_GIGABITS.get(port.speed, 0) for port in ports if port.switch), default=0)
+    backup = blueprint.sites[site].backup
+    if gigabits and backup.store is Ownership.NEW:
+        gigabits = max(gigabits, port_gbps(backup) or 0)
     return f"{gigabits} GbE" if gigabits else ""
 
 

@@ -89,8 +89,8 @@ def test_a_detail_implies_its_gate_and_its_default_does_not(question):
 
     default = by_id("site")[gate].default
     assert value_of_gate({question: other}) == word
-    assert value_of_gate({question: asks.default}) == default
-    assert value_of_gate({question: other, gate: default}) == default
+    assert value_of_gate({question: asks.default}) == value_of_gate({}) != word
+    assert value_of_gate({question: other, gate: default}) == value_of_gate({gate: default}) != word
 
 
 @pytest.mark.parametrize(
