@@ -43,7 +43,7 @@ class RecordPage:
 
     def properties(self, record: Guidance) -> Iterator[str]:
         """Yield the lines of a list: strength, certainty, range, disagreements and sources."""
-        yield from (f"- {one}" for one in self._standing(record))
+        yield from (f"- {line}" for line in self._standing(record))
         yield f"- {self.say('sources')}"
         for citation in record.sources:
             source = sources()[citation.source]
@@ -82,7 +82,7 @@ class RecordPage:
             statement = self.markup.prose(guidance_text(guidance()[other], self.language))
             yield f"{conflict}\n  - {statement}"
         if record.seed:
-            yield self.say("seed", rows=self._and_so_on(record.seed))
+            yield self.say("seed")
         yield self.say("checked", date=record.checked)
 
     def _holds(self, record: Guidance) -> str:
@@ -98,11 +98,19 @@ class RecordPage:
             return self.say("conflict.never-meet")
         for rule in {**record.house_rule, **other.house_rule}:
             words = by_id("design")[_HOUSE_RULE + rule].words
-            mine = [one for one in words if outranks(record, other, {rule: one}) == "house-rule"]
-            theirs = [one for one in words if outranks(other, record, {rule: one}) == "house-rule"]
+            mine = [
+                answer
+                for answer in words
+                if outranks(record, other, {rule: answer}) == "house-rule"
+            ]
+            theirs = [
+                answer
+                for answer in words
+                if outranks(other, record, {rule: answer}) == "house-rule"
+            ]
             sides = {"mine": mine, "theirs": theirs}
             named = {
-                side: self._either(words[one][self.language] for one in answers)
+                side: self._either(words[answer][self.language] for answer in answers)
                 for side, answers in sides.items()
             }
             return self.say("conflict.house-rule", **named)
@@ -115,7 +123,7 @@ class RecordPage:
         return self.say("conflict.undecided")
 
     def _row(self, row: SupportRow) -> str:
-        deployments = [value_words("deployment", one, self.language) for one in row.deployments]
+        deployments = [value_words("deployment", name, self.language) for name in row.deployments]
         return self.say(
             "table-row",
             product=self.markup.prose(value_words("product", row.product, self.language)),
@@ -132,13 +140,13 @@ class RecordPage:
             yield self.say(f"applied.{otherwise}")
         if applied:
             yield self.say("rules")
-            yield bullets(self._with_states(record, one) for one in applied)
+            yield bullets(self._with_states(record, rule) for rule in applied)
         elif not otherwise:
             yield self.say("rules-none")
         measured = rules_measuring_by(record.id)
         if measured:
             yield self.say("measures")
-            yield bullets(self._with_states(record, one) for one in measured)
+            yield bullets(self._with_states(record, rule) for rule in measured)
 
     def _with_states(self, record: Guidance, applied: Applied) -> str:
         outcomes = self.states.of(applied) if self.states else ()
@@ -147,7 +155,7 @@ class RecordPage:
 
     def _applied(self, record: Guidance, applied: Applied) -> str:
         said = self.markup.prose(applied.text(self.language))
-        others = [self.markup.record(one) for one in applied.records if one != record.id]
+        others = [self.markup.record(cited) for cited in applied.records if cited != record.id]
         if not others:
             return said
         return sentences(
@@ -158,4 +166,4 @@ class RecordPage:
         return listed(items, self.language, "rule_words.list.next", "rule_words.list.next")
 
     def _either(self, items: Iterable[str]) -> str:
-        return in_words([quoted(one, self.language) for one in items], self.language, "or")
+        return in_words([quoted(item, self.language) for item in items], self.language, "or")

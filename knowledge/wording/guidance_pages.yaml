@@ -52,7 +52,7 @@ conflict.house-rule: {en: "The house rule decides: with {mine} this record, with
 conflict.mine: {en: "If both apply, this record takes precedence ({by}).", ja: "対象が重なる場合は、この指針を優先する (理由: {by})。"}
 conflict.theirs: {en: "If both apply, the other record takes precedence ({by}).", ja: "対象が重なる場合は、もう一方の指針を優先する (理由: {by})。"}
 conflict.undecided: {en: "If both apply, neither takes precedence, and the verdict stays open.", ja: 対象が重なる場合は優先順位を決められないため、判定を保留とする。}
-seed: {en: "**Rows of the wiki page of 2012**: {rows}", ja: "**2012 年の Wiki ページの行**: {rows}"}
+seed: {en: Covers a point of the wiki page of 2012., ja: 2012 年の Wiki ページにある項目に対応する。}
 checked: {en: "**Checked on** {date}", ja: "**確認日**: {date}"}
 sources: {en: "**Sources**:", ja: "**出典**:"}
 source: {en: "{title} ({publisher}), section “{section}”; edition {edition}, read on {read_on}", ja: "{title} ({publisher})、「{section}」。版: {edition}、閲覧日: {read_on}"}

@@ -122,5 +122,5 @@ def test_licence_arithmetic_has_no_footnotes_and_each_term_behind_it_has_one() -
     terms = text.split("rests on these terms:\n\n")[1].split("\n\n")[0].splitlines()
     assert len(set(terms)) == len(terms)
     assert all(one.count("\\[") == 1 for one in terms)
-    assert "†" in next(one for one in terms if "16 cores per server" in one)
-    assert "†" not in next(one for one in terms if "covers 2 VMs" in one)
+    assert "‡" in next(one for one in terms if "16 cores per server" in one)
+    assert "‡" not in next(one for one in terms if "covers 2 VMs" in one)

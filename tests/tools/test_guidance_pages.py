@@ -11,7 +11,7 @@ from knowledge.guidance import guidance, sources
 from knowledge.reasoning.rule_base import all_rules
 from knowledge.reference.applied_records import applied_otherwise
 from knowledge.reference.rules_by_record import rules_applying, rules_measuring_by
-from knowledge.text.catalogue import LANGUAGES
+from knowledge.text.catalogue import LANGUAGES, phrase
 from tools.docs.guidance_files import covering, pages
 
 DOCS = Path(__file__).parents[2] / "docs"
@@ -64,7 +64,8 @@ def test_every_record_stands_there_once_with_all_that_is_known_of_it(language: s
         # how certain it is may stand before the full stop
         assert prose(record.text[language]).rstrip(".。") in entry, record.id
         assert record.checked in entry
-        assert all(row in entry for row in record.seed), record.id
+        assert (phrase("guidance_pages.seed", language) in entry) == bool(record.seed), record.id
+        assert not any(row in entry for row in record.seed), record.id
         for citation in record.sources:
             source = sources()[citation.source]
             start = f"  - [{prose(source.title)}]("

@@ -26,7 +26,7 @@ from knowledge.text.estate.measurements import kinds_text
 from knowledge.text.estate.places import name_within_site
 from knowledge.text.sentences import comma_list, series, with_separators
 
-UNCONFIRMED = "†"
+UNCONFIRMED = "‡"  # † marks an assumed limit
 MINOR_KINDS = (
     Kind.CACHE_DRIVE,
     Kind.HOST_PORT,
