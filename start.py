@@ -301,9 +301,9 @@ def streamlit_arguments(arguments: "list[str]", environ: "dict[str, str]") -> "l
 
 def pytest_arguments(arguments: "list[str]") -> "list[str]":
     """Compose pytest's arguments: a process for each processor, unless something else is said."""
-    rest = [one for one in arguments if one != "--slow"]
+    rest = [argument for argument in arguments if argument != "--slow"]
     chosen = [] if rest == arguments else ["-m", "slow"]
-    alone = any(one.startswith(("-n", "--numprocesses", "--pdb")) for one in rest)
+    alone = any(argument.startswith(("-n", "--numprocesses", "--pdb")) for argument in rest)
     together = [] if alone else ["-n", "auto", "--dist", "worksteal"]
     return ["-m", "pytest", *together, *chosen, *rest]
 
@@ -336,7 +336,7 @@ def main(arguments: "list[str]") -> int:
     try:
         python = prepare(requirements, environ)
         if requirements == TEST_REQUIREMENTS:
-            statuses = (run([str(python), *one], environ) for one in builder_commands(rest))
+            statuses = (run([str(python), *command], environ) for command in builder_commands(rest))
             return next((status for status in statuses if status), 0)
         return run([str(python), "-m", "streamlit", *streamlit_arguments(rest, environ)], environ)
     except Problem as problem:

@@ -33,7 +33,7 @@ def describe_failure(picture: Picture, failure: Failure) -> str:
     describer, page = Describer(topology, words), picture.pages[picture.page_of(failure)]
     played = picture.played(failure)
     acting = [struck for struck in played.clusters.values() if struck.acts] or [failure]
-    acts = dict.fromkeys(acts_text(one, words.language) for one in acting)
+    acts = dict.fromkeys(acts_text(struck, words.language) for struck in acting)
     lines = [str(failure_headline(briefing, played, words).label)]
     lines.append(describer.line(phrase("description.acts", words.language), acts))
     lines += describer.page(page)

@@ -152,7 +152,11 @@ class _Trials:
         ]
         for incident in (Incident.GUEST, Incident.SERVICE):
             found = (self.briefing.recoveries(incident)[workload.name] for workload in workloads)
-            if required := [one for one in found if one.cell.standing is not Standing.NOT_REQUIRED]:
+            if required := [
+                recovery
+                for recovery in found
+                if recovery.cell.standing is not Standing.NOT_REQUIRED
+            ]:
                 names = self._named([recovery.workload for recovery in required])
                 *texts, _, _ = self._trial(site, incident, names)
                 yield *texts, *self._criteria(required)

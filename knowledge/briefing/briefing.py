@@ -92,7 +92,9 @@ class Briefing:
     def has_manual_failover(self) -> bool:
         """Whether an operator has to act after some failure other than destroyed data."""
         kinds = (kind for kind in Incident if kind is not Incident.CORRUPTION)
-        return any(one.needs_operator for kind in kinds for one in self.recoveries(kind).values())
+        return any(
+            recovery.needs_operator for kind in kinds for recovery in self.recoveries(kind).values()
+        )
 
     @cached_property
     def has_timed_restore(self) -> bool:

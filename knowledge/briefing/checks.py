@@ -61,7 +61,7 @@ def check_groups(briefing: Briefing) -> list[tuple[Row, ...]]:
     others = (rows for _, rows in ranked_checks(briefing) if rows[0].status not in MISSED)
     return [
         *cure_groups(briefing.assessment),
-        *(one for rows in others for one in group_rows(rows)),
+        *(group for rows in others for group in group_rows(rows)),
     ]
 
 

@@ -53,7 +53,9 @@ def _decisions(advice: Advice) -> tuple[Decision, ...]:
     settled = {finding for decision in decisions for finding in decision.findings}
     decisions += _staying(advice)
     storage = list(_owned_storage(advice))
-    decisions += _unanswered(advice, {AnswerKey("site", one.site, "volume_gb") for one in storage})
+    decisions += _unanswered(
+        advice, {AnswerKey("site", owned.site, "volume_gb") for owned in storage}
+    )
     decisions += _provisos(advice)
     decisions += _doubtful_parts(blueprint_of(advice))
     decisions += storage

@@ -58,7 +58,9 @@ def _groups(briefing: Briefing, event: Event) -> Iterator[Alike]:
     groups: dict[object, list[Recovery]] = {}
     for recovery in _told(briefing, event):
         cell = recovery.cell
-        missed = (one if one.standing.is_exception else None for one in (cell.outage, cell.loss))
+        missed = (
+            figure if figure.standing.is_exception else None for figure in (cell.outage, cell.loss)
+        )
         key = recovery.incident, cell.way, cell.provider, cell.standing, *missed
         groups.setdefault(key, []).append(recovery)
     return map(_alike, groups.values())

@@ -122,13 +122,15 @@ def _of_row(rule: Rule, cited: FieldRecord, row: support.SupportRow) -> Iterator
             return  # the rule is about other products or deployments than the row
         given[name] = OneOf(left)
     others = tuple(part for part in rule.when if not isinstance(part, Subject))
-    cites = tuple(row.record if one == cited else one for one in rule.cites)
+    cites = tuple(row.record if citation == cited else citation for citation in rule.cites)
     yield rule, replace(rule, when=(subject(**given), *others), cites=cites), row
 
 
 def _of_release(rule: Rule, cited: FieldRecord, record: str) -> Rule:
     """The rule as it reads for a record of the tables on releases."""
-    return replace(rule, cites=tuple(record if one == cited else one for one in rule.cites))
+    return replace(
+        rule, cites=tuple(record if citation == cited else citation for citation in rule.cites)
+    )
 
 
 def _taken_from(test: Predicate) -> str:

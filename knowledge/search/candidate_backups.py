@@ -37,8 +37,8 @@ def backup_changes(restores: Restores, row: Row) -> Iterator[Change]:
             denials = restores.denials(part.workload, part.measure)
             yield from declared_changes(restores.blueprint, denials)
             if part.measure in TIMES:
-                yield from _complete(restores, part.workload)
-            yield from _figures(restores, part)
+                yield from _gap_closers(restores, part.workload)
+            yield from _figure_changes(restores, part)
 
 
 def new_host_changes(restores: Restores, row: Row) -> Iterator[Change]:
@@ -48,9 +48,9 @@ def new_host_changes(restores: Restores, row: Row) -> Iterator[Change]:
         return
     site = restores.blueprint.sites[restores.blueprint.workloads[row.workload].site]
     if row.measure is Measure.RPO:
-        yield _more_often(restores, row.workload, row.required)
+        yield _interval_change(restores, row.workload, row.required)
     else:
-        yield from _faster(restores, row.workload, row.required - (site.backup.host_s or 0))
+        yield from _rate_changes(restores, row.workload, row.required - (site.backup.host_s or 0))
 
 
 def limit_met_in_turn(blueprint: Blueprint, name: str, limit: int) -> int:
@@ -59,13 +59,13 @@ def limit_met_in_turn(blueprint: Blueprint, name: str, limit: int) -> int:
         need = Requirement(Event.CORRUPTION, Origin.GIVEN, limit)
         relaxed = replace(blueprint.workloads[name], requirements=(need,))
         restores = Restores(replace(blueprint, workloads={**blueprint.workloads, name: relaxed}))
-        longest = max(restores.slots[one].outage[1] for one in restores.needed[name])
+        longest = max(restores.slots[provider].outage[1] for provider in restores.needed[name])
         if longest <= limit:
             return limit
         limit = ceil(longest / HOUR_S) * HOUR_S
 
 
-def _complete(restores: Restores, name: str) -> Iterator[Change]:
+def _gap_closers(restores: Restores, name: str) -> Iterator[Change]:
     """Yield the changes after which there always is a backup of a workload."""
     for key in restores.coverage[name].gaps:
         yield Point(key.entity, (key.name,), key.question), "from-host"
@@ -74,7 +74,7 @@ def _complete(restores: Restores, name: str) -> Iterator[Change]:
         yield Point("site", (site.name,), RETENTION), ceil((site.backup.interval_s or 0) / DAY_S)
 
 
-def _figures(restores: Restores, part: Row) -> Iterator[Change]:
+def _figure_changes(restores: Restores, part: Row) -> Iterator[Change]:
     site, limit = restores.blueprint.workloads[part.workload].site, part.required or 0
     match part.measure:
         case Measure.ISOLATED_BACKUP:
@@ -82,12 +82,12 @@ def _figures(restores: Restores, part: Row) -> Iterator[Change]:
         case Measure.RETENTION if part.achieved and part.achieved[0] < limit:
             yield Point("site", (site,), RETENTION), ceil(limit / DAY_S)
         case Measure.RPO if part.achieved and part.achieved[0] > limit:
-            yield _more_often(restores, part.workload, limit)
+            yield _interval_change(restores, part.workload, limit)
         case Measure.RTO:
-            yield from _faster(restores, part.workload, limit)
+            yield from _rate_changes(restores, part.workload, limit)
 
 
-def _more_often(restores: Restores, name: str, limit: int) -> Change:
+def _interval_change(restores: Restores, name: str, limit: int) -> Change:
     """Back up the log of a database, unless others need a short enough interval anyway."""
     blueprint = restores.blueprint
     workload = blueprint.workloads[name]
@@ -102,7 +102,7 @@ def _more_often(restores: Restores, name: str, limit: int) -> Change:
     return Point("workload", (name,), LOG_INTERVAL), log_minutes_for(workload.product, limit)
 
 
-def _faster(restores: Restores, name: str, limit: int) -> Iterator[Change]:
+def _rate_changes(restores: Restores, name: str, limit: int) -> Iterator[Change]:
     site = restores.blueprint.sites[restores.blueprint.workloads[name].site]
     if site.backup.rate_doubt is RateDoubt.SLOW_PORTS:
         yield Point("site", (site.name,), SPEED), "from-10"

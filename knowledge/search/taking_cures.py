@@ -21,7 +21,7 @@ def cured(advice: Advice, rows: Sequence[Row], cure: Cure, new_site: str) -> Adv
 
     A recovery site that the cure adds is called ``new_site``.
     """
-    changes = _for_each_workload(rows, cure)
+    changes = _changes_for_all(rows, cure)
     if cure.one_cluster:
         design = cure.one_cluster.design
     elif use := cure.method:
@@ -31,7 +31,7 @@ def cured(advice: Advice, rows: Sequence[Row], cure: Cure, new_site: str) -> Adv
             design = adopted(design)
     else:
         return _with_answers(advice, changes)
-    return _advised(design, changes, advice)
+    return _advice_after(design, changes, advice)
 
 
 def side_effects(advice: Advice, row: Row, cure: Cure) -> tuple[Loss, ...]:
@@ -46,7 +46,7 @@ def side_effects(advice: Advice, row: Row, cure: Cure) -> tuple[Loss, ...]:
     return lost_protection(advice, cured(advice, [row], cure, "Recovery site"))
 
 
-def _for_each_workload(rows: Sequence[Row], cure: Cure) -> tuple[Change, ...]:
+def _changes_for_all(rows: Sequence[Row], cure: Cure) -> tuple[Change, ...]:
     changes: list[Change] = []
     for point, value in cure.changes:
         if (point.entity, point.label) == ("workload", rows[0].workload):
@@ -60,13 +60,13 @@ def _with_answers(advice: Advice, changes: Sequence[Change]) -> Advice:
     """Proposals stay open if all is met without them; the cure was tried with them fixed."""
 
     def take() -> Advice:
-        after = _advised(advice.design, changes, advice)
+        after = _advice_after(advice.design, changes, advice)
         if any(advice.design.proposed.values()) and not assessment_of(after).status.is_met:
-            return _advised(adopted(advice.design), changes, advice)
+            return _advice_after(adopted(advice.design), changes, advice)
         return after
 
     return advice.once(f"cured by {changes}", take)
 
 
-def _advised(design: Design, changes: Sequence[Change], before: Advice) -> Advice:
+def _advice_after(design: Design, changes: Sequence[Change], before: Advice) -> Advice:
     return recommended(changed(design, changes), before.as_of, before)

@@ -31,7 +31,7 @@ def sentence(conditions: Mapping[str, Predicate], rules: Sequence[Rule], languag
     ``conditions`` are those on the wide fact; patterns of earlier conclusions are the rules' own.
     """
     met = [*clauses(conditions, language), *_patterns(rules[0], language)]
-    conclusions = [one for rule in rules for one in rule.then]
+    conclusions = [conclusion for rule in rules for conclusion in rule.then]
     said = listed(
         said_of(conclusions, language),
         language,
@@ -93,14 +93,16 @@ def said_of(conclusions: Iterable[Conclusion], language: str) -> list[str]:
 
 def _groups(conclusions: Iterable[Conclusion]) -> Iterator[_Group]:
     """Conclusions that differ in option and decision, or in failure, alone: together."""
-    said: dict[tuple[str, tuple[tuple[str, str], ...]], dict[str, list[str]]] = {}
-    for one in conclusions:
-        told = "failure" if one.kind == "Covers" else "option"
-        rest = tuple(slot for slot in one.slots if slot[0] not in ("decision", told))
-        options = said.setdefault((one.kind, rest), {}).setdefault(one["decision"], [])
-        if one[told] not in options:
-            options.append(one[told])
-    for (kind, rest), by_decision in said.items():
+    collected: dict[tuple[str, tuple[tuple[str, str], ...]], dict[str, list[str]]] = {}
+    for conclusion in conclusions:
+        varying = "failure" if conclusion.kind == "Covers" else "option"
+        rest = tuple(slot for slot in conclusion.slots if slot[0] not in ("decision", varying))
+        options = collected.setdefault((conclusion.kind, rest), {}).setdefault(
+            conclusion["decision"], []
+        )
+        if conclusion[varying] not in options:
+            options.append(conclusion[varying])
+    for (kind, rest), by_decision in collected.items():
         alike: dict[tuple[str, tuple[str, ...]], list[str]] = {}
         for decision, options in by_decision.items():
             alike.setdefault((decision.partition(".")[0], tuple(options)), []).append(decision)
@@ -142,7 +144,7 @@ def _key(key: str, options: Sequence[str]) -> str:
 
 def _covers(by: str, failures: Iterable[str], language: str) -> str:
     option = quoted(layer_label(by, language), language)
-    named = in_words([failure_words(one, language) for one in failures], language, "and")
+    named = in_words([failure_words(failure, language) for failure in failures], language, "and")
     return phrase("rule_words.covers", language, option=option, failure=named)
 
 
@@ -159,14 +161,16 @@ def _options(group: _Group, language: str) -> str:
     if not group.options[0]:
         return phrase("rule_words.any-option", language)
     topic = group.decisions[0]
-    labels = [quoted(option_label(topic, one, language), language) for one in group.options]
+    labels = [quoted(option_label(topic, option, language), language) for option in group.options]
     how = "or" if group.kind in ("Finding", "Task") else "and"
     return in_words(labels, language, how)
 
 
 def _where(decisions: Sequence[str], language: str) -> str:
     """The decisions in parentheses, a space before them; nothing where none is named."""
-    named = [quoted(decision_label(one, language), language) for one in decisions if one]
+    named = [
+        quoted(decision_label(decision, language), language) for decision in decisions if decision
+    ]
     if not named:
         return ""
     key = _key("where", named)

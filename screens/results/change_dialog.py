@@ -87,7 +87,7 @@ def _show_content() -> None:
     with st.container(key="offer", gap="xsmall"):
         st.markdown(f"**{pending.offer.what}** {small(ui_text('screens.offer.unchanged-yet'))}")
         with st.spinner(ui_text("screens.offer.working")):
-            preview = pending.preview or _work_out(pending)
+            preview = pending.preview or _build_preview(pending)
         if preview.losses:
             _show_losses(preview)
         _show_table(preview)
@@ -96,7 +96,7 @@ def _show_content() -> None:
         _show_buttons(pending, preview, amend)
 
 
-def _work_out(pending: _Pending) -> Preview:
+def _build_preview(pending: _Pending) -> Preview:
     """Judge the design exactly as the session will once it is applied."""
     before, result = state.advice(), pending.offer.result()
     known = result if isinstance(result, Advice) else before

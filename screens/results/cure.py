@@ -107,7 +107,7 @@ def _offer_to_leave_out(index: Index) -> bool:
     remaining = leave_out(index.design, machines, UNSUPPORTED)
     if not rows or remaining is None or not remaining.workloads:
         return False
-    listed = sorted(name for owner, own in machines.items() for name in own or {owner})
+    listed = sorted(name for owner, names in machines.items() for name in names or {owner})
     names = whom(listed, "machine")
     st.markdown(ui_text("screens.requirements.unsupported", names=names), width="stretch")
     offer = Offer(ui_text("screens.offer.leave-out", names=names), lambda: remaining)

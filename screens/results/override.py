@@ -58,7 +58,7 @@ def override_offer(decision: DecisionTaken, option: Option) -> Offer:
     )
 
     def approved(design: Design) -> Design | None:
-        override = _as_entered(unsigned)
+        override = _entered_override(unsigned)
         st.session_state[_WRONG] = override is None
         return with_override(design, decision, override) if override else None
 
@@ -78,7 +78,7 @@ def _show_fields() -> None:
         st.error(ui_text("screens.override.wrong"))
 
 
-def _as_entered(unsigned: Override) -> Override | None:
+def _entered_override(unsigned: Override) -> Override | None:
     """None without a reason and a name. One that has expired would not give the result shown."""
     reason, by, until = (
         str(st.session_state.get(f"override-{field}", "")).strip() for field in _FIELDS

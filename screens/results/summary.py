@@ -78,7 +78,7 @@ def _waiting_lines(index: Index) -> Iterator[str]:
 def design_sentence(index: Index, briefing: Briefing) -> str:
     """How many machines run on which hosts; main sites first."""
     blueprint = briefing.blueprint
-    alike: dict[str, list[str]] = {}
+    sites_by_platform: dict[str, list[str]] = {}
     for site in sorted(
         index.advice.design.sites,
         key=lambda site: (site.answers.get("role", "main") != "main", site.name),
@@ -86,8 +86,10 @@ def design_sentence(index: Index, briefing: Briefing) -> str:
         if ("site", site.name) not in index.silent:
             option, firmness = blueprint.choice("platform", site.name)
             kind = "open" if firmness is Firmness.OPEN else option or "none"
-            alike.setdefault(kind, []).append(site.name)
-    hosts = [_hosts_text(index, blueprint, sites, kind) for kind, sites in alike.items()]
+            sites_by_platform.setdefault(kind, []).append(site.name)
+    hosts = [
+        _hosts_text(index, blueprint, sites, kind) for kind, sites in sites_by_platform.items()
+    ]
     machines = sum(
         system.running
         for system in briefing.systems

@@ -46,10 +46,10 @@ def machine_count(workloads: Iterable[Entity]) -> int:
 
 def has_second_location(design: Design) -> bool:
     """Whether there is a place that is meant to take over."""
-    return _has_any(design, _TAKING_OVER | _RESTORING)
+    return _any_site_answers(design, _TAKING_OVER | _RESTORING)
 
 
-def _has_any(design: Design, answers: frozenset[tuple[str, str]]) -> bool:
+def _any_site_answers(design: Design, answers: frozenset[tuple[str, str]]) -> bool:
     return any(site.answers.items() & answers for site in design.sites)
 
 
@@ -69,7 +69,7 @@ def _preset_limits(design: Design, level: str) -> dict[str, Value]:
     limits = _STARTING_VALUES[level]
     if level == "critical" and any(site.answers.get(TWO_PLACES) == "yes" for site in design.sites):
         limits = (*limits[:2], *limits[:2])
-    elif _has_any(design, _RESTORING) and not _has_any(design, _TAKING_OVER):
+    elif _any_site_answers(design, _RESTORING) and not _any_site_answers(design, _TAKING_OVER):
         limits = (*limits[:2], *_BY_RESTORE[level])
     return dict(zip(tiers.LIMITS, map(parse_duration, limits), strict=True))
 

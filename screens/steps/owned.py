@@ -44,7 +44,7 @@ def show(site: Place) -> None:
 
 
 def _show_question(place: Place, question: Question, in_use: _InUse) -> None:
-    language, places = current(), _answered_together(place, question, in_use)
+    language, places = current(), _places_sharing_answer(place, question, in_use)
     labels = {word: question.words[word][language] for word in ("yes", "no")}
     given = answers_at(state.design(), place).get(question.id)
     label = escaped(question.label[language])
@@ -62,7 +62,7 @@ def _show_question(place: Place, question: Question, in_use: _InUse) -> None:
     )
 
 
-def _answered_together(place: Place, question: Question, in_use: _InUse) -> Sequence[Place]:
+def _places_sharing_answer(place: Place, question: Question, in_use: _InUse) -> Sequence[Place]:
     """One answer on a licence serves the sites at which it is in use, unless they differ."""
     sites = [Place("site", (site,)) for site, key in in_use if f"existing.{key}" == question.id]
     answers = {answers_at(state.design(), site).get(question.id) for site in sites}

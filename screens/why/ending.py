@@ -50,5 +50,5 @@ def _show_decisions(index: Index, place: Place) -> None:
             if part.open:
                 decisions.show(index, further)
     decisions.show_conflicts(index, place)
-    if alike := [name for name in index.advice.alike(*subject) if name != place.names[0]]:
-        st.markdown(small(ui_text("screens.alike", names=name_list(alike))))
+    if others := [name for name in index.advice.alike(*subject) if name != place.names[0]]:
+        st.markdown(small(ui_text("screens.alike", names=name_list(others))))

@@ -109,7 +109,9 @@ def _has_broker(briefing: Briefing, cluster: Cluster) -> bool:
 def _roles(blueprint: Blueprint, words: Words) -> dict[str, str]:
     """Return the roles of the recovery sites, and of the largest site that is copied."""
     roles = {name: "role.dr" for name, site in blueprint.sites.items() if site.role == "dr"}
-    sizes = Counter(one.site for one in blueprint.workloads.values() for _ in one.own_machines)
+    sizes = Counter(
+        workload.site for workload in blueprint.workloads.values() for _ in workload.own_machines
+    )
     senders = sorted(blueprint.sending_sites - roles.keys())
     if roles and senders:
         roles[max(senders, key=sizes.__getitem__)] = "role.main"

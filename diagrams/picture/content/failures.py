@@ -147,14 +147,16 @@ def _band(
 ) -> Band:
     found = [recoveries.get(name) for name in band.workloads]
     fate, route = shared_fate(found), band.route or band.local
-    by_copy = route is not None and all(goes_on_by(briefing.blueprint, one, route) for one in found)
+    by_copy = route is not None and all(
+        goes_on_by(briefing.blueprint, recovery, route) for recovery in found
+    )
     band = replace(_with_hit_storage(band, card, words), standing=Standing.MET, needed_sites=())
     if any(found) and (by_copy or not band.route):
         standing = fate.standing if fate else Standing.MET
         band = replace(band, fate=fate, line=fate_label(fate, words), standing=standing)
     elif band.route:
         band = replace(band, line=words.label("method.copy"))
-    if found and all(is_damaged(one, band.route) for one in found):
+    if found and all(is_damaged(recovery, band.route) for recovery in found):
         return _crossed(band, words.label("method.copy-damaged"))
     return (
         _taken_over(band, words)

@@ -88,11 +88,13 @@ def _architecture(briefing: Briefing, words: Words) -> Label:
         return words.label("headline.uncounted", systems=systems)
     figures = {"systems": systems, "hosts": words.count("hosts", sum(counts))}
     if len(blueprint.sites) > 1:
-        targets = {end for one in blueprint.workloads.values() for _, end in blueprint.hops(one)}
+        targets = {
+            end for workload in blueprint.workloads.values() for _, end in blueprint.hops(workload)
+        }
         key = "headline.copies" if targets else "headline.sites"
         names = [site for site in blueprint.sites if site in targets]
         return words.label(key, names, count=len(blueprint.sites), **figures)
-    kinds = {one.offsite.kind for one in blueprint.workloads.values() if one.offsite}
+    kinds = {workload.offsite.kind for workload in blueprint.workloads.values() if workload.offsite}
     key = "headline.site"
     if any(cluster.stretched for cluster in blueprint.clusters.values()):
         key = "headline.buildings"

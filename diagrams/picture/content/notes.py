@@ -122,7 +122,7 @@ class Notes:
         return ""
 
     def _shared_array(self, cluster: Cluster) -> Iterator[Note]:
-        kinds = [one.storage.array for one in self._blueprint.clusters_at(cluster.site)]
+        kinds = [sibling.storage.array for sibling in self._blueprint.clusters_at(cluster.site)]
         count = kinds.count(cluster.storage.array)
         if cluster.storage.array and count > 1:
             yield self._site_note(SHARED_ARRAY, "note.shared-array", count=count)

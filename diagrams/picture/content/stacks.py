@@ -37,8 +37,8 @@ def stacked(topology: Topology, stacks: Sequence[Stack], words: Words, alone: st
         cards[first] = replace(_one_card(equal_cards, words), key=first)
         rows = zip(*(_bands_from(topology, key) for key in (first, *shown)), strict=True)
         for slot, *equal in rows:
-            one = _one_band(equal, words)
-            bands[slot.key] = replace(one, key=slot.key, card=slot.card, home=first)
+            merged = _one_band(equal, words)
+            bands[slot.key] = replace(merged, key=slot.key, card=slot.card, home=first)
         for end, link in _links_from(topology, equal_cards[0]).items():
             speeds = (topology.links[frozenset((card.end, end))].speed for card in equal_cards)
             speed = _common(speeds, words.text("line.various"))
@@ -107,8 +107,8 @@ def _one_band(bands: Sequence[Band], words: Words) -> Band:
         return bands[0]
     band = replace(
         bands[0],
-        workloads=tuple(name for one in bands for name in one.workloads),
-        machines=tuple(vm for one in bands for vm in one.machines),
+        workloads=tuple(name for band in bands for name in band.workloads),
+        machines=tuple(vm for band in bands for vm in band.machines),
         class_number=None,
     )
     if band.workloads:
@@ -116,9 +116,9 @@ def _one_band(bands: Sequence[Band], words: Words) -> Band:
     if band.route:
         total = copies_counted(len(band.machines), band.total.state, band.route, words)
         return replace(band, total=total, members=())
-    counts = [sum(not vm.copied for vm in one.machines) for one in bands]
+    counts = [sum(not vm.copied for vm in band.machines) for band in bands]
     span = words.text("vms", count=f"{min(counts)}–{max(counts)}")
-    text = words.text("vms.each", vms=_common((one.total.text for one in bands), span))
+    text = words.text("vms.each", vms=_common((band.total.text for band in bands), span))
     return replace(band, total=Chip(text, band.total.state))
 
 

@@ -37,7 +37,10 @@ def section(context: Context) -> Iterator[str]:
     keys = ["times"]
     if briefing.has_manual_failover:
         keys.append("operator")
-    if any(one.offsite or (one.copy and one.copy.remote) for one in context.workloads):
+    if any(
+        workload.offsite or (workload.copy and workload.copy.remote)
+        for workload in context.workloads
+    ):
         keys.append("access")
     if briefing.has_timed_restore:
         keys.append("backup-server")

@@ -101,7 +101,8 @@ def _notes(context: Context, *, has_outages: bool) -> list[str]:
     notes = {
         "s2d": any(storage.kind == "s2d" for storage in storages),
         "array": any(storage.array and not storage.replication for storage in storages),
-        "slowest": has_outages and len({one.guest_layer for one in context.workloads}) > 1,
+        "slowest": has_outages
+        and len({workload.guest_layer for workload in context.workloads}) > 1,
     }
     return [context.text(f"why_design.variants.{kind}") for kind, holds in notes.items() if holds]
 

@@ -66,7 +66,11 @@ def shared_fate(found: Sequence[Recovery | None]) -> SharedFate | None:
     marks = {worst_standing([Standing.MET, cell.standing]) for cell in cells}
     ways = {cell.way for cell in cells}
     if len(ways) > 1:
-        ways = {Way.DOWN} if results == {Result.DOWN} else {one.own_way for one in recoveries}
+        ways = (
+            {Way.DOWN}
+            if results == {Result.DOWN}
+            else {recovery.own_way for recovery in recoveries}
+        )
     if len(recoveries) < len(found) or {len(results), len(marks), len(ways)} != {1}:
         return None
     result, outage = results.pop(), None

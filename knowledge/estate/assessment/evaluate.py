@@ -99,7 +99,9 @@ class Assessment:
     @cached_property
     def corruption(self) -> tuple[Failure, ...]:
         """What destroyed data does to the workloads of each cluster, required or not."""
-        effects = {one.workload: one for one in self.effects.of_incident(Incident.CORRUPTION)}
+        effects = {
+            effect.workload: effect for effect in self.effects.of_incident(Incident.CORRUPTION)
+        }
         failures = corruption_failures(self.blueprint)
         return tuple(with_restore_fates(failure, self.blueprint, effects) for failure in failures)
 

@@ -108,4 +108,4 @@ def _needed_at(blueprint: Blueprint, name: str, site: str) -> set[str]:
             if need.kind != "directory" or sites == {site}:  # any controller will do
                 waiting += set(need.providers) - found
                 found.update(need.providers)
-    return {one for one in found if blueprint.workloads[one].site == site}
+    return {provider for provider in found if blueprint.workloads[provider].site == site}

@@ -72,8 +72,10 @@ def needed_workloads(blueprint: Blueprint, *, kind: str = "") -> dict[str, tuple
             providers = dependency.providers
             if dependency.kind == "directory":
                 local = blueprint.by_site[workload.site]
-                providers = tuple(one for one in providers if one in local) or providers
-            names += (one for provider in providers for one in needed[provider])
+                providers = (
+                    tuple(provider for provider in providers if provider in local) or providers
+                )
+            names += (indirect for provider in providers for indirect in needed[provider])
         needed[name] = tuple(dict.fromkeys(names))
     return needed
 
@@ -140,8 +142,8 @@ def _ranks(
         limit = inf if need is None or need.rto is None else need.rto
         if workload.product == CONTROLLER:
             limit = -inf
-        for one in needed[name]:
-            due[one] = min(due[one], limit)
+        for dependency in needed[name]:
+            due[dependency] = min(due[dependency], limit)
     layers = dict.fromkeys(blueprint.workloads, 0)
     for name in reversed(list(blueprint.workloads)):
         for provider in needed[name][1:]:

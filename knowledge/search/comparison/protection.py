@@ -125,9 +125,9 @@ def keeping_protection(before: Advice, after: Advice, losses: Sequence[Loss]) ->
     design = replace(after.design, proposed={})
     names = {loss.was.name for loss in unwanted}
     holds: tuple[Callable[[Design], Design], ...] = (
-        partial(_adopting_workloads, names, before.design),
-        partial(_preferring_options, names, blueprint_of(before), blueprint_of(after)),
-        partial(_adopting_sites, before.design),
+        partial(_adopt_workloads, names, before.design),
+        partial(_prefer_built_options, names, blueprint_of(before), blueprint_of(after)),
+        partial(_adopt_sites, before.design),
     )
     for hold in holds:
         held = hold(design)
@@ -160,16 +160,16 @@ def _choices(entity: Entity) -> Hashable:
     return frozenset(chosen), entity.overrides
 
 
-def _adopting_workloads(names: Collection[str], before: Design, design: Design) -> Design:
-    return replace(design, workloads=_adopting(design.workloads, "workload", names, before))
+def _adopt_workloads(names: Collection[str], before: Design, design: Design) -> Design:
+    return replace(design, workloads=_adopt_proposals(design.workloads, "workload", names, before))
 
 
-def _adopting_sites(before: Design, design: Design) -> Design:
+def _adopt_sites(before: Design, design: Design) -> Design:
     names = {site.name for site in before.sites}  # a copy relies on its other site too
-    return replace(design, sites=_adopting(design.sites, "site", names, before))
+    return replace(design, sites=_adopt_proposals(design.sites, "site", names, before))
 
 
-def _adopting(
+def _adopt_proposals(
     entities: Sequence[Entity], kind: str, names: Collection[str], before: Design
 ) -> tuple[Entity, ...]:
     proposed = architecture_of(before)
@@ -179,10 +179,10 @@ def _adopting(
         still_open = {key: value for key, value in shown.items() if key not in entity.answers}
         return replace(entity, adopted={**entity.adopted, **still_open})
 
-    return _updated(entities, names, adopt)
+    return _update_named(entities, names, adopt)
 
 
-def _preferring_options(
+def _prefer_built_options(
     names: Collection[str], before: Blueprint, after: Blueprint, design: Design
 ) -> Design:
     """What the rules chose, and no proposal did, is held by a preference."""
@@ -195,10 +195,10 @@ def _preferring_options(
                 wishes[f"wishes.{topic}"] = was
         return replace(entity, answers={**entity.answers, **wishes})
 
-    return replace(design, workloads=_updated(design.workloads, names, prefer))
+    return replace(design, workloads=_update_named(design.workloads, names, prefer))
 
 
-def _updated(
+def _update_named(
     entities: Sequence[Entity], names: Collection[str], update: Callable[[Entity], Entity]
 ) -> tuple[Entity, ...]:
     return tuple(update(entity) if entity.name in names else entity for entity in entities)

@@ -131,7 +131,7 @@ def with_method(
     """
     proposed, workload = proposed_for(design, "workload", name), blueprint.workloads[name]
     design = replace(design, proposed={})
-    entity, forced = design.workload(name), _forcing(event, method)
+    entity, forced = design.workload(name), _overrides_for(event, method)
     if event is Event.HOST:
         edits, decisions = _host_edits(design, entity, workload, method), _decided_anew(method)
         if method == HOST_CLUSTER and not blueprint.clusters[workload.cluster].clustered:
@@ -180,7 +180,7 @@ def _may_need_a_replica(blueprint: Blueprint, workload: Workload) -> bool:
     return asked and not (cluster.clustered or cluster.hosts == 1 or workload.group)
 
 
-def _forcing(event: Event, method: str) -> list[Override]:
+def _overrides_for(event: Event, method: str) -> list[Override]:
     if event is Event.SITE:
         options = {"second_copy": method}
     elif method in MACHINE_COPIES:

@@ -72,7 +72,10 @@ def advice_keeping_proposals(design: Design, before: Advice, names: Collection[s
 def _with_present_proposals(design: Design, before: Advice, names: Collection[str]) -> Design:
     new_sites = frozenset(site.name for site in design.sites[len(before.design.sites) :])
     design = with_pattern_at(design, new_sites, STANDALONE)
-    kept = {f"site:{site.name}": _unsized(before.design, site.name) for site in before.design.sites}
+    kept = {
+        f"site:{site.name}": _answers_without_sizes(before.design, site.name)
+        for site in before.design.sites
+    }
     for workload in design.workloads:
         if workload.name not in names:
             kept[f"workload:{workload.name}"] = dict(
@@ -84,7 +87,7 @@ def _with_present_proposals(design: Design, before: Advice, names: Collection[st
     return design
 
 
-def _unsized(design: Design, site: str) -> dict[str, Value]:
+def _answers_without_sizes(design: Design, site: str) -> dict[str, Value]:
     proposed = proposed_for(design, "site", site)
     answers = {question: proposed[question] for question in proposed if question not in _SIZES}
     if plan := read_plan(str(answers.get(cluster_plan.QUESTION, ""))):

@@ -419,10 +419,10 @@ def _miss(
 
     ``parts`` are the workloads that ``name`` has become; what it missed before, they may miss too.
     """
-    own = set(parts)
+    part_names = set(parts)
 
     def key(row: Row) -> tuple[str, ...]:
-        whole = replace(row, workload=name) if row.workload in own else row
+        whole = replace(row, workload=name) if row.workload in part_names else row
         return (*requirement_key(whole), row.reason if row.event is Event.NORMAL else "")
 
     is_worse = worse_than(before.rows, key)
@@ -433,9 +433,9 @@ def _miss(
         # a new site gets as many hosts as it takes
         and not (row.reason in _TOO_FEW_HOSTS and row.cluster not in before.blueprint.clusters)
         and (
-            (row.workload in own and row.event is event)
-            or (row.workload in ("", *own) and is_worse(row))
-            or (row.workload in own and _denies_the_method(after, row, event))
+            (row.workload in part_names and row.event is event)
+            or (row.workload in ("", *part_names) and is_worse(row))
+            or (row.workload in part_names and _denies_the_method(after, row, event))
         )
     )
     return min(

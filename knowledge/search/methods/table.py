@@ -204,7 +204,7 @@ class MethodTable:
 
         A copy that stays barred gets neither figures nor a conflict, since nobody is shown it.
         """
-        return self._tried(method.event, method.id, changes)
+        return self._try_method(method.event, method.id, changes)
 
     def design_with(self, method: Method) -> Design:
         """The answers that make a method the chosen one."""
@@ -267,8 +267,12 @@ class MethodTable:
         )
         if present is not SupportLevel.NOT_DOCUMENTED or standby not in _SUPPORTED:
             return False
-        own = self.judged(Event.SITE, "application")
-        return own.holds and own.verdict is Verdict.SUITABLE and not own.conflict
+        product_copy = self.judged(Event.SITE, "application")
+        return (
+            product_copy.holds
+            and product_copy.verdict is Verdict.SUITABLE
+            and not product_copy.conflict
+        )
 
     def _has_preferences(self, event: Event) -> bool:
         return without_preferences(self.advice.design, self.workload, event) != self.advice.design
@@ -324,14 +328,14 @@ class MethodTable:
                 outage = assessment_of(self.advice).recovery(self.name, event, Measure.RTO)
                 return promoted_by_hand(row, outage)
             return row
-        judged = self._tried(event, method)
+        judged = self._try_method(event, method)
         return replace(judged, need=self._need(event)) if judged.holds else judged
 
     def _is_manual_standby(self, row: Method) -> bool:
         """Whether the vendor supports a standby at the same site that takes over only by hand."""
-        own = (row.event, row.id) == (Event.HOST, "application")
+        is_product_method = (row.event, row.id) == (Event.HOST, "application")
         ruled_out = row.verdict is Verdict.NOT_APPLICABLE and not row.cannot_apply
-        return own and ruled_out and row.support.level in _SUPPORTED
+        return is_product_method and ruled_out and row.support.level in _SUPPORTED
 
     def _restarts_one_of_several_controllers(self) -> bool:
         """Tell whether the hosts restart controllers that stay several whatever is chosen here."""
@@ -344,7 +348,7 @@ class MethodTable:
         several = len(listed) > 1 or chosen_method(workload, Event.SITE) == "application"
         return several and self.judged(Event.HOST, "application").holds
 
-    def _tried(self, event: Event, method: str, changes: Sequence[Change] = ()) -> Method:
+    def _try_method(self, event: Event, method: str, changes: Sequence[Change] = ()) -> Method:
         """The method beside the one for the other event; without that, if the two conflict."""
         only_if_usable = bool(changes) and event is Event.SITE
 

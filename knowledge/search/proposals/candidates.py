@@ -191,10 +191,10 @@ def _nothing_moves(design: Design, site: Entity) -> bool:
 
 def _only_maintenance_moves(design: Design, site: Entity) -> bool:
     """Whether machines have to move, but only for maintenance, which standalone hosts can do."""
-    own = [workload.answers for workload in design.workloads_at(site.name)]
-    return any(answers.get(_MAINTENANCE) == "yes" for answers in own) and all(
+    workload_answers = [workload.answers for workload in design.workloads_at(site.name)]
+    return any(answers.get(_MAINTENANCE) == "yes" for answers in workload_answers) and all(
         answers.get("survive.host") == "no" and _is_plain({**answers, _MAINTENANCE: "no"})
-        for answers in own
+        for answers in workload_answers
     )
 
 

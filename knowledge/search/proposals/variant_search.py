@@ -140,17 +140,17 @@ def whole_ranking(design: Design, ranking: Ranking, pool: AdvicePool) -> Ranking
 
 def with_offers(design: Design, ranking: Ranking, pool: AdvicePool) -> tuple[Variant, ...]:
     """The variants that are shown, those with a condition too; the recommended one first."""
-    possible, own = ranking.variants, ranking.own
+    possible, patterns = ranking.variants, ranking.own
     best = possible[0]
     offered = sorted(
-        islice(chain(_joined(design, best), _offered(design, best, own, pool)), MAX_SHOWN - 1),
+        islice(chain(_joined(design, best), _offered(design, best, patterns, pool)), MAX_SHOWN - 1),
         key=lambda offer: shortfall(offer.advice),
     )
     last = [
-        *_with_branch_clusters(design, best, own, pool),
-        *_with_restores(design, best, own, pool),
-        *_with_one_host(design, best, own, pool),
-        *_with_replica_building(design, best, own, pool),
+        *_with_branch_clusters(design, best, patterns, pool),
+        *_with_restores(design, best, patterns, pool),
+        *_with_one_host(design, best, patterns, pool),
+        *_with_replica_building(design, best, patterns, pool),
     ]
     # These displace the third platform, but neither the first rival nor an offer that meets more.
     rivals = max(1, len(offered), MAX_SHOWN - 1 - len(last))
@@ -173,7 +173,7 @@ def _with_restores(
         return
     for names in restorable(best.advice):
         offered = with_restores(design, best.advice, names)
-        variant = next(_built(offered, BACKUP_RESTORE, best.pattern, patterns, pool), None)
+        variant = next(_build_variants(offered, BACKUP_RESTORE, best.pattern, patterns, pool), None)
         if variant and restores_suffice(variant.advice, best.advice, names):
             yield variant
             return
@@ -186,11 +186,13 @@ def _with_one_host(
     if not (sites := sites_to_offer(best.advice)):
         return
     offered = with_host_times(design, sites)
-    own = {
+    offered_patterns = {
         site: pattern_named(STANDALONE) if site in sites else patterns[site] for site in patterns
     }
     for pattern in dict.fromkeys((best.pattern, STANDALONE)):
-        for variant in islice(_built(offered, REPLACEMENT_HOST, pattern, own, pool), 1):
+        for variant in islice(
+            _build_variants(offered, REPLACEMENT_HOST, pattern, offered_patterns, pool), 1
+        ):
             is_no_worse = shortfall(variant.advice) <= shortfall(best.advice)
             if is_no_worse and one_host_suffices(variant.advice, sites):
                 yield variant
@@ -214,10 +216,10 @@ def _failing_ones_last(shown: Sequence[Variant]) -> tuple[Variant, ...]:
     return tuple(ordered)
 
 
-def _search(design: Design, pool: AdvicePool, own: OwnPatterns, *, for_best: bool) -> Ranking:
+def _search(design: Design, pool: AdvicePool, patterns: OwnPatterns, *, for_best: bool) -> Ranking:
     """Rank the best variant of each family; the first that was tried if none can be built."""
     platforms, search = (
-        list(with_single_hosts(candidates(design, pool.as_of, own))),
+        list(with_single_hosts(candidates(design, pool.as_of, patterns))),
         Completer(pool),
     )
     is_whole = True
@@ -233,14 +235,14 @@ def _search(design: Design, pool: AdvicePool, own: OwnPatterns, *, for_best: boo
             is_whole = False
             break
         variant = Variant(name, search.complete(candidate))
-        if can_be_built(variant.advice, pattern, _following(variant.design, own)):
+        if can_be_built(variant.advice, pattern, _following(variant.design, patterns)):
             families.setdefault(family, []).append(variant)
         else:
             refused.append(variant)
             search.forget()
     measures = attrgetter("measures")
     best = [ranked(members, measures)[0] for members in families.values()]
-    return Ranking(ranked(best, measures) or refused[:1], own, is_whole)
+    return Ranking(ranked(best, measures) or refused[:1], patterns, is_whole)
 
 
 def _cannot_lead(candidate: Candidate, families: Iterable[Sequence[Variant]]) -> bool:
@@ -251,25 +253,25 @@ def _cannot_lead(candidate: Candidate, families: Iterable[Sequence[Variant]]) ->
 
 
 def _offered(
-    design: Design, best: Variant, own: OwnPatterns, pool: AdvicePool
+    design: Design, best: Variant, patterns: OwnPatterns, pool: AdvicePool
 ) -> Iterator[Variant]:
     """Offers that meet more than the best variant."""
     if not any(map(storage_is_open, design.sites)):
         return
     for condition, offered in offers(design, best.advice):
-        built = _built(offered, condition, best.pattern, own, pool)
+        built = _build_variants(offered, condition, best.pattern, patterns, pool)
         yield from islice((v for v in built if shortfall(v.advice) < shortfall(best.advice)), 1)
 
 
-def _built(
-    offered: Design, condition: str, pattern: str, own: OwnPatterns, pool: AdvicePool
+def _build_variants(
+    offered: Design, condition: str, pattern: str, patterns: OwnPatterns, pool: AdvicePool
 ) -> Iterator[Variant]:
     """An offer on the platform of a pattern, else on the first two that can be built."""
     # a site that is offered a second building is searched anew
     kept = {
-        site.name: own[site.name]
+        site.name: patterns[site.name]
         for site in offered.sites
-        if site.name in own and takes(site, own[site.name])
+        if site.name in patterns and takes(site, patterns[site.name])
     }
     platforms = list(with_single_hosts(candidates(offered, pool.as_of, kept)))
     same = [platform for platform in platforms if platform.name == pattern]
@@ -330,7 +332,7 @@ def _as_one_cluster(advice: Advice, pair: Pair) -> Variant | None:
     def search() -> Variant | None:
         found, pool = [], AdvicePool(advice.as_of, [advice])
         for condition, design in joined(reopened(advice.design), pair, advice):
-            for variant in _built(design, condition, "", {}, pool):
+            for variant in _build_variants(design, condition, "", {}, pool):
                 clusters = blueprint_of(variant.advice).clusters_at(pair[0])
                 if all(c.stretched and c.campus == (condition == ONE_CAMPUS) for c in clusters):
                     if not any(shortfall(variant.advice)):
@@ -348,7 +350,7 @@ def _with_replica_building(
     if not (offered := divided(design, best.advice)):
         return
     others = {site: pattern for site, pattern in patterns.items() if not pattern.two_places}
-    for variant in islice(_built(offered, TWO_SITES, best.pattern, others, pool), 1):
+    for variant in islice(_build_variants(offered, TWO_SITES, best.pattern, others, pool), 1):
         copies = (workload.copy for workload in blueprint_of(variant.advice).workloads.values())
         replicates = any(copy and copy.kind == HYPER_V_REPLICA for copy in copies)
         # what is only at risk is the price that the comparison shows
@@ -356,9 +358,9 @@ def _with_replica_building(
             yield variant
 
 
-def _following(design: Design, own: OwnPatterns) -> list[str]:
+def _following(design: Design, patterns: OwnPatterns) -> list[str]:
     """The sites that take the pattern of a variant."""
-    return [site.name for site in design.sites if site.name not in own]
+    return [site.name for site in design.sites if site.name not in patterns]
 
 
 def _is_beaten(pattern: DesignPattern, family: Sequence[Variant]) -> bool:

@@ -104,7 +104,7 @@ class _Words:
 
     def requirement(self, line: Line[tuple[Row, ...], Judged]) -> WordedLine:
         language, row = self._language, line.about[0]
-        blueprint = self._first_with(line.values)
+        blueprint = self._first_blueprint_with(line.values)
         limits = {required_text(value.value.row, language) for value in line.values if value.value}
 
         def achieved(_: Blueprint, judged: Judged) -> str:
@@ -136,10 +136,10 @@ class _Words:
             ),
         )
         for outcome in lines.outcomes:
-            shown = self._entries(outcome.values, self._recovery)
+            shown = self._entries(outcome.values, self._recovery_text)
             yield WordedLine(incident_text(outcome.about, language), "", shown, is_part=True)
 
-    def _recovery(self, blueprint: Blueprint, cell: Cell) -> str:
+    def _recovery_text(self, blueprint: Blueprint, cell: Cell) -> str:
         way, _, loss = entries(cell, blueprint, self._language)
         text = way_and_time(way.text, cell, self._language)
         return self._text("with-loss", way=text, loss=loss.text) if cell.loss.worst else text
@@ -203,7 +203,7 @@ class _Words:
             for blueprint, value in zip(self._blueprints, values, strict=True)
         )
 
-    def _first_with(self, values: Sequence[Value[_T]]) -> Blueprint:
+    def _first_blueprint_with(self, values: Sequence[Value[_T]]) -> Blueprint:
         pairs = zip(self._blueprints, values, strict=True)
         return next(blueprint for blueprint, value in pairs if value.value is not None)
 

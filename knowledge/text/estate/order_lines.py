@@ -238,12 +238,12 @@ def _sql_coverage(
     terms, instances = blueprint.terms, sql.instances_by_cluster(blueprint)
     ways, count, has_standby, uncovered = set(), 0, False, 0
     for cluster in clusters:
-        own = instances.get(cluster.name, [])
-        needed = sql.to_order(blueprint, cluster, own)
+        on_cluster = instances.get(cluster.name, [])
+        needed = sql.to_order(blueprint, cluster, on_cluster)
         if needed.cores.get(edition):
-            count += sum(vm.edition == edition and not vm.passive for vm in own)
-            has_standby |= any(vm.edition == edition and vm.passive for vm in own)
-            uncovered += sql.cores_of_uncovered_copies(blueprint, cluster, own)
+            count += sum(vm.edition == edition and not vm.passive for vm in on_cluster)
+            has_standby |= any(vm.edition == edition and vm.passive for vm in on_cluster)
+            uncovered += sql.cores_of_uncovered_copies(blueprint, cluster, on_cluster)
             is_owned = "sql_licences" in terms.at(cluster.site).owned
             ways.add("added" if is_owned else sql_way(blueprint, needed))
     if len(ways) != 1:

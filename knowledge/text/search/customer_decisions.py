@@ -114,7 +114,9 @@ def _refused(words: _Words, decision: kinds.Refused) -> DecisionText:
         for name in refusal.names
         if name in concerned
     ]
-    cured = [] if decision.is_out_of_reach else [one for one in decision.remedies if one.cure]
+    cured = (
+        [] if decision.is_out_of_reach else [remedy for remedy in decision.remedies if remedy.cure]
+    )
     helped = {row.workload for remedy in cured for row in remedy.rows}
     ways = grouped(
         (_way_out(words, refusal), name)
@@ -151,10 +153,12 @@ def _misses(words: _Words, remedies: Iterable[kinds.Remedy]) -> str:
     for remedy in remedies:
         what = requirement_text(remedy.rows[0], words.language)
         rows.setdefault((remedy.rows[0].status, what), []).extend(remedy.rows)
-    alike = grouped(((status, words.subjects(some)), what) for (status, what), some in rows.items())
+    missed_by = grouped(
+        ((status, words.subjects(found)), what) for (status, what), found in rows.items()
+    )
     clauses = (
         words.say(f"missed.{status}", whom=whom, what=enumeration(missed, words.language))
-        for (status, whom), missed in alike.items()
+        for (status, whom), missed in missed_by.items()
     )
     return listed(clauses, words.language, "deciding.missed.and", "deciding.missed.and")
 

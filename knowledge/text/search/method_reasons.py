@@ -66,7 +66,7 @@ def _verdict_and_effects(method: Method, language: str) -> list[_Cited]:
     conflict = _conflict(method, language)
     # what a method does to the other event is of no interest once it fails its own
     too_weak = fails_its_event(method)
-    parts = [_deciding(method, language)]
+    parts = [_deciding_reason(method, language)]
     if not too_weak:
         parts.append(conflict)
     if conflict_decides(method):
@@ -99,10 +99,10 @@ def row_reason(method: Method, language: str, *, views: bool) -> _Cited:
 
 def drawback_text(method: Method, language: str) -> str:
     """Why a method that can be built is discouraged."""
-    return _deciding(method, language)[0] or combining_text(method.advice, language)[0]
+    return _deciding_reason(method, language)[0] or combining_text(method.advice, language)[0]
 
 
-def _deciding(method: Method, language: str) -> _Cited:
+def _deciding_reason(method: Method, language: str) -> _Cited:
     ground, record = ground_of(method), method.support.record
     if ground is Ground.EDITION and record:
         return phrase(f"support.{BY_EDITION}", language), (guidance()[record],)
@@ -110,15 +110,15 @@ def _deciding(method: Method, language: str) -> _Cited:
         return _missed(method, miss, language), tuple(guidance()[key] for key in published(miss))
     if ground is Ground.OBJECTION and method.objection:
         merit = _merit(method, language) if method.chosen and method.holds else ""
-        against, records = _against(method, method.objection, language)
+        against, records = _objection_text(method, method.objection, language)
         return sentences([merit, against], language), records
     needs_a_second = ground is Ground.MERIT and method.need is Need.SECOND_CONTROLLER
     if needs_a_second or ground is Ground.PEER_ANSWERS:
-        return _uncited(method, ground, language), (guidance()[_CONTROLLERS],)
-    return _uncited(method, ground, language), ()
+        return _ground_text(method, ground, language), (guidance()[_CONTROLLERS],)
+    return _ground_text(method, ground, language), ()
 
 
-def _uncited(method: Method, ground: Ground, language: str) -> str:
+def _ground_text(method: Method, ground: Ground, language: str) -> str:
     """Word a ground that is neither a missed requirement nor an objection."""
     if ground is Ground.PEER_ANSWERS:
         return phrase("methods.peer-answers", language)
@@ -173,7 +173,7 @@ def _conflict(method: Method, language: str) -> _Cited:
         records = (guidance()["site-recovery-is-not-chained"],)
         texts.append(phrase("methods.not-chained", language))
     elif refused and refused.objection:
-        against, records = _against(refused, refused.objection, language)
+        against, records = _objection_text(refused, refused.objection, language)
         texts.append(against)
     if conflict.instead and not method.verdict.bars:
         instead = capitalised(method_label(conflict.instead, language))
@@ -240,7 +240,7 @@ def _without_limit(method: Method, language: str) -> str:
     )
 
 
-def _against(method: Method, reason: Reason, language: str) -> _Cited:
+def _objection_text(method: Method, reason: Reason, language: str) -> _Cited:
     """An objection, followed by the assumptions that it rests on."""
     if method.id in MACHINE_COPIES and reason.slots["decision"] == "pair":
         return phrase("methods.by-hand", language), (guidance()[_BY_HAND],)

@@ -233,7 +233,10 @@ def _name_at_sites(blueprint: Blueprint, only_at: Sequence[str], language: str) 
     """Describe the platforms of some sites, and say where standalone hosts rely on Replica."""
     workloads = blueprint.workloads.values()
     name = _platforms_text(blueprint, set(only_at), language)
-    if any(own.site in only_at and waits_for_new_host(blueprint, own) for own in workloads):
+    if any(
+        workload.site in only_at and waits_for_new_host(blueprint, workload)
+        for workload in workloads
+    ):
         name = phrase("proposals.with.replacement-host", language, name=name)
     relies_on_replica = any(
         workload.site in only_at and workload.copy and workload.copy.kind == HYPER_V_REPLICA
@@ -362,10 +365,12 @@ def _warnings(variant: Variant, language: str) -> tuple[str, ...]:
 
 
 def _run(variant: Variant, language: str) -> tuple[str, ...]:
-    return tuple(phrase(f"proposals.asks.{record}", language) for record in _asked(variant))
+    return tuple(
+        phrase(f"proposals.asks.{record}", language) for record in _operating_records(variant)
+    )
 
 
-def _asked(variant: Variant) -> tuple[str, ...]:
+def _operating_records(variant: Variant) -> tuple[str, ...]:
     """The records on what operating a variant requires."""
     blueprint = assessment_of(variant.advice).blueprint
     workloads = blueprint.workloads.values()
@@ -424,5 +429,5 @@ def _reasons(variant: Variant, variants: Sequence[Variant], language: str) -> It
     if variant.condition:
         # it ranks by its condition, not by a preference
         cited = (_CAMPUS_DISTANCE,) if _is_campus(variant) else ()
-    for record in (*cited, *_asked(variant)):
+    for record in (*cited, *_operating_records(variant)):
         yield guidance_text(guidance()[record], language)

@@ -175,7 +175,7 @@ def _of_decision(
     sought, answered = search_way_out(advice, decision, obstacle.option)
     others = tuple(cure_words(lift, advice, language) for lift in answered.lifts[1:])
     way_out = way_out_text(advice, decision, sought, answered, language)
-    if remaining := _remaining(advice, decision, sought, answered):
+    if remaining := _remaining_objection(advice, decision, sought, answered):
         text = objection_sentence(remaining, language)
         if text not in because:
             still = phrase("refusals.still-discouraged", language, said=text)
@@ -183,7 +183,7 @@ def _of_decision(
     return Refusal((), what, because, way_out, others)
 
 
-def _remaining(
+def _remaining_objection(
     advice: Advice, decision: DecisionTaken, sought: str, answered: SearchResult
 ) -> Reason | None:
     """What still discourages an option after the first way out that would allow it."""
@@ -192,7 +192,7 @@ def _remaining(
     if is_small(advice):
         changes = answered.lifts[0].changes
         advice = advice.once(f"after {changes}", partial(advice_after, advice, changes))
-    options = (own.option(sought) for own in advice.decisions if own.id == decision.id)
+    options = (taken.option(sought) for taken in advice.decisions if taken.id == decision.id)
     reasons = (advice.reasons[key] for option in options for key in option.objections)
     firm = (reason for reason in reasons if reason.status == ReasonStatus.FIRM)
     return next((reason for reason in firm if reason.level.discourages), None)
@@ -376,7 +376,10 @@ def way_out_text(
         if not lifts or lifts[0].gives_up:
             ways = [instead]
         else:
-            ways.insert(0 if _remaining(advice, decision, sought, answered) else len(ways), instead)
+            ways.insert(
+                0 if _remaining_objection(advice, decision, sought, answered) else len(ways),
+                instead,
+            )
     if ways:
         return joined_actions(ways, "or", language)
     if answered is _NOT_SEARCHED:

@@ -322,7 +322,9 @@ class Changes:
                 # only a failure that an edit newly requires, or no longer does, is news
                 required = kind == "event" and EDIT in change.causes
                 subjects = tuple(
-                    it for it in subjects if required and it.machines and it.was != NOBODY
+                    subject
+                    for subject in subjects
+                    if required and subject.machines and subject.was != NOBODY
                 )
             if subjects:
                 name = event_key(Event(name), self._blueprints[1]) if name == Event.SITE else name

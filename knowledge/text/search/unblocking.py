@@ -75,13 +75,13 @@ def way_words(way: Way, language: str, *, exact: bool = False, naming: Naming | 
     if provide := first_phrase([f"methods.remedy.{point.question}"], language):
         return provide
     if not way.since:
-        stretched = [own.label for own, _ in way.changes if own.question == TWO_PLACES]
+        stretched = [point.label for point, _ in way.changes if point.question == TWO_PLACES]
         actions = change_actions(way.changes, way.row.name, language, stretched, naming)
         return joined_actions(actions, "and", language)
     release = answer_text(point.asks, value if exact else way.since, language)
     if way.since != value and not exact:
         release = phrase("remedies.or-later", language, value=release)
-    who = comma_list((point_label(own, naming) for own, _ in way.changes), language)
+    who = comma_list((point_label(point, naming) for point, _ in way.changes), language)
     action = remedy_words(point.question, "", who, release, language)
     if way.disks and not exact:
         kind = option_label("guest_storage", way.disks, language)

@@ -21,7 +21,9 @@ _NO_LIMITS = Requirement(Event.CORRUPTION, Origin.ASSUMED)
 def restore_effect(restores: Restores, name: str) -> Effect:
     """Return what destroyed data means for a workload, whether or not it has a requirement."""
     need = requirement_of(restores.blueprint.workloads[name])
-    outage, loss = (restores.row(name, _NO_LIMITS, one) for one in (Measure.RTO, Measure.RPO))
+    outage, loss = (
+        restores.row(name, _NO_LIMITS, measure) for measure in (Measure.RTO, Measure.RPO)
+    )
     own_way = Way.RESTORE if restores.is_restorable(name) else Way.DOWN
     way, provider = _way_as_told(restores, name)
     outage_row = loss_row = None
@@ -79,7 +81,7 @@ def _way_as_told(restores: Restores, name: str) -> tuple[Way, str]:
     for workload in needed:
         if not restores.is_restorable(workload):
             return (Way.DOWN, "") if workload == name else (Way.LACKS_PROVIDER, workload)
-    last = max(needed, key=lambda one: restores.slots[one].outage[1])
+    last = max(needed, key=lambda provider: restores.slots[provider].outage[1])
     if last == name or restores.slots[name].missing:
         return Way.RESTORE, ""
     return Way.RESTORE, last

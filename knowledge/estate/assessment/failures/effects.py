@@ -143,7 +143,9 @@ class Effects:
     def beyond(self, site: str) -> list[Effect]:
         """Return the effect of the loss of a site on its dependants at other sites."""
         workloads = self._blueprint.workloads.values()
-        return self._after(site, Incident.SITE, (one for one in workloads if one.site != site))
+        return self._after(
+            site, Incident.SITE, (workload for workload in workloads if workload.site != site)
+        )
 
     def _after(
         self, site: str, kind: str, workloads: Iterable[Workload], cluster: str = ""
@@ -168,7 +170,9 @@ class Effects:
         if incident.event is not Event.NORMAL:
             return self._recoveries.trials_of(workload, incident.event)[0]
         trials = self._recoveries.trials_of_kind(incident)
-        return _reaching(workload, (one for one in trials if one.failure.site == workload.site))
+        return _reaching(
+            workload, (trial for trial in trials if trial.failure.site == workload.site)
+        )
 
     def _case(self, workload: Workload, incident: Incident, trials: Sequence[Trial]) -> _Case:
         needs = (need for need in workload.requirements if need.event is incident.event)
