@@ -274,7 +274,9 @@ class Advice:
     def once(self, what: str, work: Callable[[], _T]) -> _T:
         """The result of ``work``, calculated at the first call and kept under the name ``what``.
 
-        For results that follow from the advice alone and have several readers.
+        For results that follow from the advice alone and have several readers: the blueprint,
+        the assessment, the briefing, drawings, search results and their trial designs. They last
+        as long as the advice.
         """
         if what not in self._derived:
             # of two threads that ask at once both get what is there first

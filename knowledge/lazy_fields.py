@@ -1,4 +1,8 @@
-"""Fields of a dataclass that are worked out when they are first read."""
+"""Fields of a dataclass that are worked out when they are first read.
+
+Most trials of a search never read the options of a decision, its tasks, assumptions, conflicts or
+cited records. A value that has been read lasts as long as its advice.
+"""
 
 from __future__ import annotations
 

@@ -91,3 +91,11 @@ def test_the_example_of_methods(run):
     strict = host_methods(design.replace("outage: 10 min", "outage: 1 min"))
     assert strict["Host cluster"]["verdict"] == "insufficient"
     assert strict["Availability group"]["verdict"] == "recommended"
+
+
+def test_the_example_of_the_order_list(run):
+    _, design, _ = example_of("sizing.md")
+    _, _, table = example_of("order.md")
+    in_the_table = ("server", "storage-system", "switch", "witness", "windows-licence")
+    lines = [line for line in run("assess", design)["order"] if line["kind"] in in_the_table]
+    assert [int(quantity) for *_, quantity in table] == [line["quantity"] for line in lines]

@@ -4,7 +4,8 @@ import re
 from pathlib import Path
 
 ROOT = Path(__file__).parents[1]
-PATTERNS = ("README.md", "docs/*.md", "facts/**/*.md", "knowledge/**/*.md", "documents/**/*.md")
+PACKAGES = ("facts", "knowledge", "diagrams", "documents", "screens")
+PATTERNS = ("README.md", "docs/*.md", *(f"{package}/**/*.md" for package in PACKAGES))
 
 
 def anchors(page):

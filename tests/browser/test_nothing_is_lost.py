@@ -111,7 +111,7 @@ def test_a_server_killed_after_an_answer_loses_nothing(contexts: NewContext) -> 
 def test_without_a_server_nothing_can_be_answered_and_what_is_typed_stays(
     contexts: NewContext,
 ) -> None:
-    """So no answer can be given that would be lost; see docs/architecture.md."""
+    """So no answer can be given that would be lost."""
     with killed_server() as server:
         page = contexts(LOCALES["en"]).new_page()
         page.goto(server.address)

@@ -16,7 +16,10 @@ from knowledge.verdicts import OPEN, OVERRULED
 
 
 class Claim:
-    """One conclusion of a rule with its records weighed, shared by all subjects."""
+    """One conclusion of a rule with its records weighed, shared by all subjects.
+
+    It depends on release, product and house rule alone, so it is kept until the process ends.
+    """
 
     def __init__(
         self,

@@ -17,6 +17,8 @@ class AdvicePool:
 
     Proposed answers change every workload of a site, so a trial design has less in common with
     the trial before it than with the same trial of the search before the user's change.
+    Each trial therefore starts from the nearest earlier one, and one whose design is unchanged is
+    taken as it is. The pool lasts as long as the chosen advice.
     """
 
     def __init__(self, as_of: str, earlier: Iterable[Advice] = ()) -> None:

@@ -1,4 +1,9 @@
-"""The search for the complete variants of a design, each assessed."""
+"""The search for the complete variants of a design, each assessed.
+
+After a change the variants are ranked again, since any of them may now come first. Those with a
+condition wait until they are looked at, and so do standalone hosts for a large site once a cluster
+meets everything.
+"""
 
 from __future__ import annotations
 

@@ -307,6 +307,7 @@ def verdict_rules(given: frozenset[str], over: Iterable[str]) -> tuple[Rule, ...
     """The ``REQUIREMENTS`` that fire when some limits are exceeded as well.
 
     They fire last and no other rule reads them, so facts that lead to the same states share a run.
+    The first facts that led to a set of states stand for all later ones, until the process ends.
     """
     states = _JUDGED.intersection(state for fired in derive(given) for state in fired.then)
     alike = _leading_to.setdefault(states, given)
