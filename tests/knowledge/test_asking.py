@@ -138,7 +138,8 @@ def test_an_assumption_in_the_way_is_called_so() -> None:
     said = told("site", {"host_release": "2022", "host_count": 2})
     assert said["host_edition"] == (
         "Because “Storage Spaces Direct”, “Shared FC-SAN”, “Shared iSCSI storage”,"
-        " “Shared SAS storage”, “SMB 3 share for VMs” are assumed to be “No”"
+        " “Shared SAS storage”, “SMB 3 share for VMs”, “Another vendor's virtual SAN”"
+        " are assumed to be “No”"
         " and “Release of the hosts” is “Windows Server 2022”"
     )
     assert said["upgrade_to"] == "Because “Existing site” is assumed to be “No”"

@@ -96,7 +96,7 @@ def _counting(context: Context, entity: str, name: str) -> Iterator[Answer]:
     written = context.given(entity, name)
     answers = context.answers_of(entity, name)
     # the form writes its one choice of storage as an answer for each kind
-    kinds = [key for key in answers if key.startswith(_STORAGE)]
+    kinds = [key for key in written if key.startswith(_STORAGE)]
     others = [key for key in kinds if written.get(key) == "no"]
     is_one_choice = [written.get(key) for key in kinds if key not in others] == ["yes"]
     for key, answer in answers.items():

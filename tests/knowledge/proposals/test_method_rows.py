@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from documents.report import report
+from documents.report import in_one
 from facts.design_file import parse, write
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
@@ -207,7 +207,7 @@ def test_both_views_on_combining_clusters_stand_whatever_the_house_rule():
     assert (row.verdict, verdicts(allowed, HOST)["guest-cluster"]) == ("discouraged", "suitable")
     assert allowed.method(HOST, "host-cluster").chosen
     for shown in (methods, allowed):
-        text = report(shown.advice, "en", enclosures=True)
+        text = in_one(shown.advice, "en")
         views = chapter(text, phrase("rationale.section.combining", "en"))
         assert {guidance()[key].primary.source for key in COMBINING} <= cited(text, views)
         rule = "allow" if shown is allowed else "discourage"

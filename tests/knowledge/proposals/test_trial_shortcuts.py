@@ -32,7 +32,7 @@ def test_rows_and_ways_out_are_the_same_without_the_short_cuts(part, monkeypatch
     sample = stated[part::PARTS]
     quickly = [offered(scenario.design) for scenario in sample]
     assert any(ways for rows in quickly for *_, ways in rows.values())
-    monkeypatch.setattr(table, "_proposes_for_sites", lambda *_: True)
+    monkeypatch.setattr(table, "proposes_for_sites", lambda *_: True)
     monkeypatch.setattr(designs, "can_improve", lambda *_: True)
     for scenario, rows in zip(sample, quickly, strict=True):
         assert rows == offered(scenario.design), scenario.name

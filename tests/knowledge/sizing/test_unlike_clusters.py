@@ -11,8 +11,8 @@ from diagrams.views import network_pages
 from documents.handover.build.plan import build_plan
 from documents.handover.decision_records import decision_records
 from documents.handover.parameters.sheet import parameter_sheet
+from documents.report import engineer_notes
 from facts.design_file import parse, write
-from hyperv_ha_advisor import report
 from knowledge.advice import as_data
 from knowledge.estate.assessment.findings import findings_of
 from knowledge.reasoning.advisor import advise
@@ -111,7 +111,7 @@ def test_a_risk_has_the_figures_of_its_cluster(result, language):
     assert ("With 2 hosts" if language == "en" else "2 台") in text
     assert any(
         "DMZ" in line and "Main" not in line and "メイン" not in line and "KB" in line
-        for line in report(result, language).split("\n")
+        for line in engineer_notes(result.advice, language).split("\n")
     )
 
 

@@ -124,7 +124,6 @@
     severities:
       iscsi-disks-not-in-host-backup of APP: warning
       iscsi-disks-not-copied of APP: warning
-      outside-disks-not-copied of FORCED: warning
       raw-disks-not-in-host-backup of RAW: warning
     absent_findings:
       - iscsi-disks-not-in-host-backup of SAID
@@ -161,6 +160,7 @@
       - {name: APP, site: Sub, product: other}
   expect:
     findings: [backup-server-on-protected-hosts of Main]
+    severities: {backup-server-on-protected-hosts of Main: warning}
     absent_findings: [backup-server-on-protected-hosts of Sub]
 
 - name: A database on Linux, a directory backed up too seldom and a raw disk in a replica are warned of.
