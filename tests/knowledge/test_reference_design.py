@@ -48,6 +48,7 @@ def test_nothing_is_left_open(advice: Advice) -> None:
     # the title block is filled and hardly anything is taken for granted
     # (the example stays readable by older releases, which lack these questions)
     newer = ("offsite.", "survive.isolation", "local_controller", "resiliency_period")
+    newer += ("shared_storage.virtual-san",)
     assert sum(not item.question.startswith(newer) for item in advice.assumptions) <= 15
     titles = ("project", "customer", "author", "version", "as_of")
     assert all(advice.design.answers.get(one) for one in titles)
