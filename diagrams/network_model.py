@@ -20,6 +20,7 @@ from knowledge.estate.blueprint.storage_traffic import (
     replica_path,
     smb_ports,
 )
+from knowledge.estate.planning.storage_parts import mirror_ports
 from knowledge.reasoning.explain.shared_ports import OWN, PATTERN
 from knowledge.text.catalogue import catalogue, phrase
 from knowledge.text.estate.places import cluster_name
@@ -140,6 +141,8 @@ class HostNetworks:
         if pattern == "converged" and self.ports[-1].networks[0] not in CONVERGING:
             pattern = "converged-but-iscsi"
         text = self.text(f"headline.{pattern}", ports=self.text("ports", count=len(self.ports)))
+        if mirror := mirror_ports(self.cluster):
+            return self.text("headline.mirror", headline=text, count=mirror)
         more = len(self.smb_ports)
         return self.text("headline.smb", headline=text, count=more) if more else text
 
@@ -153,7 +156,8 @@ class HostNetworks:
     def shortage(self) -> str:
         """A warning where the hosts have fewer ports than are drawn."""
         count = self.blueprint.sites[self.site].stated_adapters
-        too_few = count is not None and count < len(self.ports) + len(self.smb_ports)
+        needed = len(self.ports) + len(self.smb_ports) + mirror_ports(self.cluster)
+        too_few = count is not None and count < needed
         return self.text("too-few", count=count) if too_few else ""
 
     @property

@@ -21,6 +21,7 @@ _SECTIONS: Mapping[type[kinds.Decision], str] = {
     kinds.UnknownRelease: "risks",
     kinds.SecondArray: "order",
     kinds.Mirror: "order",
+    kinds.VendorCopy: "order",
     kinds.ThirdPlace: "platform",
     kinds.RestoreHosts: "site-loss",
     kinds.DoubtfulBackup: "order",

@@ -8,9 +8,8 @@ from documents.writing.markdown import visible
 from facts import visible_text
 from facts.problems import Problem
 from knowledge.advice import Advice
-from knowledge.estate.planning.set_aside import set_aside
+from knowledge.estate.planning.set_aside import set_aside_in
 from knowledge.reasoning.explain.obstacles import obstacles
-from knowledge.reasoning.resolved_answers import answers_of
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import problem_text
 
@@ -37,11 +36,12 @@ def _refused(advice: Advice, language: str) -> Sequence[str]:
 
 
 def _set_aside(advice: Advice, language: str) -> Sequence[str]:
-    if not set_aside(advice.design, answers_of(advice)):
+    ignored = set_aside_in(advice)
+    if not ignored:
         return ()
     from knowledge.text.set_aside import set_aside_lines  # with the words for all conditions
 
-    return set_aside_lines(advice.design, language, answers_of(advice))
+    return set_aside_lines(ignored, language)
 
 
 def notice_lines(file: str, notices: Sequence[Problem], language: str) -> Iterator[str]:

@@ -36,6 +36,8 @@ class StorageTrait(StrEnum):
 
     ARRAY = "array"
     """It is a device apart from the hosts, which is ordered and can be lost as a whole."""
+    ACTIVE_PAIR = "active-pair"
+    """Vendors document pairs of such arrays that are writable at both locations."""
     MIRRORS_LOCAL_DISKS = "mirrors-local-disks"
     """Another vendor's software on the hosts: judged by ``virtual_san.*``, and never proposed."""
     NEEDS_DATACENTER = "needs-datacenter"

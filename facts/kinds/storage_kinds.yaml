@@ -16,7 +16,7 @@ fc-san:
   listed: 1
   offers: disks
   link: fc
-  traits: [array]
+  traits: [array, active-pair]
 shared-sas:
   name: {en: Shared SAS, ja: 共有 SAS}
   listed: 3
@@ -28,7 +28,7 @@ iscsi:
   listed: 2
   offers: disks
   link: iscsi
-  traits: [array]
+  traits: [array, active-pair]
 smb3:
   name: {en: SMB 3, ja: SMB 3}
   listed: 4

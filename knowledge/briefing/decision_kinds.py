@@ -92,6 +92,11 @@ class Mirror(Decision):
 
 
 @dataclass(frozen=True)
+class VendorCopy(Decision):
+    """A replication product whose vendor has to confirm the releases and the interval."""
+
+
+@dataclass(frozen=True)
 class ThirdPlace(Decision):
     """The witness needs a location that the design does not name."""
 

@@ -104,6 +104,8 @@ def _provisos(advice: Advice) -> Iterator[Decision]:
             case Proviso.MIRROR:
                 is_owned = any(owns_array(blueprint_of(advice), site) for site in sites)
                 yield kinds.Mirror(is_owned, proviso=proviso)
+            case Proviso.VENDOR_COPY:
+                yield kinds.VendorCopy(proviso=proviso)
             case Proviso.THIRD_PLACE:
                 yield kinds.ThirdPlace(proviso=proviso)
             case Proviso.RESTORE_HOSTS:

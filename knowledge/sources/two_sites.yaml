@@ -106,6 +106,14 @@
   read_on: 2026-12-29
   note: The page bears no date. It is written for ONTAP 9.15.1 and Windows Server 2022.
 
+- id: netapp-active-sync-prerequisites
+  title: Prerequisites for SnapMirror active sync
+  publisher: NetApp
+  url: https://docs.netapp.com/us-en/ontap/snapmirror-active-sync/prerequisites-reference.html
+  edition: "2024"
+  read_on: 2026-12-29
+  note: Read in the repository NetAppDocs/ontap, as of October 2024.
+
 - id: netapp-active-sync-failures
   title: SnapMirror active sync failure scenarios
   publisher: NetApp

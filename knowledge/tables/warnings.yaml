@@ -81,6 +81,7 @@
     arrays-wait-for-an-operator: {judged_by: force-array}
     arbiter-beside-a-copy: {judged_by: nothing-takes-over}
     arbiter-in-second-building: {undermines: [{status: at-risk, event: site-loss, via: [restart, takeover, copy-takeover, other-controller], cure: {places.arbiter: third-place}}]}
+    active-arrays-unconfirmed: {undermines: [{status: at-risk, event: site-loss, via: [restart, takeover, copy-takeover, other-controller]}, {status: at-risk}]}
     more-hosts-in-one-place: {judged_by: cluster-stops}
     reserve-short: {judged_by: memory-short}
     reserve-in-pieces: {judged_by: memory-in-pieces}

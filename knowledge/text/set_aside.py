@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from functools import partial
 
-from facts.design import Design
-from knowledge.estate.planning.set_aside import SetAside, set_aside
-from knowledge.reasoning.resolved_answers import Answers
+from knowledge.estate.planning.set_aside import SetAside
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import answer_text
 from knowledge.text.questions import answers_words
@@ -15,18 +13,18 @@ from knowledge.text.reasons import names_words
 from knowledge.text.sentences import comma_list
 
 
-def set_aside_lines(design: Design, language: str, answers: Answers | None = None) -> list[str]:
+def set_aside_lines(answers: Iterable[SetAside], language: str) -> list[str]:
     """A line for each group of answers that are ignored for the same reason."""
-    return lines_of(set_aside(design, answers), language, partial(names_words, language=language))
+    return lines_of(answers, language, partial(names_words, language=language))
 
 
 def lines_of(
     answers: Iterable[SetAside], language: str, naming: Callable[[list[str]], str]
 ) -> list[str]:
-    """The same for some of those answers; ``naming`` words the names of sites and workloads."""
+    """The same, where ``naming`` words the names of sites and workloads."""
     alike: dict[tuple[str, tuple[str, ...], str], list[str]] = {}
     for ignored in answers:
-        what = answers_words(ignored.because, language)
+        what = answers_words(ignored.because, language) if ignored.because else ""
         alike.setdefault((ignored.kind, ignored.names, what), []).append(_answer(ignored, language))
     return [
         _line(kind, naming([*names]) if any(names) else "", what, texts, language)

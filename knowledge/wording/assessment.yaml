@@ -282,6 +282,7 @@ reason.too-few-hosts: {en: "With its storage and spare hosts, this cluster needs
 reason.witness-may-be-lost: {en: "The witness share is at another site, which may be the one that is lost. The cluster can then stop when its spare hosts fail.", ja: "クォーラム監視の共有は別のサイトにあり、被災したサイトとともに失われるおそれがある。その状態で予備の台数分のホストが故障すると、クラスターが停止するおそれがある。"}
 reason.spare-needs-cluster: {en: "The spare hosts that are asked for need a cluster: standalone hosts do not restart each other's VMs.", ja: 指定した予備ホストを使うには、クラスターが必要である。スタンドアロン ホストは、故障したホストの仮想マシンを引き継げない。}
 reason.too-few-copies: {en: "A two-way mirror does not survive the loss of {needed} hosts.", ja: "双方向ミラーは、ホスト {needed} 台の停止に耐えられない。"}
+reason.virtual-san-outlasts-one-host: {en: "With {needed} hosts down, a virtual SAN can lose all its copies or its majority.", ja: "ホストが {needed} 台停止すると、仮想 SAN はすべてのコピーまたは過半数の票を失うおそれがある。"}
 reason.too-few-drives: {en: "Each host needs at least {needed} capacity drives.", ja: "各ホストに {needed} 台以上の容量ドライブが必要である。"}
 reason.pool-too-large: {en: "In this cluster, the drives of a host may hold up to {needed} GB.", ja: "このクラスターでは、ホスト 1 台のドライブ容量は合計 {needed} GB が上限である。"}
 reason.one-adapter-alone: {en: "A Hyper-V host needs more than one network port.", ja: "Hyper-V ホストには、複数の NIC ポートが必要である。"}
@@ -322,6 +323,7 @@ reason.outside-disks-not-copied: {en: "The copy leaves out the data outside the 
 reason.more-copies-than-hosts: {en: "The virtual SAN is to keep more copies than there are hosts.", ja: "仮想 SAN のコピー数が、ホスト数を超えている。"}
 reason.virtual-san-beyond-what-is-known: {en: "A virtual SAN is judged only on two or three hosts in one location.", ja: "仮想 SAN を判定できるのは、1 か所に置いた 2～3 台のホストの場合だけである。"}
 reason.arbiter-in-second-building: {en: "The arbiter is lost with building 2, and whether the storage then goes on depends on its vendor.", ja: "アービターは建物 2 とともに停止する。その場合にストレージが継続するかは、製品による。"}
+reason.active-arrays-unconfirmed: {en: "Storage that is writable at both locations is confirmed only for Fibre Channel and iSCSI.", ja: "アクティブ/アクティブのストレージ装置について確認できている接続方式は、FC と iSCSI だけである。"}
 reason.copied-machines-unconfirmed: {en: "It is not documented that this deployment can be started from copies of its VMs.", ja: "この構成を仮想マシンの複製から起動できるかは、公開資料で確認できない。"}
 reason.product-rules-out-copied-machines: {en: "The product does not support starting a copy of its VMs.", ja: "この製品では、仮想マシンの複製からの起動がサポートされない。"}
 reason.further-copies-unconfirmed: {en: "The required earlier states or third copy depend on the replication product, and are not checked.", ja: "要件にある過去の時点や 3 つ目の複製は、複製製品の機能によるため、確認できていない。"}
@@ -381,6 +383,7 @@ hint.too-few-hosts: {en: Add hosts., ja: ホストを追加する。}
 hint.witness-may-be-lost: {en: "Keep the witness at this site, or use a cloud witness.", ja: "クォーラム監視をこのサイトに置くか、クラウド監視を使用する。"}
 hint.spare-needs-cluster: {en: Build a cluster at this site., ja: このサイトのホストをクラスターにする。}
 hint.too-few-copies: {en: Use a three-way mirror., ja: 3 方向ミラーを使用する。}
+hint.virtual-san-outlasts-one-host: {en: "Plan for one spare host, or use a storage system.", ja: "予備のホストを 1 台にするか、ストレージ装置を使用する。"}
 hint.too-few-drives: {en: Add drives., ja: ドライブを追加する。}
 hint.pool-too-large: {en: Use smaller drives or more clusters., ja: ドライブの容量を減らすか、クラスターを分割する。}
 hint.one-adapter-alone: {en: "Add network adapters to every host.", ja: "すべてのホストに NIC を追加する。"}
@@ -426,6 +429,7 @@ hint.outside-disks-not-copied: {en: "Move the data into virtual hard disks, or r
 hint.more-copies-than-hosts: {en: "Keep two copies, or add a host.", ja: "コピー数を 2 にするか、ホストを追加する。"}
 hint.virtual-san-beyond-what-is-known: {en: "Have the vendor confirm the layout and its failures, and test them.", ja: "構成と障害時の動作をベンダーに確認し、試験する。"}
 hint.arbiter-in-second-building: {en: "Run the arbiter at a third location or in the cloud.", ja: "アービターを第 3 の拠点またはクラウドに置く。"}
+hint.active-arrays-unconfirmed: {en: "Connect the hosts by Fibre Channel or iSCSI, or have the vendor confirm the protocol.", ja: "ホストを FC または iSCSI で接続するか、対応する接続方式をベンダーに確認する。"}
 hint.copied-machines-unconfirmed: {en: "Have both vendors confirm it and test it, or use the product's own replication.", ja: "両方のベンダーに確認して試験するか、製品独自の複製機能を使用する。"}
 hint.product-rules-out-copied-machines: {en: "Use the product's own replication, or restore it from a backup.", ja: "製品独自の複製機能を使用するか、バックアップから復元する。"}
 hint.further-copies-unconfirmed: {en: "Have the vendor confirm them, and add the space that they take.", ja: "ベンダーに対応を確認し、必要な容量を追加する。"}
@@ -454,5 +458,6 @@ hint.other: {en: "Provide redundancy and capacity for this case, or drop the req
 others: {en: "Other requirements missed or in doubt: {count}.", ja: "このほかに、未達または要確認の要件が {count} 件ある。"}
 proviso.second-array: {en: "a second storage system", ja: "2 台目のストレージ装置の購入"}
 proviso.mirror: {en: "the vendor's confirmation of the mirror", ja: "筐体間ミラーについてのベンダーの確認"}
+proviso.vendor-copy: {en: "the vendor's confirmation of the replication", ja: "複製製品についてのベンダーの確認"}
 proviso.third-place: {en: "a witness at a third location", ja: "第 3 の拠点へのクォーラム監視の設置"}
 proviso.restore-hosts: {en: "replacement hosts being ready in time", ja: "復元先となる代替のホストの確保"}

@@ -31,6 +31,8 @@ second-array.instead: {en: "Yes; the copy at the other location needs it. Doing 
 mirror: {en: "Can the storage systems replicate and fail over as planned?", ja: 筐体間ミラー機能と切り替え方法}
 mirror.owned: {en: "Can the existing storage system replicate to a second one?", ja: 既設ストレージでの筐体間ミラーの可否}
 mirror.advice: {en: "Have the vendor confirm the models and the way of failover.", ja: 対応機種と切り替え方法をベンダーに確認する。}
+vendor-copy: {en: "Can the replication product copy and fail over as planned?", ja: 他社製品による複製と切り替えの可否}
+vendor-copy.advice: {en: "Have the vendor confirm the releases, the interval and the way of failover.", ja: 対応バージョン、複製の間隔、切り替え方法をベンダーに確認する。}
 third-place: {en: "Where will the quorum witness stand?", ja: クォーラム監視の設置場所}
 third-place.advice: {en: "Choose a third location that each of the other two reaches by its own line.", ja: "2 つの建物のどちらからも別々の回線で接続できる、第 3 の拠点を選定する。"}
 exists: {en: "Is this already in place: {what}?", ja: "{what}の有無"}
@@ -140,6 +142,7 @@ matter.iscsi-disks-not-copied: *outside-disks-not-copied
 matter.more-copies-than-hosts: {en: "Correct the copies of the virtual SAN of {whom}?", ja: "{whom}の仮想 SAN のコピー数の見直し"}
 matter.virtual-san-beyond-what-is-known: {en: "Does the vendor confirm the virtual SAN of {whom}?", ja: "{whom}の仮想 SAN の構成の確認"}
 matter.arbiter-in-second-building: {en: "Move the arbiter of {whom} to a third location?", ja: "{whom}のアービターの設置場所"}
+matter.active-arrays-unconfirmed: {en: "Connect the storage of {whom} by Fibre Channel or iSCSI?", ja: "{whom}のストレージ装置の接続方式"}
 matter.arbiter-beside-a-copy: {en: "Move the arbiter of {whom} off the hosts?", ja: "{whom}の仮想 SAN のアービターの設置場所"}
 matter.virtual-san-may-split: {en: "Add an arbiter to the virtual SAN of {whom}?", ja: "{whom}の仮想 SAN へのアービターの追加"}
 matter.arrays-wait-for-an-operator: {en: "Move the arbiter of {whom} to a third location?", ja: "{whom}のアービターの設置場所"}

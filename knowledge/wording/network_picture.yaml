@@ -7,6 +7,7 @@ headline.separate: {en: "{ports} per host, on separate networks", ja: "ホスト
 headline.open: {en: The ports of the hosts are not settled yet, ja: ホストのポート構成は未確定}
 headline.none: {en: No network has ports of its own, ja: 専用ポートを持つネットワークはない}
 headline.smb: {en: "{headline}; {count} more for SMB", ja: "{headline}。SMB 用に別途 {count} ポート"}
+headline.mirror: {en: "{headline}; {count} more to mirror", ja: "{headline}。ミラー用に別途 {count} ポート"}
 ports: {en: "{count} ports", ja: "{count} ポート"}
 ports.one: {en: One port, ja: 1 ポート}
 hosts: {en: "each of the {count} hosts is like this", ja: "ホスト {count} 台とも同じ構成"}

@@ -119,7 +119,7 @@ detail.iops: {en: "for {value} IOPS at the site", ja: "サイト全体で {value
 detail.replicating: {en: "with replication", ja: "レプリケーション機能付き"}
 detail.active-active: {en: "writable at both locations", ja: "アクティブ/アクティブ構成に対応"}
 detail.per-copy: {en: "{value} TB in each host that holds a copy", ja: "コピーを保持するホストごとに {value} TB"}
-detail.for-mirror: {en: "for the mirror links of the virtual SAN", ja: "仮想 SAN のミラー用"}
+detail.for-mirror: {en: "for the mirror links of the virtual SAN, on top of the servers' other ports", ja: "仮想 SAN のミラー用 (サーバーのほかのポートとは別)"}
 detail.outside-hosts: {en: "outside the hosts that hold a copy", ja: "コピーを保持するホストの外部に設置"}
 detail.at-third-place: {en: "at a third location or in the cloud", ja: "第 3 の拠点またはクラウドに設置"}
 detail.reservations: {en: "with SCSI-3 persistent reservations", ja: "SCSI-3 の永続的予約に対応"}
@@ -212,6 +212,7 @@ spec.line.assumed: {en: "{speed} (the need is assumed to be {needed})", ja: "{sp
 spec.local: {en: "usable capacity after RAID", ja: "RAID 構成後の実効容量"}
 spec.s2d: {en: "usable capacity of the S2D pool", ja: "S2D のプールの実効容量"}
 spec.virtual-san: {en: "usable after RAID, for all copies of the virtual SAN", ja: "仮想 SAN の全コピー分の実効容量 (RAID 構成後)"}
+spec.plus-mirror: {en: "plus the mirror ports of the virtual SAN", ja: "仮想 SAN のミラー用ポートは別途"}
 spec.each-cluster: {en: "one for each cluster", ja: "クラスターごとに 1 つ"}
 spec.always.gpu: {en: "model not chosen", ja: "機種は未選定"}
 spec.always.cache-drive: {en: "SSD or NVMe", ja: "SSD または NVMe"}

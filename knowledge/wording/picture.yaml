@@ -186,6 +186,7 @@ note.overleaf: {en: "More on other pages", ja: "続きは別ページ"}
 note.open: {en: "Choices still open", ja: "構成は未確定"}
 note.condition.second-array: {en: "Condition: a second storage system", ja: "条件: 2 台目のストレージ装置"}
 note.condition.mirror: {en: "Condition: mirror support", ja: "条件: ミラーのサポート確認"}
+note.condition.vendor-copy: {en: "Condition: vendor's support", ja: "条件: 複製製品のサポート確認"}
 note.condition.third-place: {en: "Condition: a place for the witness", ja: "条件: クォーラム監視用の第 3 拠点"}
 note.condition.restore-hosts: {en: "Condition: replacement hosts", ja: "条件: 代替ホストの確保"}
 

@@ -4,4 +4,5 @@ answer: {en: "{question}: “{value}”", ja: "{question}「{value}」"}
 not-asked: {en: "{answers} – not used, because {what}", ja: "{answers} – {what}のため対象外"}
 waiting: {en: "{answers} – not used yet, because {what}", ja: "{answers} – {what}のため保留"}
 unfit: {en: "{answers} – not used, as it is not possible where {what}", ja: "{answers} – {what}の場合は選択できないため対象外"}
+no-arrays: {en: "{answers} – not used, because the hosts share their own drives and have no storage system", ja: "{answers} – ホストの内蔵ディスクを共有する構成で、ストレージ装置がないため対象外"}
 of: {en: "{names}: {said}", ja: "{names}: {said}"}

@@ -98,6 +98,8 @@ network.live-migration: {en: live migration, ja: ライブ マイグレーショ
 network.iscsi-host: {en: iSCSI of the hosts, ja: ホストの iSCSI}
 network.iscsi-guest: {en: iSCSI of the guests, ja: ゲストの iSCSI}
 networks.storage: {en: Storage, ja: ストレージ}
+networks.mirror: {en: Mirror of the virtual SAN, ja: 仮想 SAN のミラー}
+networks.by-vendor: {en: "By the vendor's guide", ja: ベンダーの手順書による}
 networks.separate: {en: "Each kind of traffic has ports of its own, so none can crowd out another.", ja: 通信の種類ごとに専用のポートを設け、互いに帯域を奪い合わないようにする。}
 networks.partly-separate: {en: "Networks are kept apart as planned, but these have no ports of their own and compete with other traffic: {kinds}.", ja: "ネットワークは計画どおり分離する。ただし、{kinds}には専用のポートがなく、ほかの通信と帯域を共用する。"}
 networks.converged: {en: "Management, the VMs, the cluster and live migration share one team, which saves ports.", ja: ポート数を抑えるため、管理、仮想マシン、クラスター、ライブ マイグレーションの通信は 1 つのチームを共用する。}
@@ -107,6 +109,8 @@ ports.needed: {en: "Each host needs {needed} network ports.", ja: "各ホスト�
 ports.enough: {en: "Each host needs {needed} network ports and has {there}.", ja: "各ホストに必要な NIC は {needed} ポートであり、搭載する {there} ポートで足りる。"}
 ports.too-few: {en: "Each host needs {needed} network ports and **has only {there}**.", ja: "各ホストに NIC が {needed} ポート必要であるが、**{there} ポートしかない**。"}
 ports.open: {en: "Each host needs {needed} network ports, depending on open questions, and has {there}.", ja: "各ホストに必要な NIC は、未回答の質問によって {needed} ポートとなる。搭載するのは {there} ポートである。"}
+ports.mirror: {en: "On top of these, each host that holds a copy of the virtual SAN needs at least {count} ports for the mirror links.", ja: "これとは別に、仮想 SAN のコピーを保持する各ホストには、ミラー用の NIC が {count} ポート以上必要である。"}
+ports.at-least: {en: "At least {count}", ja: "{count} 以上"}
 ports.shared: {en: "As for the VMs", ja: "仮想マシンと共用"}
 ports.fc-san: {en: Fibre Channel, ja: FC}
 ports.shared-sas: {en: SAS, ja: SAS}

@@ -15,7 +15,7 @@ from facts.design import Design, Entity
 from facts.design_file import parse
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.planning.set_aside import set_aside
+from knowledge.estate.planning.set_aside import set_aside_in, unbuilt_answers
 from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.resolved_answers import answers_of
 from knowledge.text.catalogue import phrase
@@ -209,6 +209,7 @@ def test_tasks_stand_in_working_order() -> None:
 def given_answers(advice: Advice) -> Iterator[str]:
     """Every written answer that counts, as its row of the appendix begins, with its value."""
     answers, design = answers_of(advice), advice.design
+    unused = {(key.name, key.question) for key in unbuilt_answers(advice)}
     for owner, resolved in (
         (design, answers.design),
         *((site, answers.sites[site.name]) for site in design.sites),
@@ -217,6 +218,7 @@ def given_answers(advice: Advice) -> Iterator[str]:
         for one in resolved.values():
             told = one.question.kind == "word" and not one.question.id.startswith("networks.")
             told = told and one.question.id not in ("guest_system", "product")  # in Appendix A
+            told = told and (getattr(owner, "name", ""), one.question.id) not in unused
             # an answer that others imply has the status of a given one
             if one.status == GIVEN and told and one.question.id in owner.answers:
                 yield f"{one.question.label['en']}\t{answer_text(one.question, one.value, 'en')}"
@@ -243,7 +245,7 @@ def test_any_design_is_told_and_nothing_said_is_lost(language: str) -> None:
         refused = phrase("rationale.section.refused", language)
         if (f" {refused}\n" in text) != (assessment_of(advice).exit_status == 1):
             wrong.append((seed, "exit status"))
-        for one in set_aside(advice.design):
+        for one in set_aside_in(advice):
             value = answer_text(one.question, one.value, language)
             if escape(value) not in text or escape(one.question.label[language]) not in text:
                 wrong.append((seed, one.question.id))

@@ -9,6 +9,7 @@ from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
 from knowledge.estate.blueprint.cable_plan import Cable
 from knowledge.estate.blueprint.model import Cluster
+from knowledge.estate.planning.storage_parts import mirror_ports
 from knowledge.text.estate.cables import cable_row
 from knowledge.text.sentences import capitalised
 
@@ -18,8 +19,8 @@ _COLUMNS = ("port", "speed", "use", "other-end", "vlan")
 def cables(context: Context) -> Iterator[str]:
     """Where the cable in each port of a host leads."""
     clusters = context.blueprint.clusters.values()
-    alike = grouped((_ports(context, own), own) for own in clusters)
-    for rows, own in alike.items():
+    alike = grouped(((_ports(context, own), mirror_ports(own)), own) for own in clusters)
+    for (rows, mirror), own in alike.items():
         whom = context.whom([cluster.label for cluster in own], "site")
         if not rows:
             yield context.text("cables.open", whom=whom)
@@ -28,6 +29,8 @@ def cables(context: Context) -> Iterator[str]:
         texts = [context.introduce(key, whom=whom)]
         if any(cluster.stretched for cluster in own):
             texts.append(context.text("cables.two-places"))
+        if mirror:
+            texts.append(context.text("settings.ports.mirror", count=mirror))
         yield context.sentences(texts)
         used = [index for index in range(len(_COLUMNS)) if any(row[index] for row in rows)]
         head = context.columns(*(_COLUMNS[index] for index in used), area="cables")

@@ -12,6 +12,8 @@ from documents.writing.grouping import grouped
 from documents.writing.markdown import Caption, bullets, escape, heading, table
 from facts.answers import Answer
 from facts.question_bank import questions
+from knowledge.estate.blueprint.model import AnswerKey
+from knowledge.estate.planning.set_aside import unbuilt_answers
 from knowledge.text.explanation import network_asked
 from knowledge.text.set_aside import lines_of
 
@@ -58,12 +60,14 @@ def answers(context: Context) -> Iterator[str]:
 
 def _rows(context: Context, entity: str, groups: Sequence[Sequence[str]]) -> Iterator[list[str]]:
     """Question, answer and who gave it; a question with several answers is named once."""
+    unbuilt = unbuilt_answers(context.advice)
     given = grouped(
         (answer.question.id, (answer.value, name))
         for names in groups
         for answer in _counting(context, entity, names[0])
         if _has_row(answer)
         for name in names
+        if AnswerKey(entity, name, answer.question.id) not in unbuilt
     )
     is_general = entity == "design" or (entity == "site" and len(groups) <= 1)
     for question in questions(entity):

@@ -8,6 +8,7 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import bullets, escape, heading, prose, table
 from knowledge.advice import Conflict, Noted
+from knowledge.briefing.emphasis.disagreements import disagreements
 from knowledge.estate.assessment.findings import findings_of, tasks_of
 from knowledge.guidance import guidance
 from knowledge.reasoning.explain.working_order import in_working_order
@@ -40,7 +41,7 @@ def findings(context: Context) -> Iterator[str]:
         if notes:
             yield heading(3, context.label(f"severity.{severity}"))
             yield bullets(_noted(context, notes))
-    if context.advice.conflicts:
+    if disagreements(context.advice):
         yield heading(3, context.text("report.conflicts"))
         yield bullets(_conflicts(context))
 
@@ -134,7 +135,7 @@ def _conflicts(context: Context) -> Iterator[str]:
     """Which side of a disagreement was followed and why, or that nothing decides."""
     met = grouped(
         ((conflict.winner, conflict.loser, conflict.decided_by), conflict)
-        for conflict in context.advice.conflicts
+        for conflict in disagreements(context.advice)
     )
     for (winner, loser, decided_by), conflicts in met.items():
         losers = [context.quote(guidance()[part]) for part in loser.split(",")]

@@ -19,8 +19,10 @@ from knowledge.briefing.load import is_supply_checked
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.of_advice import leaving
+from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.estate.blueprint.parts import Ownership, PartKind
 from knowledge.estate.planning.measurements import measurements_of
+from knowledge.estate.planning.set_aside import unbuilt_answers
 
 _DESCRIPTIVE = (
     *("site", "role", "tier", "guest_system", "instances"),
@@ -42,11 +44,13 @@ _TOPICS = {decision.wish: topic for topic, decision in DECISIONS.items()}
 
 def table(context: Context) -> Iterator[str]:
     """Each answer once, with all who share it."""
+    unbuilt = unbuilt_answers(context.advice)
     subjects = grouped(
         ((entity, answer.value, *_cells(context, answer)), name)
         for entity, name in _owners(context)
         for answer in context.answers_of(entity, name).values()
         if _is_in_force(answer) and not _is_shown(context, name, answer)
+        if AnswerKey(entity, name, answer.question.id) not in unbuilt
     )
     general = ("design",) if len(context.sites) > 1 else ("design", "site")
     rows = [

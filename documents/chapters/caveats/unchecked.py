@@ -11,7 +11,7 @@ from facts.sections.prices import Kind
 from facts.tiers import tier_of
 from knowledge.briefing.briefing import briefing_of
 from knowledge.estate.assessment.model import Measure, Unchecked
-from knowledge.estate.planning.set_aside import SetAside, set_aside
+from knowledge.estate.planning.set_aside import SetAside, set_aside_in
 from knowledge.text.sentences import capitalised
 from knowledge.text.set_aside import lines_of
 
@@ -74,5 +74,5 @@ def entered_and_ignored(context: Context) -> list[SetAside]:
         key, value = answer.question.id, answer.value
         return any(not tier or tier.answers.get(key) != value for tier in tiers)
 
-    ignored = set_aside(design, context.answers)
+    ignored = set_aside_in(context.advice)
     return [answer for answer in ignored if answer.entity != "workload" or is_entered(answer)]

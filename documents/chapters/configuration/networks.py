@@ -17,6 +17,7 @@ from knowledge.advice import DecisionTaken
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.focus import is_small
 from knowledge.decisions import CONVERGING
+from knowledge.estate.planning.storage_parts import mirror_ports
 from knowledge.guidance import figure
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.shared_ports import (
@@ -97,6 +98,8 @@ def _sentences(context: Context, site: str) -> Iterator[str]:
             yield _cited(context, context.text(f"settings.networks.{pattern}"), decision)
     yield _adapters(context, site)
     cluster = context.blueprint.clusters_at(site)[0]
+    if mirror := mirror_ports(cluster):
+        yield context.text("settings.ports.mirror", count=mirror)
     if direct := sum(not port.switch for port in cluster.host.ports):
         yield context.text("settings.ports.direct", count=direct)
     yield _why_this_speed(context, site)
@@ -188,6 +191,10 @@ def _rows(context: Context, site: str) -> Iterator[tuple[str, ...]]:
         ports = context.text(f"settings.ports.{cluster.storage.kind}")
         none = _short(context, "virtual_switch", "no-switch")
         yield context.text("settings.networks.storage"), ports, mpio, none, "–"
+    if mirror := mirror_ports(cluster):
+        ports = context.text("settings.ports.at-least", count=mirror)
+        by_vendor = context.text("settings.networks.by-vendor")
+        yield context.text("settings.networks.mirror"), ports, by_vendor, by_vendor, "–"
 
 
 def _name(context: Context, kinds: Sequence[str]) -> str:

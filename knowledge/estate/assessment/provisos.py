@@ -19,6 +19,7 @@ class Proviso(StrEnum):
 
     SECOND_ARRAY = "second-array"
     MIRROR = "mirror"
+    VENDOR_COPY = "vendor-copy"
     THIRD_PLACE = "third-place"
     RESTORE_HOSTS = "restore-hosts"
 
@@ -30,10 +31,12 @@ def provisos(assessment: Assessment) -> Mapping[Proviso, frozenset[str]]:
     """Return the provisos that arise, each with the sites whose loss it concerns."""
     parts = assessment.blueprint.infrastructure
     mirrored = {part.site for part in parts if part.kind is PartKind.REPLICATION_LICENCE}
+    copied = {part.site for part in parts if part.kind is PartKind.REPLICATION_SOFTWARE}
     witnesses = (part for part in parts if part.kind is PartKind.WITNESS)
     sites = {
         Proviso.SECOND_ARRAY: mirrored & _sites_adding_an_array(assessment.blueprint),
         Proviso.MIRROR: mirrored,
+        Proviso.VENDOR_COPY: copied,
         Proviso.THIRD_PLACE: {part.site for part in witnesses if part.place.area is Area.THIRD},
         Proviso.RESTORE_HOSTS: _sites_relying_on_restore(assessment),
     }
@@ -77,12 +80,20 @@ def provisos_of(
     used = set()
     if Way.RESTORE in effect.needed_ways:
         used.add(Proviso.RESTORE_HOSTS)
-    copies = (blueprint.workloads[name].copy for name in needed)
-    starts_copies = not is_building or Way.REPLICA_START in effect.needed_ways
-    if starts_copies and any(copy and copy.has(CopyTrait.NEEDS_ARRAYS) for copy in copies):
-        used.update(_OF_MIRRORS)
+    if not is_building or Way.REPLICA_START in effect.needed_ways:
+        used.update(_provisos_on_copies(blueprint, needed))
     used.update(_provisos_on_parts(blueprint.parts_of(failure.site), needed, is_building))
     return at_site & used
+
+
+def _provisos_on_copies(blueprint: Blueprint, needed: set[str]) -> Iterator[Proviso]:
+    """Yield the provisos on what makes the copies of the needed workloads."""
+    for name in needed:
+        copy = blueprint.workloads[name].copy
+        if copy and copy.has(CopyTrait.NEEDS_ARRAYS):
+            yield from _OF_MIRRORS
+        if copy and copy.remote and copy.has(CopyTrait.OTHER_VENDOR):
+            yield Proviso.VENDOR_COPY
 
 
 def _provisos_on_parts(

@@ -12,6 +12,7 @@ from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.blueprint.parts import Part
 from knowledge.estate.capacity import pool_votes
 from knowledge.estate.capacity.failures import DISPUTED, Failure
+from knowledge.estate.capacity.limits import MIRROR_VOTES
 from knowledge.estate.capacity.site_capacity import SiteCapacity
 from knowledge.estate.capacity.votes import DEPENDS, NO, YES, Loss, Votes, way_of_counting
 from knowledge.guidance import applies_to_host, figure
@@ -22,7 +23,6 @@ _FORCED = "forced-start-after-a-disaster"
 _PAUSED = "lost-storage-pauses-the-machine"
 _BOTH_PLACES = "storage-stands-in-both-places"
 _ACTIVE_ARRAYS = "witness-disk-on-active-arrays"
-_MIRROR_VOTES = "virtual-san-needs-its-arbiter-outside"
 _SWITCHES = "redundant-network-takes-two-adapters"
 _REPAIR = "s2d-reserve-for-repair"
 _BOTH_LOST = "one-place-of-two-is-survived"
@@ -115,7 +115,7 @@ class Platform:
         outlasts = missing == 1 and storage.arbiter is not Arbiter.BESIDE_A_COPY
         if not storage.is_virtual_san or outlasts or failure.goes_on == NO:
             return failure
-        causes, records = failure.causes | {"storage-lost"}, (*failure.records, _MIRROR_VOTES)
+        causes, records = failure.causes | {"storage-lost"}, (*failure.records, MIRROR_VOTES)
         return replace(failure, goes_on=NO, causes=causes, records=records, room=None, room_at="")
 
     def _with_room(self, failure: Failure, missing: int) -> Failure:

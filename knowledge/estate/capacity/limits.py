@@ -7,6 +7,7 @@ from knowledge.guidance import applies_to_host, figure
 CLUSTER = "host-cluster-restarts-machines"
 CAMPUS = "campus-cluster-has-as-many-hosts-in-each-room"
 TWO_FAILURES = "s2d-pool-survives-two-hosts"
+MIRROR_VOTES = "virtual-san-needs-its-arbiter-outside"
 DRIVES = "s2d-four-capacity-drives"
 RESILIENCY = {
     "three-way-mirror": "three-way-mirror-needs-three-servers",

@@ -9,10 +9,14 @@ from facts.answers import ASSUMED, BLANKS, GIVEN, NOT_ASKED, Answer, blocking_an
 from facts.design import Design
 from facts.question_bank import PROPOSE, UNKNOWN, Question, Value
 from facts.tiers import asks_for_restore
+from knowledge.advice import Advice
 from knowledge.decisions import WISHES
-from knowledge.estate.blueprint.model import CHANGE_RATE
+from knowledge.estate.blueprint.model import CHANGE_RATE, AnswerKey
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.guest_groups import SITE_QUESTIONS
-from knowledge.reasoning.resolved_answers import Answers, resolve_all
+from knowledge.reasoning.resolved_answers import Answers, answers_of, resolve_all
+
+_REPLICATION, _ARBITER = "places.replication", "places.arbiter"
 
 
 @dataclass(frozen=True)
@@ -20,7 +24,8 @@ class SetAside:
     """An ignored answer, and the answers that cause it.
 
     ``kind`` is not-asked (the question does not arise), waiting (whether it arises depends on an
-    unknown answer) or unfit (the answer contradicts another).
+    unknown answer), unfit (the answer contradicts another) or no-arrays (the storage that is built
+    has no arrays to mirror; no single answer causes that).
     """
 
     kind: str
@@ -48,6 +53,33 @@ def set_aside(design: Design, answers: Answers | None = None) -> tuple[SetAside,
     return tuple(
         replace(own[-1][1], names=tuple(name for name, _ in own)) for own in alike.values()
     )
+
+
+def set_aside_in(advice: Advice) -> tuple[SetAside, ...]:
+    """The same, with the answers that have no place in what is built."""
+    return (*set_aside(advice.design, answers_of(advice)), *_without_arrays(advice))
+
+
+def unbuilt_answers(advice: Advice) -> set[AnswerKey]:
+    """The answers that fit the others, and yet have no place in what is built."""
+    return {
+        AnswerKey(ignored.entity, name, ignored.question.id)
+        for ignored in _without_arrays(advice)
+        for name in ignored.names
+    }
+
+
+def _without_arrays(advice: Advice) -> Iterator[SetAside]:
+    """The answers on a mirror of arrays, at the sites whose hosts share their own drives."""
+    for site, answers in answers_of(advice).sites.items():
+        replication = answers[_REPLICATION]
+        if replication.status != GIVEN or replication.value == "none":
+            continue
+        storages = (cluster.storage for cluster in blueprint_of(advice).clusters_at(site))
+        if all(storage.lies_in_hosts and not storage.replication for storage in storages):
+            for answer in (replication, answers[_ARBITER]):
+                if answer.status == GIVEN:
+                    yield SetAside("no-arrays", "site", (site,), answer.question, answer.value, ())
 
 
 def _is_built(question: str, site: str, answers: Answers) -> bool:

@@ -135,3 +135,11 @@ def licences(
             clusters=() if workloads else array.clusters,
             workloads=workloads,
         )
+
+
+def mirror_ports(cluster: Cluster) -> int:
+    """The fewest ports of a host with a copy of a virtual SAN: direct links to each other copy.
+
+    The vendor's guide plans them, so they are not among the numbered ports of the host.
+    """
+    return max(0, cluster.storage.copies - 1) * figure(PATHS, "paths")

@@ -10,6 +10,7 @@ from facts.answers import departs, site_answers
 from facts.design import Design, Entity
 from facts.question_bank import UNKNOWN, Value
 from facts.releases import is_release, within
+from knowledge.decisions import VIRTUAL_SANS
 from knowledge.estate.blueprint.model import CONTROLLER
 from knowledge.estate.planning.reader import number
 from knowledge.guidance import figure, guidance
@@ -417,12 +418,17 @@ def _answers(design: Design, site: Entity, pattern: DesignPattern) -> dict[str, 
     elif pattern.id == "s2d" and is_small_site(design, site) and _allows_two_hosts(design, site):
         hosts = figure(SMALL_ESTATE, "hosts")
     answers = {**pattern.answers, "host_count": hosts}
-    if pattern.family != STANDALONE and not pattern.two_places and _needs_two_spares(design, site):
+    if _can_have_two_spares(pattern) and _needs_two_spares(design, site):
         answers[SPARES] = figure(LARGE_ESTATE, "spare_hosts")
     if pattern.beyond:
         answers[hosts_to_buy.MAX_HOSTS] = pattern.beyond_hosts
     answers[TWO_PLACES] = "yes" if pattern.two_places else "no"
     return {key: value for key, value in answers.items() if is_open(site.answers, key)}
+
+
+def _can_have_two_spares(pattern: DesignPattern) -> bool:
+    is_virtual_san = any(pattern.answers.get(STORAGE + kind) == "yes" for kind in VIRTUAL_SANS)
+    return pattern.family != STANDALONE and not pattern.two_places and not is_virtual_san
 
 
 def _needs_two_spares(design: Design, site: Entity) -> bool:

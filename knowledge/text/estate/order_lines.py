@@ -13,6 +13,7 @@ from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.parts import ALTERNATE, PartKind
 from knowledge.estate.licensing import sql, windows
+from knowledge.estate.planning.storage_parts import mirror_ports
 from knowledge.guidance import figure
 from knowledge.text.catalogue import first_phrase, listed, phrase
 from knowledge.text.estate.capacity import mbps_text
@@ -138,6 +139,8 @@ def _parts(blueprint: Blueprint, item: Item, shares: Sequence[str], language: st
     if item.kind is Kind.SWITCH and len(shares) > 1:
         used = enumeration(shares, language)
         parts[0], shares = phrase("order.share.switch", language, speed=parts[0], ports=used), []
+    if item.kind is Kind.SERVER and any(map(mirror_ports, clusters)):
+        shares = [*shares, phrase("order.spec.plus-mirror", language)]
     always = first_phrase([f"order.spec.always.{item.kind}"], language)
     where = building and building_text(blueprint.sites[item.site], int(building), language)
     place = phrase("order.detail.in-building", language, value=where) if where else ""

@@ -347,6 +347,7 @@ _WORDINGS: Mapping[type[kinds.Decision], Callable[[_Words, Any], DecisionText]] 
     kinds.UnknownRelease: _unknown_release,
     kinds.SecondArray: _second_array,
     kinds.Mirror: _mirror,
+    kinds.VendorCopy: lambda words, _: words.pair("vendor-copy"),
     kinds.ThirdPlace: lambda words, _: words.pair("third-place"),
     kinds.RestoreHosts: _restore_hosts,
     kinds.DoubtfulBackup: _backup,

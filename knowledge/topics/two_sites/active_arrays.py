@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from facts.kinds.storage_kinds import StorageTrait, storage_with
 from knowledge.decisions import About
 from knowledge.rules import (
     YES,
@@ -12,15 +13,16 @@ from knowledge.rules import (
     in_stage,
     one_of,
     rule,
-    unlike,
     when,
 )
 from knowledge.terms import DISCOURAGED, WARNING
 
+_ARRAYS = storage_with(StorageTrait.ARRAY)
+_UNPAIRED = tuple(kind for kind in _ARRAYS if kind not in storage_with(StorageTrait.ACTIVE_PAIR))
 _ACTIVE: dict[str, Predicate] = {
     "host_cluster_chosen": YES,
     "witness_two_places": YES,
-    "host_storage_chosen": unlike("s2d"),
+    "host_storage_chosen": one_of(*_ARRAYS),
     "places_replication": one_of("array-active"),
 }
 _DISK = About("witness", "disk")
@@ -32,6 +34,12 @@ RULES = in_stage(
         when(**_ACTIVE),
         then=Task(id="set-up-active-arrays"),
         cites=("active-arrays-need-an-arbiter", "preferred-array-goes-on-alone"),
+    ),
+    rule(
+        "active_arrays_are_not_documented_for_the_protocol",
+        when(**_ACTIVE | {"host_storage_chosen": one_of(*_UNPAIRED)}),
+        then=Finding(id="active-arrays-unconfirmed", severity=WARNING),
+        cites="active-arrays-serve-fc-and-iscsi",
     ),
     rule(
         "other_array_waits_without_an_arbiter",

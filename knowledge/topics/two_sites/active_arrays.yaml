@@ -15,6 +15,19 @@
     ja: NetApp が自社製品について示している内容である。2 台だけでは障害と回線断を区別できないため、同種の製品にも適用する。
   checked: 2026-12-29
 
+- id: active-arrays-serve-fc-and-iscsi
+  en: >-
+    Storage systems that are writable at both locations are documented for Fibre Channel and iSCSI. With shared SAS
+    or an SMB 3 share, do not count on such a pair until its vendor confirms it.
+  ja: アクティブ/アクティブのストレージ装置について資料で確認できる接続方式は、FC と iSCSI である。共有 SAS や SMB 3 ファイル共有で使用する場合は、対応の可否をベンダーに確認する。
+  sources: [{id: netapp-active-sync-prerequisites, section: Supported protocols}]
+  strength: discouraged
+  certainty: judgement
+  reasoning:
+    en: NetApp excludes SMB for SnapMirror active sync and does not list SAS. Other products may differ.
+    ja: NetApp の SnapMirror active sync は SMB を対象外としており、SAS も対応プロトコルに含まれていないためである。ほかの製品では異なる場合がある。
+  checked: 2026-12-29
+
 - id: array-without-its-arbiter-waits
   en: >-
     If the preferred storage system fails while no arbiter is available, the other one stays offline. Its VMs stop

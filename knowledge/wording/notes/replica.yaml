@@ -173,8 +173,8 @@ finding.no-site-recovery-between-sites:
   ja: ホストを VMM で管理しているが、自社のサイト間のレプリケーションに Azure Site Recovery を新規に構成することはできない。Hyper-V レプリカと独自のスクリプトを使用するか、Azure へレプリケートする。
 finding.replica-on-an-older-release:
   name: {en: Copies may not start on the older hosts, ja: 古いホストで複製を起動できないおそれ}
-  en: New VMs get the latest configuration version of their host, which the older hosts at the other side do not support. Their copies would not start there. Use the same or a later release at the other side to avoid this.
-  ja: 新しい仮想マシンは、ホストの最新の構成バージョンで作成される。複製先の古いバージョンのホストはこれに対応していないため、複製を起動できない。複製先のホストを同じバージョンまたは新しいバージョンにすれば、この問題は起こらない。
+  en: By default, new VMs get the latest configuration version of their host, which the older hosts at the other side do not support. Their copies would not start there. Create the VMs in a configuration version that both sides support, or use the same or a later release at the other side.
+  ja: 新しい仮想マシンは、既定ではホストの最新の構成バージョンで作成される。複製先の古いバージョンのホストはこれに対応していないため、複製を起動できない。両側のホストが対応する構成バージョンで仮想マシンを作成するか、複製先のホストを同じバージョンまたは新しいバージョンにすれば、この問題は起こらない。
 finding.replica-from-2012-to-2012r2:
   name: {en: Replication from 2012 to 2012 R2, ja: 2012 から 2012 R2 へのレプリケーション}
   en: Replication from Windows Server 2012 to 2012 R2 is meant for the duration of an upgrade. Plan when to upgrade the primary site. Replication back to 2012 is not documented.

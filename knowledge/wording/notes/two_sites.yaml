@@ -183,6 +183,10 @@ finding.reads-stay-in-the-room:
   name: {en: Reads stay in the room, ja: 同じ場所のコピーからの読み取り}
   en: A VM reads from the nearest healthy copy, normally in its own room. Writes and repairs still cross the link between the rooms, so size it for them.
   ja: 仮想マシンは、最も近い正常なコピー (通常は同じ場所のコピー) から読み取る。書き込みと修復は 2 か所の間の回線を通るため、帯域幅はこれらに合わせて見積もる。
+finding.active-arrays-unconfirmed:
+  name: {en: Storage pair not confirmed for this protocol, ja: この接続方式でのアクティブ/アクティブ構成は未確認}
+  en: Storage that is writable at both locations is confirmed only for Fibre Channel and iSCSI, so this storage may not take over at the other location. Connect the hosts by one of these, or have the vendor confirm the protocol.
+  ja: アクティブ/アクティブのストレージ装置について確認できている接続方式は FC と iSCSI だけであり、この構成では、もう一方の場所へ切り替えられないおそれがある。ホストを FC または iSCSI で接続するか、対応する接続方式をベンダーに確認する。
 finding.arbiter-in-second-building:
   name: {en: "Arbiter in one of the two buildings", ja: "一方の建物にあるアービター"}
   en: "Building 2 takes the arbiter with it. That the preferred storage system then goes on is documented by NetApp only. Run the arbiter at a third location or in the cloud."

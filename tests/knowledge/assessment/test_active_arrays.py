@@ -3,6 +3,7 @@
 import pytest
 
 from documents.report import in_one
+from documents.summaries.design_check import design_check
 from facts.design_file import parse
 from hyperv_ha_advisor.api import assess
 
@@ -81,3 +82,29 @@ def test_a_pool_is_not_credited_with_arrays():
     )
     assert result.status == "at-risk"  # a campus cluster needs 1 ms
     assert "arbiter" not in {item.kind for item in result.assessment.order}
+
+
+def on_storage(kind):
+    text = DESIGN.replace("iscsi", kind).replace("ARBITER", "third-place")
+    text = text.replace("WITNESS", "cloud").replace("PRODUCT", "product: other")
+    return assess(parse(text.replace("up-to-5", "up-to-1")).design)
+
+
+@pytest.mark.parametrize(
+    ("kind", "status"), [("shared-sas", "at-risk"), ("smb3", "at-risk"), ("fc-san", "met")]
+)
+def test_only_a_documented_protocol_is_met(kind, status):
+    result = on_storage(kind)
+    assert (result.status, row_of(result, "rto").status) == (status, status)
+
+
+@pytest.mark.parametrize(
+    ("kind", "is_used"), [("s2d", False), ("virtual-san", False), ("iscsi", True)]
+)
+def test_answers_on_arrays_are_set_aside_where_there_are_none(kind, is_used):
+    advice = on_storage(kind).advice
+    report, check = in_one(advice, "en"), design_check(advice, "design.yaml", (), "en")
+    for label in ("Storage replication between the locations", "Arbiter of the storage systems"):
+        assert (f"| {label} |" in report) == is_used
+        assert (f"{label}: “" in report) != is_used
+        assert (f"{label}: “" in check) != is_used

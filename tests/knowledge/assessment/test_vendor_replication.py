@@ -100,3 +100,35 @@ def test_a_tier_carries_the_interval():
     tiers = "tiers: [{name: Gold, disaster: {loss: 1 h}, second_copy: {interval: 1 h}}]\n"
     result = assess(parse(text + tiers).design)
     assert row_of(result, "rpo").achieved == (3600, 7200)
+
+
+@pytest.mark.parametrize("wish", [STATED, "wishes: {second_copy: hyper-v-replica}"])
+def test_the_vendors_confirmation_is_a_condition_of_its_copy_alone(wish):
+    result = assess(design("5 min", "1 h", wish=wish))
+    report = in_one(result.advice, "en")
+    assert result.status == "met"
+    assert ("depends on the vendor's confirmation of the replication" in report) == (wish == STATED)
+    assert ("Can the replication product copy and fail over" in report) == (wish == STATED)
+
+
+@pytest.mark.parametrize("kind", ["fc-san", "smb3"])
+def test_guidance_on_shares_is_called_followed_only_on_a_share(kind):
+    text = TWO_SITES.replace("iscsi", kind) + "  product: other\n"
+    lines = in_one(assess(parse(text).design).advice, "en").splitlines()
+    followed = [line for line in lines if line.startswith("- Followed")]
+    assert any("SMB 3 file share" in line for line in followed) == (kind == "smb3")
+
+
+@pytest.mark.parametrize(
+    ("language", "remedy"),
+    [
+        ("en", "Create the VMs in a configuration version that both sides support"),
+        ("ja", "両側のホストが対応する構成バージョンで仮想マシンを作成する"),
+    ],
+)
+@pytest.mark.parametrize("release", ["2019", "2025"])
+def test_older_hosts_at_the_target_are_told_with_the_remedy_for_new_vms(language, remedy, release):
+    text = TWO_SITES.replace("dr, host_release: 2025", f"dr, host_release: {release}")
+    lines = ("product: other", "disaster: {outage: 4 h}", "second_copy: {interval: 5 min}", STATED)
+    result = assess(parse(text + "".join(f"  {line}\n" for line in lines)).design)
+    assert (remedy in in_one(result.advice, language)) == (release == "2019")

@@ -2,6 +2,7 @@
 
 import pytest
 
+from documents.report import in_one
 from facts.design_file import parse
 from hyperv_ha_advisor.api import assess
 from knowledge.search.proposals.open_points import storage_is_open
@@ -75,3 +76,38 @@ def test_a_design_that_denies_the_earlier_kinds_still_has_no_shared_storage():
     denied = "{fc-san: no, iscsi: no, shared-sas: no, smb3: no, s2d: no}"
     text = f"schema: 1\nsites: [{{name: A, host_release: 2025, shared_storage: {denied}}}]\n"
     assert not storage_is_open(parse(text).design.site("A"))
+
+
+@pytest.mark.parametrize("copies", [2, 3])
+@pytest.mark.parametrize(("spares", "status"), [(2, "not-met"), (1, "met")])
+def test_the_volumes_outlast_one_host_only(copies, spares, status):
+    hosts = HOSTS.replace("count: 2", f"count: 3, spare_hosts: {spares}")
+    result = assessed(f"copies: {copies}, memory: 8, arbiter: outside", hosts)
+    reasons = {row.reason for row in result.assessment.rows}
+    assert (result.status, "virtual-san-outlasts-one-host" in reasons) == (status, spares == 2)
+
+
+@pytest.mark.parametrize(("copies", "ports"), [(2, 2), (3, 4)])
+def test_every_count_of_ports_names_those_for_the_mirror(copies, ports):
+    hosts = HOSTS.replace("count: 2", f"count: {copies}")
+    result = assessed(f"copies: {copies}, memory: 8, arbiter: outside", hosts)
+    report = in_one(result.advice, "en")
+    ordered = [item.count for item in result.assessment.order if "for-mirror" in dict(item.details)]
+    assert ordered == [copies * ports]
+    # beside the number of ports, and above the cable plan
+    assert report.count(f"needs at least {ports} ports for the mirror links") == 2
+    assert f"| Mirror of the virtual SAN | At least {ports} |" in report
+    server = next(line for line in report.splitlines() if line.startswith("| Server |"))
+    assert "mirror ports" in server
+
+
+def test_an_array_has_no_ports_for_a_mirror():
+    text = f"""\
+schema: 1
+sites: [{{name: Main, host_release: 2025, {HOSTS}, shared_storage: {{iscsi: yes}}}}]
+workloads: [{{name: App, site: Main, product: other, memory: 8}}]
+"""
+    report = in_one(assess(parse(text).design).advice, "en")
+    assert "network ports" in report
+    assert "mirror links" not in report
+    assert "mirror ports" not in report

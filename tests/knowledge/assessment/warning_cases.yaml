@@ -290,6 +290,15 @@ cases:
     design: {A: {<<: *stretched, places: {replication: array-active, arbiter: second}}, APP: *survives_site}
     row: APP site-loss survival at-risk
     twin: {A: {places: {arbiter: third-place}}}
+  - finding: active-arrays-unconfirmed
+    design: &on_sas {A: {<<: *stretched, shared_storage: {fc-san: null, shared-sas: yes}, places: {replication: array-active, arbiter: third-place}}, APP: *survives_site}
+    row: APP site-loss survival at-risk
+    twin: &on_fc {A: {shared_storage: {shared-sas: no, fc-san: yes}}}
+  - finding: active-arrays-unconfirmed
+    effect: 1
+    design: *on_sas
+    row: "- normal-operation support at-risk"
+    twin: *on_fc
   - finding: arbiter-beside-a-copy
     design: {A: {<<: *virtual_san, virtual_san: {memory: 8, arbiter: same-cluster}}, APP: {}}
     row: APP host-loss survival not-met

@@ -17,3 +17,22 @@
     findings: [disk-at-one-place of First, arrays-wait-for-an-operator of First]
     severities: {arrays-wait-for-an-operator of First: warning, arbiter-in-second-building of Second: warning}
     absent_findings: [disk-at-one-place of Third, arrays-wait-for-an-operator of Third, arrays-wait-for-an-operator of Second]
+
+- name: Active arrays are confirmed for Fibre Channel and iSCSI only, and a virtual SAN has none.
+  covers: [active-arrays-serve-fc-and-iscsi]
+  design: |
+    sites:
+      - {name: Sas, host_release: 2025, host_count: 4, shared_storage: {shared-sas: yes}, witness: {two_places: yes}, places: {replication: array-active, arbiter: third-place}}
+      - {name: Share, host_release: 2025, host_count: 4, shared_storage: {smb3: yes}, witness: {two_places: yes}, places: {replication: array-active, arbiter: third-place}}
+      - {name: Fibre, host_release: 2025, host_count: 4, shared_storage: {fc-san: yes}, witness: {two_places: yes}, places: {replication: array-active, arbiter: third-place}}
+      - {name: Virtual, host_release: 2025, host_count: 4, shared_storage: {virtual-san: yes}, witness: {two_places: yes}, places: {replication: array-active, arbiter: third-place}}
+    workloads:
+      - {name: A, site: Sas, product: other}
+      - {name: B, site: Share, product: other}
+      - {name: C, site: Fibre, product: other}
+      - {name: D, site: Virtual, product: other}
+  expect:
+    findings: [active-arrays-unconfirmed of Sas]
+    severities: {active-arrays-unconfirmed of Sas: warning, active-arrays-unconfirmed of Share: warning}
+    absent_findings: [active-arrays-unconfirmed of Fibre, active-arrays-unconfirmed of Virtual]
+    absent_tasks: [set-up-active-arrays of Virtual]

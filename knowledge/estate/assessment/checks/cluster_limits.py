@@ -89,6 +89,8 @@ def _faults(cluster: Cluster, hosts: int) -> Iterator[tuple[str, str, int]]:
         yield Cause.TOO_FEW_HOSTS, record, needed
     if cluster.spare_hosts > 1 and cluster.storage.resiliency == "two-way-mirror":
         yield "too-few-copies", "two-way-mirror-keeps-two-copies", cluster.spare_hosts
+    if cluster.spare_hosts > 1 and cluster.storage.is_virtual_san:
+        yield "virtual-san-outlasts-one-host", limits.MIRROR_VOTES, cluster.spare_hosts
     if cluster.plan and pooled and host.drives:
         if host.drives < (fewest := figure(limits.DRIVES, "drives")):
             yield Cause.TOO_FEW_DRIVES, limits.DRIVES, fewest

@@ -17,7 +17,7 @@ from knowledge.estate.blueprint.storage_traffic import smb_ports
 from knowledge.estate.capacity.backup_store import PORTS, port_gbps
 from knowledge.estate.capacity.bulk_data import bulk_share, keeps_bulk_data
 from knowledge.estate.capacity.site_capacity import SiteCapacity, reserve_of
-from knowledge.estate.planning.storage_parts import PATHS
+from knowledge.estate.planning.storage_parts import PATHS, mirror_ports
 from knowledge.guidance import figure
 from knowledge.tables.storage_space import TB
 
@@ -117,14 +117,14 @@ def _drives(blueprint: Blueprint, cluster: Cluster, hosts: int, space: _Usable) 
 
 
 def _mirrored_drives(cluster: Cluster, hosts: int, space: _Usable) -> Iterator[Item]:
-    """All volumes in each host that holds a copy, and two direct links to each other copy."""
+    """All volumes in each host that holds a copy, and the ports that mirror them."""
     (size, at_least), site, copies = space, cluster.site, cluster.storage.copies
     each, equipped = max(1, ceil(size / TB)), min(hosts, copies)
     details = (("per-copy", each),)
     yield Item(
         site, Kind.HOST_CAPACITY, each * equipped, cluster.storage.kind, at_least, details=details
     )
-    ports = equipped * (copies - 1) * figure(PATHS, "paths")
+    ports = equipped * mirror_ports(cluster)
     yield Item(site, Kind.HOST_PORT, ports, at_least=True, details=(("for-mirror", ""),))
 
 

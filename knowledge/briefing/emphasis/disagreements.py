@@ -1,0 +1,24 @@
+"""The disagreements between sources that a reader is told of."""
+
+from __future__ import annotations
+
+from knowledge.advice import Advice, Conflict, Reason
+
+
+def disagreements(advice: Advice) -> list[Conflict]:
+    """Return the conflicts, but for those in which the design does what the loser recommends."""
+    return [conflict for conflict in advice.conflicts if not _follows_the_loser(advice, conflict)]
+
+
+def _follows_the_loser(advice: Advice, conflict: Conflict) -> bool:
+    reasons = (advice.reasons[key] for key in conflict.reasons)
+    return bool(conflict.winner) and all(
+        conflict.loser in reason.guidance and _speaks_for_the_choice(advice, reason)
+        for reason in reasons
+    )
+
+
+def _speaks_for_the_choice(advice: Advice, reason: Reason) -> bool:
+    if reason.kind != "Merit":
+        return False
+    return advice.decision(reason.slots["decision"], reason.name).chosen == reason.slots["option"]
