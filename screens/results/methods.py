@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 
 import streamlit as st
 
@@ -13,6 +14,7 @@ from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import Event
 from knowledge.guidance import Guidance
 from knowledge.search.cures import cure_of
+from knowledge.search.methods.by_exception import design_by_exception
 from knowledge.search.methods.rows import choices_of
 from knowledge.search.methods.table import Method, MethodTable
 from knowledge.search.methods.unblocking import advice_after_way, house_rule_way, remedy_of
@@ -32,6 +34,7 @@ from screens.common.why_chain import show_chain
 from screens.results import cure, override
 from screens.results.change_dialog import Offer, offer_button
 from screens.results.details.why_tree import show_rules_of
+from screens.session import state
 from screens.streamlit_support.escape_markdown import escaped, prose, small
 from screens.streamlit_support.language import current, ui_text
 
@@ -209,7 +212,8 @@ def _show_override(index: Index, table: MethodTable, method: Method) -> None:
     topic, name, key = choices_of(index.advice, table.name, method.event, method.id)[0]
     decision = index.advice.decision(topic, name)
     if method.chosen == (key == decision.chosen):
-        override.offer(decision, decision.option(key), scope=f"\n{method.event}")
+        unsigned = partial(design_by_exception, table, method, state.design())
+        override.offer(decision, decision.option(key), f"\n{method.event}", unsigned)
 
 
 def _use_text(table: MethodTable, words: MethodText) -> str:

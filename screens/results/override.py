@@ -9,13 +9,13 @@ from functools import partial
 import streamlit as st
 
 from facts.answer_text import read_scalar
-from facts.design import Design, Entity
+from facts.design import Design
 from facts.question_bank import by_id
 from facts.scalars import MAX_TEXT_LENGTH, ScalarProblem
 from facts.sections.overrides import Override
 from knowledge.advice import DecisionTaken, Option
-from knowledge.reasoning.decisive import ground
 from knowledge.reasoning.explain.overridden import override_of
+from knowledge.search.methods.by_exception import with_override, with_unsigned_override
 from knowledge.text.explanation import option_label, override_words
 from screens.common.summary_text import whom
 from screens.results.change_dialog import Offer, offer_button
@@ -27,10 +27,16 @@ _FIELDS = ("reason", "decided_by", "until")
 _WRONG = "override-wrong"
 
 
-def offer(decision: DecisionTaken, option: Option, scope: str = "") -> None:
+def offer(
+    decision: DecisionTaken,
+    option: Option,
+    scope: str = "",
+    unsigned: Callable[[], Design] | None = None,
+) -> None:
     """Show the button that overrides with this option, or the active override and its removal.
 
-    ``scope`` tells apart two places on one page.
+    ``scope`` tells apart two places on one page. ``unsigned`` gives the design with the override,
+    if more has to change than this decision.
     """
     override = override_of(state.advice(), decision)
     key = f"override\n{decision.id}\n{option.id}{scope}"
@@ -44,13 +50,15 @@ def offer(decision: DecisionTaken, option: Option, scope: str = "") -> None:
         offer_button(label, f"{key}\nend", removal)
     elif option.id != decision.chosen:
         label = ui_text("screens.override.take")
-        offer_button(label, key, override_offer(decision, option), icon=":material/gavel:")
+        alone = partial(with_unsigned_override, state.design(), state.advice(), decision, option.id)
+        taking = _override_offer(decision, option, unsigned or alone)
+        offer_button(label, key, taking, icon=":material/gavel:")
 
 
-def override_offer(decision: DecisionTaken, option: Option) -> Offer:
+def _override_offer(
+    decision: DecisionTaken, option: Option, unsigned: Callable[[], Design]
+) -> Offer:
     """Return the offer to take an option despite the objections known at this moment."""
-    grounds = ground(option, state.advice().reasons)
-    unsigned = Override(decision.topic, option.id, "–", "–", "", *grounds)
     what = ui_text(
         "screens.offer.override",
         name=whom([decision.name], decision.subject),
@@ -58,7 +66,9 @@ def override_offer(decision: DecisionTaken, option: Option) -> Offer:
     )
 
     def approved(design: Design) -> Design | None:
-        override = _entered_override(unsigned)
+        entity = design.site if decision.subject == "site" else design.workload
+        by_topic = {override.decision: override for override in entity(decision.name).overrides}
+        override = _entered_override(by_topic[decision.topic])
         st.session_state[_WRONG] = override is None
         return with_override(design, decision, override) if override else None
 
@@ -66,7 +76,7 @@ def override_offer(decision: DecisionTaken, option: Option) -> Offer:
         _show_fields()
         return approved
 
-    return Offer(what, partial(with_override, state.design(), decision, unsigned), form)
+    return Offer(what, unsigned, form)
 
 
 def _show_fields() -> None:
@@ -90,17 +100,3 @@ def _entered_override(unsigned: Override) -> Override | None:
     if not (reason and by) or "" < expiry < state.advice().as_of:
         return None
     return replace(unsigned, reason=reason, decided_by=by, until=expiry)
-
-
-def with_override(design: Design, decision: DecisionTaken, override: Override | None) -> Design:
-    """The design with a decision's override replaced, or removed if it is None."""
-
-    def updated(entity: Entity) -> Entity:
-        if entity.name != decision.name:
-            return entity
-        kept = [other for other in entity.overrides if other.decision != decision.topic]
-        return replace(entity, overrides=(*kept, *([override] if override else [])))
-
-    if decision.subject == "site":
-        return replace(design, sites=tuple(map(updated, design.sites)))
-    return replace(design, workloads=tuple(map(updated, design.workloads)))

@@ -3,7 +3,9 @@
 import pytest
 
 from documents.explanations.short_why import short_why
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.methods.table import MethodTable
+from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.session import open_tab
 from screens.session.design_edits import WHOLE, Place
@@ -128,6 +130,25 @@ def test_a_barred_method_is_overridden_from_its_row_and_the_exception_ended_ther
     at.button(key=f"{key}\nend").click().run()
     at.button(key="offer-apply").click().run()
     assert not design_of(at).workload("MAIL").overrides
+
+
+def test_an_exception_for_the_host_cluster_takes_the_partner_away_and_adds_no_server():
+    at = opened("en", example(REFERENCE), answers=False)
+    look_at(at, Place("workload", ("SQL-ERP",)))
+    at.button(key="method-open\nSQL-ERP\nhost-loss\nhost-cluster").click().run()
+    at.button(
+        key="override\npair/workload:SQL-ERP\nnothing+restart-and-live-migration\nhost-loss"
+    ).click().run()
+    at.text_input(key="override-reason").set_value("Budget")
+    at.text_input(key="override-decided_by").set_value("Sato")
+    at.button(key="offer-apply").click().run()
+    (override,) = design_of(at).workload("SQL-ERP").overrides
+    assert (override.reason, override.decided_by) == ("Budget", "Sato")
+    advice = recommended(design_of(at), "2026-11-22")
+    blueprint = blueprint_of(advice)
+    machines = blueprint.workloads["SQL-ERP"].machines
+    assert [blueprint.clusters[vm.cluster].site for vm in machines] == ["Yokohama", "Okayama"]
+    assert "override-ground-changed" not in {finding.id for finding in advice.findings}
 
 
 def test_a_subject_ends_with_its_requirements_and_notes_and_no_others():

@@ -1,0 +1,85 @@
+"""The design in which a method that falls short is taken as an approved exception."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from facts.design import Design, Entity
+from facts.sections.overrides import Override
+from knowledge.advice import Advice, DecisionTaken
+from knowledge.estate.blueprint.model import Event, Workload
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.decisive import ground
+from knowledge.search.methods.designs import Other, chosen_method, with_method
+from knowledge.search.methods.rows import Method, choices_of
+from knowledge.search.methods.table import MethodTable
+from knowledge.search.proposals.variants import recommended
+
+_NOT_ENTERED = "–"
+
+
+def with_override(design: Design, decision: DecisionTaken, override: Override | None) -> Design:
+    """The design with a decision's override replaced, or removed if it is None."""
+
+    def updated(entity: Entity) -> Entity:
+        if entity.name != decision.name:
+            return entity
+        kept = [other for other in entity.overrides if other.decision != decision.topic]
+        return replace(entity, overrides=(*kept, *([override] if override else [])))
+
+    if decision.subject == "site":
+        return replace(design, sites=tuple(map(updated, design.sites)))
+    return replace(design, workloads=tuple(map(updated, design.workloads)))
+
+
+def with_unsigned_override(
+    design: Design, advice: Advice, decision: DecisionTaken, option: str
+) -> Design:
+    """Return the design with an override that lacks its reason and approver.
+
+    ``advice`` gives the objections that are accepted.
+    """
+    judged = advice.decision(decision.topic, decision.name).option(option)
+    grounds = ground(judged, advice.reasons)
+    override = Override(decision.topic, option, _NOT_ENTERED, _NOT_ENTERED, "", *grounds)
+    return with_override(design, decision, override)
+
+
+def design_by_exception(table: MethodTable, method: Method, design: Design) -> Design:
+    """Return the design, with an unsigned override, that builds what the row of a method shows.
+
+    An override alone leaves the answers of the present method in place, such as its deployment
+    and its partners. They are changed only where they would build something else.
+    """
+    advice = table.advice
+    topic, name, option = choices_of(advice, table.name, method.event, method.id)[0]
+    decision = advice.decision(topic, name)
+    if method.workload and method.servers == 1:
+        for candidate, taken in _candidates(table, method, design, decision, option):
+            tried = with_unsigned_override(candidate, advice, decision, taken)
+            after = recommended(replace(tried, proposed={}), advice.as_of, advice)
+            if _shape(blueprint_of(after).workloads[table.name]) == _shape(method.workload):
+                return with_unsigned_override(candidate, after, decision, taken)
+    return with_unsigned_override(design, advice, decision, option)
+
+
+def _candidates(
+    table: MethodTable, method: Method, design: Design, decision: DecisionTaken, option: str
+) -> Iterator[tuple[Design, str]]:
+    """Yield designs with the option to take in each, those with the fewest changes first."""
+    yield design, option
+    topic, _, tried = choices_of(method.advice, method.name, method.event, method.id)[0]
+    taken = tried if topic == decision.topic else option
+    blueprint = blueprint_of(table.advice)
+    for other in (Other.DROPPED,) if method.conflict else (Other.OPEN, Other.KEPT):
+        change = with_method(
+            design, blueprint, table.name, method.event, method.id, table.new_site, other=other
+        )
+        if change.names == (table.name,):
+            yield change.design, taken
+
+
+def _shape(workload: Workload) -> tuple[object, ...]:
+    methods = (chosen_method(workload, event) for event in (Event.HOST, Event.SITE))
+    return *methods, workload.deployment, sorted(vm.role.value for vm in workload.machines)
