@@ -32,8 +32,10 @@ from knowledge.estate.capacity.guest_votes import most_on_one, votes_after, vote
 from knowledge.estate.capacity.site_capacity import SiteCapacity
 from knowledge.estate.capacity.votes import YES, Loss
 from knowledge.guidance import guidance
+from knowledge.tables.resiliency import copies
 
 IN_GUEST = (Event.GUEST, Event.SERVICE)
+_TWO_IN_EACH_LOCATION = 4
 _TOTAL = {
     "site-lost",
     "no-host-left",
@@ -89,6 +91,8 @@ class Estate:
                 situation_alone(self.blueprint, workload, worst=True),
             )
         causes = _causes_for(workload, failure)
+        if self._keeps_a_copy(failure):
+            causes |= {"disks-left"}
         best = worst = self._after_loss(workload, failure, causes)
         if failure.pool == DISPUTED:
             worst = self._after_loss(workload, failure, causes | {"pool-short"})
@@ -96,6 +100,13 @@ class Estate:
             self._with_doubts(workload, failure, best, worst=False),
             self._with_doubts(workload, failure, worst, worst=True),
         )
+
+    def _keeps_a_copy(self, failure: Failure) -> bool:
+        """Whether a pool that may go offline still holds its data: two copies in each location."""
+        if failure.pool != DISPUTED or "no-host-left" in failure.causes:
+            return False
+        storage = self.blueprint.clusters[failure.cluster].storage
+        return copies(storage.resiliency) == _TWO_IN_EACH_LOCATION
 
     def _after_loss(
         self, workload: Workload, failure: Failure, causes: frozenset[str]
