@@ -138,8 +138,8 @@ guests.any: {en: Any, ja: 問わない}
 copy.extended: {en: "{what} (extended to {site})", ja: "{what} (さらに{site}へ拡張)"}
 copy.peers.label: {en: domain controllers at other sites, ja: 他サイトのドメイン コントローラーで代替}
 copy.peers: {en: "The domain controllers need no copy, because those at the other sites hold the same directory.", ja: "ドメイン コントローラーは、ほかのサイトでも同じディレクトリを保持しているため、複製は不要である。"}
-copy.nothing: {en: "This design keeps no copy of {whom} elsewhere, so recovery would mean a rebuild or a restore from backup.", ja: "{whom}は別の場所に複製しないため、被災時は再構築またはバックアップからの復元が必要になる。"}
-copy.nothing.at-all: {en: "No copy of the VMs is kept elsewhere.", ja: "仮想マシンは別の場所に複製しないため、被災時は再構築またはバックアップからの復元が必要になる。"}
+copy.nothing: {en: "This design keeps no copy of {whom} elsewhere. A backup at the same site would be lost too, so without an off-site backup, recovery means a rebuild.", ja: "{whom}は別の場所に複製しない。被災時は同じサイトのバックアップも失われるため、遠隔地バックアップがなければ再構築が必要になる。"}
+copy.nothing.at-all: {en: "No copy of the VMs is kept elsewhere.", ja: "仮想マシンは別の場所に複製しない。被災時は同じサイトのバックアップも失われるため、遠隔地バックアップがなければ再構築が必要になる。"}
 copy.same-site: {en: "The copy of {whom} is at the same site and would be lost with it.", ja: "{whom}の複製は同じサイト内にあるため、サイトの被災への備えにはならない。"}
 copy.application: {en: "A server at {sites} keeps a copy of {whom} up to date and can take over.", ja: "{whom}は、{sites}でもサーバーを稼働させておき、被災時はそのサーバーに切り替える。"}
 copy.hyper-v-replica: {en: "Hyper-V Replica copies {whom} to {sites}, where the copies stay off until an operator starts them.", ja: "{whom}は、Hyper-V レプリカで{sites}に複製し、被災時は担当者がレプリカを起動する。"}
@@ -175,6 +175,7 @@ column.target: {en: "Kept at", ja: "複製先"}
 host.one-host: {en: "All these servers run on the only host, so its failure stops them together.", ja: "すべて同じ 1 台のホストで稼働するため、ホストの故障時は同時に停止する。"}
 protection.lead: {en: "The protection of each system is shown {table}.", ja: "システムごとの保護方式を表 {table} に示す。"}
 copy.both-places: {en: "A server runs in each location for {whom}, and the one that remains takes over.", ja: "{whom}は、両方の建物でサーバーを稼働させ、残る側が引き継ぐ。"}
+copy.in-both-places.with: {en: "a server in each location; {what}", ja: "両方の建物へのサーバーの配置と、{what}"}
 copy.in-both-places: {en: "a server in each location", ja: "両方の建物にサーバーを配置"}
 copy.backup: {en: "After a disaster, {whom} would be restored from the off-site backup.", ja: "{whom}は、被災後に遠隔地バックアップから復元することになる。"}
 copy.backup.age: {en: "Up to {time} of data would be lost.", ja: "失われるデータは、最大で直近の{time}である。"}

@@ -254,3 +254,29 @@ def test_a_wish_that_is_not_followed_is_named_with_its_reason():
     text = report(example("guest-cluster-wish-2008r2"), "en")
     (line,) = (line for line in section(text, "methods").splitlines() if "“guest cluster”" in line)
     assert source("guest-cluster-needs-shared-storage") in cited(text, line)
+
+
+def test_servers_in_both_locations_are_named_beside_the_mirror():
+    text = report(recommended(designed("sized-campus-2025"), AS_OF), "en")
+    copies = {row["VMs"]: row["Second copy"] for row in protection(text)}
+    (database,) = (copy for whom, copy in copies.items() if "Records DB" in whom)
+    (files,) = (copy for whom, copy in copies.items() if "Files" in whom)
+    assert database.startswith("A server in each location")
+    assert files.startswith("Mirror across both locations")
+
+
+def test_an_exception_for_both_layers_is_stated_once():
+    override = "{decision: pair, option: nothing+restart-and-live-migration"
+    override += ", reason: Budget, decided_by: Sato}"
+    design = parse(
+        CLUSTER + SQL % f", tolerated: {{outage: 1 min}}, overrides: [{override}]"
+    ).design
+    text = report(recommended(design, AS_OF), "en")
+    assert text.count("Approved exception: Budget") == 1
+
+
+@pytest.mark.parametrize(("language", "words"), [("en", "would be lost too"), ("ja", "も失われる")])
+def test_a_backup_at_the_lost_site_is_not_offered_for_a_disaster(language, words):
+    alone = parse(CLUSTER + SQL % "").design
+    assert "復元が必要になる" not in report(recommended(alone, AS_OF), "ja")
+    assert words in report(recommended(designed("reference-design-2022"), AS_OF), language)

@@ -14,6 +14,7 @@ from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.blueprint.model import Event, Role, Workload
 from knowledge.guidance import Guidance, guidance
 from knowledge.reasoning.decisive import decisive
+from knowledge.reasoning.explain.overridden import override_of
 from knowledge.search.methods.designs import STRETCHED, chosen_method
 from knowledge.search.methods.table import METHODS
 from knowledge.text.catalogue import first_phrase
@@ -130,6 +131,8 @@ def copy_kind(context: Context, workload: Workload) -> str:
     label = context.text("methods.none")
     if Safeguard.STRETCHED_CLUSTER in protection.safeguards:
         label = prose(copy_option_label(context.blueprint, workload, STRETCHED, context.language))
+        if Safeguard.PARTNERS_IN_BOTH_PLACES in protection.safeguards:
+            label = context.text("why_design.copy.in-both-places.with", what=label)
     elif protection.is_copied:
         label = prose(copy_label(context.blueprint, workload, context.language))
     elif Safeguard.PARTNERS_IN_BOTH_PLACES in protection.safeguards:
@@ -208,7 +211,11 @@ def _remarks(context: Context, workload: Workload) -> Iterator[str]:
     )
     yield options.unsettled(context, pair)
     reservations = [options.reservation(context, layer) for layer in layers]
-    yield from reservations if any(reservations) else [options.reservation(context, pair)]
+    override = override_of(context.advice, pair)
+    if any(reservations) and not (override and override.decision == pair.topic):
+        yield from reservations
+    else:
+        yield options.reservation(context, pair)
     for layer in layers:
         yield options.displaced(context, layer)
         yield options.preferred(context, layer)
