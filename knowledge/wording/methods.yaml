@@ -152,7 +152,7 @@ screen.column.reason: {en: Reason, ja: 理由}
 screen.house-rule: {en: The house rule advises against a cluster on a cluster., ja: 社内基準では、クラスターの併用を推奨していません。}
 screen.rule: {en: "(rule {number})", ja: "(ルール {number})"}
 screen.sentence: {en: "{text}.", ja: "{text}。"}
-screen.how: {en: "Open a row for its conditions, for what would make it work, or to override the rules.", ja: 行を開くと、サポート条件と対処を確認でき、ルールの例外も設定できます。}
+screen.how: {en: "Open a row for its conditions, for what would make it work, or to approve an exception.", ja: 行を開くと、サポート条件と対処を確認でき、例外承認もできます。}
 screen.allow: {en: Allow the combination, ja: 併用を認める}
 screen.change-and-use: {en: "{action}, and use this", ja: "{action} (あわせてこの方式を採用)"}
 screen.more: {en: Other ways to survive the site, ja: サイト被災に備えるその他の方式}

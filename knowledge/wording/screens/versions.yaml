@@ -11,8 +11,8 @@ versions.other-file: {en: Or with another design file, ja: または別の設計
 versions.download: {en: Download the comparison (Markdown), ja: 比較結果をダウンロード (Markdown)}
 versions.sign: {en: Sign this version, ja: この版に署名}
 versions.sign-explained:
-  en: "The version is stored in the design file with its answers, VMs and assessment. When you open it later, the overview shows what has changed."
-  ja: "現在の回答、仮想マシン、判定結果を、設計ファイルに記録します。後で開くと、署名後の変更が「概要」に表示されます。"
+  en: "Signing approves this version: the rationale names the signer as its approver. The version is stored in the design file with its answers, VMs and assessment. When you open it later, the overview shows what has changed."
+  ja: "署名するとこの版は承認済みとなり、基本設計書に署名者を承認者として記載します。現在の回答、仮想マシン、判定結果を、設計ファイルに記録します。後で開くと、署名後の変更が「概要」に表示されます。"
 versions.name: {en: Name of the version, ja: 版の名前}
 versions.signer: {en: Signed by, ja: 署名者}
 versions.sign-now: {en: Sign, ja: 署名}
