@@ -54,7 +54,7 @@ _CORE_STEP = 4
 def remedies(assessment: Assessment, row: Row) -> Iterator[Changes]:
     """The changes worth trying for a row, without those that exceed a question's range."""
     for changes in _remedies(assessment, row):
-        if all(
+        if changes and all(
             not isinstance(value, int) or value <= point.asks.most
             for point, value in changes.items()
         ):

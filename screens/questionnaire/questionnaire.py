@@ -10,7 +10,7 @@ import streamlit as st
 from streamlit.delta_generator import DeltaGenerator
 
 from documents.writing.grouping import grouped
-from facts.answers import Answer, is_asked, resolve
+from facts.answers import GIVEN, Answer, is_asked, resolve
 from facts.design import Design, same_name
 from facts.question_bank import Question, Value, by_id
 from facts.visible_text import visible
@@ -108,7 +108,7 @@ def _show_matches(design: Design, query: str) -> None:
                 for name, answer in answers.items()
                 if (entity, name) not in shown
                 and _mentions(answer.question, values, terms)
-                and is_asked(answer.question, values) == "yes"
+                and _is_shown(answer, values)
             ]
             if hits:
                 shown.update((entity, answer.question.id) for answer in hits)
@@ -257,7 +257,12 @@ def _show_links(design: Design) -> None:
 def _asked(answers: Mapping[str, Answer]) -> list[Answer]:
     """The questions whose condition holds; one that depends on an unknown answer is left out."""
     values = {name: answer.value for name, answer in answers.items()}
-    return [answer for answer in answers.values() if is_asked(answer.question, values) == "yes"]
+    return [answer for answer in answers.values() if _is_shown(answer, values)]
+
+
+def _is_shown(answer: Answer, values: Mapping[str, Value]) -> bool:
+    """An answer that counts although it is not asked has to stay in reach."""
+    return answer.status == GIVEN or is_asked(answer.question, values) == "yes"
 
 
 def _show_questions(

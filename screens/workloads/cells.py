@@ -63,7 +63,7 @@ def _value_label(column: str, value: Value, language: str) -> str:
     question = by_id("workload")[column]
     if value == UNKNOWN and question.may_be_unknown:
         return phrase("screens.do-not-know", language)
-    if question.kind == "count" and value == NO_LIMIT:
+    if question.kind in ("count", "duration") and question.words and value == NO_LIMIT:
         return next(iter(question.words.values()))[language]
     return visible(answer_text(question, value, language))
 
@@ -128,7 +128,7 @@ def _parse_site(question: Question, text: str, language: str, sites: tuple[str, 
 
 
 def _parse_duration(question: Question, plain: str, language: str) -> Value:
-    if plain in _special_spellings("no-limit", "any"):
+    if plain in _special_spellings("no-limit", "any") or plain in _spellings(question.id):
         return NO_LIMIT
     try:
         return read_scalar(question, plain)

@@ -18,7 +18,7 @@ def guide(language):
 
 @pytest.mark.parametrize("language", GUIDES)
 def test_every_link_leads_to_a_file(language):
-    targets = re.findall(r"\]\(([^)#]+)", guide(language))
+    targets = re.findall(r"\]\((?!https://)([^)#]+)", guide(language))
     assert f"screenshot.{language}.png" in targets
     assert [target for target in targets if not (DOCS / target).is_file()] == []
 

@@ -212,7 +212,8 @@ def test_what_is_not_asked_is_counted_and_stays_open_when_the_count_changes() ->
     answer(at, key("en", "shared_storage.iscsi", "site", "Main"), "yes")
     assert f"Not asked ({count - 1})" in [expander.label for expander in at.sidebar.expander]
     text = plain(markdown(at))
-    assert "**Edition of the hosts**" in text, "still open"
+    assert "**Persistent reservations of the shared SAS**" in text, "still open"
+    assert at.selectbox(key("en", "host_edition", "site", "Main")).value == "datacenter"
     assert "**Persistent reservations of the iSCSI storage**" not in text
 
 

@@ -116,7 +116,7 @@ def test_a_refusal_offers_words_of_the_language_that_fit_the_row() -> None:
 def test_every_word_is_read_as_it_is_written(language: str) -> None:
     for question in questions("workload"):
         for word in question.words:
-            value: Value = NO_LIMIT if question.kind == "count" else word
+            value: Value = NO_LIMIT if question.kind in ("count", "duration") else word
             text = cell_text(question.id, value, language, SITES)
             for reader in LANGUAGES:
                 assert read_cell(question.id, text, reader, SITES) == value

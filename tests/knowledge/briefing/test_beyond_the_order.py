@@ -123,7 +123,7 @@ def test_the_screen_counts_the_controller_that_is_added_at_a_plant():
         workload="product: ad-domain-controller, instances: 2, survive: {site: no}}\n"
         "- {name: Line, site: Plant, product: other, survive: {site: no, isolation: yes}",
     )
-    assert "4 VMs on host clusters" in plain(markdown(opened("en", design)))
+    assert "4 VMs on host clusters" in plain(markdown(opened("en", design, "overview")))
 
 
 @pytest.mark.parametrize("seed", range(12))

@@ -2,7 +2,7 @@
 
 import pytest
 
-from knowledge.search.methods import designs, table
+from knowledge.search.methods import kept_proposals, table
 from knowledge.search.methods.unblocking import ways_of
 from knowledge.search.proposals.open_points import open_sites
 from knowledge.search.proposals.variants import recommended
@@ -33,6 +33,6 @@ def test_rows_and_ways_out_are_the_same_without_the_short_cuts(part, monkeypatch
     quickly = [offered(scenario.design) for scenario in sample]
     assert any(ways for rows in quickly for *_, ways in rows.values())
     monkeypatch.setattr(table, "proposes_for_sites", lambda *_: True)
-    monkeypatch.setattr(designs, "can_improve", lambda *_: True)
+    monkeypatch.setattr(kept_proposals, "can_improve", lambda *_: True)
     for scenario, rows in zip(sample, quickly, strict=True):
         assert rows == offered(scenario.design), scenario.name
