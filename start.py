@@ -2,7 +2,8 @@
 
     python start.py                      the advisor, in the browser
     python start.py --server.port 9000   the same; arguments are handed on to Streamlit
-    python start.py test                 the tests, side by side on all processors
+    python start.py test                 the short tests, side by side on all processors
+    python start.py test -m "sweep and not slow"    the longer ones, which `check` runs too
     python start.py test --slow          the long proofs instead
     python start.py test -k storage      the same; arguments are handed on to pytest
     python start.py check                linter, layers, types and tests, as before a commit
@@ -43,6 +44,7 @@ APP_REQUIREMENTS = "requirements.txt"
 TEST_REQUIREMENTS = "requirements-dev.txt"  # takes in the app's
 TYPED = ["app.py", "page.py", "advise.py", "start.py", "hatch_build.py", "hyperv_ha_advisor"]
 TYPED += ["cli", "screens", "documents", "diagrams", "knowledge", "facts", "tools", "benchmarks"]
+FIRST_RUN = "not slow and not powershell and not sweep"
 STAMP = "installed.txt"
 FIRST_PORT = 8501
 INTERRUPTED = 130
@@ -95,7 +97,7 @@ def builder_commands(arguments: "list[str]") -> "list[list[str]]":
         style = [["-m", "ruff", "check", "."], ["-m", "ruff", "format", "--check", "."]]
         layers = ["-m", "tools.check_layers"]
         return [*style, layers, ["-m", "mypy", *TYPED], pytest_arguments(arguments[1:])]
-    return [pytest_arguments(arguments)]
+    return [pytest_arguments(arguments or ["-m", FIRST_RUN])]
 
 
 def child_environment(environ: "dict[str, str]") -> "dict[str, str]":

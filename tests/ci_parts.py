@@ -6,6 +6,7 @@ import pytest
 
 PARTS = {
     "quick": "whatever no other part takes",
+    "sweeps": "the tests that the first run leaves out to stay short",
     "powershell": "the build scripts against a simulation",
     "promises": "slow tests that guard a promise",
     "browser": "browser tests that are not marked slow",
@@ -25,8 +26,10 @@ def part_of(item: pytest.Item) -> str:
         return "powershell"
     if "browser" in marks:
         return "slow-browser" if left_to_full else "browser"
+    if "slow" not in marks:
+        return "sweeps" if "sweep" in marks else "quick"
     if not left_to_full:
-        return "promises" if "slow" in marks else "quick"
+        return "promises"
     if item.nodeid.startswith("tests/tools/test_mutants.py"):
         return "mutants"
     is_proof = item.nodeid.startswith(("tests/facts/", "tests/knowledge/", "tests/tools/"))

@@ -74,6 +74,7 @@ def test_a_decision_without_an_acceptable_option_is_in_the_way() -> None:
     assert found == (Obstacle("none", "P", "second_copy/workload:P", ""),)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("command", COMMANDS)
 @pytest.mark.parametrize("language", ["ja", "en"])
 def test_every_command_speaks_both_languages(
@@ -262,6 +263,7 @@ def test_the_language_is_that_of_the_system_unless_said(
     assert "no problems found" in capsys.readouterr().out
 
 
+@pytest.mark.sweep
 def test_the_bundle_holds_everything_and_is_the_same_every_time(tmp_path: Path) -> None:
     one, other = tmp_path / "one.zip", tmp_path / "other.zip"
     for target in (one, other):
@@ -286,6 +288,7 @@ def test_the_bundle_holds_everything_and_is_the_same_every_time(tmp_path: Path) 
         assert {entry.date_time for entry in archive.infolist()} == {(1980, 1, 1, 0, 0, 0)}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("encoding", ["cp932", pytest.param("ascii", marks=pytest.mark.slow)])
 def test_what_is_written_is_utf_8_whatever_the_console_speaks(encoding: str) -> None:
     plain = run("report", FCI, "--lang", "ja")

@@ -32,6 +32,7 @@ def test_a_lag_without_its_record_is_refused():
         parse_copy_kinds({"new": entry})
 
 
+@pytest.mark.sweep
 def test_invented_kinds_pass_through_every_output_with_their_own_figures():
     command = [sys.executable, "-m", "tests.support.invented_kinds"]
     run = subprocess.run(command, cwd=Path(__file__).parents[1], capture_output=True, check=False)

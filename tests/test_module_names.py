@@ -50,6 +50,7 @@ CHAINED = {
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "statement",
     [

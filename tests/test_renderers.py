@@ -95,6 +95,7 @@ def found():
     ]
 
 
+@pytest.mark.sweep
 def test_no_renderer_judges_again():
     slips = [
         f"{file}:{line} {kind}" for kind, file, line in found() if file not in EXCEPTIONS[kind]

@@ -61,6 +61,7 @@ ROUND_TRIPS = {
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "form", ["file", "draft", pytest.param("workbook", marks=pytest.mark.slow)]
 )

@@ -294,6 +294,8 @@ def test_builders_have_one_command_for_all_checks_and_one_for_what_is_generated(
         "pytest",
     ]
     assert start.builder_commands(["check", "-x"])[-1] == tests
+    assert start.builder_commands([]) == [start.pytest_arguments(["-m", start.FIRST_RUN])]
+    assert start.builder_commands(["check"])[-1] == start.pytest_arguments([])
     assert all((start.ROOT / one).exists() for one in start.TYPED)
     assert start.builder_commands(["refresh", "--check"]) == [["-m", "tools.docs", "--check"]]
 

@@ -52,6 +52,7 @@ def second_variant():
     return taken(variants(load(DESIGN).design, DATE)[1].design)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("verb", ["report", "json", "ask --all"])
 def test_release_equals_the_same_change_in_the_file(run, verb):
     Path("changed.yaml").write_bytes(DESIGN.read_bytes().replace(b"2025", b"2022"))
@@ -84,6 +85,7 @@ def test_the_release_asked_for_is_signed(run):
     assert "host_release: 2022" in load(DESIGN).design.signed[0].design
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("line", "option"),
     [

@@ -59,6 +59,7 @@ def test_an_unknown_workload_is_refused_with_the_nearest_name(methods):
     assert "Mail" in errors
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_the_tables_say_what_is_not_needed_and_names_stay_text(methods, language):
     _, output, _ = methods(f"--lang {language}")

@@ -22,6 +22,7 @@ def run_without_packages(environment, folder, *arguments):
     )
 
 
+@pytest.mark.sweep
 @pytest.mark.skipif(sys.prefix == sys.base_prefix, reason="needs a virtual environment")
 def test_the_environment_gets_arguments_and_folder_and_returns_the_status(tmp_path):
     written = run_without_packages(sys.prefix, tmp_path, "schema", "-o", "設計 schema.json")

@@ -30,6 +30,7 @@ from tests.support.random_designs import random_design
 ROOT = Path(__file__).parents[2]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("view", VIEWS)
 @examples(6)
 @given(design=designs(hostile=True), language=st.sampled_from(LANGUAGES))
@@ -64,6 +65,7 @@ def test_bytes_do_not_depend_on_the_order(design: Design) -> None:
             assert view.alternative_text(one, language) == view.alternative_text(other, language)
 
 
+@pytest.mark.sweep
 def test_bytes_do_not_depend_on_the_hash_seed() -> None:
     """Here it is drawn by lot; another process has one that is given."""
     program = (

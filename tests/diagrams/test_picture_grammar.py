@@ -177,6 +177,7 @@ def test_a_third_copy_leaves_from_the_second():
     assert words(picture.canvas(1), "copy")[0] == "Extended replica"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("count", [8, pytest.param(60, marks=pytest.mark.slow)])
 def test_equal_sites_are_stacked_but_not_with_one_that_misses(count):
     picture = pictured(branches(count, strict=7))
@@ -229,6 +230,7 @@ def test_two_clusters_share_one_array_and_tell_of_their_site_once():
     assert len(parts(two_clusters("s2d").canvas(), "storage")) == 2
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("more", ["", ", witness: {two_places: yes}"])
 @pytest.mark.parametrize("storage", ["fc-san", "s2d"])
 def test_a_failed_host_is_one_host_of_the_chosen_cluster(storage, more):

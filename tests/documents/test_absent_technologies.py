@@ -35,6 +35,7 @@ def document(text, option):
     return report(recommended(design, "2026-12-28"), "en")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("design", "resting", "free", "words"),
     [

@@ -90,6 +90,7 @@ def case(entry):
     return pytest.param(*entry, marks=[] if entry in QUICK else [pytest.mark.slow])
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("entity", "key", "value"), [case(entry) for entry in VALUES])
 def test_a_value_passes_through_the_documents_and_the_data(entity, key, value):
     language = random.Random(f"{key} {value}").choice(LANGUAGES)

@@ -26,6 +26,7 @@ def bundled(language: str) -> zipfile.ZipFile:
     return zipfile.ZipFile(io.BytesIO(bundle(advice, language)))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_notice_stands_beside_pictures_without_japanese_glyphs(
     language: str, monkeypatch: pytest.MonkeyPatch
@@ -38,6 +39,7 @@ def test_a_notice_stands_beside_pictures_without_japanese_glyphs(
             assert "日本語フォントがないため" in archive.read(NOTICE).decode("utf-8")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_there_is_no_notice_without_need(language: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(rendering, "japanese_glyphs", lambda: True)
@@ -45,6 +47,7 @@ def test_there_is_no_notice_without_need(language: str, monkeypatch: pytest.Monk
         assert NOTICE not in archive.namelist()
 
 
+@pytest.mark.sweep
 def test_the_gravest_failures_are_drawn_and_shown_in_an_appendix() -> None:
     with bundled("en") as archive:
         told = archive.read("appendices/drawings.md").decode("utf-8")

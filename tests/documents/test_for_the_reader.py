@@ -68,6 +68,7 @@ def test_the_checks_see_faults():
     assert internal_names(r"host\_count, witness.share") == ["host_count", "witness.share"]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("name", "language"), [*zip(SAMPLE, LANGUAGES * 4, strict=True)])
 def test_a_report_is_for_its_reader(name, language):
     advice = advice_for(name)
@@ -100,6 +101,7 @@ def test_a_range_names_only_the_ends_that_say_something(span, text):
     assert span_text(span, "en") == text
 
 
+@pytest.mark.sweep
 def test_two_findings_of_one_rule_keep_their_own_fingerprints_in_either_language():
     name = next(s.name for s in scenarios() if s.name.startswith("Azure Site Recovery takes plain"))
     prints = fingerprints(advice_for(name), "en")
@@ -130,6 +132,7 @@ def test_the_summary_asks_whether_to_accept_a_discouraged_option_that_is_built()
     assert any("two layers" in row["Question"] for row in decisions(report(advice, "en")))
 
 
+@pytest.mark.sweep
 def test_a_campus_cluster_is_not_called_stretched():
     advice = recommended(designed("sized-campus-2025"), AS_OF)
     text = report(advice, "en") + appendices(advice, "en")["options"]

@@ -214,6 +214,7 @@ def test_places_of_a_text_that_is_no_design():
 # --- all of them ---
 
 
+@pytest.mark.sweep
 def test_every_file_is_the_same_every_time_and_has_words():
     advice = advised("two-workgroup-hosts-2022")
     files = make_all(advice, "ja", {})

@@ -167,6 +167,7 @@ def shape_of_the_twin(document: str, language: str) -> list[tuple[str, str, str]
     return shape(DOCUMENTS[document](twin_of_all(), language))
 
 
+@pytest.mark.sweep
 @IN_TURN
 @pytest.mark.parametrize("document", DOCUMENTS)
 def test_documents_have_the_shape_of_their_twins(start: int, document: str, language: str) -> None:
@@ -176,6 +177,7 @@ def test_documents_have_the_shape_of_their_twins(start: int, document: str, lang
     assert "\r" not in text
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_what_is_still_open_has_the_shape_of_its_twin(language: str) -> None:
     """Of one site and workload: it takes long, and names are written as in the other texts."""
@@ -195,6 +197,7 @@ def test_the_report_says_every_name(start: int, language: str) -> None:
         assert any(visible(name) in one for one in said), name
 
 
+@pytest.mark.sweep
 @IN_TURN
 def test_the_reasons_have_the_lines_of_their_twins(start: int, language: str) -> None:
     hostile, harmless = both(start)
@@ -205,6 +208,7 @@ def test_the_reasons_have_the_lines_of_their_twins(start: int, language: str) ->
         assert visible(name) in text
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("start", BATCHES)
 def test_data_and_design_file_keep_every_name_as_it_is(start: int) -> None:
     advice, _ = both(start)
@@ -213,6 +217,7 @@ def test_data_and_design_file_keep_every_name_as_it_is(start: int) -> None:
     assert parse(write(advice.design)).design == advice.design
 
 
+@pytest.mark.sweep
 @IN_TURN
 @pytest.mark.parametrize("view", VIEWS)
 def test_drawings_have_the_boxes_and_lines_of_their_twins(
@@ -230,6 +235,7 @@ def test_drawings_have_the_boxes_and_lines_of_their_twins(
     assert not HARMFUL.search(re.sub(r"[\n\t]", "", drawn))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("view", VIEWS)
 @pytest.mark.parametrize("start", BATCHES)
 def test_pictures_hold_nothing_but_shapes_and_words(start: int, view: str) -> None:
@@ -266,6 +272,7 @@ def test_the_physical_drawing_says_every_name(start: int, language: str) -> None
         assert " ".join(visible(name).split()) in " ".join(told.split())
 
 
+@pytest.mark.sweep
 def test_the_bundle_holds_files_that_every_system_takes() -> None:
     """Of one workload of each kind: pictures take long."""
     designs = [one.design for one in both(BATCHES[0])]
@@ -300,6 +307,7 @@ def check_paths(paths: list[str]) -> None:
             assert not DEVICES.fullmatch(part)
 
 
+@pytest.mark.sweep
 @pytest.mark.usefixtures("nothing_weighed")
 @pytest.mark.parametrize("start", BATCHES[::2])
 def test_the_page_shows_nothing_that_hides_or_turns(start: int) -> None:

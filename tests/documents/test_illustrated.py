@@ -66,6 +66,7 @@ def run(tmp_path, monkeypatch, capsys):
     )
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_picture_is_defined_after_the_text(language):
     text = embedded(example("reference-design-2022"), language).text
@@ -84,12 +85,14 @@ def test_the_smaller_picture_keeps_the_colour_of_every_pixel():
     assert len(small) < len(whole) / 2
 
 
+@pytest.mark.sweep
 def test_every_page_of_the_picture_is_in_the_report():
     advice = branches(6)
     pages = picture_of(advice, "en").pages
     assert len({address for address, _ in images(embedded(advice, "en").text)}) == len(pages) > 1
 
 
+@pytest.mark.sweep
 def test_no_picture_is_written_that_the_text_does_not_show():
     document = linked(advise(parse(SMALL).design, AS_OF), "en", "x", appendices=True)
     assert {address for address, _ in images(document.text)} == set(document.files)
@@ -106,6 +109,7 @@ def test_sixty_sites_stay_under_two_megabytes(appendices):
     assert "draw.io" in text
 
 
+@pytest.mark.sweep
 def test_names_stay_text_in_alternative_texts():
     names = [*HOSTILE[:4], "x][picture-physical]"]
     sites = tuple(
@@ -119,6 +123,7 @@ def test_names_stay_text_in_alternative_texts():
     assert {f"Networks of the hosts ({name})" for name in names} <= {text for _, text in shown}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("stem", ["r", "設計 (1)", "a#b%20[c]&amp;", "x) ![y](z"])
 def test_a_file_links_the_pictures_beside_it_and_names_them(run, stem):
     Path("out").mkdir()
@@ -130,6 +135,7 @@ def test_a_file_links_the_pictures_beside_it_and_names_them(run, stem):
     assert f"{stem}.physical.png" in errors
 
 
+@pytest.mark.sweep
 def test_another_file_of_that_name_is_copied_first_and_an_equal_one_is_not(run):
     Path("r.physical.png").write_bytes(b"mine")
     assert "r.physical.png.bak" in run("-o", "r.md")[2]
@@ -137,6 +143,7 @@ def test_another_file_of_that_name_is_copied_first_and_an_equal_one_is_not(run):
     assert [path.read_bytes() for path in Path().glob("*.bak")] == [b"mine"]
 
 
+@pytest.mark.sweep
 def test_the_option_chooses_the_form(run):
     plain = run()[1]
     assert "```mermaid" in plain
@@ -150,6 +157,7 @@ def test_the_option_chooses_the_form(run):
     assert "-o" in errors
 
 
+@pytest.mark.sweep
 def test_without_a_renderer_the_block_stands_in_and_the_command_says_so(run, monkeypatch):
     monkeypatch.setattr(rendering, "renderer", lambda: "none")
     for form in ("files", "embedded"):
@@ -157,6 +165,7 @@ def test_without_a_renderer_the_block_stands_in_and_the_command_says_so(run, mon
         assert Path("r.md").read_text(encoding="utf-8") == run()[1]
 
 
+@pytest.mark.sweep
 def test_without_a_japanese_font_no_empty_boxes_are_sent(monkeypatch):
     monkeypatch.setattr(rendering, "japanese_glyphs", lambda: False)
     advice = advise(parse(SMALL).design, AS_OF)

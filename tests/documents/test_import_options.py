@@ -134,6 +134,7 @@ def test_an_obstacle_stays_until_an_inventory_shows_that_it_is_gone():
         assert machines(update(design, read_text(text), "en").design)["A"].obstacles == obstacles
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(15))
 def test_an_update_holds_exactly_the_new_machines_and_is_idempotent(seed):
     chance = random.Random(seed)

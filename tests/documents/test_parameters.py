@@ -54,6 +54,7 @@ def read(advice: Advice, fill: Filler, language: str = "en") -> list[dict[str, A
     return sites_of(build_plan(advice, language, found))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_filled_sheet_gives_the_plan_its_values(language: str) -> None:
     yokohama, okayama = read(advised(REFERENCE), usual({"prefix": "２４"}), language)
@@ -69,6 +70,7 @@ def test_a_filled_sheet_gives_the_plan_its_values(language: str) -> None:
     assert to_fill_in([yokohama, okayama]) == set()
 
 
+@pytest.mark.sweep
 def test_what_the_plan_needs_has_room_in_the_sheet() -> None:
     without_room = {}
     for seed in range(10):
@@ -169,6 +171,7 @@ def test_the_command_takes_a_filled_sheet(
     assert "is not a parameter sheet" in capsys.readouterr().err
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("changes", "cell", "reason"),
     [

@@ -347,6 +347,7 @@ def samples():
         yield recommended(random_estate(seed, 8, topology), AS_OF)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_rationale_keeps_the_form(language):
     for advice in samples():
@@ -367,6 +368,7 @@ def test_every_rationale_keeps_the_form(language):
         assert bool(captions) == (language == "ja")
 
 
+@pytest.mark.sweep
 def test_no_requirement_that_is_missed_is_absent_from_page_one():
     words = {"not-met": "Not met", "at-risk": "At risk", "unknown": "Unknown"}
     for advice in samples():
@@ -405,6 +407,7 @@ def test_a_recovery_site_that_the_advisor_picked_is_named_as_a_proposal():
     assert f"Recovering at {target} is our proposal" in report(advice, "en")
 
 
+@pytest.mark.sweep
 def test_direct_cables_and_a_running_controller_are_told_as_such():
     design = parse("""
     schema: 1

@@ -67,6 +67,7 @@ def example(name: str) -> Advice:
     return advise(example_design(name), AS_OF)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", ["ja", "en"])
 @pytest.mark.parametrize("design", ["reference", "yes", "unknown"])
 def test_two_sites_and_six_workloads_stay_readable(design: str, language: str) -> None:
@@ -140,6 +141,7 @@ REFUSED = {
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("name", REFUSED)
 def test_a_refusal_stands_first_with_its_reason_and_the_way_out(name: str) -> None:
     text, said = REFUSED[name]
@@ -234,6 +236,7 @@ def at_random(seed: int) -> Advice:
     return advise(unknown_at(design, asked_places(design)[seed::9]) if seed % 2 else design, AS_OF)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", ["ja", "en"])
 def test_any_design_is_told_and_nothing_said_is_lost(language: str) -> None:
     wrong = []
@@ -292,6 +295,7 @@ HOSTILE = [
 ]
 
 
+@pytest.mark.sweep
 def test_hostile_names_stay_text_everywhere() -> None:
     named = {f"W{number}": name for number, name in enumerate(HOSTILE)}
     lines = [f"  - {{name: {key}, site: SITE, product: print-server}}" for key in named]

@@ -31,6 +31,7 @@ def missed(text):
     }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("memory", "left", "use"), [(128, 384, 78), (64, 192, 155)])
 def test_the_verdict_stands_on_the_first_pages_with_the_remedy(memory, left, use):
     """37 machines of 8 GB take 296 GB; three hosts are left of four."""

@@ -40,6 +40,7 @@ def verdicts(table):
     return {method: re.split("[:.]", row["verdict"])[0] for method, row in table.items()}
 
 
+@pytest.mark.sweep
 @each("seed", range(3))
 def test_all_outputs_name_the_same_method(seed):
     design = random_design(seed)

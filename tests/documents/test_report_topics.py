@@ -47,6 +47,7 @@ TOPICS = [
 """Example, setting, what its value shows, and the records that its row cites."""
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_each_topic_of_the_guidance_stands_in_the_main_text_with_its_source(language):
     # The two small designs have their standard settings in the appendices.
@@ -114,6 +115,7 @@ def test_an_exception_names_who_approved_it_and_an_open_setting_what_it_depends_
     assert "Depends on" in row["Why"]
 
 
+@pytest.mark.sweep
 def test_more_branches_of_the_same_kinds_add_no_row():
     def sizes(count):
         text = report(recommended(parse("schema: 1\n" + branches(count)).design, AS_OF), "en")
@@ -122,6 +124,7 @@ def test_more_branches_of_the_same_kinds_add_no_row():
     assert sizes(5) == sizes(9)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("site", "absent"),
     [
@@ -203,6 +206,7 @@ def dangling(text):
     ]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_report_refers_to_nothing_that_it_does_not_contain(language):
     assert dangling("See Appendix C and list 2.") == ["2", "C"]

@@ -106,6 +106,7 @@ def longest(cell):
     return inf if cell.way.stays_down else cell.outage.worst
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(12))
 def test_a_part_that_stops_a_system_for_longer_than_a_host_is_on_page_one(seed):
     advice = random_advice(seed, 1 + seed * 5 % 20)
@@ -133,6 +134,7 @@ def test_screen_and_document_name_the_same_risks(seed):
     assert [name.removeprefix("Critical: ") for name in listed] == risk_names(advice, "en")
 
 
+@pytest.mark.sweep
 def test_what_an_update_removes_is_told_only_to_the_engineer():
     advice = advised(LAW_OFFICE)
     assert "KB5087539" not in report(advice, "en")

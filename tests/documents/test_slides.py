@@ -145,6 +145,7 @@ def test_a_design_without_sites_has_one_slide():
     assert len(slides_of(deck.slide_deck(advise(Design(), AS_OF), "en"))) == 1
 
 
+@pytest.mark.sweep
 def test_of_sites_that_are_built_alike_the_slides_show_one():
     design = parse(f"schema: 1\n{branches(4)}").design  # S1 and S3 have two hosts, S2 has one
     *shown, last = slides_of(deck.slide_deck(advise(design, AS_OF), "en"))

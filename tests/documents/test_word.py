@@ -58,6 +58,7 @@ def template() -> bytes:
     return changed.getvalue()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_a_word_document_says_what_the_report_says(language):
     content = document(language)
@@ -80,6 +81,7 @@ def test_a_word_document_says_what_the_report_says(language):
     assert len(set(opened(content).element.xpath(".//a:blip/@r:embed"))) == 6
 
 
+@pytest.mark.sweep
 def test_every_entry_of_the_contents_leads_to_a_heading():
     body = opened(document()).element.body
     places = {
@@ -99,6 +101,7 @@ def test_every_entry_of_the_contents_leads_to_a_heading():
     assert {place: places.get(place) for place in entries} == entries
 
 
+@pytest.mark.sweep
 def test_a_template_keeps_its_cover_and_gets_the_styles_that_it_lacks():
     made = opened(document(template=template()))
     assert made.paragraphs[0].text == COVER
@@ -119,6 +122,7 @@ def test_names_stay_text():
     assert cells[1:] == [visible(one) for one in HOSTILE_TEXTS]
 
 
+@pytest.mark.sweep
 def test_the_command_line_takes_a_template_for_word_alone(tmp_path, capsys):
     design = str(ROOT / "examples" / "two-workgroup-hosts-2022.yaml")
     good, bad, made = (tmp_path / one for one in ("a.dotx", "b.dotx", "c.docx"))
@@ -156,6 +160,7 @@ def saved(made):
     return target.getvalue()
 
 
+@pytest.mark.sweep
 def test_a_landscape_template_stays_landscape():
     made = docx.Document()
     page = made.sections[0]

@@ -38,6 +38,7 @@ def lines_of(told: str, file: str) -> list[str]:
     return lines
 
 
+@pytest.mark.sweep
 @each("case", BAD_INPUT, ids=lambda case: case.name)
 def test_it_is_told_with_its_place(case: BadInput) -> None:
     loaded = parse(case.content)
@@ -56,6 +57,7 @@ def test_it_is_told_with_its_place(case: BadInput) -> None:
         assert all(case.nearest in problem_text(told, language) for language in LANGUAGES)
 
 
+@pytest.mark.sweep
 @each("case", SOON_READ, ids=lambda case: case.name)
 def test_every_command_gives_2_and_a_line_for_each_problem(
     case: BadInput, tmp_path: Path, capsys: pytest.CaptureFixture[str]
@@ -83,6 +85,7 @@ def test_every_command_gives_2_and_a_line_for_each_problem(
     assert all(re.search("[Ee]xpected .*found|is empty", line) for line in english)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("name", "command"), [("alias bomb", "check"), ("UTF-32", "report"), ("near: key", "check")]
 )

@@ -85,6 +85,7 @@ def test_any_well_formed_yaml(content: object, flow: bool) -> None:
     comes_out_well(yaml.safe_dump(content, allow_unicode=True, default_flow_style=flow))
 
 
+@pytest.mark.sweep
 @small_budget
 @given(st.integers(0, 3000), st.sampled_from(["[", "{a: ", "- ", "? ", "{? ", "[[", "a:\n "]))
 def test_any_nesting(depth: int, opening: str) -> None:
@@ -210,6 +211,7 @@ LINES = [
 STARTS = ["", "[", "{", "a: ", "schema: 1\nsites:\n"]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("start", "line"),
     [

@@ -141,6 +141,7 @@ def designs(draw: st.DrawFn) -> Design:
     return define_missing(design)
 
 
+@pytest.mark.sweep
 @settings(max_examples=500 if FULL else 35, deadline=None, suppress_health_check=list(HealthCheck))
 @given(designs())
 def test_written_and_read_back_it_is_the_same_design(design: Design) -> None:
@@ -208,6 +209,7 @@ def test_the_small_design_is_a_good_one() -> None:
     assert parse(small().replace("\n", "\r\n")).design == parse(small()).design
 
 
+@pytest.mark.sweep
 def test_a_file_is_written_the_same_with_and_without_libyaml(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -250,6 +252,7 @@ def test_a_fault_in_the_table_of_machines_is_told_with_its_line() -> None:
     assert (problem.code, problem.line) == ("machines-heading", 11)
 
 
+@pytest.mark.sweep
 def test_machines_of_an_estate_fit_and_no_more() -> None:
     many = tuple(Machine(f"TYO-APPLICATION-{number:05}", 4, 16, 100) for number in range(20_001))
     site = Entity("A", {"host_release": "2022", "host_count": 16})

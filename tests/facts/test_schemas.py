@@ -133,6 +133,7 @@ def test_the_schema_of_designs_says_what_the_loader_says(
         assert (parse(json.dumps(data)).problems == ()) is good
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_advice_on_examples(path: Path) -> None:
     design = load(path).design
@@ -141,6 +142,7 @@ def test_advice_on_examples(path: Path) -> None:
     assert faults("advice", data) == []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", thinned(range(8), 3))
 def test_advice_on_random_designs(seed: int) -> None:
     design = random_design(seed)
@@ -175,6 +177,7 @@ def test_references_in_the_advice_lead_somewhere() -> None:
                 assert not rests or set(fact["reference"]) <= reasons | decisions | told
 
 
+@pytest.mark.sweep
 @each("path", TOPICS, ids=lambda path: path.stem)
 def test_guidance(path: Path) -> None:
     content = yaml.safe_load(path.read_text(encoding="utf-8"))
@@ -217,6 +220,7 @@ def test_a_damaged_record_is_refused(damage: dict[str, object]) -> None:
     assert faults("guidance", [{**good, **damage}]) != []
 
 
+@pytest.mark.sweep
 @each("rule", all_rules(), ids=lambda rule: rule.name)
 def test_rules(rule: Rule) -> None:
     data = rule_as_data(rule)

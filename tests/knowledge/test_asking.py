@@ -73,6 +73,7 @@ def test_what_is_far_is_found_through_the_stages_between() -> None:
     assert "disk_format" not in distances
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 @each("asked", all_questions(), ids=lambda one: f"{one.entity}-{one.id}")
 def test_no_question_lacks_a_reason(asked: Question, language: str) -> None:
@@ -98,6 +99,7 @@ def test_a_rule_that_reads_an_answer_gives_it_another_reason() -> None:
     assert ("decision", "disk_format", 1) in {(one.kind, one.name, one.distance) for one in found}
 
 
+@pytest.mark.sweep
 def test_no_reason_is_missing_that_some_advice_rests_on(full: bool) -> None:
     """Whatever an advice rests on an answer must be among what the question is asked for."""
     known: dict[tuple[str, str], set[str]] = {}
@@ -181,6 +183,7 @@ def test_it_is_said_in_japanese_too(given: Mapping[str, Value], question: str, w
     )
 
 
+@pytest.mark.sweep
 def test_every_question_is_asked_or_has_a_reason_not_to_be() -> None:
     for design in (scenario.design for scenario in scenarios()):
         for one in design.workloads:

@@ -126,6 +126,7 @@ def outcomes(weights: Weights) -> Iterator[Weights]:
             yield Weights(weights.firm_levels + levels, (), weights.firm_merits + merits, 0)
 
 
+@pytest.mark.sweep
 @settings(max_examples=300, deadline=None)
 @given(RACES, st.sets(st.sampled_from("abcd"), max_size=1))
 def test_what_is_firm_stays_however_the_open_turns_out(

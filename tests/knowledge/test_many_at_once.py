@@ -45,6 +45,7 @@ def told(design: Design) -> bytes:
     return json.dumps(as_data(advise(design, AS_OF)), ensure_ascii=False).encode()
 
 
+@pytest.mark.sweep
 def test_sixteen_at_once_are_told_what_each_alone_is_told() -> None:
     designs = [random_design(seed, workloads=3) for seed in range(100, 100 + THREADS)]
     alone = []
@@ -223,6 +224,7 @@ def named(design: Design, mark: str) -> Design:
     )
 
 
+@pytest.mark.sweep
 @pytest.mark.usefixtures("nothing_weighed")
 def test_two_sessions_in_turn_share_nothing() -> None:
     design = example("reference-design-2022")
@@ -294,6 +296,7 @@ def marked() -> list[str]:
     ]
 
 
+@pytest.mark.sweep
 @pytest.mark.usefixtures("nothing_weighed")
 def test_nothing_of_a_session_is_left_in_any_module() -> None:
     import_module("screens.streamlit_support.allowed_hosts")  # it uses what Streamlit uses, too
@@ -308,6 +311,7 @@ def test_nothing_of_a_session_is_left_in_any_module() -> None:
     assert marked() == []
 
 
+@pytest.mark.sweep
 def test_a_name_left_behind_would_be_found() -> None:
     from knowledge.reasoning.inference import subject_builder as subjects
     from knowledge.reasoning.inference import workload_traits as traits

@@ -117,6 +117,7 @@ def test_replica_of_a_domain_controller_depends_on_its_guest():
     assert levels == ["not-supported", "supported", "conditional"]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("host", "guest"), PLATFORMS)
 def test_every_statement_is_short_and_as_sure_as_its_record(host, guest):
     for support in {support for *_, support in statements(host, guest)}:
@@ -169,6 +170,7 @@ def contradictions(host, guest):
             yield name_of(workload), method, remote, support.level.value, option.high.value
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("host", "guest"), PLATFORMS[1::2])
 def test_no_statement_contradicts_the_rules(host, guest):
     assert list(contradictions(host, guest)) == []

@@ -3,6 +3,8 @@
 from collections import Counter
 from collections.abc import Iterator
 
+import pytest
+
 from facts.answers import ASSUMED
 from knowledge.advice import Advice, DecisionTaken, Fact
 from knowledge.decisions import DECISIONS
@@ -66,6 +68,7 @@ def faults_of_findings(advice: Advice) -> Iterator[str]:
                 yield f"{one.id} of {one.name}: critical, and only assumed"
 
 
+@pytest.mark.sweep
 def test_no_design_contradicts_itself() -> None:
     seen: Counter[str] = Counter()
     faults = []

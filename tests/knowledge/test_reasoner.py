@@ -68,15 +68,18 @@ def test_plain_experta_does_not_agree() -> None:
     assert counted("depth", 100, 0) > 0
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("hash_seed", [0, 1, 2, 3])
 def test_rule_whose_not_has_become_false_does_not_fire(hash_seed: int) -> None:
     assert counted("exact", "stale", hash_seed) == 0
 
 
+@pytest.mark.sweep
 def test_plain_experta_fires_it() -> None:
     assert sum(counted("depth", "stale", hash_seed) for hash_seed in range(4)) > 0
 
 
+@pytest.mark.sweep
 def test_clips_concludes_the_same_from_the_rules_of_the_advisor() -> None:
     facts = facts_of(sorted((ROOT / "examples").glob("*.yaml")))
     found = {
@@ -127,6 +130,7 @@ def test_what_is_remembered_of_a_value_is_forgotten_with_the_runs(
     assert [derivation.held for derivation in reasoner.run({"a": "no"})] == ["sure", "maybe"]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("group", groups(4))
 def test_sure_is_sure_and_what_is_not_maybe_is_never(group: int, full: bool) -> None:
     bases = 400 if full else 100

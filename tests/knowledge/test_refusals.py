@@ -69,6 +69,7 @@ WAYS = {
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("site", "workload", "refused", "way"), WAYS.values(), ids=WAYS)
 def test_the_plainest_way_out_comes_first(
     site: str, workload: str, refused: str, way: dict[str, str | int]
@@ -254,6 +255,7 @@ TOLD = {
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("site", "workload", "reason", "remedy", "never"), TOLD.values(), ids=TOLD)
 def test_one_refusal_gives_the_reason_against_what_was_asked_and_a_remedy(
     site, workload, reason, remedy, never

@@ -99,6 +99,7 @@ def test_fewer_hosts_need_fewer_switch_ports():
     assert (fewer["server"], fewer["switch-port"]) == (2, 8)
 
 
+@pytest.mark.sweep
 def test_largest_inventory_with_ten_signatures_is_readable():
     system = "Microsoft Windows Server 2022 (64-bit)"
     machines = (Machine(f"server-{n}", 2, 8, 100, 50, system=system) for n in range(20_000))

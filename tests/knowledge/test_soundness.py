@@ -111,6 +111,7 @@ def faults_of(
         yield from noted_faults(open_advice, complete, seen)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("group", groups(GROUPS))
 def test_firm_verdicts_hold_for_every_value_of_what_is_unknown(group: int, full: bool) -> None:
     designs = 100 if full else 12
@@ -128,6 +129,7 @@ def test_firm_verdicts_hold_for_every_value_of_what_is_unknown(group: int, full:
     assert seen["firm verdicts"] < seen["verdicts"]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("group", groups(4))
 def test_firm_verdicts_hold_with_many_answers_unknown(group: int, full: bool) -> None:
     """More than can be completed in every way: completions drawn at random."""

@@ -65,6 +65,7 @@ def test_a_trivial_workload_hides_no_risk_and_changes_no_method(seed):
     check_undisturbed(before, advise(with_trivial_workload(design), AS_OF, before))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("seed", "topology"), [*enumerate(TOPOLOGIES)])
 def test_nor_does_it_where_the_architecture_is_proposed(seed, topology):
     design = random_estate(seed, 6, topology)
@@ -102,6 +103,7 @@ def is_named(advice, text, point, value):
     return any((row.workload, row.required) == (point.label, value) for row in assessment.rows)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", [1, 10])
 def test_every_stated_answer_changes_the_result_or_is_in_the_main_text(seed):
     advice = advise(random_design(seed, workloads=2), AS_OF)

@@ -121,6 +121,7 @@ def telling(trials: Trials, decision: DecisionTaken, source: random.Random) -> l
     return list(dict.fromkeys([*few(relevant, source, first), source.choice(points)]))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("group", groups(GROUPS))
 def test_what_is_proposed_lifts_and_nothing_smaller_is_missing(group: int) -> None:
     seen: Counter[str] = Counter()
@@ -193,6 +194,7 @@ def test_where_nothing_helps_no_change_of_one_or_two_answers_does(group: int) ->
     assert seen["not known"] > 0
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("group", groups(GROUPS))
 def test_each_flip_flips_and_none_is_missing(group: int) -> None:
     seen: Counter[str] = Counter()

@@ -73,6 +73,7 @@ def absent_in(reads: Iterable[Read]) -> list[Nothing]:
     return list(dict.fromkeys(found))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("name", NAMES)
 def test_every_chain_ends_in_answers_tables_or_what_nothing_says(name: str) -> None:
     for one in facts_behind(name):
@@ -84,6 +85,7 @@ def test_every_chain_ends_in_answers_tables_or_what_nothing_says(name: str) -> N
             assert not isinstance(one.links[0], More)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("name", NAMES)
 def test_what_is_absent_is_absent_because_of_the_facts_told(name: str) -> None:
     """Every rule that would have drawn the conclusion asks for another value of one of them."""
@@ -165,6 +167,7 @@ def test_each_criterion_is_named_where_it_decides() -> None:
     assert {lost(nowhere, copies, one.id) for one in copies.options} == {Lost("unacceptable", "")}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("name", NAMES)
 def test_every_option_not_chosen_says_what_it_lost_by(name: str) -> None:
     advice = advice_on(name)

@@ -254,6 +254,7 @@ def test_every_problem_that_facts_raise_has_words() -> None:
 LOOKUPS = ("phrase", "ui_text", "text")
 
 
+@pytest.mark.sweep
 def test_no_key_is_used_that_has_no_words() -> None:
     """Keys that stand in the code as they are; those put together are met by the other tests."""
     used = {}

@@ -144,6 +144,7 @@ def test_the_seeds_meet_every_method():
     assert {system.method for briefing in briefings for system in briefing.systems} == set(Method)
 
 
+@pytest.mark.sweep
 @each("seed", SEEDS)
 def test_each_system_is_in_one_row_whose_ways_figures_and_marks_hold(seed):
     for language in LANGUAGES:
@@ -193,6 +194,7 @@ def test_a_restore_that_needs_new_hosts_is_never_green(language, survives, stand
     assert f"| {mark} |" in plain(markdown(at))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("seed", "language"), [(4, "en"), (8, "ja")])
 def test_the_status_and_the_requirements_lead_with_the_first_miss(seed, language):
     at = opened(language, random_systems(seed, 8), "overview", answers=False)

@@ -39,6 +39,7 @@ def growths(design):
     return [site.answers.get("growth_percent") for site in design.sites]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("step", ["fixed", "follow-up"])
 def test_one_growth_serves_all_sites(step):
     at = opened("en", DEPOTS, step, answers=False)
@@ -76,6 +77,7 @@ def test_what_is_owned_is_asked_once_and_in_one_box():
     assert [site.answers.get("existing.storage") for site in design_of(at).sites] == ["yes", None]
 
 
+@pytest.mark.sweep
 def test_new_storage_shows_its_use_apart_from_its_planned_free_space():
     advice = recommended(HOSPITAL, AS_OF)
     briefing = briefing_of(advice)

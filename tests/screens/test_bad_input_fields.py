@@ -104,6 +104,7 @@ def taken(state: State, place: Place, question: Question, text: str) -> Problem 
     return result
 
 
+@pytest.mark.sweep
 @each("asked", ASKED, ids=lambda entry: f"{entry[0].entity}-{entry[1].id}")
 def test_whatever_is_typed_is_refused_or_harmless(
     asked: tuple[Place, Question], state: State
@@ -163,6 +164,7 @@ def test_numbers_durations_and_dates_are_refused_by_what_they_should_be(
             assert problem.path == question.label["en"]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("place", entity_places(DESIGN), ids=lambda place: place.names[0])
 def test_names_take_every_hostile_text_and_no_control(place: Place) -> None:
     places = entity_places(DESIGN)
@@ -213,6 +215,7 @@ def test_a_second_copy_goes_when_its_workload_moves_there(state: State) -> None:
 # --- through the page itself
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_page_takes_hostile_names_and_shows_what_it_refuses(language: str) -> None:
     at = opened(language, DESIGN, unfold=True)
@@ -236,6 +239,7 @@ def test_the_page_takes_hostile_names_and_shows_what_it_refuses(language: str) -
     assert design_of(at).answers["as_of"] == DESIGN.answers["as_of"]
 
 
+@pytest.mark.sweep
 def test_the_page_takes_hostile_names_of_sites_and_workloads() -> None:
     at = opened("ja", DESIGN)
     for place, text in zip(entity_places(DESIGN), NAMES, strict=True):
@@ -247,6 +251,7 @@ def test_the_page_takes_hostile_names_of_sites_and_workloads() -> None:
     assert not at.error
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("text", ["nonsense", "5 fortnights", "9" * 5000, "<script>"])
 def test_the_page_says_what_a_duration_is(text: str) -> None:
     at = opened("en", DESIGN, unfold=True)

@@ -53,6 +53,7 @@ def problems_shown(at: AppTest) -> list[str]:
     return [first, *lines]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_an_upload_is_refused_and_the_draft_stays(language: str) -> None:
     before = example("two-workgroup-hosts-2022")
@@ -77,6 +78,7 @@ def test_the_list_of_cases_knows_those_that_go_through_the_page() -> None:
     assert set(THROUGH_THE_PAGE) <= {bad.name for bad in BAD_INPUT}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 @each("case", SOON_READ, ids=lambda case: case.name)
 def test_what_the_page_says_of_it_is_text(case: BadInput, language: str) -> None:
@@ -104,6 +106,7 @@ def written(file: object, unanswered: object = ()) -> str:
     return json.dumps({"file": file, "unanswered": unanswered})
 
 
+@pytest.mark.sweep
 @each("case", SOON_READ, ids=lambda case: case.name)
 def test_a_draft_with_bad_input_is_no_draft(case: BadInput) -> None:
     text = case.content.decode("utf-8", "replace")

@@ -43,6 +43,7 @@ def afresh(at):
     return recommended(parse(write(design_of(at))).design, at.session_state["advice"].as_of)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_hospital_keeps_its_availability_group_by_the_primary_button(language):
     at = opened(language, HOSPITAL, "overview", answers=False)
@@ -58,6 +59,7 @@ def test_the_hospital_keeps_its_availability_group_by_the_primary_button(languag
     assert design_of(at.button(key="applied-undo").click().run()) == HOSPITAL
 
 
+@pytest.mark.sweep
 def test_the_group_can_be_dropped_and_cancelling_changes_nothing():
     at = take(opened("en", HOSPITAL, "overview", answers=False), "cure-apply", "offer-cancel")
     assert design_of(at) is HOSPITAL
@@ -73,6 +75,7 @@ def test_where_only_cancelling_keeps_the_protection_that_is_the_primary_button()
     assert dialog_buttons(at) == {"offer-cancel": "primary", "offer-apply": "secondary"}
 
 
+@pytest.mark.sweep
 def test_an_offer_ends_when_the_design_changes_behind_it():
     at = opened("en", HOSPITAL, "overview", answers=False)
     at.button(key="cure-apply").click().run()
@@ -80,6 +83,7 @@ def test_an_offer_ends_when_the_design_changes_behind_it():
     assert not dialog_buttons(at.run())
 
 
+@pytest.mark.sweep
 def test_a_name_stays_text_in_the_table():
     workloads = tuple(
         replace(workload, name="<img src=x>", machines=())
@@ -100,6 +104,7 @@ def result(advice):
     return briefing.standing, briefing.systems, assessment.rows, assessment.order, risks
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "seed", [pytest.param(seed, marks=[pytest.mark.slow] * (seed >= 3)) for seed in range(12)]
 )

@@ -114,6 +114,7 @@ def test_bulk_edit_refuses_a_cycle_and_removes_references():
     assert graph(design_of(at)) == {"WEB": ["APP"]}
 
 
+@pytest.mark.sweep
 def test_the_questions_on_guest_groups_are_asked():
     group = {"product": "sql-server", "deployment": "ag", "survive.site": "yes"}
     at = opened("en", one_site(SQL=group), unfold=True)

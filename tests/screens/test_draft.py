@@ -156,6 +156,7 @@ def test_what_cannot_be_mended_is_left_as_it_is(text: str) -> None:
     assert result.file in (text, "")
 
 
+@pytest.mark.sweep
 @each("case", SOON_READ, ids=lambda case: case.name)
 def test_bad_input_as_a_draft_ends_in_problems_or_a_design(case: BadInput) -> None:
     """As an earlier version kept it and as it is kept today, in turn."""

@@ -40,6 +40,7 @@ from tests.support.screen_driver import (
 MARK = "Zaphod"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_every_screen_of_every_example(path: Path, language: str) -> None:
@@ -75,6 +76,7 @@ def press(at: AppTest, name: str) -> None:
     assert not at.exception
 
 
+@pytest.mark.sweep
 def test_undo_and_redo_go_through_every_change() -> None:
     at = opened("en")
     assert at.button(key="undo-button").disabled
@@ -133,6 +135,7 @@ def marked() -> Any:
     return answered(design, WHOLE, by_id("design")["project"], MARK)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("tab", thinned((*_SCREENS, GRID), 2))
 def test_after_clearing_the_server_knows_nothing_of_the_design(tab: str) -> None:
     at = opened("en", marked(), tab, unfold=True)
@@ -159,6 +162,7 @@ def test_no_file_is_written_before_somebody_asks(monkeypatch: pytest.MonkeyPatch
     assert "download-word" in {button.key for button in at.download_button}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_what_is_downloaded(language: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """Name and content of every file, made by the functions that the buttons are given."""

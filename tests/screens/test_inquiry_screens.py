@@ -168,6 +168,7 @@ def test_findings_and_tasks_tell_what_they_rest_on(language: str) -> None:
 # --- what would have to change ---
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_change_is_proposed_applied_with_one_click_and_taken_back(language: str) -> None:
     """One host makes no cluster: two make one, and nothing less does."""
@@ -190,6 +191,7 @@ def test_a_change_is_proposed_applied_with_one_click_and_taken_back(language: st
     assert "applied-undo" not in [button.key for button in at.main.button]
 
 
+@pytest.mark.sweep
 def test_redo_tells_again_what_was_applied_and_another_answer_ends_it() -> None:
     at = site(host_count=1)
     open_part(at, CLUSTER, f"change\n{CLUSTER}")
@@ -203,6 +205,7 @@ def test_redo_tells_again_what_was_applied_and_another_answer_ends_it() -> None:
     assert "**Change applied.**" not in text_of(at)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_where_nothing_helps_it_is_said_how_that_is_known(
     language: str, monkeypatch: pytest.MonkeyPatch
@@ -268,6 +271,7 @@ def test_an_undetermined_option_can_be_asked_about() -> None:
 # --- what choices hang on ---
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_assumptions_that_turn_a_choice_are_told_for_the_whole_design(language: str) -> None:
     at = opened(language, example("fci-on-vhd-set-2019"), "hand-over")
@@ -286,6 +290,7 @@ def test_the_assumptions_that_turn_a_choice_are_told_for_the_whole_design(langua
 # --- what it costs ---
 
 
+@pytest.mark.sweep
 def test_nothing_is_searched_before_it_is_opened(monkeypatch: pytest.MonkeyPatch) -> None:
     def never(*_: object) -> None:
         raise AssertionError("nobody asked")
@@ -323,6 +328,7 @@ def test_what_takes_long_is_closed_by_the_next_answer(monkeypatch: pytest.Monkey
     assert asked == ["host-cluster"] * 2
 
 
+@pytest.mark.sweep
 def test_a_way_can_be_applied_while_the_search_goes_on(monkeypatch):
     search = Inquiries.lifts
 

@@ -18,6 +18,7 @@ def click(at, prefix):
     return misses(recommended(design_of(at), AS_OF))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("view", "button"), [("overview", "cure-apply"), ("why", "method-remedy")])
 def test_a_method_is_applied_as_the_cure_and_undone(view, button):
     design = stated("product: other, tolerated: {outage: 2 min}")
@@ -36,6 +37,7 @@ def test_a_stretched_cluster_is_offered_beside_a_refusal():
     assert click(at, "cure-apply") == []
 
 
+@pytest.mark.sweep
 def test_a_cure_adds_one_recovery_site_for_like_workloads_in_the_users_language():
     design = stated("product: other, disaster: {outage: 1 h}", names=("W", "X"))
     at = opened("ja", design, "overview")

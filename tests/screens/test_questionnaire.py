@@ -73,6 +73,7 @@ def questions_asked(design: Design) -> Iterator[tuple[Question, tuple[str, ...]]
                 yield resolved.question, (*(place or ("design",)), name)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_every_question_that_is_asked_is_shown_and_no_other(path: Path, language: str) -> None:
@@ -127,6 +128,7 @@ def test_closed_parts_are_not_built() -> None:
     }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_whoever_does_not_know_can_say_so(language: str) -> None:
     design = example("fci-on-vhd-set-2019")
@@ -163,6 +165,7 @@ def test_a_question_appears_and_goes_with_its_condition() -> None:
     assert asking(at, edition).value == "datacenter", "an answer not asked for is kept"
 
 
+@pytest.mark.sweep
 def test_a_changed_early_answer_keeps_the_later_ones() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
     product = key("en", "product", "workload", "SQL")
@@ -174,6 +177,7 @@ def test_a_changed_early_answer_keeps_the_later_ones() -> None:
     assert asking(at, key("en", "deployment", "workload", "SQL")).value == "fci"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("language", "mark"), [("en", "assumed: Yes"), ("ja", "仮定: はい")])
 def test_what_is_assumed_is_marked(language: str, mark: str) -> None:
     at = opened(language, unfold=True)
@@ -204,6 +208,7 @@ def test_renaming_a_site_takes_everything_along() -> None:
     assert {workload.answers["site"] for workload in design_of(at).workloads} == {"Head office"}
 
 
+@pytest.mark.sweep
 def test_sites_come_with_links_and_go_with_them() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
     at.button(key="add-site").click().run()
@@ -222,6 +227,7 @@ def test_sites_come_with_links_and_go_with_them() -> None:
         asking(at, trust)
 
 
+@pytest.mark.sweep
 def test_a_workload_can_be_added_copied_and_removed() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"))
     at.button(key="workload\nSQL\ncopy").click().run()
@@ -236,6 +242,7 @@ def test_a_workload_can_be_added_copied_and_removed() -> None:
         at.button(key="workload\nWorkload 4\nremove")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("path", open_design.EXAMPLES, ids=lambda path: path.stem)
 def test_an_example_can_be_opened(path: Path) -> None:
     at = opened("ja")
@@ -298,6 +305,7 @@ def test_what_is_typed_wrongly_stays_with_the_reason() -> None:
     assert design_of(at).answers["as_of"] == "2026-12-01"
 
 
+@pytest.mark.sweep
 def test_a_list_has_one_way_to_say_nothing() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
     answer(at, key("en", "adapters_speed", "site", "Main"), "from-10")

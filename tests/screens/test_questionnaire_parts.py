@@ -70,6 +70,7 @@ def test_the_networks_of_a_site_are_asked_apart(language: str) -> None:
         assert name[:1].upper() + name[1:] in names
 
 
+@pytest.mark.sweep
 def test_a_planned_network_asks_for_redundancy_role_and_metric() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
     plan = key("en", "networks.csv.plan", "site", "Main")
@@ -125,6 +126,7 @@ def unknown_host_failure() -> Design:
     return replace(design, workloads=(changed, *others))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("language", "assumed", "unknown", "required"),
     [
@@ -213,7 +215,7 @@ def test_what_is_not_asked_is_counted_and_stays_open_when_the_count_changes() ->
     assert f"Not asked ({count - 1})" in [expander.label for expander in at.sidebar.expander]
     text = plain(markdown(at))
     assert "**Persistent reservations of the shared SAS**" in text, "still open"
-    assert at.selectbox(key("en", "host_edition", "site", "Main")).value == "datacenter"
+    assert asking(at, key("en", "host_edition", "site", "Main")).value == "datacenter"
     assert "**Persistent reservations of the iSCSI storage**" not in text
 
 

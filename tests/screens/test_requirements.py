@@ -39,6 +39,7 @@ def choose_first(at):
     assert not at.exception
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize(
     ("rto", "status", "colour"),
@@ -101,6 +102,7 @@ def test_a_proposal_is_shown_where_the_hosts_are_settled():
     )
 
 
+@pytest.mark.sweep
 def test_a_shortage_after_taking_a_variant_is_at_the_top():
     at = opened("en", parse(OPEN).design, "architecture", unfold=True)
     take(at, "take\n1")
@@ -131,6 +133,7 @@ def test_the_overview_names_three_risks():
     assert "not encrypted" not in text
 
 
+@pytest.mark.sweep
 def test_the_overview_asks_which_machine_holds_iscsi_disks():
     at = opened("en", stated("3"), "overview")
     (field,) = (box for box in (*at.selectbox, *at.radio) if "second_copy.data" in str(box.key))

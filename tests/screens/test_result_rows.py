@@ -97,6 +97,7 @@ def test_the_reason_for_a_second_database_server_is_its_requirement():
     assert "](https://learn.microsoft.com" in text
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("row", "screen", "heading"),
     [
@@ -115,6 +116,7 @@ def test_a_row_leads_to_the_place_that_explains_it(row, screen, heading):
     assert heading in plain(markdown(at))
 
 
+@pytest.mark.sweep
 def test_names_stay_text_in_the_reasons():
     name = ":red[x] **$a$"
     design = renamed(
@@ -199,6 +201,7 @@ def test_many_clusters_are_summed_up_by_site():
     assert "**A**: 3 clusters of 2 + 3 + 4 hosts" in text
 
 
+@pytest.mark.sweep
 def test_an_assumed_daily_change_that_decides_is_asked_first():
     path = Path(__file__).parents[1] / "knowledge/assessment/recovery_designs/hospital.yaml"
     design = parse(path.read_text(encoding="utf-8")).design

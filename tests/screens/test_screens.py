@@ -39,6 +39,7 @@ HOSTILE = (
 )
 
 
+@pytest.mark.sweep
 def test_the_recommendation_follows_each_answer_at_once() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), "overview", unfold=True)
     clustered = "VMs on a host cluster at Main (3 hosts, Windows Server 2019, FC-SAN)."
@@ -48,6 +49,7 @@ def test_the_recommendation_follows_each_answer_at_once() -> None:
     assert clustered not in markdown(at)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_the_language_can_be_switched_without_losing_an_answer(path: Path) -> None:
     design = example(path.stem)
@@ -68,6 +70,7 @@ def test_the_language_is_the_browsers_at_first() -> None:
     assert "Hyper-V HA design advisor" in markdown(opened("en"))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_every_option_is_shown_with_its_verdict_in_words(path: Path, language: str) -> None:
@@ -119,6 +122,7 @@ def test_a_conflict_shows_both_sides() -> None:
         assert plain(guidance()[side].text["en"]) in shown
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_hostile_names_stay_text_everywhere(language: str) -> None:
     design = example("fci-on-vhd-set-2019")
@@ -147,6 +151,7 @@ def assert_nothing_is_alive(at: AppTest) -> int:
     return len(met)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "seed", [*range(4), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(4, 8))]
 )

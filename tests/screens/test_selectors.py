@@ -5,6 +5,7 @@ import re
 from importlib.metadata import version
 from pathlib import Path
 
+import pytest
 import streamlit
 
 ROOT = Path(__file__).parents[2]
@@ -52,6 +53,7 @@ def unknown_keys(text, beginnings):
             yield key
 
 
+@pytest.mark.sweep
 def test_every_name_of_streamlit_exists_in_its_front_end():
     words = streamlit_words()
     planted = '.stMain [data-testid="stGone"], [data-baseweb], [data-testid^=stSide], .stSide'

@@ -48,6 +48,7 @@ def at_needs():
     return press(opened("en", LISTED, "locations", answers=False), "step-next")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_looking_at_every_screen_and_row_changes_nothing(language):
     design = example("fci-on-vhd-set-2019")
@@ -227,6 +228,7 @@ def test_a_host_catalogue_is_checked_kept_and_taken_back():
     assert design_of(press(at, "host-models-reset")) == LISTED
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("design", [None, Design(), Design(sites=LISTED.sites)])
 def test_every_screen_opens_without_machines(design):
     at = opened("en", design, "machines", answers=False)

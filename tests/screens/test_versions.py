@@ -32,6 +32,7 @@ TODAY = datetime.date.today().isoformat()
 FCI = example("fci-on-vhd-set-2019")
 
 
+@pytest.mark.sweep
 def test_a_version_is_signed_and_the_overview_tells_later_what_is_different() -> None:
     at = opened("en", FCI, "hand-over")
     at.button(key="open-sign").click().run()
@@ -70,6 +71,7 @@ def test_hosts_of_another_release_are_compared_with_the_way_there(language: str)
     assert "Windows Server 2025" in text
 
 
+@pytest.mark.sweep
 def test_an_option_is_taken_all_the_same_and_given_up_again() -> None:
     at = opened("en", FCI, details=True)
     look_at(at, MAIN)
@@ -96,6 +98,7 @@ def test_an_option_is_taken_all_the_same_and_given_up_again() -> None:
     assert design_of(at).site("Main").overrides == ()
 
 
+@pytest.mark.sweep
 def test_a_ground_noted_on_the_screen_is_the_present_one() -> None:
     """Else each override would be said to have lost its ground at once."""
     at = opened("en", FCI, details=True)
@@ -116,6 +119,7 @@ def test_signed_versions_and_overrides_outlive_an_answer() -> None:
     assert design_of(at) == design
 
 
+@pytest.mark.sweep
 def test_what_is_compared_can_be_downloaded(monkeypatch: pytest.MonkeyPatch) -> None:
     files = {}
     monkeypatch.setattr(

@@ -60,6 +60,7 @@ def shown(at):
     return [*texts, *(box.label for box in at.expander)]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "stem",
     [pytest.param("reference-design-2022", marks=pytest.mark.slow), "two-workgroup-hosts-2022"],

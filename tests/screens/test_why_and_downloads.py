@@ -1,5 +1,7 @@
 """The screens show chains with one verdict, one notice of change, and the Markdown first."""
 
+import pytest
+
 from documents.illustrated import embedded
 from knowledge.search.changes import at_site, changed
 from knowledge.search.comparison.signing import signed
@@ -57,6 +59,7 @@ def test_one_notice_of_change_is_shown_at_a_time():
     assert notices() == ["last"]
 
 
+@pytest.mark.sweep
 def test_the_markdown_comes_first_and_names_the_file_with_all_parts(monkeypatch):
     buttons = {}
     monkeypatch.setattr(

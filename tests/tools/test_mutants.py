@@ -32,6 +32,7 @@ def drawn_today() -> list[Mutant]:
     return drawn(all_mutants())
 
 
+@pytest.mark.sweep
 def test_every_kind_and_every_topic_has_its_mutants() -> None:
     assert len(drawn_today()) >= 40
     assert {mutant.topic for mutant in drawn_today()} == {*topics()}
@@ -40,6 +41,7 @@ def test_every_kind_and_every_topic_has_its_mutants() -> None:
     assert len({mutant.id for mutant in all_mutants()}) == len(all_mutants())
 
 
+@pytest.mark.sweep
 def test_a_mutant_is_another_rule_base_and_the_same_each_time() -> None:
     base = present()
     for mutant in drawn_today():
@@ -70,6 +72,7 @@ def test_the_baseline_excuses_findings_but_no_verdicts(monkeypatch, tmp_path) ->
     assert known.BASELINE.read_text(encoding="utf-8").startswith("# 1 survivors")
 
 
+@pytest.mark.sweep
 def test_a_circle_of_findings_is_named_although_it_cannot_be_run() -> None:
     circles = (mutant for mutant in all_mutants() if mutant.kind == "circle added")
     mutant = next(mutant for mutant in circles if mutant.added[0].then[0].kind == "Finding")

@@ -117,6 +117,7 @@ def test_rows_of_two_sites_hold_every_pair() -> None:
     assert held == possible > 200_000
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "space",
     [spaces()[0], pytest.param(spaces()[1], marks=pytest.mark.slow)],
@@ -390,6 +391,7 @@ def test_a_rule_that_never_fires() -> None:
     assert ("planted",) in of_kind(never_fired(base, seen), "dead")
 
 
+@pytest.mark.sweep
 def test_a_gap_and_the_smallest_design_that_shows_it() -> None:
     base = without("management_network_is_needed")
     claimed = ("network.management", "own-network")

@@ -257,6 +257,7 @@ def limited(seed):
     return answered(random_systems(seed), lambda _: new, limits)
 
 
+@pytest.mark.sweep
 @each("seed", range(12))
 def test_a_proposed_backup_meets_the_limits_from_which_it_was_derived(seed):
     assessment = assessment_of(advise(limited(seed), AS_OF))
@@ -268,6 +269,7 @@ def test_a_proposed_backup_meets_the_limits_from_which_it_was_derived(seed):
             assert row.status == "met", row
 
 
+@pytest.mark.sweep
 @each("seed", range(6))
 def test_more_data_or_longer_retention_never_makes_a_store_smaller(seed):
     design, source = limited(seed), random.Random(seed)

@@ -288,6 +288,7 @@ def test_more_hosts_replicas_and_sites_never_help(seed):
     assert_no_better(design, replace(larger, sites=(*larger.sites, vault)))
 
 
+@pytest.mark.sweep
 @each("seed", range(6))
 def test_more_data_or_less_throughput_never_shortens_a_restore(seed):
     design, source = backed_up(seed), random.Random(seed)

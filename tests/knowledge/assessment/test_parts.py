@@ -246,6 +246,7 @@ def test_a_third_copy_without_room_is_not_met(third, reason):
     assert result.exit_status == 1
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("site", "gpu", "count"),
     [
@@ -305,6 +306,7 @@ def test_a_usb_device_server_stands_wherever_its_machine_may_run(sites, needs, p
 CONTROLLER = {"product": "ad-domain-controller", "processors": 2}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("third", "controller", "added", "reasons"),
     [
@@ -395,6 +397,7 @@ def without(result, *gone):
     return evaluate(replace(result.blueprint, infrastructure=tuple(kept)))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(14))
 def test_every_part_is_accounted_for_and_missed_when_removed(seed):
     result = random_assessment(seed)

@@ -56,6 +56,7 @@ NO_STORAGE = dict.fromkeys(("fc-san", "iscsi", "shared-sas", "smb3", "s2d"), "no
 RUNNING = {"standing": "yes", "host_count": 3, "shared_storage": {"fc-san": "yes"}}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("name", "changes", "status"),
     [
@@ -154,6 +155,7 @@ def test_a_line_is_ordered_or_missing_but_never_both(changes, ordered):
     assert ("replica_mbps" in missing) != ordered
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_an_assumed_change_is_a_marked_range_wherever_the_bandwidth_shows(language):
     result = judged("hospital")
@@ -169,6 +171,7 @@ def test_an_assumed_change_is_a_marked_range_wherever_the_bandwidth_shows(langua
     assert not bare
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("name", "changes", "status"),
     [
@@ -213,6 +216,7 @@ def test_what_a_lagging_partner_loses_when_a_host_fails(group, site, status, rea
     assert (row.status, row.reason) == (status, reason)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(28))
 def test_a_redundant_member_with_room_worsens_no_row_unless_the_row_says_why(seed):
     pick = random.Random(seed).choice

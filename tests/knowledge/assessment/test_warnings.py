@@ -77,6 +77,7 @@ def test_every_effect_and_every_judging_row_has_a_case():
     assert not [case for case in CASES if case["finding"] in effects() and "twin" not in case]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case["finding"])
 def test_the_row_is_lowered_and_that_of_the_twin_is_met(case):
     *about, status = case["row"].split()

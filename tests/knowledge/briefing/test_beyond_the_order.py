@@ -117,15 +117,19 @@ def test_an_off_site_backup_is_not_called_a_second_site():
     assert "拠点" not in assumption_text(blueprint, assumed, "ja")
 
 
+@pytest.mark.sweep
 def test_the_screen_counts_the_controller_that_is_added_at_a_plant():
     design = designed(
-        others="- {name: Plant, host_release: 2025, host_count: 2, shared_storage: {iscsi: yes}}",
+        others="- {name: Plant, host_release: 2025, host_count: 2, shared_storage: {iscsi: yes},"
+        " host_memory: 128}",
         workload="product: ad-domain-controller, instances: 2, survive: {site: no}}\n"
-        "- {name: Line, site: Plant, product: other, survive: {site: no, isolation: yes}",
+        "- {name: Line, site: Plant, product: other, memory: 4, processors: 2, disk_gb: 50,"
+        " survive: {site: no, isolation: yes}",
     )
     assert "4 VMs on host clusters" in plain(markdown(opened("en", design, "overview")))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(12))
 def test_totals_assumptions_and_licences_leave_nobody_out(seed):
     advice = random_advice(seed)

@@ -57,6 +57,7 @@ def values(line):
     return [value.value for value in line.values]
 
 
+@pytest.mark.sweep
 def test_a_shorter_resiliency_period_costs_the_group_and_it_can_be_kept():
     preview = hospital()
     ((loss,),) = preview.losses
@@ -85,6 +86,7 @@ def test_the_lines_show_what_the_group_was_good_for_and_what_it_took():
     ]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("language", "words"), [("en", "would lose the protection by"), ("ja", "による保護がなくなる")]
 )
@@ -123,6 +125,7 @@ def test_no_change_has_no_lines():
     assert [len(lines) for lines in sections(preview, "en").values()] == [1, 0, 0, 0]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(6))
 def test_every_difference_in_the_order_has_a_line_and_what_is_kept_is_not_lost(seed):
     source = random.Random(seed)

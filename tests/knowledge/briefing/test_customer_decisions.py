@@ -136,6 +136,7 @@ def test_traits_are_those_of_known_findings():
     assert named <= consequences().keys()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(6))
 def test_each_miss_is_in_one_decision_and_no_decision_contradicts_the_table(seed):
     advice = random_advice(seed, 4)

@@ -116,6 +116,7 @@ def test_the_verb_gives_the_same_rules(language):
             assert f"{rule.statement} [{rule.records[0]}]" in told
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(6))
 def test_the_rules_are_few_and_have_fired(seed):
     advice, language = recommended(random_design(seed, workloads=2), AS_OF), LANGUAGES[seed % 2]

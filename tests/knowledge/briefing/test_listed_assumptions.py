@@ -63,6 +63,7 @@ def test_a_default_is_listed_until_it_is_stated(entity, name, question, value):
     assert (question, name) not in defaults(advised(**{entity: answer}))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("storage", ["iscsi", "smb3"])
 def test_only_block_storage_is_assumed_and_ordered_with_persistent_reservations(storage):
     text = in_one(advised(storage=storage), "en")

@@ -46,6 +46,7 @@ def rows_in_rationale(section, advice):
     return [row for block in blocks for row in block.rows[1:]]
 
 
+@pytest.mark.sweep
 def test_a_restart_that_may_be_too_slow_is_at_risk_and_json_keeps_its_value():
     advice = recommended(load(ROOT / "examples" / "reference-design-2022.yaml").design, AS_OF)
     restart = table_of(advice, "MAIL").method(Event.HOST, "host-cluster")
@@ -67,6 +68,7 @@ def test_a_restart_of_2_to_6_minutes_is_rated_by_the_limit(outage, rating):
     assert method_rating(table.method(Event.HOST, "host-cluster")) is rating
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("outage", ["1 min", "4 min", "30 min", "4 h"])
 @pytest.mark.parametrize("product", ["sql-server", "exchange", "ad-domain-controller", "other"])
 def test_a_method_has_the_same_verdict_in_every_output(product, outage):

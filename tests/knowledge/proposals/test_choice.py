@@ -38,6 +38,7 @@ def standalone():
     return proposal.choose([v.pattern for v in proposal.variants].index("standalone") + 1)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(len(TOPOLOGIES)))
 def test_a_chosen_variant_is_the_one_that_was_shown(seed):
     proposal = propose(random_estate(seed, 9, list(TOPOLOGIES)[seed]), AS_OF)
@@ -47,6 +48,7 @@ def test_a_chosen_variant_is_the_one_that_was_shown(seed):
         assert (kept.rows, kept.order) == (shown.rows, shown.order)
 
 
+@pytest.mark.sweep
 def test_command_python_and_saved_choice_agree(capsys):
     design = load(FIRM).design
     main(["assess", str(FIRM), "--variant", "3", "--as-of", AS_OF, "--lang", "en"])

@@ -82,6 +82,7 @@ def test_no_release_is_offered_that_another_guest_of_a_large_design_is_too_old_f
     assert cure_of(advice, row) is None
 
 
+@pytest.mark.sweep
 def test_a_refusal_has_the_same_reason_on_an_excerpt(monkeypatch):
     wish = f"{SIZED}, survive: {{site: yes}}, disaster: {{outage: 1 min}}"
     workload = f"{wish}, wishes: {{second_copy: backup-restore}}"

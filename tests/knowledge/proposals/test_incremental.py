@@ -68,6 +68,7 @@ def result(proposal):
     return proposal.chosen, variants, as_data(proposal.advice), assessment_of(proposal.advice)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", groups(8))
 def test_a_proposal_after_each_change_equals_a_fresh_one(seed):
     source = random.Random(seed)
@@ -113,6 +114,7 @@ def test_variants_with_a_condition_are_searched_for_when_they_are_looked_at(monk
     assert result(proposal) == result(propose(design, AS_OF))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("machines", "waits"), [(2, False), (60, True)])
 def test_standalone_hosts_for_a_large_site_wait_until_they_are_looked_at(
     machines, waits, monkeypatch

@@ -189,6 +189,7 @@ def listed_servers(count, system="2025"):
     )
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("event", [HOST, SITE])
 def test_of_many_servers_one_is_tried_and_the_row_is_that_of_all(event, monkeypatch):
     advice = on_a_san(listed_servers(6), site=", host_cores: 16, host_edition: standard")
@@ -344,6 +345,7 @@ def check_product(product, release):
                 assert_row_comes_true(methods, method)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("release", thinned(RELEASES, 3))
 @each("product", ("sql-server", "exchange", "web-server"))
 def test_every_row_agrees_with_the_records_and_comes_true_for_the_main_products(release, product):
@@ -387,6 +389,7 @@ def check_random(seed):
         assert_row_comes_true(methods, method)
 
 
+@pytest.mark.sweep
 @each("seed", range(3))
 def test_rows_of_random_designs_come_true(seed):
     check_random(seed)

@@ -46,6 +46,7 @@ def controllers(result):
     )
 
 
+@pytest.mark.sweep
 def test_plants_with_their_own_controllers_get_none_added_and_keep_their_witness():
     result = assess(plants(), AS_OF)
     assert (result.status, controllers(result)) == ("met", AS_LISTED)
@@ -128,6 +129,7 @@ def outcome(design):
     return result.status, controllers(result), hosts
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "seed", [*range(2), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(2, 18))]
 )

@@ -99,6 +99,7 @@ def test_a_large_recovery_site_is_a_cluster(machines, memory):
     assert all(clustered for _, clustered in platforms(result))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("workload", "deployment", "status"),
     [
@@ -128,6 +129,7 @@ def test_a_site_in_operation_gets_a_deployment_only_on_request():
     assert best(running, {"DB": {"deployment": "propose"}}).status == "met"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("limits", "condition"),
     [
@@ -172,6 +174,7 @@ def test_an_unknown_second_building_is_used_but_not_counted_as_met():
     assert (result.blueprint.clusters_at("A")[0].stretched, result.status) == (True, "unknown")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("limit", [None, {"outage": "5 min"}])
 @pytest.mark.parametrize(
     "answer",

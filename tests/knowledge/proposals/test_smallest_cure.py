@@ -52,6 +52,7 @@ def questions(cure):
     return [point.question for point, _ in cure.changes]
 
 
+@pytest.mark.sweep
 @each("other", ["host_release: 2025", SAN])
 def test_a_copied_file_server_gets_a_guest_cluster_and_keeps_its_replica(other):
     workload = f"{FILES}, disaster: {{loss: 15 min, outage: 4 h}}"
@@ -175,6 +176,7 @@ def check_cures(seed):
     return checked
 
 
+@pytest.mark.sweep
 def test_the_cure_is_a_row_that_would_do_or_a_smaller_change():
     assert sum(map(check_cures, range(8))) >= 4
 

@@ -46,6 +46,7 @@ def written_out(kind, entity, share, source):
     return replace(entity, answers={**defaults, **entity.answers})
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "silent",
     [
@@ -77,6 +78,7 @@ def test_a_stated_server_for_the_witness_replaces_the_device_and_nothing_else():
     assert changed == [("usb-share", "file-share")]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("question", gates())
 def test_a_detail_implies_its_gate_and_its_default_does_not(question):
     asks, (gate, word) = by_id("site")[question], gates()[question]

@@ -31,6 +31,7 @@ def design_of(raw: Any) -> Design:
     return loaded.design
 
 
+@pytest.mark.sweep
 @each("case", CASES, ids=lambda one: one["name"])
 def test_variants_and_their_order(case: Any) -> None:
     assert set(case["by"]) <= set(guidance())
@@ -85,6 +86,7 @@ def _judged(advice: Advice) -> object:
     )
 
 
+@pytest.mark.sweep
 @each("case", CASES, ids=lambda one: one["name"])
 def test_a_variant_that_is_taken_is_judged_the_same(case: Any) -> None:
     design = design_of(case["design"])

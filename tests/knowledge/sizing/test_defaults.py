@@ -98,6 +98,7 @@ def test_only_a_real_constraint_on_the_witness_takes_a_third_host(answers, hosts
     assert cluster.hosts == hosts
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", thinned(range(8), 2))
 def test_an_unrelated_small_site_changes_no_other_proposal(seed):
     source = random.Random(seed)
@@ -128,6 +129,7 @@ def proposals(*parts):
     return recommended(Design(sites=sites, workloads=workloads), AS_OF).design.proposed
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", thinned(range(6), 2))
 def test_an_unrelated_large_site_changes_no_other_proposal(seed):
     source = random.Random(seed)
