@@ -19,7 +19,7 @@ def next_version(folder: Path, schema: int = 1) -> Path:
     root = _copy(folder / "next")
     design, site = (root / "facts" / "questions" / f"{name}.yaml" for name in ("design", "site"))
     _rewrite(design, f"- id: {GONE}\n", f"- id: {RENAMED}\n")
-    _rewrite(root / "screens" / "results" / "downloads.py", f'"{GONE}"', f'"{RENAMED}"')
+    _rewrite(root / "screens" / "results" / "documents_tab.py", f'"{GONE}"', f'"{RENAMED}"')
     _rewrite(site, "  default: main\n", "  required: true\n")
     _rewrite(root / "facts" / "design.py", "SCHEMA = 1\n", f"SCHEMA = {schema}\n")
     return root

@@ -14,7 +14,7 @@ sys.path.insert(0, {root!r})
 from screens import page
 from screens.results import downloads
 
-downloads._report = lambda *_: 1 / 0
+downloads.embedded = lambda *_: 1 / 0
 page.show()
 """
 

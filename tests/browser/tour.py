@@ -8,6 +8,7 @@ from playwright.sync_api import Locator, Page
 
 from knowledge.text.catalogue import phrase
 from tests.browser.driver import (
+    at_rest,
     open_example,
     popover,
     screens_offered,
@@ -101,7 +102,10 @@ def _unfolded(page: Page, main: Locator, name: str) -> Iterator[str]:
 
 def _failure(page: Page, language: str) -> Iterator[str]:
     tab(page, "overview", language)
-    widget(page, f"picture-failure-{language}").get_by_role("combobox").click()
+    field = widget(page, f"picture-failure-{language}").get_by_role("combobox")
+    field.scroll_into_view_if_needed()
+    at_rest(page)  # a list closes when what is below it scrolls
+    field.click()
     page.get_by_role("option").nth(1).click()
     settle(page)
     yield "a failure"
