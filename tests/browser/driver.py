@@ -6,7 +6,7 @@ import socket
 import subprocess
 import sys
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, Protocol
 
@@ -17,6 +17,7 @@ from playwright.sync_api import (
     Page,
     expect,
 )
+from playwright.sync_api import TimeoutError as PlaywrightTimeout
 
 from benchmarks.harness.servers import wait_for
 from facts.design import Design
@@ -176,6 +177,20 @@ def choose(page: Page, title: str, label: str) -> None:
         field.press("Enter")
     another_draft_than(page, before)
     settle(page)
+
+
+def options_of(field: Locator) -> Locator:
+    """Open the list of a field. It closes when the page scrolls, so a click may need repeating."""
+    options = field.page.get_by_role("option")
+    for _ in range(3):
+        field.scroll_into_view_if_needed()
+        at_rest(field.page)
+        field.click()
+        at_rest(field.page)
+        with suppress(PlaywrightTimeout):
+            options.first.wait_for(timeout=5000)
+            break
+    return options
 
 
 def answer_the_three(page: Page, language: str) -> None:

@@ -8,8 +8,8 @@ from playwright.sync_api import Locator, Page
 
 from knowledge.text.catalogue import phrase
 from tests.browser.driver import (
-    at_rest,
     open_example,
+    options_of,
     popover,
     screens_offered,
     settle,
@@ -103,10 +103,7 @@ def _unfolded(page: Page, main: Locator, name: str) -> Iterator[str]:
 def _failure(page: Page, language: str) -> Iterator[str]:
     tab(page, "overview", language)
     field = widget(page, f"picture-failure-{language}").get_by_role("combobox")
-    field.scroll_into_view_if_needed()
-    at_rest(page)  # a list closes when what is below it scrolls
-    field.click()
-    page.get_by_role("option").nth(1).click()
+    options_of(field).nth(1).click()
     settle(page)
     yield "a failure"
 

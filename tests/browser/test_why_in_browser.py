@@ -10,6 +10,7 @@ from tests.browser.driver import (
     confirm_offer,
     design_of,
     open_example,
+    options_of,
     settle,
     tab,
     unfold,
@@ -114,8 +115,7 @@ def test_a_requirement_is_explained_and_cured(open_page, tmp_path):
     why(user.page, "APP", "en", REQUIREMENTS)
     part = widget(user.page, REQUIREMENTS)
     expect(part.get_by_role("table")).to_contain_text("at risk")
-    user.click(part.get_by_role("combobox"))
-    user.click(user.page.get_by_role("option").first)
+    user.click(options_of(part.get_by_role("combobox")).first)
     expect(widget(user.page, "requirement-detail")).to_contain_text("A host is down")
     user.press("cure-apply")
     confirm_offer(user.page)

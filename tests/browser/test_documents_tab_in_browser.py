@@ -7,9 +7,9 @@ from playwright.sync_api import expect
 
 from facts.design_file import write
 from knowledge.text.catalogue import phrase
-from tests.browser.driver import at_rest, design_of, downloaded, settle, tab, widget
+from tests.browser.driver import at_rest, design_of, downloaded, options_of, settle, tab, widget
 from tests.browser.test_accessibility import violations
-from tests.browser.test_change_dialog import NARROW
+from tests.browser.test_change_dialog_in_browser import NARROW
 from tests.support.screen_driver import example
 
 PROJECT = ":smile: :material/home: :red[x] www.example.com a -> b <b>c</b> $d$"
@@ -61,8 +61,7 @@ def test_a_version_is_signed_and_compared_in_dialogs(open_page, tmp_path):
     widget(page, "open-compare").get_by_role("button").press("Enter")
     expect(dialog).to_contain_text("Nothing has changed since then")
     settle(page)
-    dialog.get_by_role("combobox").click()
-    page.get_by_role("option").filter(has_text="2025").first.click()
+    options_of(dialog.get_by_role("combobox")).filter(has_text="2025").first.click()
     expect(dialog).to_contain_text(phrase("comparison.way", "en"))
     with page.expect_download() as download:
         widget(page, "download-comparison").get_by_role("button").click()
