@@ -17,7 +17,7 @@ from knowledge.reasoning.explain.fact_origins import FactOrigins
 from knowledge.reasoning.resolved_answers import answers_of
 from knowledge.rules import LEVELS, Stage
 from knowledge.search.methods.designs import HOST_CLUSTER
-from knowledge.search.methods.table import METHODS, Method, chosen_method, method_table
+from knowledge.search.methods.table import METHODS, Method, MethodTable, chosen_method, method_table
 
 MAX_DECIDING = 3
 """A chain starts from so many reasons at most; the full text has the others."""
@@ -64,8 +64,10 @@ def method_row(
         return table.method(Event.HOST, option)
     if topic == "host_layer" and (local, option) == (HOST_CLUSTER, table.workload.host_layer):
         return table.method(Event.HOST, local)
-    if topic != "pair":
-        return None
+    return _row_of_pair(table, option, local) if topic == "pair" else None
+
+
+def _row_of_pair(table: MethodTable, option: str, local: str) -> Method | None:
     if local and option == pair(table.workload.guest_layer, table.workload.host_layer):
         return table.method(Event.HOST, local)
     guests = layer_of("guest_layer", option)

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from streamlit.testing.v1 import AppTest
 
-from facts.answers import is_asked, resolve
+from facts.answers import GIVEN, is_asked, resolve
 from facts.design import Design, Entity, Link
 from facts.design_file import parse
 from facts.question_bank import UNKNOWN, Question
@@ -69,7 +69,8 @@ def questions_asked(design: Design) -> Iterator[tuple[Question, tuple[str, ...]]
     ):
         values = {name: answer.value for name, answer in given.items()}
         for name, resolved in given.items():
-            if is_asked(resolved.question, values) == "yes":
+            counts = resolved.question.counts_unasked and resolved.status == GIVEN
+            if counts or is_asked(resolved.question, values) == "yes":
                 yield resolved.question, (*(place or ("design",)), name)
 
 

@@ -11,6 +11,7 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import Caption, bullets, escape, heading, table
 from facts.answers import Answer
+from facts.kinds.storage_kinds import StorageTrait, storage_with
 from facts.question_bank import questions
 from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.estate.planning.set_aside import unbuilt_answers
@@ -100,7 +101,9 @@ def _counting(context: Context, entity: str, name: str) -> Iterator[Answer]:
     written = context.given(entity, name)
     answers = context.answers_of(entity, name)
     # the form writes its one choice of storage as an answer for each kind
-    kinds = [key for key in written if key.startswith(_STORAGE)]
+    optional = {_STORAGE + kind for kind in storage_with(StorageTrait.MIRRORS_LOCAL_DISKS)}
+    kinds = [key for key in answers if key.startswith(_STORAGE)]
+    kinds = [key for key in kinds if key in written or key not in optional]
     others = [key for key in kinds if written.get(key) == "no"]
     is_one_choice = [written.get(key) for key in kinds if key not in others] == ["yes"]
     for key, answer in answers.items():
