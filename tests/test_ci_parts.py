@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.ci_parts import PARTS
+from tests.ci_parts import BROWSER_PARTS, PARTS
 
 ROOT = Path(__file__).parents[1]
 LIST_PARTS = """
@@ -54,6 +54,9 @@ def test_the_whole_suite_is_collected_and_divided_among_the_parts(tmp_path):
     # The default options and the environment both hide this part.
     selected = collect(tmp_path / "part.json", "--part", "slow-browser")
     assert selected.keys() == {test for test, part in parts.items() if part == "slow-browser"}
+
+    in_browser = {part for test, part in parts.items() if test.startswith("tests/browser/")}
+    assert in_browser == set(BROWSER_PARTS)
 
     promises = ("nothing_is_lost", "accessibility", "keyboard", "language", "other_version")
     guards = tuple(f"tests/browser/test_{name}.py" for name in promises)

@@ -1,10 +1,13 @@
 """The steps in Chromium: presets for a backup, one growth, and one box for what is owned."""
 
+import pytest
 from playwright.sync_api import expect
 
 from facts.question_bank import by_id
 from tests.browser.driver import design_of, widget
 from tests.browser.user import User
+
+pytestmark = pytest.mark.browser
 
 
 def test_presets_follow_a_backup_and_one_growth_serves_a_branch_too(open_page):

@@ -9,6 +9,8 @@ from tests.browser.test_accessibility import violations
 from tests.browser.test_inquiry import focused_in
 from tests.support.hospital import DATABASE, FILE, HOSPITAL, SITE
 
+pytestmark = pytest.mark.browser
+
 NARROW = {"width": 1280, "height": 720}
 
 

@@ -12,6 +12,8 @@ from tests.browser.test_accessibility import violations
 from tests.browser.test_change_dialog_in_browser import NARROW
 from tests.support.screen_driver import example
 
+pytestmark = pytest.mark.browser
+
 PROJECT = ":smile: :material/home: :red[x] www.example.com a -> b <b>c</b> $d$"
 
 

@@ -159,11 +159,15 @@ def checked_of(at: AppTest, workload: str) -> bool:
 
 def test_a_question_appears_and_goes_with_its_condition() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
-    edition = key("en", "host_edition", "site", "Main")
+    iscsi = key("en", "shared_storage.iscsi", "site", "Main")
+    reservations = key("en", "persistent_reservation.iscsi", "site", "Main")
+    answer(at, iscsi, "yes")
+    answer(at, reservations, "no")
+    answer(at, iscsi, "no")
     with pytest.raises(KeyError):
-        asking(at, edition)
-    answer(at, key("en", "shared_storage.s2d", "site", "Main"), "yes")
-    assert asking(at, edition).value == "datacenter", "an answer not asked for is kept"
+        asking(at, reservations)
+    answer(at, iscsi, "yes")
+    assert asking(at, reservations).value == "no", "an answer not asked for is kept"
 
 
 @pytest.mark.sweep

@@ -11,6 +11,7 @@
       - {name: ISCSI, site: Main, product: print-server, survive: {site: yes}, second_copy: {site: Sub, data: iscsi}}
       - {name: VHDX, site: Main, product: other, survive: {site: yes}, second_copy: {site: Sub}}
   expect:
+    severities: {outside-disks-not-copied of PASS: warning}
     decisions:
       second_copy of PASS: none
       second_copy of VFC: none
