@@ -233,12 +233,16 @@ class Cluster:
     @property
     def memory_per_host(self) -> int | None:
         """The GB that each host offers to the workloads, if that is known."""
-        return self.host.memory_gb and self.storage.less_appliance(self.host.memory_gb)
+        if not self.host.memory_gb:
+            return self.host.memory_gb
+        return self.storage.less_appliance(self.host.memory_gb)
 
     @property
     def total_memory_gb(self) -> int:
         """Return the memory for virtual machines on all hosts, or 0 if it is unknown."""
-        return (self.hosts or 0) * (self.memory_per_host or 0)
+        if not self.hosts or not self.memory_per_host:
+            return 0
+        return self.hosts * self.memory_per_host
 
     @property
     def spare_after_takeover(self) -> int:
