@@ -15,7 +15,7 @@ from facts.scalars import MAX_TEXT_LENGTH, ScalarProblem
 from facts.sections.overrides import Override
 from knowledge.advice import DecisionTaken, Option
 from knowledge.reasoning.explain.overridden import override_of
-from knowledge.search.methods.by_exception import with_override, with_unsigned_override
+from knowledge.search.methods.by_exception import design_with_option, with_override
 from knowledge.text.explanation import option_label, override_words
 from screens.common.summary_text import whom
 from screens.results.change_dialog import Offer, offer_button
@@ -44,15 +44,31 @@ def offer(
         words = override_words(override, current())
         parts = {name: escaped(words[name]) for name in ("reason", "by", "until")}
         st.markdown(ui_text("report.reason.overridden", **parts))
-        ended = replace(decision, topic=override.decision)
-        label = ui_text("screens.override.end")
-        removal = Offer(label, partial(with_override, state.design(), ended, None))
-        offer_button(label, f"{key}\nend", removal)
+        _offer_removal(replace(decision, topic=override.decision), key)
+    elif option.id != decision.chosen and _has_override(decision, option):
+        st.markdown(ui_text("screens.override.unapplied"))
+        _offer_removal(decision, key)
     elif option.id != decision.chosen:
         label = ui_text("screens.override.take")
-        alone = partial(with_unsigned_override, state.design(), state.advice(), decision, option.id)
+        alone = partial(design_with_option, state.design(), state.advice(), decision, option.id)
         taking = _override_offer(decision, option, unsigned or alone)
         offer_button(label, key, taking, icon=":material/gavel:")
+
+
+def _has_override(decision: DecisionTaken, option: Option) -> bool:
+    """Whether the design holds an override with this option."""
+    design = state.design()
+    entity = design.site if decision.subject == "site" else design.workload
+    return any(
+        (override.decision, override.option) == (decision.topic, option.id)
+        for override in entity(decision.name).overrides
+    )
+
+
+def _offer_removal(decision: DecisionTaken, key: str) -> None:
+    label = ui_text("screens.override.end")
+    removal = Offer(label, partial(with_override, state.design(), decision, None))
+    offer_button(label, f"{key}\nend", removal)
 
 
 def _override_offer(

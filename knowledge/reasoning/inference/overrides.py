@@ -1,7 +1,8 @@
 """Overrides: options that the architect takes whatever their verdict.
 
 An override changes no verdict. The rest of the design follows the option as if it were the best,
-and a finding records who decided and why, beside the objections.
+and a finding records who decided and why, beside the objections. It changes no answer either: one
+that contradicts the deployment is not applied, and bars the design until one of the two gives way.
 """
 
 from __future__ import annotations
@@ -18,31 +19,41 @@ from knowledge.reasoning.engine.stage_runner import Findings
 from knowledge.reasoning.inference.layer_verdicts import PARTNER
 from knowledge.reasoning.resolved_answers import OVERRIDDEN
 from knowledge.reasoning.subject_facts import WideFact
+from knowledge.tables.deployment_fit import contradicts_deployment
 from knowledge.terms import Severity
 from knowledge.verdicts import ACCEPTABLE, FIRM, SUITABLE, VERDICTS, Judgement, Weights, judge, rank
 
 TAKEN, RAN_OUT = "overridden", "override-ran-out"
 GROUND_CHANGED, WITHOUT_EFFECT = "override-ground-changed", "override-without-effect"
-UNKNOWN_OPTION = "override-unknown"
-ABOUT_OVERRIDES = (TAKEN, RAN_OUT, GROUND_CHANGED, WITHOUT_EFFECT, UNKNOWN_OPTION)
+UNKNOWN_OPTION, AGAINST_DEPLOYMENT = "override-unknown", "override-against-deployment"
+ABOUT_OVERRIDES = (
+    TAKEN,
+    RAN_OUT,
+    GROUND_CHANGED,
+    WITHOUT_EFFECT,
+    UNKNOWN_OPTION,
+    AGAINST_DEPLOYMENT,
+)
 """The findings about overrides."""
+
+
+def _applicable_option(fact: WideFact, topic: str) -> str:
+    """The option that overrides a decision; empty if there is none that can be applied."""
+    option = str(fact.values.get(OVERRIDDEN + topic, ""))
+    return "" if option and contradicts_deployment(fact.values, topic, option) else option
 
 
 def overridden(judged: Judgement, fact: WideFact, topic: str) -> Judgement:
     """The judgement with the overriding option chosen, if there is one."""
-    option = fact.values.get(OVERRIDDEN + topic)
-    if option is None or not judged.in_force:
+    option = _applicable_option(fact, topic)
+    if not (option and judged.in_force):
         return judged
-    return replace(judged, chosen=str(option), provisional="", contenders=(), reserve=())
+    return replace(judged, chosen=option, provisional="", contenders=(), reserve=())
 
 
 def overridden_pair(judged: Judgement, weights: Mapping[str, Weights], fact: WideFact) -> Judgement:
     """The judgement of the pairs, choosing among those that hold the overriding layers."""
-    layers = {
-        layer: fact.values[OVERRIDDEN + layer]
-        for layer in PARTNER
-        if OVERRIDDEN + layer in fact.values
-    }
+    layers = {layer: option for layer in PARTNER if (option := _applicable_option(fact, layer))}
     left = {
         option: weight
         for option, weight in weights.items()
@@ -72,6 +83,9 @@ class OverrideFindings:
         for override in self.overrides:
             if not is_known(override, self.subject.fact.kind):
                 yield self._about(override, UNKNOWN_OPTION, Severity.CRITICAL)
+                continue
+            if not _applicable_option(self.subject.fact, override.decision):
+                yield self._about(override, AGAINST_DEPLOYMENT, Severity.CRITICAL)
                 continue
             if self.subject.judgements[override.decision].chosen != override.option:
                 yield self._about(override, WITHOUT_EFFECT, Severity.WARNING)

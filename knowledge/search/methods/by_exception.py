@@ -11,10 +11,12 @@ from knowledge.advice import Advice, DecisionTaken
 from knowledge.estate.blueprint.model import Event, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.decisive import ground
-from knowledge.search.methods.designs import Other, chosen_method, with_method
+from knowledge.reasoning.explain.missing_conclusions import facts_about
+from knowledge.search.methods.designs import Other, chosen_method, with_method, without_deployment
 from knowledge.search.methods.rows import Method, choices_of
 from knowledge.search.methods.table import MethodTable
 from knowledge.search.proposals.variants import recommended
+from knowledge.tables.deployment_fit import contradicts_deployment
 
 _NOT_ENTERED = "–"
 
@@ -46,6 +48,21 @@ def with_unsigned_override(
     return with_override(design, decision, override)
 
 
+def design_with_option(
+    design: Design, advice: Advice, decision: DecisionTaken, option: str
+) -> Design:
+    """Return the design with an unsigned override, less a deployment that contradicts it."""
+    name = decision.name
+    if decision.subject == "workload":
+        facts = {field: fact.value for field, fact in facts_about(advice, "workload", name).items()}
+        if contradicts_deployment(facts, decision.topic, option):
+            design = without_deployment(design, blueprint_of(advice).workloads[name])
+            # the objections that the deployment raised go with it
+            tried = with_unsigned_override(design, advice, decision, option)
+            advice = recommended(tried, advice.as_of, advice)
+    return with_unsigned_override(design, advice, decision, option)
+
+
 def design_by_exception(table: MethodTable, method: Method, design: Design) -> Design:
     """Return the design, with an unsigned override, that builds what the row of a method shows.
 
@@ -61,7 +78,7 @@ def design_by_exception(table: MethodTable, method: Method, design: Design) -> D
             after = recommended(replace(tried, proposed={}), advice.as_of, advice)
             if _shape(blueprint_of(after).workloads[table.name]) == _shape(method.workload):
                 return with_unsigned_override(candidate, after, decision, taken)
-    return with_unsigned_override(design, advice, decision, option)
+    return design_with_option(design, advice, decision, option)
 
 
 def _candidates(

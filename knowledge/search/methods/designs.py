@@ -52,6 +52,7 @@ _OF_A_REPLICA = ("wishes.replica_interval", "wishes.replica_authentication")
 _OF_A_VENDOR = ("second_copy.interval", "second_copy.shared_disks")
 _OF_PARTNERS = (DEPLOYMENT, "instances", "guest_storage.", "stateful", "cluster_aware")
 _OF_A_COPY = ("second_copy", "replica_interval", "replica_authentication")
+_KEEPING_DATA = frozenset((Trait.OWN_DATA, Trait.TRANSACTION_LOG))
 _DECIDING = {
     Event.HOST: ("platform", "pair", "guest_layer", "host_layer", "guest_storage", *_OF_A_COPY),
     Event.SITE: _OF_A_COPY,
@@ -216,8 +217,7 @@ def _host_edits(design: Design, entity: Entity, workload: Workload, method: str)
     else:
         support = support_by_deployment(design, entity).get(stated, {})
         replaces = support.get("product_settled_layer", "silent") != "silent"
-        traits = product_of(workload.product).traits
-        if replaces and traits & {Trait.OWN_DATA, Trait.TRANSACTION_LOG}:
+        if replaces and product_of(workload.product).traits & _KEEPING_DATA:
             edits["instances"] = None  # they were partners, with the same data
     if replaces:
         edits |= dict.fromkeys(_OF_A_DEPLOYMENT)
@@ -277,6 +277,16 @@ def _keeping_the_partners(workload: Workload, proposed: Mapping[str, Value], met
         if len(workload.machines_as(Role.MEMBER)) == 1:
             edits["instances"] = None  # its partner was the copy, and now runs beside it
     return edits
+
+
+def without_deployment(design: Design, workload: Workload) -> Design:
+    """The design less the stated or adopted deployment of a workload, and its partners."""
+    edits: Edits = dict.fromkeys((*_OF_A_DEPLOYMENT, _GUEST_WISH))
+    entity = design.workload(workload.name)
+    same_data = workload.group and product_of(workload.product).traits & _KEEPING_DATA
+    if same_data or entity.answers.get("instances") == 1:
+        edits["instances"] = None
+    return _replaced(replace(design, proposed={}), workload.name, (edited(entity, edits),))
 
 
 def without_preferences(design: Design, workload: Workload, event: Event) -> Design:

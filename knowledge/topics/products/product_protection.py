@@ -22,6 +22,7 @@ from knowledge.rules import (
     unlike,
     when,
 )
+from knowledge.tables.deployment_fit import LAYERS_LEFT_OUT
 from knowledge.tables.product_support import SILENT, field_of, record_field_of, rows
 from knowledge.terms import DISCOURAGED, INAPPLICABLE, INFO, NOT_SUPPORTED, WARNING
 
@@ -35,12 +36,6 @@ _LAYERS = {
 }
 _COPIES = {"own-copy": About("second_copy", "application")}
 """Options of the support table, and the options of decisions that they speak of."""
-_COMES_WITH = {
-    "application": ("nothing", "guest-nlb", "load-balancer", "guest-cluster"),
-    "guest-cluster": ("application", "nothing", "guest-nlb", "load-balancer"),
-    "guest-nlb": ("nothing", "guest-cluster"),
-}
-"""Guest layer that a deployment settles on: those it leaves out. A farm may balance otherwise."""
 _SERVERS = FromRecord("own-replication-needs-second-server", "machines")
 _NO_PLACE: dict[str, dict[str, Predicate]] = {
     "place_to_go": {"target_kind": one_of("none")},
@@ -106,7 +101,7 @@ SETTLED_BY_DEPLOYMENT = in_stage(
             then=About("guest_layer", other).objection(INAPPLICABLE, "deployment"),
             cites=FieldRecord(record_field_of("settled-layer")),
         )
-        for settled, others in _COMES_WITH.items()
+        for settled, others in LAYERS_LEFT_OUT.items()
         for other in others
     ),
 )

@@ -27,6 +27,10 @@ finding.override-without-effect:
   name: {en: Exception without effect, ja: 効果のない例外承認}
   en: "The exception for “{decision}” (“{taken}”) has no effect, because this design does not need that decision."
   ja: "「{decision}」に「{taken}」を採用する例外承認は、効果がない。この設計では、この決定が不要なためである。"
+finding.override-against-deployment:
+  name: {en: Exception that contradicts the deployment, ja: 導入構成と矛盾する例外承認}
+  en: "The exception for “{decision}” (“{taken}”) is not applied, because it contradicts the deployment of the system. The design and the order list follow the deployment. Change the deployment, or remove the exception."
+  ja: "「{decision}」に「{taken}」を採用する例外承認は、システムの導入構成と矛盾するため、適用していない。設計と調達品目は導入構成に従っている。導入構成を変更するか、例外承認を取り消す。"
 finding.override-unknown:
   name: {en: Exception for an unknown decision, ja: 対象が存在しない例外承認}
   en: "The exception “{decision}: {taken}” cannot be applied, because there is no such decision or option. Expected: {expected}."

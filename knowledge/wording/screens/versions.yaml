@@ -25,4 +25,5 @@ override.reason: {en: Reason, ja: 理由}
 override.decided_by: {en: Approved by, ja: 承認者}
 override.until: {en: "Valid until (YYYY-MM-DD, optional)", ja: "期限 (YYYY-MM-DD、省略可)"}
 override.wrong: {en: "Enter a reason and a name. Enter a date that has not passed as YYYY-MM-DD, or leave it empty.", ja: "理由と承認者を入力してください。期限は過去でない日付を YYYY-MM-DD 形式で入力するか、空欄にしてください。"}
+override.unapplied: {en: "An exception was approved for this option, but it is not applied.", ja: この選択肢には例外承認がありますが、適用されていません。}
 override.end: {en: Withdraw the exception, ja: 例外承認を取り消す}

@@ -92,7 +92,7 @@ def _rank(statement: str) -> int:
 
 
 def with_implied_deployments(design: Design) -> Design:
-    """Propose the deployment that a preferred method needs, unless another one is stated."""
+    """Propose the deployment that a preferred or overriding method needs, unless one is stated."""
     proposed: Proposed = {}
     for workload in design.workloads:
         if is_deployment_open(design, workload.name) and "site" in workload.answers:
@@ -124,8 +124,14 @@ def presupposed_layer(workload: Entity) -> str:
 
 def _implied(design: Design, workload: Entity) -> Mapping[str, Value]:
     answers = workload.answers
-    layer = presupposed_layer(workload) or str(answers.get("wishes.guest_layer", "none"))
-    own_copy = layer == "none" and answers.get("wishes.second_copy") == "application"
+    overrides = {override.decision: override.option for override in workload.overrides}
+    layer = (
+        overrides.get("pair", overrides.get("guest_layer", "")).partition("+")[0]
+        or presupposed_layer(workload)
+        or str(answers.get("wishes.guest_layer", "none"))
+    )
+    copy = overrides.get("second_copy", answers.get("wishes.second_copy"))
+    own_copy = layer == "none" and copy == "application"
     if answers.get("product") == "other":
         return _OF_ANY_APPLICATION.get("application" if own_copy else layer, {})
     if own_copy:

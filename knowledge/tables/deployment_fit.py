@@ -1,0 +1,47 @@
+"""Which options cannot be built with the deployment that a workload has."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from facts.products import product_of
+from facts.question_bank import Value
+from knowledge.decisions import layer_of
+from knowledge.guidance import guidance
+from knowledge.tables.product_support import SILENT, field_of, rows_left
+
+LAYERS_LEFT_OUT = {
+    "application": ("nothing", "guest-nlb", "load-balancer", "guest-cluster"),
+    "guest-cluster": ("application", "nothing", "guest-nlb", "load-balancer"),
+    "guest-nlb": ("nothing", "guest-cluster"),
+}
+"""Guest layer that a deployment settles on: those it leaves out. A farm may balance otherwise."""
+_ABSENT = (SILENT, "not-applicable")
+
+
+def contradicts_deployment(facts: Mapping[str, Value], topic: str, option: str) -> bool:
+    """Whether the deployment leaves an option out, or the option takes another deployment.
+
+    ``facts`` are those of a workload, with the fields of the support table.
+    """
+    if topic == "pair":
+        return contradicts_deployment(facts, "guest_layer", layer_of("guest_layer", option))
+    if (topic, option) == ("second_copy", "application"):
+        offered = _said_of_any_deployment(facts, "own-copy").difference(_ABSENT)
+        return facts[field_of("own-copy")] in _ABSENT and bool(offered)
+    if topic != "guest_layer":
+        return False
+    settled = str(facts[field_of("settled-layer")])
+    if option in LAYERS_LEFT_OUT.get(settled, ()):
+        return True
+    layer = "guest-nlb" if option == "load-balancer" else option
+    provided = layer in _said_of_any_deployment(facts, "settled-layer")
+    return provided and layer != settled and facts[field_of(layer)] in _ABSENT
+
+
+def _said_of_any_deployment(facts: Mapping[str, Value], option: str) -> set[str]:
+    return {
+        row.says
+        for deployment in product_of(facts["product"]).deployments
+        for row in rows_left(option, {**facts, "deployment": deployment}, guidance())
+    }
