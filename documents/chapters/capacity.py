@@ -12,6 +12,7 @@ from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
 from facts.sections.prices import Kind
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.emphasis.first_copies import long_first_copies
 from knowledge.briefing.load import NEARLY_FULL_PERCENT, is_nearly_full, line_loads, tightest_doubt
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.ordering.hardware import usable
@@ -22,7 +23,7 @@ from knowledge.estate.capacity.packing import PACKED
 from knowledge.estate.capacity.site_capacity import planned_ratio
 from knowledge.search.sizing_comparison import sizings
 from knowledge.tables.storage_space import GIB, TB
-from knowledge.text.estate.capacity import case_text, mbps_text, remedy_text
+from knowledge.text.estate.capacity import case_text, long_time_text, mbps_text, remedy_text
 from knowledge.text.estate.machine_sets import enumeration
 from knowledge.text.search.sizing_comparison import comparison, measured_texts
 
@@ -55,9 +56,22 @@ def section(context: Context) -> Iterator[str]:
     yield context.sentences(_nearly_full(context, uses))
     if any(load.is_range for load in line_loads(briefing_of(context.advice))):
         yield context.text("load.range")
+    yield context.sentences(_first_copies(context))
     notes = {own.label: list(_notes(context, own, uses[own.name])) for own in clusters}
     yield from remarks(context, notes, "site")
     yield from _by_measured_use(context)
+
+
+def _first_copies(context: Context) -> Iterator[str]:
+    """The figures behind the decision on a long first copy."""
+    for copy in long_first_copies(briefing_of(context.advice)):
+        yield context.text(
+            "load.first-copy",
+            target=escape(copy.target),
+            size=_terabytes(copy.gb),
+            time=long_time_text(copy.seconds, context.language),
+            mbps=f"{copy.mbps:,}",
+        )
 
 
 def _nearly_full(context: Context, uses: Mapping[str, Utilisation]) -> Iterator[str]:
@@ -207,7 +221,7 @@ def _amount(context: Context, usage: Usage, amount: int) -> str:
     return context.text("load.vcpus.one" if amount == 1 else "load.vcpus", n=f"{amount:,}")
 
 
-def _terabytes(gb: int) -> str:
+def _terabytes(gb: float) -> str:
     return f"{gb * GIB / TB:,.1f} TB"
 
 

@@ -33,7 +33,7 @@ _SECTIONS: Mapping[type[kinds.Decision], str] = {
     kinds.BasicGroup: "methods",
     kinds.Provision: "unchecked",
     kinds.DependsOnPart: "failures",
-    kinds.FirstCopy: "site-loss",
+    kinds.FirstCopy: "capacity",
     kinds.StopsOthers: "failures",
     kinds.Unprotected: "site-loss",
     kinds.Risky: "risks",

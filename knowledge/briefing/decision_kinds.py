@@ -150,10 +150,11 @@ class FullLine(Decision):
 
 @dataclass(frozen=True)
 class FirstCopy(Decision):
-    """Sites whose first copy to one place takes long, with the time and speed of the slowest."""
+    """Sites whose first copy to one place takes long, with the figures of the slowest."""
 
     sources: tuple[str, ...]
     target: str
+    gb: float
     seconds: float
     mbps: int
     can_be_carried: bool

@@ -123,7 +123,7 @@ recommended.witness: {en: "This witness is recommended; nobody has said which on
 recommended.networks: {en: "Networks that nobody has described are shown as recommended, not as found.", ja: 回答のないネットワークは、現状ではなく推奨構成を記載している。}
 found: {en: "This is how it is in operation. Recommended instead: {option}.", ja: "稼働中の構成をそのまま記載している。推奨する構成は「{option}」である。"}
 
-group: {en: "{kind} with {votes} voting members; witness: {witness}.", ja: "{kind}で票を持つメンバーは {votes} 台、クォーラム監視は{witness}とする。"}
+group: {en: "{kind}; voting members: {votes}; witness: {witness}.", ja: "{kind}で票を持つメンバーは {votes} 台、クォーラム監視は{witness}とする。"}
 group.two-sites: {en: "{kind} with voting members at both sites ({votes} + {remote}); witness: {witness}.", ja: "{kind}は両サイトのメンバー ({votes} 台 + {remote} 台) が票を持ち、クォーラム監視は{witness}とする。"}
 group.fci: {en: Failover cluster instance, ja: フェールオーバー クラスター インスタンス}
 group.ag: {en: Availability group, ja: 可用性グループ}

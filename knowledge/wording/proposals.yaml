@@ -116,6 +116,7 @@ builds.stretched: {en: "{site}: cluster of {hosts} hosts in two buildings", ja: 
 builds.standalone: {en: "{site}: {hosts} standalone hosts", ja: "{site}: スタンドアロン ホスト {hosts} 台"}
 builds.single: {en: "{site}: one standalone host", ja: "{site}: スタンドアロン ホスト 1 台"}
 builds.hard-disks: {en: "{site}: bulk data on hard disks", ja: "{site}: 大容量データは HDD に格納"}
+builds.group.one: {en: "{names}: {deployment}, {members} VM", ja: "{names}: {deployment}、{members} 台"}
 builds.group: {en: "{names}: {deployment}, {members} VMs", ja: "{names}: {deployment}、{members} 台"}
 of: {en: "{what} ({names})", ja: "{what} ({names})"}
 costs: {en: "needs in addition: {what}", ja: "追加で必要: {what}"}

@@ -147,6 +147,23 @@ def test_the_shared_questions_are_about_known_warnings():
     assert worded <= declarations().keys()
 
 
+@pytest.mark.sweep
+def test_the_section_that_a_first_copy_points_to_has_its_figures():
+    text = report(advised(LAW_OFFICE), "en")
+    (decision,) = [row for row in decisions(text) if "first copy" in row["Question"]]
+    assert f"### {[*decision.values()][-1]} Capacity" in text
+    figures = r"first copy to Manchester sends whole disks: \d\.\d TB take 4 d at 100 Mbps"
+    assert re.search(figures, chapter(text, "Capacity"))
+
+
+@pytest.mark.sweep
+def test_the_order_says_whom_load_balancers_serve():
+    farm = "name: Shop, product: web-server, deployment: farm, wishes: {guest_layer: load-balancer}"
+    text = report(office(ARRAY, farm, f"name: A, {APP}"), "en")
+    (row,) = [row for row in order(text) if row["Item"] == "Load balancer"]
+    assert row["Specification"].startswith("Leads the clients of Shop to a running server")
+
+
 def test_a_long_first_copy_is_a_decision_and_a_short_one_is_not():
     # 3.2 TiB at 100 Mbps are a little more than three days.
     assert "4 d at 100 Mbps" in recommendation(report(advised(LAW_OFFICE), "en"), "first copy")

@@ -26,6 +26,7 @@ def long_first_copies(briefing: Briefing) -> Iterator[kinds.FirstCopy]:
         yield kinds.FirstCopy(
             sources=tuple(line.source for line in alike),
             target=target,
+            gb=slowest.disks_gb,
             seconds=_seconds(slowest),
             mbps=_speed(slowest),
             can_be_carried=target in blueprint.sites,

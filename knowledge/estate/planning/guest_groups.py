@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from facts.question_bank import UNKNOWN
 from facts.releases import possible_releases, within
 from knowledge.estate.blueprint.model import (
@@ -10,6 +12,7 @@ from knowledge.estate.blueprint.model import (
     Copy,
     GuestGroup,
     Location,
+    Machine,
     Origin,
     Witness,
 )
@@ -32,9 +35,10 @@ _CHOICES = {
 
 
 def build_group(
-    reader: Reader, cluster: Cluster, members: int, copy: Copy | None, standbys: int
+    reader: Reader, cluster: Cluster, machines: Sequence[Machine], copy: Copy | None, standbys: int
 ) -> GuestGroup | None:
-    """The group that the machines of a workload form, if they do."""
+    """The group that the members of a workload form, if they do."""
+    members = sum(vm.certain for vm in machines)
     layer = reader.option("guest_layer")
     kind = _KINDS.get(
         reader.require("deployment"), "cluster" if layer == "guest-cluster" else "farm"
@@ -44,9 +48,9 @@ def build_group(
         return None
     if kind == "farm":
         return GuestGroup(kind, members, 0, 0, None)
+    witness = _witness(reader, cluster, kind, is_alone=len(machines) + remote == 1)
     if copy and not copy.remote:
         members, remote = members + remote, 0
-    witness = _witness(reader, cluster, kind)
     # Every member of a DAG votes. Elsewhere a second site votes only if it can win.
     neutral = witness is not None and witness.location is Location.THIRD
     can_win = copy is not None and copy.automatic and neutral and remote >= members
@@ -61,9 +65,10 @@ def supports(guest_system: str, witness: str) -> bool:
     return any(within(oldest, f">={first}") for oldest in possible_releases(guest_system)[:1])
 
 
-def _witness(reader: Reader, cluster: Cluster, kind: str) -> Witness | None:
+def _witness(reader: Reader, cluster: Cluster, kind: str, *, is_alone: bool) -> Witness | None:
+    """The stated witness, or a proposed one; a single server has no tie for it to break."""
     choice, origin = reader.require("guest_witness"), Origin.GIVEN
-    if choice not in (*_CHOICES, "nothing"):
+    if choice not in (*_CHOICES, "nothing") and not is_alone:
         choice, origin = _propose(reader, cluster, kind), Origin.PROPOSED
     if choice not in _CHOICES:
         return None

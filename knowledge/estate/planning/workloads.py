@@ -77,7 +77,7 @@ def build_workload(
     machines = with_copies(reader, cluster, members, copy) if copy else members
     members = [vm for vm in machines if vm.role is Role.MEMBER]
     standbys = sum(vm.role is Role.STANDBY for vm in machines)
-    group = build_group(reader, cluster, sum(vm.certain for vm in members), copy, standbys)
+    group = build_group(reader, cluster, members, copy, standbys)
     if group and group.witness and group.witness.location is Location.HOSTS:
         machines.append(build_witness(members[0], len(members) + standbys + 1))
     requirements = (*_requirements(reader), *restore_requirements(reader))

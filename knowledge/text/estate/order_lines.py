@@ -156,6 +156,8 @@ def _specification(blueprint: Blueprint, item: Item, parts: list[str], language:
             return [phrase("order.spec.licence", language), *parts]
         case Kind.WITNESS:
             return [*_witness_parts(blueprint, item, language)]
+        case Kind.LOAD_BALANCER:
+            return [*parts, _balancer_purpose(blueprint, item, language)]
         case Kind.LINE if not blueprint.terms.prices:
             speed = mbps_text(item.count, item.count, language)
             if item.above_least:
@@ -190,6 +192,17 @@ def _clusters_of(blueprint: Blueprint, item: Item) -> list[Cluster]:
     if item.kind is Kind.SERVER:
         return [own for own in clusters if next(servers(own, 1)).details == item.details]
     return []
+
+
+def _balancer_purpose(blueprint: Blueprint, item: Item, language: str) -> str:
+    names = dict.fromkeys(
+        name
+        for part in blueprint.parts_of(item.site)
+        if part.kind is PartKind.LOAD_BALANCER and part.of == item.of
+        for name in part.workloads
+    )
+    whom = subjects_name(blueprint, list(names), language)
+    return phrase("order.spec.load-balancer", language, names=whom)
 
 
 def _witness_parts(blueprint: Blueprint, item: Item, language: str) -> Iterator[str]:

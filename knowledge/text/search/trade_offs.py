@@ -60,7 +60,7 @@ def architecture(variant: Variant, language: str) -> Iterator[str]:
         alike.setdefault((workload.deployment, members), []).append(workload.name)
     for (deployment, members), names in alike.items():
         yield phrase(
-            "proposals.builds.group",
+            "proposals.builds.group.one" if members == "1" else "proposals.builds.group",
             language,
             names=subjects_name(blueprint_of(variant.advice), names, language),
             deployment=answer_text(by_id("workload")["deployment"], deployment, language),
