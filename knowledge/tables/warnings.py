@@ -75,7 +75,6 @@ class Effect:
     via: tuple[str, ...] = ()
     measures: Measures = Measures.OUTAGE
     spares_dependants: bool = False
-    standing: bool = False
     wished: str = ""
     asks: str = ""
     cure: tuple[tuple[str, str], ...] = ()

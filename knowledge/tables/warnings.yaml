@@ -10,7 +10,6 @@
 #                estate/assessment/causes.py); without either it is a row on support
 #   measures     outage (the default), data (also the data lost and how far back it goes), or retention alone
 #   spares_dependants   those that need the workload are not lowered with it
-#   standing     only at a site in operation
 #   wished       only where the option of this decision was asked for
 #   asks         the question about the workload whose answer settles it
 #   cure         the answers that remove it
@@ -103,7 +102,7 @@
     shared-gpu-in-a-cluster: {nothing: provision}
     virtual-tpm-needs-keys: {nothing: setting}
     reserve-scattered: {judged_by: memory-in-pieces}
-    replica-on-an-older-release: {undermines: [{status: at-risk, via: [start-replica, restore-backup], standing: true}]}
+    replica-on-an-older-release: {undermines: [{status: at-risk, via: [start-replica, manual-switch, restore-backup]}]}
     replica-broker-without-a-domain: {undermines: [{status: at-risk, via: [start-replica]}]}
     exchange-logs-pile-up: {nothing: setting}
     csv-waits-for-controller: {nothing: second-fault}

@@ -6,7 +6,6 @@ from collections.abc import Iterable, Iterator
 
 from knowledge.advice import Advice, Noted
 from knowledge.estate.blueprint.model import AnswerKey, Denial
-from knowledge.reasoning.resolved_answers import answers_of
 from knowledge.tables.warnings import Effect, effects
 from knowledge.terms import CRITICAL, WARNING, ReasonStatus
 
@@ -58,11 +57,6 @@ def _assumed(finding: Noted) -> Iterator[AnswerKey]:
 
 
 def _applies(advice: Advice, finding: Noted, effect: Effect) -> bool:
-    answers, site = answers_of(advice), finding.name
-    if finding.subject == "workload":
-        site = str(answers.workloads[finding.name]["site"].value)
-    if effect.standing and answers.sites[site]["standing"].value == "no":
-        return False
     if not effect.wished:
         return True
     decision = advice.decision(effect.wished, finding.name)

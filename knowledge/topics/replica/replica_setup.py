@@ -22,18 +22,17 @@ _YOUNGER = (
     ("2022", ("2025",)),
 )
 _FROM_2016 = ("2016", "2019", "2022", "2025")
+_FAR_OLDER = ((("2012R2", *_FROM_2016), ("2012",)), (("2022", "2025"), ("2012R2",)))
+"""Releases of the primary, and older ones of the replica that share no version that we know."""
 
 
 _COPIES_OF_MACHINES = tuple(About("second_copy", option) for option in WHOLE_MACHINES)
 """Second copies that are whole machines, which have to run at the other end."""
-_ON_OLDER_HOSTS = tuple(
-    conclusion
-    for copy in (*_COPIES_OF_MACHINES, About("second_copy", BACKUP_RESTORE))
-    for conclusion in (
-        copy.finding("replica-on-an-older-release", WARNING),
-        copy.task("keep-machine-version"),
-    )
+_RUN_ELSEWHERE = (*_COPIES_OF_MACHINES, About("second_copy", BACKUP_RESTORE))
+_MAY_NOT_START = tuple(
+    copy.finding("replica-on-an-older-release", WARNING) for copy in _RUN_ELSEWHERE
 )
+_KEEP_VERSION = tuple(copy.task("keep-machine-version") for copy in _RUN_ELSEWHERE)
 
 
 def _ends(primary: tuple[str, ...], replica: tuple[str, ...]) -> dict[str, Predicate]:
@@ -55,10 +54,19 @@ RELEASES = in_stage(
         rule(
             f"replica_of_{own}_machines_lies_on_an_older_release",
             when(**_ends((own,), others)),
-            then=_ON_OLDER_HOSTS,
+            then=(*_MAY_NOT_START, *_KEEP_VERSION),
             cites="replica-host-runs-the-machine-version",
         )
         for own, others in _OLDER
+    ),
+    *(
+        rule(
+            f"copy_of_newer_machines_lies_on_{targets[0].lower()}",
+            when(**_ends(primaries, targets)),
+            then=_MAY_NOT_START,
+            cites="replica-host-runs-the-machine-version",
+        )
+        for primaries, targets in _FAR_OLDER
     ),
     *(
         rule(

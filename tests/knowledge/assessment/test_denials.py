@@ -3,6 +3,7 @@
 import pytest
 
 from hyperv_ha_advisor import assess
+from knowledge.decisions import WHOLE_MACHINES
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import Event
@@ -101,10 +102,10 @@ CASES = {
         ("site-loss", "at-risk", "replica-on-an-older-release"),
         {"B": {"host_release": 2025}},
     ),
-    "machines that cannot be created anew for older hosts": (
-        OLDER_TARGET,
+    "new machines, which get the newest version, replicated to older hosts": (
+        {**OLDER_TARGET, "A": {**OLDER_TARGET["A"], "standing": "no"}},
         ("site-loss", "at-risk", "replica-on-an-older-release"),
-        {"A": {"standing": "no"}},
+        {"B": {"host_release": 2025}},
     ),
     "S2D in five guests": (
         {"A": {"host_count": 6}, "APP": {**GUEST_S2D, "instances": 5}},
@@ -216,3 +217,19 @@ def test_only_another_stated_answer_sets_a_stated_one_aside(stated, question, va
     assert answers_of(advise(design, AS_OF)).sites["A"][question].value == value
     assert set_aside(design) == ()
     assert len(set_aside(sized_design({"A": stated, "APP": {}}, {"A": denied}))) == 1
+
+
+@pytest.mark.parametrize("standing", ["yes", "no"])
+@pytest.mark.parametrize("copy", [*WHOLE_MACHINES, "backup-restore"])
+@pytest.mark.parametrize("target", ["2012", "2012R2", "2019", "2022"])
+def test_no_whole_machine_is_sure_to_start_on_older_hosts(target, copy, standing):
+    offsite = {"backup": "yes", "backup_hours": 24, "lead_hours": 2, "restore_mb_s": 200}
+    workload = {
+        "guest_system": "2012R2",
+        "disaster": {"loss": "2 d", "outage": "3 d"},
+        "second_copy": {"site": "B", "changed_gb": 5},
+        "wishes": {"second_copy": copy},
+    }
+    sites = {"A": {"standing": standing, "offsite": offsite}, "B": {"host_release": target}}
+    assessment = assessment_of(advise(sized_design({**sites, "APP": workload}), AS_OF))
+    assert assessment.recovery("APP", Event.SITE, Measure.RTO).status != "met"

@@ -187,7 +187,7 @@ def test_no_requirement_is_met_by_a_recovery_that_a_finding_undermines(seed):
     sites = {name: workload.site for name, workload in assessment.blueprint.workloads.items()}
     for finding in advice.findings:
         for effect in effects().get(finding.id, ()):
-            if not effect.on_recovery or effect.standing:
+            if not effect.on_recovery:
                 continue
             for row in assessment.rows:
                 subject = row.workload if finding.subject == "workload" else sites.get(row.workload)
