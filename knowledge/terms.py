@@ -28,11 +28,6 @@ class Verdict(StrEnum):
         return self in BARRING
 
     @property
-    def is_unsupported(self) -> bool:
-        """Whether the vendor does not support the option."""
-        return self is Verdict.NOT_SUPPORTED
-
-    @property
     def discourages(self) -> bool:
         """Whether the option can be chosen, but has a drawback."""
         return self is Verdict.DISCOURAGED

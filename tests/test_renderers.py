@@ -52,6 +52,9 @@ JUDGED = re.compile(
     r"\b(Status|Verdict)\.[A-Z]|\b_?(BARRING|MISSED|REFUSED|UNDETERMINED)\b"
     r"|\.verdict$|\.slots(\['level'\]|\.get\('level'\))$"
 )
+# A single flag may choose a wording. Selecting, summing up or ranking by it is judging.
+SELECTS = re.compile(r"\.(status|verdict|level|low|high)\.(is_\w+|bars|applies|discourages)\b")
+RANKED = re.compile(r"\.status$|^Status\(")
 
 
 def reads(node, *attributes):
@@ -67,8 +70,16 @@ def judgements(source):
             yield REASON, node.lineno
         elif isinstance(node, ast.Compare):
             yield from ((kind, node.lineno) for kind in compared(node))
-        elif isinstance(node, ast.Match) and JUDGED.search(ast.unparse(node.cases[0].pattern)):
+        elif branches_selects_or_ranks(node):
             yield VERDICT, node.lineno
+
+
+def branches_selects_or_ranks(node):
+    if isinstance(node, ast.Match):
+        return JUDGED.search(ast.unparse(node.cases[0].pattern))
+    if isinstance(node, ast.GeneratorExp | ast.ListComp | ast.SetComp | ast.DictComp):
+        return SELECTS.search(ast.unparse(node))
+    return reads(node, "rank") and RANKED.search(ast.unparse(node.value))
 
 
 def compared(node):
@@ -124,6 +135,9 @@ def test_every_exception_is_still_needed():
         (VERDICT, "method.verdict == 'discouraged'", "method_rating(method) is Rating.CHOSEN"),
         (VERDICT, "option.high in BARRING", "answer.status == ASSUMED"),
         (VERDICT, "reason.slots['level'] == level", "reason.slots['decision'] == topic"),
+        (VERDICT, "[row for row in rows if row.status.is_met]", "a if row.status.is_met else b"),
+        (VERDICT, "any(option.verdict.bars for option in options)", "any(map(is_minor, options))"),
+        (VERDICT, "sorted(rows, key=lambda row: row.status.rank)", "band.standing.rank"),
         (VERDICT, "match level:\n case Verdict.SUITABLE: pass", "phrase(level)"),
     ],
 )

@@ -9,6 +9,12 @@ from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import Tone, bullets, escape, prose, status
 from knowledge.advice import DecisionTaken, Option, Reason
+from knowledge.briefing.emphasis.options import (
+    is_unanswered,
+    no_guest_storage_named,
+    storage_is_left_out,
+    was_considered,
+)
 from knowledge.briefing.other_settings import is_offered
 from knowledge.briefing.protection import meets_local_failures
 from knowledge.briefing.ratings import Rating
@@ -23,10 +29,6 @@ from knowledge.text.explanation import fact_value, missed_text, override_words
 from knowledge.text.fields import in_words
 from knowledge.text.grounds import (
     facts_sentence,
-    is_proposed,
-    is_unanswered,
-    no_guest_storage_named,
-    storage_is_left_out,
     with_proposals,
 )
 from knowledge.text.search.method_reasons import COMBINING, combining_text
@@ -130,7 +132,7 @@ def unsettled(context: Context, decision: DecisionTaken) -> str:
 def stated_wish(context: Context, decision: DecisionTaken) -> Option | None:
     """The option that somebody asked for; a proposal of ours is none."""
     question = DECISIONS[decision.topic].wish
-    if is_proposed(context.advice, decision.subject, decision.name, question):
+    if context.advice.is_proposed(decision.subject, decision.name, question):
         return None
     return next((option for option in decision.options if option.wished), None)
 
@@ -297,8 +299,8 @@ def why_not(context: Context, decision: DecisionTaken, option: Option) -> str:
     winner = context.option(decision.topic, defeat.to)
     if defeat.criterion == "overridden":
         return context.text("report.reason.other-overridden", chosen=winner)
-    if defeat.criterion == "wished" and is_proposed(
-        context.advice, decision.subject, decision.name, DECISIONS[decision.topic].wish
+    if defeat.criterion == "wished" and context.advice.is_proposed(
+        decision.subject, decision.name, DECISIONS[decision.topic].wish
     ):
         return context.text("report.reason.proposed", chosen=winner)
     if defeat.criterion in ("wished", "planned"):
@@ -330,7 +332,7 @@ def every_alternative(context: Context) -> Iterator[str]:
     """For the engineer: every setting not taken; of those that do not apply, only wishes."""
 
     def reason(decision: DecisionTaken, option: Option) -> str:
-        if decision.topic in _JUDGED_BY_METHODS or not (option.verdict.applies or option.wished):
+        if decision.topic in _JUDGED_BY_METHODS or not was_considered(option):
             return ""
         return why_not(context, decision, option)
 

@@ -28,7 +28,6 @@ from knowledge.text.estate.order import (
     total_text,
 )
 from knowledge.text.estate.order_lines import Line, coverage, lines_of, purchases_text
-from knowledge.text.grounds import is_proposed
 from knowledge.text.sentences import capitalised
 
 _ELSEWHERE = ("space", "pool", "switches", "line-suffices", "reserve", "typical", "balancer")
@@ -72,7 +71,7 @@ def _provisional_hosts(context: Context) -> str:
     unsized = [
         own
         for own in blueprint.clusters.values()
-        if own.hosts and is_proposed(context.advice, "site", own.site, "host_count")
+        if own.hosts and context.advice.is_proposed("site", own.site, "host_count")
         if any(vm.size.memory is None for vm in blueprint.machines_on(own.name))
     ]
     hosts = figure(SMALL_ESTATE, "hosts")

@@ -9,6 +9,7 @@ from documents.explanations.reasons import Statements, decision_title, source_ti
 from documents.writing.context import Context
 from documents.writing.markdown import visible
 from knowledge.advice import Advice, DecisionTaken, Noted, Option
+from knowledge.briefing.checks import unmet
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.findings import findings_of, tasks_of
 from knowledge.estate.assessment.grouping import group_rows
@@ -69,7 +70,7 @@ def why(
         return "\n".join(_requirement_lines(context, _rows_asked_for(context, only, subject)))
     lines = _note_and_decision_lines(context, only, option, noted)
     if topic in ("", *_PROTECTION) and not (option or noted):
-        missed = [row for row in rows if not row.status.is_met and row.workload == subject]
+        missed = unmet(row for row in rows if row.workload == subject)
         lines += _requirement_lines(context, missed if only else rows)
     return "\n".join(lines)
 

@@ -11,6 +11,7 @@ from documents.chapters.options import spoken_for, why_taken
 from documents.writing.context import Citations, Context
 from documents.writing.markdown import bullets, document, escape, heading, prose
 from knowledge.advice import Advice, DecisionTaken, Option
+from knowledge.briefing.emphasis.options import was_considered
 from knowledge.decisions import DECISIONS
 from knowledge.reasoning.decisive import decisive
 from knowledge.reasoning.explain.obstacles import may_be_in_force
@@ -70,11 +71,8 @@ def _folder(subject: str, name: str, taken: set[str]) -> str:
 def _record(context: Context, decision: DecisionTaken, names: tuple[str, ...]) -> str:
     what, built = context.topic(decision.topic), context.built(decision).option
     outcome, whom = context.outcome(decision), context.whom(names, decision.subject)
-    # what does not apply to the design was no option, unless somebody wished for it
     options = [
-        option
-        for option in decision.options
-        if option.id == built or option.wished or option.verdict.applies
+        option for option in decision.options if option.id == built or was_considered(option)
     ]
     labels = [context.option_in(decision, option.id) for option in options]
     consequences = (

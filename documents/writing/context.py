@@ -14,6 +14,7 @@ from facts.answers import Answer, resolve
 from facts.question_bank import Question, Value, by_id
 from knowledge.advice import Advice, DecisionTaken, Option, Reason
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.emphasis.options import is_unanswered, storage_is_left_out
 from knowledge.decisions import decisions_of
 from knowledge.estate.assessment.evaluate import Assessment, assessment_of
 from knowledge.estate.assessment.model import Row
@@ -36,7 +37,6 @@ from knowledge.text.explanation import (
     guidance_text,
     option_label,
 )
-from knowledge.text.grounds import is_unanswered, storage_is_left_out
 from knowledge.text.sentences import (
     before_stop,
     comma_list,

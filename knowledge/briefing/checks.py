@@ -98,6 +98,11 @@ def load_checks(briefing: Briefing, cluster: str) -> list[Row]:
     return [row for row in rows if row.cluster == cluster and row.measure in RESOURCES]
 
 
+def unmet(rows: Iterable[Row]) -> list[Row]:
+    """Return the rows that are missed, at risk or unknown."""
+    return [row for row in rows if row.status is not Status.MET]
+
+
 def load_standing(briefing: Briefing, resource: Measure, clusters: Collection[str]) -> Standing:
     """Return the worst standing of a resource in some clusters."""
     for row in missed_checks(briefing):

@@ -135,6 +135,17 @@ def _is_barred_without_a_rule(method: Method) -> bool:
     return method.verdict.bars and not (method.objection and level_of(method.objection).bars)
 
 
+def kept_limits(method: Method) -> list[Row]:
+    """Return the outage and the loss of a method as far as they have a limit and keep it."""
+    rows = (row for row in (method.outage, method.loss) if row and row.required is not None)
+    return [row for row in rows if row.status is Status.MET]
+
+
+def missed_limits(method: Method) -> list[Row]:
+    """Return the outage and the loss of a method as far as they are missed or at risk."""
+    return [row for row in (method.outage, method.loss) if row and row.status.is_missed]
+
+
 def fails_its_event(method: Method) -> bool:
     """Tell whether a method is ruled out by a requirement of the event that it is meant for."""
     return method.miss is not None and method.miss.event is method.event and method.verdict.bars

@@ -62,6 +62,7 @@ miss.not-met.survival: {en: "It does not keep the service going ({when}).", ja: 
 miss.not-met.support: {en: The configuration is not supported., ja: サポート対象外の構成になる。}
 miss.at-risk: {en: "May miss: {what}.", ja: "{what}を満たさないおそれがある。"}
 meets: {en: "Meets {what}.", ja: "{what}を満たす。"}
+lacks-sizes: {en: "It can meet {what}, but sizes are missing to check the capacity.", ja: "{what}を満たせる方式であるが、容量の確認に必要な数値が不足している。"}
 both: {en: "{first} and {second}", ja: "{first}、{second}"}
 requirement: {en: the requirement, ja: 要件}
 need.cures: {en: "Meets {what}, where the present design falls short.", ja: "現在の設計では満たせない{what}を満たす。"}

@@ -6,10 +6,11 @@ from collections.abc import Iterable, Iterator
 
 from documents.writing.markdown import bullets
 from knowledge.advice import Advice, Option, Reason
+from knowledge.briefing.emphasis.options import no_guest_storage_named
 from knowledge.guidance import guidance
 from knowledge.reasoning.decisive import decisive
 from knowledge.text.explanation import primary_text, source_text, worst_first
-from knowledge.text.grounds import facts_sentence, no_guest_storage_named
+from knowledge.text.grounds import facts_sentence
 from knowledge.text.sentences import first_sentence
 from screens.common.knowledge_links import record_link
 from screens.common.verdict_badge import badge, verdict_badge

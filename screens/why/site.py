@@ -69,8 +69,7 @@ def _show_load(briefing: Briefing, site: str) -> None:
 def _load_lines(briefing: Briefing, cluster: str) -> Iterator[str]:
     """Yield demand against supply for what is not met; the requirements below have the rest."""
     language = current()
-    for row, *_ in group_rows(checks.load_checks(briefing, cluster)):
-        if not row.status.is_met:
-            event = row_event_text(row, briefing.blueprint, language)
-            figures = escaped(f"{required_text(row, language)} / {achieved_text(row, language)}")
-            yield f"{standing_badge(Standing(row.status))} **{event}**: {figures} – {reason(row)}"
+    for row, *_ in group_rows(checks.unmet(checks.load_checks(briefing, cluster))):
+        event = row_event_text(row, briefing.blueprint, language)
+        figures = escaped(f"{required_text(row, language)} / {achieved_text(row, language)}")
+        yield f"{standing_badge(Standing(row.status))} **{event}**: {figures} – {reason(row)}"

@@ -12,7 +12,6 @@ from facts.question_bank import by_id
 from knowledge.briefing.assumptions import Affects, Assumption, assumptions_for
 from knowledge.decisions import DECISIONS, WISHES
 from knowledge.text.briefing.assumptions import assumption_text
-from knowledge.text.grounds import is_proposed
 
 
 def section(context: Context) -> Iterator[str]:
@@ -66,7 +65,7 @@ def in_full(context: Context) -> Iterator[str]:
         ((answer.entity, answer.question, answer.value), answer)
         for answer in context.advice.assumptions
         if answer.question not in WISHES
-        if not is_proposed(context.advice, answer.entity, answer.name, answer.question)
+        if not context.advice.is_proposed(answer.entity, answer.name, answer.question)
     )
     rows = []
     for (entity, key, value), answers in alike.items():

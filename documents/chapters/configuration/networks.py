@@ -33,7 +33,6 @@ from knowledge.search.proposals.candidates import SMALL_ESTATE
 from knowledge.search.proposals.completion import RDMA
 from knowledge.search.proposals.open_points import proposed_for
 from knowledge.text.catalogue import first_phrase
-from knowledge.text.grounds import is_proposed
 from knowledge.text.sentences import capitalised
 
 _T = TypeVar("_T", bound=Hashable)
@@ -115,7 +114,7 @@ def _why_this_speed(context: Context, site: str) -> str:
         return context.text("settings.ports.ordinary", machines=figure(TINY_SITE, "machines"))
     limits = {"hosts": figure(RDMA, "hosts"), "gb": figure(SMALL_ESTATE, "memory_gb")}
     for question, key in (("s2d.network", "s2d"), ("adapters_speed", "iscsi")):
-        if is_proposed(context.advice, "site", site, question):
+        if context.advice.is_proposed("site", site, question):
             return context.text(f"settings.ports.fast.{key}", **limits)
     return ""
 

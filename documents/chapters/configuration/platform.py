@@ -14,11 +14,11 @@ from documents.writing.markdown import escape
 from knowledge.advice import DecisionTaken
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.focus import is_small
+from knowledge.briefing.emphasis.options import is_possible_anywhere
 from knowledge.estate.blueprint.model import Cluster, Location, Role, Witness
 from knowledge.guidance import figure, guidance
 from knowledge.text.estate.assessment import witness_text
 from knowledge.text.estate.places import building_names
-from knowledge.text.grounds import is_proposed
 
 SHORTENED_PERIOD = "set-resiliency-period"
 """The task that tells of a shortened resiliency period."""
@@ -174,7 +174,7 @@ def _witness_reasons(context: Context, cluster: Cluster, witness: Witness) -> It
 
 def _storage(context: Context, decision: DecisionTaken) -> Cells:
     kind = decision.chosen
-    proposed = is_proposed(context.advice, "site", decision.name, f"shared_storage.{kind}")
+    proposed = context.advice.is_proposed("site", decision.name, f"shared_storage.{kind}")
     origin = context.text("settings.storage.proposed" if proposed else "settings.storage.stated")
     origin = context.see(origin, "variants") if proposed else origin
     return Cells("", context.sentences([origin, context.text(f"settings.storage.{kind}")]))
@@ -255,10 +255,9 @@ def _nlb(context: Context, name: str) -> Cells | None:
 
 def _monitoring(context: Context) -> Iterator[Row]:
     """Where no VM has its services watched, the reason says what that would take."""
-    decisions = [own for own, _ in context.decided if own.topic == "monitoring"]
-    unwatched = all(own.chosen == "heartbeat" for own in decisions) and any(
-        not own.option(_SERVICES).verdict.bars for own in decisions
-    )
+    decisions = [decision for decision, _ in context.decided if decision.topic == "monitoring"]
+    only_heartbeat = all(decision.chosen == "heartbeat" for decision in decisions)
+    unwatched = only_heartbeat and is_possible_anywhere(decisions, _SERVICES)
     clusters = context.blueprint.clusters
     clustered = [own.name for own in context.workloads if clusters[own.cluster].clustered]
     for name, value, why in setting_rows.of_decision(context, "monitoring", everyone=clustered):

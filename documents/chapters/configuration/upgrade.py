@@ -13,7 +13,6 @@ from knowledge.briefing.lifecycles import UpgradePath, lifecycles_of
 from knowledge.guidance import guidance
 from knowledge.text.briefing.risks import without_commands
 from knowledge.text.explanation import noted_text
-from knowledge.text.grounds import is_proposed
 from knowledge.text.releases import end_words, release_words
 
 _FIELDS = ("upgrade_to", "upgrade_step", "in_place_path")
@@ -69,7 +68,7 @@ def _path(context: Context, site: str) -> tuple[str, ...]:
     ]
     # the way first: only its rules read the target
     findings.sort(key=lambda finding: not _read(context, finding) & {"upgrade_to", "in_place_path"})
-    proposed = is_proposed(context.advice, "site", site, "upgrade_to")
+    proposed = context.advice.is_proposed("site", site, "upgrade_to")
     key = "settings.upgrade.proposed" if proposed else "settings.upgrade"
     return key, start, end, *dict.fromkeys(_cited(context, finding) for finding in findings)
 

@@ -156,7 +156,10 @@ class Assessment:
         return dict(sorted(needed, key=lambda pair: releases.order(pair[1])))
 
     def recovery(self, name: str, event: Event, measure: Measure) -> Row:
-        """The ``RTO`` or ``RPO`` that a workload achieves, also where nobody has set a limit."""
+        """The ``RTO`` or ``RPO`` that a workload achieves, also where nobody has set a limit.
+
+        Missing sizes do not lower it, so that methods can be compared; see ``lacks_sizes``.
+        """
         workload = self.blueprint.workloads[name]
         needs = (need for need in workload.requirements if need.event is event)
         need = next(needs, Requirement(event, Origin.ASSUMED))
@@ -164,6 +167,11 @@ class Assessment:
             return self.restores.row(name, need, measure)
         row = self._recoveries.row(workload, need, measure)
         return next(_with_gaps_and_denials(self._estate, [row]))
+
+    def lacks_sizes(self, recovery: Row) -> bool:
+        """Whether a recovery counts on hosts or a line whose load is not known."""
+        (qualified,) = _unknown_if_figures_missing(self.blueprint, [recovery], self.rows)
+        return qualified.status is not recovery.status
 
     @cached_property
     def effects(self) -> Effects:

@@ -81,7 +81,8 @@ class Method:
     ``preferred_to`` the recommended one. One that ``ends_host_cluster`` leaves the hosts no
     machine to restart. With ``remote_first``, a partner at another site would take over before
     a restart. A domain controller ``has_peers`` if another one runs on another host today.
-    A ``manual_standby`` is not built, and is judged by the time that an operator takes.
+    A ``manual_standby`` is not built, and is judged by the time that an operator takes. One that
+    ``lacks_sizes`` keeps its limits only if hosts or a line of unknown load suffice.
     """
 
     event: Event
@@ -103,6 +104,7 @@ class Method:
     remote_first: bool = False
     has_peers: bool = False
     manual_standby: bool = False
+    lacks_sizes: bool = False
     need: Need | None = None
     conflict: Conflict | None = None
     preferred_to: Method | None = None
@@ -313,7 +315,8 @@ def assessed(
     elif row.misses_only_the_host and _only_the_host_is_missed_anyway(before, name, miss):
         verdict = Verdict.DISCOURAGED if row.is_barred else Verdict.SUITABLE
         row = replace(row, verdict=verdict, objection=row.objection if row.is_barred else None)
-    return replace(row, outage=outage, loss=loss)
+    lacks_sizes = after.lacks_sizes(outage) or after.lacks_sizes(loss)
+    return replace(row, outage=outage, loss=loss, lacks_sizes=lacks_sizes)
 
 
 def _decides_the_verdict(miss: Row, row: Method) -> bool:

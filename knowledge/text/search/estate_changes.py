@@ -6,9 +6,10 @@ from collections.abc import Iterable, Iterator
 
 from facts.sections.machines import COLUMNS, DETAIL_COLUMNS, cell_text
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.search.comparison.advices import Comparison
+from knowledge.search.comparison.changed_checks import worst_change_first
 from knowledge.search.comparison.estate import PlacedMachine
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate import assessment
@@ -57,10 +58,7 @@ def requirement_rows(comparison: Comparison, language: str) -> Iterator[tuple[st
         *(phrase(f"assessment.status.{end.status}", language) for end in (before, after)),
     )
     rows = []
-    for change in sorted(
-        comparison.requirements,
-        key=lambda change: change.now.status.rank if change.now else len(Status),
-    ):
+    for change in worst_change_first(comparison.requirements):
         ends = (change.was, change.now)
         cells = [result_text(end, language) if end else NOTHING for end in ends]
         same_figures = cells[0] == cells[1]

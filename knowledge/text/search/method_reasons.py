@@ -3,12 +3,19 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from itertools import islice
 
 from facts.answers import ASSUMED
 from knowledge.advice import Advice, Reason
 from knowledge.briefing.checks import is_late_only_by_waiting
-from knowledge.briefing.ratings import Ground, conflict_decides, fails_its_event, ground_of
+from knowledge.briefing.emphasis.options import no_guest_storage_named
+from knowledge.briefing.ratings import (
+    Ground,
+    conflict_decides,
+    fails_its_event,
+    ground_of,
+    kept_limits,
+    missed_limits,
+)
 from knowledge.decisions import MACHINE_COPIES, SITE_RECOVERY
 from knowledge.estate.assessment.checks.denials import is_denied
 from knowledge.estate.assessment.model import Measure, Row
@@ -41,7 +48,6 @@ from knowledge.text.estate.assessment import (
 from knowledge.text.estate.method_names import additions_words, method_label
 from knowledge.text.grounds import (
     facts_sentence,
-    no_guest_storage_named,
     objection_sentence,
     with_proposals,
 )
@@ -70,8 +76,8 @@ def _verdict_and_effects(method: Method, language: str) -> list[_Cited]:
     if not too_weak:
         parts.append(conflict)
     if conflict_decides(method):
-        rows = (row for row in (method.outage, method.loss) if row and row.status.is_missed)
-        parts = [(_missed(method, row, language), ()) for row in islice(rows, 1)] + [conflict]
+        first = missed_limits(method)[:1]
+        parts = [(_missed(method, row, language), ()) for row in first] + [conflict]
     if method.ends_host_cluster:
         parts.append((phrase("methods.ends-host-cluster", language), ()))
     if method.remote_first and not too_weak:
@@ -216,28 +222,25 @@ def _merit(method: Method, language: str) -> str:
     # the host cluster is the least that there is, so it is never the superfluous one
     if method.need in (Need.NOT_ASKED, Need.ALREADY_MET) and method.id != HOST_CLUSTER:
         return phrase(f"methods.need.{method.need}", language)
-    rows = (row for row in (method.outage, method.loss) if row and row.required is not None)
-    limits = [required_text(row, language) for row in rows if row.status.is_met]
+    limits = [required_text(row, language) for row in kept_limits(method)]
     what = "".join(limits)
     if len(limits) > 1:
         what = phrase("methods.both", language, first=limits[0], second=limits[1])
+    what = what or phrase("methods.requirement", language)
+    if not _is_required(method):
+        return phrase("methods.need.not-asked", language)
+    if method.lacks_sizes:
+        return phrase("methods.lacks-sizes", language, what=what)
     if method.need in (Need.CURES, Need.ONLY):
-        return phrase(
-            f"methods.need.{method.need}",
-            language,
-            what=what or phrase("methods.requirement", language),
-        )
-    return (
-        phrase("methods.meets", language, what=what) if limits else _without_limit(method, language)
-    )
+        return phrase(f"methods.need.{method.need}", language, what=what)
+    if limits:
+        return phrase("methods.meets", language, what=what)
+    return phrase(f"methods.no-limit.{method.event}", language)
 
 
-def _without_limit(method: Method, language: str) -> str:
-    workload = method.workload
-    required = workload and any(need.event is method.event for need in workload.requirements)
-    return phrase(
-        f"methods.no-limit.{method.event}" if required else "methods.need.not-asked", language
-    )
+def _is_required(method: Method) -> bool:
+    needs = method.workload.requirements if method.workload else ()
+    return method.need is Need.ONLY or any(need.event is method.event for need in needs)
 
 
 def _objection_text(method: Method, reason: Reason, language: str) -> _Cited:

@@ -8,6 +8,7 @@ from functools import partial
 
 from facts.answers import ASSUMED
 from knowledge.advice import Advice, DecisionTaken, Option, Reason
+from knowledge.briefing.emphasis.options import is_unanswered, remaining_objection
 from knowledge.decisions import DECISIONS
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
@@ -21,7 +22,6 @@ from knowledge.search.changes import Point, changed
 from knowledge.search.trials import Progress, advice_after, excerpt, is_small
 from knowledge.search.what_if.analysis import inquiries
 from knowledge.search.what_if.search import ANY_OPTION, Lift, SearchResult
-from knowledge.terms import ReasonStatus
 from knowledge.text.answer_changes import joined_actions, remedy_words
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.protection import own_copy_words
@@ -33,7 +33,7 @@ from knowledge.text.explanation import (
     option_label,
     worst_first,
 )
-from knowledge.text.grounds import facts_sentence, is_unanswered, objection_sentence, with_proposals
+from knowledge.text.grounds import facts_sentence, objection_sentence, with_proposals
 from knowledge.text.search.changes import cure_words
 from knowledge.text.sentences import comma_list, sentences
 from knowledge.verdicts import VERDICTS
@@ -175,27 +175,12 @@ def _of_decision(
     sought, answered = search_way_out(advice, decision, obstacle.option)
     others = tuple(cure_words(lift, advice, language) for lift in answered.lifts[1:])
     way_out = way_out_text(advice, decision, sought, answered, language)
-    if remaining := _remaining_objection(advice, decision, sought, answered):
+    if remaining := remaining_objection(advice, decision, sought, answered):
         text = objection_sentence(remaining, language)
         if text not in because:
             still = phrase("refusals.still-discouraged", language, said=text)
             because = sentences([because, still], language)
     return Refusal((), what, because, way_out, others)
-
-
-def _remaining_objection(
-    advice: Advice, decision: DecisionTaken, sought: str, answered: SearchResult
-) -> Reason | None:
-    """What still discourages an option after the first way out that would allow it."""
-    if not sought or not answered.lifts or answered.lifts[0].gives_up:
-        return None
-    if is_small(advice):
-        changes = answered.lifts[0].changes
-        advice = advice.once(f"after {changes}", partial(advice_after, advice, changes))
-    options = (taken.option(sought) for taken in advice.decisions if taken.id == decision.id)
-    reasons = (advice.reasons[key] for option in options for key in option.objections)
-    firm = (reason for reason in reasons if reason.status == ReasonStatus.FIRM)
-    return next((reason for reason in firm if reason.level.discourages), None)
 
 
 def _lacks_only_iscsi(advice: Advice, decision: DecisionTaken, asked: str) -> bool:
@@ -377,7 +362,7 @@ def way_out_text(
             ways = [instead]
         else:
             ways.insert(
-                0 if _remaining_objection(advice, decision, sought, answered) else len(ways),
+                0 if remaining_objection(advice, decision, sought, answered) else len(ways),
                 instead,
             )
     if ways:

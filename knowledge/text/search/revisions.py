@@ -11,9 +11,9 @@ from facts import tiers
 from facts.question_bank import NO_LIMIT
 from facts.sections.prices import Kind
 from knowledge.decisions import DECISIONS
-from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import Blueprint, Event, Machine
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.comparison.changed_checks import changed_statuses
 from knowledge.search.comparison.estate import OVERALL
 from knowledge.search.comparison.revisions import EDIT, NOBODY, Match, Revision, State, Traced
 from knowledge.text.catalogue import first_phrase, phrase
@@ -311,22 +311,9 @@ class Changes:
                 yield Change(self._about(label, subjects), was, now, causes=change.causes)
 
     def _verdicts(self) -> Iterator[Change]:
-        def rank(change: Traced) -> tuple[bool, int]:
-            return change.about != OVERALL, Status(change.now or Status.MET).rank
-
-        for change in sorted(self.revision.traced(State.statuses), key=rank):
+        for change in changed_statuses(self.revision):
             kind, _, name = change.about.partition(".")
-            subjects = change.subjects
-            statuses = [Status(end) for end in (change.was, change.now) if end]
-            if len(statuses) == 1 and statuses[0].is_met:
-                # only a failure that an edit newly requires, or no longer does, is news
-                required = kind == "event" and EDIT in change.causes
-                subjects = tuple(
-                    subject
-                    for subject in subjects
-                    if required and subject.machines and subject.was != NOBODY
-                )
-            if subjects:
+            if subjects := change.subjects:
                 name = event_key(Event(name), self._blueprints[1]) if name == Event.SITE else name
                 keys = ("comparison.overall" if kind == OVERALL else f"assessment.{kind}.{name}",)
                 label = capitalised(first_phrase(keys, self.language) or name)

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 import streamlit as st
 
 from knowledge.advice import DecisionTaken, Option
+from knowledge.briefing.emphasis.options import is_minor
 from knowledge.decisions import DECISIONS
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.answers.deployments import is_deployment_open
@@ -23,9 +24,6 @@ from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current, ui_text
 from screens.streamlit_support.lazy_expander import details
 
-_MANY_OPTIONS = 8
-"""With this many options or more, the unsuitable ones are collapsed into one expander."""
-
 
 def show_decision(index: Index, decision: DecisionTaken) -> None:
     """Show a decision with its options, each of which expands to its reasons."""
@@ -35,7 +33,7 @@ def show_decision(index: Index, decision: DecisionTaken) -> None:
         st.markdown(f"### {title}{mark}", anchors=False)
         minor: list[Option] = []
         for option in _listed_options(index, decision):
-            if _is_minor(decision, option):
+            if is_minor(decision, option):
                 minor.append(option)
                 continue
             _show_option_line(index, decision, option)
@@ -116,12 +114,3 @@ def show_option(index: Index, decision: DecisionTaken, option: Option) -> None:
                 WhyTree(index, (decision.subject, decision.name)).option(option, key)
     show_changes(index, decision, option)
     override.offer(decision, option)
-
-
-def _is_minor(decision: DecisionTaken, option: Option) -> bool:
-    """Whether an option is too unimportant for a line of its own."""
-    if option.id in decision.racing or option.wished:
-        return False
-    if len(decision.options) >= _MANY_OPTIONS:
-        return option.verdict.bars or option.verdict.discourages
-    return not option.verdict.applies

@@ -1,7 +1,9 @@
 """A method or variant has the same verdict in every output."""
 
 import json
+import random
 import re
+from dataclasses import replace
 
 import pytest
 
@@ -12,15 +14,18 @@ from documents.summaries.proposals import proposals
 from documents.writing.context import Context
 from documents.writing.markdown import Table
 from facts.design_file import load, parse
+from knowledge.briefing.deciding_rules import compared_methods
 from knowledge.briefing.ratings import Rating, method_rating, variant_rating
+from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.model import Event
+from knowledge.reasoning.advisor import advise
 from knowledge.search.methods.table import method_table
 from knowledge.search.proposals.variants import propose, recommended
 from knowledge.text.catalogue import phrase
 from knowledge.text.chains import method_chain
 from knowledge.text.search.methods import method_text
 from tests.support.example_advice import ROOT
-from tests.support.random_systems import AS_OF
+from tests.support.random_systems import AS_OF, random_advice, random_systems
 
 DESIGN = """
 schema: 1
@@ -85,6 +90,54 @@ def test_a_method_has_the_same_verdict_in_every_output(product, outage):
         line = next(line for line in command.splitlines() if label in line[: len(label) + 6])
         assert f"**{word}**" in line
         assert method_chain(advice, methods[label], "en").conclusion.endswith(f": {word}")
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("seed", range(12))
+def test_so_has_each_method_of_a_random_system(seed):
+    advice = random_advice(seed)
+    name = random.Random(seed).choice(advice.design.workloads).name
+    table = table_of(advice, name)
+    command = methods_markdown(advice, [(name,)], "en").replace("**", "").casefold()
+    for event in (Event.HOST, Event.SITE):
+        for method in compared_methods(table, event):
+            if method.cannot_apply:
+                continue  # these share one line, without a verdict
+            label = method_text(method, "en").label.casefold()
+            word = phrase(f"verdict.{method_rating(method)}", "en").casefold()
+            assert re.search(rf"^[|-] {re.escape(label)}(: |.*\| ){word}\b", command, re.MULTILINE)
+            assert method_chain(advice, method, "en").conclusion.casefold().endswith(f": {word}")
+
+
+def test_a_restart_is_not_said_to_meet_its_limit_while_sizes_are_missing():
+    def reason(text):
+        table = table_of(recommended(parse(text).design, AS_OF), "ERP")
+        return method_text(table.method(Event.HOST, "host-cluster"), "en").reason
+
+    sized = DESIGN % (f"{CLUSTER}, host_memory: 256", "other", "1 h")
+    assert reason(sized) == "Meets RTO 1 h."
+    assert reason(sized.replace("memory: 16, ", "")).startswith("It can meet RTO 1 h, but sizes")
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("seed", range(12))
+def test_no_method_is_said_to_meet_what_its_assessment_leaves_in_doubt(seed):
+    design, source = random_systems(seed, 4), random.Random(seed)
+
+    def partly_sized(workload):
+        missing = source.choice(("memory", "disk_gb", ""))
+        answers = {key: value for key, value in workload.answers.items() if key != missing}
+        return replace(workload, answers=answers)
+
+    advice = advise(replace(design, workloads=tuple(map(partly_sized, design.workloads))), AS_OF)
+    for workload in design.workloads:
+        table = table_of(advice, workload.name)
+        for method in (*table.methods(Event.HOST), *table.methods(Event.SITE)):
+            if re.match(r"Meets |It survives ", method_text(method, "en").reason):
+                rows = assessment_of(method.advice).rows
+                subject = method.workload.name, method.event
+                statuses = {row.status for row in rows if (row.workload, row.event) == subject}
+                assert statuses == {"met"}, (workload.name, method.id)
 
 
 def test_standalone_hosts_are_not_enough_for_a_limit_that_only_a_restart_keeps():

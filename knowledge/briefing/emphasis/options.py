@@ -1,0 +1,101 @@
+"""Which options of a decision a reader is told of, and what their refusal rests on."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from functools import partial
+
+from facts.answers import ASSUMED
+from knowledge.advice import Advice, DecisionTaken, Fact, Option, Reason
+from knowledge.decisions import DECISIONS
+from knowledge.reasoning.rule_base import is_tagged
+from knowledge.rules import Tag
+from knowledge.search.trials import advice_after, is_small
+from knowledge.search.what_if.search import SearchResult
+from knowledge.terms import ReasonStatus, Verdict
+
+_MANY_OPTIONS = 8
+"""With this many options or more, the unsuitable ones are minor."""
+
+
+def was_considered(option: Option) -> bool:
+    """Whether an option has a meaning in this design, or somebody wished for it."""
+    return option.wished or option.verdict.applies
+
+
+def is_minor(decision: DecisionTaken, option: Option) -> bool:
+    """Whether an option is too unimportant for a line of its own."""
+    if option.id in decision.racing or option.wished:
+        return False
+    if len(decision.options) >= _MANY_OPTIONS:
+        return option.verdict.bars or option.verdict is Verdict.DISCOURAGED
+    return not option.verdict.applies
+
+
+def is_possible_anywhere(decisions: Iterable[DecisionTaken], option: str) -> bool:
+    """Whether any of some decisions could take an option."""
+    return any(not decision.option(option).verdict.bars for decision in decisions)
+
+
+def remaining_objection(
+    advice: Advice, decision: DecisionTaken, sought: str, answered: SearchResult
+) -> Reason | None:
+    """What still discourages an option after the first way out that would allow it."""
+    if not sought or not answered.lifts or answered.lifts[0].gives_up:
+        return None
+    if is_small(advice):
+        changes = answered.lifts[0].changes
+        advice = advice.once(f"after {changes}", partial(advice_after, advice, changes))
+    options = (taken.option(sought) for taken in advice.decisions if taken.id == decision.id)
+    reasons = (advice.reasons[key] for option in options for key in option.objections)
+    firm = (reason for reason in reasons if reason.status == ReasonStatus.FIRM)
+    return next((reason for reason in firm if reason.level is Verdict.DISCOURAGED), None)
+
+
+def is_our_proposal(advice: Advice, fact: Fact) -> bool:
+    """Whether a fact is this design's own proposal, which nobody has to confirm."""
+    entity, _, name = fact.entity.partition(":")
+    return advice.is_proposed(entity, name, fact.question)
+
+
+def is_unanswered(advice: Advice, option: Option) -> bool:
+    """Whether every objection that makes an option unsupported rests on an assumed answer."""
+    objections = (advice.reasons[key] for key in option.objections)
+    barring = [reason for reason in objections if reason.denies_support]
+    return (
+        option.verdict is Verdict.NOT_SUPPORTED
+        and bool(barring)
+        and all(_is_assumed(advice, reason) for reason in barring)
+    )
+
+
+def no_guest_storage_named(advice: Advice, reason: Reason) -> bool:
+    """Whether a guest cluster fails because nobody has said what storage it could share."""
+    if not _lacks_guest_storage(reason):
+        return False
+    given = advice.design.workload(reason.name).answers
+    values = {given.get(f"guest_storage.{kind}") for kind in DECISIONS["guest_storage"].options}
+    return None in values and "yes" not in values
+
+
+def storage_is_left_out(advice: Advice, reason: Reason) -> bool:
+    """Whether hosts lack shared storage by this design's own proposal, and not as a fact."""
+    if reason.subject != "site" or not is_tagged(reason, Tag.NO_SHARED_STORAGE):
+        return False
+    proposed = advice.design.proposed.get(f"site:{reason.name}", {})
+    kinds = DECISIONS["host_storage"].options
+    return any(proposed.get(f"shared_storage.{kind}") == "no" for kind in kinds)
+
+
+def _lacks_guest_storage(reason: Reason) -> bool:
+    return reason.subject == "workload" and is_tagged(reason, Tag.NO_SHARED_STORAGE)
+
+
+def _is_assumed(advice: Advice, reason: Reason) -> bool:
+    if _lacks_guest_storage(reason):
+        return no_guest_storage_named(advice, reason)
+    keys = (key for fact in reason.facts for key in fact.reference)
+    premises = [advice.reasons[key] for key in keys if key in advice.reasons]
+    grounds = [premise for premise in premises if premise.denies_support] or premises
+    facts = (fact for ground in (reason, *grounds) for fact in ground.facts)
+    return any(fact.origin == ASSUMED and not is_our_proposal(advice, fact) for fact in facts)

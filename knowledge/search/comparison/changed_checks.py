@@ -1,0 +1,34 @@
+"""Which changed requirements a reader of a comparison is told of, and in which order."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from knowledge.estate.assessment.model import Row, Status
+from knowledge.search.comparison.advices import Difference
+from knowledge.search.comparison.estate import OVERALL
+from knowledge.search.comparison.revisions import EDIT, NOBODY, Revision, State, Traced
+
+
+def worst_change_first(changes: Iterable[Difference[Row]]) -> list[Difference[Row]]:
+    """Return changed rows by their new status; those that are gone come last."""
+    return sorted(changes, key=lambda change: change.now.status.rank if change.now else len(Status))
+
+
+def changed_statuses(revision: Revision) -> list[Traced]:
+    """Return the statuses that a revision changes: the overall one, then the worst first."""
+
+    def rank(change: Traced) -> tuple[bool, int]:
+        return change.about != OVERALL, Status(change.now or Status.MET).rank
+
+    return sorted(map(_as_far_as_news, revision.traced(State.statuses)), key=rank)
+
+
+def _as_far_as_news(change: Traced) -> Traced:
+    """Of met requirements that come or go, only the failures that an edit asks for are news."""
+    if [end for end in (change.was, change.now) if end] != [Status.MET]:
+        return change
+    is_asked = change.about.partition(".")[0] == "event" and EDIT in change.causes
+    kept = (subject for subject in change.subjects if subject.machines and subject.was != NOBODY)
+    return replace(change, subjects=tuple(kept) if is_asked else ())
