@@ -11,6 +11,11 @@ from facts.question_bank import Value
 from knowledge.guidance import figure, read_list
 
 _TABLE = Path(__file__).parent / "design_patterns.yaml"
+_MODES = {
+    "array": ("array-active", "array-asynchronous"),
+    "storage-replica": ("storage-replica-asynchronous",),
+}
+"""Other answers to ``places.replication`` that take the same equipment."""
 
 
 @dataclass(frozen=True)
@@ -33,6 +38,11 @@ class DesignPattern:
     most: str = ""
     beyond: str = ""
     on_request: bool = False
+
+    def agrees(self, question: str, answer: Value | None) -> bool:
+        """Whether an answer is the pattern's own, or another mode of its replication."""
+        expected = self.answers[question]
+        return answer == expected or answer in _MODES.get(str(expected), ())
 
     @property
     def records(self) -> tuple[str, ...]:

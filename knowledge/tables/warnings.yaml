@@ -143,6 +143,7 @@
     places-too-far-apart: {undermines: [*no_mirror]}
     s2d-over-two-places: {nothing: refusal}
     s2d-with-storage-replica: {nothing: refusal}
+    replication-without-arrays: {nothing: refusal}
     campus-with-hard-disks: {nothing: refusal}
     campus-with-odd-hosts: {nothing: refusal}
     campus-with-too-many-hosts: {nothing: refusal}

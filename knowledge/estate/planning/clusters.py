@@ -175,7 +175,7 @@ def _storage(reader: Reader, clustered: bool, stretched: bool) -> Storage:
     kind = reader.option("host_storage", "none") if clustered else "local"
     mirrored = stretched and kind not in VIRTUAL_SANS
     replication = reader.require("places.replication") if mirrored else "none"
-    if replication == "array-active" and kind not in ARRAYS:
+    if replication.startswith("array") and kind not in ARRAYS:
         replication = "none"  # a pool has no arrays that could mirror it
     volumes = reader.number("volume_gb")
     replicated = reader.number("places.replicated_tb") if stretched else None

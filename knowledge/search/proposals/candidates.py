@@ -126,7 +126,7 @@ def pattern_at(design: Design, site: Entity) -> DesignPattern | None:
     answers = {**site_answers(site), **proposed_for(design, "site", site.name)}
     for pattern in design_patterns():
         same_places = pattern.two_places == (answers.get(TWO_PLACES) == "yes")
-        if same_places and pattern.answers.items() <= answers.items():
+        if same_places and all(pattern.agrees(key, answers.get(key)) for key in pattern.answers):
             return pattern
     return None
 
@@ -403,7 +403,7 @@ def _answers_agree(
     return all(
         given.get(question) == answer
         if storage_decided and question.startswith(STORAGE)
-        else is_open(given, question) or given[question] == answer
+        else is_open(given, question) or pattern.agrees(question, given[question])
         for question, answer in pattern.answers.items()
     )
 

@@ -6,6 +6,7 @@ against the stretched cluster as the second copy of each of them.
 
 from __future__ import annotations
 
+from facts.kinds.storage_kinds import StorageTrait, storage_kinds, storage_with
 from knowledge.decisions import BLOCK_ARRAYS, About
 from knowledge.rules import (
     YES,
@@ -17,6 +18,7 @@ from knowledge.rules import (
     ReleaseBefore,
     Stage,
     Task,
+    field_of,
     in_stage,
     one_of,
     rule,
@@ -38,9 +40,16 @@ _BY_STORAGE_REPLICA: dict[str, Predicate] = {
     "places_replication": one_of("storage-replica", "storage-replica-asynchronous"),
     **_STRETCHED,
 }
-_BY_ARRAY: dict[str, Predicate] = {
+_ARRAYS = storage_with(StorageTrait.ARRAY)
+_IN_HOSTS = tuple(kind for kind in storage_kinds() if kind not in _ARRAYS)
+_NONE_LEFT = one_of("not-applicable", "not-supported")
+_ARRAYS_MIRROR: dict[str, Predicate] = {
     "places_replication": one_of("array", "array-active", "array-asynchronous"),
-    "host_storage_chosen": unlike("s2d"),
+    "witness_two_places": YES,
+}
+_BY_ARRAY: dict[str, Predicate] = {
+    **_ARRAYS_MIRROR,
+    "host_storage_chosen": one_of(*_ARRAYS),
     **_STRETCHED,
 }
 _ASYNCHRONOUS: dict[str, Predicate] = {
@@ -123,6 +132,38 @@ _FLAWS: tuple[tuple[str, str, str, str, Verdict, dict[str, Predicate]], ...] = (
     ),
 )
 """Name, record, finding and its severity, level of the objection, conditions."""
+
+
+def _site_has(kind: str) -> str:
+    return f"shared_storage_{field_of(kind)}"
+
+
+WITHOUT_ARRAYS = (
+    *in_stage(
+        Stage.GROUND_SITE,
+        *(
+            rule(
+                f"arrays_do_not_replicate_{field_of(kind)}",
+                when(**{_site_has(kind): YES}, **_ARRAYS_MIRROR),
+                then=About("host_storage", kind).objection(NOT_SUPPORTED),
+                cites="array-replication-needs-arrays",
+            )
+            for kind in _IN_HOSTS
+        ),
+    ),
+    *in_stage(
+        Stage.LAYOUT,
+        *(
+            rule(
+                f"no_arrays_stand_beside_{field_of(kind)}",
+                when(**{_site_has(kind): YES}, host_storage_best=_NONE_LEFT, **_ARRAYS_MIRROR),
+                then=Finding(id="replication-without-arrays", severity=CRITICAL),
+                cites="array-replication-needs-arrays",
+            )
+            for kind in _IN_HOSTS
+        ),
+    ),
+)
 
 OF_THE_SITE = in_stage(
     Stage.LAYOUT,
@@ -237,4 +278,4 @@ SETTING_UP = in_stage(
     ),
 )
 
-RULES = (*OF_THE_SITE, *OF_A_COPY, *SETTING_UP)
+RULES = (*WITHOUT_ARRAYS, *OF_THE_SITE, *OF_A_COPY, *SETTING_UP)

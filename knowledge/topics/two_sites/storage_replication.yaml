@@ -114,6 +114,18 @@
   certainty: stated
   checked: 2026-12-25
 
+- id: array-replication-needs-arrays
+  en: >-
+    Storage arrays replicate only the volumes that lie on them. Storage Spaces Direct and a virtual SAN keep the VMs on
+    the hosts' own drives, which no array can copy to the other location.
+  ja: 筐体間ミラーで複製できるのは、ストレージ装置上のボリュームだけである。S2D や仮想 SAN は仮想マシンをホストの内蔵ディスクに置くため、筐体間ミラーではもう一方の場所に複製できない。
+  sources:
+    - {id: failover-cluster-topologies, section: SAN stretch cluster}
+    - {id: s2d-hardware, section: Drives}
+  strength: required
+  certainty: implied
+  checked: 2026-12-29
+
 - id: file-server-in-a-stretched-cluster
   en: >-
     A Scale-Out File Server in a stretched cluster with Storage Replica is possible but not recommended, because hosts

@@ -55,6 +55,10 @@ finding.s2d-with-storage-replica:
   name: {en: No stretched cluster with Storage Spaces Direct, ja: サポート対象外の S2D のストレッチ クラスター}
   en: A stretched cluster with two pools of Storage Spaces Direct is not supported on Windows Server. Use a campus cluster on Windows Server 2025, or replicate between two clusters.
   ja: S2D のプールを 2 つ使用するストレッチ クラスターは、Windows Server ではサポートされない。Windows Server 2025 でキャンパス クラスターを構成するか、2 つのクラスターの間でレプリケートする。
+finding.replication-without-arrays:
+  name: {en: Replication by storage systems without a storage system, ja: ストレージ装置のない構成での筐体間ミラー}
+  en: Storage systems are to replicate the VMs, but the site has none. Put the VMs on a storage system in each location, or drop the replication and span both with one S2D pool (a campus cluster on Windows Server 2025).
+  ja: 筐体間ミラーが指定されているが、この拠点にはストレージ装置がない。それぞれの場所にストレージ装置を置いて仮想マシンを格納するか、レプリケーションをやめて、1 つの S2D プールを 2 か所にまたがって構成する (Windows Server 2025 のキャンパス クラスター)。
 finding.s2d-stretch-described:
   name: {en: Stretched cluster with Storage Spaces Direct in Microsoft's overview, ja: Microsoft の文書に記載された S2D のストレッチ クラスター}
   en: Microsoft's overview of topologies describes this configuration but names no release. Ask Microsoft whether it is supported before buying anything.
