@@ -154,11 +154,9 @@ class HostNetworks:
 
     @property
     def shortage(self) -> str:
-        """A warning where the hosts have fewer ports than are drawn."""
+        """A warning where the hosts have fewer ports than they need."""
         count = self.blueprint.sites[self.site].stated_adapters
-        needed = len(self.ports) + len(self.smb_ports) + mirror_ports(self.cluster)
-        too_few = count is not None and count < needed
-        return self.text("too-few", count=count) if too_few else ""
+        return self.text("too-few", count=count) if self.cluster.host.lacks_ports else ""
 
     @property
     def without(self) -> tuple[str, ...]:

@@ -9,8 +9,8 @@
   label: {en: "Network ports of a host", ja: "ホスト 1 台の NIC ポート数"}
   title: {en: "How many network ports (NICs) does each host have?", ja: "各ホストの NIC は何ポートですか"}
   help:
-    en: "Count the Ethernet ports, including those for iSCSI storage. Leave out the ports of management boards."
-    ja: "イーサネットのポートを数えます。iSCSI 用のポートを含み、サーバー管理専用のポートは含みません。"
+    en: "Count the Ethernet ports, including those for iSCSI, an SMB 3 share and the mirror of a virtual SAN. Leave out the ports of management boards."
+    ja: "イーサネットのポートを数えます。iSCSI、SMB 3 共有、仮想 SAN のミラーに使用するポートを含み、サーバー管理専用のポートは含みません。"
 - id: adapters_speed
   kind: word
   change: purchase

@@ -22,9 +22,10 @@ _ASYNCHRONOUS = {"array-asynchronous": "array", "storage-replica-asynchronous": 
 class Site:
     """A site, with the networks of its hosts.
 
-    ``adapters`` are the network adapters that each host needs, at least and at most;
-    ``stated_adapters`` those that it has. ``shared_networks`` are the networks that the pattern
-    puts on shared ports, as (kind, whether it is surely needed, its cluster role unless open).
+    ``adapters`` are the network adapters that each host needs, with those for its storage, at least
+    and at most; ``stated_adapters`` those that it has. ``shared_networks`` are the networks that
+    the pattern puts on shared ports, as (kind, whether it is surely needed, its cluster role unless
+    open).
     """
 
     name: str
@@ -94,6 +95,8 @@ class Host:
     sockets: int | None = None
     installed_memory_gb: int | None = None
     model: str = ""
+    lacks_ports: bool = False
+    """Whether the rules find fewer ports than its networks and its storage need."""
 
     @property
     def raw_gb(self) -> int:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from facts.kinds.storage_kinds import Link, storage_linked_by
 from knowledge.estate.blueprint.cable_plan import Port, ports_for
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 
@@ -22,7 +23,7 @@ class ReplicaPath:
 
 def smb_ports(cluster: Cluster) -> tuple[Port, ...]:
     """The ports of each host for the file server. No script sets them up, so none has a number."""
-    if cluster.storage.kind != "smb3":
+    if cluster.storage.kind not in storage_linked_by(Link.SMB):
         return ()
     speed = next((port.speed for port in cluster.host.ports), "not-stated")
     way = "separate-segments"

@@ -130,7 +130,7 @@ def build_link(advice: Advice, site: str, other: str) -> Link:
 
 def _host(reader: Reader) -> Host:
     advice, site = reader.advice, reader.name
-    edition = reader.value("host_edition")
+    edition, facts = reader.value("host_edition"), facts_of(advice, "site", site)
     return Host(
         release=reader.require("host_release"),
         edition=str(edition) if edition in _EDITIONS else "",
@@ -140,7 +140,8 @@ def _host(reader: Reader) -> Host:
         drives=reader.number("s2d.drives"),
         drive_gb=reader.number("s2d.drive_gb"),
         ports=ports(advice, site),
-        ports_settled=isinstance(facts_of(advice, "site", site)["adapters_needed"].value, int),
+        ports_settled=isinstance(facts["adapters_needed"].value, int),
+        lacks_ports=facts["adapters_suffice"].value == "no",
     )
 
 

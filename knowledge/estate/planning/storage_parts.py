@@ -13,6 +13,7 @@ from knowledge.estate.blueprint.parts import ARRAYS, Area, Ownership, Part, Part
 from knowledge.estate.planning.clusters import owned_array
 from knowledge.estate.planning.procurement import ownership
 from knowledge.guidance import figure
+from knowledge.reasoning.inference.network_adapters import ports_to_mirror
 from knowledge.reasoning.unstated_disks import GUESTS_USE_ISCSI
 
 PATHS = "two-paths-and-two-switches"
@@ -138,8 +139,8 @@ def licences(
 
 
 def mirror_ports(cluster: Cluster) -> int:
-    """The fewest ports of a host with a copy of a virtual SAN: direct links to each other copy.
+    """The fewest ports of each host for the mirror of a virtual SAN; 0 for other storage.
 
     The vendor's guide plans them, so they are not among the numbered ports of the host.
     """
-    return max(0, cluster.storage.copies - 1) * figure(PATHS, "paths")
+    return ports_to_mirror(cluster.storage.copies)

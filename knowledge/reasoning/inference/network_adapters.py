@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from facts.kinds.storage_kinds import Link, storage_linked_by
-from facts.question_bank import NO_LIMIT, NOT_APPLICABLE, UNKNOWN, Value, field_of
+from facts.question_bank import NO_LIMIT, NOT_APPLICABLE, UNKNOWN, Value, by_id, field_of
 from knowledge.advice import Advice, decision_id
-from knowledge.decisions import CONVERGING, NEEDED_WHERE, NETWORKS, PORT_GROUPS
+from knowledge.decisions import CONVERGING, NEEDED_WHERE, NETWORKS, PORT_GROUPS, VIRTUAL_SANS
 from knowledge.guidance import figure
 from knowledge.reasoning.engine.stage_runner import Findings
+from knowledge.reasoning.resolved_answers import answers_of
 from knowledge.verdicts import Judgement, all_of, any_of, equals, is_taken
 
 _RECORD = "redundant-network-takes-two-adapters"
@@ -18,12 +19,14 @@ _TOPICS = (
     PATTERN,
     *(f"{family}.{kind}" for kind in NETWORKS for family in ("network", "network_redundancy")),
 )
+_OF_STORAGE = ("platform", "host_storage")
+_COPIES = "virtual_san.copies"
 _APART = tuple(kind for kind in NETWORKS if kind not in CONVERGING)
 """Kinds that have ports of their own whatever the pattern."""
 _PLANNED = ("plan", "redundancy")
 _FOR_RULES = {"rdma-25": "rdma", "from-25": "from-10"}
 """Speeds that the rules do not tell apart from another one."""
-_OVER_ISCSI = storage_linked_by(Link.ISCSI)
+_OVER_ISCSI, _OVER_SMB = storage_linked_by(Link.ISCSI), storage_linked_by(Link.SMB)
 
 
 def adapters_needed(judgements: dict[str, Judgement]) -> tuple[int, int]:
@@ -46,20 +49,55 @@ def adapters_needed(judgements: dict[str, Judgement]) -> tuple[int, int]:
 
 
 def adapters_of(advice: Advice, site: str) -> tuple[int, int]:
-    """``adapters_needed`` for a site of a finished advice."""
-    decisions = (advice.decision(topic, site) for topic in _TOPICS)
-    return adapters_needed(
-        {
-            decision.topic: Judgement(
-                (),
-                decision.chosen,
-                decision.provisional,
-                decision.contenders,
-                (decision.fallback,) if decision.fallback else (),
-            )
-            for decision in decisions
-        }
-    )
+    """The adapters of each host for networks and storage, at a site of a finished advice."""
+    decisions = (advice.decision(topic, site) for topic in (*_TOPICS, *_OF_STORAGE))
+    judgements = {
+        decision.topic: Judgement(
+            (),
+            decision.chosen,
+            decision.provisional,
+            decision.contenders,
+            (decision.fallback,) if decision.fallback else (),
+        )
+        for decision in decisions
+    }
+    return _all_adapters(judgements, answers_of(advice).sites[site][_COPIES].value)
+
+
+def ports_to_mirror(copies: int) -> int:
+    """The fewest ports of a host with a copy of a virtual SAN: direct links to each other copy."""
+    return max(0, copies - 1) * _redundant()
+
+
+def _all_adapters(judgements: dict[str, Judgement], copies: Value) -> tuple[int, int]:
+    (least, most), storage = adapters_needed(judgements), _for_storage(judgements, copies)
+    return least + storage[0], most + storage[1]
+
+
+def _for_storage(judgements: Mapping[str, Judgement], copies: Value) -> tuple[int, int]:
+    """The least and most ports for a file server or a mirror, which no network stands for."""
+    clustered = is_taken(judgements["platform"], "host-cluster")
+    stated = by_id("site")[_COPIES].words
+    possible = [copies] if copies in stated else list(stated)
+    ports = {kind: [_redundant()] for kind in _OVER_SMB}
+    ports |= {kind: [ports_to_mirror(int(count)) for count in possible] for kind in VIRTUAL_SANS}
+    least = most = 0
+    for kind, counts in ports.items():
+        taken = all_of([clustered, is_taken(judgements["host_storage"], kind)])
+        if taken == "yes":
+            least = min(counts)
+        if taken != "no":
+            most = max(most, *counts)
+    return least, most
+
+
+def _put_storage_ports(site: Findings) -> tuple[int, int]:
+    """Add the ports that the storage takes besides those of the networks, and return them."""
+    field = field_of(_COPIES)
+    least, most = _for_storage(site.judgements, site.fact.values[field])
+    behind = ("host_cluster_chosen", "host_storage_chosen", field)
+    site.fact.derive("adapters_for_storage", least if least == most else UNKNOWN, *behind)
+    return least, most
 
 
 def put_iscsi(site: Findings) -> None:
@@ -91,10 +129,11 @@ def put_patterns(site: Findings) -> None:
     shared = {option: len(groups) * _redundant() for option, groups in PORT_GROUPS.items()}
     plans = [f"networks_{field_of(kind)}_{part}" for kind in NETWORKS for part in _PLANNED]
     read = dict.fromkeys(("adapters", *NEEDED_WHERE.values(), "wishes_network_pattern", *plans))
-    read["host_storage_chosen"] = None
-    with_cluster_network = _plan_fits(values, needed)
+    read |= dict.fromkeys(("host_storage_chosen", "adapters_for_storage"))
+    beside = _put_storage_ports(site)
+    with_cluster_network = _plan_fits(values, needed, beside)
     without = all_of(
-        [_may_share_cluster_traffic(values), _plan_fits(values, needed | {"csv": "no"})]
+        [_may_share_cluster_traffic(values), _plan_fits(values, needed | {"csv": "no"}, beside)]
     )
     as_planned = any_of([with_cluster_network, without])
     fact.derive("planned_ports_suffice", as_planned, *read)
@@ -106,8 +145,9 @@ def put_patterns(site: Findings) -> None:
         every = [needed.get(kind, "yes") for kind in kinds]
         least = shared.get(pattern, 0) + _redundant() * every.count("yes")
         most = least + _redundant() * every.count(UNKNOWN)
-        outcome = _suffice(values["adapters"], least, most)
+        outcome = _suffice(values["adapters"], least + beside[0], most + beside[1])
         fields = dict.fromkeys(NEEDED_WHERE[kind] for kind in kinds if kind in NEEDED_WHERE)
+        fields["adapters_for_storage"] = None
         if pattern == "separate":
             left_out = all_of([as_planned, equals(outcome, "no")])
             fact.derive("plan_takes_all_ports", left_out, "planned_ports_suffice", "adapters")
@@ -149,7 +189,9 @@ def _put_migration_path(site: Findings) -> None:
     site.fact.derive("migration_on_rdma_ports", on_ports, *read, "plan_leaves_out_cluster_network")
 
 
-def _plan_fits(values: Mapping[str, Value], needed: Mapping[str, str]) -> str:
+def _plan_fits(
+    values: Mapping[str, Value], needed: Mapping[str, str], for_storage: tuple[int, int]
+) -> str:
     """Whether the plan keeps apart what other patterns would join, on ports that the hosts have.
 
     Live migration that the plan leaves out can use the network of the cluster.
@@ -162,7 +204,7 @@ def _plan_fits(values: Mapping[str, Value], needed: Mapping[str, str]) -> str:
         ]
     )
     apart = any_of([apart, equals(values["wishes_network_pattern"], "separate")])
-    least = most = 0
+    least, most = for_storage
     for kind in NETWORKS:
         shares = ("nothing", "none") if kind == "live-migration" else ("nothing",)
         planned = UNKNOWN if plan[kind] == UNKNOWN else "no" if plan[kind] in shares else "yes"
@@ -176,12 +218,13 @@ def _plan_fits(values: Mapping[str, Value], needed: Mapping[str, str]) -> str:
 
 def put_adapters(site: Findings) -> None:
     """Add to the facts of a site how many adapters it takes and whether each host has them."""
-    least, most = adapters_needed(site.judgements)
+    least, most = _all_adapters(site.judgements, site.fact.values[field_of(_COPIES)])
     behind = [decision_id(topic, "site", site.fact.name) for topic in _TOPICS]
     needed = least if least == most else UNKNOWN
     site.fact.put("adapters_needed", needed, "decision", reference=behind)
     suffice = _suffice(site.fact.values["adapters"], least, most)
-    site.fact.derive("adapters_suffice", suffice, "adapters", "adapters_needed")
+    read = ("adapters", "adapters_needed", "adapters_for_storage")
+    site.fact.derive("adapters_suffice", suffice, *read)
 
 
 def _redundant() -> int:

@@ -1,8 +1,8 @@
 # Findings and tasks on the networks of hosts.
 finding.too-few-adapters:
   name: {en: Too few network adapters, ja: NIC の不足}
-  en: "The hosts have fewer network adapters than their networks need: two for each redundant network or shared virtual switch, one for each other network. One failed adapter can then cut off a network, so add adapters."
-  ja: 各ホストの NIC のポートが不足している。冗長化するネットワークごとに 2 ポート、共用の仮想スイッチに 2 ポート、それ以外のネットワークごとに 1 ポートが必要である。NIC 1 つの障害で通信が途絶えるおそれがあるため、NIC を追加する。
+  en: "The hosts have fewer network adapters than their networks need: two for each redundant network or shared virtual switch, one for each other network, and those for an SMB 3 share or the mirror of a virtual SAN. One failed adapter can then cut off a network, so add adapters."
+  ja: 各ホストの NIC のポートが不足している。冗長化するネットワークごとに 2 ポート、共用の仮想スイッチに 2 ポート、それ以外のネットワークごとに 1 ポートが必要である。SMB 3 共有や仮想 SAN のミラーには、さらに専用のポートが必要である。NIC 1 つの障害で通信が途絶えるおそれがあるため、NIC を追加する。
 finding.live-migration-shares-a-network:
   name: {en: Live migration has no network of its own, ja: ライブ マイグレーション専用のネットワークがない}
   en: The planned networks take all ports, so live migration uses the network of the cluster traffic. A migration can fill that network and delay cluster and storage traffic. Limit its bandwidth, or add two ports for it.

@@ -75,15 +75,6 @@ def test_the_cure_moves_the_arbiter():
     assert "Run the arbiter of the storage of Main at a third location" in text
 
 
-def test_a_pool_is_not_credited_with_arrays():
-    text = DESIGN.replace("iscsi", "s2d").replace("ARBITER", "third-place")
-    result = assess(
-        parse(text.replace("WITNESS", "cloud").replace("PRODUCT", "product: other")).design
-    )
-    assert result.status == "at-risk"  # a campus cluster needs 1 ms
-    assert "arbiter" not in {item.kind for item in result.assessment.order}
-
-
 def on_storage(kind):
     text = DESIGN.replace("iscsi", kind).replace("ARBITER", "third-place")
     text = text.replace("WITNESS", "cloud").replace("PRODUCT", "product: other")
@@ -98,13 +89,20 @@ def test_only_a_documented_protocol_is_met(kind, status):
     assert (result.status, row_of(result, "rto").status) == (status, status)
 
 
-@pytest.mark.parametrize(
-    ("kind", "is_used"), [("s2d", False), ("virtual-san", False), ("iscsi", True)]
-)
-def test_answers_on_arrays_are_set_aside_where_there_are_none(kind, is_used):
-    advice = on_storage(kind).advice
+@pytest.mark.parametrize("kind", ["s2d", "virtual-san"])
+def test_storage_in_the_hosts_gets_no_arbiter_and_the_report_says_why(kind):
+    result = on_storage(kind)
+    assert (result.status, row_of(result, "rto").status) == ("not-met", "not-met")
+    assert "arbiter" not in {item.kind for item in result.assessment.order}
+    assert "no array can copy to the other location" in in_one(result.advice, "en")
+
+
+def test_storage_replica_is_set_aside_for_a_virtual_san():
+    text = DESIGN.replace("iscsi", "virtual-san").replace(", arbiter: ARBITER", "")
+    text = text.replace("WITNESS", "cloud").replace("PRODUCT", "product: other")
+    advice = assess(parse(text.replace("array-active", "storage-replica")).design).advice
     report, check = in_one(advice, "en"), design_check(advice, "design.yaml", (), "en")
-    for label in ("Storage replication between the locations", "Arbiter of the storage systems"):
-        assert (f"| {label} |" in report) == is_used
-        assert (f"{label}: “" in report) != is_used
-        assert (f"{label}: “" in check) != is_used
+    label = "Storage replication between the locations"
+    assert f"| {label} |" not in report
+    assert f"{label}: “" in report
+    assert f"{label}: “" in check

@@ -55,10 +55,12 @@ def test_iscsi_has_two_ports_of_its_own_beside_the_switch() -> None:
 def test_there_are_as_many_cables_as_adapters_are_needed(seed: int) -> None:
     advice = advise(random_design(seed), AS_OF)
     for site in advice.design.sites:
-        needed = facts_of(advice, "site", site.name)["adapters_needed"].value
+        facts = facts_of(advice, "site", site.name)
+        needed = facts["adapters_needed"].value
         hosts = {one.host for one in cable_plan(advice, site.name)}
         # a site in operation has the ports that it describes, whatever is recommended
         if isinstance(needed, int) and site.answers.get("standing") != "yes":
+            needed -= facts["adapters_for_storage"].value  # these ports have no numbers
             assert len(ports(advice, site.name)) == needed
             assert len(cable_plan(advice, site.name)) == needed * len(hosts)
 

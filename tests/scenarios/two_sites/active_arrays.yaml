@@ -36,3 +36,24 @@
     severities: {active-arrays-unconfirmed of Sas: warning, active-arrays-unconfirmed of Share: warning}
     absent_findings: [active-arrays-unconfirmed of Fibre, active-arrays-unconfirmed of Virtual]
     absent_tasks: [set-up-active-arrays of Virtual]
+
+- name: Arrays replicate neither a pool nor a virtual SAN, and an array beside the pool is taken instead.
+  covers: [array-replication-needs-arrays]
+  design: |
+    sites:
+      - {name: Pool, host_release: 2025, host_edition: datacenter, host_count: 4, shared_storage: {s2d: yes},
+         witness: {two_places: yes}, places: {replication: array}}
+      - {name: Virtual, host_release: 2025, host_count: 2, shared_storage: {virtual-san: yes},
+         witness: {two_places: yes}, places: {replication: array-active}}
+      - {name: Both, host_release: 2025, host_edition: datacenter, host_count: 4, shared_storage: {s2d: yes, iscsi: yes},
+         witness: {two_places: yes}, places: {replication: array}}
+    workloads:
+      - {name: ERP, site: Pool, product: other, survive: {site: yes}}
+      - {name: Mail, site: Virtual, product: other, survive: {site: yes}}
+      - {name: CRM, site: Both, product: other, survive: {site: yes}}
+  expect:
+    decisions: {host_storage of Both: iscsi}
+    verdicts: {s2d of host_storage of Pool: not-supported, virtual-san of host_storage of Virtual: not-supported}
+    findings: [replication-without-arrays of Pool, replication-without-arrays of Virtual]
+    severities: {replication-without-arrays of Pool: critical}
+    absent_findings: [replication-without-arrays of Both]

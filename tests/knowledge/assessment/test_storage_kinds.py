@@ -1,0 +1,126 @@
+"""What holds for every kind of host storage: its ports, and who replicates it. Model-labelled."""
+
+import pytest
+
+from diagrams.network_model import HostNetworks
+from facts.design_file import parse
+from facts.kinds.storage_kinds import StorageTrait, storage_kinds, storage_with
+from hyperv_ha_advisor.api import assess
+
+ARRAYS = storage_with(StorageTrait.ARRAY)
+BY_ARRAYS = ("array", "array-active", "array-asynchronous")
+REPLICATIONS = ("none", *BY_ARRAYS, "storage-replica", "storage-replica-asynchronous")
+
+
+def assessed(site, requirement):
+    text = f"""\
+schema: 1
+as_of: 2026-12-29
+sites:
+- {{name: Main, host_release: 2025, host_cores: 16, host_memory: 256, {site}}}
+workloads:
+- {{name: App, site: Main, product: other, processors: 4, memory: 32, disk_gb: 500, {requirement}}}
+"""
+    return assess(parse(text).design)
+
+
+def storage(kind, copies=2):
+    figures = f", virtual_san: {{copies: {copies}, memory: 8, arbiter: outside}}"
+    return f"shared_storage: {{{kind}: yes}}" + (figures if kind == "virtual-san" else "")
+
+
+def with_ports(kind, adapters, copies=2, more="adapters_speed: from-10"):
+    site = f"host_count: 3, {storage(kind, copies)}, adapters: {adapters}, {more}"
+    return assessed(site, "tolerated: {outage: 10 min}")
+
+
+def ordered_ports(result):
+    """The ports of the host that gets the most."""
+    cluster = result.assessment.blueprint.clusters_at("Main")[0]
+    return sum(
+        item.count // (cluster.storage.copies if "for-mirror" in dict(item.details) else 3)
+        for item in result.assessment.order
+        if item.kind == "host-port"
+    )
+
+
+def shortage(result):
+    return HostNetworks(result.assessment.blueprint, "Main", "en").shortage
+
+
+@pytest.mark.parametrize(
+    ("kind", "copies", "fewest"),
+    [
+        ("fc-san", 2, 2),  # one shared switch
+        ("iscsi", 2, 2 + 2),
+        ("smb3", 2, 2 + 2),
+        ("virtual-san", 2, 2 + 2 + 2),  # iSCSI, and two links to the other copy
+        ("virtual-san", 3, 2 + 2 + 4),
+    ],
+)
+def test_the_ports_for_storage_count_against_those_of_the_host(kind, copies, fewest):
+    sound, short = with_ports(kind, fewest, copies), with_ports(kind, fewest - 1, copies)
+    assert (sound.status, shortage(sound), ordered_ports(sound)) == ("met", "", fewest)
+    assert short.status != "met"
+    assert "too-few-adapters" in {row.reason for row in short.assessment.rows}
+    assert shortage(short).startswith("Too few ports")
+
+
+def test_networks_share_ports_where_the_mirror_leaves_too_few_for_one_each():
+    plan = "{plan: own-network}"
+    networks = f"{{guest-service: {plan}, management: {plan}, csv: {plan}}}"
+    more = f"adapters_speed: from-10, networks: {networks}"
+    assert ordered_ports(with_ports("virtual-san", 8, more=more)) <= 8
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("kind", storage_kinds())
+@pytest.mark.parametrize("more", ["adapters_speed: from-10", "adapters_speed: below-10"])
+def test_verdict_order_list_and_drawing_agree_on_the_ports(kind, more):
+    statuses = set()
+    for adapters in (1, 2, 3, 4, 5, 6, 8, 10, 11, 12):
+        result = with_ports(kind, adapters, more=more)
+        too_few = ordered_ports(result) > adapters
+        assert bool(shortage(result)) == too_few, adapters
+        assert not (too_few and result.status == "met"), adapters
+        statuses.add(result.status)
+    assert "met" in statuses
+
+
+def in_two_places(kind, replication):
+    places = f"replication: {replication}, round_trip: up-to-1"
+    places += ", arbiter: third-place" if replication == "array-active" else ""
+    site = f"host_count: 4, witness: {{two_places: yes, azure: yes}}, places: {{{places}}}"
+    site += f", {kind}" if kind else ""
+    return assessed(site, "disaster: {outage: 8 h, loss: 1 h}")
+
+
+def survives_a_location(result):
+    rows = result.assessment.rows
+    return any((row.event, row.measure, row.status) == ("site-loss", "rto", "met") for row in rows)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("kind", storage_kinds())
+@pytest.mark.parametrize("replication", REPLICATIONS)
+def test_a_location_is_survived_only_by_a_replication_that_the_storage_has(kind, replication):
+    result = in_two_places(storage(kind), replication)
+    if kind not in ARRAYS:
+        is_campus = (kind, replication) == ("s2d", "none")
+        assert (survives_a_location(result), result.status == "met") == (is_campus, is_campus)
+    elif replication == "none":
+        assert not survives_a_location(result)
+    elif replication == "array":
+        assert (survives_a_location(result), result.status) == (True, "met")
+    refused = "replication-without-arrays" in {finding.id for finding in result.advice.findings}
+    assert refused == (kind not in ARRAYS and replication in BY_ARRAYS)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("stated", ["", "shared_storage: {s2d: yes, iscsi: yes}"])
+@pytest.mark.parametrize("replication", BY_ARRAYS)
+def test_the_advisor_chooses_an_array_where_arrays_replicate(stated, replication):
+    result = in_two_places(stated, replication)
+    built = result.assessment.blueprint.clusters_at("Main")[0].storage
+    assert (built.kind in ARRAYS, built.replication) == (True, replication)
+    assert survives_a_location(result)
