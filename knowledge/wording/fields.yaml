@@ -40,6 +40,7 @@ separate_adapters_suffice: {en: there are enough network adapters for separate n
 storage_apart_adapters_suffice: {en: there are enough network adapters for a SET switch and dedicated ports, ja: SET スイッチと専用ポートに必要な NIC がある}
 converged_adapters_suffice: {en: there are enough network adapters for a converged network, ja: コンバージド ネットワークに必要な NIC がある}
 adapters_needed: {en: network adapters needed, ja: 必要な NIC の数}
+adapters_for_storage: {en: network ports for an SMB 3 share or a virtual SAN, ja: SMB 3 共有または仮想 SAN に使用する NIC の数}
 adapters_suffice: {en: the hosts have enough network adapters, ja: ホストに必要な数の NIC がある}
 needs_copy_on_another_host: {en: a copy on another host has to cover a host failure, ja: ホストの障害には、別ホストへの複製で備える}
 backup_beside_replica: {en: an off-site backup covers the loss of the site beside a replica on another host, ja: 別ホストのレプリカと併用する遠隔地バックアップで、サイトの被災に備えられる}

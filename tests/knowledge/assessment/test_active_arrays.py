@@ -94,7 +94,9 @@ def test_storage_in_the_hosts_gets_no_arbiter_and_the_report_says_why(kind):
     result = on_storage(kind)
     assert (result.status, row_of(result, "rto").status) == ("not-met", "not-met")
     assert "arbiter" not in {item.kind for item in result.assessment.order}
-    assert "no array can copy to the other location" in in_one(result.advice, "en")
+    assert "Storage arrays replicate only the volumes that lie on them" in in_one(
+        result.advice, "en"
+    )
 
 
 def test_storage_replica_is_set_aside_for_a_virtual_san():

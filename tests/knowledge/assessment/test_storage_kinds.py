@@ -6,6 +6,7 @@ from diagrams.network_model import HostNetworks
 from facts.design_file import parse
 from facts.kinds.storage_kinds import StorageTrait, storage_kinds, storage_with
 from hyperv_ha_advisor.api import assess
+from knowledge.estate.assessment.ordering.parts import FOR_FILE_SERVER
 
 ARRAYS = storage_with(StorageTrait.ARRAY)
 BY_ARRAYS = ("array", "array-active", "array-asynchronous")
@@ -40,7 +41,7 @@ def ordered_ports(result):
     return sum(
         item.count // (cluster.storage.copies if "for-mirror" in dict(item.details) else 3)
         for item in result.assessment.order
-        if item.kind == "host-port"
+        if item.kind == "host-port" and FOR_FILE_SERVER not in item.details
     )
 
 
@@ -75,16 +76,16 @@ def test_networks_share_ports_where_the_mirror_leaves_too_few_for_one_each():
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("kind", storage_kinds())
-@pytest.mark.parametrize("more", ["adapters_speed: from-10", "adapters_speed: below-10"])
-def test_verdict_order_list_and_drawing_agree_on_the_ports(kind, more):
-    statuses = set()
+@pytest.mark.parametrize("speed", ["from-10", "below-10"])
+def test_verdict_order_list_and_drawing_agree_on_the_ports(kind, speed):
+    statuses, more = set(), f"adapters_speed: {speed}"
     for adapters in (1, 2, 3, 4, 5, 6, 8, 10, 11, 12):
         result = with_ports(kind, adapters, more=more)
         too_few = ordered_ports(result) > adapters
         assert bool(shortage(result)) == too_few, adapters
         assert not (too_few and result.status == "met"), adapters
         statuses.add(result.status)
-    assert "met" in statuses
+    assert ("met" in statuses) == ((kind, speed) != ("s2d", "below-10"))  # a pool needs 10 Gbps
 
 
 def in_two_places(kind, replication):
