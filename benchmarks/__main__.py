@@ -1,8 +1,8 @@
 """Measures, and writes docs/figures.md: ``python -m benchmarks [PART ...]``.
 
 Parts: branches, commands, engine, inference, inquiry, large-inputs, methods, pictures, proposals,
-release, sizing, browser, changes, lookup and release-clicks (these four need Chromium); all without
-a name.
+release, sizing, users, browser, changes, lookup and release-clicks (these four need Chromium); all
+without a name, which takes about 40 minutes.
 """
 
 from __future__ import annotations
@@ -42,6 +42,7 @@ PARTS: Mapping[str, Callable[[], Iterable[Figure]]] = {
     "proposals": proposals.figures,
     "release": release.figures,
     "sizing": sizing.figures,
+    "users": browser.user_figures,
     "browser": browser.figures,
     "changes": changes.figures,
     "lookup": lookup.figures,
@@ -51,7 +52,7 @@ PARTS: Mapping[str, Callable[[], Iterable[Figure]]] = {
 
 def main(names: list[str]) -> int:
     """Measure the parts named, or all; returns the exit status."""
-    unknown = [one for one in names if one not in PARTS]
+    unknown = [name for name in names if name not in PARTS]
     if unknown:
         print(f"No part {', '.join(unknown)}: there are {', '.join(PARTS)}.", file=sys.stderr)
         return 2
@@ -60,10 +61,13 @@ def main(names: list[str]) -> int:
         for name in names or PARTS:
             subprocess.run([sys.executable, "-m", "benchmarks", name], check=True)
         return 0
-    figures = [*PARTS[names[0]]()]
-    put(names[0], [figure for figure in figures if figure.listed or figure.most is not None])
-    for figure in figures:
+    listed = []
+    for figure in PARTS[names[0]]():
         print(names[0], *figure.cells(), sep=" | ", flush=True)
+        if figure.listed:
+            listed.append(figure)
+    if listed:
+        put(names[0], listed)
     return 0
 
 

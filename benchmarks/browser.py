@@ -21,7 +21,7 @@ import statistics
 import sys
 import tempfile
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from importlib.metadata import version
 from pathlib import Path
@@ -91,33 +91,34 @@ def all_measured(extent: Extent) -> Results:
         )
 
 
-def figures() -> list[Figure]:
-    """The gist, against the goals."""
-    found = all_measured(Extent())
-    ours, bare = found.starts["advisor"].medians(), found.starts["bare"].medians()
-    clicked = [
-        Figure(
-            f"a changed answer: {one.design}, tab {one.tab} ÷ a click on a bare page",
-            max(one.known.median, one.fresh.median) / one.bare.median,
-            " times",
-            listed=True,
-        )
-        for one in found.clicks
-    ]
-    return [
-        *clicked,
-        Figure("start to first content ÷ a bare app", ours[0] / bare[0], " times", _MAX_RATIO),
-        Figure("start to full page ÷ a bare app", ours[1] / bare[1], " times", _MAX_RATIO),
-        Figure("20 users clicking every 5 s, half of the clicks", found.crowd.median, " ms"),
-        Figure("20 users clicking every 5 s, 95th percentile", found.crowd.most, " ms", 1500),
-        Figure(
-            "20 users, refusals whose way out is there before the next click",
-            100 * statistics.mean(map(math.isfinite, found.crowd.ways_out)),
-            " %",
-        ),
-        Figure("20 users, errors of the server", len(found.crowd.problems), "", 0),
-        Figure("memory of the server for each user", found.crowd.for_each, " MB", listed=True),
-    ]
+def figures() -> Iterator[Figure]:
+    """The gist of the clicks and the starts, against the goals."""
+    extent = Extent()
+    with tempfile.TemporaryDirectory() as name, pages.chromium() as browser:
+        folder = Path(name)
+        with servers.running(servers.ADVISOR) as server:
+            for found in clicks.compared(browser, server, folder, extent.designs, extent.clicks):
+                what = f"a changed answer: {found.design}, tab {found.tab} ÷ a click on a bare page"
+                slower = max(found.known.median, found.fresh.median)
+                yield Figure(what, slower / found.bare.median, " times")
+        started = starts.compared(browser, folder, extent.starts)
+    ours, bare = started["advisor"].medians(), started["bare"].medians()
+    yield Figure("start to first content ÷ a bare app", ours[0] / bare[0], " times", _MAX_RATIO)
+    yield Figure("start to full page ÷ a bare app", ours[1] / bare[1], " times", _MAX_RATIO)
+
+
+def user_figures() -> Iterator[Figure]:
+    """What many users of one server meet."""
+    extent = Extent()
+    with tempfile.TemporaryDirectory() as name:
+        found = crowd.at_once(Path(name), extent.users, extent.seconds)
+    clicking = f"{extent.users} users clicking every 5 s"
+    yield Figure(f"{clicking}, median", found.median, " ms", listed=True)
+    yield Figure(f"{clicking}, 95th percentile", found.most, " ms", 1500, listed=True)
+    in_time = 100 * statistics.mean(map(math.isfinite, found.ways_out))
+    yield Figure("refusals whose way out is there before the next click", in_time, " %")
+    yield Figure("errors of the server", len(found.problems), "", 0, listed=True)
+    yield Figure("memory of the server for each user", found.for_each, " MB", listed=True)
 
 
 def page(found: Results, took: float) -> str:

@@ -84,10 +84,10 @@ def measured(design: Design) -> Iterator[Figure]:
             yield Figure(f"{what}, to the result", shown, " ms", target)
             if machines <= _ORDINARY:
                 ratio = f"{what}, to the result ÷ a click on a bare page"
-                yield Figure(ratio, shown / plain, " times", target_ratio)
+                yield Figure(ratio, shown / plain, " times", target_ratio, listed=True)
             yield Figure(f"{what}, the slowest round", max(rounds)[0], " ms")
-            yield Figure(f"{what}, to the complete page", complete, " ms", listed=True)
-            yield Figure(f"{what}, the same click on a bare page", plain, " ms", listed=True)
+            yield Figure(f"{what}, to the complete page", complete, " ms")
+            yield Figure(f"{what}, the same click on a bare page", plain, " ms")
             for whose, time in zip(("server", "page"), spent, strict=True):
                 yield Figure(f"{what}, processor time of the {whose}", time, " ms")
 

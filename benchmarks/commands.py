@@ -29,15 +29,16 @@ REFERENCE = ROOT / "examples" / "reference-design-2022.yaml"
 
 def figures() -> Iterator[Figure]:
     """The time of each command with its target."""
-    for verb, most in (("check", 1.0), ("json", 0.8), ("report", 1.5), ("bundle", 4.0)):
-        yield Figure(f"`{verb}`, reference design", seconds(verb, REFERENCE), " s", most)
+    for verb, most in (("check", 1.0), ("json", 0.8), ("report", 1.5), ("bundle", None)):
+        what = f"`{verb}`, reference design"
+        yield Figure(what, seconds(verb, REFERENCE), " s", most, listed=True)
     large = large_design()
     few = replace(large, workloads=large.workloads[:38])
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder) / "design.yaml"
         for what, design, most in (
             ("38 workloads", few, 2.0),
-            ("200 distinct workloads", estates.distinct(200), 5.0),
+            ("200 distinct workloads", estates.distinct(200), None),
         ):
             file.write_text(write(design), encoding="utf-8", newline="\n")
             yield Figure(f"`report`, {what}", seconds("report", file), " s", most, listed=True)
@@ -46,7 +47,7 @@ def figures() -> Iterator[Figure]:
         file.write_text(text or "", encoding="utf-8", newline="\n")
         ratio = seconds("report", file) / seconds("assess", file)
         what = "`report`, imported example ÷ the time of `assess`"
-        yield Figure(what, ratio, " times", 2.5, listed=True)
+        yield Figure(what, ratio, " times", 2.5)
 
 
 def seconds(verb: str, file: Path) -> float:

@@ -81,8 +81,10 @@ def figures() -> list[Figure]:
     _, runs, ours, clips, wrong = main()
     return [
         Figure("one run of the rules", ours / runs, " ms"),
-        Figure("time to run the rules ÷ the time in CLIPS", ours / clips, " times", 1.1),
-        Figure("runs in which CLIPS concludes otherwise", wrong, "", 0),
+        Figure(
+            "time to run the rules ÷ the time in CLIPS", ours / clips, " times", 1.1, listed=True
+        ),
+        Figure("runs in which CLIPS concludes otherwise", wrong, "", 0, listed=True),
     ]
 
 

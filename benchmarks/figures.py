@@ -1,4 +1,4 @@
-"""docs/figures.md: one table of what was measured, each row with its target, date and command."""
+"""docs/figures.md: what a user can expect, each row with its target, date and benchmark."""
 
 from __future__ import annotations
 
@@ -10,24 +10,50 @@ from pathlib import Path
 from benchmarks import machine
 
 FILE = Path(__file__).resolve().parent.parent / "docs" / "figures.md"
-_HEAD = "| what | figure | target | measured | by |"
-_TERMS = """\
-A figure with ÷ is a ratio of two times: 2 means twice as long. A *bare* page or app is
-Streamlit alone, with as many widgets and a finished picture. The *complete page* includes the
-tables and searches that follow the picture. The *95th percentile* is the time within which 95 of
-100 clicks or searches end. *Reference* is `examples/reference-design-2022.yaml`. *Distinct*
-workloads all differ in their answers. CLIPS is a rule engine in C, given the same rules."""
-_FOOTNOTES = """\
-Of 30 footnotes drawn from the reports of an earlier version (`tools.draw_footnotes`, seed 3207,
-the examples and three further estates), 28 were borne out by their page, model-labelled. The weak
-footnotes are those on licence terms, service monitoring and releases before 2016."""
+_HEAD = "| what | figure | target | measured | part |"
+_METHOD = """\
+`.venv/bin/python -m benchmarks PART` measures the rows of one part anew, and prints further \
+figures. The head of each file in `benchmarks/` says how. On this shared machine, times vary by \
+half from hour to hour. A figure with ÷ is a ratio of two times, measured in turns, and varies \
+less: 2 means twice as long."""
+
+
+@dataclass(frozen=True)
+class Section:
+    """A heading of the page, with the terms of its rows and the parts that measure them."""
+
+    title: str
+    terms: str
+    parts: tuple[str, ...]
+
+
+SECTIONS = (
+    Section(
+        "Commands",
+        "Processor time of the whole process, start included. The reference design is "
+        "`examples/reference-design-2022.yaml`. *Distinct* workloads all differ in their answers.",
+        ("commands", "methods", "proposals", "large-inputs", "branches"),
+    ),
+    Section(
+        "In the browser",
+        "Medians in Chromium. A *bare* page is Streamlit alone, with as many widgets and a "
+        "finished picture.",
+        ("changes",),
+    ),
+    Section(
+        "One server for a team",
+        "95 of 100 clicks end within the *95th percentile*.",
+        ("users",),
+    ),
+    Section("The rule engine", "CLIPS is a rule engine in C, given the same rules.", ("engine",)),
+)
 
 
 @dataclass(frozen=True)
 class Figure:
     """One measured figure; ``most`` is the target, None where there is none.
 
-    The page lists the figures that have a target or are marked ``listed``; all are printed.
+    All figures are printed, and those that are ``listed`` stand on the page.
     """
 
     what: str
@@ -55,39 +81,21 @@ class Figure:
 def put(part: str, figures: Iterable[Figure], file: Path = FILE) -> None:
     """Put the rows of one benchmark in place of its former ones; the other rows stay."""
     today = datetime.date.today().isoformat()
-    command = f"`python -m benchmarks {part}`"
-    rows = [_row([*one.cells(), today, command]) for one in figures]
     before = file.read_text(encoding="utf-8").splitlines() if file.is_file() else []
-    kept = [one for one in before if one.startswith("|") and not one.startswith((_HEAD, "|---"))]
-    rows += [one for one in kept if not one.endswith(f"| {command} |")]
+    rows = [line for line in before if not _is_of(line, part)]
+    rows += [f"| {' | '.join(figure.cells())} | {today} | `{part}` |" for figure in figures]
     file.write_text(page(rows), encoding="utf-8", newline="\n")
 
 
 def page(rows: Sequence[str]) -> str:
     """The whole page."""
-    lines = [
-        "# Figures",
-        "",
-        "`.venv/bin/python -m benchmarks` measures everything anew (about 40 minutes); "
-        "with the name of a "
-        "part it measures that part. The head of each file in `benchmarks/` says how. Seconds of "
-        "commands are processor time of the whole process, start included. A row without a "
-        "target is there to tell what to expect: searches and very large designs take as long as "
-        "their size demands. On this shared machine, times vary by half and more from hour to "
-        "hour; ratios are measured in turns and vary less.",
-        "",
-        _TERMS,
-        "",
-        _FOOTNOTES,
-        "",
-        *(f"- {name}: {value}" for name, value in machine.described().items()),
-        "",
-        _HEAD,
-        "|---|---:|---|---|---|",
-        *sorted(rows, key=lambda row: row.rsplit("|", 2)[1]),
-    ]
+    described = "; ".join(f"{name}: {value}" for name, value in machine.described().items())
+    lines = ["# Figures", "", _METHOD, "", f"{described}."]
+    for section in SECTIONS:
+        lines += ["", f"## {section.title}", "", section.terms, "", _HEAD, "|---|---:|---|---|---|"]
+        lines += [row for part in section.parts for row in rows if _is_of(row, part)]
     return "\n".join(lines) + "\n"
 
 
-def _row(cells: Iterable[str]) -> str:
-    return f"| {' | '.join(cells)} |"
+def _is_of(row: str, part: str) -> bool:
+    return row.endswith(f"| `{part}` |")

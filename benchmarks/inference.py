@@ -17,7 +17,7 @@ import statistics
 import subprocess
 import sys
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import asdict, dataclass
 from functools import partial
 from pathlib import Path
@@ -158,32 +158,24 @@ def in_a_process_of_its_own(case: str, count: int, repeats: int) -> Measured:
     return Measured(tuple(read.pop("milliseconds")), **read)
 
 
-def figures() -> list[Figure]:
+def figures() -> Iterator[Figure]:
     """Measure everything, one process after the other."""
-    ours = {n: in_a_process_of_its_own("distinct", n, k) for n, k in _REPEATS.items()}
-    plain = in_a_process_of_its_own("plain", 10, 3)
-    alike = in_a_process_of_its_own("alike", 1000, 5)
-    changed = in_a_process_of_its_own("changed", 1000, 5)
+    ours = {}
+    for count, repeats in _REPEATS.items():
+        ours[count] = in_a_process_of_its_own("distinct", count, repeats)
+        yield Figure(f"advice, {count:,} distinct workloads", ours[count].median, " ms")
     hundred, thousand = ours[100].median, ours[1000].median
-    return [
-        *(
-            Figure(f"advice, {n:,} distinct workloads", one.median, " ms", listed=n == 1000)
-            for n, one in ours.items()
-        ),
-        Figure(
-            "time for 1,000 distinct workloads ÷ for 100", thousand / hundred, " times", _MAX_GROWTH
-        ),
-        Figure(
-            "time for 1,000 workloads of 40 kinds ÷ for 1,000 distinct ones",
-            alike.median / thousand,
-            " times",
-            _MAX_OF_DISTINCT,
-        ),
-        Figure("one changed answer among 1,000 workloads", changed.median, " ms"),
-        Figure("memory for 1,000 distinct workloads", ours[1000].megabytes, " MB", _MAX_MEMORY),
-        Figure("of plain experta's time, 10 workloads", ours[10].median / plain.median, " times"),
-        Figure("runs in which plain experta concludes otherwise", plain.differing),
-    ]
+    what = "time for 1,000 distinct workloads ÷ for 100"
+    yield Figure(what, thousand / hundred, " times", _MAX_GROWTH)
+    yield Figure("memory for 1,000 distinct workloads", ours[1000].megabytes, " MB", _MAX_MEMORY)
+    alike = in_a_process_of_its_own("alike", 1000, 5)
+    what = "time for 1,000 workloads of 40 kinds ÷ for 1,000 distinct ones"
+    yield Figure(what, alike.median / thousand, " times", _MAX_OF_DISTINCT)
+    changed = in_a_process_of_its_own("changed", 1000, 5)
+    yield Figure("one changed answer among 1,000 workloads", changed.median, " ms")
+    plain = in_a_process_of_its_own("plain", 10, 3)
+    yield Figure("of plain experta's time, 10 workloads", ours[10].median / plain.median, " times")
+    yield Figure("runs in which plain experta concludes otherwise", plain.differing)
 
 
 if __name__ == "__main__":

@@ -165,7 +165,6 @@ def figures() -> list[Figure]:
             "`what-if` for one option, whole search, 95th percentile",
             percentile(found.lifts, 95),
             " ms",
-            listed=True,
         ),
         Figure(
             "`what-if`, first result, 95th percentile",
@@ -173,7 +172,7 @@ def figures() -> list[Figure]:
             " ms",
             _MAX_LIFT,
         ),
-        Figure("`hangs-on` for all decisions", found.flips, " ms", listed=True),
+        Figure("`hangs-on` for all decisions", found.flips, " ms"),
         Figure("which open questions are worth asking", found.questions, " ms"),
     ]
 

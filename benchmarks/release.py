@@ -1,8 +1,7 @@
 """Processor time of commands against the previous release, which is unpacked from git.
 
 Both get the same files, written by the release, and run in turns so that they meet the same
-noise. A figure is the ratio of their least times. Branches with an RTO of 4 hours are also tried
-with one host each, a search that the release does not have.
+noise. A figure is the ratio of their least times.
 """
 
 from __future__ import annotations
@@ -18,9 +17,8 @@ from pathlib import Path
 from benchmarks.commands import REFERENCE, ROOT, seconds_of_one_run
 from benchmarks.figures import Figure
 
-BASELINE = "9efec59"
+BASELINE = "e39b669c"
 MAX_RATIO = 1.25
-_MAX_METHODS_RATIO = 2 / 3
 _TURNS = 5
 _WRITE_DESIGNS = """
 from dataclasses import replace
@@ -63,9 +61,8 @@ def figures() -> Iterator[Figure]:
         for name, file, verbs in _COMMANDS:
             for verb in verbs.split():
                 what = f"`{verb}`, {name} ÷ the time of release {BASELINE}"
-                most = _MAX_METHODS_RATIO if verb == "methods" else MAX_RATIO
                 ratio = _ratio(verb, released / "examples" / file, released)
-                yield Figure(what, ratio, " times", most)
+                yield Figure(what, ratio, " times", MAX_RATIO)
 
 
 @contextmanager

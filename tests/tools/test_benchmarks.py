@@ -86,11 +86,13 @@ def test_a_figure_says_whether_its_target_is_met() -> None:
 
 def test_each_part_replaces_its_own_rows(tmp_path: Path) -> None:
     file = tmp_path / "figures.md"
-    put("one", [Figure("a", 1), Figure("b", 2)], file)
-    put("two", [Figure("c", 3)], file)
-    put("one", [Figure("a", 4)], file)
-    rows = [one.split(" | ")[:2] for one in file.read_text("utf-8").splitlines()[-2:]]
-    assert rows == [["| a", "4"], ["| c", "3"]]
+    put("engine", [Figure("a", 1), Figure("b", 2)], file)
+    put("commands", [Figure("c", 3)], file)
+    put("engine", [Figure("a", 4)], file)
+    text = file.read_text("utf-8")
+    rows = [line.split(" | ")[:2] for line in text.splitlines() if line.endswith("` |")]
+    assert rows == [["| c", "3"], ["| a", "4"]]
+    assert text.index("## Commands") < text.index("| c") < text.index("## The rule engine")
 
 
 @pytest.mark.slow
