@@ -88,6 +88,7 @@ def test_what_runs_before_anything_is_installed_needs_nothing_installed():
     assert modules - {"__future__"} <= set(sys.stdlib_module_names)
 
 
+@pytest.mark.sweep
 def test_no_file_is_too_long():
     lines = {one: (ROOT / one).read_text(encoding="utf-8").count("\n") for one in product_files()}
     assert {one: count for one, count in lines.items() if count > LONGEST} == {}

@@ -10,6 +10,9 @@ import pytest
 from advise import main
 from tests.support.edited_workbook import EditedWorkbook
 
+pytestmark = pytest.mark.sweep
+
+
 ROOT = Path(__file__).parents[1]
 OWN_DESIGN = ROOT / "examples" / "planned-networks-2022.yaml"
 """Stands in for the reader's ``design.yaml``."""
@@ -52,7 +55,6 @@ def test_the_readme_quotes_the_rationale_of_its_example(tmp_path, monkeypatch):
     assert quotation in Path("rationale.md").read_text(encoding="utf-8")
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.name)
 def test_the_examples_of_a_page_run_in_order(page, tmp_path, monkeypatch, capsys):
     shutil.copytree(ROOT / "examples", tmp_path / "examples")

@@ -8,6 +8,9 @@ import pytest
 
 from advise import main
 
+pytestmark = pytest.mark.sweep
+
+
 DOCS = Path(__file__).parents[1] / "docs"
 SECONDS = {"s": 1, "min": 60, "h": 3600, "GB": 1}
 

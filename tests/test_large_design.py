@@ -41,6 +41,9 @@ from tests.support.large_design import (
     main,
 )
 
+pytestmark = pytest.mark.sweep
+
+
 ROOT = Path(__file__).parent.parent
 AS_OF = "2026-11-22"
 UNPROTECTED = "nothing+nothing"
@@ -138,7 +141,6 @@ def test_the_file_is_read_back_as_it_was_written(design: Design, tmp_path: Path)
     assert write(design).encode("utf-8") == path.read_bytes()
 
 
-@pytest.mark.sweep
 def test_every_subject_has_every_decision(advice: Advice, design: Design) -> None:
     wanted = {
         (decision.topic, kind, entity.name)
@@ -206,7 +208,6 @@ def test_no_site_stays_standalone(advice: Advice, site: str) -> None:
     }.get(site, ("host-cluster",))
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_report_and_hearing_sheet_name_everything(
     texts: dict[str, str], design: Design, language: str

@@ -13,6 +13,9 @@ from facts.sections.machines import Machine
 from tests.support.edited_workbook import RELEASED, EditedWorkbook, Formatted, Formula
 from tests.support.screen_driver import opened
 
+pytestmark = pytest.mark.sweep
+
+
 DESIGN = load(RELEASED / "two.yaml").design
 ENGINEER = "Engineer - workloads"
 both_formats = pytest.mark.parametrize("version", ["released", "current"])
@@ -108,7 +111,6 @@ def test_renamed_systems_and_locations_keep_what_refers_to_them(calculated):
     assert read(book) == (expected, "")
 
 
-@pytest.mark.sweep
 @both_formats
 @calculated_or_not
 def test_rearranging_changes_nothing(version, calculated):
@@ -119,7 +121,6 @@ def test_rearranging_changes_nothing(version, calculated):
         assert (unordered(design), messages) == (unordered(DESIGN), ""), seed
 
 
-@pytest.mark.sweep
 @both_formats
 def test_renamed_headings_give_the_same_design_or_a_message(version):
     for seed in range(15):
@@ -132,7 +133,6 @@ def test_renamed_headings_give_the_same_design_or_a_message(version):
         assert unordered(design) == unordered(DESIGN) or (version == "released" and messages), seed
 
 
-@pytest.mark.sweep
 @both_formats
 def test_any_cell_filled_below_the_headings_is_used_or_named(version):
     chance = random.Random(1)
@@ -161,7 +161,6 @@ def test_a_location_needs_only_a_name(version):
     assert (design.site("West").answers, messages) == ({"host_release": "unknown"}, "")
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("key", "typed", "expected"),
     [

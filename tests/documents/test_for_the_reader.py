@@ -27,6 +27,9 @@ from tests.support.example_advice import AS_OF, designed
 from tests.support.rationale import decisions, happens
 from tests.support.scenario_files import advice_for, scenarios
 
+pytestmark = pytest.mark.sweep
+
+
 MAX_HEIGHT = 409
 CLUSTER = SITE % "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}"
 TWO_SITES = """\
@@ -68,7 +71,6 @@ def test_the_checks_see_faults():
     assert internal_names(r"host\_count, witness.share") == ["host_count", "witness.share"]
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(("name", "language"), [*zip(SAMPLE, LANGUAGES * 4, strict=True)])
 def test_a_report_is_for_its_reader(name, language):
     advice = advice_for(name)
@@ -101,7 +103,6 @@ def test_a_range_names_only_the_ends_that_say_something(span, text):
     assert span_text(span, "en") == text
 
 
-@pytest.mark.sweep
 def test_two_findings_of_one_rule_keep_their_own_fingerprints_in_either_language():
     name = next(s.name for s in scenarios() if s.name.startswith("Azure Site Recovery takes plain"))
     prints = fingerprints(advice_for(name), "en")
@@ -132,7 +133,6 @@ def test_the_summary_asks_whether_to_accept_a_discouraged_option_that_is_built()
     assert any("two layers" in row["Question"] for row in decisions(report(advice, "en")))
 
 
-@pytest.mark.sweep
 def test_a_campus_cluster_is_not_called_stretched():
     advice = recommended(designed("sized-campus-2025"), AS_OF)
     text = report(advice, "en") + appendices(advice, "en")["options"]

@@ -40,6 +40,7 @@ def hostile_design() -> Design:
 # --- draw.io ---
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_cell_of_a_drawing_has_its_place(language):
     advices = [advised(REFERENCE), advise(hostile_design(), AS_OF)]

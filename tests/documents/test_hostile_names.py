@@ -44,6 +44,9 @@ from knowledge.text.catalogue import LANGUAGES
 from tests.support.hostile_texts import HARMFUL, HOSTILE_TEXTS
 from tests.support.screen_driver import markdown, opened
 
+pytestmark = pytest.mark.sweep
+
+
 AS_OF = "2026-11-22"
 TITLES = ("project", "customer", "author", "version")
 NAMES = 18
@@ -167,7 +170,6 @@ def shape_of_the_twin(document: str, language: str) -> list[tuple[str, str, str]
     return shape(DOCUMENTS[document](twin_of_all(), language))
 
 
-@pytest.mark.sweep
 @IN_TURN
 @pytest.mark.parametrize("document", DOCUMENTS)
 def test_documents_have_the_shape_of_their_twins(start: int, document: str, language: str) -> None:
@@ -177,7 +179,6 @@ def test_documents_have_the_shape_of_their_twins(start: int, document: str, lang
     assert "\r" not in text
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_what_is_still_open_has_the_shape_of_its_twin(language: str) -> None:
     """Of one site and workload: it takes long, and names are written as in the other texts."""
@@ -197,7 +198,6 @@ def test_the_report_says_every_name(start: int, language: str) -> None:
         assert any(visible(name) in one for one in said), name
 
 
-@pytest.mark.sweep
 @IN_TURN
 def test_the_reasons_have_the_lines_of_their_twins(start: int, language: str) -> None:
     hostile, harmless = both(start)
@@ -208,7 +208,6 @@ def test_the_reasons_have_the_lines_of_their_twins(start: int, language: str) ->
         assert visible(name) in text
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("start", BATCHES)
 def test_data_and_design_file_keep_every_name_as_it_is(start: int) -> None:
     advice, _ = both(start)
@@ -217,7 +216,6 @@ def test_data_and_design_file_keep_every_name_as_it_is(start: int) -> None:
     assert parse(write(advice.design)).design == advice.design
 
 
-@pytest.mark.sweep
 @IN_TURN
 @pytest.mark.parametrize("view", VIEWS)
 def test_drawings_have_the_boxes_and_lines_of_their_twins(
@@ -235,7 +233,6 @@ def test_drawings_have_the_boxes_and_lines_of_their_twins(
     assert not HARMFUL.search(re.sub(r"[\n\t]", "", drawn))
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("view", VIEWS)
 @pytest.mark.parametrize("start", BATCHES)
 def test_pictures_hold_nothing_but_shapes_and_words(start: int, view: str) -> None:
@@ -272,7 +269,6 @@ def test_the_physical_drawing_says_every_name(start: int, language: str) -> None
         assert " ".join(visible(name).split()) in " ".join(told.split())
 
 
-@pytest.mark.sweep
 def test_the_bundle_holds_files_that_every_system_takes() -> None:
     """Of one workload of each kind: pictures take long."""
     designs = [one.design for one in both(BATCHES[0])]
@@ -307,7 +303,6 @@ def check_paths(paths: list[str]) -> None:
             assert not DEVICES.fullmatch(part)
 
 
-@pytest.mark.sweep
 @pytest.mark.usefixtures("nothing_weighed")
 @pytest.mark.parametrize("start", BATCHES[::2])
 def test_the_page_shows_nothing_that_hides_or_turns(start: int) -> None:

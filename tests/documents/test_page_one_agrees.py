@@ -27,6 +27,9 @@ from knowledge.text.estate.machine_sets import subjects_name
 from tests.support.random_systems import random_advice
 from tests.support.rationale import tables
 
+pytestmark = pytest.mark.sweep
+
+
 DESIGNS = [(0, 6), (1, 20), (2, 16), (3, 1), (4, 4), (5, 7)]
 """The seed and the number of systems, for each arrangement of sites."""
 THREE_INCIDENTS = (5, 7)

@@ -151,6 +151,7 @@ def test_another_file_is_refused(content: bytes) -> None:
     assert len(parameters("p.xlsx", content, "ja").problems) == 1
 
 
+@pytest.mark.sweep
 def test_the_command_takes_a_filled_sheet(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -232,6 +233,7 @@ def test_cells_are_read_as_engineers_write_them():
     assert main["ReplicaServer"]["Thumbprint"] == "AB12CD"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("written", "unit"),
     [
@@ -255,6 +257,7 @@ def test_proposals_give_way_to_entries():
     assert (result.problems, result.value(("Main", "vlan", "management"))) == ((), 0)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_filled_released_sheet_is_enough_to_build_the_hosts(language):
     advice = advise(load(RELEASED / "two.yaml").design, AS_OF)
@@ -273,6 +276,7 @@ def test_a_filled_released_sheet_is_enough_to_build_the_hosts(language):
         }
 
 
+@pytest.mark.sweep
 def test_each_cluster_of_a_site_has_its_own_hosts_machines_and_copies():
     advice = design_advice(
         "replica",

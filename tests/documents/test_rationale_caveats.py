@@ -17,6 +17,9 @@ from tests.documents.test_report import SITE, advised, example
 from tests.support.example_advice import AS_OF
 from tests.support.rationale import chapter, rows
 
+pytestmark = pytest.mark.sweep
+
+
 PROVISIONAL = phrase("front_page.buy.provisional", "en")
 TWO_MAY_DO = phrase("front_page.buy.fewer", "en", hosts=2, gb=256)
 BRANCH = f"""schema: 1

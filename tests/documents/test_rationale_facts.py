@@ -14,6 +14,9 @@ from tests.documents.test_report import SITE, advised, example
 from tests.support.example_advice import AS_OF
 from tests.support.rationale import chapter, decisions, rows
 
+pytestmark = pytest.mark.sweep
+
+
 CLUSTER = SITE % "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}%s"
 SIZE = "memory: 6, processors: 2, disk_gb: 90"
 APP = f"  - {{name: A, site: S, product: other, {SIZE}}}\n"

@@ -24,6 +24,9 @@ from tests.support.example_advice import AS_OF, designed
 from tests.support.random_estates import TOPOLOGIES, random_estate
 from tests.support.rationale import chapter, decisions, happens, misses, order, rows, tables
 
+pytestmark = pytest.mark.sweep
+
+
 LEDGER = """Name,Purpose,OS,vCPU,Memory (GB),Disk (GB),Importance
 RES-DB,Residents DB,Windows Server 2022,8,64,1000,High
 RES-AP1,Residents AP,Windows Server 2022,4,16,200,High
@@ -347,7 +350,6 @@ def samples():
         yield recommended(random_estate(seed, 8, topology), AS_OF)
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_rationale_keeps_the_form(language):
     for advice in samples():
@@ -368,7 +370,6 @@ def test_every_rationale_keeps_the_form(language):
         assert bool(captions) == (language == "ja")
 
 
-@pytest.mark.sweep
 def test_no_requirement_that_is_missed_is_absent_from_page_one():
     words = {"not-met": "Not met", "at-risk": "At risk", "unknown": "Unknown"}
     for advice in samples():
@@ -407,7 +408,6 @@ def test_a_recovery_site_that_the_advisor_picked_is_named_as_a_proposal():
     assert f"Recovering at {target} is our proposal" in report(advice, "en")
 
 
-@pytest.mark.sweep
 def test_direct_cables_and_a_running_controller_are_told_as_such():
     design = parse("""
     schema: 1

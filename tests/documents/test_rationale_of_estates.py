@@ -15,6 +15,9 @@ from knowledge.text.estate.verdict import verdict_text
 from tests.support.example_advice import AS_OF
 from tests.support.rationale import chapter, decisions, happens, rows
 
+pytestmark = pytest.mark.sweep
+
+
 SIZE = "memory: 8, processors: 2, disk_gb: 100"
 DIRECTORY = f"product: ad-domain-controller, instances: 2, deployment: multi-master, {SIZE}"
 

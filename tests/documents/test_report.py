@@ -93,6 +93,7 @@ def test_the_summary_comes_first_and_stands_by_itself() -> None:
     assert any("two layers of clusters" in row["Question"] for row in decisions(text))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("host", "machine", "said"),
     [
@@ -156,6 +157,7 @@ def test_a_refusal_stands_first_with_its_reason_and_the_way_out(name: str) -> No
     assert any(because in row["Why not"] for row in rows(text, "What", "Why not"))
 
 
+@pytest.mark.sweep
 def test_a_placeholder_that_a_design_leaves_open_stops_no_report() -> None:
     text = SITE % (
         "host_release: 2025, host_count: 3, shared_storage: {s2d: yes}, witness: {two_places: yes}"
@@ -175,6 +177,7 @@ def test_workloads_told_alike_are_told_once() -> None:
     assert all(one in answers for one in names)
 
 
+@pytest.mark.sweep
 def test_every_source_cited_is_listed_once() -> None:
     text = in_one(advised(ESTATE % "yes"), "en")
     listed = re.findall(r"^(\d+)\. \[.+\]\(https?://", text, re.MULTILINE)
@@ -198,6 +201,7 @@ def test_figures_are_numbered_and_embedded_by_their_relative_address() -> None:
     assert "![" not in report(advice, "ja")
 
 
+@pytest.mark.sweep
 def test_tasks_stand_in_working_order() -> None:
     tasks = engineer_notes(example("reference-design-2022"), "en")
     order = ["Create a virtual switch", "Validate the cluster", "Add the LUNs as CSV", "Rehearse"]
@@ -261,6 +265,7 @@ def test_any_design_is_told_and_nothing_said_is_lost(language: str) -> None:
     assert wrong == []
 
 
+@pytest.mark.sweep
 def test_the_summary_names_nothing_that_is_not_taken() -> None:
     wrong = []
     for seed in SEEDS:

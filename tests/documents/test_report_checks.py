@@ -19,6 +19,9 @@ from knowledge.search.what_if.analysis import inquiries
 from tests.support.example_advice import AS_OF, ROOT
 from tests.support.rationale import happens, rows
 
+pytestmark = pytest.mark.sweep
+
+
 FCI = ROOT / "examples" / "fci-on-vhd-set-2019.yaml"
 SITE = (
     "schema: 1\nsites:\n"
@@ -63,7 +66,6 @@ def test_an_assumption_names_its_machines_unless_it_is_about_all() -> None:
         assert [row["Applies to"] for row in table if words in row["We assume"]] == [whom]
 
 
-@pytest.mark.sweep
 def test_the_notes_have_every_assumption_that_a_search_finds_to_turn_a_choice() -> None:
     advice = advised("fci")
     listed = {row["Item"] for row in rows(told("fci"), "Item", "Assumption")}
@@ -78,7 +80,6 @@ def test_a_report_tries_no_assumption(monkeypatch: pytest.MonkeyPatch) -> None:
     assert "Assumptions to confirm" in in_one(advise(designed("fci"), AS_OF), "en")
 
 
-@pytest.mark.sweep
 def test_neither_order_nor_what_was_judged_before_changes_a_byte() -> None:
     design = designed("fci")
     turned_round = replace(design, workloads=tuple(reversed(design.workloads)))
@@ -133,7 +134,6 @@ def test_what_if_says_where_nothing_helps(
     assert "どの回答を変更しても採用不可 (確認済み)。" in capsys.readouterr().out
 
 
-@pytest.mark.sweep
 def test_hangs_on_begins_with_what_was_assumed(capsys: pytest.CaptureFixture[str]) -> None:
     assert command_line.main(["hangs-on", str(FCI), "--lang", "en"]) == 0
     out = capsys.readouterr().out

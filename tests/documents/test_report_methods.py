@@ -24,6 +24,9 @@ from tests.support.each import each
 from tests.support.example_advice import designed
 from tests.support.rationale import chapter, rows
 
+pytestmark = pytest.mark.sweep
+
+
 CLUSTER = SITE % "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}"
 SQL = "  - {name: DB, site: S, product: sql-server%s}\n"
 
@@ -40,7 +43,6 @@ def verdicts(table):
     return {method: re.split("[:.]", row["verdict"])[0] for method, row in table.items()}
 
 
-@pytest.mark.sweep
 @each("seed", range(3))
 def test_all_outputs_name_the_same_method(seed):
     design = random_design(seed)

@@ -23,6 +23,9 @@ from tests.support.example_advice import ROOT
 from tests.support.rationale import chapter, decisions, happens, rows
 from tests.support.scenario_files import dated_advice, scenarios
 
+pytestmark = pytest.mark.sweep
+
+
 PARTS = 96
 CLUSTER = SITE % "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}"
 FAULTS = {
@@ -71,7 +74,6 @@ def options_not_taken(advice, language):
     return "\n".join(["", "## 1", *every_alternative(context)])
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(
     "part", [0, *(pytest.param(part, marks=pytest.mark.slow) for part in range(1, PARTS))]
 )
@@ -225,7 +227,6 @@ workloads:
     assert rows(report(advice, "en"), "If its site is lost")[0]["System"] == "Mill"
 
 
-@pytest.mark.sweep
 def test_a_risk_that_two_cures_share_is_told_once_for_both():
     name = "Hyper-V Replica came with 2012, so neither end may be older."
     (scenario,) = (one for one in scenarios() if one.name == name)
@@ -235,7 +236,6 @@ def test_a_risk_that_two_cures_share_is_told_once_for_both():
     assert line.index("TO OLD: Provide") < line.index("FROM OLD, TO OLD: New risks")
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("hosts", [2, 3, 4])
 def test_the_ports_of_a_file_server_are_not_ordered_with_the_hosts(hosts):
     site = f"{{name: Main, host_release: 2022, host_count: {hosts}, shared_storage: {{smb3: yes}}}}"

@@ -22,6 +22,9 @@ from tests.support.design_chapters import comparisons, protection, settings
 from tests.support.random_systems import AS_OF, random_advice
 from tests.support.rationale import chapter, decisions, order, rows
 
+pytestmark = pytest.mark.sweep
+
+
 ARRAY = "host_release: 2022, host_count: 3, shared_storage: {iscsi: yes}"
 APP = "product: other, processors: 2, memory: 8, disk_gb: 120"
 LAW_OFFICE = """
@@ -106,7 +109,6 @@ def longest(cell):
     return inf if cell.way.stays_down else cell.outage.worst
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(12))
 def test_a_part_that_stops_a_system_for_longer_than_a_host_is_on_page_one(seed):
     advice = random_advice(seed, 1 + seed * 5 % 20)
@@ -134,7 +136,6 @@ def test_screen_and_document_name_the_same_risks(seed):
     assert [name.removeprefix("Critical: ") for name in listed] == risk_names(advice, "en")
 
 
-@pytest.mark.sweep
 def test_what_an_update_removes_is_told_only_to_the_engineer():
     advice = advised(LAW_OFFICE)
     assert "KB5087539" not in report(advice, "en")
@@ -147,7 +148,6 @@ def test_the_shared_questions_are_about_known_warnings():
     assert worded <= declarations().keys()
 
 
-@pytest.mark.sweep
 def test_the_section_that_a_first_copy_points_to_has_its_figures():
     text = report(advised(LAW_OFFICE), "en")
     (decision,) = [row for row in decisions(text) if "first copy" in row["Question"]]
@@ -156,7 +156,6 @@ def test_the_section_that_a_first_copy_points_to_has_its_figures():
     assert re.search(figures, chapter(text, "Capacity"))
 
 
-@pytest.mark.sweep
 def test_the_order_says_whom_load_balancers_serve():
     farm = "name: Shop, product: web-server, deployment: farm, wishes: {guest_layer: load-balancer}"
     text = report(office(ARRAY, farm, f"name: A, {APP}"), "en")

@@ -141,6 +141,7 @@ def test_the_command_line_takes_a_template_for_word_alone(tmp_path, capsys):
         assert said in capsys.readouterr().err
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_the_picture_is_in_the_summary_with_its_full_alternative_text(language):
     made = opened(document(language))
@@ -191,6 +192,7 @@ def test_a_long_title_is_shortened_and_broken_xml_is_no_template():
         WordDocument("", "2026-12-20", broken.getvalue())
 
 
+@pytest.mark.sweep
 def test_there_are_a_cover_page_numbers_and_table_styles():
     made = opened(document())
     body, settings = made.element.body, made.settings.element

@@ -19,6 +19,9 @@ from tests.conftest import FULL
 from tests.support.bad_input import BAD_INPUT
 from tests.support.hostile_texts import HARMFUL, HOSTILE_TEXTS, REFUSED_TEXTS
 
+pytestmark = pytest.mark.sweep
+
+
 EXAMPLES = sorted((Path(__file__).parents[2] / "examples").glob("*.yaml"))
 TEXTS = [path.read_text(encoding="utf-8") for path in EXAMPLES]
 IN_THE_LONG_FORM = 90
@@ -85,7 +88,6 @@ def test_any_well_formed_yaml(content: object, flow: bool) -> None:
     comes_out_well(yaml.safe_dump(content, allow_unicode=True, default_flow_style=flow))
 
 
-@pytest.mark.sweep
 @small_budget
 @given(st.integers(0, 3000), st.sampled_from(["[", "{a: ", "- ", "? ", "{? ", "[[", "a:\n "]))
 def test_any_nesting(depth: int, opening: str) -> None:
@@ -211,7 +213,6 @@ LINES = [
 STARTS = ["", "[", "{", "a: ", "schema: 1\nsites:\n"]
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("start", "line"),
     [

@@ -67,6 +67,7 @@ def test_examples_are_designs(path: Path) -> None:
     assert faults("design", as_text(write(load(path).design or Design()))) == []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(30))
 def test_whatever_is_written_is_valid(seed: int) -> None:
     design = random_design(seed)
@@ -150,6 +151,7 @@ def test_advice_on_random_designs(seed: int) -> None:
     assert faults("advice", as_data(advise(opened, "2026-11-22"))) == []
 
 
+@pytest.mark.sweep
 def test_references_in_the_advice_lead_somewhere() -> None:
     for seed in range(8):
         design = random_design(seed)

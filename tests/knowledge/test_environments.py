@@ -96,6 +96,7 @@ def test_the_document_names_the_test_system_and_its_edition():
         assert any(words in line and "Lab" in line for line in text.splitlines())
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("general", "stated"), [("unknown", "not-stated"), ("test", "unknown")])
 def test_an_unknown_environment_is_asked_for(general, stated):
     server = SQL | {"sql_edition": "developer", "environment": stated}

@@ -29,6 +29,9 @@ from tests.support.random_designs import random_design
 from tools.verify_rules.rule_base_snapshot import in_place, present
 from tools.verify_rules.run import designs_shown
 
+pytestmark = pytest.mark.sweep
+
+
 AS_OF = "2026-11-23"
 GROUPS = 4
 HOUSE_RULE = "house_rules.combined_clustering"
@@ -150,7 +153,6 @@ def faults_midway(seed: int, draws: int, seen: Counter[str]) -> Iterator[str]:
                 yield f"seed {seed}: {name} settled as {was}, but {once[name]}"
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("group", groups(GROUPS))
 def test_no_answer_to_what_is_needless_turns_a_choice(group: int, full: bool) -> None:
     designs = 250 if full else 8
@@ -189,7 +191,6 @@ def asked_to_the_end(design: Design, source: random.Random) -> tuple[Design, int
     return design, asked
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("group", groups(GROUPS))
 def test_when_the_asking_is_over_no_answer_turns_a_choice(group: int, full: bool) -> None:
     designs = 60 if full else 3
@@ -260,7 +261,6 @@ def asks(design: Design, question: str) -> bool:
     return question in {item.point.question for item in found_for(design).asked}
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("question", [HOUSE_RULE, "second_copy.site", "survive.site"])
 def test_what_turns_a_choice_by_itself_is_worth_asking(question: str) -> None:
     """The first two are never unknown in a file, and yet they may be unanswered."""
@@ -359,7 +359,6 @@ def test_an_answer_that_others_may_set_aside_counts_as_open_and_is_not_asked_aga
     assert "deployment" not in by_question((*found.asked, *found.later, *found.needless))
 
 
-@pytest.mark.sweep
 def test_what_is_said_with_the_design_before_is_what_is_said_afresh() -> None:
     source = random.Random(7)
     for seed in range(6):
@@ -388,7 +387,6 @@ def test_the_order_of_sites_and_workloads_changes_nothing(full: bool) -> None:
         assert ranked(first, budget=50) == ranked(other, budget=50)
 
 
-@pytest.mark.sweep
 def test_what_an_answer_is_worth_is_the_average_over_its_values(full: bool) -> None:
     """Against a count by hand of what each value leaves undetermined."""
     for seed in (4, 1, 9) if full else (4,):
@@ -426,7 +424,6 @@ def test_beyond_the_budget_the_decisions_that_hang_on_a_question_give_its_place(
     assert [item.question for item in ranked(found, budget=0)] == list(found.asked)
 
 
-@pytest.mark.sweep
 def test_questions_keep_the_places_they_had_and_new_ones_come_last() -> None:
     found = found_for(random_design(4))
     order = ranked(found)

@@ -32,6 +32,9 @@ from tests.support.long_proofs import groups
 from tests.support.random_designs import CARRIED_BY, random_design
 from tests.support.random_designs import values_of as possible_values
 
+pytestmark = pytest.mark.sweep
+
+
 AS_OF = "2026-11-23"
 DESIGNS = 1000 if FULL else 40
 GROUPS = 40 if FULL else 8
@@ -121,7 +124,6 @@ def telling(trials: Trials, decision: DecisionTaken, source: random.Random) -> l
     return list(dict.fromkeys([*few(relevant, source, first), source.choice(points)]))
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("group", groups(GROUPS))
 def test_what_is_proposed_lifts_and_nothing_smaller_is_missing(group: int) -> None:
     seen: Counter[str] = Counter()
@@ -194,7 +196,6 @@ def test_where_nothing_helps_no_change_of_one_or_two_answers_does(group: int) ->
     assert seen["not known"] > 0
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("group", groups(GROUPS))
 def test_each_flip_flips_and_none_is_missing(group: int) -> None:
     seen: Counter[str] = Counter()

@@ -17,6 +17,9 @@ from screens.session.design_edits import Place, answered, with_copies
 from tests.support.long_proofs import groups
 from tests.support.screen_driver import asking, example, key, opened
 
+pytestmark = pytest.mark.sweep
+
+
 AS_OF = "2026-11-22"
 CLICKS = {
     "survive.site": ("yes", "no"),
@@ -54,7 +57,6 @@ def test_variants_drill_and_drawing_are_those_of_a_fresh_start(group):
             before = after
 
 
-@pytest.mark.sweep
 def test_of_many_workloads_the_next_question_is_found_on_demand():
     design = with_copies(example("two-workgroup-hosts-2022"), "LOGISTICS", 310)
     at = opened("en", design, "overview")

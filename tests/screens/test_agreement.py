@@ -28,6 +28,9 @@ from tests.support.each import each
 from tests.support.random_systems import AS_OF, random_advice, random_systems
 from tests.support.screen_driver import markdown, opened, plain, show_tab
 
+pytestmark = pytest.mark.sweep
+
+
 SEEDS = range(12)
 SIGNS = {"×": Status.NOT_MET, "!": Status.AT_RISK, "?": Status.UNKNOWN}
 UNITS = {"s": 1, "min": 60, "h": 3600, "d": 86400, "秒": 1, "分": 60, "時間": 3600, "日": 86400}
@@ -144,7 +147,6 @@ def test_the_seeds_meet_every_method():
     assert {system.method for briefing in briefings for system in briefing.systems} == set(Method)
 
 
-@pytest.mark.sweep
 @each("seed", SEEDS)
 def test_each_system_is_in_one_row_whose_ways_figures_and_marks_hold(seed):
     for language in LANGUAGES:
@@ -194,7 +196,6 @@ def test_a_restore_that_needs_new_hosts_is_never_green(language, survives, stand
     assert f"| {mark} |" in plain(markdown(at))
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(("seed", "language"), [(4, "en"), (8, "ja")])
 def test_the_status_and_the_requirements_lead_with_the_first_miss(seed, language):
     at = opened(language, random_systems(seed, 8), "overview", answers=False)

@@ -115,6 +115,7 @@ def test_a_draft_with_bad_input_is_no_draft(case: BadInput) -> None:
         assert intact_draft(written(text)) is None
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "text",
     [

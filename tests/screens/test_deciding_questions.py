@@ -112,6 +112,7 @@ def test_a_recovery_site_that_must_survive_a_host_failure_gets_a_cluster():
     assert design_of(at) == design
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("query", ["load balanc", "負荷分散"])
 def test_the_search_finds_load_balancing_whichever_workload_is_chosen(query):
     at = opened("en", with_roles("ad-domain-controller", "web-server"), "machines")

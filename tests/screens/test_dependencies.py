@@ -92,6 +92,7 @@ def test_a_draft_with_an_unknown_name_keeps_the_rest():
     assert graph(salvaged(text).design) == {"WEB": ["DB"]}
 
 
+@pytest.mark.sweep
 def test_the_sidebar_offers_no_cycle():
     at = opened("en", CHAIN, unfold=True)
     field = key("en", "depends_on", "workload", "DB")
@@ -102,6 +103,7 @@ def test_the_sidebar_offers_no_cycle():
     assert at.multiselect(key=field).value == []
 
 
+@pytest.mark.sweep
 def test_bulk_edit_refuses_a_cycle_and_removes_references():
     at = opened("en", CHAIN, "workloads", details=True)
     at.multiselect(key="workload-several-which").set_value(["DB", "LOG"])

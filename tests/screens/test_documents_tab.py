@@ -32,6 +32,7 @@ def written_lines(text):
     return sorted(filter(None, lines))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_page_is_the_download_and_is_written_once(language, monkeypatch):
     written, files = [], {}

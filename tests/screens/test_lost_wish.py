@@ -26,6 +26,9 @@ from tests.support.screen_driver import (
     plain,
 )
 
+pytestmark = pytest.mark.sweep
+
+
 NOT_TAKEN = {"en": "**Not adopted.**", "ja": "**採用しません。**"}
 
 
@@ -58,7 +61,6 @@ def test_a_refused_plan_names_what_is_taken_and_the_reason(language: str) -> Non
     )
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_plan_that_stands_says_nothing(language: str) -> None:
     design = site_with({**SEPARATE, "networks.csv.role": "1"})
@@ -82,7 +84,6 @@ def test_it_goes_with_the_wish() -> None:
     assert NOT_TAKEN["en"] not in text_of(at)
 
 
-@pytest.mark.sweep
 def test_nothing_is_said_while_no_recommendation_is_given() -> None:
     at = opened("en", site_with({}), unfold=True)
     answer(at, key("en", "wishes.platform", "site", "Main"), "standalone")

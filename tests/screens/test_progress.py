@@ -132,6 +132,7 @@ def test_the_button_names_the_next_question_and_goes_there(language: str) -> Non
     assert by_id("workload")["product"].label[language] in at.button(key="next-open").label
 
 
+@pytest.mark.sweep
 def test_a_jump_opens_the_part_and_shows_the_place() -> None:
     """Two workloads that are not alike; the one shown last is gone to, its part is closed."""
     design = example("two-workgroup-hosts-2022")

@@ -32,6 +32,7 @@ from tests.support.screen_driver import (
 )
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_three_answers_are_enough_for_the_first_recommendation(language: str) -> None:
     at = opened(language)
@@ -157,6 +158,7 @@ def checked_of(at: AppTest, workload: str) -> bool:
     return any(str(element.key).startswith(f"workload\n{workload}\n") for element in at.selectbox)
 
 
+@pytest.mark.sweep
 def test_a_question_appears_and_goes_with_its_condition() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
     iscsi = key("en", "shared_storage.iscsi", "site", "Main")

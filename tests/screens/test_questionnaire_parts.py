@@ -202,6 +202,7 @@ def test_what_is_not_asked_stands_at_the_end_with_its_reason(
     assert reason in entry
 
 
+@pytest.mark.sweep
 def test_what_is_not_asked_is_counted_and_stays_open_when_the_count_changes() -> None:
     design = example("fci-on-vhd-set-2019")
     answers = resolve("site", design.sites[0].answers).values()

@@ -76,6 +76,7 @@ def test_the_table_seeks_a_cure_on_demand_only(monkeypatch):
     assert len(calls) == 1
 
 
+@pytest.mark.sweep
 def test_two_nodes_without_a_witness_are_not_green():
     site = {
         "host_count": 2,
@@ -88,6 +89,7 @@ def test_two_nodes_without_a_witness_are_not_green():
     assert "green" not in line
 
 
+@pytest.mark.sweep
 def test_the_sidebar_shows_the_proposed_site():
     at = opened("en", parse(OPEN).design, unfold=True)
     assert (
@@ -119,6 +121,7 @@ def stated(name):
     return replace(advice_on(name).design, proposed={})
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("name", "standing"), [("2a", "met with conditions"), ("2c", "met")])
 def test_one_cluster_and_the_nearest_change_are_applied_in_one_step(name, standing):
     at = opened("en", stated(name), "overview")
@@ -126,6 +129,7 @@ def test_one_cluster_and_the_nearest_change_are_applied_in_one_step(name, standi
     assert f"-badge[{standing}] **" in headline(at)
 
 
+@pytest.mark.sweep
 def test_the_overview_names_three_risks():
     text = markdown(opened("en", stated("7"), "overview"))
     assert "**Risks (5)**: One storage system can stop its VMs" in text

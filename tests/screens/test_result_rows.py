@@ -22,6 +22,9 @@ from tests.support.screen_driver import (
     take,
 )
 
+pytestmark = pytest.mark.sweep
+
+
 CAMPUS = parse("""\
 schema: 1
 sites: [{name: A, host_release: 2025, witness: {two_places: yes}}]
@@ -97,7 +100,6 @@ def test_the_reason_for_a_second_database_server_is_its_requirement():
     assert "](https://learn.microsoft.com" in text
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("row", "screen", "heading"),
     [
@@ -116,7 +118,6 @@ def test_a_row_leads_to_the_place_that_explains_it(row, screen, heading):
     assert heading in plain(markdown(at))
 
 
-@pytest.mark.sweep
 def test_names_stay_text_in_the_reasons():
     name = ":red[x] **$a$"
     design = renamed(
@@ -201,7 +202,6 @@ def test_many_clusters_are_summed_up_by_site():
     assert "**A**: 3 clusters of 2 + 3 + 4 hosts" in text
 
 
-@pytest.mark.sweep
 def test_an_assumed_daily_change_that_decides_is_asked_first():
     path = Path(__file__).parents[1] / "knowledge/assessment/recovery_designs/hospital.yaml"
     design = parse(path.read_text(encoding="utf-8")).design

@@ -163,6 +163,7 @@ def test_the_address_of_the_former_drawing_tab_opens_the_overview():
     assert "SQL" in alt(at)
 
 
+@pytest.mark.sweep
 def test_an_adopted_variant_keeps_the_picture_of_its_card(counted):
     at = opened("en", example("sized-vmware-exit-2025"), "architecture")
     first, second, *_ = (image.proto.imgs[0].url for image in at.image)

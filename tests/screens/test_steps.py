@@ -176,6 +176,7 @@ def test_follow_up_questions_are_three_and_stay_when_answered():
     assert fields() == before
 
 
+@pytest.mark.sweep
 def test_an_answer_beside_the_overview_changes_its_rows_and_is_put_in_words():
     at = opened("en", LISTED, "overview")
     answer(at, key("en", "host_count", "site", "A"), "5")

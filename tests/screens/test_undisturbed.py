@@ -11,6 +11,9 @@ from screens.session import selection
 from screens.session.design_edits import WHOLE, Place, renamed, without
 from tests.support.screen_driver import answer, asking, design_of, example, key, opened
 
+pytestmark = pytest.mark.sweep
+
+
 STEM = "fci-on-vhd-set-2019"
 SITE, WORKLOAD = Place("site", ("Main",)), Place("workload", ("SQL",))
 

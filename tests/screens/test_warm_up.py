@@ -3,7 +3,12 @@
 import subprocess
 import sys
 
+import pytest
+
 from tests.support.screen_driver import ROOT
+
+pytestmark = pytest.mark.sweep
+
 
 # in a process of its own: it must not have been made ready by other tests
 _MADE_READY = """

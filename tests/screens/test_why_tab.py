@@ -132,6 +132,7 @@ def test_a_barred_method_is_overridden_from_its_row_and_the_exception_ended_ther
     assert not design_of(at).workload("MAIL").overrides
 
 
+@pytest.mark.sweep
 def test_an_exception_for_the_host_cluster_takes_the_partner_away_and_adds_no_server():
     at = opened("en", example(REFERENCE), answers=False)
     look_at(at, Place("workload", ("SQL-ERP",)))

@@ -39,6 +39,7 @@ def refused(reading: Reading) -> list[tuple[int, str, str]]:
     return [(refusal.row, refusal.column, refusal.problem.code) for refusal in reading.refused]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 @each("seed", range(60))
 def test_there_and_back_is_the_identity(language: str, seed: int) -> None:

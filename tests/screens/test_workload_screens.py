@@ -73,6 +73,7 @@ def test_faulty_lines_stay_in_the_field_with_their_problems() -> None:
     assert at.button(key="workload-paste-take").disabled
 
 
+@pytest.mark.sweep
 def test_the_button_says_what_it_does() -> None:
     at = screen()
     first = design_of(at).workloads[0].name
@@ -111,6 +112,7 @@ def test_clear_everything_forgets_what_was_pasted() -> None:
         assert kept not in at.session_state
 
 
+@pytest.mark.sweep
 def test_one_answer_is_set_for_several_and_taken_back() -> None:
     at = screen(part="several")
     paste_free = design_of(at)

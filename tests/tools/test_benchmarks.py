@@ -20,6 +20,8 @@ from facts.design import Design, Entity
 from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.rule_base import reasoners
 
+pytestmark = pytest.mark.sweep
+
 
 def runs_for(design: Design) -> int:
     forget()
@@ -37,7 +39,6 @@ def test_a_small_case_is_measured_in_its_own_process(case: str) -> None:
     assert (found.differing is not None) == (case == "plain")
 
 
-@pytest.mark.sweep
 def test_no_stage_sees_two_distinct_workloads_alike() -> None:
     design = estates.distinct(60)
     seen = [key for one in design.workloads for key in estates.seen_by_the_rules(design, one.name)]
@@ -53,7 +54,6 @@ def test_every_distinct_workload_is_a_profile_and_alike_ones_are_few() -> None:
     assert [len(names) for names in profiles] == [12] * 5
 
 
-@pytest.mark.sweep
 def test_runs_grow_with_profiles_and_not_with_workloads() -> None:
     stages = sum(stage.subject == "workload" for stage in reasoners())
     # From ten on: the first workloads also change what the stages of their sites read.

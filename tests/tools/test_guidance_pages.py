@@ -14,6 +14,9 @@ from knowledge.reference.rules_by_record import rules_applying, rules_measuring_
 from knowledge.text.catalogue import LANGUAGES, phrase
 from tools.docs.guidance_files import covering, pages
 
+pytestmark = pytest.mark.sweep
+
+
 DOCS = Path(__file__).parents[2] / "docs"
 JAPANESE = re.compile(r"[ぁ-んァ-ヺ一-龠々]")
 CODE = re.compile(r"`[^`]*`")
@@ -55,7 +58,6 @@ def own_words(text: str) -> str:
     return CODE.sub("", LINK.sub(r"\1", "\n".join(lines)))
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_record_stands_there_once_with_all_that_is_known_of_it(language: str) -> None:
     headings = re.findall(r"^### `(.+)`$", page(language), re.MULTILINE)
@@ -81,7 +83,6 @@ def test_every_record_stands_there_once_with_all_that_is_known_of_it(language: s
         assert (certainty[language] in entry) == (record.certainty == "unconfirmed"), record.id
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_rule_stands_in_the_list_of_some_record(language: str) -> None:
     for record, told in sentences(language).items():

@@ -21,6 +21,8 @@ from tools.verify_rules.rule_base_snapshot import in_place, present, topics
 from tools.verify_rules.run import verified
 from tools.verify_rules.static_checks import structural_faults
 
+pytestmark = pytest.mark.sweep
+
 
 @cache
 def all_mutants() -> list[Mutant]:
@@ -32,7 +34,6 @@ def drawn_today() -> list[Mutant]:
     return drawn(all_mutants())
 
 
-@pytest.mark.sweep
 def test_every_kind_and_every_topic_has_its_mutants() -> None:
     assert len(drawn_today()) >= 40
     assert {mutant.topic for mutant in drawn_today()} == {*topics()}
@@ -41,7 +42,6 @@ def test_every_kind_and_every_topic_has_its_mutants() -> None:
     assert len({mutant.id for mutant in all_mutants()}) == len(all_mutants())
 
 
-@pytest.mark.sweep
 def test_a_mutant_is_another_rule_base_and_the_same_each_time() -> None:
     base = present()
     for mutant in drawn_today():
@@ -72,7 +72,6 @@ def test_the_baseline_excuses_findings_but_no_verdicts(monkeypatch, tmp_path) ->
     assert known.BASELINE.read_text(encoding="utf-8").startswith("# 1 survivors")
 
 
-@pytest.mark.sweep
 def test_a_circle_of_findings_is_named_although_it_cannot_be_run() -> None:
     circles = (mutant for mutant in all_mutants() if mutant.kind == "circle added")
     mutant = next(mutant for mutant in circles if mutant.added[0].then[0].kind == "Finding")

@@ -54,6 +54,9 @@ from tools.verify_rules.shrink import shrunk, smallest
 from tools.verify_rules.static_checks import implies, structural_faults
 from tools.verify_rules.tuple_coverage import covered
 
+pytestmark = pytest.mark.sweep
+
+
 DOCS = Path(__file__).parents[2] / "docs"
 AS_OF = "2026-11-23"
 
@@ -117,7 +120,6 @@ def test_rows_of_two_sites_hold_every_pair() -> None:
     assert held == possible > 200_000
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(
     "space",
     [spaces()[0], pytest.param(spaces()[1], marks=pytest.mark.slow)],
@@ -391,7 +393,6 @@ def test_a_rule_that_never_fires() -> None:
     assert ("planted",) in of_kind(never_fired(base, seen), "dead")
 
 
-@pytest.mark.sweep
 def test_a_gap_and_the_smallest_design_that_shows_it() -> None:
     base = without("management_network_is_needed")
     claimed = ("network.management", "own-network")

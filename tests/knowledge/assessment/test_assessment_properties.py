@@ -20,6 +20,9 @@ from knowledge.text.estate import assessment as words
 from tests.support.failure_simulation import Drill, parts, place
 from tests.support.sized_designs import AS_OF, SITES, sized_design
 
+pytestmark = pytest.mark.sweep
+
+
 SEEDS = (*range(60), 291)  # the last one stretches an FCI
 SCHEMA = Path(__file__).parents[3] / "docs" / "schemas" / "assessment.schema.json"
 KINDS = (
@@ -96,7 +99,6 @@ def advice_for(seed):
     return advise(sized_design(random_parts(seed)), AS_OF)
 
 
-@pytest.mark.sweep
 def test_the_simulation_never_contradicts_met():
     tally = Counter()
     for seed in SEEDS:
@@ -190,7 +192,6 @@ def test_the_assessment_after_a_click_is_a_fresh_one():
     assert changed >= 4
 
 
-@pytest.mark.sweep
 def test_a_cure_meets_its_row():
     cured = 0
     for seed in SEEDS[:12]:
@@ -219,7 +220,6 @@ def test_every_row_is_worded(language):
                 assert text.endswith("。" if language == "ja" else "."), text
 
 
-@pytest.mark.sweep
 def test_the_json_fits_its_schema():
     validator = jsonschema.Draft202012Validator(json.loads(SCHEMA.read_text(encoding="utf-8")))
     for seed in SEEDS[:4]:

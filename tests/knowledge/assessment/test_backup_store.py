@@ -292,6 +292,7 @@ def test_no_longer_stated_retention_makes_a_store_smaller():
     assert sizes == sorted(sizes)
 
 
+@pytest.mark.sweep
 @each("seed", range(6))
 def test_without_a_limit_the_state_of_the_store_changes_nothing(seed):
     def result(design: Design):

@@ -12,6 +12,8 @@ from knowledge.search.changes import edited
 from knowledge.search.proposals.variants import adopted, recommended
 from tests.support.example_advice import designed
 
+pytestmark = pytest.mark.sweep
+
 
 @pytest.mark.parametrize(("mirror", "lost"), [("four-copy-mirror", 0), ("two-way-mirror", inf)])
 def test_four_copies_outlast_a_location_and_a_further_host(mirror, lost):

@@ -103,6 +103,7 @@ LOST = dict.fromkeys(("rto", "rpo"), "not-met")
 PARTIAL = dict.fromkeys(("rto", "rpo", "retention"), "at-risk")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("site", "app", "statuses", "cure"),
     [
@@ -221,6 +222,7 @@ def test_a_requirement_reaches_the_table_the_decisions_and_the_json(language):
     )
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("site", [{"existing.backup": "yes"}, {"machine_backup": "none"}])
 @pytest.mark.parametrize(
     "app", [{}, {"tolerated.outage": DAY}, {"product": "sql-server", "tolerated.outage": 60}]
@@ -276,6 +278,7 @@ def assert_no_better(before, after):
             assert was.achieved[1] <= now.achieved[1]
 
 
+@pytest.mark.sweep
 @each("seed", range(8))
 def test_more_hosts_replicas_and_sites_never_help(seed):
     design = backed_up(seed)

@@ -18,6 +18,9 @@ from knowledge.reasoning.resolved_answers import answers_of
 from knowledge.text.explanation import noted_text
 from tests.support.sized_designs import AS_OF, sized_design
 
+pytestmark = pytest.mark.sweep
+
+
 SEEDS = range(30)
 KINDS = (
     {},

@@ -12,6 +12,9 @@ from knowledge.text.estate.cures import cure_text
 from knowledge.text.estate.order import description, site_orders
 from tests.support.sized_designs import AS_OF, sized_design
 
+pytestmark = pytest.mark.sweep
+
+
 SIZE = {"site": "A", "product": "other", "memory": 8, "processors": 4, "disk_gb": 100}
 CONTROLLER = {"product": "ad-domain-controller"}
 SURVIVES = {"survive": {"site": "yes"}}

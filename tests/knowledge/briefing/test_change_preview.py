@@ -71,6 +71,7 @@ def test_a_shorter_resiliency_period_costs_the_group_and_it_can_be_kept():
     assert "deployment" not in preview.kept.design.workload(DATABASE).answers, "it is adopted"
 
 
+@pytest.mark.sweep
 def test_the_lines_show_what_the_group_was_good_for_and_what_it_took():
     preview = hospital()
     ways = {line.about: [cell.way for cell in values(line)] for line in preview.methods[0].outcomes}

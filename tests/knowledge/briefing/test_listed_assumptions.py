@@ -76,6 +76,7 @@ def test_mixed_vendors_assume_a_partner_for_each_host():
     assert ("host_partners", "Office") not in defaults(advised())
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", [1, 3, 4])
 def test_no_other_answer_to_an_unlisted_default_refuses_what_is_built(seed):
     advice = random_advice(seed, 1)

@@ -39,6 +39,7 @@ def test_every_option_has_a_short_chain_with_premises_first(seed):
                 fired.add(reason.id)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", [0, 2, 4])
 def test_short_and_full_text_give_the_verdict_of_the_table(seed):
     advice = random_advice(seed, 2)

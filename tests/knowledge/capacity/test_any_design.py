@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator
 
+import pytest
+
 from knowledge.advice import Advice
 from knowledge.estate.assessment.of_advice import capacity, drill, replication
 from knowledge.estate.capacity.failures import DOWN, FATES, RESTARTS, UNAFFECTED
@@ -12,6 +14,8 @@ from knowledge.text.catalogue import LANGUAGES
 from knowledge.text.estate import capacity as capacity_words
 from knowledge.text.estate import failures as failure_words
 from tests.support.random_designs import asked_places, random_design, unknown_at
+
+pytestmark = pytest.mark.sweep
 
 
 def told(advice: Advice, language: str) -> Iterator[object]:

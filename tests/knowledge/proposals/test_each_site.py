@@ -20,6 +20,9 @@ from knowledge.search.proposals.variants import propose, recommended, taken
 from knowledge.text.search.proposals import name_of
 from tests.support.sized_designs import AS_OF
 
+pytestmark = pytest.mark.sweep
+
+
 PATIENT = "tolerated: {outage: 4 h, loss: 1 h}"
 URGENT = "tolerated: {outage: 15 min}"
 LOSSLESS = "tolerated: {outage: 4 h, loss: 0}"
@@ -71,7 +74,6 @@ def assert_each_variant_can_be_taken(found):
             assert (reopened.status, reopened.order) == (shown.status, shown.order), number
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("case", "expected"),
     [
@@ -111,7 +113,6 @@ def test_the_copy_is_at_the_head_office_and_the_cluster_is_an_alternative():
     assert_each_variant_can_be_taken(found)
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(3))
 def test_each_branch_is_ranked_whatever_the_others_need(seed):
     # limits, Mbps, GB of disks; 1 Mbps cannot carry the changes of 3 TB
@@ -146,7 +147,6 @@ def test_a_branch_that_cannot_wait_is_not_tried_without_its_cluster(limits, is_t
     assert bool(trials) == is_tried
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(
     "seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 12))]
 )
@@ -235,7 +235,6 @@ def spares(advice):
     return {cluster.spare_hosts for cluster in blueprint_of(advice).clusters.values()}
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("case", "expected"),
     [((1800,), 2), ((400, "", 32), 2), ((1000,), 1), ((1050, "spare_hosts: 1"), 1)],
@@ -264,7 +263,6 @@ def restored(variant):
     return [name for name, own in blueprint_of(variant.advice).workloads.items() if own.offsite]
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("case", "offered"),
     [
@@ -293,7 +291,6 @@ def test_the_restore_takes_a_smaller_recovery_host():
     assert_each_variant_can_be_taken(found)
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(("speed", "verdict"), [(500, "suitable"), (50, "insufficient")])
 def test_a_restore_is_judged_by_its_limits_beside_a_named_site(speed, verdict):
     backup = f"backup: yes, backup_hours: 24, lead_hours: 8, restore_mb_s: {speed}"

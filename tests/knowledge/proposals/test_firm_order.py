@@ -6,6 +6,8 @@ import random
 from collections.abc import Sequence
 from itertools import pairwise
 
+import pytest
+
 from facts.design import Design
 from facts.question_bank import Value
 from knowledge.reasoning.advisor import advise
@@ -13,6 +15,9 @@ from knowledge.search.proposals.ranking import Measures, measured, standing
 from knowledge.search.proposals.variants import Variant, variants
 from tests.knowledge.proposals.test_variants import AS_OF, CASES, design_of
 from tests.support.random_designs import Place, asked_places, unknown_at, values_of, with_answers
+
+pytestmark = pytest.mark.sweep
+
 
 DESIGNS, COMPLETIONS = 14, 3
 SEVERAL = [one for one in CASES if len(one["variants"]) > 1]

@@ -37,6 +37,9 @@ from tests.support.design_chapters import cited
 from tests.support.each import each
 from tests.support.rationale import chapter
 
+pytestmark = pytest.mark.sweep
+
+
 NO_STORAGE = "shared_storage: {fc-san: no, iscsi: no, shared-sas: no, smb3: no, s2d: no}"
 
 
@@ -150,7 +153,6 @@ REFUSED = {
 }
 
 
-@pytest.mark.sweep
 @each("case", REFUSED)
 def test_the_button_of_a_refusal_leads_to_the_method(case):
     site, event, method = REFUSED[case]
@@ -281,13 +283,11 @@ def check_other_event(seed):
                 assert kept == present or adds_partners, (event, row.id)
 
 
-@pytest.mark.sweep
 @each("seed", range(4))
 def test_preferences_leave_the_recommendation(seed):
     check_preferences(seed)
 
 
-@pytest.mark.sweep
 @each("seed", range(4))
 def test_rows_keep_the_other_event(seed):
     check_other_event(seed)

@@ -11,6 +11,9 @@ from tests.conftest import FULL
 from tests.support.random_estates import TOPOLOGIES, random_estate
 from tests.support.sized_designs import AS_OF
 
+pytestmark = pytest.mark.sweep
+
+
 SIZES = (2, 9, 40, 300, 1200, 5000) if FULL else (2, 9, 300)
 ESTATES = [*product(SIZES, TOPOLOGIES), (5000, "one-room")]
 

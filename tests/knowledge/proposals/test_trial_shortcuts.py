@@ -8,6 +8,9 @@ from knowledge.search.proposals.open_points import open_sites
 from knowledge.search.proposals.variants import recommended
 from tests.support.scenario_files import AS_OF, scenarios
 
+pytestmark = pytest.mark.sweep
+
+
 PARTS = 60
 
 
