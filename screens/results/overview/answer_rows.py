@@ -9,7 +9,6 @@ from html import escape
 from documents.writing.grouping import grouped
 from facts.question_bank import by_id
 from facts.sections.prices import Kind
-from facts.visible_text import shortened
 from knowledge.briefing import checks
 from knowledge.briefing.briefing import Briefing
 from knowledge.estate.assessment.failures.ways import Incident
@@ -32,7 +31,6 @@ ROWS = ("storage", "cluster", "protection", "host", "site", "load", "order")
 EVENTS = {"host": Event.HOST, "site": Event.SITE}
 MAX_LINES = 2
 MORE_LINES = {"protection": 5, "order": 3}
-_NAME_WIDTH = 36
 _MAX_MODELS = 2
 _LICENCES = {Kind.WINDOWS_LICENCE: "Windows Server", Kind.SQL_LICENCE: "SQL Server"}
 
@@ -94,11 +92,11 @@ def _site_clusters(clusters: Sequence[Cluster]) -> str:
 
 def _lines_by_text(texts: Iterable[tuple[str, str]]) -> list[str]:
     names = grouped((text, name) for name, text in texts)
-    return [f"**{_short_names(group)}**: {text}" for text, group in names.items()]
+    return [f"**{_place_names(group)}**: {text}" for text, group in names.items()]
 
 
-def _short_names(places: Sequence[str]) -> str:
-    return escaped(shortened(plain_whom(places, "site", start=True), _NAME_WIDTH))
+def _place_names(places: Sequence[str]) -> str:
+    return escaped(plain_whom(places, "site", start=True))
 
 
 def _joined(parts: Iterable[str]) -> str:
