@@ -32,12 +32,11 @@ from diagrams.canvas import (
     fitting,
 )
 from diagrams.measure import wrapped
-from diagrams.network_model import ATTACHED, INSIDE, Box, Group, HostNetworks
+from diagrams.network_model import ATTACHED, INSIDE, VOLUME_PARTNER, Box, Group, HostNetworks
 from facts.visible_text import visible
 from knowledge.estate.blueprint.cable_plan import Port
 from knowledge.estate.blueprint.choices import Firmness
 from knowledge.estate.blueprint.model import Blueprint
-from knowledge.estate.blueprint.storage_traffic import STORAGE_REPLICA
 
 _FRAME, _HOST = Rect(16, 66, 1568, 780), Rect(32, 112, 1098, 722)
 _ROWS = Rect(46, 172, 420, 656)
@@ -329,7 +328,7 @@ class _Drawing:
             with canvas.part("storage", target.kind, key=target):
                 self._outline(card, target, (EDGE, WHITE))
                 icon = 0
-                if card.height > _CARD - 16 and target.kind == STORAGE_REPLICA:
+                if card.height > _CARD - 16 and target.kind == VOLUME_PARTNER:
                     icon = 76
                     icons.server(canvas, card.centre[0], card.top + 48, 160, 42)
                 elif card.height > _CARD - 16:

@@ -16,7 +16,6 @@ from knowledge.estate.blueprint.choices import Choice, Firmness
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.storage_traffic import (
     SMB_STORAGE,
-    STORAGE_REPLICA,
     replica_path,
     smb_ports,
 )
@@ -31,6 +30,8 @@ _OVER_ISCSI = storage_linked_by(Link.ISCSI)
 ATTACHED = storage_linked_by(Link.FC, Link.SAS)
 """Storage on adapters of its own, which are not among the numbered ports."""
 INSIDE = ("s2d", "local")
+VOLUME_PARTNER = "storage-replica"
+"""The box for the hosts to which volumes are replicated."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -185,7 +186,7 @@ class HostNetworks:
         if self.replica:
             places = [self.text("replica.building")] if self.replica.other_building else []
             partner = Box(
-                STORAGE_REPLICA, self.text("replica"), self.joined((*places, *self.replica.sites))
+                VOLUME_PARTNER, self.text("replica"), self.joined((*places, *self.replica.sites))
             )
             result.append((partner, sorted({port.switch for port in self.replica.ports} - {0})))
         return result

@@ -1,13 +1,14 @@
 """A kind of second copy or of host storage is one entry, and has no defaults."""
 
 import json
+import re
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
 
-from facts.kinds.copy_kinds import parse_copy_kinds
+from facts.kinds.copy_kinds import copy_kinds, parse_copy_kinds
 from facts.kinds.storage_kinds import parse_storage_kinds
 from knowledge.guidance import figure
 from tests.support.invented_kinds import COPY, ENTRIES, STORAGE
@@ -16,6 +17,66 @@ TABLES = [
     (parse_copy_kinds, ENTRIES["copy_kinds.yaml"][COPY]),
     (parse_storage_kinds, ENTRIES["storage_kinds.yaml"][STORAGE]),
 ]
+MAY_NAME_A_COPY = {
+    "declare the names, or the columns and support of each kind": [
+        "knowledge/briefing/protection.py",
+        "knowledge/decisions.py",
+        "knowledge/estate/blueprint/model.py",
+        "knowledge/reference/overviews.py",
+        "knowledge/tables/method_support.py",
+        "knowledge/tables/product_support.py",
+    ],
+    "Hyper-V Replica's broker, settings, scripts, licence, risks and backup beside it": [
+        "diagrams/picture/content/cards.py",
+        "documents/chapters/configuration/settings.py",
+        "documents/handover/build/replication.py",
+        "documents/report.py",
+        "knowledge/estate/assessment/risks.py",
+        "knowledge/estate/licensing/windows.py",
+        "knowledge/estate/planning/offsite.py",
+        "knowledge/estate/planning/workloads.py",
+        "knowledge/reasoning/inference/backup_beside_replica.py",
+        "knowledge/reasoning/inference/stages.py",
+    ],
+    "log shipping, which is SQL Server's own": [
+        "knowledge/estate/assessment/backup_notes.py",
+        "knowledge/estate/assessment/checks/databases.py",
+    ],
+    "state, propose or try one kind": [
+        "facts/inventory/to_design.py",
+        "knowledge/search/candidate_changes.py",
+        "knowledge/search/methods/designs.py",
+        "knowledge/search/methods/kept_proposals.py",
+        "knowledge/search/methods/other_event.py",
+        "knowledge/search/methods/rows.py",
+        "knowledge/search/methods/table.py",
+        "knowledge/search/proposals/answers/azure_instead.py",
+        "knowledge/search/proposals/answers/protection.py",
+        "knowledge/search/proposals/answers/tiny_sites.py",
+        "knowledge/search/proposals/offers.py",
+        "knowledge/search/proposals/restores.py",
+        "knowledge/search/proposals/variant_search.py",
+        "screens/steps/other_vendors.py",
+    ],
+    "have a sentence about one kind": [
+        "documents/chapters/choices/methods.py",
+        "documents/chapters/choices/protection.py",
+        "documents/chapters/choices/site_loss.py",
+        "knowledge/text/search/method_reasons.py",
+        "knowledge/text/search/proposals.py",
+    ],
+    "the same word as a deployment, or as an answer to places.replication": [
+        "diagrams/network_model.py",
+        "knowledge/estate/assessment/checks/support.py",
+        "knowledge/estate/assessment/failures/timing.py",
+        "knowledge/estate/blueprint/platform.py",
+        "knowledge/estate/licensing/sql.py",
+        "knowledge/search/methods/unblocking.py",
+        "knowledge/search/proposals/answers/standby_farms.py",
+        "knowledge/search/proposals/regrouping.py",
+        "knowledge/tables/design_patterns.py",
+    ],
+}
 
 
 @pytest.mark.parametrize(("parse", "entry"), TABLES)
@@ -30,6 +91,34 @@ def test_a_lag_without_its_record_is_refused():
     entry = ENTRIES["copy_kinds.yaml"][COPY] | {"lag": {"by": "range", "record": None}}
     with pytest.raises(ValueError, match="kind new: a lag has a record"):
         parse_copy_kinds({"new": entry})
+
+
+@pytest.mark.parametrize(
+    ("keeps", "traits"),
+    [("off-site", []), ("off-site", ["backup", "in-azure"]), ("machines", ["backup"])],
+)
+def test_only_an_off_site_copy_is_a_backup_or_in_azure(keeps, traits):
+    entry = ENTRIES["copy_kinds.yaml"][COPY] | {"keeps": keeps, "traits": traits}
+    with pytest.raises(ValueError, match="kind new: an off-site copy is either"):
+        parse_copy_kinds({"new": entry})
+
+
+def test_code_names_a_kind_of_copy_only_for_what_is_its_own():
+    """Ask for a trait instead, or enter the file above with its reason."""
+    ids = [kind for kind in copy_kinds() if kind != "application"]  # also a layer in the guests
+    constants = [kind.upper().replace("-", "_") for kind in ids] + ["SITE_RECOVERY"]
+    names = re.compile(
+        rf'"({"|".join(ids)})"|\b({"|".join(constants)})\b|\.kind [!=]= "application"'
+    )
+    root = Path(__file__).parents[1]
+    found = {
+        path.relative_to(root).as_posix()
+        for package in ("cli", "diagrams", "documents", "facts", "knowledge", "screens")
+        for path in (root / package).rglob("*.py")
+        if "topics" not in path.parts[len(root.parts) :]
+        if names.search(path.read_text(encoding="utf-8"))
+    }
+    assert found == {path for paths in MAY_NAME_A_COPY.values() for path in paths}
 
 
 @pytest.mark.sweep

@@ -8,13 +8,13 @@ from documents.handover.workbooks.spreadsheet import INPUT, Book, Cell, user_cel
 from documents.writing.context import Context
 from documents.writing.grouping import grouped
 from documents.writing.markdown import visible
+from facts.kinds.copy_kinds import CopyTrait
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.outcomes.recoveries import Figure, Recovery
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.worst_cases import recoveries_in_trial
 from knowledge.estate.assessment.failures.ways import Incident, Way
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA
 from knowledge.estate.capacity.failures import Failure
 from knowledge.text.briefing.what_happens import standing_text, way_and_time, way_text
 from knowledge.text.estate.assessment import group_text
@@ -170,7 +170,7 @@ class _Trials:
             workload.name
             for workload in self.context.workloads
             if workload.site == site and (copy := workload.copy)
-            if copy.certain and copy.kind == HYPER_V_REPLICA
+            if copy.certain and copy.has(CopyTrait.SCRIPTED)
         ]
 
     def _named(self, names: Sequence[str]) -> str:

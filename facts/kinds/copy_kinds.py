@@ -55,6 +55,20 @@ class CopyTrait(StrEnum):
     """Hosts that are proposed for it get the Datacenter edition."""
     OTHER_VENDOR = "other-vendor"
     """Software that is bought separately: judged as stated, ordered, and never proposed."""
+    BY_APPLICATION = "by-application"
+    """The product makes it itself, so its deployment says how it is named and how it behaves."""
+    BACKUP = "backup"
+    """It is restored on replacement hosts, and data that is destroyed later stays whole in it."""
+    IN_AZURE = "in-azure"
+    """The VMs are sent over the line to Azure, and start there."""
+    LOGS_WRITES = "logs-writes"
+    """Changes wait in logs, which take space beside the disks of the VMs."""
+    RECOVERY_POINTS = "recovery-points"
+    """It keeps the earlier states that ``second_copy.back_to`` asks for."""
+    EXTENDABLE = "extendable"
+    """The copy can be sent on to a third site."""
+    SCRIPTED = "scripted"
+    """The scripts of the build plan set it up, and the acceptance tests rehearse it."""
 
 
 @dataclass(frozen=True)
@@ -77,6 +91,11 @@ class CopyKind:
     def copies_whole_machines(self) -> bool:
         """Whether the same VMs are started on other hosts of the design."""
         return self.keeps in (Keeps.MACHINES, Keeps.VOLUMES)
+
+    @property
+    def hosts_copy_volumes(self) -> bool:
+        """Whether whole volumes are sent by the hosts, over their network, and not by arrays."""
+        return self.keeps is Keeps.VOLUMES and CopyTrait.NEEDS_ARRAYS not in self.traits
 
 
 @Once
@@ -133,5 +152,8 @@ def _check_meaning(kind: CopyKind) -> None:
         raise ValueError("a stated interval needs a lag by intervals")
     if CopyTrait.OTHER_VENDOR in kind.traits and kind.keeps is not Keeps.MACHINES:
         raise ValueError("another vendor's copy keeps machines")
+    places = len(kind.traits & {CopyTrait.BACKUP, CopyTrait.IN_AZURE})
+    if places != (kind.keeps is Keeps.OFF_SITE):
+        raise ValueError("an off-site copy is either a backup or in Azure, and no other copy is")
     if kind.copies_whole_machines and not kind.support_rows:
         raise ValueError("a copy of machines or volumes names its rows of support")

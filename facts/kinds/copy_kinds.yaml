@@ -15,7 +15,7 @@ application:
   keeps: standby
   lag: {by: product, record: null}
   interval: null
-  traits: []
+  traits: [by-application]
   record: own-replication-needs-second-server
   support: {rows: null, from: null, limits: []}
 log-shipping:
@@ -42,7 +42,7 @@ hyper-v-replica:
   keeps: machines
   lag: {by: intervals, record: replica-may-lose-two-intervals}
   interval: null  # a decision of its own
-  traits: [started-by-hand, virtual-disks-only]
+  traits: [started-by-hand, virtual-disks-only, logs-writes, recovery-points, extendable, scripted]
   record: replica-copies-to-another-host
   support: {rows: hyper-v-replica, from: replica-from-2012, limits: []}
 storage-replica:
@@ -90,7 +90,7 @@ azure-site-recovery:
   keeps: off-site
   lag: {by: off-site, record: null}
   interval: null
-  traits: [started-by-hand, virtual-disks-only]
+  traits: [started-by-hand, virtual-disks-only, in-azure]
   record: site-recovery-to-azure
   support: {rows: null, from: site-recovery-needs-azure, limits: []}
 backup-restore:
@@ -99,6 +99,6 @@ backup-restore:
   keeps: off-site
   lag: {by: off-site, record: null}
   interval: null
-  traits: [started-by-hand, virtual-disks-only]
+  traits: [started-by-hand, virtual-disks-only, backup]
   record: host-backup-of-csv
   support: {rows: null, from: null, limits: []}

@@ -143,7 +143,7 @@ def grouped_losses(losses: Sequence[Loss]) -> tuple[tuple[Loss, ...], ...]:
 
 def _named_method(workload: Workload, event: Event) -> Hashable:
     """A product's own method has the product's name."""
-    is_own = workload.group or (workload.copy and workload.copy.kind == "application")
+    is_own = workload.group or (workload.copy and workload.copy.is_by_application)
     return event, method_key(workload, event), workload.product if is_own else ""
 
 

@@ -6,13 +6,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
+from facts.kinds.copy_kinds import CopyTrait
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.outcomes.recoveries import Cell, Recovery
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.assessment.model import TIMES
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA
 from knowledge.estate.capacity.failures import DISPUTED, Failure
 from knowledge.estate.capacity.site_capacity import Shortage
 
@@ -131,7 +131,7 @@ def _on_backup(briefing: Briefing, recovery: Recovery) -> Iterator[RemarkKind]:
         return
     yield RemarkKind.ONLY_BACKUP
     copy = briefing.blueprint.workloads[recovery.workload].copy
-    if copy and copy.kind == HYPER_V_REPLICA:
+    if copy and copy.has(CopyTrait.RECOVERY_POINTS):
         yield RemarkKind.RECOVERY_POINTS
     denials = briefing.assessment.restores.denials(recovery.workload)
     if any(denial.effect.reason == Cause.DATA_OUTSIDE_BACKUP for denial in denials):

@@ -164,7 +164,7 @@ def _has_partners(blueprint: Blueprint, workload: Workload, method: Method) -> b
 
 def _has_standby_beside(workload: Workload) -> bool:
     copy = workload.copy
-    return copy is not None and copy.kind == Safeguard.APPLICATION and not copy.remote
+    return copy is not None and copy.is_by_application and not copy.remote
 
 
 def _has_copy(workload: Workload) -> bool:
@@ -176,7 +176,7 @@ def _spans_locations(blueprint: Blueprint, workload: Workload) -> bool:
     if workload.offsite:
         return False
     if workload.copy:
-        return workload.copy.kind == Safeguard.STRETCHED_CLUSTER
+        return workload.copy.is_stretched_cluster
     cluster = blueprint.clusters[workload.cluster]
     return cluster.campus or (cluster.stretched and bool(cluster.storage.replication))
 

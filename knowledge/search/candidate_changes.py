@@ -9,7 +9,7 @@ from math import ceil, inf
 from facts.cluster_plan import FIGURES, QUESTION, inherited, read_plan, write_plan
 from facts.question_bank import Value, by_id
 from facts.releases import is_release, order
-from knowledge.decisions import BACKUP_RESTORE, RESTARTING
+from knowledge.decisions import RESTARTING
 from knowledge.estate.assessment.causes import (
     LACK_OF_PROVIDER,
     LACK_OF_ROOM,
@@ -416,7 +416,7 @@ def _offsite(blueprint: Blueprint, workload: Workload, row: Row) -> Iterator[Cha
     if copy is None:
         if row.required is None:
             yield _site(cluster, "offsite.backup", "yes")
-    elif copy.kind == BACKUP_RESTORE and row.measure is Measure.RPO:
+    elif copy.is_backup and row.measure is Measure.RPO:
         hours = max(1, (row.required or 0) // HOUR_S)
         changes = _site(cluster, AGE, hours)
         if copy.backup_interval_s > hours * HOUR_S:

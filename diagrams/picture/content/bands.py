@@ -13,12 +13,10 @@ from knowledge.briefing.outcomes.classes import Route, SystemClass, criticality
 from knowledge.briefing.outcomes.fates import goes_on_by
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.systems import Method
-from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Machine, Role, Workload
 from knowledge.text.explanation import duration_text
 
-_PLACES = {SITE_RECOVERY: AZURE, BACKUP_RESTORE: OFF_SITE}
 _ONE_ACTIVE = (Method.AVAILABILITY_GROUP, Method.GUEST_CLUSTER)
 _HOUR = 3600
 _MAX_GUEST_CLUSTERS = 7
@@ -117,7 +115,7 @@ def _home_band(key: int, group: SystemClass, blueprint: Blueprint, words: Words)
         members=() if replicas else _members(group, running, words),
         standing=traits.standing,
         needed_sites=traits.needed_sites,
-        is_copied=any(route.kind != BACKUP_RESTORE for route in traits.routes),
+        is_copied=any(not route.is_backup for route in traits.routes),
         shared_disk=words.text(f"disk.{traits.shared_disk}") if traits.shared_disk else "",
         stays_in_one_building=traits.stays_in_one_building,
         local=local,
@@ -151,7 +149,7 @@ def _receiving_band(
             state = State.ACTIVE if all(map(_all_serve, group.parts)) else State.STANDBY
     return Band(
         key=key,
-        card=route.target or _PLACES[route.kind],
+        card=route.target or (OFF_SITE if route.is_backup else AZURE),
         home=home.card,
         workloads=home.workloads,
         machines=machines,
@@ -162,7 +160,7 @@ def _receiving_band(
         members=() if state is State.OFF else _members(group, machines, words),
         standing=Standing.MET if route.extends else home.standing,
         route=route,
-        is_copied=route.kind != BACKUP_RESTORE,
+        is_copied=not route.is_backup,
         class_number=home.class_number,
     )
 

@@ -8,7 +8,6 @@ from diagrams.picture.content.model import NEEDS_SITE, Headline
 from diagrams.picture.content.words import Label, Words
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.outcomes.misses import Miss
-from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.assessment.model import TIMES, Measure, Row
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.text.estate.places import cluster_name
@@ -94,10 +93,10 @@ def _architecture(briefing: Briefing, words: Words) -> Label:
         key = "headline.copies" if targets else "headline.sites"
         names = [site for site in blueprint.sites if site in targets]
         return words.label(key, names, count=len(blueprint.sites), **figures)
-    kinds = {workload.offsite.kind for workload in blueprint.workloads.values() if workload.offsite}
+    offsite = [workload.offsite for workload in blueprint.workloads.values() if workload.offsite]
     key = "headline.site"
     if any(cluster.stretched for cluster in blueprint.clusters.values()):
         key = "headline.buildings"
-    elif kinds:
-        key = "headline.azure" if SITE_RECOVERY in kinds else "headline.backup"
+    elif offsite:
+        key = "headline.azure" if any(copy.is_in_azure for copy in offsite) else "headline.backup"
     return words.label(key, blueprint.sites, **figures)

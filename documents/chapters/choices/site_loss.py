@@ -21,7 +21,7 @@ from knowledge.text.explanation import duration_text
 _RECORDS = {
     key: kind.record
     for key, kind in copy_kinds().items()
-    if key != Safeguard.BACKUP_RESTORE and CopyTrait.NEEDS_ARRAYS not in kind.traits
+    if kind.traits.isdisjoint({CopyTrait.BACKUP, CopyTrait.NEEDS_ARRAYS})
 }
 _WITHOUT_RECOVERY_SITE = {
     Safeguard.NOTHING,

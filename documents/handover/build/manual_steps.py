@@ -7,8 +7,7 @@ from collections.abc import Iterator
 from documents.handover.build.values import ClusterValues
 from documents.writing.grouping import grouped
 from documents.writing.markdown import escape
-from facts.kinds.copy_kinds import CopyTrait
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA
+from facts.kinds.copy_kinds import CopyTrait, Keeps, copies_keeping, copies_with
 from knowledge.estate.blueprint.storage_traffic import replica_path, smb_ports
 from knowledge.text.estate.assessment import group_text
 from knowledge.text.explanation import option_label
@@ -23,7 +22,9 @@ def manual_steps(site: ClusterValues) -> list[str]:
 
 def _steps(site: ClusterValues) -> Iterator[tuple[str, str]]:
     language, text = site.context.language, site.context.text
-    scripted = (HYPER_V_REPLICA, "stretched-cluster") if site.cluster.campus else (HYPER_V_REPLICA,)
+    scripted = copies_with(CopyTrait.SCRIPTED)
+    if site.cluster.campus:
+        scripted += copies_keeping(Keeps.CLUSTER)
     yield from ((step, site.label) for step in _storage_networks(site))
     if site.cluster.storage.is_active_active:
         yield text("handover.manual.active-arrays"), site.label

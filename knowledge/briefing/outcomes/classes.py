@@ -6,10 +6,10 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from math import inf
 
+from facts.kinds.copy_kinds import CopyTrait, copy_has
 from knowledge.briefing.outcomes.recoveries import Recovery
 from knowledge.briefing.standing import Standing, worst_standing
 from knowledge.briefing.systems import Method, System, method_of
-from knowledge.decisions import BACKUP_RESTORE
 from knowledge.estate.assessment.failures.ways import Way
 from knowledge.estate.blueprint.model import Blueprint, Role, Workload
 
@@ -30,6 +30,11 @@ class Route:
     """Whether it sends replicas on to a third site."""
     deployment: str = ""
     """How the ``product`` is deployed."""
+
+    @property
+    def is_backup(self) -> bool:
+        """Whether it leads to an off-site backup."""
+        return copy_has(self.kind, CopyTrait.BACKUP)
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,7 +116,7 @@ def classes_of(
 
 def is_replicated(workload: Workload) -> bool:
     """Return whether a system has a copy other than a backup."""
-    return any(route.kind != BACKUP_RESTORE for route in _routes(workload))
+    return any(not route.is_backup for route in _routes(workload))
 
 
 def _ending(recovery: Recovery) -> tuple[bool, bool, Standing]:
@@ -123,7 +128,7 @@ def _routes(workload: Workload) -> Iterator[Route]:
     copy = workload.copy
     if copy and workload.machines_as(Role.STANDBY, Role.REPLICA):
         route = Route(copy.kind, copy.source, copy.target, copy.interval_s, copy.synchronous)
-        if copy.kind == "application":
+        if copy.is_by_application:
             route = replace(route, product=workload.product, deployment=workload.deployment)
         yield route
         extended = workload.machines_as(Role.EXTENDED)

@@ -9,7 +9,6 @@ from enum import StrEnum
 from knowledge.briefing.outcomes.classes import Route
 from knowledge.briefing.outcomes.recoveries import Recovery
 from knowledge.briefing.standing import Standing, worst_standing
-from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Role, Workload
 
@@ -85,7 +84,7 @@ def is_damaged(recovery: Recovery | None, route: Route | None) -> bool:
     """Whether the data of a system is destroyed in its VMs, or in the copy that a route makes."""
     if recovery is None or recovery.incident is not Incident.CORRUPTION:
         return False
-    return route is None or route.kind != BACKUP_RESTORE
+    return route is None or not route.is_backup
 
 
 def goes_on_by(blueprint: Blueprint, recovery: Recovery | None, route: Route) -> bool:
@@ -101,7 +100,7 @@ def goes_on_by(blueprint: Blueprint, recovery: Recovery | None, route: Route) ->
     if way is Way.RESTORE and is_replaced:
         return False  # It is restored from the backup at its own site.
     if not route.target:
-        return way is (Way.AZURE_FAILOVER if route.kind == SITE_RECOVERY else Way.RESTORE)
+        return way is (Way.RESTORE if route.is_backup else Way.AZURE_FAILOVER)
     if way is Way.TAKEOVER and Role.STANDBY not in workload.roles:
         return False  # a controller's peers take over, and its replica stays off
     site = blueprint.clusters[route.target].site

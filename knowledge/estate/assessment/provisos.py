@@ -6,7 +6,6 @@ from collections.abc import Iterable, Iterator, Mapping
 from enum import StrEnum
 
 from facts.kinds.copy_kinds import CopyTrait
-from knowledge.decisions import BACKUP_RESTORE
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.failures.effects import Effect
 from knowledge.estate.assessment.failures.ways import Incident, Way
@@ -60,7 +59,7 @@ def _sites_relying_on_restore(assessment: Assessment) -> set[str]:
         workload.site
         for workload in assessment.blueprint.workloads.values()
         if workload.name in required
-        if workload.offsite and workload.offsite.kind == BACKUP_RESTORE
+        if workload.offsite and workload.offsite.is_backup
         if not (workload.copy and workload.copy.remote)
     }
 

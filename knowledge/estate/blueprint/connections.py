@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
     Blueprint,
@@ -119,7 +118,7 @@ class _Providers:
     def _after(self, workload: Workload, lost: str) -> Place | None:
         if workload.site != lost:
             return at_site(workload.site)
-        if workload.offsite and workload.offsite.kind == SITE_RECOVERY:
+        if workload.offsite and workload.offsite.is_in_azure:
             return AZURE
         return next((at_site(target) for _, target in self._blueprint.hops(workload)), None)
 

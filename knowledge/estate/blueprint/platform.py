@@ -180,6 +180,11 @@ class Storage:
         return _ASYNCHRONOUS.get(self.replication, self.replication)
 
     @property
+    def is_replicated_by_hosts(self) -> bool:
+        """Whether the hosts send the volumes to the other location, over their network."""
+        return self.replicated_by == "storage-replica"
+
+    @property
     def has_nodes(self) -> bool:
         """Whether Windows servers besides the hosts stand in front of the array."""
         return self.file_server in ("sofs", "general-use", "single")

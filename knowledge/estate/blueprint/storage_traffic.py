@@ -8,7 +8,7 @@ from facts.kinds.storage_kinds import Link, storage_linked_by
 from knowledge.estate.blueprint.cable_plan import Port, ports_for
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 
-SMB_STORAGE, STORAGE_REPLICA = "smb-storage", "storage-replica"
+SMB_STORAGE = "smb-storage"
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,11 +42,11 @@ def replica_path(blueprint: Blueprint, cluster: Cluster) -> ReplicaPath | None:
     partners = {
         blueprint.clusters[end].site
         for workload in blueprint.workloads.values()
-        if (copy := workload.copy) and copy.kind == STORAGE_REPLICA and copy.remote
+        if (copy := workload.copy) and copy.entry.hosts_copy_volumes and copy.remote
         if cluster.name in (copy.source, copy.target)
         for end in {copy.source, copy.target} - {cluster.name}
     }
-    stretched = cluster.storage.replication.startswith(STORAGE_REPLICA)
+    stretched = cluster.storage.is_replicated_by_hosts
     if not (partners or stretched):
         return None
     routed = partners or cluster.storage.kind == "s2d"

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import ClassVar
 
-from facts.kinds.copy_kinds import CopyKind, CopyTrait, Keeps, copy_kinds
+from facts.kinds.copy_kinds import CopyKind, CopyTrait, Keeps, copy_has, copy_kinds
 from facts.value_class import value_class
 from knowledge.estate.blueprint.answer_key import AnswerKey
 from knowledge.estate.blueprint.kinds import Event, Origin, Role
@@ -115,6 +115,11 @@ class Copy:
         return self.entry.keeps is Keeps.CLUSTER
 
     @property
+    def is_by_application(self) -> bool:
+        """Whether the product makes it itself."""
+        return self.has(CopyTrait.BY_APPLICATION)
+
+    @property
     def lacks_interval(self) -> bool:
         """Whether its lag follows from an interval that nobody has stated."""
         return bool(self.entry.interval_question) and not self.interval_s
@@ -134,7 +139,7 @@ class ExtendedCopy:
 
 @dataclass(frozen=True, slots=True)
 class OffsiteCopy:
-    """A second copy on no hosts of the design: ``azure-site-recovery`` or ``backup-restore``.
+    """A second copy on no hosts of the design: in Azure, or in a backup.
 
     For a backup, ``interval_s`` is its greatest age and ``lead_s`` the wait for replacement hosts.
     ``backup_interval_s`` is that of the backups which it copies, or 0 if none is stated.
@@ -153,6 +158,16 @@ class OffsiteCopy:
     is_backup_interval_unknown: bool = False
     history_hours: ClassVar[int] = 0
     certain: ClassVar[bool] = True
+
+    @property
+    def is_backup(self) -> bool:
+        """Whether it has to be restored on replacement hosts."""
+        return copy_has(self.kind, CopyTrait.BACKUP)
+
+    @property
+    def is_in_azure(self) -> bool:
+        """Whether its VMs start in Azure."""
+        return copy_has(self.kind, CopyTrait.IN_AZURE)
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint
+from facts.kinds.copy_kinds import CopyTrait, copy_has
+from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.parts import Ownership
 from knowledge.estate.capacity.replica_changes import HOURS, RANGE, Sent, sent_of
 from knowledge.estate.capacity.replica_line import Changes, Pace, seconds_for
@@ -134,7 +135,7 @@ def replication_over(
 
 def _log_space(sent: Sequence[Sent]) -> int:
     """Return the bytes that the logs of Hyper-V Replica take for the copies."""
-    logged = [vm for vm in sent if vm.copy.kind == HYPER_V_REPLICA]
+    logged = [vm for vm in sent if copy_has(vm.copy.kind, CopyTrait.LOGS_WRITES)]
     return sum(vm.disks or 0 for vm in logged) * figure(_LOGS, "percent") // _PERCENT
 
 

@@ -7,7 +7,6 @@ from functools import cached_property
 from math import ceil
 
 from facts.tiers import SURVIVE_CORRUPTION
-from knowledge.decisions import BACKUP_RESTORE
 from knowledge.estate.blueprint.backup import HOUR_S
 from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event, Requirement, Workload
 from knowledge.estate.capacity.restore_schedule import (
@@ -103,7 +102,7 @@ class RestoreLimits:
             for name, workload in self._blueprint.workloads.items()
             if self._blueprint.entities[name].answers.get(SURVIVE_CORRUPTION) != "no"
             or name in limited
-            or (workload.offsite and workload.offsite.kind == BACKUP_RESTORE)
+            or (workload.offsite and workload.offsite.is_backup)
         )
         return frozenset(provider for name in wanted for provider in self.needed[name])
 

@@ -13,10 +13,10 @@ from itertools import groupby
 from math import ceil
 from operator import attrgetter
 
+from facts.kinds.copy_kinds import CopyTrait
 from facts.question_bank import UNKNOWN
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
-    HYPER_V_REPLICA,
     Blueprint,
     Cluster,
     Event,
@@ -453,7 +453,7 @@ def space_needed(
     member = Role.MEMBER
     for name, own in groupby(machines, attrgetter("workload")):
         copy, daily = blueprint.workloads[name].copy, _daily_changes(blueprint, name)
-        replica = copy if copy and copy.kind == HYPER_V_REPLICA else None
+        is_logged = copy is not None and copy.has(CopyTrait.LOGS_WRITES)
         grown = growth[name]
         for vm in own:
             disk = round(vm.size.on_volume * GIB) * grown
@@ -461,10 +461,10 @@ def space_needed(
             disks += disk
             if changes > merging:
                 merging = max(merging, min(disk, changes))
-            if replica and vm.role is member:
+            if is_logged and vm.role is member:
                 logs += min(changes, disk * log_percent // _PERCENT)
-            elif replica and replica.history_hours and vm.copied:
-                points += sent_of(vm, replica, cluster).points[1]
+            elif copy and copy.history_hours and vm.copied:
+                points += sent_of(vm, copy, cluster).points[1]
     memory = sum(vm.size.memory or 0 for vm in machines)
     stated = cluster.storage.free_percent
     return VolumeSpace(

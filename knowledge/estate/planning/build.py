@@ -12,13 +12,12 @@ from facts.answers import GIVEN
 from facts.dependencies import resolve_dependencies
 from facts.question_bank import UNKNOWN
 from knowledge.advice import Advice, DecisionTaken
-from knowledge.decisions import RESTARTING
+from knowledge.decisions import MACHINE_COPIES, RESTARTING
 from knowledge.estate.blueprint.choices import Choice, Firmness, as_found, choice_of
 from knowledge.estate.blueprint.model import (
     BUILDING_NAMES,
     CHANGE_RATE,
     DAILY_CHANGE,
-    HYPER_V_REPLICA,
     AnswerKey,
     Blueprint,
     Cluster,
@@ -215,7 +214,7 @@ def _choices(advice: Advice, workloads: Iterable[Workload]) -> dict[tuple[str, s
         if workload.host_layer == "nothing" and choices["host_layer", name].option in RESTARTING:
             choices["host_layer", name] = Choice("nothing", Firmness.FIRM)
             choices["pair", name] = Choice(f"{workload.guest_layer}+nothing", Firmness.FIRM)
-        if workload.copy is None and choices["second_copy", name].option == HYPER_V_REPLICA:
+        if workload.copy is None and choices["second_copy", name].option in MACHINE_COPIES:
             choices["second_copy", name] = Choice("nothing", Firmness.FIRM)
     return choices
 

@@ -6,8 +6,9 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from facts.design import Design
+from facts.kinds.copy_kinds import CopyTrait
 from knowledge.advice import Advice
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Cluster, ExtendedCopy, Role, Workload
+from knowledge.estate.blueprint.model import Cluster, ExtendedCopy, Role, Workload
 from knowledge.guidance import figure
 from knowledge.reasoning.resolved_answers import answers_of
 
@@ -18,7 +19,7 @@ INTERVALS = "extended-replication-is-slower"
 def extended(advice: Advice, workload: Workload, clusters: Mapping[str, Cluster]) -> Workload:
     """The workload with the third copy that it asks for; ``clusters`` is keyed by site."""
     copy = workload.copy
-    if not (copy and copy.kind == HYPER_V_REPLICA and copy.remote):
+    if not (copy and copy.has(CopyTrait.EXTENDABLE) and copy.remote):
         return workload
     if answers_of(advice).workloads[workload.name][THIRD_COPY].value != "yes":
         return workload

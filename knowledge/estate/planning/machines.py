@@ -147,7 +147,7 @@ def with_copies(
         partner = replace(second, role=Role.STANDBY, cluster=copy.target, unclustered=False)
         return [first, replace(partner, certain=second.certain and copy.certain)]
     copies = _copies(reader, members, copy)
-    if copy.remote or copy.kind != "application" or not copies:
+    if copy.remote or not copy.is_by_application or not copies:
         return [*members, *copies]
     # within a site, the stated machines of a group or a pair include the secondary
     if len(members) > 1 and members[-1].certain and (members[0].has_partners or len(members) == 2):
@@ -177,7 +177,7 @@ def _copies(reader: Reader, members: Sequence[Machine], copy: Copy) -> list[Mach
     ]
     if role is Role.REPLICA:
         return copies
-    if not copy.remote and copy.kind == "application" and reader.option("guest_layer") != "nothing":
+    if not copy.remote and copy.is_by_application and reader.option("guest_layer") != "nothing":
         return []  # the members hold each other's copies
     if members[0].has_partners and reader.value("deployment") not in SHARING_DEPLOYMENTS:
         # members hold the same data, so one machine can take it

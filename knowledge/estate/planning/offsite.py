@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from facts.kinds.copy_kinds import CopyTrait, copy_has
 from facts.question_bank import UNKNOWN
-from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
+from knowledge.decisions import OFFSITE
 from knowledge.estate.blueprint.backup import HOUR_S as HOUR_S
 from knowledge.estate.blueprint.backup import INTERVAL
 from knowledge.estate.blueprint.backup import LEAD_TIME as LEAD_TIME
@@ -25,9 +26,11 @@ def build_offsite(reader: Reader, site: str) -> OffsiteCopy | None:
     kind = reader.option("second_copy")
     if kind == HYPER_V_REPLICA:
         kind = reader.advice.decision("second_copy", reader.name).beside
+    if kind not in OFFSITE:
+        return None
     answers = answers_of(reader.advice).sites[site]
     mbps, age, throughput, lead = (number(answers[key].value) for key in OFFSITE_FIGURES)
-    if kind == BACKUP_RESTORE:
+    if copy_has(kind, CopyTrait.BACKUP):
         interval = number(answers[INTERVAL].value) or 0
         return OffsiteCopy(
             kind,
@@ -37,8 +40,6 @@ def build_offsite(reader: Reader, site: str) -> OffsiteCopy | None:
             backup_interval_s=interval * HOUR_S,
             is_backup_interval_unknown=answers[INTERVAL].value == UNKNOWN,
         )
-    if kind != SITE_RECOVERY:
-        return None
     rpo = reader.number("disaster.loss")
     tight = rpo is not None and rpo < figure(_INTERVALS, "five_minutes_twice_s")
     return OffsiteCopy(

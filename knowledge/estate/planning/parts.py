@@ -11,7 +11,7 @@ from facts.design import Design
 from facts.kinds.copy_kinds import CopyTrait
 from facts.question_bank import UNKNOWN
 from knowledge.advice import Advice
-from knowledge.decisions import BACKUP_RESTORE, RESTARTING, SITE_RECOVERY
+from knowledge.decisions import RESTARTING
 from knowledge.estate.blueprint.alternate_witness import alternate_site
 from knowledge.estate.blueprint.client_access import needs_balancer
 from knowledge.estate.blueprint.model import (
@@ -133,10 +133,9 @@ def _offsite(
     site: str, answers: Mapping[str, Answer], workloads: Sequence[Workload]
 ) -> Iterator[Part]:
     """Azure with the line to it, and the backup; a stated backup is a part even if unused."""
-    restored, replicated = (
-        [workload for workload in workloads if workload.offsite and workload.offsite.kind == kind]
-        for kind in (BACKUP_RESTORE, SITE_RECOVERY)
-    )
+    copies = [(workload, workload.offsite) for workload in workloads if workload.offsite]
+    restored = [workload for workload, copy in copies if copy.is_backup]
+    replicated = [workload for workload, copy in copies if copy.is_in_azure]
     hours = number(answers[AGE].value)
     backup = Part(
         PartKind.BACKUP, site, THIRD_PLACE, Ownership.NEW, interval_s=hours and hours * HOUR_S

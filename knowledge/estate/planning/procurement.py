@@ -129,8 +129,8 @@ def _datacenter_features(blueprint: Blueprint) -> Iterator[tuple[str, str]]:
     for name, cluster in blueprint.clusters.items():
         if cluster.storage.kind in storage_with(StorageTrait.NEEDS_DATACENTER):
             yield name, cluster.storage.kind
-        elif cluster.storage.replication.startswith("storage-replica"):
-            yield name, "storage-replica"
+        elif cluster.storage.is_replicated_by_hosts:
+            yield name, cluster.storage.replicated_by
 
 
 def _with_edition(blueprint: Blueprint, cluster: Cluster) -> Cluster:

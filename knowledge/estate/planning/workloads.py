@@ -159,7 +159,7 @@ def _copy(reader: Reader, cluster: Cluster, target: str, link: Link | None) -> C
     kind = reader.option("second_copy")
     if kind in ("nothing", *OFFSITE):
         return None
-    own = reader.value("deployment") if kind == "application" else ""
+    own = reader.value("deployment") if copy_has(kind, CopyTrait.BY_APPLICATION) else ""
     near = link is None or link.low_latency
     can_wait = copy_has(kind, CopyTrait.SYNCHRONOUS_NEARBY) or own in ("ag", "mirroring", "fci")
     if own and product_of(reader.value("product")).synchronous_standby:
@@ -183,7 +183,7 @@ def _copy(reader: Reader, cluster: Cluster, target: str, link: Link | None) -> C
         interval_s=_interval_s(reader, kind),
         changed_gb=reader.number(CHANGE_RATE),
         busy_hours=reader.number("second_copy.busy_hours"),
-        history_hours=history if kind == HYPER_V_REPLICA else 0,
+        history_hours=history if copy_has(kind, CopyTrait.RECOVERY_POINTS) else 0,
         certain="second_copy" not in reader.undecided,
         changed_percent=daily_change(reader, cluster.site),
         # a clustered role is one partner of its copy, which stands outside the cluster

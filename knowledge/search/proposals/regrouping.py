@@ -8,10 +8,11 @@ from itertools import chain, count
 
 from facts.answers import site_answers
 from facts.design import Design, Entity, Link, same_name
+from facts.kinds.copy_kinds import CopyTrait, copies_with
 from facts.question_bank import Value, by_id
 from facts.scalars import ScalarProblem, check_name
 from knowledge.advice import Advice
-from knowledge.decisions import BLOCK_ARRAYS
+from knowledge.decisions import BLOCK_ARRAYS, VOLUME_COPIES
 from knowledge.estate.blueprint.model import BUILDING_NAMES, Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.storage_parts import SECOND_STORAGE
@@ -30,7 +31,6 @@ CAMPUS: dict[str, Value] = {TWO_PLACES: "yes", "places.round_trip": "up-to-1"}
 Pair = tuple[str, str]
 """Two near sites; the first gives its name to the joined one."""
 _TARGET, _COPY_WISH, _REPLICATION = "second_copy.site", "wishes.second_copy", "places.replication"
-_VOLUME_COPIES = {"storage-replica": "storage-replica", "array-replication": "array"}
 _ARRAYS = tuple(STORAGE + kind for kind in BLOCK_ARRAYS)
 _HOST_SIZES = ("host_memory", "host_cores", "s2d.drives", "s2d.drive_gb")
 _OF_ANY_SITE = ("role", "host_release")
@@ -94,7 +94,8 @@ def joined(design: Design, pair: Pair, best: Advice) -> Iterator[tuple[str, Desi
         if workload.answers.get("site") in pair
     }
     site = edited(main, _joined_answers(main, annex))
-    for condition, answers in _storage_over_both(site, by_array="array-replication" in wishes):
+    by_array = not wishes.isdisjoint(copies_with(CopyTrait.NEEDS_ARRAYS))
+    for condition, answers in _storage_over_both(site, by_array=by_array):
         sites = (edited(site, answers) if other is main else other for other in design.sites)
         yield condition, replace(merged, sites=tuple(s for s in sites if s is not annex))
 
@@ -166,7 +167,7 @@ def _within(workload: Entity, pair: Pair, best: Advice) -> Entity:
     if workload.answers.get("site") in pair:
         if workload.answers.get(_TARGET, main) in pair:
             answers[_TARGET] = None
-            if workload.answers.get(_COPY_WISH) in _VOLUME_COPIES:
+            if workload.answers.get(_COPY_WISH) in VOLUME_COPIES:
                 answers[_COPY_WISH] = None
         if "survive.site" in proposed_for(best.design, "workload", workload.name):
             answers["survive.site"] = "yes"

@@ -63,7 +63,7 @@ def restores_suffice(offer: Advice, best: Advice, names: Collection[str]) -> boo
     disasters = (row for row in assessment.rows if row.event is Event.SITE)
     is_worse = worse_than(assessment_of(best).rows, requirement_key)
     return (
-        all(copy and copy.kind == BACKUP_RESTORE for copy in copies)
+        all(copy and copy.is_backup for copy in copies)
         and all(row.status is Status.MET for row in disasters if row.workload in names)
         and not any(map(is_worse, assessment.rows))
         and shortfall(offer) <= shortfall(best)

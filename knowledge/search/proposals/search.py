@@ -153,7 +153,7 @@ def _volume_targets(advice: Advice) -> set[str]:
     return {
         blueprint.clusters[copy.target].site
         for copy in copies
-        if copy.kind == "storage-replica" and blueprint.clusters[copy.source].clustered
+        if copy.entry.hosts_copy_volumes and blueprint.clusters[copy.source].clustered
     }
 
 

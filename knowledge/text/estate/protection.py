@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from facts.kinds.copy_kinds import CopyTrait
+from facts.kinds.copy_kinds import CopyTrait, Keeps, copies_keeping
 from knowledge.estate.blueprint.model import Blueprint, Workload
 from knowledge.text.catalogue import first_phrase, phrase
 from knowledge.text.explanation import duration_text, option_label
@@ -37,7 +37,7 @@ def own_copy_words(workload: Workload, language: str) -> str:
 
 def copy_option_label(blueprint: Blueprint, workload: Workload, option: str, language: str) -> str:
     """An option for the second copy; Microsoft tells a campus cluster from a stretched one."""
-    if option == "stretched-cluster" and blueprint.clusters[workload.cluster].campus:
+    if option in copies_keeping(Keeps.CLUSTER) and blueprint.clusters[workload.cluster].campus:
         return phrase("rationale.campus", language)
     return option_label("second_copy", option, language)
 
@@ -49,7 +49,7 @@ def copy_label(blueprint: Blueprint, workload: Workload, language: str) -> str:
         kind = workload.offsite.kind if workload.offsite else "nothing"
         return option_label("second_copy", kind, language)
     label = copy_option_label(blueprint, workload, copy.kind, language)
-    if copy.kind == "application":
+    if copy.is_by_application:
         label = own_copy_words(workload, language)
     if copy.interval_s:
         time = duration_text(copy.interval_s, language)

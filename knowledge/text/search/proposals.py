@@ -285,7 +285,7 @@ def _platforms(blueprint: Blueprint, sites: set[str], language: str) -> Iterator
         if not cluster.clustered:
             kind = "single" if cluster.hosts == 1 else "standalone"
         elif cluster.stretched:
-            by_hosts = storage.replication.startswith("storage-replica")
+            by_hosts = storage.is_replicated_by_hosts
             kind = "campus" if cluster.campus else "stretched-replica" if by_hosts else "stretched"
         key = f"proposals.storage.{storage.kind}"
         name = first_phrase((key, "proposals.storage.open"), language)

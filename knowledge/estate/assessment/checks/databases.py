@@ -156,7 +156,7 @@ def _copy_fault(
     blueprint: Blueprint, workload: Workload, server: Workload, needs: Sequence[Guidance]
 ) -> Row | None:
     """A standby farm needs a running SQL Server beside it, which a replica is not."""
-    standby = workload.copy and workload.copy.kind == "application" and workload.copy.remote
+    standby = workload.copy and workload.copy.is_by_application and workload.copy.remote
     # a database without any copy is missed where the loss of the site is judged
     if not standby or not server.copy or server.copy.kind in _BY_SQL_SERVER:
         return None

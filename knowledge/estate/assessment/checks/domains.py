@@ -22,7 +22,7 @@ def domain_rows(blueprint: Blueprint) -> Iterator[Row]:
     """A row for each product whose own copy goes to a site that may be outside its domain."""
     for name, workload in sorted(blueprint.workloads.items()):
         copy, record = workload.copy, _record(workload)
-        link = blueprint.link_of(copy) if copy and copy.kind == "application" else None
+        link = blueprint.link_of(copy) if copy and copy.is_by_application else None
         if not (copy and link and record):
             continue
         about = (name, copy.target, Event.NORMAL, Measure.SUPPORT)

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from itertools import accumulate
 from math import ceil, inf
 
-from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
+from facts.kinds.copy_kinds import CopyTrait, copy_has
 from knowledge.estate.assessment.causes import Cause, Mechanism
 from knowledge.estate.assessment.checks.load import bandwidth_row
 from knowledge.estate.assessment.model import Measure, Row, Status, Unchecked
@@ -58,16 +58,16 @@ class Recovery:
 def recoveries(blueprint: Blueprint) -> dict[str, Recovery]:
     """The recovery of each workload with an off-site copy."""
     result: dict[str, Recovery] = {}
-    for site, protected in _by_site(blueprint, BACKUP_RESTORE).items():
+    for site, protected in _by_site(blueprint, CopyTrait.BACKUP).items():
         result.update(_restores(blueprint, site, protected))
-    for site, protected in _by_site(blueprint, SITE_RECOVERY).items():
+    for site, protected in _by_site(blueprint, CopyTrait.IN_AZURE).items():
         result.update(_failovers(_line(blueprint, site, protected), protected))
     return result
 
 
 def azure_lines(blueprint: Blueprint) -> Iterator[Replication]:
     """The line to Azure of each site that replicates there."""
-    for site, protected in _by_site(blueprint, SITE_RECOVERY).items():
+    for site, protected in _by_site(blueprint, CopyTrait.IN_AZURE).items():
         yield _line(blueprint, site, protected)
 
 
@@ -87,7 +87,7 @@ def deadlines(blueprint: Blueprint) -> dict[str, float]:
 def throughput_needed(blueprint: Blueprint, site: str, lead_s: int) -> int | None:
     """The MB/s with which every restore is in time; None where none suffices or is required."""
     due, fixed = deadlines(blueprint), lead_s + figure(RESTORE_TIME, "longest_s")
-    restores = _restores(blueprint, site, _by_site(blueprint, BACKUP_RESTORE).get(site, ()))
+    restores = _restores(blueprint, site, _by_site(blueprint, CopyTrait.BACKUP).get(site, ()))
     rates = [
         recovery.restored_mb / (due[name] - fixed) if due[name] > fixed else inf
         for name, recovery in restores
@@ -103,7 +103,7 @@ def offsite_rows(blueprint: Blueprint) -> Iterator[Row | Unchecked]:
             yield Unchecked(Measure.BANDWIDTH, f"{line.source} → {line.target}")
         else:
             yield bandwidth_row(blueprint, line)
-    for site in _by_site(blueprint, BACKUP_RESTORE):
+    for site in _by_site(blueprint, CopyTrait.BACKUP):
         yield Unchecked("restore-hosts", site)
 
 
@@ -167,10 +167,10 @@ def _inherited_gaps(
     return gaps
 
 
-def _by_site(blueprint: Blueprint, kind: str) -> Mapping[str, _Protected]:
+def _by_site(blueprint: Blueprint, trait: CopyTrait) -> Mapping[str, _Protected]:
     sites = defaultdict(list)
     for workload in blueprint.workloads.values():
-        if workload.offsite and workload.offsite.kind == kind:
+        if workload.offsite and copy_has(workload.offsite.kind, trait):
             sites[workload.site].append((workload, workload.offsite))
     return dict(sorted(sites.items()))
 

@@ -7,9 +7,9 @@ from dataclasses import replace
 from math import ceil
 from typing import NamedTuple
 
+from facts.kinds.copy_kinds import CopyTrait
 from facts.question_bank import UNKNOWN
 from facts.releases import HOST_RELEASES, WINDOWS_SERVER, is_release, order, possible_releases
-from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.checks.databases import database_rows
 from knowledge.estate.assessment.model import Measure, Row, Status, Values
@@ -287,11 +287,11 @@ def _host_edition_faults(blueprint: Blueprint, cluster: Cluster) -> Iterator[_Fa
     """Standard edition replicates one small volume, which has to hold all these machines."""
     if cluster.host.edition != "standard":
         return
-    whole_cluster = cluster.storage.replication.startswith("storage-replica")
+    whole_cluster = cluster.storage.is_replicated_by_hosts
     disks = [
         (vm.size.disk or 0) * growth_of(blueprint, cluster, vm.workload) / 100
         for vm in blueprint.machines_on(cluster.name)
-        if whole_cluster or _uses_storage_replica(blueprint.workloads[vm.workload])
+        if whole_cluster or _copy_needs_datacenter(blueprint.workloads[vm.workload])
     ]
     release, limit = cluster.host.release, figure(_ONE_VOLUME, "volume_tb") * _GB_PER_TB
     if disks and applies_to_host(_NO_VOLUME, release):
@@ -300,12 +300,12 @@ def _host_edition_faults(blueprint: Blueprint, cluster: Cluster) -> Iterator[_Fa
         yield _exceeded(Cause.REPLICA_NEEDS_DATACENTER, _ONE_VOLUME, ceil(sum(disks)), limit)
 
 
-def _uses_storage_replica(workload: Workload) -> bool:
-    return workload.copy is not None and workload.copy.kind == "storage-replica"
+def _copy_needs_datacenter(workload: Workload) -> bool:
+    return workload.copy is not None and workload.copy.has(CopyTrait.NEEDS_DATACENTER)
 
 
 def _copy_faults(blueprint: Blueprint, workload: Workload) -> Iterator[_Fault]:
-    if workload.copy and _uses_storage_replica(workload):
+    if workload.copy and _copy_needs_datacenter(workload):
         ends = (blueprint.clusters[name] for name in (workload.copy.source, workload.copy.target))
         if len({end.clustered for end in ends}) > 1:
             yield _Fault("replica-joins-unlike", _LIKE_WITH_LIKE, (), Status.AT_RISK)
@@ -314,7 +314,7 @@ def _copy_faults(blueprint: Blueprint, workload: Workload) -> Iterator[_Fault]:
 def _churn_faults(workload: Workload) -> Iterator[_Fault]:
     """Yield a fault if a VM's stated changes come faster than Site Recovery takes them."""
     copy = workload.offsite
-    if copy is None or copy.kind != SITE_RECOVERY or copy.changed_gb is None:
+    if copy is None or not copy.is_in_azure or copy.changed_gb is None:
         return
     rate = ceil(copy.changed_gb * GIB / 10**6 / ((copy.busy_hours or 24) * 3600))
     if rate > (limit := figure(_CHURN, "megabytes")):

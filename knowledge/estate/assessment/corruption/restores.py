@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property, reduce
 from math import inf
 
+from facts.kinds.copy_kinds import CopyTrait
 from knowledge.estate.assessment.causes import Cause, Mechanism
 from knowledge.estate.assessment.checks.denials import Denials, lowered
 from knowledge.estate.assessment.checks.offsite import MAX_NAMED
@@ -24,7 +25,6 @@ from knowledge.estate.blueprint.backup import (
 )
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
-    HYPER_V_REPLICA,
     AnswerKey,
     Blueprint,
     Denial,
@@ -188,7 +188,7 @@ class Restores:
             if measure is Measure.SURVIVAL:
                 missing = ()  # Without a limit, the time need not be known.
             missing += coverage.missing
-        if workload.copy and workload.copy.kind == HYPER_V_REPLICA:
+        if workload.copy and workload.copy.has(CopyTrait.RECOVERY_POINTS):
             facts.add("has_replica")
         facts.update(_origins(backup, workload, measure))
         status, steps = conclude(frozenset({*facts, reading.fact}))

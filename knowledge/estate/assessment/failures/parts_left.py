@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from facts.kinds.copy_kinds import CopyTrait
+from facts.kinds.copy_kinds import CopyTrait, copies_with
 from facts.kinds.storage_kinds import Link, storage_linked_by
-from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.blueprint.client_access import needs_balancer
 from knowledge.estate.blueprint.model import Blueprint, Copy, Role, Workload
 from knowledge.estate.blueprint.parts import (
@@ -91,9 +90,9 @@ class PartsLeft:
         if workload.offsite:
             in_azure = (PartKind.AZURE, PartKind.LINE, *balancers, *devices)
             if not all(AZURE in places(kind) for kind in in_azure):
-                denied.add(SITE_RECOVERY)
+                denied.update(copies_with(CopyTrait.IN_AZURE))
             if not all(THIRD_PLACE in places(kind) for kind in (PartKind.BACKUP, *devices)):
-                denied.add(BACKUP_RESTORE)
+                denied.update(copies_with(CopyTrait.BACKUP))
         return denied
 
     def _is_copy_usable(self, copy: Copy, home: str, failure: Failure) -> bool:

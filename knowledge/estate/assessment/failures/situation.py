@@ -235,10 +235,11 @@ class Estate:
         if failure.id == "host" and workload.name in self.on_new_host:
             yield "host-is-replaced"
         # the host in maintenance is back long before a backup would be restored
-        kind = workload.offsite.kind if workload.offsite else ""
-        waits = (failure.id, kind) == ("host-in-maintenance", "backup-restore")
-        if kind and not waits and (total or "host-down" in failure.causes):
-            yield kind
+        copy = workload.offsite
+        if copy is None or (copy.is_backup and failure.id == "host-in-maintenance"):
+            return
+        if total or "host-down" in failure.causes:
+            yield copy.kind
 
     def _copies_left(self, workload: Workload, failure: Failure, total: bool) -> Iterator[str]:
         copy = workload.copy
@@ -257,7 +258,7 @@ class Estate:
             yield "standby-left"
             if copy.automatic:
                 yield "automatic-copy"
-            if (workload.deployment, copy.kind) == ("fci", "application"):
+            if workload.deployment == "fci" and copy.is_by_application:
                 yield "standby-of-fci"
 
     def _votes(self, workload: Workload, failure: Failure, total: bool) -> Loss | None:

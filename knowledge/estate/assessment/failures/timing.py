@@ -178,7 +178,7 @@ def _loss_of_copy(workload: Workload, copy: Copy, line: Replication | None) -> t
     least, most = (backlog(pace) for pace in ((line.best, line.worst) if line else (None, None)))
     # Synchronous commit is possible at any distance, but may be too slow to use.
     commits = workload.deployment == "ag" or bool(product_of(workload.product).synchronous_standby)
-    may_wait = copy.synchronous or (copy.kind == "application" and commits)
+    may_wait = copy.synchronous or (copy.is_by_application and commits)
     low = 0 if may_wait and not least else low + least
     high = 0 if copy.synchronous and not most else high + most
     return (low, high), record if high else ""

@@ -71,7 +71,7 @@ def _has_plain_hosts(blueprint: Blueprint, site: str) -> bool:
     if any(part.kind is PartKind.ARRAY for part in blueprint.parts_of(site)):
         return False
     copies = (blueprint.workloads[vm.workload].copy for vm in blueprint.machines_at(site))
-    return all(copy.kind in (HYPER_V_REPLICA, "application") for copy in copies if copy)
+    return all(copy.kind == HYPER_V_REPLICA or copy.is_by_application for copy in copies if copy)
 
 
 def _has_fast_line(blueprint: Blueprint, site: str) -> bool:
