@@ -110,6 +110,7 @@ ports.enough: {en: "Each host needs {needed} network ports and has {there}.", ja
 ports.too-few: {en: "Each host needs {needed} network ports and **has only {there}**.", ja: "各ホストに NIC が {needed} ポート必要であるが、**{there} ポートしかない**。"}
 ports.open: {en: "Each host needs {needed} network ports, depending on open questions, and has {there}.", ja: "各ホストに必要な NIC は、未回答の質問によって {needed} ポートとなる。搭載するのは {there} ポートである。"}
 ports.mirror: {en: "Each host that holds a copy of the virtual SAN needs at least {count} ports for the mirror links. They count towards its ports, but are not in the cable plan.", ja: "仮想 SAN のコピーを保持する各ホストには、ミラー用の NIC が {count} ポート以上必要である。必要なポート数には含むが、配線計画には記載しない。"}
+ports.smb: {en: "Of the ports needed, {count} lead to the SMB 3 share; they are not in the cable plan.", ja: "必要なポートのうち {count} ポートは SMB 3 共有への接続用であり、配線計画には記載しない。"}
 ports.at-least: {en: "At least {count}", ja: "{count} 以上"}
 ports.shared: {en: "As for the VMs", ja: "仮想マシンと共用"}
 ports.fc-san: {en: Fibre Channel, ja: FC}

@@ -17,6 +17,7 @@ from knowledge.advice import DecisionTaken
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.focus import is_small
 from knowledge.decisions import CONVERGING
+from knowledge.estate.blueprint.storage_traffic import smb_ports
 from knowledge.estate.planning.storage_parts import mirror_ports
 from knowledge.guidance import figure
 from knowledge.reasoning.decisive import decisive
@@ -99,6 +100,8 @@ def _sentences(context: Context, site: str) -> Iterator[str]:
     cluster = context.blueprint.clusters_at(site)[0]
     if mirror := mirror_ports(cluster):
         yield context.text("settings.ports.mirror", count=mirror)
+    if for_share := len(smb_ports(cluster)):
+        yield context.text("settings.ports.smb", count=for_share)
     if direct := sum(not port.switch for port in cluster.host.ports):
         yield context.text("settings.ports.direct", count=direct)
     yield _why_this_speed(context, site)

@@ -89,6 +89,7 @@ def test_only_a_documented_protocol_is_met(kind, status):
     assert (result.status, row_of(result, "rto").status) == (status, status)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("kind", ["s2d", "virtual-san"])
 def test_storage_in_the_hosts_gets_no_arbiter_and_the_report_says_why(kind):
     result = on_storage(kind)

@@ -3,6 +3,7 @@
 import pytest
 
 from diagrams.network_model import HostNetworks
+from documents.report import in_one
 from facts.design_file import parse
 from facts.kinds.storage_kinds import StorageTrait, storage_kinds, storage_with
 from hyperv_ha_advisor.api import assess
@@ -65,6 +66,12 @@ def test_the_ports_for_storage_count_against_those_of_the_host(kind, copies, few
     assert short.status != "met"
     assert "too-few-adapters" in {row.reason for row in short.assessment.rows}
     assert shortage(short).startswith("Too few ports")
+
+
+def test_the_report_counts_the_ports_for_a_share():
+    report = in_one(with_ports("smb3", 4).advice, "en")
+    assert "Each host needs 4 network ports and has 4." in report
+    assert "2 lead to the SMB 3 share" in report
 
 
 def test_networks_share_ports_where_the_mirror_leaves_too_few_for_one_each():
