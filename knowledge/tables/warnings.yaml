@@ -284,5 +284,5 @@
     virtualization-mode-needs-network-atc: {nothing: provision}
     virtualization-mode-in-one-domain: {nothing: provision}
     override-without-effect: {nothing: design-avoids-it}
-    override-against-deployment: {nothing: design-avoids-it}
+    override-against-deployment: {nothing: refusal}
     override-unknown: {nothing: design-avoids-it}

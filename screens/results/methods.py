@@ -207,10 +207,10 @@ def _show_remedy(index: Index, table: MethodTable, method: Method, key: str) -> 
 
 def _show_override(index: Index, table: MethodTable, method: Method) -> None:
     """Offer to take a method that the rules bar, or to end the exception that it stands on."""
-    if method.usable:
-        return
     topic, name, key = choices_of(index.advice, table.name, method.event, method.id)[0]
     decision = index.advice.decision(topic, name)
+    if method.usable and not override.has_override(decision, decision.option(key)):
+        return
     if method.chosen == (key == decision.chosen):
         unsigned = partial(design_by_exception, table, method, state.design())
         override.offer(decision, decision.option(key), f"\n{method.event}", unsigned)

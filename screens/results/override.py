@@ -45,7 +45,7 @@ def offer(
         parts = {name: escaped(words[name]) for name in ("reason", "by", "until")}
         st.markdown(ui_text("report.reason.overridden", **parts))
         _offer_removal(replace(decision, topic=override.decision), key)
-    elif option.id != decision.chosen and _has_override(decision, option):
+    elif option.id != decision.chosen and has_override(decision, option):
         st.markdown(ui_text("screens.override.unapplied"))
         _offer_removal(decision, key)
     elif option.id != decision.chosen:
@@ -55,7 +55,7 @@ def offer(
         offer_button(label, key, taking, icon=":material/gavel:")
 
 
-def _has_override(decision: DecisionTaken, option: Option) -> bool:
+def has_override(decision: DecisionTaken, option: Option) -> bool:
     """Whether the design holds an override with this option."""
     design = state.design()
     entity = design.site if decision.subject == "site" else design.workload

@@ -1,8 +1,11 @@
 """Why: one subject at a time, its winner and rivals, and the rules that decided."""
 
+from dataclasses import replace
+
 import pytest
 
 from documents.explanations.short_why import short_why
+from facts.sections.overrides import Override
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.methods.table import MethodTable
 from knowledge.search.proposals.variants import recommended
@@ -130,6 +133,18 @@ def test_a_barred_method_is_overridden_from_its_row_and_the_exception_ended_ther
     at.button(key=f"{key}\nend").click().run()
     at.button(key="offer-apply").click().run()
     assert not design_of(at).workload("MAIL").overrides
+
+
+def test_an_exception_that_contradicts_the_deployment_is_named_and_can_be_withdrawn():
+    design = one_site(DB={"product": "sql-server", "deployment": "standalone"})
+    exception = Override("guest_layer", "application", "Agreed", "Sato")
+    workloads = tuple(replace(workload, overrides=(exception,)) for workload in design.workloads)
+    at = opened("en", replace(design, workloads=workloads), answers=False)
+    at.button(key="method-open\nDB\nhost-loss\napplication").click().run()
+    assert phrase("screens.override.unapplied", "en") in shown(at)
+    at.button(key="override\nguest_layer/workload:DB\napplication\nhost-loss\nend").click().run()
+    at.button(key="offer-apply").click().run()
+    assert not design_of(at).workload("DB").overrides
 
 
 @pytest.mark.sweep

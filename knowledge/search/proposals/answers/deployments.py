@@ -8,6 +8,7 @@ from functools import lru_cache
 from facts.answers import departs, resolve
 from facts.design import Design, Entity
 from facts.question_bank import PROPOSE, UNKNOWN, Value
+from knowledge.decisions import layer_of
 from knowledge.guidance import guidance
 from knowledge.search.proposals.open_points import (
     Proposed,
@@ -125,8 +126,10 @@ def presupposed_layer(workload: Entity) -> str:
 def _implied(design: Design, workload: Entity) -> Mapping[str, Value]:
     answers = workload.answers
     overrides = {override.decision: override.option for override in workload.overrides}
+    if "pair" in overrides:
+        overrides["guest_layer"] = layer_of("guest_layer", overrides["pair"])
     layer = (
-        overrides.get("pair", overrides.get("guest_layer", "")).partition("+")[0]
+        overrides.get("guest_layer")
         or presupposed_layer(workload)
         or str(answers.get("wishes.guest_layer", "none"))
     )
