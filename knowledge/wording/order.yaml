@@ -213,7 +213,7 @@ spec.local: {en: "usable capacity after RAID", ja: "RAID 構成後の実効容�
 spec.s2d: {en: "usable capacity of the S2D pool", ja: "S2D のプールの実効容量"}
 spec.virtual-san: {en: "usable after RAID, for all copies of the virtual SAN", ja: "仮想 SAN の全コピー分の実効容量 (RAID 構成後)"}
 spec.plus-mirror: {en: "plus the mirror ports of the virtual SAN", ja: "仮想 SAN のミラー用ポートは別途"}
-spec.load-balancer: {en: "leads the clients of {names} to a running server", ja: "{names}への接続を稼働中のサーバーに振り分け"}
+spec.load-balancer: {en: "for the clients of {names}", ja: "{names}への接続の振り分け用"}
 spec.each-cluster: {en: "one for each cluster", ja: "クラスターごとに 1 つ"}
 spec.always.gpu: {en: "model not chosen", ja: "機種は未選定"}
 spec.always.cache-drive: {en: "SSD or NVMe", ja: "SSD または NVMe"}

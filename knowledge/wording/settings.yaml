@@ -83,8 +83,8 @@ space: {en: "{percent} %", ja: "{percent} %"}
 space.not-saved: {en: "VMs are not saved when a host stops, so memory files need no room.", ja: ホストの停止時に状態は保存しないため、メモリ ファイルの容量は見込まない。}
 apart: {en: on different hosts, ja: 別々のホストに配置}
 apart.why: {en: "One host failure must not stop them together.", ja: "1 台のホストの故障で、すべてが同時に停止することを防ぐ。"}
-members: {en: "Voting members: {votes} (witness: {witness})", ja: "メンバーは {votes} 台、クォーラム監視は{witness}"}
-members.two-sites: {en: "Voting members: {votes} here, {remote} at the other site (witness: {witness})", ja: "メンバーは自サイトに {votes} 台と他サイトに {remote} 台、クォーラム監視は{witness}"}
+members: {en: "{votes} with a vote (witness: {witness})", ja: "メンバーは {votes} 台、クォーラム監視は{witness}"}
+members.two-sites: {en: "{votes} with a vote here, {remote} at the other site (witness: {witness})", ja: "メンバーは自サイトに {votes} 台と他サイトに {remote} 台、クォーラム監視は{witness}"}
 members.why: {en: Failover is automatic only while more than half of the votes remain., ja: 自動で切り替わるのは、過半数の票が残る場合に限られる。}
 members.voteless: {en: "{members}; {count} more at the other site, without a vote", ja: "{members}。このほか、投票権のないメンバーを他サイトに {count} 台置く"}
 services-would-need: {en: "Watching services would also need domain trust and settings in each guest.", ja: サービスの監視には、ドメインの信頼関係と、ゲストごとの設定も必要になる。}

@@ -261,10 +261,9 @@ class MethodTable:
 
     def _own_copy_is_better_supported(self, method: str) -> bool:
         """Whether the vendor is silent on a method, and supports a copy of its own that holds."""
-        present, standby = (
-            support_for(self.advice, self.name, Event.SITE, copy).level
-            for copy in (method, "application")
-        )
+        # the row's own design, since a preferred copy changes the deployment of the present one
+        present = self.judged(Event.SITE, method).support.level
+        standby = support_for(self.advice, self.name, Event.SITE, "application").level
         if present is not SupportLevel.NOT_DOCUMENTED or standby not in _SUPPORTED:
             return False
         product_copy = self.judged(Event.SITE, "application")

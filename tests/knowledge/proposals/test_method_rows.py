@@ -283,7 +283,7 @@ def check_other_event(seed):
                 assert kept == present or adds_partners, (event, row.id)
 
 
-@each("seed", range(4))
+@each("seed", [*range(4), 23])  # 23: the preferred copy of Oracle brings another deployment
 def test_preferences_leave_the_recommendation(seed):
     check_preferences(seed)
 
