@@ -251,7 +251,7 @@ def _search(advice: Advice, goal: _Goal, target: Row, trials: int, *, confirm: b
         if not queue:
             break
         changes = heappop(queue)[2]
-        trial = _tried(advice, changes)
+        trial = trial_of(advice, changes)
         left = goal.still_missed(trial)
         if left is None and confirm:
             trial = _once_taken(advice, changes.items(), trial)
@@ -268,7 +268,7 @@ def _search(advice: Advice, goal: _Goal, target: Row, trials: int, *, confirm: b
     return nearer
 
 
-def _tried(advice: Advice, changes: Changes) -> Advice:
+def trial_of(advice: Advice, changes: Changes) -> Advice:
     """The advice after some changes; many rows share a remedy that is about their site."""
     if any(point.entity == "workload" for point in changes):
         return advice_after(advice, changes.items())

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 
 from facts.design import Design
 from knowledge.advice import Advice
@@ -11,7 +12,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
 from knowledge.search.changes import Change, changed
 from knowledge.search.comparison.protection import Loss, lost_protection
-from knowledge.search.cures import Cure
+from knowledge.search.cures import Cure, trial_of
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.trials import is_small
 
@@ -41,9 +42,19 @@ def side_effects(advice: Advice, row: Row, cure: Cure) -> tuple[Loss, ...]:
     """
     if not (is_small(advice) or cure.is_shared):
         return ()
+    if not (is_small(advice) or cure.one_cluster):
+        find = partial(_side_effects_in_large_design, advice, cure.changes)
+        return advice.once(f"lost by {cure.changes}", find)
     if cure.method and not cure.changes:
         return lost_protection(advice, cure.method.advice)
     return lost_protection(advice, cured(advice, [row], cure, "Recovery site"))
+
+
+def _side_effects_in_large_design(advice: Advice, changes: Sequence[Change]) -> tuple[Loss, ...]:
+    """While other misses remain, the proposals stay fixed, so the cure's own trial tells."""
+    trial = trial_of(advice, dict(changes))
+    after = _with_answers(advice, changes) if assessment_of(trial).status.is_met else trial
+    return lost_protection(advice, after)
 
 
 def _changes_for_all(rows: Sequence[Row], cure: Cure) -> tuple[Change, ...]:

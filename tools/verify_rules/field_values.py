@@ -74,6 +74,7 @@ _ROLLED_UP: Mapping[Stage, Mapping[str, tuple[Value, ...]]] = {
         "takes_part_in_replication": _YES_NO,
         "guests_reach_iscsi": _YES_NO,
         "hosts_reach_iscsi": _YES_NO,
+        "adapters_for_storage": tuple(range(5)),
         "network_speed": (*NETWORK_SPEEDS, NOT_APPLICABLE),
         "separate_adapters_suffice": _YES_NO,
         "planned_ports_suffice": _YES_NO,

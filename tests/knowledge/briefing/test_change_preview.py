@@ -7,6 +7,7 @@ from functools import cache
 import pytest
 
 from documents.report import report
+from facts.design import Entity
 from facts.design_file import parse
 from facts.sections.prices import Kind
 from knowledge.briefing.change_preview import preview_of
@@ -21,10 +22,11 @@ from knowledge.search.comparison.protection import lost_protection
 from knowledge.search.cures import cure_of
 from knowledge.search.methods.table import method_table
 from knowledge.search.proposals.variants import proposal_of, recommended
-from knowledge.search.taking_cures import cured
+from knowledge.search.taking_cures import cured, side_effects
+from knowledge.search.trials import MAX_WHOLE_WORKLOADS
 from knowledge.text.briefing.change_preview import loss_texts, sections
 from knowledge.text.catalogue import LANGUAGES
-from tests.support.hospital import DATABASE, HOSPITAL
+from tests.support.hospital import DATABASE, HOSPITAL, SITE
 from tests.support.random_estates import TOPOLOGIES, random_estate
 from tests.support.sized_designs import AS_OF
 
@@ -150,3 +152,20 @@ def test_every_difference_in_the_order_has_a_line_and_what_is_kept_is_not_lost(s
             assert len(loss_texts(preview, language)) == len(preview.losses)
             lines = (line for lines in sections(preview, language).values() for line in lines)
             assert all(line.label and line.entries[0].is_changed is False for line in lines)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("outage", [14_400, 0], ids=["all is met then", "another miss remains"])
+def test_in_a_large_design_the_text_names_what_taking_the_cure_costs(outage):
+    answers = {"site": SITE, "product": "other", "memory": 2, "processors": 1, "disk_gb": 20}
+    answers |= {"survive.site": "no", "tolerated.outage": outage}
+    more = tuple(Entity(f"Small {number}", answers) for number in range(MAX_WHOLE_WORKLOADS))
+    before = recommended(replace(HOSPITAL, workloads=(*HOSPITAL.workloads, *more)), AS_OF)
+    groups = (rows for rows in cure_groups(assessment_of(before)) if rows[0].status == "at-risk")
+    rows = next(groups)
+    cure = cure_of(before, rows[0])
+    assert cure.is_shared
+    told = [loss.was.name for loss in side_effects(before, rows[0], cure)]
+    taken = lost_protection(before, cured(before, rows, cure, "New"))
+    assert told == [loss.was.name for loss in taken]
+    assert set(told) == ({DATABASE} if outage else set())
