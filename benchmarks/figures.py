@@ -42,7 +42,8 @@ SECTIONS = (
     ),
     Section(
         "One server for a team",
-        "95 of 100 clicks end within the *95th percentile*.",
+        "95 of 100 clicks end within the *95th percentile*. The users click on a fixed schedule, "
+        "so their waits add up once a click takes the server more than a quarter of a second.",
         ("users",),
     ),
     Section("The rule engine", "CLIPS is a rule engine in C, given the same rules.", ("engine",)),

@@ -58,7 +58,7 @@ finding.s2d-with-storage-replica:
 finding.replication-without-arrays:
   name: {en: Replication by storage systems without a storage system, ja: ストレージ装置のない構成での筐体間ミラー}
   en: Storage systems are to replicate the VMs, but the site has none. Put the VMs on a storage system in each location, or drop the replication and span both with one S2D pool (a campus cluster on Windows Server 2025).
-  ja: 筐体間ミラーが指定されているが、この拠点にはストレージ装置がない。それぞれの場所にストレージ装置を置いて仮想マシンを格納するか、レプリケーションをやめて、1 つの S2D プールを 2 か所にまたがって構成する (Windows Server 2025 のキャンパス クラスター)。
+  ja: 筐体間ミラーが指定されているが、このサイトにはストレージ装置がない。それぞれの場所にストレージ装置を置いて仮想マシンを格納するか、レプリケーションをやめて、1 つの S2D プールを 2 か所にまたがって構成する (Windows Server 2025 のキャンパス クラスター)。
 finding.s2d-stretch-described:
   name: {en: Stretched cluster with Storage Spaces Direct in Microsoft's overview, ja: Microsoft の文書に記載された S2D のストレッチ クラスター}
   en: Microsoft's overview of topologies describes this configuration but names no release. Ask Microsoft whether it is supported before buying anything.
