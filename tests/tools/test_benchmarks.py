@@ -183,7 +183,7 @@ def test_the_browser_is_measured() -> None:
     # a thread of its own: Playwright has one loop to a thread, and other tests run one here
     with ThreadPoolExecutor(1) as other:
         found = other.submit(browser.all_measured, extent).result()
-    assert [one.tab for one in found.clicks] == ["overview", "methods"]
+    assert [one.tab for one in found.clicks] == ["overview", "why"]
     for one in found.clicks:
         for series in (one.bare, one.known, one.fresh):
             assert len(series.clicks) == 2
