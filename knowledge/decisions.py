@@ -29,6 +29,7 @@ from knowledge.rules import (
     Objection,
     Stage,
     Task,
+    one_of,
     when,
 )
 from knowledge.terms import Severity, Verdict
@@ -40,6 +41,11 @@ BLOCK_ARRAYS = tuple(kind for kind in BLOCK_STORAGE if kind in storage_with(Stor
 """Those of them that are a device apart from the hosts."""
 CSV_STORAGE = storage_offering(Offers.DISKS, Offers.POOL)
 """Kinds of host storage that carry Cluster Shared Volumes."""
+BY_ARRAYS = ("array", "array-active", "array-asynchronous")
+BY_STORAGE_REPLICA = ("storage-replica", "storage-replica-asynchronous")
+"""The answers to ``places.replication``, by what replicates the storage."""
+NO_USABLE_STORAGE = {"host_storage_best": one_of("not-applicable", "not-supported")}
+"""Only then does a refused kind of storage fail the design; otherwise another kind is built."""
 GUEST_LAYERS = ("application", "nothing", "guest-nlb", "load-balancer", "guest-cluster")
 HOST_LAYERS = ("restart-and-live-migration", "restart-only", "restart-alone", "nothing")
 MOVING = HOST_LAYERS[:2]

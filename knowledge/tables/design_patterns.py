@@ -8,14 +8,12 @@ from pathlib import Path
 
 from facts.once import Once
 from facts.question_bank import Value
+from knowledge.decisions import BY_ARRAYS, BY_STORAGE_REPLICA
 from knowledge.guidance import figure, read_list
 
 _TABLE = Path(__file__).parent / "design_patterns.yaml"
-_MODES = {
-    "array": ("array-active", "array-asynchronous"),
-    "storage-replica": ("storage-replica-asynchronous",),
-}
-"""Other answers to ``places.replication`` that take the same equipment."""
+_MODES = {"array": BY_ARRAYS, "storage-replica": BY_STORAGE_REPLICA}
+"""The answers to ``places.replication`` that take the same equipment."""
 
 
 @dataclass(frozen=True)

@@ -12,7 +12,7 @@ from facts.question_bank import UNKNOWN, by_id
 from facts.sizing_basis import basis_of
 from facts.tiers import SURVIVE_ISOLATION
 from knowledge.advice import Advice
-from knowledge.decisions import VIRTUAL_SANS
+from knowledge.decisions import BY_ARRAYS, VIRTUAL_SANS
 from knowledge.estate.blueprint.cable_plan import ports
 from knowledge.estate.blueprint.choices import choice_of
 from knowledge.estate.blueprint.kinds import Arbiter
@@ -37,7 +37,6 @@ from knowledge.reasoning.resolved_answers import answers_of
 from knowledge.tables.storage_space import GB, GIB, TIB
 
 _EDITIONS = ("standard", "enterprise", "datacenter")
-_BY_ARRAYS = ("array", "array-active", "array-asynchronous")
 _ROUND_TRIP = "places.round_trip"
 _COPIES, _APPLIANCE, _ARBITER = "virtual_san.copies", "virtual_san.memory", "virtual_san.arbiter"
 
@@ -177,7 +176,7 @@ def _storage(reader: Reader, clustered: bool, stretched: bool) -> Storage:
     kind = reader.option("host_storage", "none") if clustered else "local"
     mirrored = stretched and kind not in VIRTUAL_SANS
     replication = reader.require("places.replication") if mirrored else "none"
-    if replication in _BY_ARRAYS and kind not in ARRAYS:
+    if replication in BY_ARRAYS and kind not in ARRAYS:
         replication = "none"  # a pool has no arrays that could mirror it
     volumes = reader.number("volume_gb")
     replicated = reader.number("places.replicated_tb") if stretched else None

@@ -2,7 +2,14 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY, VOLUME_COPIES, About
+from knowledge.decisions import (
+    BACKUP_RESTORE,
+    BY_ARRAYS,
+    BY_STORAGE_REPLICA,
+    SITE_RECOVERY,
+    VOLUME_COPIES,
+    About,
+)
 from knowledge.rules import (
     YES,
     Conclusion,
@@ -24,13 +31,7 @@ _FROM_THE_HOSTS = one_of("from-host", "server-backup")
 _ON_REPLICATED_VOLUMES = {
     "host_cluster_chosen": YES,
     "witness_two_places": YES,
-    "places_replication": one_of(
-        "array",
-        "array-active",
-        "array-asynchronous",
-        "storage-replica",
-        "storage-replica-asynchronous",
-    ),
+    "places_replication": one_of(*BY_ARRAYS, *BY_STORAGE_REPLICA),
 }
 
 

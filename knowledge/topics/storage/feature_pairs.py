@@ -2,7 +2,14 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import BACKUP_RESTORE, CSV_STORAGE, HYPER_V_REPLICA, WHOLE_MACHINES, About
+from knowledge.decisions import (
+    BACKUP_RESTORE,
+    BY_STORAGE_REPLICA,
+    CSV_STORAGE,
+    HYPER_V_REPLICA,
+    WHOLE_MACHINES,
+    About,
+)
 from knowledge.rules import (
     NO,
     YES,
@@ -30,7 +37,7 @@ _DFS_MEMBER: dict[str, Predicate] = {
 }
 _STRETCHED_BY_STORAGE_REPLICA: dict[str, Predicate] = {
     "witness_two_places": YES,
-    "places_replication": one_of("storage-replica", "storage-replica-asynchronous"),
+    "places_replication": one_of(*BY_STORAGE_REPLICA),
 }
 
 DFS_RESTORE = in_stage(

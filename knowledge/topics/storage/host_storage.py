@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from facts.kinds.storage_kinds import Offers, storage_offering
-from knowledge.decisions import BLOCK_ARRAYS, About
+from knowledge.decisions import BLOCK_ARRAYS, NO_USABLE_STORAGE, About
 from knowledge.rules import (
     NO,
     YES,
@@ -13,7 +13,6 @@ from knowledge.rules import (
     Stage,
     Tag,
     in_stage,
-    one_of,
     rule,
     unlike,
     when,
@@ -94,7 +93,7 @@ NO_STORAGE_LEFT = in_stage(
     Stage.PLATFORM,
     rule(
         "host_cluster_has_no_storage_that_it_could_share",
-        when(host_storage_best=one_of("not-applicable", "not-supported")),
+        when(**NO_USABLE_STORAGE),
         then=About("platform", "host-cluster").objection(NOT_SUPPORTED),
         cites="host-cluster-shared-storage",
         tag=Tag.NO_SHARED_STORAGE,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.decisions import About
+from knowledge.decisions import BY_STORAGE_REPLICA, NO_USABLE_STORAGE, About
 from knowledge.rules import (
     NO,
     YES,
@@ -26,7 +26,7 @@ from knowledge.terms import CRITICAL, DISCOURAGED, INAPPLICABLE, INFO, NOT_SUPPO
 
 _FROM = FromRecord("campus-cluster-from-2025", "from_release")
 _FOUR = FromRecord("campus-volumes-keep-four-copies", "hosts")
-_BY_STORAGE_REPLICA = one_of("storage-replica", "storage-replica-asynchronous")
+_BY_STORAGE_REPLICA = one_of(*BY_STORAGE_REPLICA)
 _IN_TWO_PLACES: dict[str, Predicate] = {"shared_storage_s2d": YES, "witness_two_places": YES}
 _CAMPUS: dict[str, Predicate] = {
     "host_storage_chosen": one_of("s2d"),
@@ -88,7 +88,7 @@ POSSIBLE = (
         *(
             rule(
                 f"{name}_at_the_site",
-                when(**_IN_TWO_PLACES, **condition),
+                when(**_IN_TWO_PLACES, **NO_USABLE_STORAGE, **condition),
                 then=Finding(id=finding, severity=CRITICAL),
                 cites=record,
             )
@@ -96,7 +96,7 @@ POSSIBLE = (
         ),
         rule(
             "topology_page_stretches_s2d",
-            when(places_replication=_BY_STORAGE_REPLICA, **_IN_TWO_PLACES),
+            when(places_replication=_BY_STORAGE_REPLICA, **_IN_TWO_PLACES, **NO_USABLE_STORAGE),
             then=Finding(id="s2d-stretch-described", severity=INFO),
             cites="topology-page-has-an-s2d-stretch-cluster",
         ),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from facts.question_bank import NOT_APPLICABLE
-from knowledge.decisions import About
+from knowledge.decisions import BY_STORAGE_REPLICA, About
 from knowledge.rules import (
     NO,
     YES,
@@ -41,7 +41,7 @@ _NEARBY = "replicated-storage-loses-nothing-nearby"
 _NO_CONNECTION: dict[str, Predicate] = {"copy_connected": NO}
 _NO_OTHER_SITE: dict[str, Predicate] = {"target_kind": unlike("other-site")}
 _TO_OTHER_SITE: dict[str, Predicate] = {"target_kind": one_of("other-site")}
-_MIRRORED = one_of("storage-replica", "storage-replica-asynchronous")
+_MIRRORED = one_of(*BY_STORAGE_REPLICA)
 _OF_THIS_KIND: tuple[tuple[str, str, dict[str, Predicate]], ...] = (
     ("is_for_sql_server", _LOGS, {"product": unlike("sql-server")}),
     ("comes_after_copies_of_the_deployment", _LOGS, {"deployment": one_of(*_ONLY_COPYING)}),

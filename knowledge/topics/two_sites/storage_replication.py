@@ -7,7 +7,13 @@ against the stretched cluster as the second copy of each of them.
 from __future__ import annotations
 
 from facts.kinds.storage_kinds import StorageTrait, storage_kinds, storage_with
-from knowledge.decisions import BLOCK_ARRAYS, About
+from knowledge.decisions import (
+    BLOCK_ARRAYS,
+    BY_ARRAYS,
+    BY_STORAGE_REPLICA,
+    NO_USABLE_STORAGE,
+    About,
+)
 from knowledge.rules import (
     YES,
     Above,
@@ -37,14 +43,13 @@ from knowledge.terms import (
 
 _STRETCHED: dict[str, Predicate] = {"host_cluster_chosen": YES, "witness_two_places": YES}
 _BY_STORAGE_REPLICA: dict[str, Predicate] = {
-    "places_replication": one_of("storage-replica", "storage-replica-asynchronous"),
+    "places_replication": one_of(*BY_STORAGE_REPLICA),
     **_STRETCHED,
 }
 _ARRAYS = storage_with(StorageTrait.ARRAY)
 _IN_HOSTS = tuple(kind for kind in storage_kinds() if kind not in _ARRAYS)
-_NONE_LEFT = one_of("not-applicable", "not-supported")
 _ARRAYS_MIRROR: dict[str, Predicate] = {
-    "places_replication": one_of("array", "array-active", "array-asynchronous"),
+    "places_replication": one_of(*BY_ARRAYS),
     "witness_two_places": YES,
 }
 _BY_ARRAY: dict[str, Predicate] = {
@@ -156,7 +161,7 @@ WITHOUT_ARRAYS = (
         *(
             rule(
                 f"no_arrays_stand_beside_{field_of(kind)}",
-                when(**{_site_has(kind): YES}, host_storage_best=_NONE_LEFT, **_ARRAYS_MIRROR),
+                when(**{_site_has(kind): YES}, **NO_USABLE_STORAGE, **_ARRAYS_MIRROR),
                 then=Finding(id="replication-without-arrays", severity=CRITICAL),
                 cites="array-replication-needs-arrays",
             )

@@ -132,3 +132,72 @@ def test_the_advisor_chooses_an_array_where_arrays_replicate(stated, replication
     built = result.assessment.blueprint.clusters_at("Main")[0].storage
     assert (built.kind in ARRAYS, built.replication) == (True, replication)
     assert survives_a_location(result)
+
+
+def stretched_site(stated, replication, hosts=4, release=2025, more=""):
+    text = f"""\
+schema: 1
+as_of: 2026-12-29
+sites:
+- name: Main
+  host_release: {release}
+  host_count: {hosts}
+  host_cores: 16
+  host_memory: 256
+  shared_storage: {{{stated}}}
+  witness: {{two_places: yes, azure: yes}}
+  places: {{replication: {replication}, round_trip: up-to-1}}
+  {more}
+workloads:
+- name: App
+  site: Main
+  product: other
+  processors: 4
+  memory: 32
+  disk_gb: 500
+  disaster: {{outage: 8 h, loss: 1 h}}
+"""
+    return assess(parse(text).design)
+
+
+def verdicts(result):
+    return {row.key: row.status for row in result.assessment.rows}
+
+
+def test_storage_replica_between_arrays_is_met_beside_a_pool_that_it_cannot_stretch():
+    result = stretched_site("s2d: yes, iscsi: yes", "storage-replica")
+    built = result.assessment.blueprint.clusters_at("Main")[0].storage
+    assert (built.kind, built.replication, result.status) == ("iscsi", "storage-replica", "met")
+
+
+NO_CAMPUS = [
+    {"release": 2022},
+    {"hosts": 3},
+    {"hosts": 12},
+    {"more": "s2d: {media: hdd-and-cache}"},
+]
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("kind", [kind for kind in storage_kinds() if kind not in ARRAYS])
+@pytest.mark.parametrize("replication", REPLICATIONS)
+@pytest.mark.parametrize("hosts", [{}, *NO_CAMPUS], ids=str)
+def test_storage_that_is_offered_but_not_built_changes_no_verdict(kind, replication, hosts):
+    both = stretched_site(f"{kind}: yes, iscsi: yes", replication, **hosts)
+    built = both.assessment.blueprint.clusters_at("Main")[0].storage.kind
+    assert verdicts(both) == verdicts(stretched_site(f"{built}: yes", replication, **hosts))
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("stated", ["s2d: yes", "s2d: yes, iscsi: yes"])
+@pytest.mark.parametrize("hosts", NO_CAMPUS, ids=str)
+def test_a_refused_pool_is_built_by_override_and_is_not_met(stated, hosts):
+    taken = {"platform": "host-cluster", "host_storage": "s2d"}
+    overrides = ", ".join(
+        f"{{decision: {topic}, option: {option}, reason: Bought, decided_by: Owner}}"
+        for topic, option in taken.items()
+    )
+    more = f"overrides: [{overrides}]\n  {hosts.get('more', '')}"
+    result = stretched_site(stated, "none", **(hosts | {"more": more}))
+    assert result.assessment.blueprint.clusters_at("Main")[0].storage.kind == "s2d"
+    assert result.status == "not-met"
