@@ -35,6 +35,7 @@ MAX_TRIALS, MAX_LARGE_TRIALS = 10, 3
 _MAX_KEPT = 4
 _MAX_METHODS, _MAX_FURTHER_TRIALS = 3, 3
 """Methods that are confirmed for one row, and further changes that are tried after each."""
+_ROW_KEY = attrgetter("key")
 
 
 @dataclass(frozen=True)
@@ -114,7 +115,7 @@ def _by_answers(advice: Advice, row: Row) -> list[Cure]:
         start, trials = advise(excerpt(advice, row.workload), advice.as_of, advice), MAX_TRIALS
     elif row.workload and row.measure is Measure.SUPPORT:
         start = advice.once(f"sample of {row.cluster}", partial(_sample, advice, row.cluster))
-    goal = _Goal(start, row, attrgetter("key"))
+    goal = _Goal(start, row, _ROW_KEY)
     return _search(start, goal, row, trials, confirm=is_small(advice))
 
 
@@ -181,7 +182,7 @@ def _concession(advice: Advice, row: Row, limit: int) -> Cure:
     cure = Cure((_relaxed(row, limit),), concedes=True)
     if not is_small(advice):
         return cure
-    goal = _Goal(advice, row, lambda own: own.key)
+    goal = _Goal(advice, row, _ROW_KEY)
     return replace(cure, drawbacks=goal.drawbacks(_once_taken(advice, cure.changes, advice)))
 
 
@@ -288,6 +289,16 @@ def firm_warnings(advice: Advice) -> Iterator[Noted]:
             yield noted
 
 
+def _ids_of_warnings(advice: Advice) -> frozenset[str]:
+    return frozenset(noted.id for noted in firm_warnings(advice))
+
+
+def _worse_than_in(advice: Advice, key: Callable[[Row], Hashable]) -> Callable[[Row], bool]:
+    """All missed rows of a design share the usual comparison, so that the cost stays linear."""
+    comparison = partial(worse_than, assessment_of(advice).rows, key)
+    return advice.once("worse rows", comparison) if key is _ROW_KEY else comparison()
+
+
 class _Goal:
     """A row that is to be met while nothing else gets worse; ``key`` finds rows again.
 
@@ -302,8 +313,8 @@ class _Goal:
         admits: Callable[[Advice], bool] = lambda _: True,
     ) -> None:
         self._target, self._key, self.admits = target, key, admits
-        self._is_worse = worse_than(assessment_of(advice).rows, key)
-        self._known = {noted.id for noted in firm_warnings(advice)}
+        self._is_worse = _worse_than_in(advice, key)
+        self._known = advice.once("firm warnings", partial(_ids_of_warnings, advice))
 
     def drawbacks(self, trial: Advice) -> tuple[Noted, ...]:
         """The warnings that the design did not have before, one of each kind."""

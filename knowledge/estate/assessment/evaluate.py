@@ -57,6 +57,9 @@ from knowledge.estate.capacity.site_capacity import SiteCapacity, cluster_capaci
 from knowledge.estate.exit_codes import ADVICE_GIVEN, SOMETHING_IN_THE_WAY
 from knowledge.estate.planning.build import blueprint_of
 
+_MissingFigures = Mapping[tuple[str, Measure], tuple[AnswerKey, ...]]
+"""For each cluster or line and measure, the answers that it lacks."""
+
 
 @dataclass(frozen=True)
 class Assessment:
@@ -170,7 +173,7 @@ class Assessment:
 
     def lacks_sizes(self, recovery: Row) -> bool:
         """Whether a recovery counts on hosts or a line whose load is not known."""
-        (qualified,) = _unknown_if_figures_missing(self.blueprint, [recovery], self.rows)
+        (qualified,) = _unknown_if_figures_missing(self.blueprint, [recovery], self._gaps)
         return qualified.status is not recovery.status
 
     @cached_property
@@ -181,7 +184,11 @@ class Assessment:
 
     def _qualified(self, rows: list[Row]) -> Iterator[Row]:
         lowered = _with_gaps_and_denials(self._estate, rows)
-        return _unknown_if_figures_missing(self.blueprint, lowered, self.rows)
+        return _unknown_if_figures_missing(self.blueprint, lowered, self._gaps)
+
+    @cached_property
+    def _gaps(self) -> _MissingFigures:
+        return _missing_figures(self.rows)
 
     @cached_property
     def _recoveries(self) -> Recoveries:
@@ -226,9 +233,8 @@ def evaluate(blueprint: Blueprint) -> Assessment:
         *_unsized_gpus(blueprint),
     ]
     rows = [result for result in results if isinstance(result, Row)]
-    rows = list(
-        with_assumed_changes(blueprint, lines, _unknown_if_figures_missing(blueprint, rows, rows))
-    )
+    qualified = _unknown_if_figures_missing(blueprint, rows, _missing_figures(rows))
+    rows = list(with_assumed_changes(blueprint, lines, qualified))
     rows += restores.rows()
     unknown = {
         *blueprint.unknown,
@@ -248,15 +254,18 @@ def _with_gaps_and_denials(estate: Estate, rows: list[Row]) -> Iterator[Row]:
     return with_denials(blueprint, with_doubts_on_new_hosts(blueprint, estate.on_new_host, known))
 
 
-def _unknown_if_figures_missing(
-    blueprint: Blueprint, rows: Iterable[Row], load: Iterable[Row]
-) -> Iterator[Row]:
-    """Mark a met recovery as unknown while the hosts or the line that it needs lack figures."""
-    gaps = {
+def _missing_figures(rows: Iterable[Row]) -> _MissingFigures:
+    return {
         (row.link or row.cluster, row.measure): row.missing
-        for row in load
+        for row in rows
         if row.missing and not row.workload
     }
+
+
+def _unknown_if_figures_missing(
+    blueprint: Blueprint, rows: Iterable[Row], gaps: _MissingFigures
+) -> Iterator[Row]:
+    """Mark a met recovery as unknown while the hosts or the line that it needs lack figures."""
     for row in rows:
         missing: tuple[AnswerKey, ...] = ()
         if row.workload and row.status is Status.MET:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from facts.sections.machines import Machine as ListedMachine
+from facts.value_class import with_fields
 from knowledge.estate.blueprint.model import Cluster, Machine, Role, Workload
 from knowledge.guidance import figure
 
@@ -43,7 +44,9 @@ def on_own_array(workload: Workload, cluster: Cluster) -> Workload:
     if workload.direct_storage in ("", cluster.storage.array):
         return workload
     machines = (
-        replace(vm, size=replace(vm.size, direct=vm.size.shared)) if vm.role is Role.MEMBER else vm
+        with_fields(vm, size=with_fields(vm.size, direct=vm.size.shared))
+        if vm.role is Role.MEMBER
+        else vm
         for vm in workload.machines
     )
     return replace(workload, machines=tuple(machines))

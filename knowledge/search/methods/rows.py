@@ -110,6 +110,12 @@ class Method:
     preferred_to: Method | None = None
 
     @property
+    def is_required(self) -> bool:
+        """Whether a requirement asks for protection against its event."""
+        needs = self.workload.requirements if self.workload else ()
+        return self.need is Need.ONLY or any(need.event is self.event for need in needs)
+
+    @property
     def figures(self) -> tuple[Span | None, ...]:
         """Its own outage and its loss in seconds, where they are known and bounded."""
         built = self.workload

@@ -227,7 +227,7 @@ def _merit(method: Method, language: str) -> str:
     if len(limits) > 1:
         what = phrase("methods.both", language, first=limits[0], second=limits[1])
     what = what or phrase("methods.requirement", language)
-    if not _is_required(method):
+    if not method.is_required:
         return phrase("methods.need.not-asked", language)
     if method.lacks_sizes:
         return phrase("methods.lacks-sizes", language, what=what)
@@ -236,11 +236,6 @@ def _merit(method: Method, language: str) -> str:
     if limits:
         return phrase("methods.meets", language, what=what)
     return phrase(f"methods.no-limit.{method.event}", language)
-
-
-def _is_required(method: Method) -> bool:
-    needs = method.workload.requirements if method.workload else ()
-    return method.need is Need.ONLY or any(need.event is method.event for need in needs)
 
 
 def _objection_text(method: Method, reason: Reason, language: str) -> _Cited:

@@ -53,18 +53,18 @@ def architecture(variant: Variant, language: str) -> Iterator[str]:
     order = assessment_of(variant.advice).order
     for site in dict.fromkeys(item.site for item in order if item.on_hard_disks):
         yield phrase("proposals.builds.hard-disks", language, site=site)
-    alike: dict[tuple[str, str], list[str]] = {}
+    alike: dict[tuple[str, tuple[int, ...]], list[str]] = {}
     for workload in redeployed(variant):
         counts = Counter(vm.role for vm in workload.group_machines)
-        members = " + ".join(map(str, counts.values()))
+        members = tuple(counts.values())
         alike.setdefault((workload.deployment, members), []).append(workload.name)
     for (deployment, members), names in alike.items():
         yield phrase(
-            "proposals.builds.group.one" if members == "1" else "proposals.builds.group",
+            "proposals.builds.group.one" if members == (1,) else "proposals.builds.group",
             language,
             names=subjects_name(blueprint_of(variant.advice), names, language),
             deployment=answer_text(by_id("workload")["deployment"], deployment, language),
-            members=members,
+            members=" + ".join(map(str, members)),
         )
 
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Set
-from dataclasses import replace
 from functools import reduce
 from math import ceil
 
 from facts.once import Once
+from facts.value_class import with_fields
 from knowledge.estate.assessment.causes import Cause, Mechanism
 from knowledge.estate.assessment.model import TIMES, Measure, Row, Status
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Denial, Event
@@ -96,7 +96,7 @@ def with_denials(blueprint: Blueprint, rows: Iterable[Row]) -> Iterator[Row]:
             short = unreplicated.get(row.workload)
             if short and short.status.rank < result.status.rank:
                 achieved = None if short.status is Status.NOT_MET else row.achieved
-                result = replace(
+                result = with_fields(
                     result,
                     status=short.status,
                     reason=short.reason,
@@ -114,14 +114,14 @@ def lowered(row: Row, denial: Denial) -> Row:
     if denial.missing:
         status, reason = Status.UNKNOWN, Cause.ANSWER_MISSING
     if denial.leaves_no_data:
-        row = replace(row, achieved=None)  # Without its data, nothing comes back in any time.
+        row = with_fields(row, achieved=None)  # Without its data, nothing comes back in any time.
     elif row.status.rank <= status.rank:
         return row
     asked = (AnswerKey(denial.subject, denial.name, effect.asks),) if effect.asks else ()
     cited = {
         key: value for record in denial.records for key, value in guidance()[record].values.items()
     }
-    return replace(
+    return with_fields(
         row,
         status=status,
         reason=reason,

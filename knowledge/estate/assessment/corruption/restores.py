@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import cached_property, reduce
 from math import inf
 
 from facts.kinds.copy_kinds import CopyTrait
+from facts.value_class import with_fields
 from knowledge.estate.assessment.causes import Cause, Mechanism
 from knowledge.estate.assessment.checks.denials import Denials, lowered
 from knowledge.estate.assessment.checks.offsite import MAX_NAMED
@@ -125,17 +126,19 @@ class Restores:
         parts = self.parts(name, measure, limits.get(measure))
         own, row = parts[0], min(parts, key=_badness)
         if row is not own:
-            steps = tuple(replace(step, provider=row.workload) for step in row.chain)
-            row = replace(
+            steps = tuple(with_fields(step, provider=row.workload) for step in row.chain)
+            row = with_fields(
                 row,
                 reason=Cause.RESTORE_NEEDS_PROVIDER,
                 values=(("provider", row.workload),),
                 chain=steps,
             )
         missing = dict.fromkeys([*need.unknown, *(key for part in parts for key in part.missing)])
-        row = replace(row, workload=name, cluster=own.cluster, missing=tuple(missing)[:MAX_NAMED])
+        row = with_fields(
+            row, workload=name, cluster=own.cluster, missing=tuple(missing)[:MAX_NAMED]
+        )
         if need.unknown or row.status is Status.UNKNOWN:
-            return replace(
+            return with_fields(
                 row,
                 status=Status.UNKNOWN,
                 reason=Cause.FIGURE_MISSING,
@@ -145,7 +148,7 @@ class Restores:
             )
         if row.achieved and measure in TIMES:
             longest = max(part.achieved[1] for part in parts if part.achieved)
-            return replace(row, achieved=(row.achieved[0], longest))
+            return with_fields(row, achieved=(row.achieved[0], longest))
         return row
 
     def parts(self, name: str, measure: Measure, limit: int | None) -> list[Row]:
@@ -221,12 +224,12 @@ class Restores:
 def _denied(part: Row, denial: Denial) -> Row:
     """Lower a restore. The denial ends its chain, where the rows of dependants find it."""
     if denial.effect.loses_data and part.measure in TIMES and part.achieved and not denial.missing:
-        part = replace(part, achieved=(part.achieved[0], inf))
+        part = with_fields(part, achieved=(part.achieved[0], inf))
     row = lowered(part, denial)
     if row is part:
         return part
     step = Step(row.reason, denial.records[0], row.values)
-    return replace(row, chain=(*row.chain, step), missing=(*part.missing, *row.missing))
+    return with_fields(row, chain=(*row.chain, step), missing=(*part.missing, *row.missing))
 
 
 def _outage(slot: Slot, limit: int | None) -> Reading:
