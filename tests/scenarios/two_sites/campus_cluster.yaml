@@ -105,6 +105,40 @@
     absent_conflicts:
       - s2d-not-in-a-stretched-cluster with topology-page-has-an-s2d-stretch-cluster of Campus
 
+- name: Where the hosts also have an array, a pool that cannot span both rooms is set aside and fails nothing.
+  covers: [s2d-not-in-a-stretched-cluster]
+  design: |
+    sites:
+      - name: Old
+        host_release: 2022
+        host_edition: datacenter
+        host_count: 3
+        shared_storage: {s2d: yes, iscsi: yes}
+        s2d: {media: hdd-and-cache}
+        witness: {two_places: yes}
+        places: {replication: storage-replica}
+      - name: Large
+        host_release: 2025
+        host_edition: datacenter
+        host_count: 12
+        shared_storage: {s2d: yes, iscsi: yes}
+        witness: {two_places: yes}
+        places: {replication: array}
+    workloads:
+      - {name: ERP, site: Old, product: other}
+      - {name: CRM, site: Large, product: other}
+  expect:
+    decisions: {host_storage of Old: iscsi, host_storage of Large: iscsi}
+    verdicts: {s2d of host_storage of Old: not-supported, s2d of host_storage of Large: not-supported}
+    absent_findings:
+      - s2d-over-two-places of Old
+      - s2d-with-storage-replica of Old
+      - s2d-stretch-described of Old
+      - campus-with-hard-disks of Old
+      - campus-with-odd-hosts of Old
+      - campus-with-too-many-hosts of Large
+      - replication-without-arrays of Large
+
 - name: Hard disks, or three hosts over two rooms, make no campus cluster.
   covers: [campus-cluster-takes-flash, campus-cluster-has-as-many-hosts-in-each-room]
   design: |
