@@ -238,7 +238,7 @@ def _search(advice: Advice, goal: _Goal, target: Row, trials: int, *, confirm: b
 
     With ``confirm``, one that passes is tried again with all that is proposed after it.
     """
-    nearer = []
+    failed: list[tuple[Advice, tuple[Change, ...]]] = []
     queue: list[tuple[int, int, Changes]] = []
     serial, seen = count(), {target}
 
@@ -261,12 +261,11 @@ def _search(advice: Advice, goal: _Goal, target: Row, trials: int, *, confirm: b
             continue
         if left is None:
             return [Cure(tuple(changes.items()), drawbacks=goal.drawbacks(trial))]
-        if cure := goal.nearer(trial, tuple(changes.items())):
-            nearer.append(cure)
+        failed.append((trial, tuple(changes.items())))
         if left not in seen and left.status in MISSED:
             seen.add(left)
             extend(trial, left, changes)
-    return nearer
+    return [cure for trial, made in failed if (cure := goal.nearer(trial, made))]
 
 
 def trial_of(advice: Advice, changes: Changes) -> Advice:
