@@ -296,17 +296,18 @@ def _with_offer(advice: Advice, point: Point, decision: DecisionTaken, option: O
     if point.entity != "site":
         return whole()
     if decision.subject == "workload" and not is_small(advice):
-        workloads = blueprint_of(advice).workloads
-        names = {decision.name} | {
-            obstacle.name
-            for obstacle in obstacles(advice)
-            if obstacle.option == option.id
-            and obstacle.name in workloads
-            and workloads[obstacle.name].site == workloads[decision.name].site
-        }
+        site = blueprint_of(advice).workloads[decision.name].site
+        find = partial(_refused_at, advice, site, option.id)
+        names = {decision.name, *advice.once(f"refused {option.id} at {site}", find)}
         key = f"offered {point} to {sorted(names)}"
         return advice.once(key, partial(_on_excerpt, advice, names, point))
     return advice.once(f"offered {point}", whole)
+
+
+def _refused_at(advice: Advice, site: str, option: str) -> frozenset[str]:
+    workloads = blueprint_of(advice).workloads
+    refused = (obstacle.name for obstacle in obstacles(advice) if obstacle.option == option)
+    return frozenset(name for name in refused if name in workloads and workloads[name].site == site)
 
 
 def _on_excerpt(advice: Advice, names: set[str], point: Point) -> Advice:

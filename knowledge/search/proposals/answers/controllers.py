@@ -55,14 +55,15 @@ def with_running_controllers(design: Design) -> Design:
 def third_sites_to_serve(advice: Advice) -> set[str]:
     """The planned sites that get a controller so that their extended replicas can be used."""
     design = advice.design
-    if all(workload.answers.get(THIRD_COPY) != "yes" for workload in design.workloads):
-        return set()
-    sites = (design.site(name) for name, _ in without_directory(blueprint_of(advice)))
-    return {
+    open_sites = {
         site.name
-        for site in sites
+        for site in design.sites
         if are_to_be_bought(site) and is_blank(site.answers, LOCAL_CONTROLLER)
     }
+    is_extended = any(workload.answers.get(THIRD_COPY) == "yes" for workload in design.workloads)
+    if not (open_sites and is_extended):
+        return set()  # without planning a blueprint
+    return open_sites.intersection(name for name, _ in without_directory(blueprint_of(advice)))
 
 
 def _with_local_controllers(design: Design) -> Design:
