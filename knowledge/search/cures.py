@@ -116,7 +116,8 @@ def _by_answers(advice: Advice, row: Row) -> list[Cure]:
     elif row.workload and row.measure is Measure.SUPPORT:
         start = advice.once(f"sample of {row.cluster}", partial(_sample, advice, row.cluster))
     goal = _Goal(start, row, _ROW_KEY)
-    return _search(start, goal, row, trials, confirm=is_small(advice))
+    cure = _search(start, goal, row, trials, confirm=is_small(advice)) or goal.nearest_failure()
+    return [cure] if cure else []
 
 
 def _by_methods(uses: Sequence[MethodUse], target: Row, smallest: float) -> Iterator[Cure]:
@@ -125,13 +126,13 @@ def _by_methods(uses: Sequence[MethodUse], target: Row, smallest: float) -> Iter
         if use.effort >= smallest or not use.is_built_in(use.advice):
             continue
         goal = _Goal(use.table.base, target, partial(_before_division, use), use.is_built_in)
-        for found in _completed(use.advice, goal, confirm=not use.table.on_excerpt):
-            cure = replace(found, method=use)
-            if cure.concedes or use.names_new_site(cure.changes):
-                continue
-            if cure.effort < smallest:
-                smallest = cure.effort
-                yield cure
+        found = _completed(use.advice, goal, confirm=not use.table.on_excerpt)
+        if found is None or use.names_new_site(found.changes):
+            continue
+        cure = replace(found, method=use)
+        if cure.effort < smallest:
+            smallest = cure.effort
+            yield cure
 
 
 def _before_division(use: MethodUse, row: Row) -> Hashable:
@@ -145,14 +146,14 @@ def _before_division(use: MethodUse, row: Row) -> Hashable:
     )
 
 
-def _completed(start: Advice, goal: _Goal, *, confirm: bool) -> list[Cure]:
+def _completed(start: Advice, goal: _Goal, *, confirm: bool) -> Cure | None:
     """Return what a rebuilt design still needs to reach a goal, which may be nothing."""
     left = goal.still_missed(start)
     if left is None:
         reaches = next((row.achieved for row in goal.rows_in(start)), None)
-        return [Cure((), reaches=reaches, drawbacks=goal.drawbacks(start))]
+        return Cure((), reaches=reaches, drawbacks=goal.drawbacks(start))
     if left.status not in MISSED:
-        return []
+        return None
     return _search(start, goal, left, _MAX_FURTHER_TRIALS, confirm=confirm)
 
 
@@ -204,11 +205,8 @@ def _joining(advice: Advice, target: Row) -> Iterator[Cure]:
         return
     for joined in one_cluster_for(advice, target.workload):
         goal, trial = _Goal(advice, target, _across_sites), joined.variant.advice
-        cures = [cure for cure in _completed(trial, goal, confirm=False) if not cure.concedes]
-        if cures:
-            yield replace(cures[0], one_cluster=joined)
-        elif nearer := goal.nearer(trial, ()):
-            yield replace(nearer, one_cluster=joined)
+        if cure := _completed(trial, goal, confirm=False) or goal.nearer(trial, ()):
+            yield replace(cure, one_cluster=joined)
 
 
 def _across_sites(row: Row) -> Hashable:
@@ -233,12 +231,11 @@ def _untried(advice: Advice, row: Row) -> Iterator[Changes]:
             yield new
 
 
-def _search(advice: Advice, goal: _Goal, target: Row, trials: int, *, confirm: bool) -> list[Cure]:
-    """The cheapest remedies for ``target`` that reach the goal; else those that come nearer.
+def _search(advice: Advice, goal: _Goal, target: Row, trials: int, *, confirm: bool) -> Cure | None:
+    """The cheapest remedies for ``target`` that reach the goal, which keeps those that fail.
 
     With ``confirm``, one that passes is tried again with all that is proposed after it.
     """
-    failed: list[tuple[Advice, tuple[Change, ...]]] = []
     queue: list[tuple[int, int, Changes]] = []
     serial, seen = count(), {target}
 
@@ -260,12 +257,12 @@ def _search(advice: Advice, goal: _Goal, target: Row, trials: int, *, confirm: b
         if not goal.admits(trial):
             continue
         if left is None:
-            return [Cure(tuple(changes.items()), drawbacks=goal.drawbacks(trial))]
-        failed.append((trial, tuple(changes.items())))
+            return Cure(tuple(changes.items()), drawbacks=goal.drawbacks(trial))
+        goal.failures.append((trial, tuple(changes.items())))
         if left not in seen and left.status in MISSED:
             seen.add(left)
             extend(trial, left, changes)
-    return [cure for trial, made in failed if (cure := goal.nearer(trial, made))]
+    return None
 
 
 def trial_of(advice: Advice, changes: Changes) -> Advice:
@@ -301,7 +298,7 @@ def _worse_than_in(advice: Advice, key: Callable[[Row], Hashable]) -> Callable[[
 class _Goal:
     """A row that is to be met while nothing else gets worse; ``key`` finds rows again.
 
-    Only the designs that it ``admits`` count.
+    Only the designs that it ``admits`` count. ``failures`` are the trials that did not reach it.
     """
 
     def __init__(
@@ -312,6 +309,7 @@ class _Goal:
         admits: Callable[[Advice], bool] = lambda _: True,
     ) -> None:
         self._target, self._key, self.admits = target, key, admits
+        self.failures: list[tuple[Advice, tuple[Change, ...]]] = []
         self._is_worse = _worse_than_in(advice, key)
         self._known = advice.once("firm warnings", partial(_ids_of_warnings, advice))
 
@@ -333,6 +331,16 @@ class _Goal:
                 return row
         rows = assessment_of(trial).rows
         return next((row for row in rows if row.status in MISSED and self._is_worse(row)), None)
+
+    def nearest_failure(self) -> Cure | None:
+        """The failed changes that need the smallest concession."""
+        failures = sorted(self.failures, key=lambda failure: self._longest_time(failure[0]))
+        cures = (self.nearer(trial, changes) for trial, changes in failures)
+        return next(filter(None, cures), None)
+
+    def _longest_time(self, trial: Advice) -> float:
+        achieved = next((row.achieved for row in self.rows_in(trial)), None)
+        return achieved[1] if achieved else inf
 
     def nearer(self, trial: Advice, changes: tuple[Change, ...]) -> Cure | None:
         """The changes with the limit that they meet, if that is below what is met at present."""
