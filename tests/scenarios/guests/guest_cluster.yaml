@@ -216,4 +216,4 @@
       - {name: TILL, site: Shop, product: other, instances: 2, shares_load: yes, survive: {host: no}}
   expect:
     tasks: [set-anti-affinity of ERP, place-machines-by-hand of TILL]
-    absent_tasks: [set-anti-affinity of JOBS, place-machines-by-hand of JOBS]
+    absent_tasks: [set-anti-affinity of JOBS, place-machines-by-hand of JOBS, place-machines-by-hand of ERP]

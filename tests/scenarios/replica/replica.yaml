@@ -238,3 +238,15 @@
     decisions: {second_copy of APP: storage-replica}
     findings: [recovery-site-of-one-host of APP]
     not_applied: [one-recovery-host-has-no-reserve of LOCAL]
+
+- name: One host that receives volumes from an array has no reserve either.
+  covers: [one-recovery-host-has-no-reserve]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}}
+      - {name: Sub, role: dr, host_release: 2022, host_count: 1, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: APP, site: Main, product: other, survive: {site: yes}, second_copy: {site: Sub}, wishes: {second_copy: array-replication}}
+  expect:
+    decisions: {second_copy of APP: array-replication}
+    findings: [recovery-site-of-one-host of APP]

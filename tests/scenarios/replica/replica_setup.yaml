@@ -281,3 +281,17 @@
   expect:
     decisions: {second_copy of APP: unknown}
     verdicts: {hyper-v-replica of second_copy of APP: not-supported..recommended}
+
+- name: Older hosts may not start a VM that is restored to them.
+  covers: [replica-host-runs-the-machine-version]
+  design: |
+    sites:
+      - {name: S25, host_release: 2025, host_count: 2, shared_storage: {fc-san: yes}, offsite: {backup: yes}}
+      - {name: S22, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}, offsite: {backup: yes}}
+      - {name: S12R2, role: dr, host_release: 2012R2, host_count: 1}
+    workloads:
+      - {name: RESTORED, site: S25, product: other, survive: {site: yes}, second_copy: {site: S22}, disaster: {loss: 1 d, outage: 3 d}, wishes: {second_copy: backup-restore}}
+      - {name: FAR, site: S22, product: other, survive: {site: yes}, second_copy: {site: S12R2}, disaster: {loss: 1 d, outage: 3 d}, wishes: {second_copy: backup-restore}}
+  expect:
+    decisions: {second_copy of RESTORED: backup-restore, second_copy of FAR: backup-restore}
+    findings: [replica-on-an-older-release of RESTORED, replica-on-an-older-release of FAR]

@@ -79,3 +79,17 @@
     severities: {product-rules-out-copied-machines of MAIL: warning, copied-machines-unconfirmed of AG: warning}
     findings: [copied-machines-unconfirmed of POOL]
     absent_findings: [copied-machines-unconfirmed of DB, product-rules-out-copied-machines of AG]
+
+- name: A product that leaves out shared disks asks no cluster of its target, and may leave out raw disks too.
+  covers: [vendor-replication-leaves-out-disks]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}
+      - {name: Small, host_release: 2025, host_count: 1}
+    workloads:
+      - {name: SET, site: Main, product: file-server, deployment: clustered, guest_storage: {vhd-set: yes}, survive: {site: yes}, second_copy: {site: Small, shared_disks: no}, wishes: {second_copy: vendor-replication}}
+      - {name: RAW, site: Main, product: other, survive: {site: yes}, second_copy: {site: Small}, wishes: {second_copy: vendor-replication}, machines: "name,processors,memory_gb,disk_gb,obstacles\nVM1,2,16,100,raw-disk\n"}
+  expect:
+    decisions: {second_copy of RAW: vendor-replication}
+    findings: [raw-disks-not-copied of RAW]
+    not_applied: [vendor_replication_brings_a_shared_disk_to_hosts_without_a_cluster of SET]

@@ -185,3 +185,30 @@
       - directory-backed-up-too-seldom of DC2
       - directory-backed-up-too-seldom of WEB
       - iscsi-disks-not-in-host-backup of DC2
+
+- name: What holds for a shared VHDX on 2012 R2 is not said of later hosts, which have a reason of their own.
+  covers: [guest-storage-shared-vhdx]
+  design: |
+    sites:
+      - {name: Old, host_release: 2012R2, host_count: 3, shared_storage: {fc-san: yes}}
+      - {name: New, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: OLD, site: Old, product: file-server, deployment: clustered, guest_storage: {shared-vhdx: yes}, shared_data_backup: from-host}
+      - {name: NEW, site: New, product: file-server, deployment: clustered, guest_storage: {shared-vhdx: yes}, shared_data_backup: from-host}
+  expect:
+    findings: [shared-data-not-in-host-backup of OLD, shared-data-not-in-host-backup of NEW]
+    not_applied: [shared_vhdx_of_2012_r2_is_not_backed_up_from_the_host of NEW]
+
+- name: Site Recovery may miss iSCSI disks only where guests use iSCSI.
+  covers: [site-recovery-takes-virtual-disks]
+  design: |
+    sites:
+      - {name: Lab, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}, guests_use_iscsi: yes, offsite: {azure: yes}}
+      - {name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}, guests_use_iscsi: no, offsite: {azure: yes}}
+    workloads:
+      - {name: MAYBE, site: Lab, product: other, survive: {site: yes}, wishes: {second_copy: azure-site-recovery}}
+      - {name: PLAIN, site: Main, product: other, survive: {site: yes}, wishes: {second_copy: azure-site-recovery}}
+  expect:
+    decisions: {second_copy of MAYBE: azure-site-recovery, second_copy of PLAIN: azure-site-recovery}
+    findings: [iscsi-disks-not-copied of MAYBE]
+    absent_findings: [iscsi-disks-not-copied of PLAIN]

@@ -38,3 +38,19 @@
       - {name: APP, site: Main, product: other}
   expect:
     findings: [s2d-beside-a-san of Main]
+
+- name: Three copies fit on three hosts; with two copies, an arbiter inside the cluster is warned of.
+  covers: [virtual-san-needs-its-arbiter-outside]
+  design: |
+    sites:
+      - {name: Three, host_release: 2025, host_count: 3, virtual_san: {arbiter: outside, copies: 3}}
+      - {name: Two, host_release: 2025, host_count: 2, virtual_san: {arbiter: same-cluster, copies: 2}}
+    workloads:
+      - {name: A, site: Three, product: other}
+      - {name: B, site: Two, product: other}
+  expect:
+    decisions: {host_storage of Three: virtual-san}
+    findings: [arbiter-beside-a-copy of Two]
+    severities: {arbiter-beside-a-copy of Two: warning}
+    tasks: [add-shared-volumes of Three]
+    absent_findings: [more-copies-than-hosts of Three]

@@ -35,6 +35,7 @@
     findings: [active-arrays-unconfirmed of Sas]
     severities: {active-arrays-unconfirmed of Sas: warning, active-arrays-unconfirmed of Share: warning}
     absent_findings: [active-arrays-unconfirmed of Fibre, active-arrays-unconfirmed of Virtual]
+    tasks: [set-up-active-arrays of Share]
     absent_tasks: [set-up-active-arrays of Virtual]
 
 - name: Arrays replicate neither a pool nor a virtual SAN, and an array beside the pool is taken instead.
