@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import OrderedDict, deque
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 
 from facts.design import Design
 from facts.question_bank import UNKNOWN, Value
@@ -51,7 +52,11 @@ def worse_than(rows: Iterable[Row], key: Callable[[Row], Hashable]) -> Callable[
     ranks: dict[Hashable, int] = {}
     for row in rows:
         ranks[key(row)] = min(row.status.rank, ranks.get(key(row), row.status.rank))
-    return lambda row: row.status.rank < ranks.get(key(row), Status.MET.rank)
+    return partial(_is_worse, ranks, key)  # no closure, since an advice that keeps it is pickled
+
+
+def _is_worse(ranks: Mapping[Hashable, int], key: Callable[[Row], Hashable], row: Row) -> bool:
+    return row.status.rank < ranks.get(key(row), Status.MET.rank)
 
 
 def is_small(advice: Advice) -> bool:
