@@ -124,11 +124,19 @@
         shared_storage: {s2d: yes, iscsi: yes}
         witness: {two_places: yes}
         places: {replication: array}
+      - name: Fibre
+        host_release: 2025
+        host_edition: datacenter
+        host_count: 3
+        shared_storage: {s2d: yes, fc-san: yes}
+        witness: {two_places: yes}
+        places: {replication: array}
     workloads:
       - {name: ERP, site: Old, product: other}
       - {name: CRM, site: Large, product: other}
+      - {name: WEB, site: Fibre, product: other}
   expect:
-    decisions: {host_storage of Old: iscsi, host_storage of Large: iscsi}
+    decisions: {host_storage of Old: iscsi, host_storage of Large: iscsi, host_storage of Fibre: fc-san}
     verdicts: {s2d of host_storage of Old: not-supported, s2d of host_storage of Large: not-supported}
     absent_findings:
       - s2d-over-two-places of Old
@@ -136,6 +144,7 @@
       - s2d-stretch-described of Old
       - campus-with-hard-disks of Old
       - campus-with-odd-hosts of Old
+      - campus-with-odd-hosts of Fibre
       - campus-with-too-many-hosts of Large
       - replication-without-arrays of Large
 
