@@ -14,17 +14,21 @@ from screens.session.design_edits import Place
 
 _TARGET, _COUNT, _NEEDS_FULL_RUN = "jump", "jumps", "jump-elsewhere"
 
-# Streamlit renders the page piece by piece, so the script waits for the field. Each jump is made
-# only once, although every click renders the page again. A field moves while its expander
-# unfolds, so the script also waits until its position is stable.
+# Streamlit renders the page piece by piece, so the script waits for the field, until the user does
+# something else. Each jump is made only once, although every click renders the page again. A field
+# moves while its expander unfolds, so the script also waits until its position is stable.
 _SCRIPT = """
 const WHERE = "summary, input, textarea, [role=radio], button:not([aria-label])";
 let done = "";
+let timer;
+const giveUp = () => clearTimeout(timer);
+addEventListener("pointerdown", giveUp, true);
+addEventListener("keydown", giveUp, true);
 export default function (component) {
   const { target, once } = component.data;
   if (once === done) return;
   done = once;
-  const end = Date.now() + 5000;
+  giveUp();
   let before = null;
   const step = () => {
     const element = document.querySelector("." + CSS.escape(target));
@@ -41,7 +45,7 @@ export default function (component) {
       return;
     }
     before = field ? top : null;
-    if (Date.now() < end) setTimeout(step, 100);
+    timer = setTimeout(step, 100);
   };
   step();
 }
