@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from facts.kinds.storage_kinds import StorageTrait, storage_with
-from knowledge.decisions import BY_STORAGE_REPLICA, About
+from knowledge.decisions import BY_STORAGE_REPLICA, NO_USABLE_STORAGE, About
 from knowledge.rules import (
     NO,
     YES,
@@ -29,7 +28,6 @@ _FROM = FromRecord("campus-cluster-from-2025", "from_release")
 _FOUR = FromRecord("campus-volumes-keep-four-copies", "hosts")
 _BY_STORAGE_REPLICA = one_of(*BY_STORAGE_REPLICA)
 _IN_TWO_PLACES: dict[str, Predicate] = {"shared_storage_s2d": YES, "witness_two_places": YES}
-_NO_ARRAY_INSTEAD = {"host_storage_chosen": unlike(*storage_with(StorageTrait.ARRAY))}
 _CAMPUS: dict[str, Predicate] = {
     "host_storage_chosen": one_of("s2d"),
     "witness_two_places": YES,
@@ -70,7 +68,7 @@ _REFUSALS: tuple[tuple[str, dict[str, Predicate], str, str], ...] = (
         _ROOMS,
     ),
 )
-"""Rule, condition, the finding that reports it unless an array is built instead, and record."""
+"""Rule, condition, the finding that reports it where no other storage is left, and record."""
 
 POSSIBLE = (
     *in_stage(
@@ -90,15 +88,25 @@ POSSIBLE = (
         *(
             rule(
                 f"{name}_at_the_site",
-                when(**_IN_TWO_PLACES, **_NO_ARRAY_INSTEAD, **condition),
+                when(**_IN_TWO_PLACES, **NO_USABLE_STORAGE, **condition),
                 then=Finding(id=finding, severity=CRITICAL),
                 cites=record,
             )
             for name, condition, finding, record in _REFUSALS
         ),
         rule(
+            "storage_replica_does_not_stretch_s2d_beside_a_virtual_san",
+            when(
+                places_replication=_BY_STORAGE_REPLICA,
+                shared_storage_virtual_san=YES,
+                **_IN_TWO_PLACES,
+            ),
+            then=Finding(id="s2d-with-storage-replica", severity=CRITICAL),
+            cites="s2d-not-in-a-stretched-cluster",
+        ),
+        rule(
             "topology_page_stretches_s2d",
-            when(places_replication=_BY_STORAGE_REPLICA, **_IN_TWO_PLACES, **_NO_ARRAY_INSTEAD),
+            when(places_replication=_BY_STORAGE_REPLICA, **_IN_TWO_PLACES, **NO_USABLE_STORAGE),
             then=Finding(id="s2d-stretch-described", severity=INFO),
             cites="topology-page-has-an-s2d-stretch-cluster",
         ),

@@ -148,6 +148,24 @@
       - campus-with-too-many-hosts of Large
       - replication-without-arrays of Large
 
+- name: A virtual SAN beside the pool does not take over a stated Storage Replica, so the refusal stands.
+  covers: [s2d-not-in-a-stretched-cluster]
+  design: |
+    sites:
+      - name: Metro
+        host_release: 2025
+        host_edition: datacenter
+        host_count: 4
+        shared_storage: {s2d: yes, virtual-san: yes}
+        witness: {two_places: yes}
+        places: {replication: storage-replica}
+    workloads:
+      - {name: ERP, site: Metro, product: other}
+  expect:
+    decisions: {host_storage of Metro: virtual-san}
+    findings: [s2d-with-storage-replica of Metro]
+    severities: {s2d-with-storage-replica of Metro: critical}
+
 - name: Hard disks, or three hosts over two rooms, make no campus cluster.
   covers: [campus-cluster-takes-flash, campus-cluster-has-as-many-hosts-in-each-room]
   design: |
