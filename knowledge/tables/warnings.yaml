@@ -144,6 +144,7 @@
     s2d-over-two-places: {nothing: refusal}
     s2d-with-storage-replica: {nothing: refusal}
     replication-without-arrays: {nothing: refusal}
+    virtual-san-with-storage-replica: {nothing: refusal}
     campus-with-hard-disks: {nothing: refusal}
     campus-with-odd-hosts: {nothing: refusal}
     campus-with-too-many-hosts: {nothing: refusal}

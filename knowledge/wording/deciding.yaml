@@ -218,6 +218,7 @@ matter.campus-with-too-many-hosts: *too-many-nodes
 matter.places-too-far-apart: {en: "Is a faster link between the locations available for {whom}?", ja: "{whom}の、設置場所間の低遅延の回線の確保"}
 matter.s2d-with-storage-replica: &s2d-with-storage-replica {en: "Choose other storage for {whom}?", ja: "{whom}のストレージ構成の見直し"}
 matter.replication-without-arrays: *s2d-with-storage-replica
+matter.virtual-san-with-storage-replica: *s2d-with-storage-replica
 matter.campus-with-hard-disks: *s2d-with-storage-replica
 matter.spaces-on-shared-sas: *s2d-with-storage-replica
 matter.sofs-on-the-same-hosts: *s2d-with-storage-replica

@@ -95,16 +95,6 @@ POSSIBLE = (
             for name, condition, finding, record in _REFUSALS
         ),
         rule(
-            "storage_replica_does_not_stretch_s2d_beside_a_virtual_san",
-            when(
-                places_replication=_BY_STORAGE_REPLICA,
-                shared_storage_virtual_san=YES,
-                **_IN_TWO_PLACES,
-            ),
-            then=Finding(id="s2d-with-storage-replica", severity=CRITICAL),
-            cites="s2d-not-in-a-stretched-cluster",
-        ),
-        rule(
             "topology_page_stretches_s2d",
             when(places_replication=_BY_STORAGE_REPLICA, **_IN_TWO_PLACES, **NO_USABLE_STORAGE),
             then=Finding(id="s2d-stretch-described", severity=INFO),

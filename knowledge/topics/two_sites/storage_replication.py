@@ -12,6 +12,7 @@ from knowledge.decisions import (
     BY_ARRAYS,
     BY_STORAGE_REPLICA,
     NO_USABLE_STORAGE,
+    VIRTUAL_SANS,
     About,
 )
 from knowledge.rules import (
@@ -42,6 +43,10 @@ from knowledge.terms import (
 )
 
 _STRETCHED: dict[str, Predicate] = {"host_cluster_chosen": YES, "witness_two_places": YES}
+_STORAGE_REPLICA_MIRRORS: dict[str, Predicate] = {
+    "places_replication": one_of(*BY_STORAGE_REPLICA),
+    "witness_two_places": YES,
+}
 _BY_STORAGE_REPLICA: dict[str, Predicate] = {
     "places_replication": one_of(*BY_STORAGE_REPLICA),
     **_STRETCHED,
@@ -138,34 +143,58 @@ _FLAWS: tuple[tuple[str, str, str, str, Verdict, dict[str, Predicate]], ...] = (
 )
 """Name, record, finding and its severity, level of the objection, conditions."""
 
+_MISFITS: tuple[tuple[str, str, dict[str, Predicate], str, str], ...] = (
+    *(
+        (
+            f"arrays_do_not_replicate_{field_of(kind)}",
+            kind,
+            _ARRAYS_MIRROR,
+            "replication-without-arrays",
+            "array-replication-needs-arrays",
+        )
+        for kind in _IN_HOSTS
+    ),
+    *(
+        (
+            f"storage_replica_does_not_stretch_{field_of(kind)}",
+            kind,
+            _STORAGE_REPLICA_MIRRORS,
+            "virtual-san-with-storage-replica",
+            "virtual-san-is-one-set-of-disks",
+        )
+        for kind in VIRTUAL_SANS
+    ),
+)
+"""Rule, kind of storage, the replication that cannot copy it, finding and record."""
 
-def _site_has(kind: str) -> str:
-    return f"shared_storage_{field_of(kind)}"
+
+def _site_has(kind: str) -> dict[str, Predicate]:
+    return {f"shared_storage_{field_of(kind)}": YES}
 
 
-WITHOUT_ARRAYS = (
+NOT_REPLICATED = (
     *in_stage(
         Stage.GROUND_SITE,
         *(
             rule(
-                f"arrays_do_not_replicate_{field_of(kind)}",
-                when(**{_site_has(kind): YES}, **_ARRAYS_MIRROR),
+                name,
+                when(**_site_has(kind), **replication),
                 then=About("host_storage", kind).objection(NOT_SUPPORTED),
-                cites="array-replication-needs-arrays",
+                cites=record,
             )
-            for kind in _IN_HOSTS
+            for name, kind, replication, _, record in _MISFITS
         ),
     ),
     *in_stage(
         Stage.LAYOUT,
         *(
             rule(
-                f"no_arrays_stand_beside_{field_of(kind)}",
-                when(**{_site_has(kind): YES}, **NO_USABLE_STORAGE, **_ARRAYS_MIRROR),
-                then=Finding(id="replication-without-arrays", severity=CRITICAL),
-                cites="array-replication-needs-arrays",
+                f"{name}_at_the_site",
+                when(**_site_has(kind), **NO_USABLE_STORAGE, **replication),
+                then=Finding(id=finding, severity=CRITICAL),
+                cites=record,
             )
-            for kind in _IN_HOSTS
+            for name, kind, replication, finding, record in _MISFITS
         ),
     ),
 )
@@ -283,4 +312,4 @@ SETTING_UP = in_stage(
     ),
 )
 
-RULES = (*WITHOUT_ARRAYS, *OF_THE_SITE, *OF_A_COPY, *SETTING_UP)
+RULES = (*NOT_REPLICATED, *OF_THE_SITE, *OF_A_COPY, *SETTING_UP)

@@ -126,6 +126,17 @@
   certainty: implied
   checked: 2026-12-29
 
+- id: virtual-san-is-one-set-of-disks
+  en: >-
+    Storage Replica cannot stretch a cluster on one virtual SAN. It needs a set of shared disks for each location that
+    only the hosts there can reach. A separate virtual SAN in each location is not judged.
+  ja: 1 つの仮想 SAN では、記憶域レプリカによるストレッチ クラスターを構成できない。場所ごとに、その場所のホストだけに接続する共有ディスクが必要なためである。場所ごとに別の仮想 SAN を置く構成は、判定の対象外である。
+  sources:
+    - {id: stretch-cluster-shared-storage, section: Prerequisites}
+  strength: required
+  certainty: implied
+  checked: 2026-12-29
+
 - id: file-server-in-a-stretched-cluster
   en: >-
     A Scale-Out File Server in a stretched cluster with Storage Replica is possible but not recommended, because hosts

@@ -59,6 +59,10 @@ finding.replication-without-arrays:
   name: {en: Replication by storage systems without a storage system, ja: ストレージ装置のない構成での筐体間ミラー}
   en: Storage systems are to replicate the VMs, but the site has none. Put the VMs on a storage system in each location, or drop the replication and span both with one S2D pool (a campus cluster on Windows Server 2025).
   ja: 筐体間ミラーが指定されているが、このサイトにはストレージ装置がない。それぞれの場所にストレージ装置を置いて仮想マシンを格納するか、レプリケーションをやめて、1 つの S2D プールを 2 か所にまたがって構成する (Windows Server 2025 のキャンパス クラスター)。
+finding.virtual-san-with-storage-replica:
+  name: {en: Storage Replica on a virtual SAN, ja: 仮想 SAN での記憶域レプリカ}
+  en: Storage Replica needs separate shared disks in each location, but the site has only one virtual SAN. Put the VMs on a storage system in each location, or drop Storage Replica and ask the vendor whether the virtual SAN can span both.
+  ja: 記憶域レプリカには場所ごとに別の共有ディスクが必要であるが、このサイトの仮想 SAN は 1 つだけである。それぞれの場所にストレージ装置を置いて仮想マシンを格納するか、記憶域レプリカをやめて、仮想 SAN を 2 か所にまたがって構成できるかをベンダーに確認する。
 finding.s2d-stretch-described:
   name: {en: Stretched cluster with Storage Spaces Direct in Microsoft's overview, ja: Microsoft の文書に記載された S2D のストレッチ クラスター}
   en: Microsoft's overview of topologies describes this configuration but names no release. Ask Microsoft whether it is supported before buying anything.

@@ -3,7 +3,6 @@
 import pytest
 
 from documents.report import in_one
-from documents.summaries.design_check import design_check
 from facts.design_file import parse
 from hyperv_ha_advisor.api import assess
 
@@ -100,12 +99,10 @@ def test_storage_in_the_hosts_gets_no_arbiter_and_the_report_says_why(kind):
     )
 
 
-def test_storage_replica_is_set_aside_for_a_virtual_san():
+def test_storage_replica_on_a_virtual_san_is_not_met_and_the_report_says_why():
     text = DESIGN.replace("iscsi", "virtual-san").replace(", arbiter: ARBITER", "")
     text = text.replace("WITNESS", "cloud").replace("PRODUCT", "product: other")
-    advice = assess(parse(text.replace("array-active", "storage-replica")).design).advice
-    report, check = in_one(advice, "en"), design_check(advice, "design.yaml", (), "en")
-    label = "Storage replication between the locations"
-    assert f"| {label} |" not in report
-    assert f"{label}: “" in report
-    assert f"{label}: “" in check
+    result = assess(parse(text.replace("array-active", "storage-replica")).design)
+    assert (result.status, row_of(result, "rto").status) == ("not-met", "not-met")
+    report = in_one(result.advice, "en")
+    assert "Storage Replica cannot stretch a cluster on one virtual SAN" in report

@@ -11,7 +11,8 @@ from knowledge.estate.assessment.ordering.parts import FOR_FILE_SERVER
 
 ARRAYS = storage_with(StorageTrait.ARRAY)
 BY_ARRAYS = ("array", "array-active", "array-asynchronous")
-REPLICATIONS = ("none", *BY_ARRAYS, "storage-replica", "storage-replica-asynchronous")
+BY_STORAGE_REPLICA = ("storage-replica", "storage-replica-asynchronous")
+REPLICATIONS = ("none", *BY_ARRAYS, *BY_STORAGE_REPLICA)
 
 
 def assessed(site, requirement):
@@ -120,8 +121,11 @@ def test_a_location_is_survived_only_by_a_replication_that_the_storage_has(kind,
         assert not survives_a_location(result)
     elif replication == "array":
         assert (survives_a_location(result), result.status) == (True, "met")
-    refused = "replication-without-arrays" in {finding.id for finding in result.advice.findings}
+    found = {finding.id for finding in result.advice.findings}
+    refused = "replication-without-arrays" in found
     assert refused == (kind not in ARRAYS and replication in BY_ARRAYS)
+    refused = bool(found & {"s2d-with-storage-replica", "virtual-san-with-storage-replica"})
+    assert refused == (kind not in ARRAYS and replication in BY_STORAGE_REPLICA)
 
 
 @pytest.mark.sweep
@@ -168,6 +172,21 @@ def test_storage_replica_between_arrays_is_met_beside_a_pool_that_it_cannot_stre
     result = stretched_site("s2d: yes, iscsi: yes", "storage-replica")
     built = result.assessment.blueprint.clusters_at("Main")[0].storage
     assert (built.kind, built.replication, result.status) == ("iscsi", "storage-replica", "met")
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("array", ["fc-san", "iscsi"])
+@pytest.mark.parametrize("replication", [*BY_ARRAYS, *BY_STORAGE_REPLICA])
+@pytest.mark.parametrize("wished", [False, True])
+def test_a_stated_replication_is_built_on_the_array_whatever_else_is_offered(
+    array, replication, wished
+):
+    offered = ", ".join(f"{kind}: yes" for kind in storage_kinds() if kind not in ARRAYS)
+    more = f"wishes: {{host_storage: {array}}}" if wished else ""
+    result = stretched_site(f"{offered}, {array}: yes", replication, more=more)
+    built = result.assessment.blueprint.clusters_at("Main")[0].storage
+    assert (built.kind, built.replication) == (array, replication)
+    assert verdicts(result) == verdicts(stretched_site(f"{array}: yes", replication, more=more))
 
 
 NO_CAMPUS = [

@@ -148,23 +148,40 @@
       - campus-with-too-many-hosts of Large
       - replication-without-arrays of Large
 
-- name: A virtual SAN beside the pool does not take over a stated Storage Replica, so the refusal stands.
-  covers: [s2d-not-in-a-stretched-cluster]
+- name: Storage Replica stretches neither a pool nor a virtual SAN, and an array beside them is taken instead.
+  covers: [s2d-not-in-a-stretched-cluster, virtual-san-is-one-set-of-disks]
   design: |
     sites:
-      - name: Metro
-        host_release: 2025
-        host_edition: datacenter
-        host_count: 4
-        shared_storage: {s2d: yes, virtual-san: yes}
-        witness: {two_places: yes}
-        places: {replication: storage-replica}
+      - {name: Metro, host_release: 2025, host_edition: datacenter, host_count: 4,
+         shared_storage: {s2d: yes, virtual-san: yes},
+         witness: {two_places: yes}, places: {replication: storage-replica}}
+      - {name: Virtual, host_release: 2025, host_edition: datacenter, host_count: 2,
+         shared_storage: {virtual-san: yes},
+         witness: {two_places: yes}, places: {replication: storage-replica-asynchronous}}
+      - {name: Fibre, host_release: 2025, host_edition: datacenter, host_count: 4,
+         shared_storage: {s2d: yes, virtual-san: yes, fc-san: yes},
+         witness: {two_places: yes}, places: {replication: storage-replica}}
+      - {name: Mirror, host_release: 2025, host_edition: datacenter, host_count: 2,
+         shared_storage: {virtual-san: yes}, witness: {two_places: yes}, places: {replication: none}}
     workloads:
       - {name: ERP, site: Metro, product: other}
+      - {name: CRM, site: Virtual, product: other}
+      - {name: WEB, site: Fibre, product: other}
+      - {name: Mail, site: Mirror, product: other}
   expect:
-    decisions: {host_storage of Metro: virtual-san}
-    findings: [s2d-with-storage-replica of Metro]
-    severities: {s2d-with-storage-replica of Metro: critical}
+    decisions: {host_storage of Fibre: fc-san, host_storage of Mirror: virtual-san}
+    verdicts:
+      virtual-san of host_storage of Virtual: not-supported
+      virtual-san of host_storage of Fibre: not-supported
+    findings:
+      - s2d-with-storage-replica of Metro
+      - virtual-san-with-storage-replica of Metro
+      - virtual-san-with-storage-replica of Virtual
+    severities: {s2d-with-storage-replica of Metro: critical, virtual-san-with-storage-replica of Virtual: critical}
+    absent_findings:
+      - s2d-with-storage-replica of Fibre
+      - virtual-san-with-storage-replica of Fibre
+      - virtual-san-with-storage-replica of Mirror
 
 - name: Hard disks, or three hosts over two rooms, make no campus cluster.
   covers: [campus-cluster-takes-flash, campus-cluster-has-as-many-hosts-in-each-room]
