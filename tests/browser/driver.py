@@ -157,7 +157,10 @@ def confirm_offer(page: Page) -> None:
 def unfold(page: Page, key: str) -> Locator:
     """Open a part that is closed, and what it is."""
     part = widget(page, key)
-    part.locator("summary").first.click()
+    summary = part.locator("summary").first
+    summary.scroll_into_view_if_needed()
+    at_rest(page)  # the part around it may still be unfolding
+    summary.click()
     settle(page)
     return part
 
