@@ -45,7 +45,7 @@ def embedded(advice: Advice, language: str, *, appendices: bool = False) -> Illu
     They are PNG, since markdown-it refuses SVG in such an address. A file that would be too large
     to send shows fewer pages of each view, and says where the others are.
     """
-    png, max_pages = cache(_png), MAX_PAGES
+    png, max_pages = cache(_small_png), MAX_PAGES
     while True:
         canvases = canvases_of(advice, language, max_pages)
         drawings = _Drawings(canvases, lambda name, _: Reference(f"picture-{name}"))
@@ -80,7 +80,7 @@ def linked(advice: Advice, language: str, stem: str, *, appendices: bool = False
     text = _text(advice, language, drawings, appendices=appendices)
     files = {}
     for address, dot in drawings.shown.items():
-        picture = render(dot, "svg") if lacks_glyphs(dot) else _png(dot)
+        picture = render(dot, "svg" if lacks_glyphs(dot) else "png")
         if picture is None:
             plain = with_mermaid(advice, language, appendices=appendices)
             return replace(plain, obstacle="native.drawings")
@@ -121,8 +121,8 @@ def _text(advice: Advice, language: str, drawings: Mapping[str, str], *, appendi
     return report(advice, language, drawings=drawings)
 
 
-def _png(dot: str) -> bytes | None:
-    """A drawing with few colours, which takes a third of the space and looks the same."""
+def _small_png(dot: str) -> bytes | None:
+    """A drawing with few colours, which looks the same in a third of the space but takes longer."""
     picture = render(dot, "png")
     if picture is None or native.load_failure(native.PALETTE):
         return picture

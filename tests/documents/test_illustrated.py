@@ -78,7 +78,8 @@ def test_the_picture_is_defined_after_the_text(language):
 
 def test_the_smaller_picture_keeps_the_colour_of_every_pixel():
     advice = example("reference-design-2022")
-    (small,) = linked(advice, "ja", "r").files.values()
+    ((address, _),) = images(embedded(advice, "ja").text)
+    small = b64decode(address.removeprefix(PNG))
     whole = rendering.render(VIEWS["physical"].dot(advice, "ja"), "png")
     pictures = (Image.open(BytesIO(content)).convert("RGB") for content in (small, whole))
     assert max(most for _, most in ImageChops.difference(*pictures).getextrema()) < 256 / 10
