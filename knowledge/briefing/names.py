@@ -92,22 +92,24 @@ class _Labeller:
         self._blueprint, self._chosen = blueprint, chosen
         self._inside: dict[tuple[str, str], bool] = {}
 
-    def labels(self, workload: Workload) -> list[Label]:
-        """Return a label for each VM: from the customer's list, or else that of the workload."""
+    def labels(self, workload: Workload) -> Counter[Label]:
+        """Count the VMs by label: from the customer's list, or else that of the workload."""
         entity, count = self._blueprint.entities[workload.name], len(workload.own_machines)
         listed = entity.machines[:count]
-        found = [self._first((vm.group, vm.purpose), workload.site) for vm in listed]
-        has_systems = any(vm.group or vm.purpose for vm in listed)
-        if entity.has_generated_name and (any(found) or not has_systems):
+        systems = [(vm.group, vm.purpose) for vm in listed]
+        label_of = {system: self._first(system, workload.site) for system in set(systems)}
+        found = [label_of[system] for system in systems]
+        has_systems = any(group or purpose for group, purpose in label_of)
+        if entity.has_generated_name and (any(label_of.values()) or not has_systems):
             found = [
                 label or self._first((vm.name,), workload.site)
                 for label, vm in zip(found, listed, strict=True)
             ]
-        labels = [label for label in found if label]
+        labels = Counter(filter(None, found))
         # A name that somebody typed says more than a long list of systems.
-        if len(labels) == count and (entity.has_generated_name or len(set(labels)) <= FEW):
+        if labels.total() == count and (entity.has_generated_name or len(labels) <= FEW):
             return labels
-        return [self._of_workload(entity, workload.site)] * count
+        return Counter({self._of_workload(entity, workload.site): count})
 
     def _of_workload(self, entity: Entity, site: str) -> Label:
         if label := self._first((plain_name(entity.name, entity.named_after), entity.name), site):
