@@ -22,7 +22,8 @@ from knowledge.rules import (
     unlike,
     when,
 )
-from knowledge.terms import CRITICAL, DISCOURAGED, INAPPLICABLE, INFO, NOT_SUPPORTED, WARNING
+from knowledge.storage_refusals import StorageRefusal, refusal_rules
+from knowledge.terms import DISCOURAGED, INAPPLICABLE, INFO, NOT_SUPPORTED, WARNING
 
 _FROM = FromRecord("campus-cluster-from-2025", "from_release")
 _FOUR = FromRecord("campus-volumes-keep-four-copies", "hosts")
@@ -71,29 +72,14 @@ _REFUSALS: tuple[tuple[str, dict[str, Predicate], str, str], ...] = (
 """Rule, condition, the finding that reports it where no other storage is left, and record."""
 
 POSSIBLE = (
-    *in_stage(
-        Stage.GROUND_SITE,
+    *refusal_rules(
         *(
-            rule(
-                name,
-                when(**_IN_TWO_PLACES, **condition),
-                then=About("host_storage", "s2d").objection(NOT_SUPPORTED),
-                cites=record,
-            )
-            for name, condition, _, record in _REFUSALS
-        ),
+            StorageRefusal(name, "s2d", _IN_TWO_PLACES, cause, finding, record)
+            for name, cause, finding, record in _REFUSALS
+        )
     ),
     *in_stage(
         Stage.LAYOUT,
-        *(
-            rule(
-                f"{name}_at_the_site",
-                when(**_IN_TWO_PLACES, **NO_USABLE_STORAGE, **condition),
-                then=Finding(id=finding, severity=CRITICAL),
-                cites=record,
-            )
-            for name, condition, finding, record in _REFUSALS
-        ),
         rule(
             "topology_page_stretches_s2d",
             when(places_replication=_BY_STORAGE_REPLICA, **_IN_TWO_PLACES, **NO_USABLE_STORAGE),

@@ -11,7 +11,6 @@ from knowledge.decisions import (
     BLOCK_ARRAYS,
     BY_ARRAYS,
     BY_STORAGE_REPLICA,
-    NO_USABLE_STORAGE,
     VIRTUAL_SANS,
     About,
 )
@@ -32,6 +31,7 @@ from knowledge.rules import (
     unlike,
     when,
 )
+from knowledge.storage_refusals import StorageRefusal, refusal_rules
 from knowledge.terms import (
     CRITICAL,
     DISCOURAGED,
@@ -143,59 +143,33 @@ _FLAWS: tuple[tuple[str, str, str, str, Verdict, dict[str, Predicate]], ...] = (
 )
 """Name, record, finding and its severity, level of the objection, conditions."""
 
-_MISFITS: tuple[tuple[str, str, dict[str, Predicate], str, str], ...] = (
-    *(
-        (
-            f"arrays_do_not_replicate_{field_of(kind)}",
-            kind,
-            _ARRAYS_MIRROR,
-            "replication-without-arrays",
-            "array-replication-needs-arrays",
-        )
-        for kind in _IN_HOSTS
-    ),
-    *(
-        (
-            f"storage_replica_does_not_stretch_{field_of(kind)}",
-            kind,
-            _STORAGE_REPLICA_MIRRORS,
-            "virtual-san-with-storage-replica",
-            "virtual-san-is-one-set-of-disks",
-        )
-        for kind in VIRTUAL_SANS
-    ),
-)
-"""Rule, kind of storage, the replication that cannot copy it, finding and record."""
-
 
 def _site_has(kind: str) -> dict[str, Predicate]:
     return {f"shared_storage_{field_of(kind)}": YES}
 
 
-NOT_REPLICATED = (
-    *in_stage(
-        Stage.GROUND_SITE,
-        *(
-            rule(
-                name,
-                when(**_site_has(kind), **replication),
-                then=About("host_storage", kind).objection(NOT_SUPPORTED),
-                cites=record,
-            )
-            for name, kind, replication, _, record in _MISFITS
-        ),
+NOT_REPLICATED = refusal_rules(
+    *(
+        StorageRefusal(
+            f"arrays_do_not_replicate_{field_of(kind)}",
+            kind,
+            _site_has(kind),
+            _ARRAYS_MIRROR,
+            finding="replication-without-arrays",
+            record="array-replication-needs-arrays",
+        )
+        for kind in _IN_HOSTS
     ),
-    *in_stage(
-        Stage.LAYOUT,
-        *(
-            rule(
-                f"{name}_at_the_site",
-                when(**_site_has(kind), **NO_USABLE_STORAGE, **replication),
-                then=Finding(id=finding, severity=CRITICAL),
-                cites=record,
-            )
-            for name, kind, replication, finding, record in _MISFITS
-        ),
+    *(
+        StorageRefusal(
+            f"storage_replica_does_not_stretch_{field_of(kind)}",
+            kind,
+            _site_has(kind),
+            _STORAGE_REPLICA_MIRRORS,
+            finding="virtual-san-with-storage-replica",
+            record="virtual-san-is-one-set-of-disks",
+        )
+        for kind in VIRTUAL_SANS
     ),
 )
 
