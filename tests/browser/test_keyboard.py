@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 import pytest
@@ -9,6 +10,7 @@ from playwright.sync_api import Page, expect
 
 from facts.question_bank import by_id
 from knowledge.text.catalogue import LANGUAGES, phrase
+from screens.session.open_tab import TABS
 from tests.browser.driver import OWN_NAMES, OpenPage, open_example, settle, tab, widget
 from tests.browser.tour import EXAMPLE
 
@@ -105,11 +107,11 @@ def test_everything_can_be_done_with_keys(open_page: OpenPage, language: str) ->
 
     # back to the tabs, and on to the report by the arrows
     keyboard.reach(phrase("screens.tabs.why", language), "tab", back=True)
-    last = page.get_by_role("tab", name=phrase("screens.tabs.documents", language))
-    for _ in range(10):
-        if last.get_attribute("aria-selected") == "true":
-            break
+    for name in ("order", "documents"):
         keyboard.press("ArrowRight")
+        # The server's answer selects its tab again, so a late one would undo the next key.
+        expect(page).to_have_url(re.compile(f"screen={TABS[name][0]}"))
+        settle(page)
     keyboard.press("Enter")
     expect(
         page.get_by_role("button", name=phrase("screens.download.report", language))
