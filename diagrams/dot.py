@@ -5,8 +5,9 @@ from __future__ import annotations
 import html
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import pairwise
+from itertools import groupby, pairwise
 from math import dist
+from operator import attrgetter
 
 from diagrams.canvas import CLEAR, FONTS, HEIGHT, WHITE, WIDTH, Canvas, Line, Point, Shape, Text
 
@@ -20,21 +21,25 @@ def as_dot(canvas: Canvas, scale: float = 1) -> str:
     """The page as DOT. Graphviz in a browser sets all text in one size, which suits half scale."""
     writer = _Writer(scale)
     writer.node((WIDTH / 2, HEIGHT / 2), writer.outline((WIDTH, HEIGHT), WHITE, "box"))
+    lines: list[Line] = []
     for part in canvas.parts:
         for element in part.elements:
-            match element:
-                case Shape():
-                    writer.shape(element)
-                case Line():
-                    writer.line(element)
-                case Text():
-                    writer.text(element)
+            if isinstance(element, Line):
+                lines.append(element)
+                continue
+            writer.lines(lines)
+            lines.clear()
+            if isinstance(element, Shape):
+                writer.shape(element)
+            else:
+                writer.text(element)
+    writer.lines(lines)
     size = f"{WIDTH * scale:g},{HEIGHT * scale:g}"
     head = (
         "digraph picture {",
         f'graph [layout=nop2 notranslate=true pad=0 dpi={_INCH} bb="0,0,{size}"',
         f'  viewport="{size},1,{WIDTH * scale / 2:g},{HEIGHT * scale / 2:g}"]',
-        f'node [label="" fixedsize=true penwidth=0 style=filled fontname="{FONTS}"]',
+        f'node [label="" fixedsize=true color={CLEAR} penwidth=0 style=filled fontname="{FONTS}"]',
     )
     return "\n".join((*head, *writer.statements, "}\n"))
 
@@ -66,8 +71,9 @@ class _Writer:
         style = "filled,rounded" if rounded else "filled"
         if shape.dashed:
             style += ",dashed"
-        pen = 0 if shape.stroke == CLEAR else shape.pen * self.scale
-        self.node(rect.centre, f'{outline} color="{shape.stroke}" penwidth={pen:g} style="{style}"')
+        if shape.stroke != CLEAR:
+            outline += f' color="{shape.stroke}" penwidth={shape.pen * self.scale:g}'
+        self.node(rect.centre, f'{outline} style="{style}"')
 
     def text(self, text: Text) -> None:
         content = f"<b>{_literal(text.text)}</b>" if text.bold else _literal(text.text)
@@ -87,28 +93,43 @@ class _Writer:
             f"<tr><td {cell}>{content}</td></tr></table>>",
         )
 
-    def line(self, line: Line) -> None:
-        """A loop on an unseen node, so that it is painted in its turn among the nodes."""
+    def lines(self, lines: Sequence[Line]) -> None:
+        """Loops on an unseen node, so that they are painted in their turn among the nodes.
+
+        Plain lines that look alike share an edge, since each statement takes Graphviz time.
+        Arrows cannot: it repeats a head for each later spline of the edge.
+        """
+        if not lines:
+            return
+        name = self.node(lines[0].points[0], "style=invis width=0.02 height=0.02")
+        for (colour, pen, arrow), alike in groupby(lines, attrgetter("colour", "pen", "arrow")):
+            look = f'color="{colour}" penwidth={pen * self.scale:g}'
+            positions = [position for line in alike for position in self._positions(line)]
+            if arrow:
+                look += f" arrowsize={arrow * self.scale:g}"
+            else:
+                positions = [";".join(positions)]
+            self.statements += (f'{name} -> {name} [pos="{pos}" {look}]' for pos in positions)
+
+    def _positions(self, line: Line) -> Iterator[str]:
+        """Yield the splines of a line, after those of its second head if it has one."""
         points, tip = list(line.points), ""
         if line.arrow:
             tip = f"e,{self._at(points[-1])} "
             points[-1] = _towards(points[-1], points[-2], 10 * line.arrow + line.pen)
         if line.two_heads:
             back = _towards(points[0], points[1], 10 * line.arrow + line.pen + 1)
-            self.line(Line((back, points[0]), line.colour, line.pen, line.arrow, 0))
+            head = Line((back, points[0]), line.colour, line.pen, line.arrow, 0)
+            yield from self._positions(head)
             points[0] = back
-        runs = list(_dashes(points, line.dash)) if line.dash else [points]
-        splines = [" ".join(map(self._at, _spline(run))) for run in runs]
+        runs = _dashes(points, line.dash) if line.dash else [points]
+        splines = [self._spline(run) for run in runs]
         splines[-1] = tip + splines[-1]
-        name = self.node(points[0], "style=invis width=0.02 height=0.02")
-        self.statements.append(
-            f'{name} -> {name} [pos="{";".join(splines)}" color="{line.colour}"'
-            f" penwidth={line.pen * self.scale:g} arrowsize={(line.arrow or 1) * self.scale:g}]"
-        )
+        yield ";".join(splines)
 
-
-def _spline(points: Sequence[Point]) -> list[Point]:
-    return [points[0], *(point for start, end in pairwise(points) for point in (start, end, end))]
+    def _spline(self, points: Sequence[Point]) -> str:
+        places = [self._at(point) for point in points]
+        return " ".join([places[0], *(f"{start} {end} {end}" for start, end in pairwise(places))])
 
 
 def _dashes(points: Sequence[Point], dash: int) -> Iterator[list[Point]]:
