@@ -23,6 +23,7 @@ from diagrams.picture.drawing.page import (
 )
 from diagrams.picture.layout.free_rows import own_rows, spread, successors_of
 from diagrams.picture.layout.page import Page
+from diagrams.picture.layout.page_frames import PageFrames
 from diagrams.picture.layout.paging import pages_of
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.failures.played import Played, play
@@ -62,8 +63,9 @@ class Picture:
 
     @cached_property
     def _layout(self) -> _Layout:
-        compact = _Layout(self._whole, self.compact, pages_of(self.compact, self.words))
-        counts = own_rows(self._classes, self.compact, compact.pages, self.words)
+        frames = PageFrames(self.compact.cards, self.words)
+        compact = _Layout(self._whole, self.compact, pages_of(self.compact, frames))
+        counts = own_rows(self._classes, self.compact, compact.pages, frames)
         if not counts:
             return compact
         classes = [
@@ -75,7 +77,7 @@ class Picture:
         whole = replace(self._whole, bands=bands, arrows=arrows)
         topology = stacked(whole, self._stacks, self.words)
         successors = successors_of(self._whole.bands, bands, counts)
-        return _Layout(whole, topology, spread(compact.pages, successors, topology, self.words))
+        return _Layout(whole, topology, spread(compact.pages, successors, topology, frames))
 
     @property
     def unstacked(self) -> Topology:

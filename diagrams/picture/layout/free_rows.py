@@ -9,16 +9,16 @@ from itertools import groupby, islice
 from operator import attrgetter
 
 from diagrams.picture.content.model import Band, Topology
-from diagrams.picture.content.words import Words
 from diagrams.picture.layout.page import MAX_ROWS, Arranger, Page, Row
+from diagrams.picture.layout.page_frames import PageFrames
 from knowledge.briefing.outcomes.classes import SystemClass, criticality
 
 
 def own_rows(
-    classes: Sequence[SystemClass], topology: Topology, pages: Sequence[Page], words: Words
+    classes: Sequence[SystemClass], topology: Topology, pages: Sequence[Page], frames: PageFrames
 ) -> Counter[int]:
     """Return how many systems can leave each class, by its number, without a further page."""
-    arranger, counts = Arranger(topology, words), Counter[int]()
+    arranger, counts = Arranger(topology, frames), Counter[int]()
     rows_of: dict[int, list[Row]] = {}
     for page in pages:
         for row in page.contents:
@@ -39,10 +39,13 @@ def own_rows(
 
 
 def spread(
-    pages: Sequence[Page], successors: Mapping[int, Sequence[int]], topology: Topology, words: Words
+    pages: Sequence[Page],
+    successors: Mapping[int, Sequence[int]],
+    topology: Topology,
+    frames: PageFrames,
 ) -> list[Page]:
     """Return the same pages for a ``topology`` in which each band has become its ``successors``."""
-    arranger, result = Arranger(topology, words), []
+    arranger, result = Arranger(topology, frames), []
     for page in pages:
         rows = [row for row in page.contents if not row.bands]
         for row in page.contents:

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence, Set
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from diagrams.canvas import Rect
 from diagrams.picture.content.model import OFF_SITE, Topology
-from diagrams.picture.content.siblings import without_repeats
-from diagrams.picture.content.words import Words
-from diagrams.picture.layout.frames import FULL_HEAD, Frame, frame_of
-from diagrams.picture.layout.slots import ALONE, BOTTOM, LEFT, RIGHT, TOP, Column
+from diagrams.picture.layout.frames import FULL_HEAD, Frame
+from diagrams.picture.layout.page_frames import PageFrames
+from diagrams.picture.layout.slots import BOTTOM, RIGHT, TOP, Column
 
 MAX_ROWS, MAX_PARTNERS = 8, 3
 _PITCHES = (140, 130, 120, 110, 100, *range(96, 57, -2))
@@ -78,12 +77,10 @@ class _Stack:
 class Arranger:
     """Finds the places of given rows on a page."""
 
-    def __init__(self, topology: Topology, words: Words) -> None:
-        self._topology, self._words = topology, words
+    def __init__(self, topology: Topology, frames: PageFrames) -> None:
+        self._topology, self._frames = topology, frames
         self._order = {key: number for number, key in enumerate(topology.cards)}
         self._band_counts = Counter(band.card for band in topology.bands.values())
-        self._frames: dict[object, Frame] = {}
-        self._pages: dict[object, dict[str, Frame]] = {}
 
     def fits(self, hub: str, rows: Sequence[Row]) -> bool:
         """Whether some rows have room on one page."""
@@ -130,29 +127,7 @@ class Arranger:
         keys = (hub, *sorted(partners, key=self._order.__getitem__))
         shown = [bands[band].card for band in {band for row in rows for band in row.bands}]
         partial = frozenset(key for key in keys if shown.count(key) < self._band_counts[key])
-        form = keys, partial, short
-        if form not in self._pages:
-            self._pages[form] = self._measured(keys, partial, short=short)
-        return self._pages[form]
-
-    def _measured(self, keys: Sequence[str], partial: Set[str], *, short: bool) -> dict[str, Frame]:
-        cards = without_repeats(map(self._topology.cards.__getitem__, keys), self._words)
-        frames, first_column = {}, LEFT if len(keys) > 1 else ALONE
-        for number, card in enumerate(cards):
-            column = RIGHT if number else first_column
-            is_short = bool(number) and short and not card.buildings
-            siblings = tuple(other.key for other in cards[:number] if other.end == card.end)
-            form = card.key, column, is_short, card.key in partial, siblings
-            if form not in self._frames:
-                self._frames[form] = frame_of(
-                    card, column, self._words, short=is_short, partial=card.key in partial
-                )
-            frames[card.key] = self._frames[form]
-        if any(frame.joins_storage for frame in frames.values()):  # both have rails on one level
-            clusters = {key: frame for key, frame in frames.items() if frame.lanes}
-            foot = max(frame.foot for frame in clusters.values())
-            frames |= {key: replace(frame, foot=foot) for key, frame in clusters.items()}
-        return frames
+        return self._frames.of(keys, partial, short=short)
 
     def _stack(
         self, frames: Mapping[str, Frame], rows: Sequence[Row], pitch: int, start: float = TOP

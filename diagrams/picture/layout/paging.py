@@ -6,14 +6,14 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from diagrams.picture.content.model import Topology
-from diagrams.picture.content.words import Words
 from diagrams.picture.layout.page import MAX_PARTNERS, Arranger, Page, Row
+from diagrams.picture.layout.page_frames import PageFrames
 from knowledge.briefing.standing import Standing, worst_standing
 
 
-def pages_of(topology: Topology, words: Words) -> list[Page]:
+def pages_of(topology: Topology, frames: PageFrames) -> list[Page]:
     """Return the pages, on which every arrow and every band without one has exactly one row."""
-    arranger, hubs = Arranger(topology, words), _hubs(topology)
+    arranger, hubs = Arranger(topology, frames), _hubs(topology)
     pages = _pages(topology, arranger, hubs)
     shared = _shared_receiver(topology)
     if len(pages) > 1 and shared and shared != hubs[0]:

@@ -1,0 +1,49 @@
+"""The frames of the cards that share a page."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence, Set
+from dataclasses import replace
+
+from diagrams.picture.content.model import Card
+from diagrams.picture.content.siblings import without_repeats
+from diagrams.picture.content.words import Words
+from diagrams.picture.layout.frames import Frame, frame_of
+from diagrams.picture.layout.slots import ALONE, LEFT, RIGHT
+
+
+class PageFrames:
+    """Measures some cards once, however their bands are then divided and arranged."""
+
+    def __init__(self, cards: Mapping[str, Card], words: Words) -> None:
+        self._cards, self._words = cards, words
+        self._frames: dict[object, Frame] = {}
+        self._pages: dict[object, dict[str, Frame]] = {}
+
+    def of(
+        self, keys: tuple[str, ...], partial: frozenset[str], *, short: bool
+    ) -> dict[str, Frame]:
+        """Return the frames of a page; its ``partial`` cards show only some of their bands."""
+        form = keys, partial, short
+        if form not in self._pages:
+            self._pages[form] = self._measured(keys, partial, short=short)
+        return self._pages[form]
+
+    def _measured(self, keys: Sequence[str], partial: Set[str], *, short: bool) -> dict[str, Frame]:
+        cards = without_repeats(map(self._cards.__getitem__, keys), self._words)
+        frames, first_column = {}, LEFT if len(keys) > 1 else ALONE
+        for number, card in enumerate(cards):
+            column = RIGHT if number else first_column
+            is_short = bool(number) and short and not card.buildings
+            siblings = tuple(other.key for other in cards[:number] if other.end == card.end)
+            form = card.key, column, is_short, card.key in partial, siblings
+            if form not in self._frames:
+                self._frames[form] = frame_of(
+                    card, column, self._words, short=is_short, partial=card.key in partial
+                )
+            frames[card.key] = self._frames[form]
+        if any(frame.joins_storage for frame in frames.values()):  # both have rails on one level
+            clusters = {key: frame for key, frame in frames.items() if frame.lanes}
+            foot = max(frame.foot for frame in clusters.values())
+            frames |= {key: replace(frame, foot=foot) for key, frame in clusters.items()}
+        return frames
