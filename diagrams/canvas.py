@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from itertools import count as numbers
 
 from diagrams.measure import shortened, width_of
+from facts.value_class import value_class
 from facts.visible_text import visible
 
 WIDTH, HEIGHT = 1600, 900
@@ -39,7 +40,7 @@ RAIL: Key = "rail"
 _TAIL_GAP = "\u2002"
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Rect:
     """An upright rectangle."""
 
@@ -64,7 +65,7 @@ class Rect:
         return self.left + self.width / 2, self.top + self.height / 2
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Shape:
     """``form`` is box, rounded, ellipse, cylinder, diamond, hexagon or triangle."""
 
@@ -77,7 +78,7 @@ class Shape:
     key: Key = None
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Line:
     """A line through points; ``arrow`` is the size of its head, ``dash`` the length of a dash.
 
@@ -94,7 +95,7 @@ class Line:
     two_heads: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@value_class
 class Text:
     """One line, aligned ``left``, ``centre`` or ``right`` in a rectangle; its ``tail`` is plain."""
 

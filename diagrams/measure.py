@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from functools import lru_cache
-from itertools import accumulate
+from itertools import accumulate, repeat
 
 from wcwidth import wcwidth
 
@@ -30,7 +30,7 @@ _ORDINARY, _FULL, _BOLD = 58, 100, 1.07
 
 def width_of(text: str, size: int, *, bold: bool = False) -> float:
     """The width of a text in the unit of its font size."""
-    return sum(_width(character, bold) for character in text) * size / _FULL
+    return sum(map(_width, text, repeat(bold))) * size / _FULL
 
 
 @lru_cache(maxsize=4096)

@@ -1,4 +1,4 @@
-"""A dataclass for values that searches make by the hundred thousand."""
+"""A dataclass for values that searches and drawings make in great numbers."""
 
 from __future__ import annotations
 

@@ -6,7 +6,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from facts.visible_text import visible
-from knowledge.briefing.names import labels_of
 from knowledge.briefing.outcomes.fates import Result
 from knowledge.estate.assessment.failures.ways import Way
 from knowledge.estate.blueprint.model import Blueprint
@@ -51,6 +50,7 @@ class Words:
 
     def __init__(self, blueprint: Blueprint, language: str) -> None:
         self._blueprint, self.language = blueprint, language
+        self._systems: dict[frozenset[str], tuple[str, ...]] = {}
 
     def text(self, key: str, **values: object) -> str:
         """Return a text that holds no name."""
@@ -79,11 +79,15 @@ class Words:
 
     def systems(self, workloads: Iterable[str]) -> tuple[str, ...]:
         """Return the names of the systems of some workloads."""
-        return tuple(map(visible, system_list(self._blueprint, workloads, self.language)))
+        chosen = frozenset(workloads)
+        if chosen not in self._systems:
+            names = system_list(self._blueprint, chosen, self.language)
+            self._systems[chosen] = tuple(map(visible, names))
+        return self._systems[chosen]
 
     def count_systems(self, key: str, workloads: Iterable[str]) -> str:
         """Return a text that counts systems. An imported workload may hold several."""
-        return self.count(key, sum(len(labels_of(self._blueprint, [name])) for name in workloads))
+        return self.count(key, sum(len(self.systems([name])) for name in workloads))
 
     def way(self, way: Way, providers: Iterable[str] = ()) -> Label:
         """Return a way of recovery in the words of the table."""

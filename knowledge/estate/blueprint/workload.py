@@ -238,7 +238,14 @@ class Workload:
 
     def machines_as(self, *roles: Role) -> tuple[Machine, ...]:
         """Its machines in these roles, without those that depend on unknown answers."""
-        return tuple(vm for vm in self.machines if vm.role in roles and vm.certain)
+        known = self._machines_by_roles
+        if roles not in known:
+            known[roles] = tuple(vm for vm in self.machines if vm.role in roles and vm.certain)
+        return known[roles]
+
+    @cached_property
+    def _machines_by_roles(self) -> dict[tuple[Role, ...], tuple[Machine, ...]]:
+        return {}
 
     @cached_property
     def roles(self) -> frozenset[Role]:
