@@ -52,16 +52,20 @@ def figures() -> Iterator[Figure]:
 
 def seconds(verb: str, file: Path) -> float:
     """Processor time of a command on a design file, its output thrown away."""
-    return min(seconds_of_one_run(verb, file, ROOT) for _ in range(_REPEATS))
+    return min(_seconds_of_one_run(verb, file) for _ in range(_REPEATS))
 
 
-def seconds_of_one_run(verb: str, file: Path, root: Path) -> float:
-    """Return the processor time of a command with the code in a folder."""
+def command_line(verb: str, file: Path, root: Path, output: Path) -> list[str]:
+    """Return a command on a file, with the code in the folder ``root``."""
+    options = [] if verb == "check" else ["-o", str(output)]
+    return [sys.executable, str(root / "advise.py"), verb, str(file), *options]
+
+
+def _seconds_of_one_run(verb: str, file: Path) -> float:
     before = os.times()
     with tempfile.TemporaryDirectory() as folder:
-        output = [] if verb == "check" else ["-o", str(Path(folder) / "output")]
         run = subprocess.run(
-            [sys.executable, str(root / "advise.py"), verb, str(file), *output],
+            command_line(verb, file, ROOT, Path(folder) / "output"),
             env=child_environment(dict(os.environ)),
             capture_output=True,
             check=False,  # 1 says that something of the design does not hold

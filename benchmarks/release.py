@@ -1,7 +1,9 @@
 """Processor time of commands against the previous release, which is unpacked from git.
 
-Both get the same files, written by the release, and run in turns so that they meet the same
-noise. A figure is the ratio of their least times.
+Both get the same files, written by the release. They start together on one processor, where Linux
+gives them turns of milliseconds, so that they meet the same noise; whole runs one after the other
+do not. A figure is the median ratio of several rounds. The first one compares the release with
+itself, and so shows the error of the method.
 """
 
 from __future__ import annotations
@@ -11,15 +13,18 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
+from compileall import compile_dir
 from contextlib import contextmanager
 from pathlib import Path
+from statistics import median
 
-from benchmarks.commands import REFERENCE, ROOT, seconds_of_one_run
+from benchmarks.commands import REFERENCE, ROOT, command_line
 from benchmarks.figures import Figure
+from benchmarks.harness.turns import in_turns
 
 BASELINE = "e39b669c"
 MAX_RATIO = 1.25
-_TURNS = 5
+_ROUNDS = 3
 _WRITE_DESIGNS = """
 from dataclasses import replace
 from pathlib import Path
@@ -44,6 +49,26 @@ for name, design in {
 }.items():
     Path("examples", f"{name}.yaml").write_text(write(design), encoding="utf-8")
 """
+_DRAW_PICTURES = """
+from time import process_time
+from diagrams.dot import as_dot
+from diagrams.picture.picture import Picture
+from diagrams.rendering import render
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.search.proposals.variants import recommended
+from tests.support.random_estates import random_estate
+
+def draw():
+    render(as_dot(Picture(assessment, "ja").canvas(0)), "svg")
+
+assessment = assessment_of(recommended(random_estate(1, 1000, "far-site"), "2026-12-26"))
+draw()
+start, count = process_time(), 0
+while process_time() < start + 4:
+    draw()
+    count += 1
+print((process_time() - start) / count)
+"""
 _COMMANDS = (
     ("reference design", REFERENCE.name, "methods check json report bundle hangs-on"),
     ("300 VMs", "sized-vmware-exit-2025.yaml", "propose assess report"),
@@ -56,13 +81,17 @@ _COMMANDS = (
 
 
 def figures() -> Iterator[Figure]:
-    """Yield the ratio for the main verbs on small, open and large designs."""
+    """Yield the ratio for the main verbs on small, open and large designs, and for a picture."""
     with released_code() as released:
+        ratio = _command_ratio("report", released / "examples" / REFERENCE.name, released, released)
+        yield Figure(f"`report` of release {BASELINE} ÷ its own time", ratio, " times")
         for name, file, verbs in _COMMANDS:
             for verb in verbs.split():
                 what = f"`{verb}`, {name} ÷ the time of release {BASELINE}"
-                ratio = _ratio(verb, released / "examples" / file, released)
+                ratio = _command_ratio(verb, released / "examples" / file, ROOT, released)
                 yield Figure(what, ratio, " times", MAX_RATIO)
+        what = f"picture of 1,000 VMs ÷ the time of release {BASELINE}"
+        yield Figure(what, _picture_ratio(released), " times", MAX_RATIO)
 
 
 @contextmanager
@@ -71,6 +100,7 @@ def released_code() -> Iterator[Path]:
     with tempfile.TemporaryDirectory() as folder:
         released = _unpacked(Path(folder))
         subprocess.run([sys.executable, "-c", _WRITE_DESIGNS], cwd=released, check=True)
+        compile_dir(released, quiet=1)  # or its first round would pay for that
         yield released
 
 
@@ -81,9 +111,19 @@ def _unpacked(folder: Path) -> Path:
     return folder / "released"
 
 
-def _ratio(verb: str, file: Path, released: Path) -> float:
-    now, before = [], []
-    for _ in range(_TURNS):
-        now.append(seconds_of_one_run(verb, file, ROOT))
-        before.append(seconds_of_one_run(verb, file, released))
-    return min(now) / min(before)
+def _command_ratio(verb: str, file: Path, root: Path, released: Path) -> float:
+    ratios = []
+    for _ in range(_ROUNDS):
+        with tempfile.TemporaryDirectory() as folder:
+            now, before = in_turns(
+                (command_line(verb, file, root, Path(folder, "now")), root),
+                (command_line(verb, file, released, Path(folder, "before")), released),
+            )
+        ratios.append(now.seconds / before.seconds)
+    return median(ratios)
+
+
+def _picture_ratio(released: Path) -> float:
+    draw = [sys.executable, "-c", _DRAW_PICTURES]
+    rounds = (in_turns((draw, ROOT), (draw, released)) for _ in range(_ROUNDS))
+    return median(float(now.output) / float(before.output) for now, before in rounds)

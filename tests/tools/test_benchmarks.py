@@ -1,6 +1,8 @@
 """The benchmark measures what it says; how long things take is not asserted anywhere."""
 
 import json
+import os
+import sys
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
@@ -14,6 +16,7 @@ from benchmarks.harness import bare_app, clicked_designs
 from benchmarks.harness.clicks import Compared, Series, percentile
 from benchmarks.harness.crowd import Crowd
 from benchmarks.harness.pages import Click
+from benchmarks.harness.turns import in_turns
 from benchmarks.inference import forget, in_a_process_of_its_own, runs
 from benchmarks.starts import Starts
 from facts.design import Design, Entity
@@ -194,3 +197,17 @@ def test_the_browser_is_measured() -> None:
     assert len(found.crowd.times) >= 2
     assert not found.crowd.problems
     assert "| reference | overview | new |" in browser.page(found, 60.0)
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux holds programs on one processor")
+def test_programs_in_turns_share_one_processor_and_a_crash_gives_no_figure(tmp_path):
+    allowed = os.sched_getaffinity(0)
+    folders = [tmp_path, tmp_path.parent]
+    tell = [sys.executable, "-c", "import os; print(os.getcwd(), *os.sched_getaffinity(0))"]
+    found = in_turns(*((tell, folder) for folder in folders))
+    assert [run.output.decode().strip() for run in found] == [
+        f"{folder.resolve()} {min(allowed)}" for folder in folders
+    ]
+    with pytest.raises(RuntimeError, match="ZeroDivisionError"):
+        in_turns((tell, tmp_path), ([sys.executable, "-c", "1 / 0"], tmp_path))
+    assert os.sched_getaffinity(0) == allowed
