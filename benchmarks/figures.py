@@ -43,7 +43,9 @@ SECTIONS = (
     Section(
         "One server for a team",
         "95 of 100 clicks end within the *95th percentile*. The users click on a fixed schedule, "
-        "so their waits add up once a click takes the server more than a quarter of a second.",
+        "so their waits add up once a click takes the server more than a quarter of a second. "
+        "The rows are from a quiet machine; on a busy one the target is missed, with up to "
+        "2,700 ms.",
         ("users",),
     ),
     Section("The rule engine", "CLIPS is a rule engine in C, given the same rules.", ("engine",)),

@@ -2,8 +2,8 @@
 
 Both get the same files, written by the release. They start together on one processor, where Linux
 gives them turns of milliseconds, so that they meet the same noise; whole runs one after the other
-do not. A figure is the median ratio of several rounds. The first one compares the release with
-itself, and so shows the error of the method.
+do not. A figure is the median ratio of several rounds. The first figure compares the release with
+itself, and so shows the noise that is left.
 """
 
 from __future__ import annotations
