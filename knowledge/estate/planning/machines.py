@@ -33,7 +33,7 @@ from knowledge.estate.capacity.measured_use import (
     cores_from_measured_load,
     disk_gb_from_used_space_if_smaller,
 )
-from knowledge.estate.planning.guest_groups import REPLICAS_ON_LINUX, is_group_on_linux
+from knowledge.estate.planning.guest_groups import REPLICAS_ON_LINUX
 from knowledge.estate.planning.reader import Reader
 from knowledge.estate.planning.shared_disks import with_shared_disks_counted_once
 from knowledge.guidance import figure
@@ -269,9 +269,8 @@ def _min_and_max_member_count(
         "pool",
     ):
         needed = figure("skype-no-pool-of-two", "machines")
-    if is_group_on_linux(
-        str(reader.answer_value("deployment")), str(reader.answer_value("guest_system"))
-    ):
+    # Only automatic failover needs the third replica, and an asynchronous group has none.
+    if (reader.answer_value("deployment"), reader.answer_value("guest_system")) == ("ag", "linux"):
         needed = figure(REPLICAS_ON_LINUX, "replicas")
     counts = [1 if layer == "nothing" else needed for layer in layers]
     return min(counts), max(counts)

@@ -57,11 +57,13 @@ class UnknownAndAssumedAnswers:
             if own.unknown
         )
         return tuple(
-            self._with_copies_that_may_exist(point) for points, _ in listings for point in points
+            self._add_decisions_on_existing_copies(point)
+            for points, _ in listings
+            for point in points
         )
 
-    def _with_copies_that_may_exist(self, point: OpenPoint) -> OpenPoint:
-        """Add the copies that depend on whether a site is in operation to that question.
+    def _add_decisions_on_existing_copies(self, point: OpenPoint) -> OpenPoint:
+        """Return the open point; if it asks whether a site is in operation, add its copy decisions.
 
         Only at such a site does a workload's interval describe an existing replication job.
         """
