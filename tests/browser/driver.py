@@ -269,12 +269,13 @@ def outcomes(page: Page, language: str) -> Locator:
 def look_at(page: Page, name: str) -> None:
     """Pick the subject of Why: from its pills, or from the list that replaces them."""
     subjects = widget(page, "subjects")
-    if subjects.get_by_role("combobox").count():
-        subjects.get_by_role("combobox").click()
-        subjects.get_by_role("combobox").fill(name)
-        page.get_by_role("option").filter(has_text=name).first.click()
-    else:
+    dropdown = subjects.get_by_role("combobox")
+    if not dropdown.count():
         subjects.get_by_role("radio", name=name).first.click()
+    elif dropdown.input_value() != name:  # typing the same text again does not filter the list
+        dropdown.click()
+        dropdown.fill(name)
+        page.get_by_role("option").filter(has_text=name).first.click()
     settle(page)
 
 
