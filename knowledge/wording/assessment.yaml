@@ -261,7 +261,7 @@ reason.gpu-needs-datacenter: {en: A GPU in a cluster needs the Datacenter editio
 reason.too-many-members: {en: "The group has {needed} members; {limit} are supported.", ja: "メンバー {needed} 台は、上限 ({limit} 台) を超える。"}
 reason.too-many-partners: {en: "DHCP failover joins {limit} servers for a scope, not {needed}. Keep one partner at each site, or enter each pair as a system of its own.", ja: "DHCP フェールオーバーで 1 つのスコープを共有できるのは {limit} 台までで、{needed} 台では構成できない。各サイトに 1 台ずつ置くか、ペアごとに別のシステムとして入力する。"}
 reason.edition-too-small: {en: "The group has {needed} members; this edition of SQL Server allows {limit}.", ja: "メンバー {needed} 台は、この SQL Server エディションの上限 ({limit} 台) を超える。"}
-reason.witness-on-linux: {en: "An availability group on Linux cannot use a witness; it needs three replicas.", ja: "Linux 上の可用性グループではクォーラム監視を使用できず、レプリカが 3 台必要である。"}
+reason.witness-on-linux: {en: "An availability group on Linux cannot use a witness; automatic failover needs three replicas.", ja: "Linux 上の可用性グループではクォーラム監視を使用できず、自動フェールオーバーにはレプリカが 3 台必要である。"}
 reason.witness-unsupported: {en: These guests cannot use this kind of witness., ja: このゲストでは、指定した種類のクォーラム監視を使用できない。}
 reason.witness-unavailable: {en: "The answers about the site leave no place for this witness: no connection to Azure, or no shared disk.", ja: Azure への接続または共有ディスクがないため、指定した種類のクォーラム監視を配置できない。}
 reason.edition-without-copies: {en: This edition of SQL Server cannot keep a copy in this way., ja: この SQL Server エディションでは、指定した方式で複製できない。}
@@ -443,7 +443,7 @@ hint.server-backup-keeps-no-history: {en: "Use a backup product with a retention
 hint.backup-older-than-tombstone-lifetime: {en: "Back up the domain controllers within that lifetime, and require no older restore of them.", ja: "ドメイン コントローラーはこの有効期間内にバックアップし、それより前への復元は求めない。"}
 hint.mirror-is-refused: {en: "First correct the configuration that cannot be built.", ja: "まず、構築できない構成を修正する。"}
 hint.raw-disks-not-copied: {en: "Move their data into virtual hard disks, and state that under “Disks of the VM”.", ja: "データを仮想ハード ディスクに移し、その旨を「仮想マシンのディスク」に記入する。"}
-hint.witness-on-linux: {en: "Remove the witness, and run three replicas on three hosts.", ja: "クォーラム監視の指定を外し、3 台のホストにレプリカを 1 台ずつ配置する。"}
+hint.witness-on-linux: {en: "Remove the witness. For automatic failover, run three replicas on three hosts.", ja: "クォーラム監視の指定を外す。自動フェールオーバーが必要な場合は、3 台のホストにレプリカを 1 台ずつ配置する。"}
 hint.group-on-linux: {en: "Ask the vendor of the distribution which fencing it supports on Hyper-V, and test the failover.", ja: "Hyper-V 上でサポートされるフェンシングの方式をディストリビューションの提供元に確認し、フェールオーバーを試験する。"}
 hint.linux-database-in-host-backup: {en: "Back it up inside the guests.", ja: "ゲスト OS 内でバックアップする。"}
 hint.changes-too-fast-for-azure: {en: "Ask Microsoft, or copy it to another site by other means.", ja: "Microsoft に確認するか、別の方式で他のサイトに複製する。"}
