@@ -19,6 +19,8 @@ from knowledge.briefing.answers.replies import (
 )
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.model import Event
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.signing import signed
 from screens.session.design_edits import (
     Place,
@@ -124,6 +126,24 @@ def test_a_workload_stays_on_the_cluster_that_is_named_after_its_site():
     design = design_with({("site", "clusters.plan"): "3; 2", ("workload", "cluster"): "Main-2"})
     renamed = with_site_or_workload_renamed(design, Place("site", ("Main",)), "Leeds")
     assert requested_group_and_cluster_number(renamed, "APP") == ("general", 2)
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_a_new_name_moves_no_vm_to_another_cluster(seed):
+    chance = random.Random(seed)
+    text = "schema: 1\nsites: [{name: M, host_release: 2025, clusters: {plan: '3; 3'}}]\nworkloads:"
+    for name in "BCDEF":
+        text += f"\n- {{name: {name}, site: M, product: other, processors: 2, disk_gb: 100,"
+        text += f" memory: {chance.choice((4, 8, 64))}, instances: {chance.choice((1, 3))}}}"
+
+    def clusters_of_vms(design):
+        built = blueprint_of(advise(design, "2026-12-31")).workloads
+        return [[vm.cluster for vm in built[own.name].machines] for own in design.workloads]
+
+    design = parse(text).design
+    for old, new in ("BZ", "FA"):
+        renamed = with_site_or_workload_renamed(design, Place("workload", (old,)), new)
+        assert clusters_of_vms(renamed) == clusters_of_vms(design)
 
 
 def test_a_refusal_stays_with_a_workload_that_has_the_name_of_a_site():

@@ -58,15 +58,22 @@ class Batch:
 
 
 def machine_batches_at_site(blueprint: Blueprint, design: Design, site: str) -> Iterator[Batch]:
-    """Yield all machines that a site runs or stores, in batches, ignoring their present cluster."""
+    """Yield all machines that a site runs or stores, in batches, ignoring their present cluster.
+
+    The largest come first, and equal ones as the design lists them: a new name must move no VM.
+    """
     here = {cluster.name for cluster in blueprint.clusters_at(site)}
     is_planned = not blueprint.clusters_at(site)[0].existing
-    for name in sorted({vm.workload for vm in blueprint.machines_at(site)}):
-        workload = blueprint.workloads[name]
+    names = {vm.workload for vm in blueprint.machines_at(site)}
+    batches: list[Batch] = []
+    for workload in (
+        blueprint.workloads[own.name] for own in design.workloads if own.name in names
+    ):
         if machines := [vm for vm in workload.machines if vm.cluster in here]:
-            yield from _workload_batches_at_site(
+            batches += _workload_batches_at_site(
                 design, site, workload, machines, is_planned=is_planned
             )
+    yield from sorted(batches, key=lambda batch: batch.resource_totals, reverse=True)
     for vm in blueprint.added_controllers:
         if vm.cluster in here:
             yield Batch(workload=vm.workload, machines=(vm,))
