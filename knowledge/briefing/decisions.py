@@ -8,6 +8,7 @@ from dataclasses import replace
 from knowledge.advice import Advice
 from knowledge.briefing import decision_kinds as kinds
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.choices.denied_parts import answers_without_parts
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.choices.outcomes import advice_after_choice
 from knowledge.briefing.choices.refused_subjects import site_by_workload_refused_for_no_cluster
@@ -19,6 +20,8 @@ from knowledge.briefing.miss_decisions import decisions_on_refusals_and_misses
 from knowledge.briefing.outcomes.misses import missed_rows_grouped_by_cure
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.answered_conditions import (
+    DENY,
+    KEEP_DENIED,
     choice_on_condition,
     condition_facts,
     condition_topic,
@@ -116,9 +119,12 @@ def _decisions_on_conditions(advice: Advice) -> Iterator[kinds.Conditional]:
     answered = (*assessment.denied_conditions, *assessment.confirmed_conditions)
     for condition in dict.fromkeys((*briefing_of(advice).conditions, *answered)):
         if not condition.changes:  # a planned change has been decided
+            choice = choice_on_condition(advice, condition)
+            if choice == DENY and answers_without_parts(assessment.blueprint, condition):
+                choice = KEEP_DENIED
             yield kinds.Conditional(
                 condition,
-                choice=choice_on_condition(advice, condition),
+                choice=choice,
                 topic=condition_topic(condition.proviso),
                 facts=condition_facts(advice, condition),
                 sites=condition.sites,

@@ -293,9 +293,10 @@ def _changes_to_host_platform(cluster: Cluster, row: Row) -> Iterator[Changes]:
         if cluster.existing and cluster.witness is None:
             on_disk = cluster.storage.kind not in ("s2d", "smb3") and not cluster.stretched
             yield site_change(cluster, "wishes.witness", "disk" if on_disk else "file-share")
-        yield site_change(cluster, "witness.share", "outside") | site_change(
-            cluster, "wishes.witness", "none"
-        )
+        any_witness = site_change(cluster, "wishes.witness", "none")
+        yield site_change(cluster, "witness.share", "outside") | any_witness
+        if cluster.stretched:  # there may be no third location for a share
+            yield site_change(cluster, "witness.azure", "yes") | any_witness
     if causes & PLATFORM_STOPS or (Cause.QUORUM_IS_LOST in causes and row.event is Event.HOST):
         yield site_change(cluster, "host_count", (cluster.hosts or 0) + 1)
     yield from _changes_for_resilient_storage(cluster, row)

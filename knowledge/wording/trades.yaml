@@ -11,6 +11,7 @@ unanswered.accept.note: {en: "The design is then not final.", ja: "この場合�
 accept: {en: "Accept the risk.", ja: "リスクを受容する。"}
 changed: {en: "Change the design so that the requirements are met.", ja: "要件を満たすように設計を変更する。"}
 assume: {en: "Keep it as a condition of the verdict.", ja: "判定の前提条件として残す。"}
+keep-denied: {en: "Keep the design, although the condition does not hold.", ja: "前提条件は成立しないが、設計は変更しない。"}
 confirm: {en: "Confirm that {fact}.", ja: "{fact}ことを確認する。"}
 confirmed: {en: "It is confirmed that {fact}.", ja: "{fact}ことは、確認済みである。"}
 back-up: {en: "Back up the VMs from the hosts.", ja: "ホスト側から仮想マシンをバックアップする。"}
@@ -95,7 +96,6 @@ vendor-copy.deny: {en: "The product cannot do that.", ja: "製品が対応して
 third-place: {en: Location of the quorum witness, ja: クォーラム監視の設置場所}
 third-place.fact: {en: a third location can hold the witness, ja: クォーラム監視を第 3 の拠点に設置できる}
 third-place.deny: {en: "There is no third location.", ja: "第 3 の拠点は用意できない。"}
-third-place.deny.note: {en: "A cloud witness could take its place, if the hosts can reach Azure.", ja: "ホストから Azure に接続できれば、クラウド監視で代替できる。"}
 restore-hosts: {en: Replacement hosts after a disaster, ja: 被災後の代替のホストとストレージ}
 restore-hosts.fact: {en: a supplier provides replacement hosts and storage in time, ja: 期限内に調達先から入手できる}
 restore-hosts.deny: {en: "They cannot be had in time.", ja: "期限内には入手できない。"}

@@ -161,7 +161,7 @@ def test_a_witness_that_was_declined_carries_no_verdict():
     assert "relies on a witness at a third location" in result.to_dict()["summary"]
     lost = briefing_of(result.advice).recoveries_by_workload(Incident.BUILDING).values()
     assert {recovery.cell.way.recovers for recovery in lost} == {False}
-    assert "third-place" not in str(result.assessment.order_items)
+    assert about(result.advice.design, "third-place").is_reopened
     assert "第 3 の拠点は用意できない。" in report(result, "ja")
 
 

@@ -12,7 +12,7 @@ from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisi
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.choices.outcomes import ChoiceEffect, advice_after_choice, effect_between
 from knowledge.briefing.decision_kinds import Choice, Trade
-from knowledge.estate.assessment.answered_conditions import DENY
+from knowledge.estate.assessment.answered_conditions import DENY, KEEP_DENIED
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.proposals.variants import adopted, advice_on_stated_sites, recommended
 from knowledge.search.trials import is_small_design
@@ -73,6 +73,8 @@ def record_of_choice(numbered: NumberedDecision, choice: Choice, subject: str) -
     """Return the record of a choice without its changes. The remark stays."""
     if choice.is_current and numbered.reply.choice == choice.id:
         return numbered.reply
+    if choice.id == KEEP_DENIED:  # the denial goes on holding for its sites
+        return replace(numbered.reply, choice=choice.id, changes=())
     return Reply(
         answer=ACCEPTED if choice.is_recommended else DECLINED,
         remark=numbered.reply.remark,

@@ -9,13 +9,15 @@ from facts.answers import NOT_ASKED
 from facts.question_bank import Value
 from knowledge.advice import Advice
 from knowledge.briefing import decision_kinds as kinds
+from knowledge.briefing.choices.denied_parts import answers_without_parts
 from knowledge.briefing.choices.ways_out import tried_ways_out
 from knowledge.briefing.decision_kinds import Choice, Edit
-from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, DENY
+from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, DENY, KEEP_DENIED
 from knowledge.estate.assessment.checks.denials import is_status_set_by_denial
 from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.assessment.provisos import Proviso
 from knowledge.estate.blueprint.model import AnswerKey, Event
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.workloads import question_id_for_limit
 from knowledge.reasoning.unstated_disks import DISKS
 from knowledge.search.candidate_changes import achievable_limit
@@ -103,13 +105,16 @@ def _choices_on_condition(advice: Advice, decision: kinds.Conditional) -> list[C
     if condition.outside_gb:  # whether a copy takes that data along depends on how it is attached
         points = (Point("workload", (name,), DISKS) for name in condition.workloads)
         asks += (point for point in points if answer_at(advice, point).status != NOT_ASKED)
-    opposite = tuple(_opposite_facts(condition, facts))
+    opposite = (
+        *_opposite_facts(condition, facts),
+        *answers_without_parts(blueprint_of(advice), condition),
+    )
     undone = tuple((point, None) for point, _ in opposite if decision.current == DENY)
     confirmed = () if asks else (*undone, *facts.items())
     choices = [
         Choice(CONFIRM, is_recommended=True, changes=confirmed, asks=tuple(asks)),
         Choice(DENY, changes=opposite),
-        Choice(ASSUME, changes=undone),
+        Choice(KEEP_DENIED if decision.current == KEEP_DENIED else ASSUME, changes=undone),
     ]
     return [
         replace(choice, is_current=True, changes=(), asks=())

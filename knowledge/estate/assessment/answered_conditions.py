@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
 
-from facts.sections.own_words import DECLINED, id_from_topic_and_facts
+from facts.sections.own_words import DECLINED, Reply, id_from_topic_and_facts
 from facts.versions.recorded_choices import design_agrees_with
 from knowledge.advice import Advice
 from knowledge.estate.assessment.causes import Cause
@@ -14,7 +14,6 @@ from knowledge.estate.assessment.failures.effects import Effects
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.provisos import ON_PARTS, Proviso, provisos_for_disaster_recovery
 from knowledge.estate.blueprint.model import Blueprint, Denial, Event
-from knowledge.estate.blueprint.parts import THIRD_PLACE, Ownership, Part, PartKind
 from knowledge.estate.planning.reader import stated_number_or_none
 from knowledge.estate.planning.stated.running_settings import REPLICA_SETTINGS
 from knowledge.reasoning.resolved_answers import resolved_answers_of
@@ -22,6 +21,8 @@ from knowledge.tables.warnings import Effect, Measures
 
 ASSUME, CONFIRM, DENY = "assume", "confirm", "deny"
 """The choices on a condition. One that is assumed stays a condition of the verdict."""
+KEEP_DENIED = "keep-denied"
+"""The choice of keeping a part in the design although its condition is denied."""
 _ON_COPIES = (Proviso.SECOND_ARRAY, Proviso.MIRROR, Proviso.VENDOR_COPY, Proviso.REPLICATION)
 _ROUND_TRIP_OF_1_6 = (["round-trip"], ["round-trip", "enterprise"])
 """Release 1.6 asked for the round trip among the things that the customer has to provide."""
@@ -64,8 +65,8 @@ def condition_reply_id(advice: Advice, condition: Condition) -> str:
     denials = (
         key
         for key, reply in sorted(replies.items())
-        if (reply.topic, reply.choice) == (topic, DENY)
-        if set(reply.sites) & set(condition.sites) and design_agrees_with(advice.design, reply)
+        if reply.topic == topic and reply.choice in (DENY, KEEP_DENIED)
+        if set(reply.sites) & set(condition.sites) and _still_holds(advice, reply)
     )
     ids = [*denials, own_id]
     if condition.proviso is Proviso.ROUND_TRIP:
@@ -79,12 +80,17 @@ def choice_on_condition(advice: Advice, condition: Condition) -> str:
     A record confirms only what no question asks. Otherwise the answers have to say it.
     """
     reply = advice.design.own_words.replies.get(condition_reply_id(advice, condition))
-    if reply is None or not design_agrees_with(advice.design, reply):
+    if reply is None or not _still_holds(advice, reply):
         return ASSUME
-    if reply.choice == DENY or (not reply.choice and reply.answer == DECLINED):
+    if reply.choice in (DENY, KEEP_DENIED) or (not reply.choice and reply.answer == DECLINED):
         return DENY
     is_asked = bool(condition.presumed or condition.figures)
     return CONFIRM if reply.choice == CONFIRM and not is_asked else ASSUME
+
+
+def _still_holds(advice: Advice, reply: Reply) -> bool:
+    """Tell whether a reply counts. Bringing a part back, as a cure might, lifts no denial of it."""
+    return reply.topic in ON_PARTS or design_agrees_with(advice.design, reply)
 
 
 def denials_of_condition(
@@ -107,26 +113,3 @@ def denials_of_condition(
         yield Denial(of_design, "site", site, records=(), missing=())
         if condition.proviso is Proviso.ROUND_TRIP:
             yield Denial(of_recovery, "site", site, records=(), missing=())
-
-
-def without_denied_parts(blueprint: Blueprint, denied: Sequence[Condition]) -> Blueprint:
-    """Return the blueprint without the parts that denied conditions rule out."""
-    if not denied:
-        return blueprint
-    kept = (
-        part
-        for part in blueprint.infrastructure
-        if not any(part.site in own.sites and _is_ruled_out(part, own.proviso) for own in denied)
-    )
-    return replace(blueprint, infrastructure=tuple(kept))
-
-
-def _is_ruled_out(part: Part, denied: Proviso) -> bool:
-    match part.kind:
-        case PartKind.WITNESS | PartKind.WITNESS_NAS | PartKind.SMALL_SERVER | PartKind.ARBITER:
-            return denied is Proviso.THIRD_PLACE and part.place == THIRD_PLACE
-        case PartKind.ARRAY:
-            return denied is Proviso.SECOND_ARRAY and part.state is Ownership.NEW
-        case PartKind.REPLICATION_LICENCE:
-            return denied in (Proviso.SECOND_ARRAY, Proviso.MIRROR)
-    return part.kind is PartKind.REPLICATION_SOFTWARE and denied is Proviso.VENDOR_COPY

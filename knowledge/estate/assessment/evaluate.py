@@ -13,7 +13,6 @@ from knowledge.estate.assessment.answered_conditions import (
     DENY,
     choice_on_condition,
     denials_of_condition,
-    without_denied_parts,
 )
 from knowledge.estate.assessment.causes import BY_COPY, BY_HOST_CLUSTER, Cause, Mechanism
 from knowledge.estate.assessment.checks.as_found import (
@@ -95,8 +94,7 @@ class Assessment:
     @cached_property
     def order_items(self) -> tuple[Item, ...]:
         """The items that have to be bought."""
-        blueprint = without_denied_parts(self.blueprint, self.denied_conditions)
-        return tuple(build_order_list(blueprint, self.capacities, self.lines))
+        return tuple(build_order_list(self.blueprint, self.capacities, self.lines))
 
     @cached_property
     def status(self) -> Status:

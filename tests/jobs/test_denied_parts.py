@@ -1,0 +1,104 @@
+"""Denying the condition on a part takes that part out of the design, and so out of every output."""
+
+from dataclasses import replace
+
+import pytest
+
+from facts.design_file import parse
+from hyperv_ha_advisor import assess, report
+from knowledge.briefing.briefing import briefing_of
+from knowledge.estate.blueprint.parts import THIRD_PLACE
+from tests.jobs.step_checks import assert_survives_saving
+from tests.jobs.test_choosing_step import about, given, ordered, taken
+
+DESIGN = """
+schema: 1
+as_of: 2026-12-31
+sites: [{sites}]
+workloads:
+- {{name: AD, site: A, product: ad-domain-controller, instances: 2, processors: 2, memory: 4,
+   disk_gb: 80, disaster: {{outage: 4 h}}}}
+- {{name: Apps, site: A, product: other, processors: 2, memory: 8, disk_gb: 100,
+   disaster: {{outage: 4 h, loss: 1 h}}, wishes: {{second_copy: {copy}}}}}
+"""
+SAN = "host_release: 2025, shared_storage: {fc-san: yes}"
+
+
+def two_buildings():
+    site = (
+        f"{{name: A, {SAN}, existing: {{storage: yes}}, witness: {{two_places: yes}},"
+        " places: {replication: array-active, arbiter: third-place, round_trip: up-to-1}}"
+    )
+    return parse(DESIGN.format(sites=site, copy="stretched-cluster")).design
+
+
+def two_sites(copy, *, more=""):
+    sites = f"{{name: A, {SAN}, {more}}}, {{name: B, role: dr, {SAN}, {more}}}"
+    return parse(DESIGN.format(sites=sites, copy=copy)).design
+
+
+def parts_of(design):
+    return assess(design).assessment.blueprint.infrastructure
+
+
+def uses_third_place(design):
+    return any(THIRD_PLACE in (part.place, part.to) for part in parts_of(design))
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(
+    ("design", "topic", "kind"),
+    [
+        (two_buildings(), "mirror", "replication-licence"),
+        (two_buildings(), "second-array", "replication-licence"),
+        (two_sites("array-replication"), "mirror", "replication-licence"),
+        (two_sites("vendor-replication"), "vendor-copy", "replication-software"),
+    ],
+)
+def test_a_denied_way_of_replication_is_not_built(design, topic, kind):
+    denied = taken(design, topic, "deny")
+    assert kind in {part.kind for part in parts_of(design)}
+    assert kind not in {part.kind for part in parts_of(denied)}
+    assert about(denied, topic).is_made
+    assert_survives_saving(denied)
+
+
+@pytest.mark.sweep
+def test_without_a_second_array_none_is_ordered_and_the_design_is_not_met():
+    denied = taken(two_buildings(), "second-array", "deny")
+    assert [ordered(own, "storage-system", "A") for own in (two_buildings(), denied)] == [1, 0]
+    assert assess(denied).status == "not-met"
+
+
+@pytest.mark.sweep
+def test_a_running_estate_is_not_credited_with_another_copy_in_place_of_the_denied_one():
+    running = "standing: yes, host_count: 2, host_memory: 256, host_cores: 16, volume_gb: 4000"
+    denied = taken(two_sites("array-replication", more=running), "mirror", "deny")
+    answers = briefing_of(assess(denied).advice)
+    assert answers.overall_status != "met"
+    if answers.assessment.status == "met":
+        assert "replication" in {condition.proviso for condition in answers.conditions}
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("design", [two_buildings(), given("declined-condition")])
+def test_without_a_third_location_the_cure_is_a_cloud_witness(design):
+    denied = taken(design, "third-place", "deny")
+    assert [uses_third_place(own) for own in (design, denied)] == [True, False]
+    assert assess(denied).status != "met"
+    cured = taken(denied, "missed", "cure")
+    (cluster,) = assess(cured).assessment.blueprint.clusters.values()
+    assert cluster.witness.kind == "cloud"
+    assert not uses_third_place(cured)
+    assert "file share at a third location" not in report(assess(cured))
+
+
+@pytest.mark.sweep
+def test_a_denied_part_that_is_put_back_opens_the_decision_and_carries_no_verdict():
+    design = two_sites("array-replication")
+    put_back = replace(design, own_words=taken(design, "mirror", "deny").own_words)
+    assert about(put_back, "mirror").is_reopened
+    kept, confirmed = (taken(put_back, "mirror", own) for own in ("keep-denied", "confirm"))
+    assert [assess(own).status for own in (put_back, kept, confirmed)] == ["not-met"] * 2 + ["met"]
+    assert about(kept, "mirror").is_made
+    assert_survives_saving(kept)
