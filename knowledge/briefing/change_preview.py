@@ -18,7 +18,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.assessment.ordering.item import Item
-from knowledge.estate.blueprint.model import Event, Workload
+from knowledge.estate.blueprint.model import Blueprint, Event, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.comparison.advices import shown_decisions_in_force
 from knowledge.search.comparison.estate import rows_by_key
@@ -133,8 +133,8 @@ def preview_change(before: Advice, after: Advice) -> Preview:
                 _grouped_method_differences(results), key=lambda change: not change.method.is_worse
             )
         ),
-        hosts=tuple(_host_count_differences(results)),
-        mirrors=tuple(_mirror_differences(results)),
+        hosts=tuple(_site_differences(results, _host_counts)),
+        mirrors=tuple(_site_differences(results, _mirrors)),
         decisions=tuple(_built_option_differences(results)),
         order=tuple(_order_list_differences(results)),
         risks=_sort_worse_first(_risk_differences(results)),
@@ -314,34 +314,29 @@ def _outcome_difference(
     return PreviewDifference(incident, (), values)
 
 
-def _host_count_differences(
-    results: Sequence[Advice],
-) -> Iterator[PreviewDifference[None, tuple[int | None, ...]]]:
-    blueprints = [blueprint_of(advice) for advice in results]
-    for site in dict.fromkeys(site for blueprint in blueprints for site in blueprint.sites):
-        counts = [
-            tuple(cluster.hosts for cluster in blueprint.clusters_at(site))
-            if site in blueprint.sites
-            else None
-            for blueprint in blueprints
-        ]
-        if _has_changed_value(values := _mark_changes_from_first_value(counts)):
-            yield PreviewDifference(None, (site,), values)
-
-
-def _mirror_differences(results: Sequence[Advice]) -> Iterator[PreviewDifference[None, str]]:
-    columns = [
-        {
-            cluster.site: cluster.storage.replication or "none"
-            for cluster in blueprint_of(advice).clusters.values()
-            if cluster.stretched and not cluster.storage.is_virtual_san
-        }
-        for advice in results
-    ]
+def _site_differences(
+    results: Sequence[Advice], by_site: Callable[[Blueprint], dict[str, _T]]
+) -> Iterator[PreviewDifference[None, _T]]:
+    columns = [by_site(blueprint_of(advice)) for advice in results]
     for site in dict.fromkeys(site for column in columns for site in column):
         values = _mark_changes_from_first_value([column.get(site) for column in columns])
         if _has_changed_value(values):
             yield PreviewDifference(None, (site,), values)
+
+
+def _host_counts(blueprint: Blueprint) -> dict[str, tuple[int | None, ...]]:
+    return {
+        site: tuple(cluster.hosts for cluster in blueprint.clusters_at(site))
+        for site in blueprint.sites
+    }
+
+
+def _mirrors(blueprint: Blueprint) -> dict[str, str]:
+    return {
+        cluster.site: cluster.storage.replication or "none"
+        for cluster in blueprint.clusters.values()
+        if cluster.stretched and not cluster.storage.is_virtual_san
+    }
 
 
 def _built_option_differences(results: Sequence[Advice]) -> Iterator[PreviewDifference[str, str]]:

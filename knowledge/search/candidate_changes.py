@@ -23,7 +23,7 @@ from knowledge.estate.assessment.checks.offsite import offsite_restore_throughpu
 from knowledge.estate.assessment.checks.support import CANNOT_START, host_release_needed
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row
-from knowledge.estate.blueprint.backup import INTERVAL, LOG_INTERVAL, MINUTE_S
+from knowledge.estate.blueprint.backup import INTERVAL, LOG_INTERVAL
 from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,
     Blueprint,
@@ -54,7 +54,7 @@ from knowledge.search.change_builders import (
 from knowledge.search.changes import Point
 from knowledge.search.declared_cures import changes_declared_for_denials
 from knowledge.search.trials import MISSED
-from knowledge.tables.log_backups import ships_logs, shortest_log_minutes
+from knowledge.tables.log_backups import longest_shipping_minutes, ships_logs, shortest_log_minutes
 from knowledge.tables.recovery_classes import RESILIENCY_PERIOD, SHORT_PERIOD
 
 _REDUNDANT = ("ag", "dag", "dhcp-failover", "farm", "pool", "clustered", "multi-master")
@@ -425,7 +425,7 @@ def _changes_for_isolated_site(blueprint: Blueprint, row: Row) -> Iterator[Chang
 
 
 def _changes_for_faster_log_shipping(workload: Workload, row: Row) -> Iterator[Changes]:
-    copy, minutes = workload.copy, int(row.required or 0) // (2 * MINUTE_S)  # two may be lost
+    copy, minutes = workload.copy, longest_shipping_minutes(int(row.required or 0))
     is_shipped = copy and copy.interval_s and ships_logs(copy.kind, deployment=workload.deployment)
     if is_shipped and minutes >= shortest_log_minutes(workload.product):
         yield workload_change(workload.name, LOG_INTERVAL, minutes)

@@ -34,6 +34,11 @@ def log_backup_minutes_for_loss_limit(product: str, limit_s: int) -> int:
     return max(shortest_log_minutes(product), min(usual, limit_s // 60))
 
 
+def longest_shipping_minutes(limit_s: int) -> int:
+    """Return the longest interval of log shipping within a tolerated loss: two may be lost."""
+    return limit_s // 60 // 2
+
+
 def ships_logs(copy_kind: str, *, deployment: str) -> bool:
     """Return whether a second copy is fed by log backups, and so lags by their interval."""
     return (deployment if copy_kind == "application" else copy_kind) == "log-shipping"

@@ -9,7 +9,12 @@ from itertools import groupby
 from diagrams.picture.content.model import AZURE, OFF_SITE, Arrow, Band, Chip, State
 from diagrams.picture.content.words import Label, Words
 from knowledge.briefing.briefing import Briefing
-from knowledge.briefing.outcomes.classes import Route, SystemClass, criticality_sort_key
+from knowledge.briefing.outcomes.classes import (
+    Route,
+    SystemClass,
+    criticality_ranks,
+    criticality_sort_key,
+)
 from knowledge.briefing.outcomes.fates import recovers_from_route_copy
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.systems import Method
@@ -40,9 +45,10 @@ def build_bands_and_arrows(
     """Return the bands in the order of their classes, and the arrows between them."""
     bands: dict[int, Band] = {}
     arrows: dict[int, Arrow] = {}
+    ranks = criticality_ranks(classes)
     for number, group in enumerate(classes):
         home = _band_on_home_cluster(len(bands), group, briefing.blueprint, words)
-        home = replace(home, class_number=number, limits=criticality_sort_key(group.parts[0]))
+        home = replace(home, class_number=number, rank=ranks[number])
         bands[home.key] = home
         senders = {home.card: home.key}
         for route in group.traits.routes:
@@ -174,7 +180,7 @@ def _band_of_copies_at_target(
         card=route.target or (OFF_SITE if route.is_backup else AZURE),
         home=home.card,
         workloads=home.workloads,
-        limits=home.limits,
+        rank=home.rank,
         machines=machines,
         names=home.names,
         line=line,

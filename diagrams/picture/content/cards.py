@@ -20,7 +20,7 @@ from knowledge.estate.blueprint.parts import Area, Ownership, PartKind
 from knowledge.estate.capacity.backup_store import store_port_gbps_needed
 from knowledge.estate.capacity.site_capacity import Space
 from knowledge.tables.storage_space import TB
-from knowledge.text.estate.outline import host_count_per_location
+from knowledge.text.estate.outline import fallback_label, host_count_per_location
 from knowledge.text.estate.places import building_names, cluster_name_within_site
 
 _GIGABITS = {"below-10": 1, "from-10": 10, "from-25": 25, "rdma": 10, "rdma-25": 25}
@@ -139,8 +139,8 @@ def main_and_recovery_labels_by_site(blueprint: Blueprint, words: Words) -> dict
 
 
 def _platform_and_host_count_text(blueprint: Blueprint, cluster: Cluster, words: Words) -> str:
-    if blueprint.is_running_cluster_refused(cluster.site):
-        return words.text("platform.fallback")
+    if fallback := fallback_label(blueprint, cluster, words.language):
+        return fallback
     key = "platform.cluster" if cluster.clustered else "platform.standalone"
     if not cluster.hosts:
         return words.text(f"{key}.uncounted")

@@ -61,7 +61,7 @@ def band_groupings_from_fine_to_coarse(
 
     rows: _Rows = tuple((key,) for key, band in bands.items() if not band.route)
     yield Grouping(rows, has_copies)
-    ranks = {key: (not bands[key].warning_mark_kinds, bands[key].limits) for (key,) in rows}
+    ranks = {key: (not bands[key].warning_mark_kinds, bands[key].rank) for (key,) in rows}
     levels = sorted(set(ranks.values()), reverse=True)
     steps = [*product(levels, (methods, marks)), *product(levels, () if keep_marks else (ends,))]
     for (level, likeness), is_due in product(steps, (eq, ge)):  # within a level, then with lower
@@ -102,7 +102,7 @@ def _merged_band(bands: Sequence[Band], words: Words) -> Band:
     first = replace(bands[0], shared_disk="", local_text="")
     if len(bands) == 1:
         return first
-    ranked = sorted(bands, key=lambda band: (band.method is Method.CONTROLLERS, band.limits))
+    ranked = sorted(bands, key=lambda band: (band.method is Method.CONTROLLERS, band.rank))
     names = (name for band in ranked for name in _label_text_for_each_name(band.names))
     machines = tuple(vm for band in bands for vm in band.machines)
     return Band(

@@ -81,8 +81,8 @@ class Band:
     """The place of its class among those that are drawn; None if it stands for no single class."""
     only_affected: Label | None = None
     """Names the VMs that have its ``standing``, if the others are better off."""
-    limits: tuple[float, float] = (0, 0)
-    """The strictest limits of outage and data loss among its systems, which rank it."""
+    rank: int = 0
+    """The briefing's rank of its class; the most critical has the lowest."""
 
     @property
     def is_single_vm_tied_to_host(self) -> bool:

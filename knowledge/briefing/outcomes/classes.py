@@ -113,6 +113,13 @@ def criticality_sort_key(workload: Workload) -> tuple[float, float]:
     return outage, min((need.rpo for need in needs if need.rpo is not None), default=inf)
 
 
+def criticality_ranks(classes: Sequence[SystemClass]) -> list[int]:
+    """Return each class's rank by its most critical system. Rank 0 tolerates no outage or loss."""
+    limits = [criticality_sort_key(group.parts[0]) for group in classes]
+    levels = sorted({(0.0, 0.0), *limits})
+    return [levels.index(limit) for limit in limits]
+
+
 def group_systems_into_classes(
     blueprint: Blueprint, systems: Iterable[System], recoveries: Sequence[Mapping[str, Recovery]]
 ) -> tuple[SystemClass, ...]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from knowledge.estate.blueprint.model import Cluster
+from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import option_label
 
@@ -20,6 +20,12 @@ def host_count_and_clustering_text(cluster: Cluster, language: str) -> str:
         kind = "single"
     count = " + ".join(map(str, host_count_per_location(cluster))) if cluster.hosts else "?"
     return phrase(f"outline.{kind}", language, count=count)
+
+
+def fallback_label(blueprint: Blueprint, cluster: Cluster, language: str) -> str:
+    """Return the label of hosts that stand in for a refused running cluster; empty for others."""
+    is_refused = blueprint.is_running_cluster_refused(cluster.site)
+    return phrase("picture.platform.fallback", language) if is_refused else ""
 
 
 def storage_kind_label(cluster: Cluster, language: str) -> str:

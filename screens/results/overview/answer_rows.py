@@ -16,10 +16,14 @@ from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.ordering.item import Item, merge_equal_items
 from knowledge.estate.assessment.utilisation import RESOURCES, utilisation_by_cluster
 from knowledge.estate.blueprint.listed import lacks_figures_to_size_hosts
-from knowledge.estate.blueprint.model import Cluster, Event
+from knowledge.estate.blueprint.model import Blueprint, Cluster, Event
 from knowledge.tables.storage_space import TB
 from knowledge.text.estate.order import item_quantity_text, order_summary_line
-from knowledge.text.estate.outline import host_count_and_clustering_text, storage_kind_label
+from knowledge.text.estate.outline import (
+    fallback_label,
+    host_count_and_clustering_text,
+    storage_kind_label,
+)
 from knowledge.text.estate.places import cluster_display_name
 from knowledge.text.explanation import option_label
 from knowledge.text.sentences import comma_list
@@ -50,25 +54,22 @@ def _gravest_incident_of_row(name: str, briefing: Briefing) -> Incident:
 
 def _storage_cluster_or_order_lines(name: str, briefing: Briefing) -> list[str]:
     """Return a line for each kind of cluster, or for each part of the order."""
-    assessment = briefing.assessment
+    assessment, blueprint = briefing.assessment, briefing.blueprint
     if name == "order":
-        blueprint = assessment.blueprint
         if (
             any(lacks_figures_to_size_hosts(blueprint, site) for site in blueprint.sites)
             and not assessment.order_items
         ):
             return [ui_text("order.note.no-memory")]
         return _order_summary_lines(assessment.order_items)
-    describe = {"storage": _cluster_storage_text, "cluster": _cluster_hosts_and_witness_text}[name]
-    clusters = assessment.blueprint.clusters.values()
     return _lines_grouping_places_with_equal_text(
         (
-            cluster_display_name(assessment.blueprint, cluster.name, current_language()),
-            ui_text("picture.platform.fallback")
-            if name == "cluster" and assessment.blueprint.is_running_cluster_refused(cluster.site)
-            else describe(cluster),
+            cluster_display_name(blueprint, cluster.name, current_language()),
+            _cluster_storage_text(cluster)
+            if name == "storage"
+            else _cluster_hosts_and_witness_text(blueprint, cluster),
         )
-        for cluster in clusters
+        for cluster in blueprint.clusters.values()
     )
 
 
@@ -134,7 +135,9 @@ def _cluster_storage_text(cluster: Cluster) -> str:
     return _escaped_comma_list(parts)
 
 
-def _cluster_hosts_and_witness_text(cluster: Cluster) -> str:
+def _cluster_hosts_and_witness_text(blueprint: Blueprint, cluster: Cluster) -> str:
+    if fallback := fallback_label(blueprint, cluster, current_language()):
+        return fallback
     witness = (
         option_label("witness", cluster.witness.kind, current_language()) if cluster.witness else ""
     )

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from facts.kinds.copy_kinds import Keeps
 from facts.question_bank import NO_LIMIT
 from knowledge.advice import Advice
-from knowledge.estate.blueprint.backup import LOG_INTERVAL, MINUTE_S
+from knowledge.estate.blueprint.backup import LOG_INTERVAL
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
     HYPER_V_REPLICA,
@@ -22,7 +22,7 @@ from knowledge.estate.blueprint.statements import Statement
 from knowledge.estate.planning.reader import stated_number_or_none
 from knowledge.guidance import figure
 from knowledge.reasoning.resolved_answers import resolved_answers_of
-from knowledge.tables.log_backups import ships_logs
+from knowledge.tables.log_backups import longest_shipping_minutes, ships_logs
 from knowledge.terms import Verdict
 
 KIND_OF_COPY = "wishes.second_copy"
@@ -86,7 +86,7 @@ def _presumed_log_minutes(
     if is_planned or answers["deployment"].proposed:
         return None
     question = answers[LOG_INTERVAL].question
-    minutes = _tolerated_loss_s(advice, workload, copy) // (2 * MINUTE_S)  # two may be lost
+    minutes = longest_shipping_minutes(_tolerated_loss_s(advice, workload, copy))
     return minutes if question.least <= minutes < question.most else None
 
 
