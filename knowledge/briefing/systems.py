@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from dataclasses import dataclass
 from enum import StrEnum
 
 from knowledge.briefing.standing import Standing, worst_standing
 from knowledge.decisions import RESTARTING
 from knowledge.estate.blueprint.machine_set import names_cover_workload
-from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Role, Workload
+from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Machine, Role, Workload
 
 
 class Method(StrEnum):
@@ -119,3 +120,23 @@ def count_added_running_vms(blueprint: Blueprint, workload: Workload) -> int:
     running = workload.machines_in_roles(Role.MEMBER, Role.STANDBY, Role.WITNESS)
     controllers = sum(vm.workload == workload.name for vm in blueprint.added_controllers)
     return len(running) - len(workload.stated_members) + controllers
+
+
+def replication_partner(blueprint: Blueprint, added: Machine) -> Machine | None:
+    """Return a controller that an added one reaches over a direct link, or None.
+
+    It is on the cluster with the most controllers of the domain; ties go by position.
+    """
+    site = blueprint.clusters[added.cluster].site
+    lines = {
+        frozenset((part.place.site, part.to.site)) for part in blueprint.infrastructure if part.to
+    }
+    linked = lines.union(blueprint.links).difference(blueprint.unconnected)
+    peers = [
+        vm
+        for vm in blueprint.controllers_of_site_domain(site)
+        if vm not in blueprint.added_controllers
+        and frozenset((site, blueprint.clusters[vm.cluster].site)) in linked
+    ]
+    counts, order = Counter(vm.cluster for vm in peers), list(blueprint.clusters)
+    return min(peers, key=lambda vm: (-counts[vm.cluster], order.index(vm.cluster)), default=None)

@@ -4,6 +4,9 @@
 comma: {en: ", ", ja: "、"}
 names: {en: "{name}", ja: "{name}"}
 names.tiers: {en: "{name} ({count} systems)", ja: "{name} ({count} 件)"}
+names.in-tier: {en: "{title}: {name}", ja: "{title}: {name}"}
+names.example: {en: "{name} etc.", ja: "{name} など"}
+names.again: {en: "{name} (as above)", ja: "{name} (再掲)"}
 names.part: {en: "Part of {name}", ja: "{name}の一部"}
 method.only-affected: {en: "affects only {name}", ja: "該当は{name}のみ"}
 names.for: {en: "for {name}", ja: "{name}用"}

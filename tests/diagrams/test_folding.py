@@ -4,8 +4,8 @@ from functools import cache
 
 from diagrams.picture.content.merged_bands import band_groupings_from_fine_to_coarse
 from diagrams.picture.picture import Picture
-from tests.support.picture_checks import assessed, words
-from tests.support.pictured_designs import SIZE
+from tests.support.picture_checks import assessed, check, check_geometry, words
+from tests.support.pictured_designs import REPLICA, SIZE
 
 HOSTS = "host_release: 2025, host_cores: 32, host_memory: 400, shared_storage: {iscsi: yes}"
 AD = f"{{name: Logon, site: Works, product: ad-domain-controller, instances: 2, {SIZE}}}"
@@ -62,5 +62,67 @@ workloads: [{AD}]
     assert hosts == ["HV1-01", "HV2-01", "HV3-01"]
     canvas = Picture(assessment, "en").canvas()
     assert words(canvas, "band").count("Logon") == 3
+    assert words(canvas, "band").count("Logon (as above)") == 1
+    assert words(canvas, "copy") == ["AD replication", "asynchronous"] * 2
     assert "Quay\u20022 switches" in words(canvas, "site")
     assert any(text.endswith("one switch") for text in words(canvas, "cluster"))
+
+
+def test_folded_rows_of_one_tier_each_name_their_largest_system():
+    systems = "".join(
+        f"- {{name: {name}, tier: Standard, site: Works, product: other, {SIZE}, {answers},"
+        f" instances: {3 if name == largest else 1}}}\n"
+        for largest, answers in (("WMS", REPLICA), ("Web", "survive: {site: no}"))
+        for name in (*(f"Add-on {number} of the {largest} team" for number in range(10)), largest)
+    )
+    assessment = assessed(f"""
+sites: [{{name: Works, host_count: 3, {HOSTS}}}, {{name: Quay, role: dr, host_count: 2, {HOSTS}}}]
+tiers: [{{name: Standard, tolerated: {{outage: 8 h}}}}]
+workloads:
+{systems}""")
+    for language, more in (("en", "etc."), ("ja", "など")):
+        names = words(Picture(assessment, language).canvas(), "band")
+        folded = {name for name in names if "Standard" in name}
+        assert folded == {f"Standard: WMS {more}", f"Standard: Web {more}"}
+
+
+def test_equal_branches_share_one_arrow_which_stops_with_the_main_site():
+    branch = "host_count: 1, host_release: 2025, local_controller: add"
+    assessment = assessed(f"""
+sites:
+- {{name: Works, host_count: 3, {HOSTS}}}
+- {{name: Quay, {branch}}}
+- {{name: Depot, {branch}}}
+links: [{{between: [Works, Quay], replica_mbps: 50}}, {{between: [Works, Depot], replica_mbps: 50}}]
+workloads: [{AD}]
+""")
+    picture = Picture(assessment, "en")
+    (loss,) = (
+        one for one in assessment.platform_failures if (one.id, one.site) == ("site", "Works")
+    )
+    (arrow,) = picture.detail_topology_after_failure(loss).arrows.values()
+    assert arrow.interrupted
+    check(assessment, failures=4)
+
+
+def test_the_arrow_to_an_added_controller_fits_on_a_full_page():
+    """The cards of the two plants fill the height; the upper one has to begin at the top."""
+    restore = "restore: {loss: 1 d, outage: 8 h, back_to: 30 d}"
+    system = f"product: other, {SIZE}, tolerated: {{outage: 30 min}}, {restore}"
+    plant = "host_release: 2025"
+    assessment = assessed(f"""
+sites:
+- {{name: Works, host_release: 2025}}
+- {{name: Depot, {plant}, local_controller: add}}
+- {{name: Quay, {plant}, local_controller: add}}
+links: [{{between: [Works, Quay], replica_mbps: 50}}, {{between: [Works, Depot], replica_mbps: 50}}]
+workloads:
+- {AD}
+- {{name: Sales, site: Works, {system}, {REPLICA}, second_copy: {{site: Quay}}}}
+- {{name: Gates, site: Depot, {system}, survive: {{isolation: yes}}}}
+- {{name: Cranes, site: Quay, {system}, survive: {{isolation: yes}}}}
+""")
+    picture = Picture(assessment, "en")
+    assert len(picture.pages) == 1
+    assert words(picture.canvas(), "copy").count("AD replication") == 2
+    check_geometry(picture.canvas())

@@ -17,7 +17,7 @@ from knowledge.briefing.outcomes.classes import (
 )
 from knowledge.briefing.outcomes.fates import recovers_from_route_copy
 from knowledge.briefing.standing import Standing
-from knowledge.briefing.systems import Method
+from knowledge.briefing.systems import Method, replication_partner
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Machine, Role, Workload
 from knowledge.text.explanation import duration_text
@@ -65,10 +65,34 @@ def build_bands_and_arrows(
                 mutual=route.product == CONTROLLER,
             )
             senders.setdefault(band.card, band.key)
+    controllers = {
+        vm: key
+        for key, band in bands.items()
+        if band.method is Method.CONTROLLERS
+        for vm in band.machines
+        if band.total.state is State.ACTIVE
+    }
     for machine in briefing.blueprint.added_controllers:
         band = _band_for_added_domain_controller(len(bands), machine, words)
         bands[band.key] = band
+        partner = replication_partner(briefing.blueprint, machine)
+        if partner and partner in controllers:
+            arrows[band.key] = directory_arrow(
+                source=controllers[partner], target=band.key, words=words
+            )
     return bands, arrows
+
+
+def directory_arrow(*, source: int, target: int, words: Words) -> Arrow:
+    """Return the arrow between two bands of controllers that replicate with each other."""
+    return Arrow(
+        source=source,
+        target=target,
+        method=words.text(f"copy.{CONTROLLER}"),
+        interval=words.text("copy.asynchronous"),
+        synchronous=False,
+        mutual=True,
+    )
 
 
 def copy_method_and_interval_texts(route: Route, words: Words) -> tuple[str, str]:

@@ -19,7 +19,7 @@ from diagrams.picture.content.model import (
     Topology,
     value_if_all_equal_else,
 )
-from diagrams.picture.content.words import Label, Words
+from diagrams.picture.content.words import Words
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.systems import Method
@@ -89,11 +89,11 @@ def merged_bands_and_arrows(
 
 
 def _arrows_to_clusters_by_source_band(topology: Topology) -> dict[int, list[Arrow]]:
-    """Return the arrows that end on hosts, by the key of the band that they leave."""
+    """Return the arrows to copies on hosts, by the key of the band that they leave."""
     return group_by_key(
         (arrow.source, arrow)
         for arrow in topology.arrows.values()
-        if topology.cards[topology.bands[arrow.target].card].hosts
+        if (route := topology.bands[arrow.target].route) and route.target
     )
 
 
@@ -103,7 +103,7 @@ def _merged_band(bands: Sequence[Band], words: Words) -> Band:
     if len(bands) == 1:
         return first
     ranked = sorted(bands, key=lambda band: (band.method is Method.CONTROLLERS, band.rank))
-    names = (name for band in ranked for name in _label_text_for_each_name(band.names))
+    names = (name for band in ranked for name in band.names.text_per_name())
     machines = tuple(vm for band in bands for vm in band.machines)
     return Band(
         key=first.key,
@@ -130,11 +130,6 @@ def status_shared_by_all_vms_or_met(bands: Sequence[Band]) -> Standing:
     """Return the status that holds for every VM of several bands, or else "met"."""
     standings = (Standing.MET if band.only_affected else band.standing for band in bands)
     return value_if_all_equal_else(standings, Standing.MET)
-
-
-def _label_text_for_each_name(label: Label) -> list[str]:
-    """Return each name of a band with the words around it, such as "Part of"."""
-    return [str(replace(label, names=(name,))) for name in label.names]
 
 
 def _vm_count_chip_for_merged_bands(bands: Sequence[Band], words: Words) -> Chip:

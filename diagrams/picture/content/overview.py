@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
+from diagrams.picture.content.bands import directory_arrow
 from diagrams.picture.content.cards import main_and_recovery_labels_by_site
 from diagrams.picture.content.failures import (
     arrow_marked_as_interrupted,
@@ -29,7 +30,7 @@ from diagrams.picture.content.words import Words
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.systems import Method
-from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Cluster
+from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.text.estate.places import cluster_name_within_site
 
 
@@ -178,14 +179,7 @@ class Overview:
         (site, first), (_, second) = sorted(by_site.items())
         controllers = {vm.workload for band in (first, second) for vm in band.machines}
         if controllers <= set(blueprint.directories[site]):
-            arrow = Arrow(
-                source=first.key,
-                target=second.key,
-                method=words.text(f"copy.{CONTROLLER}"),
-                interval=words.text("copy.asynchronous"),
-                synchronous=False,
-                mutual=True,
-            )
+            arrow = directory_arrow(source=first.key, target=second.key, words=words)
             has_stopped = any(
                 is_stopped_or_disconnected(cards[band.card]) for band in (first, second)
             )

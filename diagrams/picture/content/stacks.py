@@ -17,12 +17,16 @@ _MIN_SITES = 3
 def stacks_of_equal_site_cards(topology: Topology) -> list[Stack]:
     """Return the card keys of each set of equal sites, if there are three sites or more.
 
-    A site that receives copies, or that has several clusters, is never stacked.
+    A site that receives copies, feeds an added controller or has several clusters is never stacked.
     """
     sites = [site for card in topology.cards.values() for site in card.sites]
     if len(set(sites)) < _MIN_SITES:
         return []
     receivers = {band.card for band in topology.bands.values() if band.route}
+    for arrow in topology.arrows.values():
+        if not topology.bands[arrow.target].route:
+            source = topology.bands[arrow.source]
+            receivers |= {source.card, source.home}
     alike: dict[object, list[str]] = {}
     for key, card in topology.cards.items():
         if key not in receivers and sites.count(card.link_end_name) == 1:
@@ -78,6 +82,7 @@ def _key_for_comparing_site_cards(topology: Topology, card: Card) -> object:
             (band.standing, band.needed_sites, band.local_text, band.kept),
             (band.stays_in_one_building, band.only_affected),
             band.route and replace(band.route, source=""),
+            arrow.source if not band.route and (arrow := topology.arrows.get(band.key)) else None,
         )
         for band in _bands_with_home_card(topology, card.key)
     )

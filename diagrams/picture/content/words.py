@@ -44,6 +44,10 @@ class Label:
             name = phrase("picture.more", self.language, names=name, count=more)
         return phrase(self.key, self.language, name=name, **dict(self.values))
 
+    def text_per_name(self) -> list[str]:
+        """Return each name with the words around it, such as "Part of"."""
+        return [str(replace(self, names=(name,))) for name in self.names]
+
     def texts_with_ever_fewer_names(self) -> Iterator[str]:
         """Yield the text with ever fewer names, down to one."""
         for count in range(min(len(self.names), _MAX_NAMES), 0, -1):

@@ -9,6 +9,7 @@ from diagrams import icons
 from diagrams.canvas import CLEAR, EDGE, MUTED, RAIL, STEEL, WIDTH, Canvas, Rect, Shape, Stroke
 from diagrams.measure import estimated_text_width
 from diagrams.picture.content.model import LOST, NEEDS_SITE, Headline, Link, State, Topology
+from diagrams.picture.content.row_names import band_as_repeat, bands_told_apart
 from diagrams.picture.content.siblings import cards_without_repeated_site_details
 from diagrams.picture.content.words import Label, Words
 from diagrams.picture.drawing import marks
@@ -155,9 +156,12 @@ def _draw_bands_and_arrows(
     """Draw the bands and their arrows; return the shared disks of each card by workload."""
     frames = {placed.key: placed.frame for placed in page.cards}
     disks: dict[str, dict[str, Rect]] = {}
+    bands = bands_told_apart((topology.bands[key] for key in page.band_keys), words)
+    drawn: set[int] = set()
     for row in page.rows:
         for key, rect in zip(row.bands, row.rects, strict=True):
-            band = topology.bands[key]
+            band = band_as_repeat(bands[key], words) if key in drawn else bands[key]
+            drawn.add(key)
             card, frame = topology.cards[band.card], frames[band.card]
             if disk := draw_band(canvas, band, rect, card, frame, words):
                 disks.setdefault(card.key, {}).update(dict.fromkeys(band.workloads, disk))
@@ -246,7 +250,7 @@ def _paler_colour(colour: str) -> str:
 
 def _draw_copy_arrow_of_row(canvas: Canvas, topology: Topology, row: PlacedRow) -> None:
     arrow, (source, target) = topology.arrows[row.bands[1]], row.rects
-    y = source.centre[1]
+    y = (source.centre[1] + target.centre[1]) / 2
     start, end = (
         (source.right, target.left) if source.left < target.left else (source.left, target.right)
     )

@@ -18,6 +18,8 @@ from diagrams.picture.layout.slots import BOTTOM, RIGHT, TOP, Column
 MAX_ROWS, MAX_PARTNERS = 8, 3
 PITCHES = (140, 130, 120, 110, 100, *range(96, 57, -2))
 CARD_GAP = 6
+_MAX_STEP = 32
+"""How much higher than its partner a band may stand, so that a level arrow still meets both."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -184,7 +186,7 @@ class Arranger:
         cards, levels = self._place_partner_cards_and_rows(
             dict(partners), rows, pitch, start, first
         )
-        taken = [level for row, level in levels.items() if hub in row.cards]
+        taken = [max(level, first) for row, level in levels.items() if hub in row.cards]
         for row in rows:
             if row.cards == (hub,):
                 levels[row] = _first_free_row_y_from(first, taken, pitch)
@@ -204,10 +206,14 @@ class Arranger:
             *_extend_last_full_partner_to_bottom(stack.partners, stack.bottom),
         ]
         columns = {card.key: card.frame.column for card in cards}
+        tops = {card.key: card.rect.top + card.frame.head for card in cards}
         placed = (
             PlacedRow(
                 row.bands,
-                tuple(band_outline_in_row(columns[key], level, pitch) for key in row.cards),
+                tuple(
+                    band_outline_in_row(columns[key], max(level, tops[key]), pitch)
+                    for key in row.cards
+                ),
             )
             for row, level in sorted(stack.levels.items(), key=lambda pair: pair[1])
         )
@@ -228,7 +234,12 @@ class Arranger:
             # No arrow can reach the header of the left card, so other bands stand beside it.
             above = alone[:1] if top + frame.head + pitch / 2 < first else []
             if copies:
-                top = max(top, first - frame.head - pitch * len(above))
+                # On a full page, the arrow to an added controller should not cost a further page.
+                has_copy = any(self._topology.bands[row.bands[1]].route for row in copies)
+                step = (
+                    _MAX_STEP if pitch == PITCHES[-1] and len(copies) == 1 and not has_copy else 0
+                )
+                top = max(top, first - frame.head - pitch * len(above) - step)
             ordered = [*above, *copies, *alone[len(above) :]]
             for number, row in enumerate(ordered):
                 levels[row] = top + frame.head + number * pitch
