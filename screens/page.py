@@ -85,6 +85,7 @@ def _show_body() -> None:
     goto_question.run_pending_jump()
     if next_question_box is not None:
         progress.show_next_and_needless_questions(next_question_box)
+    draft.confirm_draft_shown()
     if search is not None:
         search()
 

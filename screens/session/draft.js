@@ -6,7 +6,7 @@
 
 const NAME = "hyper-v-ha-advisor-draft";
 const MOST = 10;
-const PATIENCE_MS = { lock: 300, database: 5000, again: 30_000, run: 10_000, shown: 3000 };
+const PATIENCE_MS = { lock: 300, database: 5000, again: 30_000, shown: 3000 };
 
 // On the page, not in the module: another version of this file takes over without a refresh.
 const own = (window[NAME] ??= { queue: Promise.resolve(), held: "", release() {} });
@@ -152,28 +152,30 @@ async function list(language) {
   return { others: (await newest()).filter(other).map(told) };
 }
 
+const busy = (app) => ["running", "rerunRequested"].includes(app.dataset.testScriptState);
+
 // A server that was restarted knows neither the design nor the questions that are on the screen:
 // it would show a blank design, and ignore what is clicked. So the page hands over its draft as
-// soon as it is connected again, and takes no clicks until that is shown.
-function watch(component) {
+// soon as it is connected again, and takes no clicks until the server confirms that it is shown.
+// The end of a run does not prove that: an interrupted run ends too.
+function watch(component, app) {
   own.observer?.disconnect();
-  const app = document.querySelector("[data-testid=stApp]");
   const connected = () => app.dataset.testConnectionState === "CONNECTED";
   let before = connected();
-  own.observer = new MutationObserver((changes) => {
-    const ran = changes.some(({ oldValue }) => oldValue === "running");
-    if (ran && app.dataset.testScriptState === "notRunning") app.inert = false;
+  own.observer = new MutationObserver(() => {
+    clearTimeout(own.patience);
     if (connected() && !before) {
-      app.inert = true;
-      clearTimeout(own.patience);
-      own.patience = setTimeout(() => (app.inert = false), PATIENCE_MS.run);
-      own.woken = true;
-      answer(component, { wake: true }, () => found(""));
+      app.inert = own.woken = true;
+      own.connection = String(Date.now());
+      answer(component, { wake: true, connection: own.connection }, () => found(""));
+    } else if (app.inert && !(connected() && busy(app))) {
+      // No confirmation comes from a run that failed, or from a server that is gone again.
+      own.patience = setTimeout(() => (app.inert = false), PATIENCE_MS.shown);
     }
     before = connected();
   });
   const attributeFilter = ["data-test-connection-state", "data-test-script-state"];
-  own.observer.observe(app, { attributeFilter, attributeOldValue: true });
+  own.observer.observe(app, { attributeFilter });
 }
 
 // Operations run in order. A failure is reported, so that the user can save the file.
@@ -187,12 +189,22 @@ function answer({ setTriggerValue }, question, work) {
 export default function (component) {
   const { data } = component;
   if (data.list) return answer(component, { list: data.list }, () => list(data.language));
-  watch(component);
+  const app = document.querySelector("[data-testid=stApp]");
+  if (data.shown) {
+    if (data.shown === own.connection) app.inert = false;
+    return;
+  }
+  watch(component, app);
   own.ask = data.ask;
   if (data.ask) {
-    // The draft sent on reconnecting is being opened; another reply would interrupt that.
-    const ask = () => own.ask === data.ask && answer(component, { ask: data.ask }, () => found(""));
-    setTimeout(ask, own.woken ? PATIENCE_MS.shown : 0);
+    const { woken, connection } = own;
+    const ask = () => {
+      if (own.ask !== data.ask) return;
+      // The draft sent on reconnecting is being opened; another reply would interrupt that.
+      if (woken && busy(app)) setTimeout(ask, PATIENCE_MS.shown);
+      else answer(component, { ask: data.ask, connection }, () => found(""));
+    };
+    setTimeout(ask, woken ? PATIENCE_MS.shown : 0);
     own.woken = false;
     return;
   }

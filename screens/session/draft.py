@@ -42,6 +42,7 @@ _WANTED, _LIST, _OTHERS, _GONE = "draft-wanted", "draft-list", "draft-list-other
 _LISTED = "draft-list-shown"
 _DAMAGED, _DAMAGED_SLOT = "draft-misfit", "draft-misfit-slot"
 _PASTED = "draft-pasted"
+_CONNECTION, _SHOWN = "draft-connection", "draft-shown"
 _SLOT_NAME = re.compile(r"[\w-]{1,40}", re.ASCII)
 
 
@@ -76,6 +77,16 @@ def sync_draft_with_browser(pending: PendingImport | None = None) -> None:
         _handle_browser_reply(reply)
     if not _browser_storage_works():
         st.warning(ui_text("screens.draft-not-kept"))
+
+
+def confirm_draft_shown() -> None:
+    """Let a page that has reconnected take input again.
+
+    Call it after the fields: Streamlit ignores input to a field that this session has not built.
+    """
+    connection = st.session_state.get(_CONNECTION)
+    if connection and not is_waiting_for_browser_draft():
+        _component(key=_SHOWN, data={"shown": connection}, height=1)
 
 
 def pop_restored_pasted_rows() -> tuple[str, str]:
@@ -196,6 +207,8 @@ def _handle_browser_reply(reply: object) -> None:
     """Handle the browser's reply, if it answers a request of this session."""
     if not isinstance(reply, Mapping):
         return
+    if connection := reply.get("connection"):
+        st.session_state[_CONNECTION] = str(connection)
     requested = _is_reply_to_pending_request(reply)
     if requested or set(reply) == {"works"}:
         st.session_state[_WORKS] = reply.get("works") is not False

@@ -33,6 +33,15 @@ def slow_version(folder: Path, seconds: float) -> Path:
     return root
 
 
+def slowly_restoring_version(folder: Path, seconds: float) -> Path:
+    """Copy the advisor: taking over a draft takes so long, as on a busy server that starts."""
+    root = _copy(folder / "slowly-restoring")
+    line = "    st.session_state[_DESIGN] = kept\n"
+    slow = f"    __import__('time').sleep({seconds})\n{line}"
+    _rewrite(root / "screens" / "session" / "state.py", line, slow)
+    return root
+
+
 def _copy(root: Path) -> Path:
     shutil.copytree(ROOT, root, ignore=shutil.ignore_patterns(*_LEFT_OUT))
     return root

@@ -44,7 +44,7 @@ from tests.browser.kept_browser import (
     shows,
     takes_clicks,
 )
-from tests.browser.other_version import slow_version
+from tests.browser.other_version import slow_version, slowly_restoring_version
 from tests.support.screen_driver import example
 
 pytestmark = pytest.mark.browser
@@ -109,10 +109,10 @@ def test_a_server_killed_after_an_answer_loses_nothing(contexts: NewContext) -> 
 
 
 def test_without_a_server_nothing_can_be_answered_and_what_is_typed_stays(
-    contexts: NewContext,
+    contexts: NewContext, tmp_path: Path
 ) -> None:
-    """So no answer can be given that would be lost."""
-    with killed_server() as server:
+    """So no answer can be given that would be lost, however long the draft takes to open."""
+    with killed_server(slowly_restoring_version(tmp_path, seconds=12)) as server:
         page = contexts(LOCALES["en"]).new_page()
         page.goto(server.address)
         settle(page)

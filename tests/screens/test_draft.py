@@ -221,6 +221,21 @@ def test_a_page_that_is_connected_again_brings_its_draft_along(state: State) -> 
     assert is_blank_design(session.design()), "a session that lives on needs no draft"
 
 
+def test_each_reconnection_is_confirmed_but_not_before_the_draft_has_come(
+    state: State, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    sent = []
+    monkeypatch.setattr(draft, "_component", lambda *, data, **_: sent.append(data["shown"]))
+    for reply in (
+        {"ask": "of another session", "connection": "too early"},
+        {"wake": True, "connection": "new session"},
+        {"wake": True, "connection": "same session"},
+    ):
+        draft._handle_browser_reply({**reply, "text": MINE})
+        draft.confirm_draft_shown()
+    assert sent == ["new session", "same session"]
+
+
 @pytest.mark.parametrize("slot", ["", None, "../x", "a b", "x" * 41, ["s1"], "ス"])
 def test_a_place_that_is_none_is_not_used(state: State, slot: object) -> None:
     draft._handle_browser_reply({"ask": "asked", "text": MINE, "slot": slot, "works": True})
