@@ -280,7 +280,7 @@ def test_an_undetermined_option_can_be_asked_about() -> None:
 # --- what choices hang on ---
 
 
-@pytest.mark.sweep
+@pytest.mark.sweep_repeats
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_assumptions_that_turn_a_choice_are_told_for_the_whole_design(language: str) -> None:
     at = opened(language, example("fci-on-vhd-set-2019"), "hand-over")

@@ -23,7 +23,7 @@ from screens.inventory.review import (
     with_product_assigned,
 )
 from screens.session.design_edits import Place, without_site_or_workload
-from tests.support.screen_driver import ROOT, markdown, opened
+from tests.support.screen_driver import ROOT, design_of, markdown, opened, plain
 
 LISTED = """\
 VM,Powerstate,CPUs,Memory
@@ -205,3 +205,18 @@ def test_a_column_that_was_read_is_not_called_missing() -> None:
         "read from 4: Boot disk (GB)",
         "not in the table",
     ]
+
+
+def test_an_update_is_shown_before_it_changes_the_design() -> None:
+    design = reviewed_design(new_review(read_text(UNKNOWN)), "en")
+    listed = f"{UNKNOWN}APP02,poweredOn,2,4096\n"
+    at = opened("en", design, "knowledge", answers=False)
+    review = new_review(read_text(listed))
+    at.session_state["inventory"] = Intake([("", listed.encode())], review, updating=True)
+    at.run()
+    assert "added: 1" in plain(markdown(at))
+    assert design_of(at) is design
+    at.button(key="inventory-apply").click().run()
+    assert not at.exception
+    names = [vm.name for workload in design_of(at).workloads for vm in workload.machines]
+    assert sorted(names) == ["APP01", "APP02"]
