@@ -10,13 +10,13 @@ import pytest
 
 import advise as command_line
 from documents.report import in_one
-from facts.design import Design
-from facts.design_file import load, parse
+from facts.design_file import parse
 from knowledge.advice import Advice
 from knowledge.decisions import WISHES
 from knowledge.reasoning.advisor import advise
 from knowledge.search.what_if.analysis import what_if_searches_of
 from tests.support.example_advice import AS_OF, ROOT
+from tests.support.finished_designs import finished
 from tests.support.rationale import happens, rows
 
 pytestmark = pytest.mark.sweep
@@ -31,16 +31,9 @@ SITE = (
 PRINT = "  - {name: %s, site: S, product: print-server%s}\n"
 
 
-@cache
-def designed(workloads: str) -> Design:
-    design = (load(FCI) if workloads == "fci" else parse(SITE + workloads)).design
-    assert design is not None
-    return design
-
-
-@cache
 def advised(workloads: str) -> Advice:
-    return advise(designed(workloads), AS_OF)
+    text = FCI.read_text(encoding="utf-8") if workloads == "fci" else SITE + workloads
+    return finished(text, AS_OF)
 
 
 @cache
@@ -87,11 +80,11 @@ def test_a_report_tries_no_assumption(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delattr(
         "knowledge.search.what_if.analysis.Inquiries.decisive_assumptions_by_decision"
     )
-    assert "Assumptions to confirm" in in_one(advise(designed("fci"), AS_OF), "en")
+    assert "Assumptions to confirm" in in_one(advised("fci"), "en")
 
 
 def test_neither_order_nor_what_was_judged_before_changes_a_byte() -> None:
-    design = designed("fci")
+    design = advised("fci").design
     turned_round = replace(design, workloads=tuple(reversed(design.workloads)))
     before = advised(PRINT % ("P", ""))
     for language in ("ja", "en"):

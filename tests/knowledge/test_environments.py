@@ -1,15 +1,14 @@
 """A test system beside production, and production in a test design. Model-labelled."""
 
-import json
 from itertools import product
 
 import pytest
 
 from documents.report import appendices, report
-from facts.design_file import parse
 from facts.sections.prices import Kind
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.advisor import advise
+from tests.support.finished_designs import finished
 
 AS_OF = "2026-12-28"
 SITE = {"name": "Main", "host_release": 2025, "host_count": 3, "shared_storage": {"iscsi": "yes"}}
@@ -19,11 +18,9 @@ CASES = [*product(("production", "test"), ("not-stated", "production", "test"))]
 IN_PRODUCTION = {("production", "not-stated"), ("production", "production"), ("test", "production")}
 
 
-def advised(workloads, site=SITE, before=None, **answers):
+def advised(workloads, site=SITE, **answers):
     listed = [{"name": name, "site": "Main", **given} for name, given in workloads.items()]
-    loaded = parse(json.dumps({"schema": 1, **answers, "sites": [site], "workloads": listed}))
-    assert loaded.design is not None, loaded.problems
-    return advise(loaded.design, AS_OF, before)
+    return finished({"schema": 1, **answers, "sites": [site], "workloads": listed}, AS_OF)
 
 
 def sql_cores(advice):
@@ -85,7 +82,8 @@ def test_a_product_is_taken_to_use_the_database_of_its_environment():
 
 def test_one_production_workload_puts_the_hosts_into_production():
     lab = advised({"DB": SQL}, **FOR_TESTS)
-    live = advised({"DB": SQL | {"environment": "production"}}, before=lab, **FOR_TESTS)
+    changed = advised({"DB": SQL | {"environment": "production"}}, **FOR_TESTS).design
+    live = advise(changed, AS_OF, before=lab)
     assert "use-production-checkpoints" not in {task.id for task in lab.tasks}
     assert "use-production-checkpoints" in {task.id for task in live.tasks}
 

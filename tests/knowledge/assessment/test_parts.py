@@ -16,7 +16,8 @@ from knowledge.search.proposals.variants import recommended
 from knowledge.text.estate.cures import cure_or_hint_text
 from knowledge.text.estate.order import infrastructure_part_label, order_tables_by_site
 from tests.support.design_chapters import LOCAL, protection
-from tests.support.sized_designs import AS_OF, sized_design
+from tests.support.finished_designs import finished
+from tests.support.sized_designs import AS_OF, design_text, sized_design
 
 SITE_LOSS = {"survive": {"site": True}}
 BUILDINGS = {
@@ -44,7 +45,7 @@ TO_BE_SIZED = {
 
 
 def advised(parts, changes=None):
-    return recommended(sized_design(parts, changes), AS_OF)
+    return finished(design_text(parts, changes), AS_OF, propose=True)
 
 
 def assessed(parts, changes=None):

@@ -21,8 +21,9 @@ from knowledge.search.trials import advice_after
 from knowledge.tables.warnings import Harmless, row_effects_by_finding, warning_entries_by_finding
 from knowledge.text.catalogue import wording_catalogue
 from tests.support.each import each
+from tests.support.finished_designs import finished
 from tests.support.random_systems import random_systems
-from tests.support.sized_designs import AS_OF, sized_design
+from tests.support.sized_designs import AS_OF, design_text
 
 CASES = yaml.safe_load((Path(__file__).parent / "warning_cases.yaml").read_text("utf-8"))["cases"]
 BACKED_UP = {"backup": {"hours": 24, "kept_days": 400, "restore_mb_s": 200, "isolated": "yes"}}
@@ -30,7 +31,7 @@ OFF_SITE = {"backup": "yes", "backup_hours": 1, "restore_mb_s": 200, "lead_hours
 
 
 def advised(parts, changes=None):
-    return advise(sized_design(parts, changes), AS_OF)
+    return finished(design_text(parts, changes), AS_OF)
 
 
 def rows_of(advice, workload, event, measure):

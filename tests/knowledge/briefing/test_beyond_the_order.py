@@ -13,6 +13,7 @@ from knowledge.search.changes import design_with_changes
 from knowledge.search.cures import cure_for_row
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.briefing.assumptions import assumption_text
+from tests.support.finished_designs import finished
 from tests.support.random_systems import AS_OF, random_advice
 from tests.support.screen_driver import markdown, opened, plain
 
@@ -30,15 +31,19 @@ links: [{between: [Main, Annex], replica_mbps: %s}]"""
 COPIED = "survive: {site: yes}, disaster: {outage: 4 h, loss: 1 h}"
 
 
-def designed(**stated):
+def design_text(**stated):
     parts = {"storage": "iscsi", "site": "", "others": "", "disk": 500}
-    loaded = parse(MAIN % {**parts, "workload": "product: other", **stated})
+    return MAIN % {**parts, "workload": "product: other", **stated}
+
+
+def designed(**stated):
+    loaded = parse(design_text(**stated))
     assert loaded.design, loaded.problems
     return loaded.design
 
 
 def advised(**stated):
-    return recommended(designed(**stated), AS_OF)
+    return finished(design_text(**stated), AS_OF, propose=True)
 
 
 def to_arrange(advice, kind):
