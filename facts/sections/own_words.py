@@ -83,6 +83,11 @@ def id_from_topic_and_facts(topic: str, facts: Iterable[object]) -> str:
     return f"{topic}-{checksum[:_CHECKSUM_LENGTH]}"
 
 
+def topic_of_id(reply_id: str) -> str:
+    """Return the topic in a stored id. A reply that changed nothing has no other record of it."""
+    return reply_id.rpartition("-")[0]
+
+
 def reply_fields(reply: Reply) -> dict[str, object]:
     """Return the keys and values with which a design file holds a reply."""
     return {

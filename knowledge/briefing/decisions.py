@@ -66,15 +66,20 @@ def are_decisions_quick_to_find(advice: Advice) -> bool:
     return cures <= allowed or advice.worked_out(_DECISIONS) is not None
 
 
+def decisions_besides_misses(advice: Advice) -> tuple[Decision, ...]:
+    """Return the decisions that take no search for cures, even a trade that is part of a miss."""
+    conditions = list(_decisions_on_conditions(advice))
+    return *_decisions_on_missing_answers(advice, conditions), *conditions, *trades_of(advice)
+
+
 def _collect_customer_decisions(advice: Advice) -> tuple[Decision, ...]:
     misses = list(_one_for_each_cause(advice, decisions_on_refusals_and_misses(advice)))
-    conditions = list(_decisions_on_conditions(advice))
-    return (
-        *misses,
-        *_decisions_on_missing_answers(advice, conditions),
-        *conditions,
-        *(trade for trade in trades_of(advice) if not _is_part_of_miss(trade, misses)),
+    others = (
+        decision
+        for decision in decisions_besides_misses(advice)
+        if not (isinstance(decision, kinds.Trade) and _is_part_of_miss(decision, misses))
     )
+    return *misses, *others
 
 
 def _one_for_each_cause(

@@ -7,10 +7,14 @@ from dataclasses import replace
 from facts.design import Design
 from facts.sections.own_words import OwnWords, shorten_to_reply_subject
 from knowledge.advice import Advice
-from knowledge.briefing.answers.renaming import replies_under_later_ids, replies_with_new_names
+from knowledge.briefing.answers.renaming import (
+    decisions_to_follow,
+    replies_under_later_ids,
+    replies_with_new_names,
+)
 from knowledge.briefing.answers.replies import (
+    decisions_by_reply_id,
     method_choices_with_architect_reason,
-    numbered_decisions,
 )
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.comparison.names import Names
@@ -26,10 +30,8 @@ def own_words_after_renaming(
     records = replies_with_new_names(renamed.own_words.replies, names)
     design = replace(renamed, own_words=replace(renamed.own_words, replies=records))
     after = recommended(design, before.as_of, before)
-    subjects = {
-        numbered.id: decision_subject(after, numbered.decision, language)
-        for numbered in numbered_decisions(after)
-    }
+    decisions = decisions_by_reply_id(after, decisions_to_follow(after, answered=before))
+    subjects = {key: decision_subject(after, own, language) for key, own in decisions.items()}
     for old in method_choices_with_architect_reason(before):
         new = replace(
             old, workloads=tuple(names.later_name("workload", name) for name in old.workloads)

@@ -30,6 +30,7 @@ from screens.session.design_edits import (
 from tests.jobs.shown_page import shown_page
 from tests.jobs.starts import FOLDER, design_with, design_with_random_answers, stored_design
 from tests.jobs.step_checks import assert_only_renamed, assert_same_result, fresh_advice, names_of
+from tests.jobs.test_choosing_step import HOSTS, TWO_SITES, about, taken
 from tests.support.hospital import DATABASE, HOSPITAL
 from tests.support.screen_driver import EXAMPLES, example
 
@@ -76,6 +77,15 @@ def test_a_new_name_after_signing_is_not_told_as_a_changed_answer():
     )
     text = report(fresh_advice(renamed), "en")
     assert {text.count(reply.remark) for reply in renamed.own_words.replies.values()} == {1}
+
+
+@pytest.mark.sweep
+def test_a_new_name_starts_no_search_for_cures_while_no_miss_is_answered(monkeypatch):
+    design = taken(parse(TWO_SITES).design, HOSTS, "one-host")
+    with monkeypatch.context() as patched:
+        patched.delattr("knowledge.briefing.decisions.decisions_on_refusals_and_misses")
+        renamed = renamed_on_page(design, "locations", "York", "Hull")
+    assert about(renamed, HOSTS).is_made
 
 
 def test_renaming_a_default_tier_gives_no_workload_its_limits():

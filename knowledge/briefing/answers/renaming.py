@@ -12,10 +12,12 @@ from facts.sections.own_words import Reply
 from knowledge.advice import Advice
 from knowledge.briefing.answers.replies import (
     decisions_on_single_points,
+    has_reply_on_miss,
     method_choices_with_architect_reason,
     method_reply_id,
 )
-from knowledge.briefing.decisions import customer_decisions_for
+from knowledge.briefing.decision_kinds import Decision
+from knowledge.briefing.decisions import customer_decisions_for, decisions_besides_misses
 from knowledge.search.comparison.names import Names
 
 
@@ -54,6 +56,15 @@ def replies_with_new_names(replies: Mapping[str, Reply], names: Names) -> dict[s
     }
 
 
+def decisions_to_follow(advice: Advice, *, answered: Advice) -> tuple[Decision, ...]:
+    """Return the decisions of an advice that the replies in ``answered`` can be about.
+
+    Finding those on misses can take a minute, which a new name should not cost without need.
+    """
+    find = customer_decisions_for if has_reply_on_miss(answered) else decisions_besides_misses
+    return find(advice)
+
+
 def _new_reply_ids(before: Advice, after: Advice, names: Names) -> dict[str, str]:
     """Return the new id of each decision and each reason for a method, by its old id.
 
@@ -64,7 +75,10 @@ def _new_reply_ids(before: Advice, after: Advice, names: Names) -> dict[str, str
     old_ids, new_ids = (
         {
             _with_new_names((decision.topic, decision.facts), new_names): decision.id
-            for decision in (*customer_decisions_for(advice), *decisions_on_single_points(advice))
+            for decision in (
+                *decisions_to_follow(advice, answered=before),
+                *decisions_on_single_points(advice),
+            )
         }
         for advice in (before, after)
     )

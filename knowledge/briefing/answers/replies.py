@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 
-from facts.sections.own_words import ACCEPTED, DECLINED, Reply, id_from_topic_and_facts
+from facts.sections.own_words import ACCEPTED, DECLINED, Reply, id_from_topic_and_facts, topic_of_id
 from facts.versions.recorded_choices import design_agrees_with, values_still_set
 from knowledge.advice import Advice
 from knowledge.briefing.decision_kinds import ACCEPT, Choice, Conditional, Decision, Trade
@@ -95,16 +95,28 @@ def open_decisions(advice: Advice) -> list[NumberedDecision]:
     return [numbered for numbered in numbered_decisions(advice) if not numbered.is_made]
 
 
-def _number_decisions_with_replies(advice: Advice) -> Iterator[NumberedDecision]:
-    """Number the decisions by their topics, so that one keeps its place when it is made."""
+def has_reply_on_miss(advice: Advice) -> bool:
+    """Tell whether any reply is about a miss or a refusal."""
+    return any(topic_of_id(key) in _CURED for key in advice.design.own_words.replies)
+
+
+def decisions_by_reply_id(advice: Advice, raised: Iterable[Decision]) -> dict[str, Decision]:
+    """Return the ``raised`` decisions, and those that only their record keeps."""
     replies = advice.design.own_words.replies
-    found = {_reply_id(advice, decision): decision for decision in customer_decisions_for(advice)}
+    found = {_reply_id(advice, decision): decision for decision in raised}
     for key, reply in sorted(replies.items()):
         if key not in found and _outlives_its_cause(advice, reply):
             found[key] = _recorded_decision(advice, reply)
     for decision in decisions_on_single_points(advice):
         if decision.id in replies:
             found.setdefault(decision.id, decision)
+    return found
+
+
+def _number_decisions_with_replies(advice: Advice) -> Iterator[NumberedDecision]:
+    """Number the decisions by their topics, so that one keeps its place when it is made."""
+    replies = advice.design.own_words.replies
+    found = decisions_by_reply_id(advice, customer_decisions_for(advice))
     topics = (*_CURED, "unanswered", *_CONDITIONS, *trades_by_topic())
     places = {topic: place for place, topic in enumerate(topics)}
     ids = sorted(found, key=lambda key: places.get(found[key].topic, len(places)))
