@@ -17,6 +17,8 @@ from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.ordering.item import Item
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import design_with_changes
 from knowledge.search.cures import cure_for_row
@@ -64,9 +66,7 @@ def advice_after_choice(advice: Advice, choice: Choice, new_site: str = TRIAL_SI
         if not choice.changes:
             return after
         changed = recommended(
-            design_with_changes(
-                _reopened(advice_on_stated_sites(after).design, choice), choice.changes
-            ),
+            design_with_changes(_reopened(advice_on_stated_sites(after), choice), choice.changes),
             after.as_of,
             after,
         )
@@ -80,9 +80,13 @@ def advice_after_choice(advice: Advice, choice: Choice, new_site: str = TRIAL_SI
     return advice.once(f"choice {choice.changes} {choice.states_facts} {cured}", take)
 
 
-def _reopened(design: Design, choice: Choice) -> Design:
+def _reopened(advice: Advice, choice: Choice) -> Design:
     """Drop what was adopted for the workloads that a choice changes, so that it is chosen anew."""
     names = {point.label for point, _ in choice.changes if point.entity == "workload"}
+    design, directories = advice.design, blueprint_of(advice).directories
+    for point, _ in choice.changes:
+        if point.question == LOCAL_CONTROLLER:  # that controller is a member of the directory
+            names.update(directories.get(point.label, ()))
     workloads = (replace(own, adopted={}) if own.name in names else own for own in design.workloads)
     return replace(design, workloads=tuple(workloads))
 
