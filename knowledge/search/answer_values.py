@@ -38,7 +38,7 @@ def values_worth_trying(entity: str, question_id: str) -> tuple[Value, ...]:
 def first_equivalent_value_if_duration(question: Question, value: Value) -> Value:
     """Return the first duration that leads to the same verdicts; other values stay unchanged.
 
-    This is safe because only rules read a duration.
+    Only rules read the length of a duration. That one is stated at all can imply other answers.
     """
     return _first_equivalent_by_duration(question.entity, question.id).get(value, value)
 
@@ -54,6 +54,7 @@ def _first_equivalent_by_duration(entity: str, question_id: str) -> Mapping[Valu
             tuple(test.holds(value) for test in _rule_conditions_on_question(question)), value
         )
         for value in values_worth_trying(entity, question_id)
+        if value != NO_LIMIT
     }
 
 
