@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 
 from facts.sections.prices import Kind
@@ -17,6 +17,7 @@ from facts.sizing_basis import (
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
+from knowledge.search.proposals.signed_proposal import design_before_signing
 from knowledge.search.proposals.variants import recommended
 from knowledge.tables.storage_space import GB
 
@@ -68,7 +69,9 @@ def sizings(advice: Advice, *, mixed: bool = True) -> tuple[Sizing, ...]:
 
 def _sizing_for_basis(advice: Advice, basis: Basis, chosen: bool) -> Sizing:
     if not chosen:
-        advice = recommended(with_basis(advice.design, basis), advice.as_of, advice)
+        # A signature would hold the other basis to the signed hosts, and so change the comparison.
+        unsigned = design_before_signing(replace(advice.design, proposed={}))
+        advice = recommended(with_basis(unsigned, basis), advice.as_of, advice)
     assessment = assessment_of(advice)
     clusters = [
         (cluster.hosts or 0, cluster.host) for cluster in assessment.blueprint.clusters.values()

@@ -72,9 +72,10 @@ def cases(paths, mark):
 )
 def test_signing_leaves_chapters_2_to_5_unchanged(path):
     before = fresh_advice(load(path).design)
-    design = signed_and_reopened(before)
-    assert chapters_2_to_5(fresh_advice(design)) == chapters_2_to_5(before)
-    assert_recognised_with_either_signature(design)
+    after = fresh_advice(signed_and_reopened(before))
+    assert chapters_2_to_5(after) == chapters_2_to_5(before)
+    # The design as built, in which two near sites may be one.
+    assert_recognised_with_either_signature(replace(after.design, proposed={}))
 
 
 @pytest.mark.sweep

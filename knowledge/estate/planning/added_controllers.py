@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from math import inf
 
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.model import Blueprint, Machine, Origin, Role
@@ -16,6 +17,12 @@ def with_added_domain_controllers(blueprint: Blueprint, advice: Advice) -> Bluep
     None is added if the site already has a controller, or if its domain has no controller in the
     design. The new controller is sized like the smallest controller of its domain.
     """
+    positions = {workload.name: place for place, workload in enumerate(advice.design.workloads)}
+
+    def size_and_position(vm: Machine) -> tuple[float, ...]:
+        figures = vm.size.memory, vm.size.processors, vm.size.disk
+        return *(figure or inf for figure in figures), positions[vm.workload]
+
     added: list[Machine] = []
     for site in blueprint.sites:
         if resolved_answers_of(advice).sites[site][LOCAL_CONTROLLER].value != "add":
@@ -23,7 +30,7 @@ def with_added_domain_controllers(blueprint: Blueprint, advice: Advice) -> Bluep
         peers = blueprint.controllers_of_site_domain(site)
         if not peers or blueprint.has_controller_for_domain(site, site):
             continue
-        model = min(peers, key=lambda vm: (vm.size.memory is None, vm.size.memory or 0))
+        model = min(peers, key=size_and_position)
         relatives = (*blueprint.workloads[model.workload].machines, *added)
         number = 1 + max(vm.number for vm in relatives if vm.workload == model.workload)
         cluster = blueprint.clusters_at(site)[0].name

@@ -9,6 +9,7 @@ from itertools import combinations
 from facts import dependencies, tiers
 from facts.design import Design, Entity, Link
 from facts.question_bank import by_id
+from knowledge.estate.blueprint.model import BUILDING_NAMES
 
 Who = tuple[str, str]
 """Kind and name of a subject; the name is empty for the design as a whole."""
@@ -84,12 +85,12 @@ def _new_names_by_old_name(
 
 
 def _answers_with_sites_renamed(entity: Entity, sites: Mapping[str, str]) -> Mapping[str, object]:
-    """Return the answers by which an entity is recognised. Its tier or providers may be renamed."""
+    """Return the answers by which an entity is recognised: all but the names that may change."""
     bank = by_id("workload")
     return {
         question: sites.get(str(value), value) if sites and bank[question].kind == "site" else value
         for question, value in entity.answers.items()
-        if question not in (tiers.QUESTION, dependencies.QUESTION)
+        if question not in (tiers.QUESTION, dependencies.QUESTION, *BUILDING_NAMES)
     }
 
 

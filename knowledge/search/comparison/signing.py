@@ -25,7 +25,7 @@ from knowledge.search.comparison.advices import (
 )
 from knowledge.search.comparison.estate import order_list_for_signature, rows_for_signature
 from knowledge.search.proposals.signed_proposal import proposed_questions
-from knowledge.search.proposals.variants import Proposal, taken
+from knowledge.search.proposals.variants import Proposal, advice_on_stated_sites, taken
 from knowledge.terms import SERIOUS
 from knowledge.verdicts import FIRM
 
@@ -81,7 +81,8 @@ def signed(advice: Advice, name: str, date: str, signer: str = "") -> Design:
         signer=signer,
         proposed=proposed_questions(advice.design),
     )
-    return replace(advice.design, proposed={}, signed=(*advice.design.signed, signature))
+    stated = advice_on_stated_sites(advice).design
+    return replace(stated, proposed={}, signed=(*stated.signed, signature))
 
 
 def results_as_signature(advice: Advice) -> Signature:
