@@ -52,10 +52,11 @@ def test_it_is_all_in_sight(open_page: OpenPage, stem: str, language: str) -> No
 def test_a_refusal_is_lifted_by_a_click(open_page: OpenPage) -> None:
     page = open_page("en")
     open_example(page, "en", "guest-cluster-wish-2008r2")
-    words = widget(page, "result")
     banner, refused = widget(page, "recommendation"), "cannot run as a guest cluster"
     expect(banner).to_contain_text(refused)
-    words.get_by_role("button", name=phrase("screens.offer.review", "en"), exact=True).click()
+    widget(page, "ways-out").get_by_role("button").click()
+    choose = phrase("screens.decide.choose", "en")
+    widget(page, "result-decisions").get_by_role("button", name=choose, exact=True).first.click()
     confirm_offer(page)
     expect(banner).not_to_contain_text(refused)
 
