@@ -75,6 +75,8 @@ class Choice:
     states_facts: bool = False
     narrowed_sites: tuple[str, ...] = ()
     """The sites that survive only the loss of one building after its ``changes``."""
+    reopened_sites: tuple[str, ...] = ()
+    """The sites whose adopted architecture relied on a part that its ``changes`` remove."""
 
     @property
     def is_concession(self) -> bool:

@@ -105,15 +105,13 @@ def _choices_on_condition(advice: Advice, decision: kinds.Conditional) -> list[C
     if condition.outside_gb:  # whether a copy takes that data along depends on how it is attached
         points = (Point("workload", (name,), DISKS) for name in condition.workloads)
         asks += (point for point in points if answer_at(advice, point).status != NOT_ASKED)
-    opposite = (
-        *_opposite_facts(condition, facts),
-        *answers_without_parts(blueprint_of(advice), condition),
-    )
+    removal = answers_without_parts(blueprint_of(advice), condition)
+    opposite = (*_opposite_facts(condition, facts), *removal)
     undone = tuple((point, None) for point, _ in opposite if decision.current == DENY)
     confirmed = () if asks else (*undone, *facts.items())
     choices = [
         Choice(CONFIRM, is_recommended=True, changes=confirmed, asks=tuple(asks)),
-        Choice(DENY, changes=opposite),
+        Choice(DENY, changes=opposite, reopened_sites=condition.sites if removal else ()),
         Choice(KEEP_DENIED if decision.current == KEEP_DENIED else ASSUME, changes=undone),
     ]
     return [

@@ -81,14 +81,17 @@ def advice_after_choice(advice: Advice, choice: Choice, new_site: str = TRIAL_SI
 
 
 def _reopened(advice: Advice, choice: Choice) -> Design:
-    """Drop what was adopted for the workloads that a choice changes, so that it is chosen anew."""
+    """Drop what was adopted for the sites and workloads that a choice changes, to choose anew."""
     names = {point.label for point, _ in choice.changes if point.entity == "workload"}
     design, directories = advice.design, blueprint_of(advice).directories
     for point, _ in choice.changes:
         if point.question == LOCAL_CONTROLLER:  # that controller is a member of the directory
             names.update(directories.get(point.label, ()))
+    reopened = choice.reopened_sites
+    names.update(own.name for site in reopened for own in design.workloads_at(site))
+    sites = (replace(own, adopted={}) if own.name in reopened else own for own in design.sites)
     workloads = (replace(own, adopted={}) if own.name in names else own for own in design.workloads)
-    return replace(design, workloads=tuple(workloads))
+    return replace(design, sites=tuple(sites), workloads=tuple(workloads))
 
 
 def _with_remedy(advice: Advice, remedy: Remedy, new_site: str) -> Advice:
