@@ -48,6 +48,7 @@ MAY_NAME_A_COPY = {
     ],
     "state, propose or try one kind": [
         "facts/inventory/to_design.py",
+        "knowledge/briefing/choices/denied_parts.py",
         "knowledge/search/candidate_changes.py",
         "knowledge/search/methods/designs.py",
         "knowledge/search/methods/kept_proposals.py",
