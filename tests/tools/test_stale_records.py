@@ -53,6 +53,7 @@ def test_an_old_text_is_due_until_somebody_sees_that_it_still_holds(covers: str)
 
 def test_no_text_states_what_is_true_of_releases_after_it() -> None:
     old = [one for one in stale("2026-12-22") if one.why == OLD]
+    assert old
     # where others contradict a record, the editions decide
     contradicted = {other for one in guidance().values() for other in one.conflicts_with}
     reaching = {record for one in old for record in one.records} - contradicted
