@@ -138,5 +138,11 @@ def replication_partner(blueprint: Blueprint, added: Machine) -> Machine | None:
         if vm not in blueprint.added_controllers
         and frozenset((site, blueprint.clusters[vm.cluster].site)) in linked
     ]
-    counts, order = Counter(vm.cluster for vm in peers), list(blueprint.clusters)
-    return min(peers, key=lambda vm: (-counts[vm.cluster], order.index(vm.cluster)), default=None)
+    counts = Counter(vm.cluster for vm in peers)
+
+    def preference(vm: Machine) -> tuple[int, bool, str, int]:
+        cluster = blueprint.clusters[vm.cluster]
+        home = blueprint.sites[cluster.site]  # unlike the order of sites, prefixes survive renaming
+        return -counts[vm.cluster], home.role != "main", home.host_prefix, cluster.position
+
+    return min(peers, key=preference, default=None)
