@@ -85,13 +85,13 @@ def overview_lines(name: str, briefing: Briefing) -> list[str]:
     describe = {"storage": _site_storage_summary, "cluster": _site_clusters_summary}.get(name)
     if describe is None or len(texts) <= MAX_LINES:
         return texts
-    sites = ((site, blueprint.clusters_at(site)) for site in blueprint.sites)
     return _lines_grouping_places_with_equal_text(
-        (site, describe(clusters)) for site, clusters in sites if clusters
+        (site, describe(blueprint, site)) for site in blueprint.sites if blueprint.clusters_at(site)
     )
 
 
-def _site_storage_summary(clusters: Sequence[Cluster]) -> str:
+def _site_storage_summary(blueprint: Blueprint, site: str) -> str:
+    clusters = blueprint.clusters_at(site)
     parts = list(
         dict.fromkeys(storage_kind_label(cluster, current_language()) for cluster in clusters)
     )
@@ -101,7 +101,10 @@ def _site_storage_summary(clusters: Sequence[Cluster]) -> str:
     return _escaped_comma_list(parts)
 
 
-def _site_clusters_summary(clusters: Sequence[Cluster]) -> str:
+def _site_clusters_summary(blueprint: Blueprint, site: str) -> str:
+    clusters = blueprint.clusters_at(site)
+    if fallback := fallback_label(blueprint, clusters[0], current_language()):
+        return fallback
     if len(clusters) > 1 and all(cluster.clustered and cluster.hosts for cluster in clusters):
         hosts = " + ".join(str(cluster.hosts) for cluster in clusters)
         return ui_text("screens.row.clusters", count=len(clusters), hosts=hosts)

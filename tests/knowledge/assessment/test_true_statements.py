@@ -8,6 +8,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.resolved_answers import resolved_answers_of
 from knowledge.search.cures import cure_for_row
+from screens.results.overview.answer_rows import overview_lines
 from tests.support.finished_designs import finished
 
 HOSTS = {"host_release": 2022, "host_count": 4, "host_cores": 32, "host_memory": 460}
@@ -123,6 +124,18 @@ def test_a_refused_running_cluster_is_told_by_its_cause(fault, cause):
     assert "a fallback, not what runs today: 4 standalone hosts" in text
     assert '["Fallback: standalone hosts' in text  # the label in the drawing
     assert "the replication of App" not in text
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("sound_sites", [0, 3])
+def test_the_overview_marks_a_fallback_however_many_clusters_it_sums_up(sound_sites):
+    others = [RUNNING | {"name": f"Plant {n}", "host_count": 2 + n} for n in range(sound_sites)]
+    advice = advised({"App": {}}, [RUNNING | {"host_trust": "workgroup"}, *others])
+    lines = overview_lines("cluster", briefing_of(advice))
+    assert len(lines) == 1 + sound_sites
+    assert [line for line in lines if "Fallback" in line] == [
+        "**Main**: Fallback: standalone hosts"
+    ]
 
 
 def test_a_sound_running_cluster_is_told_as_it_runs():
