@@ -51,11 +51,24 @@ def test_an_old_text_is_due_until_somebody_sees_that_it_still_holds(covers: str)
     assert (SOURCE in due) == (not covers)
 
 
-def test_no_text_states_what_is_true_of_releases_after_it() -> None:
+def records_stated_by_old_texts() -> list[str]:
     old = [one for one in stale("2026-12-22") if one.why == OLD]
-    assert old
     # where others contradict a record, the editions decide
     contradicted = {other for one in guidance().values() for other in one.conflicts_with}
     reaching = {record for one in old for record in one.records} - contradicted
     stated = [one for one in reaching if guidance()[one].certainty == "stated"]
-    assert [one for one in stated if not guidance()[one].conflicts_with] == []
+    return [one for one in stated if not guidance()[one].conflicts_with]
+
+
+def test_no_text_states_what_is_true_of_releases_after_it() -> None:
+    assert records_stated_by_old_texts() == []
+
+
+def test_a_statement_is_found_once_its_text_is_older_than_the_release() -> None:
+    aged = {key: replace(one, edition="2016-01", covers="") for key, one in sources().items()}
+    stated = replace(guidance()["production-checkpoints-from-2016"], certainty="stated")
+    with (
+        records.sources.temporarily_replace_value(aged),
+        records.guidance.temporarily_replace_value({stated.id: stated}),
+    ):
+        assert records_stated_by_old_texts() == [stated.id]
