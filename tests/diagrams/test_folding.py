@@ -4,6 +4,7 @@ from functools import cache
 
 from diagrams.picture.content.merged_bands import band_groupings_from_fine_to_coarse
 from diagrams.picture.picture import Picture
+from knowledge.briefing.systems import replication_partner
 from tests.support.picture_checks import assessed, check, check_geometry, words
 from tests.support.pictured_designs import REPLICA, SIZE
 
@@ -103,6 +104,25 @@ workloads: [{AD}]
     (arrow,) = picture.detail_topology_after_failure(loss).arrows.values()
     assert arrow.interrupted
     check(assessment, failures=4)
+
+
+def test_the_arrow_to_an_added_controller_begins_at_the_same_site_under_any_name():
+    for first, second in (("Alpha", "Zulu"), ("Zulu", "Alpha")):
+        controller = f"product: ad-domain-controller, instances: 2, {SIZE}"
+        blueprint = assessed(f"""
+sites:
+- {{name: {first}, host_count: 3, {HOSTS}}}
+- {{name: {second}, host_count: 3, {HOSTS}}}
+- {{name: Quay, host_count: 1, host_release: 2025, local_controller: add}}
+links:
+- {{between: [{first}, Quay], replica_mbps: 50}}
+- {{between: [{second}, Quay], replica_mbps: 50}}
+workloads:
+- {{name: Logon, site: {first}, {controller}}}
+- {{name: Directory, site: {second}, {controller}}}
+""").blueprint
+        (added,) = blueprint.added_controllers
+        assert blueprint.clusters[replication_partner(blueprint, added).cluster].site == first
 
 
 def test_the_arrow_to_an_added_controller_fits_on_a_full_page():
