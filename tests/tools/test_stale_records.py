@@ -69,6 +69,6 @@ def test_a_statement_is_found_once_its_text_is_older_than_the_release() -> None:
     stated = replace(guidance()["production-checkpoints-from-2016"], certainty="stated")
     with (
         records.sources.temporarily_replace_value(aged),
-        records.guidance.temporarily_replace_value({stated.id: stated}),
+        records.guidance.temporarily_replace_value({**guidance(), stated.id: stated}),
     ):
-        assert records_stated_by_old_texts() == [stated.id]
+        assert stated.id in records_stated_by_old_texts()
