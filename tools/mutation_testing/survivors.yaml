@@ -31,3 +31,9 @@
   "The only rule that cites the record asks for that deployment itself."
 "option swapped: luns_of_fc_san_belong_to_one_cluster: Task fc-san to shared-sas":
   "Wherever this storage is chosen, the rule on initialising LUNs concludes the same task; only one of its citations would be lost."
+"condition dropped: rolling_upgrade_takes_4_storage_pool: host_cluster_chosen":
+  "The rule also asks for S2D as the chosen storage, and none is chosen without a host cluster."
+"record lost: linux-has-no-mirroring":
+  "No rule reads the record; the assessment cites it, which tests/knowledge/assessment/test_product_needs.py checks."
+"range shifted: linux-has-no-mirroring: deployment lost":
+  "No rule reads the record, and the check that cites it asks for this deployment itself."

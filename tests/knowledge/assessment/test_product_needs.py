@@ -4,7 +4,7 @@ import pytest
 
 from facts.products import products_by_id
 from hyperv_ha_advisor import report
-from knowledge.guidance import figure
+from knowledge.guidance import figure, guidance
 from knowledge.search.cures import cure_for_row
 from knowledge.text.estate.cures import cure_or_hint_text
 from tests.support.design_files import SIZE, assess_file, is_plainly_met, rows_of
@@ -149,7 +149,9 @@ def test_each_least_number_of_members_has_its_record():
 
 @pytest.mark.sweep
 def test_linux_has_no_mirroring():
-    assert missed(judged("linux-mirroring"))["mirroring-on-linux"].status == "not-met"
+    row = missed(judged("linux-mirroring"))["mirroring-on-linux"]
+    assert row.status == "not-met"
+    assert [guidance()[record].strength for record in row.records] == ["forbidden"]
     for twin in ({"guest_system": 2022}, {"deployment": "log-shipping"}):
         assert is_plainly_met(judged("linux-mirroring", {"DB": twin}))
 

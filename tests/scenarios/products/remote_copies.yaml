@@ -57,6 +57,18 @@
     decisions: {second_copy of DC2: nothing}
     verdicts: {nothing of second_copy of DC1: insufficient, nothing of second_copy of DC3: insufficient}
 
+- name: A controller whose neighbour has a partner at another site needs no copy, even with a place for one.
+  covers: [site-loss-needs-a-copy-elsewhere]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}, offsite: {backup: yes, azure: yes}}
+      - {name: Sub, role: dr, host_release: 2022, host_count: 2}
+    workloads:
+      - {name: DC1, site: Main, product: ad-domain-controller, deployment: multi-master, survive: {site: yes}, second_copy: {site: Sub}}
+      - {name: DC2, site: Main, product: ad-domain-controller, deployment: multi-master, survive: {site: yes}}
+  expect:
+    decisions: {second_copy of DC1: application, second_copy of DC2: nothing}
+
 - name: A basic availability group of two has no third replica, so it ships its logs to the other site.
   covers: [sql-standard-has-two-members]
   design: |

@@ -98,7 +98,7 @@
   expect:
     findings: [hosts-on-paid-updates of Main, guest-on-paid-updates of APP]
     tasks: [plan-move-to-a-supported-release of Main]
-    absent_findings: [hosts-out-of-support of Main]
+    absent_findings: [hosts-out-of-support of Main, new-hosts-out-of-support of Main]
     severities:
       hosts-on-paid-updates of Main: warning
 
