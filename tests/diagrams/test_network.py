@@ -42,6 +42,11 @@ SITES = {
     "sas": {"shared_storage.shared-sas": "yes", "adapters_speed": "below-10"},
     "direct": {**S2D, "host_count": 2, "s2d.network": "rdma-25", "guests_use_iscsi": "yes"},
     "share": {"shared_storage.smb3": "yes", "guests_use_iscsi": "yes"},
+    "share-on-one-switch": {
+        "shared_storage.smb3": "yes",
+        "existing.switches": "yes",
+        "switches": 1,
+    },
     "guests": {"shared_storage.iscsi": "yes", "guests_use_iscsi": "yes"},
     "stretched": {"shared_storage.fc-san": "yes", "guests_use_iscsi": "yes", **STRETCHED},
     "stretched-iscsi": {"shared_storage.iscsi": "yes", **STRETCHED},
@@ -180,6 +185,13 @@ def test_smb_storage_has_two_more_ports_which_are_ordered():
     # four hosts, each with two ports for the switch, two for guests' iSCSI and two for SMB
     of_hosts = (item for item in order if ("for-file-server", "") not in item.details)
     assert sum(item.count for item in of_hosts if item.kind is Kind.HOST_PORT) == 4 * 6
+
+
+@pytest.mark.parametrize(("case", "switches"), [("share", 2), ("share-on-one-switch", 1)])
+def test_smb_storage_is_cabled_to_the_switches_that_the_site_has(case, switches):
+    canvas = draw_host_network_page(planned(case), "Main", "en")
+    assert len(names(canvas, "further-port")) == 2
+    assert len(names(canvas, "switch")) == switches
 
 
 def test_storage_replica_runs_on_the_same_network_in_drawing_and_plan():

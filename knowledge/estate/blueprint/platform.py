@@ -265,6 +265,11 @@ class Cluster:
     """The capacity, in hosts, kept free for maintenance: one host for each processor vendor."""
 
     @property
+    def is_cabled_to_one_switch(self) -> bool:
+        """Whether only one switch is stated, or a single host needs no second one."""
+        return self.one_switch or self.hosts == 1
+
+    @property
     def vm_memory_gb_per_host(self) -> int | None:
         """The GB that each host offers to the workloads, if that is known."""
         if not self.host.memory_gb:

@@ -31,8 +31,14 @@ def host_ports_to_smb_storage(cluster: Cluster) -> tuple[Port, ...]:
     speed = next((port.speed for port in cluster.host.ports), "not-stated")
     redundancy = "separate-segments"
     return tuple(
-        Port(0, (SMB_STORAGE,), switch, speed, redundancy=redundancy)
-        for switch in range(1, port_count_for_redundancy(redundancy) + 1)
+        Port(
+            number=0,
+            networks=(SMB_STORAGE,),
+            switch=1 if cluster.is_cabled_to_one_switch else path,
+            speed=speed,
+            redundancy=redundancy,
+        )
+        for path in range(1, port_count_for_redundancy(redundancy) + 1)
     )
 
 

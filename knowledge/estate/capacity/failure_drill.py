@@ -231,7 +231,7 @@ class Platform:
     def _switch_failure(self) -> Failure:
         """Return the loss of one switch, which cuts off every network that has no second path."""
         single = self.cluster.single_networks
-        if self.cluster.hosts == 1 or self.cluster.one_switch:
+        if self.cluster.is_cabled_to_one_switch:
             storage = self.cluster.storage
             if (storage.array_kind or storage.kind) in storage_kind_ids_connected_by(Link.ISCSI):
                 return self._make_failure("switch", NO, {"storage-lost"}, _SWITCHES)
