@@ -1,0 +1,46 @@
+schema: 1
+as_of: 2027-01-01
+sites:
+- name: Main
+  host_release: 2022
+  standing: yes
+  host_count: 1
+  host_installed_memory: 192
+  host_cores: 16
+  volume_gb: 5000
+workloads:
+- name: Directory
+  site: Main
+  product: ad-domain-controller
+  instances: 2
+  memory: 4
+  survive: {maintenance: yes}
+  tolerated: {outage: 15 min}
+  processors: 2
+  disk_gb: 80
+- name: Files
+  site: Main
+  product: file-server
+  memory: 8
+  survive: {maintenance: yes}
+  tolerated: {outage: 15 min}
+  processors: 2
+  disk_gb: 1500
+- name: Database
+  site: Main
+  product: sql-server
+  sql_edition: standard
+  memory: 16
+  survive: {maintenance: yes}
+  tolerated: {outage: 15 min}
+  processors: 4
+  disk_gb: 300
+- name: Applications
+  site: Main
+  product: other
+  instances: 8
+  memory: 8
+  survive: {maintenance: yes}
+  tolerated: {outage: 15 min}
+  processors: 2
+  disk_gb: 100
