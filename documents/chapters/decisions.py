@@ -11,17 +11,32 @@ from knowledge.briefing.answers.replies import MethodChoice
 from knowledge.estate.assessment.model import Measure
 from knowledge.text.briefing.replies import method_choice_text
 from knowledge.text.estate.machine_sets import join_names_with_and
-from knowledge.text.search.customer_decisions import ChoiceText
+from knowledge.text.search.customer_decisions import ChoiceText, DecisionText
 
 _MIN_RANGE = 3
 
 
-def choice_markdown(context: Context, text: ChoiceText) -> str:
+def choice_markdown(context: Context, text: ChoiceText, *, marks_design: bool = False) -> str:
     """Return a choice with its effect. A recommended one is bold, unless it is a long cure."""
     label = escape(text.label)
     if text.choice.is_recommended and not text.choice.remedies:
         label = f"**{label}**"
-    return context.join_sentences([label, escape(text.effect)])
+    if marks_design and text.choice.is_current:
+        label = context.text("deciding.in-design", choice=label)
+    return context.join_sentences([label, _cited_reason(context, text), escape(text.effect)])
+
+
+def _cited_reason(context: Context, text: ChoiceText) -> str:
+    return context.with_citations(escape(text.reason), text.record) if text.record else ""
+
+
+def decided_choice_and_advice(context: Context, text: DecisionText) -> list[str]:
+    """Return what was decided and our advice; where they differ, with the risk and our reason."""
+    decided, advice = [escape(text.current.label)], [escape(text.advice)]
+    if not text.agreement.is_in_order:
+        decided.append(escape(text.current.effect))
+        advice.append(_cited_reason(context, text.choices[0]))
+    return [context.join_sentences(decided), context.join_sentences(advice) or "–"]
 
 
 def architects_reason_for_method_text(context: Context, choice: MethodChoice) -> str:

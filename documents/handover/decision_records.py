@@ -63,6 +63,7 @@ def _background_and_customer_reply_files(context: Context) -> Iterator[tuple[str
         title = heading(1, context.text("own_words.background.title"))
         yield "background.md", join_blocks([title, *map(escape, words.background.split("\n"))])
     for text in customer_decision_texts(context.advice, context.language):
+        context.citations = Citations(language=context.language)
         yield f"customer/{text.numbered.id}.md", _customer_decision_markdown(context, text)
 
 
@@ -75,10 +76,13 @@ def _customer_decision_markdown(context: Context, text: DecisionText) -> str:
             f"---\nstatus: {_STATUSES[text.answer]}\ndate: {context.advice.as_of}\n---",
             heading(1, escape(text.question)),
             heading(2, context.text("handover.record.options")),
-            bullets(choice_markdown(context, choice) for choice in text.choices),
+            bullets(choice_markdown(context, choice, marks_design=True) for choice in text.choices),
             heading(2, context.text("handover.record.outcome")),
-            context.join_sentences([f"**{outcome}**", escape(text.caveat)]),
+            context.join_sentences(
+                [f"**{outcome}**", escape(text.advice if is_made else text.caveat)]
+            ),
             remark if reply.remark else "",
+            *_cited_sources_section(context),
         ]
     )
 
@@ -159,12 +163,13 @@ def _decision_record_markdown(
     ]
     for label, option in zip(labels, options, strict=True):
         blocks += [heading(3, label), bullets(_pros_cons_and_verdict_texts(context, option))]
+    return join_blocks([*blocks, *_cited_sources_section(context)])
+
+
+def _cited_sources_section(context: Context) -> Iterator[str]:
     if context.citations.numbers:
-        blocks += [
-            heading(2, context.text("handover.record.more")),
-            *list_newly_cited_sources(context),
-        ]
-    return join_blocks(blocks)
+        yield heading(2, context.text("handover.record.more"))
+        yield from list_newly_cited_sources(context)
 
 
 def _heading_and_bullets_if_any(level: int, title: str, lines: Iterable[str]) -> list[str]:

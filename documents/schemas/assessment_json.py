@@ -152,6 +152,9 @@ def _customer_decisions_data(advice: Advice, language: str) -> list[Data]:
             "number": text.numbered.number,
             "question": text.question,
             "recommendation": text.recommendation,
+            "reason": text.choices[0].reason,
+            "record": record.id if (record := text.choices[0].record) else None,
+            "advice": text.agreement,
             "answer": text.answer or None,
             "remark": text.numbered.reply.remark,
             "choice": text.current.choice.id if text.numbered.is_made else None,
@@ -165,7 +168,7 @@ def _customer_decisions_data(advice: Advice, language: str) -> list[Data]:
                     "recommended": choice.is_recommended,
                     "asks": choice.asks[0].question if choice.asks else None,
                 }
-                for choice, label, effect in text.choices
+                for choice, label, effect, _ in text.choices
             ],
         }
         for text in customer_decision_texts(advice, language)

@@ -31,6 +31,7 @@ from knowledge.estate.assessment.conditions import (
     Condition,
     conditions_on_planned_changes,
     conditions_on_unstated_facts,
+    one_condition_of_each_kind,
 )
 from knowledge.estate.assessment.evaluate import Assessment, assessment_of
 from knowledge.estate.assessment.failures.effects import Effect
@@ -292,7 +293,16 @@ class Briefing:
     def conditions_from_unstated_facts(self) -> tuple[Condition, ...]:
         """The conditions on what the design relies on and does not state."""
         found = conditions_on_unstated_facts(self.blueprint, self.assessment.unchecked)
-        return tuple(own for own in found if own not in self.assessment.confirmed_conditions)
+        return one_condition_of_each_kind(
+            own
+            for own in found
+            if not own.is_advice
+            if own.sites[0] not in self._confirmed_sites.get(own.proviso, ())
+        )
+
+    @cached_property
+    def _confirmed_sites(self) -> Mapping[Proviso, tuple[str, ...]]:
+        return {own.proviso: own.sites for own in self.assessment.confirmed_conditions}
 
     @cached_property
     def _unstated_provisos_by_workload(self) -> Mapping[str, list[Proviso]]:
@@ -318,6 +328,9 @@ class Briefing:
 
     @cached_property
     def _sites_by_proviso(self) -> Mapping[Proviso, frozenset[str]]:
-        confirmed = {condition.proviso for condition in self.assessment.confirmed_conditions}
         found = sites_by_disaster_proviso(self.blueprint, self.assessment.rows)
-        return {proviso: sites for proviso, sites in found.items() if proviso not in confirmed}
+        return {
+            proviso: unconfirmed
+            for proviso, sites in found.items()
+            if (unconfirmed := sites.difference(self._confirmed_sites.get(proviso, ())))
+        }

@@ -12,6 +12,7 @@ from knowledge.estate.assessment.risks import Risk
 from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.search.changes import Point
 from knowledge.search.cures import Cure
+from knowledge.tables.choices import Recommendation
 
 Edit = tuple[Point, Value | None]
 """A changed answer; None removes it."""
@@ -33,6 +34,8 @@ class Decision:
     findings: frozenset[str] = frozenset()
     is_postponed: bool = False
     """Whether its choices are beyond the budget, and searched only when the user asks."""
+    whole: Decision | None = None
+    """The decision of which this is a part. Release 1.7 asked it as one, so its id stays valid."""
 
     @property
     def id(self) -> str:
@@ -77,6 +80,12 @@ class Choice:
     """The sites that survive only the loss of one building after its ``changes``."""
     reopened_sites: tuple[str, ...] = ()
     """The sites whose adopted architecture relied on a part that its ``changes`` remove."""
+    reason: Recommendation | None = None
+    """Why a choice of a trade is recommended."""
+    needed_for: Row | None = None
+    """The requirement that the option which we usually recommend would miss."""
+    is_acceptable: bool = False
+    """Whether we have no objection to the choice, even where we recommend another."""
 
     @property
     def is_concession(self) -> bool:
@@ -136,6 +145,7 @@ class Conditional(Decision):
 
     condition: Condition
     choice: str
+    reply_id: str = ""
 
     @property
     def current(self) -> str:

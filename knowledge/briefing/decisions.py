@@ -20,13 +20,15 @@ from knowledge.briefing.miss_decisions import decisions_on_refusals_and_misses
 from knowledge.briefing.outcomes.misses import missed_rows_grouped_by_cure
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.answered_conditions import (
+    ASSUME,
     DENY,
     KEEP_DENIED,
-    choice_on_condition,
+    asked_conditions,
     condition_facts,
     condition_topic,
 )
 from knowledge.estate.assessment.checks.denials import is_status_set_by_denial
+from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import AnswerKey
@@ -121,19 +123,26 @@ def _is_part_of_miss(trade: kinds.Trade, misses: Sequence[kinds.Refused | kinds.
 
 def _decisions_on_conditions(advice: Advice) -> Iterator[kinds.Conditional]:
     assessment = assessment_of(advice)
-    answered = (*assessment.denied_conditions, *assessment.confirmed_conditions)
-    for condition in dict.fromkeys((*briefing_of(advice).conditions, *answered)):
-        if not condition.changes:  # a planned change has been decided
-            choice = choice_on_condition(advice, condition)
-            if choice == DENY and answers_without_parts(assessment.blueprint, condition):
-                choice = KEEP_DENIED
-            yield kinds.Conditional(
-                condition,
-                choice=choice,
-                topic=condition_topic(condition.proviso),
-                facts=condition_facts(advice, condition),
-                sites=condition.sites,
-                workloads=condition.workloads,
+    relied_on = {condition.proviso for condition in briefing_of(advice).conditions}
+
+    def decision_on(condition: Condition, choice: str) -> kinds.Conditional:
+        is_built = choice == DENY and answers_without_parts(assessment.blueprint, condition)
+        return kinds.Conditional(
+            condition,
+            choice=KEEP_DENIED if is_built else choice,
+            topic=condition_topic(condition.proviso),
+            facts=condition_facts(advice, condition),
+            sites=condition.sites,
+            workloads=condition.workloads,
+        )
+
+    for asked in asked_conditions(advice, assessment.rows, assessment.unchecked):
+        condition = asked.condition
+        if asked.choice != ASSUME or condition.is_advice or condition.proviso in relied_on:
+            is_part = len(condition.sites) < len(asked.whole.sites)
+            whole = decision_on(asked.whole, ASSUME) if is_part else None
+            yield replace(
+                decision_on(condition, asked.choice), reply_id=asked.reply_id, whole=whole
             )
 
 

@@ -9,9 +9,11 @@ from pathlib import Path
 
 from facts.kinds.copy_kinds import copy_kinds_by_id
 from knowledge.guidance import guidance
+from knowledge.tables.choices import trades_by_topic
 from knowledge.tables.design_patterns import design_patterns
 
 CALCULATION, VARIANTS, BUILD_PLAN = "calculation", "variants", "build-plan"
+RECOMMENDATIONS = "recommendations"
 BUILD_ORDER = ("cluster-is-built-in-order", "s2d-cluster-is-built-in-order")
 """Records that say in which order a cluster is built; their values count the steps."""
 _ROOT = Path(__file__).parents[2]
@@ -42,10 +44,12 @@ def _record_ids_in_source_files(paths: Iterable[Path]) -> frozenset[str]:
 
 @cache
 def non_rule_use_by_record() -> Mapping[str, str]:
-    """Return what applies each record outside rules: a calculation, variants or the build plan."""
+    """Return what applies each record outside rules, such as a calculation or the variants."""
     cited = [record for pattern in design_patterns() for record in pattern.cited_record_ids]
     cited += sorted(_record_ids_in_source_files((_ROOT / "knowledge/search").rglob("*.py")))
+    trades = trades_by_topic().values()
     return {
+        **{own.record: RECOMMENDATIONS for trade in trades for own in trade.recommendations},
         **dict.fromkeys(cited, VARIANTS),
         **dict.fromkeys((*records_used_by_calculations(), _ROLLBACK), CALCULATION),
         **dict.fromkeys(BUILD_ORDER, BUILD_PLAN),

@@ -2,17 +2,51 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from enum import StrEnum
 from pathlib import Path
+from typing import Any, NamedTuple
 
+from facts.answer_text import parse_answer_text
 from facts.once import Once
-from facts.sections.own_words import ACCEPTED
-from knowledge.guidance import read_list
+from facts.question_bank import all_questions
+from facts.scalars import ScalarProblem
+from facts.sections.own_words import ACCEPTED, ANSWERS
+from knowledge.guidance import guidance, read_list
+from knowledge.tables.warnings import warning_entries_by_finding
 
 _TABLE = Path(__file__).parent / "choices.yaml"
+_TOPICS_BESIDE_FINDINGS = (
+    "limit-under-restart",
+    "site-loss",
+    "single-switch",
+    "single-isolation",
+    "basic-group",
+)
+LATEST = "latest"
 AnswerTexts = Mapping[str, str | None]
 """Answers as a design file writes them, by question id; None removes an answer."""
+
+
+class Circumstance(StrEnum):
+    """What makes an exception to a recommendation."""
+
+    REQUIRED = "required"
+    TEST_SYSTEMS = "test-systems"
+    TINY_SITE = "tiny-site"
+    SINGLE_HOST = "single-host"
+    LARGE_RECOVERY_SITE = "large-recovery-site"
+    LAYERS_ALLOWED = "layers-allowed"
+    EXISTING_GUEST_CLUSTER = "existing-guest-cluster"
+
+
+class Recommendation(NamedTuple):
+    """A recommended choice with its record; ``circumstance`` is set if it is an exception."""
+
+    choice: str
+    record: str
+    circumstance: Circumstance | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,21 +55,100 @@ class TradeEntry:
 
     topic: str
     choices: Mapping[str, AnswerTexts]
+    recommend: Recommendation
+    unless: Sequence[Recommendation] = ()
+    acceptable: Sequence[str] = ()
     if_stated: AnswerTexts = field(default_factory=dict)
-    advised: str = ""
     settles: Sequence[str] = ()
     kept_by: str = ACCEPTED
 
+    @property
+    def recommendations(self) -> tuple[Recommendation, ...]:
+        """The exceptions, and then the general recommendation."""
+        return *self.unless, self.recommend
+
+
+class ChoiceTable(NamedTuple):
+    """The trades by topic, and the answers that may remove each refusing finding."""
+
+    trades: dict[str, TradeEntry]
+    ways_out: dict[str, AnswerTexts]
+
+
+def parse_choice_table(entries: Iterable[Mapping[str, Any]]) -> ChoiceTable:
+    """Return the validated table; a ValueError names the entry and its fault."""
+    table = ChoiceTable(trades={}, ways_out={})
+    for raw in entries:
+        try:
+            if "findings" in raw:
+                table.ways_out.update(_parse_way_out(**raw))
+            elif raw.get("topic") in table.trades:
+                raise ValueError("the topic stands twice")
+            else:
+                trade = _parse_trade(**raw)
+                table.trades[trade.topic] = trade
+        except (AttributeError, TypeError, ValueError) as fault:
+            name = raw.get("topic") or raw.get("findings")
+            raise ValueError(f"{_TABLE.name}, {name}: {fault}") from None
+    return table
+
+
+def _parse_way_out(findings: Sequence[str], way_out: AnswerTexts) -> dict[str, AnswerTexts]:
+    _require_known("finding", findings, warning_entries_by_finding())
+    _validate_answers(way_out)
+    return dict.fromkeys(findings, way_out)
+
+
+def _parse_trade(recommend: Sequence[str], **fields: Any) -> TradeEntry:
+    exceptions = [
+        Recommendation(choice, record, Circumstance(circumstance))
+        for circumstance, (choice, record) in fields.pop("unless", {}).items()
+    ]
+    choice, record = recommend
+    entry = TradeEntry(recommend=Recommendation(choice, record), unless=exceptions, **fields)
+    if len(entry.choices) <= 1:
+        raise ValueError("a trade needs at least two choices")
+    findings = warning_entries_by_finding()
+    _require_known("topic", [entry.topic], {*findings, *_TOPICS_BESIDE_FINDINGS})
+    _require_known("finding", entry.settles, findings)
+    _require_known("choice", (own.choice for own in entry.recommendations), entry.choices)
+    _require_known("choice", entry.acceptable, entry.choices)
+    _require_known("record", (own.record for own in entry.recommendations), guidance())
+    _require_known("answer", [entry.kept_by], ANSWERS)
+    for answers in (*entry.choices.values(), entry.if_stated):
+        _validate_answers(answers)
+    return entry
+
+
+def _require_known(kind: str, names: Iterable[str], known: Container[str]) -> None:
+    for name in names:
+        if name not in known:
+            raise ValueError(f"there is no {kind} {name!r}")
+
+
+def _validate_answers(answers: AnswerTexts) -> None:
+    questions = {own.id: own for own in all_questions() if own.entity != "link"}
+    _require_known("question", answers, questions)
+    for question, text in answers.items():
+        if not isinstance(text, str | None):
+            raise TypeError(f"the answer to {question} has to be in quotes")
+        try:
+            if text is not None and text != LATEST:
+                parse_answer_text(questions[question], text)
+        except ScalarProblem:
+            raise ValueError(f"{text!r} is no answer to {question}") from None
+
 
 @Once
+def _choice_table() -> ChoiceTable:
+    return parse_choice_table(read_list(_TABLE))
+
+
 def trades_by_topic() -> dict[str, TradeEntry]:
     """Return the trades in the order of the table."""
-    return {raw["topic"]: TradeEntry(**raw) for raw in read_list(_TABLE) if "topic" in raw}
+    return _choice_table().trades
 
 
-@Once
 def ways_out_by_finding() -> dict[str, AnswerTexts]:
     """Return the answers that may remove each finding."""
-    return {
-        finding: raw["way_out"] for raw in read_list(_TABLE) for finding in raw.get("findings", ())
-    }
+    return _choice_table().ways_out

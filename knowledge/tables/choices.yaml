@@ -2,62 +2,95 @@
 # point of failure (`single-`), or a purchase that briefing/choices/trades.py finds. Its words are in wording/trades.yaml.
 #
 # choices     the answers that each choice gives; null removes one. The first is the design in which the finding arises
+# recommend   the choice that we recommend, whichever one the design has, and the record that says why
+# unless      other recommendations, by `Circumstance` (choices.py); the first that applies counts
+# acceptable  choices that are never against our advice, because they protect as well or better
 # if_stated   further answers of the second choice, each only where the user has stated another value
-# advised     where the second choice is recommended: `in-operation`, or `if-stated` (it corrects an answer of the user).
-#             Otherwise the design is recommended as it stands
 # settles     other risks that the same decision is about
 # kept_by     the answer of release 1.6 that meant the first choice (default: accepted)
 - topic: nothing-is-backed-up
-  choices: {no-backup: {}, back-up: {machine_backup: from-host}}
-  advised: if-stated
+  choices: {no-backup: {machine_backup: none}, back-up: {machine_backup: from-host}}
+  recommend: [back-up, high-availability-is-no-backup]
+  unless: {test-systems: [no-backup, test-systems-need-no-safeguards]}
+  acceptable: [back-up]
   kept_by: declined
 - topic: checkpoints-are-no-backup
-  choices: {checkpoints: {}, back-up: {machine_backup: from-host}}
-  advised: if-stated
+  choices: {checkpoints: {machine_backup: checkpoints}, back-up: {machine_backup: from-host}}
+  recommend: [back-up, checkpoints-are-no-backup]
   settles: [checkpoints-not-for-product, sql-snapshots-need-vss]
   kept_by: declined
 - topic: limit-under-restart
   choices: {keep-limit: {}, allow-restart: {tolerated.outage: 10 min}}
+  recommend: [keep-limit, recovery-targets-are-the-customers]
+  acceptable: [allow-restart]
   if_stated: {disaster.outage: 10 min}
 - topic: site-loss
   choices: {keep-local: {offsite.backup: "no", offsite.new_store: null}, copy-backup: {offsite.new_store: second-site}}
+  recommend: [copy-backup, restore-needs-an-off-site-backup]
+  unless: {test-systems: [keep-local, test-systems-need-no-safeguards]}
+  acceptable: [copy-backup]
   if_stated: {offsite.backup: "yes"}
-  advised: in-operation
 - topic: single-switch
-  choices: {one-path: {}, two-paths: {}}
-  advised: if-stated
+  choices: {one-path: {switches: "1"}, two-paths: {}}
+  recommend: [two-paths, networks-without-single-point-of-failure]
+  unless: {tiny-site: [one-path, tiny-site-takes-an-ordinary-switch]}
+  acceptable: [two-paths]
 - topic: single-isolation
   choices: {use-the-line: {}, local-controller: {local_controller: add}}
+  recommend: [use-the-line, protection-follows-the-requirements]
+  acceptable: [local-controller]
 - topic: single-domain-controller
-  choices: {one-controller: {}, two-controllers: {deployment: multi-master, instances: "2"}}
-  advised: in-operation
+  choices: {one-controller: {instances: "1"}, two-controllers: {deployment: multi-master, instances: "2"}}
+  recommend: [two-controllers, dc-several-controllers]
+  unless:
+    test-systems: [one-controller, test-systems-need-no-safeguards]
+    single-host: [one-controller, single-host-takes-one-controller]
+  acceptable: [two-controllers]
   settles: [lone-controller-replicated]
   kept_by: declined
 - topic: all-controllers-inside
   choices: {inside: {local_controller: listed}, small-server: {local_controller: server}, owned: {local_controller: outside}, second-site: {}}
-  advised: in-operation
+  recommend: [small-server, controller-outside-the-platform]
+  unless: {test-systems: [inside, test-systems-need-no-safeguards]}
+  acceptable: [small-server, owned, second-site]
   kept_by: declined
 - topic: exchange-without-dag
   choices: {no-dag: {}, dag: {deployment: dag}}
+  recommend: [no-dag, protection-follows-the-requirements]
+  acceptable: [dag]
   if_stated: {instances: "2"}
 - topic: combined-clustering
-  choices: {two-layers: {}, hosts-only: {deployment: standalone, wishes.guest_layer: nothing, wishes.guest_storage: null, instances: null}}
+  choices:
+    two-layers: {wishes.guest_layer: guest-cluster}
+    hosts-only: {deployment: standalone, wishes.guest_layer: nothing, wishes.guest_storage: null, instances: null}
+  recommend: [hosts-only, combined-clustering-discouraged]
+  unless:
+    required: [two-layers, protection-follows-the-requirements]
+    layers-allowed: [two-layers, combined-clustering-recommended]
+    existing-guest-cluster: [two-layers, existing-guest-cluster-stays-until-its-upgrade]
 - topic: processors-of-two-makers
-  choices: {two-vendors: {}, one-vendor: {host_processors: same}}
-  advised: in-operation
+  choices: {two-vendors: {host_processors: other-makers}, one-vendor: {host_processors: same}}
+  recommend: [one-vendor, processors-of-one-maker]
   kept_by: declined
 - topic: recovery-site-of-one-host
-  choices: {one-host: {}, two-hosts: {wishes.platform: host-cluster, host_count: "2"}}
+  choices: {one-host: {}, two-hosts: {wishes.platform: host-cluster, host_count: "2", spare_hosts: "1"}}
+  recommend: [one-host, recovery-site-is-sized-for-its-role]
+  unless: {large-recovery-site: [two-hosts, recovery-site-is-sized-for-its-role]}
+  acceptable: [two-hosts]
 - topic: small-pool
-  choices: {one-spare: {}, two-spares: {spare_hosts: "2"}}
+  choices: {one-spare: {}, two-spares: {spare_hosts: "2"}, two-hosts: {host_count: "2", shared_storage.s2d: "yes"}}
+  recommend: [one-spare, s2d-starts-with-three-hosts]
+  acceptable: [two-spares]
   if_stated: {host_count: "4"}
   kept_by: declined
 - topic: basic-group
   choices: {standard: {}, enterprise: {sql_edition: enterprise}}
+  recommend: [standard, protection-follows-the-requirements]
+  acceptable: [enterprise]
 - topic: replication-in-the-clear
-  choices: {unencrypted: {}, encrypt: {replication_encryption: "yes"}}
+  choices: {unencrypted: {replication_encryption: "no"}, encrypt: {replication_encryption: "yes"}}
+  recommend: [encrypt, certificates-recommended-for-replication]
   if_stated: {wishes.replica_authentication: certificate}
-  advised: in-operation
   kept_by: declined
 
 # Answers that may remove a finding that refuses the design. They are offered only if a trial shows that they do.
@@ -68,7 +101,7 @@
 - {findings: [product-out-of-support], way_out: {product_release: latest}}
 - {findings: [guest-out-of-support], way_out: {guest_system: latest}}
 - {findings: [product-not-on-this-system], way_out: {guest_system: latest, product_release: latest}}
-- {findings: [checkpoints-not-for-product], way_out: {machine_backup: from-host}}
+- {findings: [checkpoints-not-for-product, checkpoints-are-no-backup], way_out: {machine_backup: from-host}}
 - {findings: [controller-on-file-share, controllers-on-encrypted-csv, controller-in-a-circle], way_out: {directory.outside: "yes"}}
 - {findings: [two-nodes-without-witness], way_out: {witness.share: outside, wishes.witness: file-share}}
 - {findings: [storage-replica-needs-datacenter, storage-replica-too-small], way_out: {host_edition: datacenter}}

@@ -34,6 +34,7 @@ azure-line.advice: {en: "After a disaster, systems in Azure and systems there ne
 servers.advice: {en: "None is ordered, and the verdict assumes at least the following. {presumed}.", ja: "調達品には含まず、判定は次の値以上であることを前提とする。{presumed}。"}
 storage.advice: {en: "None is ordered.", ja: "調達品には含まない。"}
 witness.advice: {en: "The verdict assumes it; check the quorum settings.", ja: "判定の前提であるため、クォーラムの設定と照合する。"}
+witness.optional: {en: "No required recovery depends on it, but it helps the cluster survive a second failure.", ja: "要件の達成には影響しないが、障害が重なったときにクラスターが停止しにくくなる。"}
 networks.advice: {en: "They are not fully described; compare them, and correct any difference.", ja: "構成の一部が未確認のため、現状と照合し、相違があれば是正する。"}
 missed: {en: "{misses}", ja: "{misses}ことへの対応"}
 subject: {en: "{what}: {whom}", ja: "{what}: {whom}"}
@@ -42,12 +43,18 @@ no-way: {en: "This remains until it is mended; we found no ready change of the d
 postponed: {en: "Change the design; how is still to be worked out, after the graver points.", ja: "設計を見直す。具体案は、より重大な事項の解決後に検討する。"}
 concession: {en: "Agree on a lower requirement.", ja: "要件の緩和を合意する。"}
 not-yet: {en: "The recommendation is not yet in the design.", ja: "推奨案は、まだ設計に反映していない。"}
+in-design: {en: "In this design: {choice}", ja: "【本設計】{choice}"}
+advice.followed: {en: "As recommended.", ja: "推奨どおり。"}
+advice.acceptable: {en: "We have no objection to this choice.", ja: "この選択に支障はない。"}
+advice.not-followed: {en: "We recommend: {choice}", ja: "推奨案: {choice}"}
+advice.revised: {en: "We now recommend: {choice}", ja: "現在の推奨案: {choice}"}
 reopened: {en: "This is open again, because the design contradicts the earlier answer.", ja: "以前の回答と設計が一致しないため、改めて判断を要する。"}
 followed: {en: "The order list follows these recommendations.", ja: "調達品は、これらの推奨案に基づく。"}
 still-open: {en: "Decisions that are still open: {count}. The signed document lists them as left open.", ja: "未決の判断事項が {count} 件あります。承認後の文書には、未決事項として記載されます。"}
 open-line: {en: "No. {number}: {subject}", ja: "No. {number}: {subject}"}
 open-line.reopened: {en: "No. {number}: {subject} (the design contradicts the earlier answer)", ja: "No. {number}: {subject} (以前の回答と設計が不一致)"}
 main-risk: {en: "{what}: {whom}.", ja: "{what}: {whom}"}
+main-risk.detailed: {en: "{what}: {whom}. {details}", ja: "{what}: {whom}。{details}"}
 stops-others: {en: "Losing {site} can also stop {whom} elsewhere.", ja: "{site}が被災すると、他サイトの{whom}も停止するおそれがある。"}
 stops-others.providers: {en: "Losing {site} can also stop {whom} elsewhere, through the dependency on {providers}.", ja: "{site}が被災すると、{providers}に依存する他サイトの{whom}も停止するおそれがある。"}
 effect.adds: {en: "This adds {what}.", ja: "{what}が増える。"}

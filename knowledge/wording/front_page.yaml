@@ -53,6 +53,7 @@ column.number: {en: No., ja: No.}
 column.question: {en: Subject, ja: 検討事項}
 column.advice: {en: We recommend, ja: 推奨案}
 column.alternative: {en: Alternative, ja: 代替案}
+column.our-advice: {en: Our advice, ja: 本書の見解}
 column.decided: {en: Decided, ja: 決定内容}
 risks: {en: Main risks, ja: 主なリスク}
 column.refused: {en: What, ja: 項目}

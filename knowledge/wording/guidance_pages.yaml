@@ -65,6 +65,7 @@ rules: {en: "**Rules that apply it**:", ja: "**適用するルール**:"}
 rules-none: {en: "**Rules that apply it**: none directly; the record is used in the table of product support.", ja: "**適用するルール**: この指針は製品サポートの表で参照し、これを根拠に推奨または除外するルールはない。"}
 applied.calculation: {en: "**Applied by**: the calculations of capacity, failures and replication", ja: "**適用**: 容量、障害、レプリケーションの計算"}
 applied.build-plan: {en: "**Applied by**: the order of the build plan", ja: "**適用**: 構築手順書の順序"}
+applied.recommendations: {en: "**Applied by**: our recommendations on the decisions before ordering", ja: "**適用**: 発注前の判断事項の推奨案"}
 applied.variants: {en: "**Applied by**: the order of proposed variants", ja: "**適用**: 提案する設計案の優先順位"}
 together: {en: "(Also based on {records}.)", ja: "(併せて適用する指針: {records})"}
 measures: {en: "**Rules that take a value from it**:", ja: "**値を参照するルール**:"}
@@ -158,6 +159,7 @@ topic.active_arrays: {en: Storage that is writable at both locations, ja: アク
 topic.vendor_replication: {en: VM replication by other vendors, ja: 他社製品による仮想マシンの複製}
 topic.hosts_to_buy: {en: Hosts and storage to buy, ja: 購入するホストとストレージ}
 topic.load_balancer: {en: Load balancers outside the guests, ja: ゲスト外のロード バランサー}
+topic.recommendations: {en: What we recommend to the customer, ja: 判断事項の推奨案}
 topic.order_of_variants: {en: Order of proposed variants, ja: 提案する設計案の優先順位}
 topic.recovery_ranges: {en: Planning figures for recovery, ja: 復旧時間とデータ損失の計画値}
 topic.machine_limits: {en: Guests and sizes that a host supports, ja: ホストがサポートするゲストと上限値}

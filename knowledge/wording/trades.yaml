@@ -1,5 +1,5 @@
 # The subject of each customer decision by its topic, and the name of each choice, as plain text.
-# `.note` describes the design as it stands. What another choice does is assessed, and has no text here.
+# `.note` describes the design as it stands. What another choice does is assessed, apart from its `.drawback`.
 refused: {en: What cannot be built as stated, ja: 指定どおりに構成できない箇所の見直し}
 refused.accept: {en: "Leave it as stated.", ja: "指定を変更しない。"}
 refused.accept.note: {en: "The design stays unmet.", ja: "判定は未達のままである。"}
@@ -11,6 +11,7 @@ unanswered.accept.note: {en: "The design is then not final.", ja: "この場合�
 accept: {en: "Accept the risk.", ja: "リスクを受容する。"}
 changed: {en: "Change the design so that the requirements are met.", ja: "要件を満たすように設計を変更する。"}
 assume: {en: "Keep it as a condition of the verdict.", ja: "判定の前提条件として残す。"}
+unchecked: {en: "Leave it unchecked.", ja: "未確認のままとする。"}
 keep-denied: {en: "Keep the design, although the condition does not hold.", ja: "前提条件は成立しないが、設計は変更しない。"}
 confirm: {en: "Confirm that {fact}.", ja: "{fact}ことを確認する。"}
 confirmed: {en: "It is confirmed that {fact}.", ja: "{fact}ことは、確認済みである。"}
@@ -27,10 +28,12 @@ limit-under-restart.keep-limit: {en: "Keep the limit.", ja: "目標値を維持�
 limit-under-restart.keep-limit.note: {en: "A restart can just exceed it, so the design adds redundancy inside the guests.", ja: "再起動では目標値を超えるおそれがあるため、ゲスト OS 側で冗長化する。"}
 limit-under-restart.allow-restart: {en: "Allow 10 minutes.", ja: "10 分まで許容する。"}
 site-loss: {en: Loss of the site, ja: サイトの被災への備え}
-site-loss.keep-local: {en: "Leave an off-site backup out of this order.", ja: "遠隔地バックアップは、今回の調達に含めない。"}
-site-loss.keep-local.note: {en: "No requirement asks for one. Unless one is arranged separately, all data of {whom} would be lost for good with the site.", ja: "要件にはないが、別途用意しない限り、サイトが被災すると{whom}の全データを失い、復元できない。"}
+site-loss.keep-local: {en: "No off-site backup.", ja: "遠隔地バックアップは保管しない。"}
+site-loss.keep-local.note: {en: "Unless one is arranged separately, all data of {whom} would be lost for good with the site.", ja: "別途用意しない限り、サイトが被災すると{whom}の全データを失い、復元できない。"}
+site-loss.keep-local.note.unnamed: {en: "All backups would be lost with the site. A replica does not replace them, because it repeats data corruption.", ja: "サイトが被災すると、すべてのバックアップを失う。レプリカにはデータ破損も複製されるため、バックアップの代わりにはならない。"}
 site-loss.copy-backup: {en: "Keep a copy of the backups away from the site.", ja: "バックアップの複製をサイト外に保管する。"}
 site-loss.copy-backup.note: {en: "The data of {whom} can then be restored after a disaster.", ja: "被災後も、{whom}のデータを復元できる。"}
+site-loss.copy-backup.note.unnamed: {en: "Earlier versions of the data then survive a disaster.", ja: "被災後も、過去の時点のデータを復元できる。"}
 single-storage: {en: One storage system, ja: ストレージ装置の障害に伴う停止}
 single-disk: {en: One disk, ja: ディスクの故障に伴う停止}
 single-witness: {en: The quorum witness, ja: クォーラム監視の障害に伴う停止}
@@ -51,7 +54,6 @@ all-controllers-inside: {en: A domain controller outside the cluster, ja: クラ
 all-controllers-inside.inside: {en: "Do without.", ja: "クラスター外には置かない。"}
 all-controllers-inside.inside.note: {en: "Nobody can sign in while the cluster is down.", ja: "クラスターの停止中は認証できない。"}
 all-controllers-inside.small-server: {en: "One on a new small server.", ja: "小型サーバーを購入して 1 台置く。"}
-all-controllers-inside.small-server.note: {en: "People can then sign in while the cluster is down.", ja: "クラスターの停止中も認証できる。"}
 all-controllers-inside.second-site: {en: "One more as a VM at the other site.", ja: "別のサイトに仮想マシンとして 1 台追加する。"}
 all-controllers-inside.owned: {en: "Use one that already runs there.", ja: "サイト内で稼働中のものを使用する。"}
 exchange-without-dag: {en: Mail servers, ja: メール サーバーの冗長化}
@@ -60,7 +62,7 @@ exchange-without-dag.no-dag.note: {en: "Mail stops during updates and restarts."
 exchange-without-dag.dag: {en: "A database availability group (DAG).", ja: "データベース可用性グループ (DAG) を構成する。"}
 combined-clustering: {en: A cluster on a cluster, ja: クラスターの二層化}
 combined-clustering.two-layers: {en: "Keep two layers of clusters.", ja: "ゲスト クラスターとホスト クラスターを併用する。"}
-combined-clustering.two-layers.note: {en: "Failover is faster, and operation is more complex.", ja: "切り替えは速いが、運用は複雑になる。"}
+combined-clustering.two-layers.note: {en: "Failover is faster, and operation is more complex.", ja: "切り替えが速くなる一方、運用は複雑になる。"}
 combined-clustering.hosts-only: {en: "The host cluster alone.", ja: "ホスト クラスターだけとする。"}
 processors-of-two-makers: {en: Processors of the hosts, ja: ホストのプロセッサ}
 processors-of-two-makers.two-vendors: {en: "Intel and AMD together.", ja: "Intel と AMD を混在させる。"}
@@ -74,6 +76,8 @@ small-pool: {en: Spare hosts, ja: 予備のホストの台数}
 small-pool.one-spare: {en: "Three hosts.", ja: "ホストは 3 台とする。"}
 small-pool.one-spare.note: {en: "A host failure during maintenance stops the cluster.", ja: "保守中にもう 1 台が故障すると、クラスターは停止する。"}
 small-pool.two-spares: {en: "At least four hosts, two of them spare (N+2).", ja: "ホストを 4 台以上とし、2 台分を予備とする (N+2)。"}
+small-pool.two-hosts: {en: "Two hosts and a witness.", ja: "ホスト 2 台とクォーラム監視で構成する。"}
+small-pool.two-hosts.drawback: {en: "While one host is down, all VMs and their data depend on the other.", ja: "1 台の停止中は、すべての仮想マシンとデータが残る 1 台に依存する。"}
 basic-group: {en: Edition of SQL Server, ja: SQL Server のエディション}
 basic-group.standard: {en: "Standard.", ja: "Standard とする。"}
 basic-group.standard.note: {en: "It allows one database per availability group, so each database fails over by itself.", ja: "可用性グループには 1 つのデータベースしか入らないため、データベースごとに切り替わる。"}
@@ -82,6 +86,30 @@ replication-in-the-clear: {en: Encryption of the replication, ja: 複製の通�
 replication-in-the-clear.unencrypted: {en: "Leave it unencrypted.", ja: "暗号化しない。"}
 replication-in-the-clear.unencrypted.note: {en: "Whoever can read the line can read the disks' changes.", ja: "回線を傍受されると、ディスクの更新内容を読み取られる。"}
 replication-in-the-clear.encrypt: {en: "Encrypt it with certificates.", ja: "証明書で暗号化する。"}
+
+# Why a choice is recommended, by topic or by the circumstance of an exception. The record's source follows the sentence.
+why.nothing-is-backed-up: {en: "A cluster or a replica cannot bring back deleted or encrypted data.", ja: "削除や暗号化の被害を受けたデータは、クラスターやレプリカでは復元できない。"}
+why.checkpoints-are-no-backup: {en: "A checkpoint depends on the disks of its VM, so it is no backup.", ja: "チェックポイントは元のディスクに依存するため、バックアップの代わりにはならない。"}
+why.limit-under-restart: {en: "The RTO follows from the needs of the business.", ja: "RTO は業務上の必要性から決めるべきものである。"}
+why.site-loss: {en: "A backup at the site is lost together with it.", ja: "サイト内のバックアップは、被災時に同時に失われる。"}
+why.single-switch: {en: "No switch or adapter should be a single point of failure.", ja: "スイッチや NIC が単一障害点になることを避けられる。"}
+why.single-isolation: {en: "No requirement asks for sign-in while the WAN link is down.", ja: "回線断の間も認証を継続する要件はない。"}
+why.single-domain-controller: {en: "Microsoft recommends at least two for each domain, on different hosts.", ja: "Microsoft は、ドメインごとに 2 台以上を別々のホストに置くことを推奨している。"}
+why.all-controllers-inside: {en: "People can then sign in while the cluster is down.", ja: "クラスターの停止中も認証できる。"}
+why.exchange-without-dag: {en: "It costs less, and no requirement calls for a DAG.", ja: "DAG を必要とする要件がなく、費用を抑えられる。"}
+why.combined-clustering: {en: "No requirement needs the guest cluster, and one cluster is simpler to operate.", ja: "ゲスト クラスターを必要とする要件がなく、運用も簡素になる。"}
+why.processors-of-two-makers: {en: "Live migration works only between processors of one vendor.", ja: "ライブ マイグレーションは、同じメーカーのプロセッサ間でのみ使用できる。"}
+why.recovery-site-of-one-host: {en: "It costs least, and replicas need no cluster.", ja: "複製先にクラスターは必須でなく、費用を抑えられる。"}
+why.small-pool: {en: "While one is down, two still hold the data and share the load.", ja: "1 台の停止中も、残る 2 台がデータを保持し、負荷を分担する。"}
+why.basic-group: {en: "It costs less, and no requirement calls for Enterprise.", ja: "Enterprise を必要とする要件がなく、費用を抑えられる。"}
+why.replication-in-the-clear: {en: "Microsoft recommends this, because Kerberos does not encrypt the traffic.", ja: "Kerberos では通信が暗号化されないため、Microsoft は証明書の使用を推奨している。"}
+why.required: {en: "Otherwise {whom} could miss the requirement on {what}.", ja: "この案でなければ、{whom}の「{what}」が未達となるおそれがある。"}
+why.test-systems: {en: "Test systems can be built again.", ja: "検証用のシステムは再構築できる。"}
+why.tiny-site: {en: "The RTO leaves time to replace a switch.", ja: "RTO の範囲内でスイッチを交換できる。"}
+why.single-host: {en: "A second one would run on the same host and stop with it.", ja: "2 台目を追加しても、同じホストの障害で同時に停止する。"}
+why.large-recovery-site: {en: "This many VMs should not depend on one host after a disaster.", ja: "仮想マシンの台数が多く、被災後の稼働を 1 台のホストに依存するのは適切でない。"}
+why.layers-allowed: {en: "This design follows Microsoft, which recommends protection at both levels.", ja: "本設計は、ゲストとホストの両方での保護を推奨する Microsoft の見解に従う。"}
+why.existing-guest-cluster: {en: "It already runs, so reconsider it at its next upgrade.", ja: "すでに稼働しているため、次回の更改時に見直す。"}
 
 # Conditions: the subject, the `.fact` to confirm, and its opposite.
 second-array: {en: A second storage system, ja: 2 台目のストレージ装置}

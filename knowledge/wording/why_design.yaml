@@ -129,12 +129,12 @@ combined-clustering-recommended:
 combined-clustering-discouraged:
   en: A community design guide of 2012 advises against the combination because of its complexity.
   ja: 一方、2012 年のコミュニティの設計ガイドは、構成が複雑になるため推奨していない。
-combining.discourage: {en: "This design prefers the simpler operation: it uses a guest cluster only where a requirement calls for one.", ja: "本書は運用の簡素さを優先し、要件上必要な場合に限って併用する方針とする。"}
+combining.discourage: {en: "We prefer the simpler operation, and recommend a guest cluster only where a requirement calls for one.", ja: "本書は運用の簡素さを優先し、要件上必要な場合に限って併用を推奨する。"}
 combining.allow: {en: "This design follows Microsoft and allows the combination.", ja: "本書は Microsoft の見解に従い、併用を認める方針とする。"}
 combining.against: {en: "Two layers of clusters are harder to run.", ja: "クラスターの二層化により、運用が複雑になる。"}
 combining.unused: {en: "No VM runs in a guest cluster with shared disks.", ja: "本設計では、ディスクを共有するゲスト クラスターは使用しない。"}
 combining.would-need: {en: "Such a cluster would need one of these kinds of shared storage:", ja: "使用する場合は、次のいずれかの共有ストレージが必要である。"}
-combining.used.specified: {en: "For {whom}, combining the two is fixed for the design.", ja: "{whom}は、併用することが確定済みである。"}
+combining.used.specified: {en: "For {whom}, the two are combined as specified.", ja: "{whom}は、ご指定により併用する。"}
 combining.used.slow-restart: {en: "For {whom}, the two are combined because a restart can take too long.", ja: "{whom}は、再起動では間に合わないおそれがあるため併用する。"}
 combining.used.best: {en: "For {whom}, the two are combined because no other method suits the requirements better.", ja: "{whom}は、ほかに要件に適した方式がないため併用する。"}
 combining.storage: {en: The shared storage is among the settings., ja: 共有ストレージは基盤設計に示す。}

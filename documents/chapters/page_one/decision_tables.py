@@ -5,14 +5,33 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from documents.chapters.changes import is_approved
-from documents.chapters.decisions import choice_markdown, section_with_details
+from documents.chapters.decisions import (
+    choice_markdown,
+    decided_choice_and_advice,
+    section_with_details,
+)
 from documents.chapters.page_one.titles import heading_or_bold_title, titled_table
 from documents.writing.context import Context
 from documents.writing.markdown import bullets, escape, prose
-from knowledge.briefing.answers.page_one_risks import risks_for_page_one, sites_that_stop_others
+from knowledge.briefing.answers.page_one_risks import (
+    ENDING_SUPPORT,
+    NO_SPARE_HOST,
+    risks_for_page_one,
+    sites_that_stop_others,
+)
 from knowledge.briefing.answers.replies import unmatched_replies
+from knowledge.briefing.decision_kinds import Trade
+from knowledge.briefing.emphasis.preparations import ending_guest_support
+from knowledge.briefing.failures.remaining_risks import RemainingRisk
+from knowledge.estate.assessment.risks import Risk
+from knowledge.text.briefing.preparations import preparation_text
 from knowledge.text.briefing.replies import reply_answer_label
-from knowledge.text.briefing.risks import remaining_risk_subjects, remaining_risk_title
+from knowledge.text.briefing.risks import (
+    end_of_support_texts,
+    remaining_risk_subjects,
+    remaining_risk_title,
+    shared_remedy_sentences,
+)
 from knowledge.text.search.customer_decisions import DecisionText, customer_decision_texts
 
 _BLANK = "–"
@@ -21,17 +40,11 @@ _BLANK = "–"
 def main_risks_list(context: Context) -> Iterator[str]:
     """Yield the names of the grave risks that no decision is about."""
     advice, language = context.advice, context.language
-    lines = [
-        context.with_section_reference(
-            context.text(
-                "deciding.main-risk",
-                what=prose(remaining_risk_title(advice, risk, language)),
-                whom=escape(remaining_risk_subjects(advice, risk, language)),
-            ),
-            "risks",
-        )
-        for risk in risks_for_page_one(advice)
-    ]
+    lines = [_main_risk_text(context, risk) for risk in risks_for_page_one(advice)]
+    lines += (
+        escape(preparation_text(context.blueprint, ending, language))
+        for ending in ending_guest_support(advice)
+    )
     lines += (
         context.text(
             "deciding.stops-others.providers" if needed.providers else "deciding.stops-others",
@@ -46,24 +59,50 @@ def main_risks_list(context: Context) -> Iterator[str]:
         yield bullets(lines)
 
 
+def _main_risk_text(context: Context, risk: RemainingRisk) -> str:
+    advice, language = context.advice, context.language
+    details: list[str] = []
+    if isinstance(risk.cause, Risk) and risk.kind in ENDING_SUPPORT:
+        details += end_of_support_texts(advice, [risk.cause], language)
+    elif isinstance(risk.cause, Risk) and risk.kind == NO_SPARE_HOST:
+        details += shared_remedy_sentences(advice, risk.cause, language)
+    text = context.text(
+        "deciding.main-risk.detailed" if details else "deciding.main-risk",
+        what=prose(remaining_risk_title(advice, risk, language)),
+        whom=escape(remaining_risk_subjects(advice, risk, language)),
+        details=context.join_sentences(map(prose, details)),
+    )
+    return context.with_section_reference(text, "risks")
+
+
 def customer_decision_tables(context: Context) -> Iterator[str]:
     """Yield the tables of the decisions made and of the open ones, if there are any."""
     texts = customer_decision_texts(context.advice, context.language)
     if made := [text for text in texts if text.numbered.is_made]:
-        cells = [[escape(text.question), escape(text.current.label)] for text in made]
-        yield from _table(context, "own_words.made", ["decided"], made, cells)
+        cells = [
+            [escape(text.question), *decided_choice_and_advice(context, text)] for text in made
+        ]
+        yield from _table(context, "own_words.made", ["decided", "our-advice"], made, cells)
     if undecided := [text for text in texts if not text.numbered.is_made]:
         title = "own_words.left-open" if is_approved(context) else "front_page.decisions"
-        cells = [_open_decision_cells(context, text) for text in undecided]
+        is_followed = all(text.choices[0].choice.is_current for text in undecided) and all(
+            text.agreement.is_in_order for text in made
+        )
+        cells = [
+            _open_decision_cells(context, text, marks_design=not is_followed) for text in undecided
+        ]
         yield from _table(context, title, ["advice", "alternative"], undecided, cells)
-        if all(text.choices[0].choice.is_current for text in undecided):
+        if is_followed:
             yield context.text("deciding.followed")
 
 
-def _open_decision_cells(context: Context, text: DecisionText) -> list[str]:
+def _open_decision_cells(context: Context, text: DecisionText, *, marks_design: bool) -> list[str]:
     section = section_with_details(text.numbered.decision)
     subject = context.with_section_reference(escape(text.question), section)
-    first, *others = (choice_markdown(context, choice) for choice in text.choices)
+    marks_design &= isinstance(text.numbered.decision, Trade)
+    first, *others = (
+        choice_markdown(context, choice, marks_design=marks_design) for choice in text.choices
+    )
     others[1:] = (context.text("deciding.or", choice=other) for other in others[1:])
     return [
         subject,

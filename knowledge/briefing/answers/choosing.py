@@ -12,6 +12,7 @@ from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisi
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.choices.outcomes import ChoiceEffect, advice_after_choice, effect_between
 from knowledge.briefing.decision_kinds import Choice, Trade
+from knowledge.briefing.decisions import decisions_besides_misses
 from knowledge.estate.assessment.answered_conditions import DENY, KEEP_DENIED
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.proposals.variants import adopted, advice_on_stated_sites, recommended
@@ -26,11 +27,11 @@ def find_choice(
 ) -> tuple[NumberedDecision, Choice]:
     """Return a decision and a choice that can be taken; a ValueError names the valid ids."""
     decisions = {numbered.id: numbered for numbered in numbered_decisions(advice)}
-    if decision_id not in decisions:
+    numbered = decisions.get(decision_id) or _unlisted_decision(advice, decision_id)
+    if numbered is None:
         raise ValueError(
             f"no decision {decision_id!r}; valid ids: {', '.join(decisions) or 'none'}"
         )
-    numbered = decisions[decision_id]
     if choice_id != numbered.decision.current:
         numbered = numbered.asked_for()
     choices = {own.id: own for own in choices_of(advice, numbered.decision)}
@@ -40,6 +41,16 @@ def find_choice(
         questions = ", ".join(f"{point.question} ({point.label or 'design'})" for point in asks)
         raise ValueError(f"the choice {choice_id!r} is taken by stating in the design: {questions}")
     return numbered, choices[choice_id]
+
+
+def _unlisted_decision(advice: Advice, decision_id: str) -> NumberedDecision | None:
+    """Return a decision that is listed in parts, or within the decision on a miss."""
+    for part in decisions_besides_misses(advice):
+        for decision in (part, part.whole):
+            if decision and decision.id == decision_id:
+                reply = advice.design.own_words.replies.get(decision_id, Reply())
+                return NumberedDecision(number=0, id=decision_id, decision=decision, reply=reply)
+    return None
 
 
 def design_with_choice(
@@ -84,13 +95,13 @@ def record_of_choice(numbered: NumberedDecision, choice: Choice, subject: str) -
 
 
 def choices_as_proposed(advice: Advice) -> list[tuple[NumberedDecision, Choice]]:
-    """Return what can be kept in one step: never a condition, a miss or a contradicted answer."""
+    """Return what can be kept in one step: the open trades that agree with our advice."""
     return [
         (numbered, choice)
         for numbered in open_decisions(advice)
         if isinstance(numbered.decision, Trade) and not numbered.is_reopened
-        for choice in numbered.decision.choices
-        if choice.is_current and choice.is_recommended
+        for choice in choices_of(advice, numbered.decision)
+        if choice.is_current and (choice.is_recommended or choice.is_acceptable)
     ]
 
 

@@ -15,6 +15,17 @@ from knowledge.search.trials import MISSED
 from knowledge.tables.warnings import Consequence, warning_entries_by_finding
 
 _ALWAYS_NAMED = ("combined-clustering", "overridden")
+NO_SPARE_HOST = "no-host-to-spare"
+ENDING_SUPPORT = (
+    "new-hosts-near-end-of-support",
+    "hosts-near-end-of-support",
+    "moved-to-a-release-that-ends",
+    "product-near-end-of-support",
+    "hosts-on-paid-updates",
+    "guest-on-paid-updates",
+    "product-on-paid-updates",
+)
+"""Support that ends within a year, or has ended except for paid updates."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,7 +43,7 @@ def decisions_on_risk(advice: Advice, risk: RemainingRisk) -> list[NumberedDecis
 
 
 def risks_for_page_one(advice: Advice) -> list[RemainingRisk]:
-    """Return single points, lost data, layered clusters and overrides that no decision names."""
+    """Return the main risks that no decision names, such as single points and ending support."""
     topics = {numbered.decision.topic for numbered in numbered_decisions(advice)}
     return [
         risk
@@ -40,8 +51,15 @@ def risks_for_page_one(advice: Advice) -> list[RemainingRisk]:
         if risk.kind not in topics
         if isinstance(risk.cause, SinglePoint)
         or risk.kind in _ALWAYS_NAMED
+        or (risk.kind in ENDING_SUPPORT and risk.cause and risk.cause.has_firm_finding)
+        or (risk.kind == NO_SPARE_HOST and _concerns_guest_cluster(advice, risk))
         or (risk.cause and _loses_data(risk.cause) and not decisions_on_risk(advice, risk))
     ]
+
+
+def _concerns_guest_cluster(advice: Advice, risk: RemainingRisk) -> bool:
+    workloads = briefing_of(advice).blueprint.workloads
+    return any(workloads[name].guest_layer == "guest-cluster" for name in risk.affected_names)
 
 
 def _loses_data(risk: Risk) -> bool:

@@ -14,7 +14,6 @@ from knowledge.briefing.failures.single_points import single_points_of_failure
 from knowledge.estate.assessment.answered_conditions import (
     CONFIRM,
     DENY,
-    condition_reply_id,
     condition_topic,
 )
 from knowledge.estate.assessment.provisos import ON_PARTS, Proviso
@@ -103,7 +102,11 @@ def has_reply_on_miss(advice: Advice) -> bool:
 def decisions_by_reply_id(advice: Advice, raised: Iterable[Decision]) -> dict[str, Decision]:
     """Return the ``raised`` decisions, and those that only their record keeps."""
     replies = advice.design.own_words.replies
-    found = {_reply_id(advice, decision): decision for decision in raised}
+    found: dict[str, Decision] = {}
+    for part in raised:
+        is_answered_whole = isinstance(part.whole, Trade) and part.whole.id in replies
+        decision = part.whole if part.whole and is_answered_whole else part
+        found[_reply_id(advice, decision)] = decision
     for key, reply in sorted(replies.items()):
         if key not in found and _outlives_its_cause(advice, reply):
             found[key] = _recorded_decision(advice, reply)
@@ -141,7 +144,7 @@ def decisions_on_single_points(advice: Advice) -> Iterator[Trade]:
 def _reply_id(advice: Advice, decision: Decision) -> str:
     """Return the id of a decision. A trade that a choice has turned round keeps its earlier id."""
     if isinstance(decision, Conditional):
-        return condition_reply_id(advice, decision.condition)
+        return decision.reply_id or decision.id
     turned = (
         key
         for key, reply in sorted(advice.design.own_words.replies.items())

@@ -12,10 +12,8 @@ from knowledge.advice import Advice
 from knowledge.briefing.decision_kinds import Edit
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import Point, answer_at, choices_fitting_other_answers
-from knowledge.tables.choices import AnswerTexts
+from knowledge.tables.choices import LATEST, AnswerTexts
 from knowledge.tables.windows_releases import is_supported_and_not_near_end
-
-LATEST = "latest"
 
 
 def declared_changes(

@@ -10,6 +10,7 @@ from facts.question_bank import Value
 from knowledge.advice import Advice
 from knowledge.briefing import decision_kinds as kinds
 from knowledge.briefing.choices.denied_parts import answers_without_parts
+from knowledge.briefing.choices.tried_options import tried_options
 from knowledge.briefing.choices.ways_out import tried_ways_out
 from knowledge.briefing.decision_kinds import Choice, Edit
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, DENY, KEEP_DENIED
@@ -45,8 +46,8 @@ def choices_of(advice: Advice, decision: kinds.Decision) -> tuple[Choice, ...]:
 def _find_choices(advice: Advice, decision: kinds.Decision) -> list[Choice]:
     current = Choice(decision.current, is_current=True)
     match decision:
-        case kinds.Trade(choices):
-            return [*choices]
+        case kinds.Trade():
+            return tried_options(advice, decision)
         case kinds.Conditional():
             return _choices_on_condition(advice, decision)
         case kinds.Unanswered(keys):
@@ -111,7 +112,12 @@ def _choices_on_condition(advice: Advice, decision: kinds.Conditional) -> list[C
     confirmed = () if asks else (*undone, *facts.items())
     choices = [
         Choice(CONFIRM, is_recommended=True, changes=confirmed, asks=tuple(asks)),
-        Choice(DENY, changes=opposite, reopened_sites=condition.sites if removal else ()),
+        Choice(
+            DENY,
+            is_acceptable=True,
+            changes=opposite,
+            reopened_sites=condition.sites if removal else (),
+        ),
         Choice(KEEP_DENIED if decision.current == KEEP_DENIED else ASSUME, changes=undone),
     ]
     return [

@@ -1,42 +1,46 @@
-"""The decisions that trade cost against risk. Finding them takes no trial of another design."""
+"""The decisions that trade cost against risk. Finding them takes no search."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
 from math import inf
 
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.choices.declared_changes import declared_changes, is_stated, sites_of
-from knowledge.briefing.decision_kinds import Choice, Edit, Trade
+from knowledge.briefing.choices.declared_changes import is_stated, sites_of
+from knowledge.briefing.choices.trade_options import (
+    ALL_INSIDE,
+    SMALL_SERVER,
+    build_trade,
+    split_by_recommendation,
+)
+from knowledge.briefing.decision_kinds import Trade
 from knowledge.briefing.failures.single_points import SinglePoint, single_points_of_failure
 from knowledge.briefing.outcomes.lost_data import workloads_lost_with_site
-from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.failures.timing import restart_outage
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.risks import risks_except_migration_steps
 from knowledge.estate.blueprint.backup import HOUR_S, OFFSITE_BACKUP
 from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Event, Origin, Workload
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.estate.planning.dependencies import are_connected_in_same_domain
 from knowledge.estate.planning.other_makers.backup_copy import has_backups
 from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER, ON_SERVER
-from knowledge.search.changes import Point, answer_at
+from knowledge.search.changes import Point
 from knowledge.search.proposals.conditions import is_basic_group
 from knowledge.tables.choices import trades_by_topic
 
 _TWO_LAYERS, _ONE_RECOVERY_HOST = "combined-clustering", "recovery-site-of-one-host"
-_ALL_INSIDE = "all-controllers-inside"
 
 
 def trades_of(advice: Advice) -> Iterator[Trade]:
     """Yield the trades of a design that have an alternative, one for each cause."""
     limits = [trade for trade in _trade_on_tight_limits(advice) if trade.alternatives]
     hurried = {name for trade in limits for name in trade.workloads}
-    others = []
+    others: list[Trade] = []
     for trade in (
         *_trades_on_site_loss(advice),
+        *_trade_on_replicas_as_backup(advice),
         *_trades_on_single_points(advice),
         *_trades_on_findings(advice),
         *_trade_on_small_servers(advice),
@@ -45,62 +49,8 @@ def trades_of(advice: Advice) -> Iterator[Trade]:
         if trade.topic == _TWO_LAYERS and hurried.issuperset(trade.workloads):
             limits = [replace(limit, findings=trade.findings) for limit in limits]
         elif trade.alternatives:
-            others.append(trade)
+            others += (own for own in split_by_recommendation(advice, trade) if own.alternatives)
     yield from (*limits, *others)
-
-
-def _trade(
-    advice: Advice,
-    topic: str,
-    *,
-    facts: Iterable[object],
-    sites: Sequence[str] = (),
-    workloads: Sequence[str] = (),
-    current: str = "",
-    further: Iterable[Edit] = (),
-) -> Trade:
-    """Return a trade of the table; ``further`` are more changes of its second choice."""
-    entry = trades_by_topic()[topic]
-    first, second, *_ = entry.choices
-    current = current or first
-    changes = {
-        choice: [*declared_changes(advice, answers, sites=sites, workloads=workloads)]
-        for choice, answers in entry.choices.items()
-    }
-    if_stated = declared_changes(advice, entry.if_stated, sites=sites, workloads=workloads)
-    changes[second] += (*further, *(edit for edit in if_stated if _raises_stated(advice, edit)))
-    in_operation = all(
-        blueprint_of(advice).clusters_at(site)[0].existing
-        for site in sites or sites_of(advice, workloads)
-    )
-    corrects_answer = any(is_stated(advice, point) for point, _ in changes[second])
-    is_advised = {"if-stated": corrects_answer, "in-operation": in_operation}.get(entry.advised)
-    recommended = second if is_advised and current == first else current
-    return Trade(
-        choices=tuple(
-            Choice(
-                choice,
-                is_current=choice == current,
-                is_recommended=choice == recommended,
-                changes=() if choice == current else tuple(changes[choice]),
-            )
-            for choice in changes
-            if choice == current or changes[choice]
-        ),
-        topic=topic,
-        facts=tuple(facts),
-        sites=tuple(sites),
-        workloads=tuple(workloads),
-        findings=frozenset({topic, *entry.settles}),
-    )
-
-
-def _raises_stated(advice: Advice, edit: Edit) -> bool:
-    """Tell whether a change replaces a stated answer, and lowers no number."""
-    point, value = edit
-    present = answer_at(advice, point).value
-    is_lower = isinstance(value, int) and isinstance(present, int) and value < present
-    return is_stated(advice, point) and not is_lower
 
 
 def _trades_on_findings(advice: Advice) -> Iterator[Trade]:
@@ -114,37 +64,15 @@ def _trades_on_findings(advice: Advice) -> Iterator[Trade]:
             if risk.kind == _ONE_RECOVERY_HOST:
                 copies = (blueprint_of(advice).workloads[name].copy for name in names)
                 targets = dict.fromkeys(clusters[copy.target].site for copy in copies if copy)
-                yield _trade(advice, risk.kind, facts=facts, sites=[*targets])
-            elif risk.kind == _ALL_INSIDE:
+                yield build_trade(advice, risk.kind, facts=facts, sites=[*targets])
+            elif risk.kind == ALL_INSIDE:
                 if not any(other.kind == "single-domain-controller" for other in risks):
-                    trade = _trade(advice, risk.kind, facts=facts, sites=sites_of(advice, names))
-                    yield _with_controller_at_second_site(advice, trade)
+                    yield build_trade(advice, risk.kind, facts=facts, sites=sites_of(advice, names))
             elif risk.subject == "workload":
-                yield _trade(advice, risk.kind, facts=facts, workloads=names)
+                yield build_trade(advice, risk.kind, facts=facts, workloads=names)
             else:
                 sites = (clusters[name].site if name in clusters else name for name in names)
-                yield _trade(advice, risk.kind, facts=facts, sites=[*dict.fromkeys(sites)])
-
-
-def _with_controller_at_second_site(advice: Advice, trade: Trade) -> Trade:
-    """Offer a VM at another site of the domain, if there is one, in place of a small server."""
-    blueprint = blueprint_of(advice)
-    others = (
-        site
-        for site in blueprint.sites
-        if site not in trade.sites and blueprint.machines_at(site)
-        if all(are_connected_in_same_domain(advice.design, site, home) for home in trade.sites)
-    )
-    if not (second := next(others, "")):
-        return trade
-    changes = ((Point("site", (second,), LOCAL_CONTROLLER), "add"),)
-    choices = (
-        replace(choice, id="second-site", changes=changes)
-        if choice.id == "small-server"
-        else choice
-        for choice in trade.choices
-    )
-    return replace(trade, choices=tuple(choices))
+                yield build_trade(advice, risk.kind, facts=facts, sites=[*dict.fromkeys(sites)])
 
 
 def _trades_on_site_loss(advice: Advice) -> Iterator[Trade]:
@@ -177,50 +105,40 @@ def _trades_on_site_loss(advice: Advice) -> Iterator[Trade]:
     for current, concerned in (("keep-local", lost), ("copy-backup", saved)):
         if names := [name for name in concerned if name not in required]:
             sites = sites_of(advice, names)
-            yield _trade(
+            yield build_trade(
                 advice, "site-loss", facts=names, sites=sites, workloads=names, current=current
             )
 
 
+def _trade_on_replicas_as_backup(advice: Advice) -> Iterator[Trade]:
+    """Yield the trade of the sites that decline an off-site backup, but lose no system for good."""
+    blueprint, losing = blueprint_of(advice), workloads_lost_with_site(briefing_of(advice))
+    sites = [
+        site.name
+        for site in advice.design.sites
+        if site.answers.get(OFFSITE_BACKUP) == "no"
+        if has_backups(blueprint, site.name) and site.name not in losing
+    ]
+    if sites:
+        yield build_trade(advice, "site-loss", facts=[("site", own) for own in sites], sites=sites)
+
+
 def _trades_on_single_points(advice: Advice) -> Iterator[Trade]:
     for point in single_points_of_failure(advice):
-        further: list[Edit] = []
-        sites = point.sites
         if point.part is Incident.SWITCH:
-            further = [edit for site in sites for edit in _second_paths(advice, site)]
+            sites = point.sites
         elif point.part is Incident.ISOLATION and _only_lacks_controller(advice, point):
             sites = sites_of(advice, point.workloads)
         else:
             continue
-        yield _trade(
-            advice,
-            point.kind,
-            facts=point.facts,
-            sites=sites,
-            workloads=point.workloads,
-            further=further,
+        yield build_trade(
+            advice, point.kind, facts=point.facts, sites=sites, workloads=point.workloads
         )
 
 
 def _only_lacks_controller(advice: Advice, point: SinglePoint) -> bool:
     providers = (blueprint_of(advice).workloads.get(stop.slowest.provider) for stop in point.stops)
     return all(provider and provider.product == CONTROLLER for provider in providers)
-
-
-def _second_paths(advice: Advice, site: str) -> Iterator[Edit]:
-    """Yield a second switch, and the best redundancy for each network that has a single NIC."""
-    switches = Point("site", (site,), "switches")
-    if answer_at(advice, switches).value == 1:
-        yield switches, 2
-    stated = advice.design.site(site).answers
-    for topic, definition in DECISIONS.items():
-        if definition.wish and stated.get(definition.wish) == "single-nic":
-            options = advice.decision(topic, site).options
-            good = (option.id for option in options if option.merits and not option.high.is_barring)
-            yield (
-                Point("site", (site,), definition.wish),
-                min(good, key=lambda own: own not in ("mpio", "set"), default=None),
-            )
 
 
 def _trade_on_tight_limits(advice: Advice) -> Iterator[Trade]:
@@ -234,7 +152,7 @@ def _trade_on_tight_limits(advice: Advice) -> Iterator[Trade]:
         if _just_misses_restart(workload, blueprint.clusters[workload.cluster])
     ]
     if names:
-        yield _trade(advice, "limit-under-restart", facts=names, workloads=names)
+        yield build_trade(advice, "limit-under-restart", facts=names, workloads=names)
 
 
 def _has_proposed_deployment(workload: Workload) -> bool:
@@ -263,8 +181,8 @@ def _trade_on_small_servers(advice: Advice) -> Iterator[Trade]:
         if proposed.get(f"site:{site}", {}).get(LOCAL_CONTROLLER) == ON_SERVER
     ]
     if sites:
-        facts = [(_ALL_INSIDE, name) for site in sites for name in blueprint.directories[site]]
-        yield _trade(advice, _ALL_INSIDE, facts=facts, sites=sites, current="small-server")
+        facts = [(ALL_INSIDE, name) for site in sites for name in blueprint.directories[site]]
+        yield build_trade(advice, ALL_INSIDE, facts=facts, sites=sites, current=SMALL_SERVER)
 
 
 def _trade_on_sql_edition(advice: Advice) -> Iterator[Trade]:
@@ -274,4 +192,4 @@ def _trade_on_sql_edition(advice: Advice) -> Iterator[Trade]:
         if _has_proposed_deployment(workload) and is_basic_group(blueprint_of(advice), workload)
     ]
     if names:
-        yield _trade(advice, "basic-group", facts=(), workloads=names)
+        yield build_trade(advice, "basic-group", facts=(), workloads=names)

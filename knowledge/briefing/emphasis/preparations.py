@@ -55,7 +55,6 @@ def preparations_for(advice: Advice) -> list[Preparation]:
         *_parts_of_unknown_ownership(blueprint_of(advice)),
         *_space_of_owned_arrays(advice),
         *_application_licences(blueprint_of(advice)),
-        *_ending_guest_support(advice),
         *_vms_not_moved(advice),
         *_move_from_vsphere(advice),
     ]
@@ -118,7 +117,8 @@ def _application_licences(blueprint: Blueprint) -> Iterator[Preparation]:
         yield Preparation("application-licences", workloads=workloads, machines=len(names))
 
 
-def _ending_guest_support(advice: Advice) -> Iterator[Preparation]:
+def ending_guest_support(advice: Advice) -> Iterator[Preparation]:
+    """Yield, for page one, each guest OS whose support ends within a year."""
     workloads = blueprint_of(advice).workloads
     owners = group_by_key(
         (vm.guest_system, name) for name in workloads for vm in workloads[name].stated_members

@@ -2,18 +2,31 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from typing import NamedTuple
 
 from facts.sections.own_words import DECLINED, Reply, id_from_topic_and_facts
 from facts.versions.recorded_choices import design_agrees_with
 from knowledge.advice import Advice
 from knowledge.estate.assessment.causes import Cause
-from knowledge.estate.assessment.conditions import Condition
+from knowledge.estate.assessment.conditions import (
+    Condition,
+    conditions_on_unstated_facts,
+    merge_conditions,
+    one_condition_of_each_kind,
+)
 from knowledge.estate.assessment.failures.effects import Effects
 from knowledge.estate.assessment.failures.ways import Incident
-from knowledge.estate.assessment.provisos import ON_PARTS, Proviso, provisos_for_disaster_recovery
+from knowledge.estate.assessment.model import Row, Unchecked
+from knowledge.estate.assessment.provisos import (
+    ON_PARTS,
+    Proviso,
+    provisos_for_disaster_recovery,
+    sites_by_disaster_proviso,
+)
 from knowledge.estate.blueprint.model import Blueprint, Denial, Event
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.reader import stated_number_or_none
 from knowledge.estate.planning.stated.running_settings import REPLICA_SETTINGS
 from knowledge.reasoning.resolved_answers import resolved_answers_of
@@ -26,6 +39,17 @@ KEEP_DENIED = "keep-denied"
 _ON_COPIES = (Proviso.SECOND_ARRAY, Proviso.MIRROR, Proviso.VENDOR_COPY, Proviso.REPLICATION)
 _ROUND_TRIP_OF_1_6 = (["round-trip"], ["round-trip", "enterprise"])
 """Release 1.6 asked for the round trip among the things that the customer has to provide."""
+MAX_SITES_ASKED_APART = 4
+"""A condition that is open at more sites is asked once for all of them, to keep page one short."""
+
+
+class AskedCondition(NamedTuple):
+    """A condition as the customer is asked it, and the same kind of condition at all sites."""
+
+    reply_id: str
+    condition: Condition
+    whole: Condition
+    choice: str
 
 
 def condition_topic(proviso: Proviso) -> str:
@@ -55,31 +79,78 @@ def common_lead_hours(advice: Advice, condition: Condition) -> int | None:
     return None if others else stated_number_or_none(hours)
 
 
-def condition_reply_id(advice: Advice, condition: Condition) -> str:
-    """Return the id under which the reply to a condition is stored, or would be.
+def asked_conditions(
+    advice: Advice, rows: Iterable[Row], unchecked: Iterable[Unchecked]
+) -> Iterator[AskedCondition]:
+    """Yield a condition for each site. Sites that one stored reply has answered stay together."""
+    blueprint, replies = blueprint_of(advice), advice.design.own_words.replies
+    on_parts = sites_by_disaster_proviso(blueprint, rows).items()
+    found = [
+        Condition(proviso, sites=(site,)) for proviso, sites in on_parts for site in sorted(sites)
+    ]
+    found += conditions_on_unstated_facts(blueprint, unchecked)
+    for whole in one_condition_of_each_kind(found):
+        at_site: dict[tuple[str, ...], list[Condition]] = {}
+        for condition in (own for own in found if own.proviso is whole.proviso):
+            at_site.setdefault(condition.sites, []).append(condition)
+        groups: dict[tuple[str, object], list[Condition]] = {}
+        whole_id = _own_id(advice, whole)
+        for condition in map(merge_conditions, at_site.values()):
+            stored = _stored_reply_id(advice, condition, whole_id)
+            apart = (
+                condition.sites if len(at_site) <= MAX_SITES_ASKED_APART else condition.is_advice
+            )
+            groups.setdefault((stored, None if stored else apart), []).append(condition)
+        for (stored, _), alike in groups.items():
+            condition = merge_conditions(alike)
+            reply_id = stored or _own_id(advice, condition)
+            choice = _choice_on_condition(advice, condition, replies.get(reply_id))
+            yield AskedCondition(reply_id=reply_id, condition=condition, whole=whole, choice=choice)
+
+
+def _own_id(advice: Advice, condition: Condition) -> str:
+    return id_from_topic_and_facts(
+        condition_topic(condition.proviso), condition_facts(advice, condition)
+    )
+
+
+def _stored_reply_id(advice: Advice, condition: Condition, whole_id: str) -> str:
+    """Return the id of the reply to the condition of one site; empty if there is none.
 
     A denial also counts when the condition has come to concern other systems at the same site.
     """
     topic, replies = condition_topic(condition.proviso), advice.design.own_words.replies
-    own_id = id_from_topic_and_facts(topic, condition_facts(advice, condition))
-    denials = (
+    denials = sorted(
         key
-        for key, reply in sorted(replies.items())
+        for key, reply in replies.items()
         if reply.topic == topic and reply.choice in (DENY, KEEP_DENIED)
-        if set(reply.sites) & set(condition.sites) and _still_holds(advice, reply)
+        if condition.sites[0] in reply.sites and _still_holds(advice, reply)
+        if _denies_present_figure(advice, condition, key)
     )
-    ids = [*denials, own_id]
+    ids = [*denials, _own_id(advice, condition), whole_id]
     if condition.proviso is Proviso.ROUND_TRIP:
         ids += (id_from_topic_and_facts("provision", facts) for facts in _ROUND_TRIP_OF_1_6)
-    return next((key for key in ids if key in replies), own_id)
+    return next((key for key in ids if key in replies), "")
 
 
-def choice_on_condition(advice: Advice, condition: Condition) -> str:
+def _denies_present_figure(advice: Advice, condition: Condition, reply_id: str) -> bool:
+    """Tell whether a denial was given for the time that replacement hosts are now said to take."""
+    if condition.proviso is not Proviso.RESTORE_HOSTS:
+        return True
+    reply = advice.design.own_words.replies[reply_id]
+    figures = [common_lead_hours(advice, condition)]
+    if len(reply.sites) > 1:
+        figures.append(None)  # as the id has it if their times differed
+    return reply_id in {
+        id_from_topic_and_facts(reply.topic, (own, *reply.sites)) for own in figures
+    }
+
+
+def _choice_on_condition(advice: Advice, condition: Condition, reply: Reply | None) -> str:
     """Return whether a condition is assumed, confirmed or denied.
 
     A record confirms only what no question asks. Otherwise the answers have to say it.
     """
-    reply = advice.design.own_words.replies.get(condition_reply_id(advice, condition))
     if reply is None or not _still_holds(advice, reply):
         return ASSUME
     if reply.choice in (DENY, KEEP_DENIED) or (not reply.choice and reply.answer == DECLINED):

@@ -12,6 +12,7 @@ from knowledge.estate.blueprint.model import (
     CONTROLLER,
     AnswerKey,
     Blueprint,
+    Cluster,
     Event,
     Role,
     Workload,
@@ -69,6 +70,8 @@ class Condition:
     """The VMs that use more space than their virtual disks hold, each with the GB beyond them."""
     settings: tuple[Statement, ...] = ()
     """The requirements that running parts are taken to be set up for; no question asks that."""
+    is_advice: bool = False
+    """Whether no required recovery relies on it. It is then asked, but qualifies no result."""
 
     @property
     def round_trip_ms(self) -> int | None:
@@ -95,11 +98,8 @@ def conditions_on_planned_changes(blueprint: Blueprint) -> tuple[Condition, ...]
 def conditions_on_unstated_facts(
     blueprint: Blueprint, skipped_checks: Iterable[Unchecked]
 ) -> tuple[Condition, ...]:
-    """Return the conditions on what the design relies on but does not state.
-
-    There is at most one condition of each kind, in the order of ``Proviso``.
-    """
-    found = (
+    """Return the conditions on what the design does not state. Each is about one site."""
+    return (
         *_conditions_on_unlisted_controllers(blueprint),
         *_conditions_on_unlisted_databases(blueprint),
         *_conditions_on_unstated_azure_links(blueprint),
@@ -108,17 +108,20 @@ def conditions_on_unstated_facts(
         *conditions_on_outside_data(blueprint),
         *_conditions_on_running_settings(blueprint),
     )
-    by_proviso: dict[Proviso, list[Condition]] = {}
-    for condition in found:
-        by_proviso.setdefault(condition.proviso, []).append(condition)
-    return tuple(
-        _merge_conditions(by_proviso[proviso]) for proviso in Proviso if proviso in by_proviso
-    )
 
 
-def _merge_conditions(alike: Sequence[Condition]) -> Condition:
+def one_condition_of_each_kind(conditions: Iterable[Condition]) -> tuple[Condition, ...]:
+    """Return the conditions merged by their kind, in the order of ``Proviso``."""
+    by_proviso: dict[Proviso, list[Condition]] = {proviso: [] for proviso in Proviso}
+    for condition in conditions:
+        by_proviso[condition.proviso].append(condition)
+    return tuple(merge_conditions(alike) for alike in by_proviso.values() if alike)
+
+
+def merge_conditions(alike: Sequence[Condition]) -> Condition:
     """Return one condition that combines several conditions of the same proviso."""
     return Condition(
+        is_advice=all(condition.is_advice for condition in alike),
         proviso=alike[0].proviso,
         sites=tuple(dict.fromkeys(site for condition in alike for site in condition.sites)),
         workloads=tuple(dict.fromkeys(name for condition in alike for name in condition.workloads)),
@@ -218,7 +221,16 @@ def _conditions_on_presumed_facts(blueprint: Blueprint) -> Iterator[Condition]:
             site = blueprint.workloads[key.name].site
             yield Condition(proviso, sites=(site,), workloads=(key.name,), presumed=(fact,))
         else:
-            yield Condition(proviso, sites=(key.name,), presumed=(fact,))
+            clusters = blueprint.clusters_at(key.name)
+            is_advice = proviso is Proviso.WITNESS and not any(map(_relies_on_witness, clusters))
+            yield Condition(proviso, sites=(key.name,), presumed=(fact,), is_advice=is_advice)
+
+
+def _relies_on_witness(cluster: Cluster) -> bool:
+    """Tell whether a failure that a cluster has to survive may leave its hosts no majority."""
+    keeps_majority = cluster.spare_hosts == 1 and (cluster.hosts or 0) > 2 * cluster.spare_hosts
+    is_mirrored = cluster.stretched or cluster.storage.is_virtual_san
+    return cluster.clustered and (is_mirrored or not keeps_majority)
 
 
 def _conditions_on_running_settings(blueprint: Blueprint) -> Iterator[Condition]:

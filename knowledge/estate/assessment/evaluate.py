@@ -11,7 +11,7 @@ from knowledge.advice import Advice
 from knowledge.estate.assessment.answered_conditions import (
     CONFIRM,
     DENY,
-    choice_on_condition,
+    asked_conditions,
     denials_of_condition,
 )
 from knowledge.estate.assessment.causes import BY_COPY, BY_HOST_CLUSTER, Cause, Mechanism
@@ -40,7 +40,10 @@ from knowledge.estate.assessment.checks.support import (
     support_fault_rows,
 )
 from knowledge.estate.assessment.checks.vendor_figures import mark_missing_vendor_figures
-from knowledge.estate.assessment.conditions import Condition, conditions_on_unstated_facts
+from knowledge.estate.assessment.conditions import (
+    Condition,
+    one_condition_of_each_kind,
+)
 from knowledge.estate.assessment.corruption.effects import (
     corruption_effect_on_workload,
     corruption_failures,
@@ -63,7 +66,6 @@ from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.model import Measure, Row, Status, Unchecked, worst_status
 from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.assessment.ordering.order import build_order_list
-from knowledge.estate.assessment.provisos import sites_by_disaster_proviso
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Event, Origin, Requirement
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.estate.capacity.failures import FAILURES, Failure
@@ -258,13 +260,11 @@ def _evaluate_with_replies(advice: Advice) -> Assessment:
     assessment = evaluate(blueprint)
     if not advice.design.own_words.replies:
         return assessment
-    on_parts = sites_by_disaster_proviso(blueprint, assessment.rows).items()
-    conditions = (
-        *(Condition(proviso, sites=tuple(sorted(sites))) for proviso, sites in on_parts),
-        *conditions_on_unstated_facts(blueprint, assessment.unchecked),
-    )
+    asked = [*asked_conditions(advice, assessment.rows, assessment.unchecked)]
     confirmed, denied = (
-        tuple(own for own in conditions if choice_on_condition(advice, own) == choice)
+        one_condition_of_each_kind(
+            own.condition for own in asked if own.choice == choice and not own.condition.is_advice
+        )
         for choice in (CONFIRM, DENY)
     )
     if denied:

@@ -39,7 +39,8 @@ def choose_pattern_for_site(site: Entity, common: DesignPattern | None) -> Desig
 
     def suitability(pattern: DesignPattern) -> tuple[bool, bool]:
         named = pattern.id == preferred or pattern.answers.get(f"{STORAGE}{preferred}") == "yes"
-        return named, pattern == common
+        is_cluster = preferred == "host-cluster" and pattern.family != STANDALONE
+        return named or is_cluster, pattern == common
 
     fitting = (
         pattern

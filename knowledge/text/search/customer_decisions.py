@@ -10,13 +10,15 @@ from facts.question_bank import by_id
 from facts.sections.own_words import ACCEPTED, DECLINED
 from knowledge.advice import Advice
 from knowledge.briefing import decision_kinds as kinds
+from knowledge.briefing.answers.agreement import Agreement, agreement_on
 from knowledge.briefing.answers.choosing import effect_of_choice
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.grouping import group_by_key
-from knowledge.estate.assessment.answered_conditions import CONFIRM, common_lead_hours
-from knowledge.estate.assessment.model import Row
+from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, common_lead_hours
+from knowledge.estate.assessment.model import TIMES, Row
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.guidance import Guidance, guidance
 from knowledge.text.answer_changes import join_actions
 from knowledge.text.briefing import risks
 from knowledge.text.catalogue import first_existing_phrase, join_with_catalogue_separators, phrase
@@ -38,7 +40,7 @@ from knowledge.text.estate.machine_sets import (
     name_for_vms_lacking,
 )
 from knowledge.text.estate.risks import risk_title
-from knowledge.text.explanation import answer_text
+from knowledge.text.explanation import answer_text, duration_text
 from knowledge.text.search.choice_effects import effect_sentences
 from knowledge.text.search.refusals import worded_refusals
 from knowledge.text.search.shared_sentences import (
@@ -64,6 +66,13 @@ class ChoiceText(NamedTuple):
     choice: kinds.Choice
     label: str
     effect: str
+    reason: str = ""
+    """Why we recommend it."""
+
+    @property
+    def record(self) -> Guidance | None:
+        """The record behind the reason."""
+        return guidance()[self.choice.reason.record] if self.choice.reason else None
 
 
 class DecisionText(NamedTuple):
@@ -77,6 +86,9 @@ class DecisionText(NamedTuple):
     recommendation: str
     choices: tuple[ChoiceText, ...]
     caveat: str
+    agreement: Agreement
+    advice: str
+    """What we say of the choice that was made."""
 
     @property
     def answer(self) -> str:
@@ -187,6 +199,7 @@ def decision_text(advice: Advice, numbered: NumberedDecision, language: str) -> 
     if not (
         numbered.is_made
         or decision.is_postponed
+        or isinstance(decision, kinds.Trade)  # its choices are marked
         or first.choice.is_current
         or first.choice.states_facts
         or first.choice.asks
@@ -194,13 +207,34 @@ def decision_text(advice: Advice, numbered: NumberedDecision, language: str) -> 
         caveats.append(words.decision_phrase("not-yet"))
     if numbered.is_reopened:
         caveats.append(words.decision_phrase("reopened"))
+    agreement = agreement_on(numbered, [text.choice for text in choices])
+    remark = words.decision_phrase(f"advice.{agreement}", choice=first.label)
+    recommendation = join_sentences([first.label, first.reason, first.effect], language)
+    is_as_good = agreement is Agreement.ACCEPTABLE and isinstance(decision, kinds.Trade)
     return DecisionText(
         numbered=numbered,
         question=decision_subject(advice, decision, language),
-        recommendation=join_sentences([first.label, first.effect], language),
+        recommendation=remark if is_as_good else recommendation,
         choices=choices,
         caveat=join_sentences(caveats, language),
+        agreement=agreement,
+        advice="" if first.choice.id == kinds.ACCEPT else remark,  # there was nothing to advise
     )
+
+
+def _reason_text(words: _DecisionWriter, decision: kinds.Decision, choice: kinds.Choice) -> str:
+    language = words.language
+    if choice.reason is None:
+        return ""
+    if row := choice.needed_for:
+        what = measure_and_event_text(row, language)
+        if row.measure in TIMES and row.required is not None:
+            target = duration_text(row.required, language)
+            what = phrase("documents.join.of", language, what=what, who=target)
+        return phrase(
+            "trades.why.required", language, what=what, whom=words.name_subjects_of_rows([row])
+        )
+    return phrase(f"trades.why.{choice.reason.circumstance or decision.topic}", language)
 
 
 def _choice_text(
@@ -217,7 +251,9 @@ def _choice_text(
             f"trades.{decision.topic}.{choice.id}.note",
             words.name_subjects(decision.workloads),
         )
-        texts.append(first_existing_phrase([key], language, whom=whom))
+        keys = [key] if decision.workloads else [f"{key}.unnamed", key]
+        texts.append(first_existing_phrase(keys, language, whom=whom))
+    texts.append(first_existing_phrase([f"trades.{decision.topic}.{choice.id}.drawback"], language))
     if isinstance(decision, kinds.Refused) and choice.is_current:
         remedies = [remedy for own in (decision, *decision.settles) for remedy in own.remedies]
         if remedies:
@@ -226,7 +262,12 @@ def _choice_text(
     has_no_way = choice.is_current and choice.is_recommended and not numbered.is_made
     if isinstance(decision, kinds.Refused | kinds.Missed) and has_no_way:
         label, texts = words.decision_phrase("no-way"), [*_hints(words, decision)]
-    return ChoiceText(choice, label, join_sentences(dict.fromkeys(texts), language))
+    return ChoiceText(
+        choice=choice,
+        label=label,
+        effect=join_sentences(dict.fromkeys(texts), language),
+        reason=_reason_text(words, decision, choice),
+    )
 
 
 def choice_instruction(
@@ -254,6 +295,8 @@ def _choice_label(words: _DecisionWriter, decision: kinds.Decision, choice: kind
     language, topic = words.language, f"trades.{decision.topic}"
     whom = words.name_subjects(decision.workloads)
     name = "confirmed" if choice.id == CONFIRM and choice.is_current else choice.id
+    if name == ASSUME and isinstance(decision, kinds.Conditional) and decision.condition.is_advice:
+        name = "unchecked"
     fact = first_existing_phrase([f"{topic}.fact"], language, whom=whom)
     label = first_existing_phrase((f"{topic}.{name}", f"trades.{name}"), language, fact=fact)
     changes = [(point, value) for point, value in choice.changes if value is not None]
@@ -327,7 +370,7 @@ def _hints(words: _DecisionWriter, decision: kinds.Refused | kinds.Missed) -> It
 def _how_to_confirm(words: _DecisionWriter, decision: kinds.Conditional) -> str:
     condition = decision.condition
     values = condition_placeholder_values(blueprint_of(words.advice), condition, words.language)
-    keys = [f"{condition.proviso}.advice"]
+    keys = [f"{condition.proviso}.{'optional' if condition.is_advice else 'advice'}"]
     if (hours := common_lead_hours(words.advice, condition)) is not None:
         keys.insert(0, f"{condition.proviso}.within")
     return words.first_existing_decision_phrase(*keys, hours=hours, **values)

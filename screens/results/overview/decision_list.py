@@ -10,6 +10,7 @@ import streamlit as st
 
 from facts.sections.own_words import normalize_remark_to_one_line, shorten_to_reply_subject
 from knowledge.advice import Advice
+from knowledge.briefing.answers.agreement import Agreement
 from knowledge.briefing.answers.choosing import (
     choices_as_proposed,
     design_with_choice,
@@ -25,6 +26,7 @@ from knowledge.text.search.customer_decisions import (
     decision_subject,
     decision_text,
 )
+from screens.common.knowledge_links import record_link
 from screens.common.verdict_badge import badge
 from screens.questionnaire.widgets import Style
 from screens.results.change_dialog import Offer, show_offer_button
@@ -109,15 +111,20 @@ def _show_decision(advice: Advice, text: DecisionText) -> None:
 def _show_choice(advice: Advice, text: DecisionText, worded: ChoiceText) -> None:
     numbered, choice = text.numbered, worded.choice
     name, effect, button = st.columns([4, 6, 1.3], vertical_alignment="center")
+    is_advised = choice.is_recommended and text.agreement is not Agreement.ACCEPTABLE
     marks = (
-        ("recommended", choice.is_recommended and not numbered.is_made),
+        ("recommended.now" if text.agreement is Agreement.REVISED else "recommended", is_advised),
         ("current", choice.is_current),
     )
     said = " ".join(
         badge(ui_text(f"screens.decide.{mark}"), "gray") for mark, holds in marks if holds
     )
     name.markdown(f"{prose(worded.label)} {said}")
-    effect.markdown(prose(worded.effect))
+    reason = ""
+    if is_advised and worded.record:
+        source = record_link(worded.record.id, ui_text("screens.decide.source"))
+        reason = f"{prose(worded.reason)} ({source}) "
+    effect.markdown(reason + prose(worded.effect))
     key = f"choose-{numbered.id}-{choice.id}"
     if choice.asks:
         _show_fields(numbered, choice)

@@ -1,0 +1,37 @@
+"""Whether the design follows our advice on a decision. That changes no status."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from enum import StrEnum
+
+from facts.sections.own_words import ACCEPTED
+from knowledge.briefing.answers.replies import NumberedDecision
+from knowledge.briefing.decision_kinds import Choice
+
+
+class Agreement(StrEnum):
+    """How the design as it stands relates to the choice that we recommend."""
+
+    FOLLOWED = "followed"
+    ACCEPTABLE = "acceptable"
+    """Another choice, to which we have no objection."""
+    NOT_FOLLOWED = "not-followed"
+    REVISED = "revised"
+    """The customer followed our advice, which has changed since."""
+
+    @property
+    def is_in_order(self) -> bool:
+        """Whether we would leave the design as it is."""
+        return self in (Agreement.FOLLOWED, Agreement.ACCEPTABLE)
+
+
+def agreement_on(numbered: NumberedDecision, choices: Sequence[Choice]) -> Agreement:
+    """Return how the current one of a decision's choices relates to our advice."""
+    current = next(choice for choice in choices if choice.is_current)
+    if current.is_recommended:
+        return Agreement.FOLLOWED
+    if current.is_acceptable:
+        return Agreement.ACCEPTABLE
+    was_advised = numbered.is_made and numbered.reply.answer == ACCEPTED
+    return Agreement.REVISED if was_advised else Agreement.NOT_FOLLOWED

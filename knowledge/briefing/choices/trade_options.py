@@ -1,0 +1,162 @@
+"""Builds a trade from its entry in the table: its options, and the one that we recommend."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from knowledge.advice import Advice
+from knowledge.briefing.choices.declared_changes import declared_changes, is_stated
+from knowledge.briefing.choices.recommendations import recommendation_for, requirements_at_stake
+from knowledge.briefing.decision_kinds import Choice, Edit, Trade
+from knowledge.briefing.grouping import group_by_key
+from knowledge.decisions import DECISIONS
+from knowledge.estate.assessment.model import Row
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.dependencies import are_connected_in_same_domain
+from knowledge.estate.planning.stated.owned_facts import is_part_owned
+from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
+from knowledge.search.changes import Point, answer_at
+from knowledge.tables.choices import TradeEntry, trades_by_topic
+
+ALL_INSIDE, SMALL_POOL = "all-controllers-inside", "small-pool"
+SMALL_SERVER, SECOND_SITE, TWO_HOSTS = "small-server", "second-site", "two-hosts"
+
+
+def build_trade(
+    advice: Advice,
+    topic: str,
+    *,
+    facts: Iterable[object] = (),
+    sites: Sequence[str] = (),
+    workloads: Sequence[str] = (),
+    current: str = "",
+) -> Trade:
+    """Return a trade of the table. Its ``current`` choice is by default the first."""
+    entry = trades_by_topic()[topic]
+    trade = Trade(
+        choices=(Choice(current or next(iter(entry.choices)), is_current=True),),
+        topic=topic,
+        facts=tuple(facts),
+        sites=tuple(sites),
+        workloads=tuple(workloads),
+        findings=frozenset({topic, *entry.settles}),
+    )
+    return _with_options(advice, trade, requirements_at_stake(advice, entry, trade.workloads))
+
+
+def split_by_recommendation(advice: Advice, trade: Trade) -> list[Trade]:
+    """Return a trade for each group of its subjects that gets the same advice."""
+    entry, blueprint = trades_by_topic()[trade.topic], blueprint_of(advice)
+    needs = requirements_at_stake(advice, entry, trade.workloads)
+    at_site = group_by_key((blueprint.workloads[name].site, name) for name in trade.workloads)
+    subjects = [([site], at_site.get(site, [])) for site in trade.sites] or [
+        ([], [name]) for name in trade.workloads
+    ]
+    groups = group_by_key(
+        (
+            recommendation_for(advice, entry, sites=sites, workloads=names, needs=needs),
+            (sites, names),
+        )
+        for sites, names in subjects
+    )
+    if len(groups) <= 1:
+        return [trade]
+    parts = []
+    for alike in groups.values():
+        sites = tuple(site for own, _ in alike for site in own)
+        names = tuple(name for _, own in alike for name in own)
+        part = replace(trade, facts=(*sites, *names), sites=sites, workloads=names, whole=trade)
+        parts.append(_with_options(advice, part, needs))
+    return parts
+
+
+def _with_options(advice: Advice, trade: Trade, needs: Mapping[str, Row]) -> Trade:
+    entry = trades_by_topic()[trade.topic]
+    changes = _changes_by_choice(advice, entry, trade)
+    reason = recommendation_for(
+        advice, entry, sites=trade.sites, workloads=trade.workloads, needs=needs
+    )
+    if reason.choice == SMALL_SERVER and changes[SECOND_SITE]:
+        reason = reason._replace(choice=SECOND_SITE)
+    needed_for = next((needs[name] for name in trade.workloads if name in needs), None)
+    choices = (
+        Choice(
+            choice,
+            is_current=choice == trade.current,
+            is_recommended=choice == reason.choice,
+            is_acceptable=choice in (*entry.acceptable, reason.choice),
+            reason=reason if choice == reason.choice else None,
+            needed_for=needed_for if choice == reason.choice else None,
+            changes=() if choice == trade.current else tuple(changes[choice]),
+        )
+        for choice in changes
+        if choice == trade.current or changes[choice]
+    )
+    return replace(trade, choices=tuple(choices))
+
+
+def _changes_by_choice(advice: Advice, entry: TradeEntry, trade: Trade) -> dict[str, list[Edit]]:
+    """Return the changes of each choice. A choice that does not suit the sites has none."""
+    sites, workloads = trade.sites, trade.workloads
+    changes = {
+        choice: [*declared_changes(advice, answers, sites=sites, workloads=workloads)]
+        for choice, answers in entry.choices.items()
+    }
+    _, second, *_ = entry.choices
+    if_stated = declared_changes(advice, entry.if_stated, sites=sites, workloads=workloads)
+    changes[second] += (edit for edit in if_stated if _raises_stated(advice, edit))
+    if trade.topic == "single-switch":
+        changes[second] += (edit for site in sites for edit in _second_paths(advice, site))
+    if trade.topic == SMALL_POOL and not all(_may_buy_fewer_hosts(advice, site) for site in sites):
+        changes[TWO_HOSTS] = []
+    lacks_server = trade.topic == ALL_INSIDE and trade.current != SMALL_SERVER
+    if lacks_server and (other := _other_site_of_domain(advice, sites)):
+        changes[SMALL_SERVER] = []
+        changes[SECOND_SITE] = [(Point("site", (other,), LOCAL_CONTROLLER), "add")]
+    return changes
+
+
+def _may_buy_fewer_hosts(advice: Advice, site: str) -> bool:
+    """Tell whether a site buys the hosts of one cluster, for VMs whose sizes are known."""
+    blueprint = blueprint_of(advice)
+    return (
+        not is_part_owned(blueprint, site, "servers")
+        and len(blueprint.clusters_at(site)) == 1
+        and all(vm.size.memory and vm.size.disk for vm in blueprint.machines_at(site))
+    )
+
+
+def _other_site_of_domain(advice: Advice, homes: Sequence[str]) -> str:
+    blueprint = blueprint_of(advice)
+    others = (
+        site
+        for site in blueprint.sites
+        if site not in homes and blueprint.machines_at(site)
+        if all(are_connected_in_same_domain(advice.design, site, home) for home in homes)
+    )
+    return next(others, "")
+
+
+def _raises_stated(advice: Advice, edit: Edit) -> bool:
+    """Tell whether a change replaces a stated answer, and lowers no number."""
+    point, value = edit
+    present = answer_at(advice, point).value
+    is_lower = isinstance(value, int) and isinstance(present, int) and value < present
+    return is_stated(advice, point) and not is_lower
+
+
+def _second_paths(advice: Advice, site: str) -> Iterator[Edit]:
+    """Yield a second switch, and the best redundancy for each network that has a single NIC."""
+    switches = Point("site", (site,), "switches")
+    if answer_at(advice, switches).value == 1:
+        yield switches, 2
+    stated = advice.design.site(site).answers
+    for topic, definition in DECISIONS.items():
+        if definition.wish and stated.get(definition.wish) == "single-nic":
+            options = advice.decision(topic, site).options
+            good = (option.id for option in options if option.merits and not option.high.is_barring)
+            yield (
+                Point("site", (site,), definition.wish),
+                min(good, key=lambda own: own not in ("mpio", "set"), default=None),
+            )

@@ -1,0 +1,66 @@
+"""Checks the options of a trade against the requirements, by trying them."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from knowledge.advice import Advice
+from knowledge.briefing.choices.outcomes import advice_after_choice
+from knowledge.briefing.choices.recommendations import rows_made_worse
+from knowledge.briefing.choices.trade_options import SMALL_POOL, TWO_HOSTS
+from knowledge.briefing.decision_kinds import Choice, Trade
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Status
+from knowledge.estate.assessment.ordering.cost import compare_order_costs
+from knowledge.search.trials import MISSED, is_small_design
+from knowledge.tables.choices import Circumstance, Recommendation
+
+_REQUIREMENTS_FIRST = "protection-follows-the-requirements"
+
+
+def tried_options(advice: Advice, trade: Trade) -> list[Choice]:
+    """Return the options that work. None is recommended if another meets more requirements."""
+    choices = [
+        choice
+        for choice in trade.choices
+        if (trade.topic, choice.id) != (SMALL_POOL, TWO_HOSTS)
+        or choice.is_current
+        or _is_sound_saving(advice, choice)
+    ]
+    usual = next((choice for choice in choices if choice.is_recommended), None)
+    if usual is None or not is_small_design(advice):
+        return choices
+    with_usual = advice_after_choice(advice, usual)
+    if not any(row.status in MISSED for row in assessment_of(with_usual).rows):
+        return choices
+    for other in sorted(choices, key=lambda choice: not choice.is_acceptable):
+        if (
+            other is usual
+            or not (other.is_current or other.is_acceptable)
+            or _relaxes_a_target(other)
+        ):
+            continue
+        with_other = advice_after_choice(advice, other)
+        missed = rows_made_worse(with_other, with_usual)
+        if missed and not rows_made_worse(with_usual, with_other):
+            reason = Recommendation(other.id, _REQUIREMENTS_FIRST, Circumstance.REQUIRED)
+            return [
+                replace(own, is_recommended=True, reason=reason, needed_for=missed[0])
+                if own is other
+                else replace(own, is_recommended=False, is_acceptable=False, reason=None)
+                for own in choices
+            ]
+    return choices
+
+
+def _relaxes_a_target(choice: Choice) -> bool:
+    return any(point.question_definition.kind == "duration" for point, _ in choice.changes)
+
+
+def _is_sound_saving(advice: Advice, choice: Choice) -> bool:
+    """Tell whether a choice costs less, and is known to meet all that is met without it."""
+    after = advice_after_choice(advice, choice)
+    was, now = assessment_of(advice), assessment_of(after)
+    if now.status not in (Status.MET, was.status) or rows_made_worse(advice, after):
+        return False
+    return compare_order_costs(now.order_items, was.order_items, advice.design.prices).is_lower
