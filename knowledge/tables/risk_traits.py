@@ -28,6 +28,7 @@ class RiskTraits:
     concerns: Reach = Reach.SUBJECT
     restates: tuple[str, ...] = ()
     step: str = ""
+    played: str = ""
 
 
 @Once
@@ -35,9 +36,10 @@ def risk_traits_by_finding() -> dict[str, RiskTraits]:
     """Return the entries of the table by finding id."""
     return {
         raw["finding"]: RiskTraits(
-            Reach(raw.get("concerns", Reach.SUBJECT)),
-            tuple(raw.get("restates", ())),
-            raw.get("step", ""),
+            concerns=Reach(raw.get("concerns", Reach.SUBJECT)),
+            restates=tuple(raw.get("restates", ())),
+            step=raw.get("step", ""),
+            played=raw.get("played", ""),
         )
         for raw in read_list(_TABLE)
     }

@@ -3,6 +3,8 @@
 #             or only their VMs with `raw-disks`
 #   restates  reasons of rows of the assessment that report the same; the decision on such a row settles the finding
 #   step      the step of leaving vSphere with which it is told: the `move`, or the `conversion`
+#   played    the failure that it is about. A choice removes the risk only if the systems then survive that failure
+- {finding: small-pool, played: host-in-maintenance}
 - {finding: one-place-of-two, concerns: site}
 # Any VM may hold a database, under any name.
 - {finding: replica-like-asynchronous-mirroring, concerns: replicated}

@@ -11,7 +11,7 @@ from facts.design_file import parse, write
 from hyperv_ha_advisor import assess, choose, load, report
 from knowledge.briefing.answers.choosing import choices_as_proposed, design_with_choice
 from knowledge.briefing.answers.renaming import replies_under_later_ids
-from knowledge.briefing.answers.replies import numbered_decisions, open_decisions
+from knowledge.briefing.answers.replies import open_decisions
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.change_preview import preview_change
 from knowledge.briefing.choices.named_choices import choices_of
@@ -28,6 +28,7 @@ from knowledge.text.catalogue import wording_catalogue
 from screens.session.design_edits import Place, with_site_or_workload_renamed
 from tests.jobs.starts import design_with_random_answers, stored_design
 from tests.jobs.step_checks import assert_choice_acts, assert_survives_saving, fresh_advice
+from tests.support.choosing import about, ordered, taken
 from tests.support.rationale import chapter, decisions, rows
 
 FOLDER = Path(__file__).parent
@@ -49,20 +50,6 @@ HOSTS = "recovery-site-of-one-host"
 
 def given(stem):
     return load(FOLDER / "choices" / f"{stem}.yaml")
-
-
-def about(design, topic):
-    found = numbered_decisions(assess(design).advice)
-    return next(numbered for numbered in found if numbered.decision.topic == topic)
-
-
-def taken(design, topic, choice, **options):
-    return choose(design, about(design, topic).id, choice, **options)
-
-
-def ordered(design, kind, site):
-    items = assess(design).assessment.order_items
-    return sum(item.count for item in items if (item.kind, item.site) == (kind, site))
 
 
 def made(design):

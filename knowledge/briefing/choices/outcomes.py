@@ -10,7 +10,7 @@ from facts.sections.prices import Kind
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.decision_kinds import Choice, Remedy
-from knowledge.briefing.failures.remaining_risks import RemainingRisk, remaining_risks
+from knowledge.briefing.failures.remaining_risks import RemainingRisk, is_survived, remaining_risks
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.outcomes.recoveries import Cell
 from knowledge.briefing.standing import Standing
@@ -113,7 +113,7 @@ def effect_between(before: Advice, after: Advice) -> ChoiceEffect:
         added=tuple(_items_beyond(new_order, old_order)),
         saved=tuple(_items_beyond(old_order, new_order)),
         recoveries=tuple(_changed_recoveries(before, after)),
-        removed_risks=_risks_beyond(before, after)
+        removed_risks=tuple(own for own in _risks_beyond(before, after) if is_survived(after, own))
         if was.assessment.status is now.assessment.status
         else (),
         new_risks=_risks_beyond(after, before),

@@ -5,10 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from knowledge.advice import Advice
+from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.failures.single_points import SinglePoint, single_points_of_failure
 from knowledge.briefing.load import workloads_with_overcommitted_disks
+from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.risks import Risk, risks_except_migration_steps
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.tables.risk_traits import risk_traits_or_default
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,3 +49,15 @@ def remaining_risks(advice: Advice) -> list[RemainingRisk]:
     if names := workloads_with_overcommitted_disks(blueprint_of(advice)):
         risks.append(RemainingRisk("overcommitted-disks", "workload", tuple(names)))
     return risks
+
+
+def is_survived(advice: Advice, risk: RemainingRisk) -> bool:
+    """Tell whether the failure behind another design's risk leaves no system of this one down."""
+    if not (played := risk_traits_or_default(risk.kind).played):
+        return True
+    workloads = blueprint_of(advice).workloads
+    return not any(
+        recovery.own_way.stays_down
+        for name, recovery in briefing_of(advice).recoveries_by_workload(Incident(played)).items()
+        if {workloads[name].site, workloads[name].cluster}.intersection(risk.affected_names)
+    )

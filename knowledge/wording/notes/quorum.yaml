@@ -34,7 +34,7 @@ finding.pool-of-two-nodes:
   en: Microsoft's pages disagree on whether a two-node storage pool survives a failure without a witness. With a witness it does.
   ja: 2 ノードの記憶域プールがクォーラム監視なしで障害に耐えられるかどうかは、Microsoft の文書によって記述が異なる。クォーラム監視があれば耐えられる。
 finding.small-pool:
-  name: {en: A second host failure stops the storage, ja: "2 台目のホスト障害によるストレージの停止"}
+  name: {en: A second host failure stops a pool of three, ja: "3 台構成での 2 台目の障害によるストレージの停止"}
   en: If a second host of a three-host cluster fails while one is down, for example for updates, its S2D pool and all its VMs stop, even with a witness.
   ja: ホスト 3 台のクラスターでは、更新などで 1 台が停止している間に 2 台目のホストが停止すると、クォーラム監視があっても、S2D のプールとすべての仮想マシンが停止する。
   remedy:
