@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from math import ceil
 
 from facts.cluster_plan import QUESTION as CLUSTERS
 from facts.sections.prices import Kind
@@ -12,6 +13,7 @@ from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.estate.blueprint.today import cluster_before_planned_changes
+from knowledge.tables.storage_space import GIB, TB
 
 _ORDERED_AS = {
     "host_count": Kind.SERVER,
@@ -60,6 +62,9 @@ def add_planned_purchases(blueprint: Blueprint, site: str, items: Sequence[Item]
     """
     result = list(items)
     for change in _planned_changes_to_buy(blueprint, site):
+        if change.key.question == "volume_gb":
+            result += _upgrade_of_existing_storage(blueprint, site, change, items)
+            continue
         kind = _ORDERED_AS.get(change.key.question)
         places = (n for n, item in enumerate(result) if item.kind is kind and not item.change)
         if (place := next(places, None)) is not None:
@@ -67,6 +72,21 @@ def add_planned_purchases(blueprint: Blueprint, site: str, items: Sequence[Item]
         elif not any(_item_has_same_change_for_other_workload(item, change) for item in result):
             result.append(_upgrade_item(blueprint, site, change))
     return result
+
+
+def _upgrade_of_existing_storage(
+    blueprint: Blueprint, site: str, change: PlannedChange, items: Sequence[Item]
+) -> Iterator[Item]:
+    """Yield the part of more disk space that comes neither with new hosts nor with a new array."""
+    cluster, space = blueprint.clusters_at(site)[0], int(change.value)
+    bought = [item for item in items if item.of == cluster.storage.kind]
+    if sum(item.count for item in bought if item.kind is Kind.ARRAY_CAPACITY) * TB >= space * GIB:
+        return
+    if cluster.storage.kind == "local" and any(item.kind is Kind.HOST_CAPACITY for item in bought):
+        existing = cluster_before_planned_changes(blueprint, cluster).hosts or 1
+        space = ceil(space * existing / (cluster.hosts or 1))
+    if not isinstance(change.today, int) or space > change.today:
+        yield _upgrade_item(blueprint, site, replace(change, value=space))
 
 
 def _item_has_same_change_for_other_workload(item: Item, change: PlannedChange) -> bool:
