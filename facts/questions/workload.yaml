@@ -159,6 +159,19 @@
   help:
     en: "This can be a physical server, a VM at another site, or one on a local disk outside the cluster. After a complete shutdown, hosts and storage may need a domain controller to start."
     ja: "物理サーバー、別のサイトの仮想マシン、クラスター外のローカル ディスク上の仮想マシンが該当します。全停止後、ホストやストレージの起動にドメイン コントローラーが必要になる場合があります。"
+- id: directory.change_notification
+  states: directory
+  kind: word
+  unknown: false
+  change: settings
+  words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
+  default: "no"
+  ask_when: {product: [ad-domain-controller]}
+  label: {en: "Change notification between sites", ja: "サイト間の変更通知"}
+  title: {en: "Is change notification enabled on the Active Directory site links?", ja: "Active Directory のサイト リンクで変更通知を有効にしますか"}
+  help:
+    en: "Changes then reach the domain controllers of other sites without waiting for the replication interval. An RPO under 15 minutes needs it."
+    ja: "有効にすると、レプリケーション間隔を待たずに、変更がほかのサイトのドメイン コントローラーに届きます。RPO が 15 分未満の場合に必要です。"
 - id: stateful
   states: workload
   kind: word

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from math import ceil, inf
 
+from facts.products import CONTROLLER
 from facts.question_bank import by_id
 from facts.releases import is_release, release_sort_key
 from knowledge.decisions import RESTARTING
@@ -37,6 +38,7 @@ from knowledge.estate.licensing.sql import ENTERPRISE
 from knowledge.estate.planning.guest_groups import is_group_on_linux
 from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.estate.planning.offsite import AGE, AZURE_DISKS, HOUR_S, THROUGHPUT
+from knowledge.estate.planning.workloads import CHANGE_NOTIFICATION
 from knowledge.guidance import guidance
 from knowledge.search.candidate_backups import backup_changes, changes_for_restore_to_new_host
 from knowledge.search.candidate_capacity import (
@@ -334,6 +336,8 @@ def _changes_to_workload_protection(
 ) -> Iterator[Changes]:
     """Yield the changes to a workload's protection that may meet a missed requirement."""
     name, group, copy = workload.name, workload.group, workload.copy
+    if row.measure is Measure.RPO and row.achieved and workload.product == CONTROLLER:
+        yield workload_change(name, CHANGE_NOTIFICATION, "yes")
     if row.measure is Measure.RPO and copy and copy.kind == HYPER_V_REPLICA:
         yield workload_change(name, "wishes.replica_interval", "30-seconds")
     if row.measure is Measure.RPO and row.required and copy and copy.kind_entry.interval_question:

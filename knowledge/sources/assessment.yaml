@@ -84,6 +84,19 @@
   read_on: 2026-12-31
   note: Text for Windows Server 2022; it bears no date, the year is that of the release.
 
+- id: set-site-link
+  title: Set-ADReplicationSiteLink
+  url: https://learn.microsoft.com/powershell/module/activedirectory/set-adreplicationsitelink
+  edition: "2016-12-27"
+  read_on: 2027-01-01
+
+- id: directory-notification-delay
+  title: How to Modify the Default Intra-Site Domain Controller Replication Interval
+  url: https://learn.microsoft.com/troubleshoot/windows-server/active-directory/modify-default-intra-site-dc-replication-interval
+  edition: "2013"
+  read_on: 2027-01-01
+  note: Only the opening was read, in the text for Windows Server 2012 R2; it bears no date, the year is that of the release.
+
 - id: regional-controller-placement
   title: Planning Regional Domain Controller Placement
   url: https://learn.microsoft.com/windows-server/identity/ad-ds/plan/planning-regional-domain-controller-placement

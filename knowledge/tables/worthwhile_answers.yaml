@@ -59,6 +59,7 @@ workload:
   # whether an application replicates itself is not up to the architect
   deployment: [fci, ag, dag, clustered, scale-out, dhcp-failover, pool, farm, passive-server]
   directory.outside: ["yes"]
+  directory.change_notification: ["yes"]
   instances: more
   memory: less
   survive.guest-system: ["no"]

@@ -159,6 +159,8 @@ clause.stateful.no: {en: the system is stateless, ja: システムが状態を�
 clause.cluster_aware.yes: {en: the application is cluster-aware, ja: アプリケーションがクラスターに対応している}
 clause.cluster_aware.no: {en: the application is not cluster-aware, ja: アプリケーションがクラスターに対応していない}
 clause.cluster_aware.generic: {en: the application can be clustered only as a generic role, ja: アプリケーションを汎用の役割としてのみクラスター化できる}
+clause.directory_change_notification.yes: {en: the site links use change notification, ja: サイト リンクで変更通知を使用する}
+clause.directory_change_notification.no: {en: the site links use no change notification, ja: サイト リンクで変更通知を使用しない}
 clause.usb_device.yes: {en: the application needs a USB device, ja: アプリケーションが USB デバイスを使用する}
 clause.usb_device.no: {en: the application needs no USB device, ja: アプリケーションが USB デバイスを使用しない}
 clause.cluster_aware: {en: "the cluster support of the application is {value}", ja: "アプリケーションのクラスター対応が{value}である"}

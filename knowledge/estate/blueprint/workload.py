@@ -229,6 +229,8 @@ class Workload:
     direct_storage: str = ""
     """The kind of array to which its guests connect themselves."""
     usb_device: bool = False
+    notifies_other_sites: bool = False
+    """Whether these domain controllers use change notification on their site links."""
 
     @property
     def has_third_party_cluster_software(self) -> bool:

@@ -41,6 +41,7 @@ from knowledge.reasoning.resolved_answers import resolved_answers_of
 from knowledge.tables.log_backups import ships_logs
 from knowledge.tables.recovery_classes import RecoveryClass, possible_recovery_classes_by_case
 
+CHANGE_NOTIFICATION = "directory.change_notification"
 SURVIVE = {
     Event.HOST: "host",
     Event.GUEST: "guest-system",
@@ -124,6 +125,7 @@ def build_workload(
         undecided=tuple(reader.undecided),
         unknown=tuple(reader.unknown),
         direct_storage=_guest_attached_storage_kind(reader),
+        notifies_other_sites=reader.answers[CHANGE_NOTIFICATION].value == "yes",
         usb_device=reader.answers["usb_device"].value == "yes",
     )
 

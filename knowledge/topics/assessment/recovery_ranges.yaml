@@ -155,6 +155,21 @@
   values: {default_s: 10800}
   checked: 2026-12-31
 
+- id: notified-directory-lags-up-to-a-minute
+  en: With change notification on the site link, plan for Active Directory at the other site to be 15 seconds to 1 minute behind.
+  ja: サイト リンクの変更通知を有効にした場合、ほかのサイトの Active Directory には 15 秒～1 分の遅れを見込む。
+  sources:
+    - {id: directory-notification-delay, section: More information}
+    - {id: set-site-link, section: Example 4}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: >-
+      A domain controller notifies its first partner after 15 seconds, and each further one 3 seconds later. Microsoft
+      guarantees no bound; ours allows for a change that passes through other domain controllers.
+    ja: ドメイン コントローラーは、最初のパートナーに 15 秒後、以降のパートナーに 3 秒間隔で通知する。Microsoft は上限を保証しておらず、本書の上限は、ほかのドメイン コントローラーを経由する時間を見込んだものである。
+  values: {shortest_s: 15, longest_s: 60}
+  checked: 2027-01-01
 - id: scheduled-copy-lags-a-quarter-hour
   en: >-
     Plan for a copy that is sent on a schedule, such as shipped logs or a directory at another site, to be 1 to 15

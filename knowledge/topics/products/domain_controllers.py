@@ -136,6 +136,12 @@ IN_MACHINES = in_stage(
         then=Task(id="set-up-virtual-controller"),
         cites=("directory-database-on-scsi-disk", "controllers-are-backed-up-inside"),
     ),
+    rule(
+        "site_links_notify_of_changes",
+        when(**_CONTROLLER, directory_change_notification=YES),
+        then=Task(id="enable-change-notification"),
+        cites="site-links-can-notify-of-changes",
+    ),
     *(
         rule(
             f"checkpoints_roll_a_controller_back_in_{where}",

@@ -173,6 +173,15 @@
   values: {from_release: "2012"}
   checked: 2026-12-25
 
+- id: site-links-can-notify-of-changes
+  en: Change notification is enabled on an Active Directory site link through its options attribute.
+  ja: Active Directory のサイト リンクの変更通知は、options 属性で有効にする。
+  sources:
+    - {id: set-site-link, section: Example 4}
+  strength: optional
+  certainty: stated
+  checked: 2027-01-01
+
 - id: cluster-runs-without-vmm
   en: >-
     A host cluster restarts VMs without Virtual Machine Manager (VMM). If VMM runs on the cluster that it

@@ -321,6 +321,10 @@ task.take-controller-time-from-domain:
   name: {en: Synchronize domain controllers with the domain hierarchy, ja: ドメイン コントローラーの時刻の同期元}
   en: Clear "Time synchronization" under Integration Services in the settings of these VMs, and give the PDC emulator of the forest root an accurate time source.
   ja: これらの仮想マシンの設定の [統合サービス] で、[時刻の同期] をオフにする。フォレスト ルートの PDC エミュレーターには、正確な時刻源を設定する。
+task.enable-change-notification:
+  name: {en: Enable change notification between sites, ja: サイト間の変更通知の有効化}
+  en: On each site link between these domain controllers and their partners, set the lowest bit of the options attribute (`Set-ADReplicationSiteLink`). Check that a test change reaches the other site within the RPO, also over manually created connections.
+  ja: レプリケーション パートナーとの間の各サイト リンクで、options 属性の最下位ビットをオンにする (`Set-ADReplicationSiteLink`)。手動で作成した接続も含め、テスト用の変更が RPO 以内に相手のサイトに届くことを確認する。
 task.set-up-virtual-controller:
   name: {en: Set up the virtual domain controllers, ja: 仮想ドメイン コントローラーの構成}
   en: Put database, logs and SYSVOL on a second disk on the virtual SCSI controller. Back up the system state inside the guest, and do not use checkpoints.

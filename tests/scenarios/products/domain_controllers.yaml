@@ -178,6 +178,17 @@
     tasks: [set-up-virtual-controller of DC]
     absent_findings: [no-checkpoints-of-controllers of DC, all-controllers-inside of DC]
 
+- name: Change notification between sites is a task for the engineer.
+  covers: [site-links-can-notify-of-changes]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 1}
+    workloads:
+      - {name: DC, site: Main, product: ad-domain-controller, survive: {host: no}, directory: {change_notification: yes}}
+  expect:
+    decisions: {platform of Main: standalone}
+    tasks: [enable-change-notification of DC]
+
 - name: A checkpoint rolls the directory back where either host or guest is older than 2012.
   covers: [checkpoints-roll-the-directory-back-before-2012]
   design: |

@@ -31,6 +31,7 @@ _RESTART = "restart-within-five-minutes"
 _MANUAL = "manual-failover-within-an-hour"
 _STREAM = "continuous-copy-lags-minutes"
 _SCHEDULE = "scheduled-copy-lags-a-quarter-hour"
+_NOTIFIED = "notified-directory-lags-up-to-a-minute"
 _FILES = "file-copies-lag-up-to-a-day"
 _LOCAL = "local-copy-lags-up-to-a-minute"
 _UNPUBLISHED = "unknown-product-takes-over-within-two-minutes"
@@ -192,7 +193,7 @@ def estimate_data_loss(
         return (
             _data_loss_when_member_takes_over(workload)
             if peer_on_site
-            else _time_range_from_record(_SCHEDULE)
+            else _time_range_from_record(_lag_record_for_product(workload))
         )
     if mechanism not in BY_HOST_CLUSTER and workload.guest_layer == "application":
         return _data_loss_when_member_takes_over(workload)
@@ -249,6 +250,8 @@ def _lag_record_for_product(workload: Workload) -> str:
         return _STREAM
     if workload.product == "file-server":
         return _FILES
+    if workload.notifies_other_sites:
+        return _NOTIFIED
     scheduled = workload.deployment == "log-shipping" or workload.product == CONTROLLER
     return _SCHEDULE if scheduled else _STREAM
 

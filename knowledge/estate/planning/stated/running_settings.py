@@ -108,6 +108,8 @@ def _needs_shortened_site_link(blueprint: Blueprint, workload: Workload, rpo: in
     """Tell whether controllers run at two sites today, and the default interval misses an RPO."""
     if workload.product != CONTROLLER or rpo is None or rpo >= figure(_SITE_LINK, "default_s"):
         return False
+    if workload.notifies_other_sites:
+        return False
     clusters = (
         blueprint.clusters[vm.cluster]
         for own in blueprint.workloads.values()
