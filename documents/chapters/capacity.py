@@ -18,7 +18,6 @@ from facts.sections.prices import Kind
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.first_copies import long_first_copies
 from knowledge.briefing.load import (
-    NEARLY_FULL_PERCENT,
     is_fullest_nearly_but_not_over_full,
     source_sites_by_link_load,
     tightest_case_where_memory_may_not_fit,
@@ -29,7 +28,12 @@ from knowledge.briefing.subjects.concerned import (
 )
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.ordering.hardware import usable_space_to_order
-from knowledge.estate.assessment.utilisation import Usage, Utilisation, utilisation_by_cluster
+from knowledge.estate.assessment.utilisation import (
+    NEARLY_FULL_PERCENT,
+    Usage,
+    Utilisation,
+    utilisation_by_cluster,
+)
 from knowledge.estate.blueprint.model import Cluster, Event
 from knowledge.estate.capacity.measured_use import format_ratio
 from knowledge.estate.capacity.packing import PACKED

@@ -10,7 +10,7 @@ from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.assessment.risks import Risk
 from knowledge.estate.blueprint.model import AnswerKey
-from knowledge.search.changes import Point
+from knowledge.search.changes import Change, Point
 from knowledge.search.cures import Cure
 from knowledge.tables.choices import Recommendation
 
@@ -60,6 +60,11 @@ class Remedy:
     cured_along: bool = False
     is_postponed: bool = False
 
+    @property
+    def plain_changes(self) -> tuple[Change, ...]:
+        """The answers that a plain cure changes; empty for any other."""
+        return self.cure.changes if self.cure and self.cure.is_plain else ()
+
 
 @dataclass(frozen=True)
 class Choice:
@@ -86,6 +91,12 @@ class Choice:
     """The requirement that the option which we usually recommend would miss."""
     is_acceptable: bool = False
     """Whether we have no objection to the choice, even where we recommend another."""
+
+    @property
+    def changed_answers(self) -> dict[Point, Value | None]:
+        """The answers that the choice sets, without those that another method brings."""
+        cures = (remedy.cure for remedy in self.remedies if remedy.cure)
+        return dict([*(change for cure in cures for change in cure.changes), *self.changes])
 
     @property
     def is_concession(self) -> bool:
@@ -119,16 +130,6 @@ class Missed(Decision):
     """The remedies to mention; a shortage in normal operation is not repeated for failures."""
     fault: Risk | None = None
     """The one risk that the rows report, if it says more than their measures do."""
-
-    @property
-    def cure_also_helps_unchanged_systems(self) -> bool:
-        """Whether the cure is applied to only some systems, and other systems benefit from it."""
-        changed = [remedy for remedy in self.remedies if not remedy.cured_along]
-        names = {"", *(row.workload for remedy in changed for row in remedy.rows)}
-        others = any(row.workload not in names for remedy in self.remedies for row in remedy.rows)
-        return others and any(
-            remedy.cure and not remedy.cure.changes_no_workload for remedy in changed
-        )
 
 
 @dataclass(frozen=True)

@@ -79,7 +79,8 @@ def _collect_customer_decisions(advice: Advice) -> tuple[Decision, ...]:
     others = (
         decision
         for decision in decisions_besides_misses(advice)
-        if not (isinstance(decision, kinds.Trade) and _is_part_of_miss(decision, misses))
+        if decision.id in advice.design.own_words.replies
+        or not (isinstance(decision, kinds.Trade) and _is_part_of_miss(decision, misses))
     )
     return *misses, *others
 
@@ -93,7 +94,8 @@ def _one_for_each_cause(
         is_tried = is_small_design(advice) and not first.is_postponed
         if waiting and is_tried and isinstance(first, kinds.Refused):
             trial = advice_after_choice(advice, choices_of(advice, first)[0])
-            settled = [other for other in waiting if is_settled_in(trial, other)]
+            unanswered = (own for own in waiting if own.id not in advice.design.own_words.replies)
+            settled = [other for other in unanswered if is_settled_in(trial, other)]
             waiting = [other for other in waiting if other not in settled]
             first = replace(
                 first,

@@ -10,14 +10,12 @@ from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.grouping import group_by_key
 from knowledge.estate.assessment.checks.load import required_load_cases
 from knowledge.estate.assessment.model import Measure
-from knowledge.estate.assessment.utilisation import Usage
+from knowledge.estate.assessment.utilisation import NEARLY_FULL_PERCENT, Usage
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.estate.capacity.measured_use import disk_gb_beyond_planned_space
 from knowledge.estate.capacity.packing import ANY_ORDER, PACKED
 from knowledge.estate.capacity.site_capacity import NOT_STATED, Case
-
-NEARLY_FULL_PERCENT = 95
 
 
 @dataclass(frozen=True, slots=True)

@@ -27,7 +27,7 @@ from knowledge.estate.assessment.model import TIMES, Row, Status
 from knowledge.estate.assessment.risks import risk_kinds_restated_by_rows, risks_of
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.comparison.names import Who
-from knowledge.search.cures import cure_for_row, refusal_postpones_cure_in_large_design
+from knowledge.search.cures import refusal_postpones_cure_in_large_design, usual_cure_for_row
 from knowledge.search.shared_causes import extend_cure_to_same_cause
 from knowledge.search.taking_cures import rows_cured_by
 
@@ -153,7 +153,7 @@ def _remedy_for_already_cured_rows(
 
     If the cure is shared but these rows need a different figure, they keep their own cure.
     """
-    if is_shared and (own_cure := cure_for_row(advice, rows[0])) and own_cure != first.cure:
+    if is_shared and (own_cure := usual_cure_for_row(advice, rows[0])) and own_cure != first.cure:
         return Remedy(rows, own_cure)
     return Remedy(rows, first.cure, cured_along=True)
 
@@ -196,7 +196,7 @@ def _build_refused_decision(
 def _remedy_within_budget(advice: Advice, rows: tuple[Row, ...]) -> Remedy:
     if search_budget(advice).postpones_cure_of(rows[0]):
         return Remedy(rows, None, is_postponed=True)
-    return Remedy(rows, cure_for_row(advice, rows[0]))
+    return Remedy(rows, usual_cure_for_row(advice, rows[0]))
 
 
 def _missed_row_groups(advice: Advice) -> Iterator[tuple[Row, ...]]:

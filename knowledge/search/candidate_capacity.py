@@ -8,6 +8,7 @@ from math import ceil
 from facts.hosts.memory import FOR_MACHINES, INSTALLED
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row
+from knowledge.estate.assessment.utilisation import NEARLY_FULL_PERCENT
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.capacity.backup_lines import backup_mbps_between
 from knowledge.estate.capacity.configurations import (
@@ -41,7 +42,8 @@ def changes_for_missed_capacity(
         yield site_change(cluster, "host_cores", round_up_to_orderable_cores(int(values["cores"])))
     elif row.measure is Measure.MEMORY:
         if int(values["per_host"]) > (cluster.host.memory_gb or 0):
-            yield changes_for_more_memory(cluster, int(values["per_host"]))
+            not_nearly_full = ceil(int(values["per_host"]) * 100 / (NEARLY_FULL_PERCENT - 1))
+            yield changes_for_more_memory(cluster, not_nearly_full)
         more = int(values.get("more_hosts", 1)) * (1 + cluster.stretched)
         yield site_change(cluster, "host_count", hosts + more)
     else:

@@ -123,6 +123,13 @@ def answer_owners(design: Design) -> Iterator[Owner]:
     yield from sorted(("workload", (workload.name,)) for workload in design.workloads)
 
 
+def places_in_design(design: Design) -> dict[tuple[str, str], int]:
+    """Return the position of each site and workload, to break a tie without using names."""
+    listed = [("site", site.name) for site in design.sites]
+    listed += [("workload", workload.name) for workload in design.workloads]
+    return {who: place for place, who in enumerate(listed)}
+
+
 def word_and_number_answer_points(design: Design) -> Iterator[Point]:
     """Yield the address of every answer that is a word, a count or a duration.
 

@@ -33,7 +33,8 @@ from knowledge.search.candidate_methods import (
     methods_meeting_requirement,
     refused_methods_with_way_out,
 )
-from knowledge.search.changes import Change, Point, answer_at, design_with_changes
+from knowledge.search.change_builders import site_change
+from knowledge.search.changes import Change, Point, answer_at, design_with_changes, places_in_design
 from knowledge.search.cluster_sample import advice_on_cluster_sample
 from knowledge.search.effort import METHOD, effort_of_changing
 from knowledge.search.proposals.variant_search import OneCluster, two_site_clusters_for_workload
@@ -57,6 +58,7 @@ from knowledge.terms import ReasonStatus, Severity
 MAX_TRIALS, MAX_LARGE_TRIALS = 10, 3
 """The most trials for one row. The second applies to trials on much of a large design."""
 _MAX_KEPT = 4
+_MAX_RIVALS = 2
 _MAX_METHODS, _MAX_FURTHER_TRIALS = 3, 3
 """The most methods to confirm for one row, and the most further trials after each method."""
 _ROW_KEY = attrgetter("key")
@@ -89,6 +91,11 @@ class Cure:
         return self.relaxes or bool(self.narrowed_sites)
 
     @property
+    def is_plain(self) -> bool:
+        """Whether the cure only changes answers, and lowers no requirement."""
+        return not (self.method or self.one_cluster or self.is_concession)
+
+    @property
     def effort(self) -> int:
         """How large the change of answers and of the method is."""
         effort = effort_of_changing(point for point, _ in self.changes)
@@ -102,9 +109,56 @@ class Cure:
 
 def cure_for_row(advice: Advice, row: Row) -> Cure | None:
     """Return the cure for a missed row, which every output shows; None if none is found."""
+    usual = usual_cure_for_row(advice, row)
+    if row.event is not Event.MAINTENANCE or row.status not in MISSED:
+        return usual
+    lighter = advice.once(f"second host {row.key}", partial(_cure_by_second_host, advice, row))
+    return lighter if lighter and (usual is None or lighter.effort < usual.effort) else usual
+
+
+def _cure_by_second_host(advice: Advice, row: Row) -> Cure | None:
+    """Return the cure that gives the VMs of a single host somewhere to move, without an array."""
+    cluster = assessment_of(advice).blueprint.clusters[row.cluster]
+    if cluster.hosts != 1 or not is_small_design(advice):
+        return None
+    added = site_change(cluster, "host_count", 2)
+    start, goal = cached_advice_after(advice, added), _Goal(advice, row, _ROW_KEY)
+    cure = _cure_with_remaining_changes(start, goal, confirm=False, trials=MAX_TRIALS)
+    return cure and replace(cure, changes=tuple((added | dict(cure.changes)).items()))
+
+
+def usual_cure_for_row(advice: Advice, row: Row) -> Cure | None:
+    """Return the cure by which misses are grouped into decisions, and which so fixes their ids."""
     if row.status not in MISSED:
         return None
     return advice.once(f"cure {row.key}", partial(_find_best_cure, advice, row))
+
+
+def rival_cures(advice: Advice, rows: Sequence[Row]) -> Iterator[Cure]:
+    """Yield a few changes of sites and links, besides the rows' own cures, that cure them all."""
+    own = [dict(cure.changes) for row in rows if (cure := cure_for_row(advice, row))]
+    candidates = {
+        tuple(changes.items())
+        for row in rows
+        for changes in allowed_candidate_changes(advice, row)
+        if all(point.entity != "workload" for point in changes)
+        if not any(changes.keys() <= tried.keys() for tried in own)
+    }
+    goals, places = [_Goal(advice, row, _ROW_KEY) for row in rows], places_in_design(advice.design)
+
+    def rank(changes: tuple[Change, ...]) -> tuple[object, ...]:
+        what = [
+            (at.question, str(value), [places["site", name] for name in at.names])
+            for at, value in changes
+        ]
+        return Cure(changes).effort, what
+
+    for changes in sorted(candidates, key=rank)[:_MAX_RIVALS]:
+        trial = cached_advice_after(advice, dict(changes))
+        if not any(goal.unmet_or_worsened_row(trial) for goal in goals):
+            cure = goals[0].cure_from_trial(trial, changes)
+            if cure.is_plain and goals[0].trial_keeps_method_and_requirements(trial):
+                yield cure
 
 
 def refusal_postpones_cure_in_large_design(advice: Advice, row: Row) -> bool:
@@ -207,7 +261,9 @@ def _row_key_before_workload_split(use: MethodUse, row: Row) -> Hashable:
     )
 
 
-def _cure_with_remaining_changes(start: Advice, goal: _Goal, *, confirm: bool) -> Cure | None:
+def _cure_with_remaining_changes(
+    start: Advice, goal: _Goal, *, confirm: bool, trials: int = _MAX_FURTHER_TRIALS
+) -> Cure | None:
     """Return a cure with the changes, if any, that a rebuilt design needs to reach the goal.
 
     Return None if no such changes are found.
@@ -220,7 +276,7 @@ def _cure_with_remaining_changes(start: Advice, goal: _Goal, *, confirm: bool) -
         return replace(goal.cure_from_trial(start, ()), reaches=reaches)
     if missed_row.status not in MISSED:
         return None
-    return _search_least_effort_cure(start, goal, missed_row, _MAX_FURTHER_TRIALS, confirm=confirm)
+    return _search_least_effort_cure(start, goal, missed_row, trials, confirm=confirm)
 
 
 def _cure_by_relaxing_limit(advice: Advice, row: Row, limit: int) -> Cure:

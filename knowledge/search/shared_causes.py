@@ -39,7 +39,7 @@ def extend_cure_to_same_cause(advice: Advice, rows: Sequence[Row], cure: Cure) -
     concession is not extended.
     """
     covered, changes = list(rows), list(_repeat_changes_for_each_workload(rows, cure.changes))
-    if rows[0].workload and not (cure.method or cure.one_cluster or cure.is_concession):
+    if rows[0].workload and cure.is_plain:
         shape = _changes_without_figures_and_workload_name(rows[0], cure.changes)
         for group in _other_row_groups_with_same_cause(advice, rows):
             options = _cure_changes_or_untested_candidates(advice, group[0])
@@ -53,7 +53,7 @@ def extend_cure_to_same_cause(advice: Advice, rows: Sequence[Row], cure: Cure) -
             ):
                 covered += group
                 changes += _repeat_changes_for_each_workload(group, group_changes)
-    return SharedCure(tuple(covered), _strictest_change_per_answer(changes))
+    return SharedCure(tuple(covered), strictest_change_per_answer(changes))
 
 
 def _other_row_groups_with_same_cause(
@@ -78,9 +78,7 @@ def _cure_changes_or_untested_candidates(advice: Advice, row: Row) -> Iterator[t
     """
     if not is_small_design(advice):
         yield from (tuple(changes.items()) for changes in allowed_candidate_changes(advice, row))
-    elif (cure := cure_for_row(advice, row)) and not (
-        cure.method or cure.one_cluster or cure.is_concession
-    ):
+    elif (cure := cure_for_row(advice, row)) and cure.is_plain:
         yield cure.changes
 
 
@@ -109,7 +107,7 @@ def _repeat_changes_for_each_workload(
             yield point, value
 
 
-def _strictest_change_per_answer(changes: Iterable[Change]) -> tuple[Change, ...]:
+def strictest_change_per_answer(changes: Iterable[Change]) -> tuple[Change, ...]:
     """Return one change for each answer. Of two figures, keep the one that satisfies both."""
     values: dict[Point, Value] = {}
     for point, value in changes:

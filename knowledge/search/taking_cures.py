@@ -13,6 +13,7 @@ from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import Change, design_with_changes
 from knowledge.search.comparison.protection import Loss, lost_protection
 from knowledge.search.cures import Cure, cached_advice_after, cure_for_row
+from knowledge.search.fix_ranking import orders_less
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.shared_causes import extend_cure_to_same_cause
@@ -30,6 +31,18 @@ def advice_after_cure(advice: Advice, rows: Sequence[Row], cure: Cure, new_site:
     return advice_with_owned_changes_as_plans(
         advice, _apply_cure(advice, rows, cure, changes, new_site)
     )
+
+
+def advice_after_curing_changes(advice: Advice, changes: Sequence[Change]) -> Advice:
+    """Return the advice after exactly these changes. Those to something owned become plans."""
+    after = _advice_after_changes_adopting_if_unmet(advice, changes)
+    return advice_with_owned_changes_as_plans(advice, after)
+
+
+def rows_still_missed(advice: Advice, rows: Sequence[Row]) -> tuple[Row, ...]:
+    """Return the missed rows of a changed design that correspond to some earlier rows."""
+    missed = {row.key: row for row in assessment_of(advice).rows if row.status in MISSED}
+    return tuple(missed[row.key] for row in rows if row.key in missed)
 
 
 def rows_cured_by(
@@ -136,17 +149,30 @@ def _protection_lost_in_large_design(advice: Advice, changes: Sequence[Change]) 
 def _advice_after_changes_adopting_if_unmet(advice: Advice, changes: Sequence[Change]) -> Advice:
     """Return the advice after a cure that only changes answers.
 
-    The proposals stay open if every requirement is met that way. Otherwise they are adopted,
-    because the cure was tried with them fixed.
+    The cure was tried with the proposals fixed. They stay open if every requirement is met that
+    way, unless that buys a cluster where standalone hosts suffice.
     """
 
     def take() -> Advice:
         after = _recommend_after_changes(advice.design, changes, advice)
-        if any(advice.design.proposed.values()) and not assessment_of(after).status.is_met:
+        if any(advice.design.proposed.values()) and (
+            not assessment_of(after).status.is_met or _buys_needless_cluster(advice, changes, after)
+        ):
             return _recommend_after_changes(adopted(advice.design), changes, advice)
         return after
 
     return advice.once(f"cured by {changes}", take)
+
+
+def _buys_needless_cluster(advice: Advice, changes: Sequence[Change], after: Advice) -> bool:
+    def count_clusters(own: Advice) -> int:
+        return sum(cluster.clustered for cluster in assessment_of(own).blueprint.clusters.values())
+
+    if count_clusters(after) <= count_clusters(advice):
+        return False
+    tried = cached_advice_after(advice, dict(changes))
+    is_met = assessment_of(tried).status.is_met
+    return is_met and count_clusters(tried) < count_clusters(after) and orders_less(tried, after)
 
 
 def _recommend_after_changes(design: Design, changes: Sequence[Change], before: Advice) -> Advice:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 
+from knowledge.estate.assessment.causes import Cause
+from knowledge.estate.assessment.checks.stated import answers_judged_by
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import AnswerKey, Event
@@ -22,11 +24,17 @@ def drops_a_requirement(before: Assessment, after: Assessment) -> bool:
     ):
         return True
     known = {"", *before.blueprint.sites, *before.blueprint.workloads}
-    return any(
-        key.name in known
-        for key in _unmet_answers_without_missing_figures(after)
-        - _unmet_answers_without_missing_figures(before)
-    )
+    was, now = map(_unmet_answers_without_missing_figures, (before, after))
+    unmet = {key for key in now - was if key.name in known}
+    return bool(unmet and unmet - (_unjudged_requirements(before) & _unjudged_requirements(after)))
+
+
+def _unjudged_requirements(assessment: Assessment) -> set[AnswerKey]:
+    """Return the requirements that no check judges, such as spare hosts for VMs without sizes."""
+    blueprint = assessment.blueprint
+    rows = (row for row in assessment.rows if row.reason != Cause.REQUIREMENT_NOT_JUDGED)
+    judged = {key for row in rows for key in answers_judged_by(row, blueprint)}
+    return {requirement.key for requirement in blueprint.statements.requirements} - judged
 
 
 def _unmet_answers_without_missing_figures(assessment: Assessment) -> set[AnswerKey]:

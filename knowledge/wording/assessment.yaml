@@ -366,6 +366,8 @@ reason.third-site-without-controller: {en: "With the first two sites lost, its c
 
 cure: {en: "{actions}.", ja: "{actions}。"}
 cure.concede: {en: "We found no change of this design that meets it. Use a product or topology that recovers better, or agree to relax {changes}.", ja: "検討した範囲の設計変更では達成できない。製品や拠点構成を見直すか、{changes}緩和することを合意する。"}
+cure.hosts.standalone: {en: "The hosts at {site} stay standalone, without shared storage.", ja: "{site}のホストはスタンドアロンのままとし、共有ストレージは使用しない。"}
+cure.hosts.clustered: {en: "The hosts at {site} form a cluster on {storage}.", ja: "{site}のホストは、{storage}を使用するクラスターとする。"}
 cure.narrows:
   en: "No change was found that meets this when all of {sites} is lost. As a concession, require it only for the loss of one building."
   ja: "{sites}の全体が被災した場合にこの要件を満たす変更は、見つからなかった。妥協案は、要件を建物 1 棟の被災に限ることである。"

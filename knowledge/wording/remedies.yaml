@@ -34,6 +34,7 @@ backup.server.no: {en: "move the backup software from {who} to a server outside 
 connected.yes: {en: "provide a line between the sites ({who})", ja: "サイト間 ({who}) に回線を用意する"}
 round_trip.up-to-5: {en: "provide a line with a round trip of 5 ms at most ({who})", ja: "サイト間 ({who}) に往復遅延が 5 ms 以下の回線を用意する"}
 directory.outside.yes: {en: "keep a domain controller for {who} outside these hosts", ja: "{who}のドメイン コントローラーを、これらのホストの外部にも置く"}
+directory.change_notification.yes: {en: "enable change notification on the site links of {who}", ja: "{who}のサイト リンクで変更通知を有効にする"}
 monitoring.firewall.yes: {en: "open the firewall of {who} for VM monitoring", ja: "{who}のファイアウォールで仮想マシンの監視を許可する"}
 monitoring.recovery_options.yes: {en: "change the recovery actions of the service in {who} so that the last one takes no action", ja: "{who}のサービスの回復操作を見直し、最後の操作を「何もしない」にする"}
 second_copy.other_host.yes: {en: "make room for a replica of {who} on another host", ja: "別のホストに{who}のレプリカを置けるようにする"}
@@ -75,7 +76,7 @@ exact.wishes.platform.none: {en: "drop the preference for a host configuration a
 exact.wishes.host_layer.none: {en: "drop the preference for how the hosts protect {who}", ja: "{who}のホスト レベルの保護方式の指定をなしにする"}
 exact.wishes.second_copy.hyper-v-replica: {en: "copy {who} with Hyper-V Replica", ja: "{who}の複製方式を Hyper-V レプリカにする"}
 exact.wishes.second_copy.storage-replica: {en: "copy {who} with Storage Replica", ja: "{who}の複製方式を記憶域レプリカにする"}
-exact.wishes.second_copy.application: {en: "keep the second copy of {who} by {value}", ja: "{who}の複製には{value}を使用する"}
+exact.wishes.second_copy.application: {en: "protect {who} with {value}", ja: "{who}の複製には{value}を使用する"}
 exact.wishes.second_copy.log-shipping: {en: "copy {who} by log shipping", ja: "{who}の複製方式をログ配布にする"}
 exact.wishes.replica_interval.30-seconds: {en: "replicate {who} every 30 seconds", ja: "{who}の複製間隔を 30 秒にする"}
 exact.sql_edition.enterprise: {en: "license SQL Server Enterprise for {who}", ja: "{who}の SQL Server を Enterprise エディションにする"}
@@ -104,3 +105,31 @@ exact.tolerated.outage: {en: "allow {who} an outage of {value} after a failure a
 exact.tolerated.loss: {en: "allow {who} to lose {value} of data when a host fails", ja: "{who}のホスト障害時の RPO を{value}に緩和する"}
 exact.disaster.outage: {en: "allow {who} an outage of {value} after a disaster", ja: "{who}の被災時の RTO を{value}に緩和する"}
 exact.disaster.loss: {en: "allow {who} to lose {value} of data in a disaster", ja: "{who}の被災時の RPO を{value}に緩和する"}
+exact.survive.site.no: {en: "leave {who} out of disaster recovery", ja: "{who}を災害対策の対象外にする"}
+exact.survive.host.no: {en: "accept that a host failure stops {who}", ja: "ホスト障害時の{who}の停止を許容する"}
+exact.survive.maintenance.no: {en: "shut down {who} for host maintenance", ja: "ホストの保守中は{who}を停止する"}
+exact.survive.isolation.no: {en: "accept that a WAN failure stops {who}", ja: "回線障害時の{who}の停止を許容する"}
+exact.survive.service.no: {en: "accept that a failed service of {who} is restarted by hand", ja: "{who}のサービス障害は手動で復旧することにする"}
+exact.survive.guest-system.no: {en: "accept that a failed guest OS of {who} is restarted by hand", ja: "{who}のゲスト OS の障害は手動で復旧することにする"}
+exact.second_copy.third_place.no: {en: "keep no replica of {who} at a third site", ja: "{who}のレプリカを第 3 のサイトに置かないことにする"}
+exact.second_copy.interval: {en: "replicate {who} every {value}", ja: "{who}の複製間隔を{value}にする"}
+exact.deployment.standalone: {en: "run {who} as a standalone server", ja: "{who}を単体のサーバーの構成にする"}
+exact.deployment.fci: {en: "run {who} as a failover cluster instance", ja: "{who}をフェールオーバー クラスター インスタンスの構成にする"}
+exact.deployment.log-shipping: {en: "protect {who} by log shipping", ja: "{who}をログ配布の構成にする"}
+exact.monitoring.trust.same-domain: {en: "join {who} to the domain of the hosts", ja: "{who}をホストと同じドメインに参加させる"}
+exact.monitoring.trust.trusted: {en: "set up a trust between the domains of {who} and of the hosts", ja: "{who}のドメインとホストのドメインの間に信頼関係を構成する"}
+exact.wishes.platform.standalone: {en: "run the hosts at {who} without a cluster", ja: "{who}のホストをスタンドアロン構成にする"}
+exact.wishes.platform.host-cluster: {en: "build a cluster from the hosts at {who}", ja: "{who}のホストでクラスターを構成する"}
+exact.wishes.host_storage: {en: "keep the VMs of {who} on “{value}”", ja: "{who}の仮想マシンを「{value}」に配置する"}
+exact.wishes.guest_storage: {en: "keep the shared data of {who} on “{value}”", ja: "{who}の共有データを「{value}」に配置する"}
+exact.wishes.witness.cloud: {en: "use a cloud witness at {who}", ja: "{who}のクォーラム監視をクラウド監視にする"}
+exact.wishes.second_copy: {en: "protect {who} by “{value}”", ja: "{who}の複製方式を「{value}」にする"}
+exact.wishes.second_copy.nothing: {en: "do without a replica of {who}", ja: "{who}のレプリカを置かないことにする"}
+exact.wishes.second_copy.none: {en: "give up the specified replication method of {who}", ja: "{who}の複製方式の指定を取り下げる"}
+exact.wishes.replica_authentication.certificate: {en: "encrypt the replication of {who} with certificates", ja: "{who}のレプリケーションを証明書で暗号化する"}
+exact.machine_backup.from-host: {en: "back up the VMs of {who} from the hosts", ja: "{who}の仮想マシンをホスト側からバックアップする"}
+exact.host_processors.same: {en: "use the same processors in all hosts at {who}", ja: "{who}の全ホストでプロセッサをそろえる"}
+exact.offsite.azure_mbps: {en: "provide {value} Mbps from {who} to Azure", ja: "{who}から Azure への回線に{value} Mbps を確保する"}
+exact.offsite.restore_mb_s: {en: "provide {value} MB/s for restoring the off-site backup of {who}", ja: "{who}の遠隔地バックアップからの復元速度を{value} MB/s にする"}
+exact.wishes.guest_storage.none: {en: "give up the specified kind of shared storage for {who}", ja: "{who}の共有ストレージの種類の指定を取り下げる"}
+exact.wishes.host_storage.none: {en: "give up the specified kind of storage at {who}", ja: "{who}のストレージの種類の指定を取り下げる"}

@@ -129,6 +129,7 @@ restore-hosts.fact: {en: a supplier provides replacement hosts and storage in ti
 restore-hosts.deny: {en: "They cannot be had in time.", ja: "期限内には入手できない。"}
 unstated-controller-at-site: {en: Domain controller, ja: ドメイン コントローラーの有無}
 unstated-controller-at-site.fact: {en: a domain controller runs there, ja: サイト内で稼働している}
+unstated-controller-at-site.add: {en: "Add a domain controller there, on a small server.", ja: "小型サーバーでドメイン コントローラーを 1 台追加する。"}
 unstated-controller-at-site.deny: {en: "None runs there.", ja: "サイト内には存在しない。"}
 unstated-surviving-controller: {en: Domain controller after a disaster, ja: 被災後のドメイン コントローラー}
 unstated-surviving-controller.fact: {en: a domain controller survives the disaster and can be reached, ja: 被災後も使用できる}

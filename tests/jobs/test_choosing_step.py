@@ -232,7 +232,7 @@ def test_choices_act_and_the_recommended_ones_come_to_an_end(source):
     for numbered in (own.asked_for() for own in open_decisions(advice)):
         choices = choices_of(advice, numbered.decision)
         assert [choice.is_current for choice in choices].count(True) == 1
-        assert len(choices) <= 3
+        assert len(choices) <= 3 + (numbered.decision.topic == "unstated-controller-at-site")
         if is_new and briefing_of(advice).overall_status == "met" and not choices[0].is_current:
             # We advise against nothing that we have proposed, only against a stated answer.
             stated = [

@@ -185,7 +185,7 @@ TOLD = {
         f"{SAN}, wishes: {{platform: standalone}}",
         "product: file-server, deployment: clustered, guest_storage: {vhd-set: yes}",
         "VHD Set needs a Hyper-V failover cluster",
-        ["Host cluster"],
+        ["Build a cluster from the hosts"],
         "restarts",
     ),
     "no loss without arrays": (

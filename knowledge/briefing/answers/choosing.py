@@ -9,10 +9,11 @@ from facts.sections.own_words import ACCEPTED, DECLINED, Reply, shorten_to_reply
 from facts.versions.recorded_choices import answers_set_since
 from knowledge.advice import Advice
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
-from knowledge.briefing.choices.named_choices import choices_of
+from knowledge.briefing.choices.named_choices import choices_of, unlisted_choices
 from knowledge.briefing.choices.outcomes import ChoiceEffect, advice_after_choice, effect_between
 from knowledge.briefing.decision_kinds import Choice, Trade
 from knowledge.briefing.decisions import decisions_besides_misses
+from knowledge.briefing.miss_decisions import decisions_on_refusals_and_misses
 from knowledge.estate.assessment.answered_conditions import DENY, KEEP_DENIED
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.proposals.variants import adopted, advice_on_stated_sites, recommended
@@ -36,6 +37,9 @@ def find_choice(
         numbered = numbered.asked_for()
     choices = {own.id: own for own in choices_of(advice, numbered.decision)}
     if choice_id not in choices:
+        for unlisted in unlisted_choices(advice, numbered.decision):
+            if unlisted.id == choice_id:
+                return numbered, unlisted
         raise ValueError(f"no choice {choice_id!r}; valid ids: {', '.join(choices)}")
     if asks := choices[choice_id].asks:
         questions = ", ".join(f"{point.question} ({point.label or 'design'})" for point in asks)
@@ -45,7 +49,7 @@ def find_choice(
 
 def _unlisted_decision(advice: Advice, decision_id: str) -> NumberedDecision | None:
     """Return a decision that is listed in parts, or within the decision on a miss."""
-    for part in decisions_besides_misses(advice):
+    for part in (*decisions_besides_misses(advice), *decisions_on_refusals_and_misses(advice)):
         for decision in (part, part.whole):
             if decision and decision.id == decision_id:
                 reply = advice.design.own_words.replies.get(decision_id, Reply())

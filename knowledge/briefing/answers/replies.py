@@ -12,6 +12,7 @@ from knowledge.briefing.decision_kinds import ACCEPT, Choice, Conditional, Decis
 from knowledge.briefing.decisions import customer_decisions_for
 from knowledge.briefing.failures.single_points import single_points_of_failure
 from knowledge.estate.assessment.answered_conditions import (
+    ADD,
     CONFIRM,
     DENY,
     condition_topic,
@@ -159,7 +160,7 @@ def _outlives_its_cause(advice: Advice, reply: Reply) -> bool:
     if reply.topic in _CONDITIONS:
         # A denied part goes when another variant wins, but an unstated fact when it is stated.
         is_complete = (
-            reply.choice in (CONFIRM, DENY)
+            reply.choice in (ADD, CONFIRM, DENY)
             if reply.changes
             else reply.choice == DENY and reply.topic in ON_PARTS
         )

@@ -10,20 +10,17 @@ from facts.question_bank import Value
 from knowledge.advice import Advice
 from knowledge.briefing import decision_kinds as kinds
 from knowledge.briefing.choices.denied_parts import answers_without_parts
+from knowledge.briefing.choices.fixes import fixes_as_found, offered_fixes
 from knowledge.briefing.choices.tried_options import tried_options
-from knowledge.briefing.choices.ways_out import tried_ways_out
 from knowledge.briefing.decision_kinds import Choice, Edit
-from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, DENY, KEEP_DENIED
-from knowledge.estate.assessment.checks.denials import is_status_set_by_denial
+from knowledge.estate.assessment.answered_conditions import ADD, ASSUME, CONFIRM, DENY, KEEP_DENIED
 from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.assessment.provisos import Proviso
-from knowledge.estate.blueprint.model import AnswerKey, Event
+from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.estate.planning.workloads import question_id_for_limit
+from knowledge.reasoning.inference.domain_controllers import ON_SERVER
 from knowledge.reasoning.unstated_disks import DISKS
-from knowledge.search.candidate_changes import achievable_limit
 from knowledge.search.changes import Point, answer_at, answer_owners
-from knowledge.search.cures import cure_for_row
 
 _DENIED_AT_SITE = {
     Proviso.SERVERS: ("existing.servers", "no"),
@@ -56,46 +53,22 @@ def _find_choices(advice: Advice, decision: kinds.Decision) -> list[Choice]:
     assert isinstance(decision, kinds.Refused | kinds.Missed)
     if decision.is_postponed:
         return [Choice("cure", is_recommended=True), current]
-    ways = advice.once(f"ways of {decision.id}", lambda: _changes_against_miss(advice, decision))
-    first, *others = *_numbered(ways), current
+    first, *others = *_numbered(offered_fixes(advice, decision)), current
     return [replace(first, is_recommended=True), *others]
 
 
-def _changes_against_miss(advice: Advice, decision: kinds.Refused | kinds.Missed) -> list[Choice]:
-    remedies = (
-        kinds.Remedy(own.rows, cure_for_row(advice, own.rows[0])) if own.is_postponed else own
-        for own in decision.remedies
-    )
-    needed = tuple(own for own in remedies if own.cure and not own.cured_along)
-    cures = [Choice("", remedies=needed)] if needed else []
-    if isinstance(decision, kinds.Refused):
-        return tried_ways_out(advice, decision, [*cures, *_looser_limits(decision, cures)])
-    ways = cures or tried_ways_out(advice, decision)[:1]
-    return [*ways, *_looser_limits(decision, ways)]
+def unlisted_choices(advice: Advice, decision: kinds.Decision) -> list[Choice]:
+    """Return the fixes that work but are not offered. Release 1.7 may have given out their ids."""
+    if not isinstance(decision, kinds.Refused | kinds.Missed):
+        return []
+    offered = offered_fixes(advice, decision)
+    return [*_numbered([*offered, *fixes_as_found(advice, decision)])][len(offered) :]
 
 
 def _numbered(ways: list[Choice]) -> Iterator[Choice]:
     names = ["concede" if way.is_concession else "cure" for way in ways]
     for place, (name, way) in enumerate(zip(names, ways, strict=True)):
         yield replace(way, id=f"{name}-2" if name in names[:place] else name)
-
-
-def _looser_limits(decision: kinds.Refused | kinds.Missed, ways: list[Choice]) -> Iterator[Choice]:
-    """Yield the concession of what is achieved, if it settles every row and is not yet offered."""
-    limits: dict[Point, int] = {}
-    for row in (row for remedy in decision.remedies for row in remedy.rows):
-        limit = achievable_limit(row) or 0
-        # The time of a restore changes with its limit, which sets the order of the restores.
-        if (
-            limit <= (row.required or 0)
-            or row.event is Event.CORRUPTION
-            or is_status_set_by_denial(row)
-        ):
-            return
-        point = Point("workload", (row.workload,), question_id_for_limit(row.event, row.measure))
-        limits[point] = max(limit, limits.get(point, 0))
-    if limits and not any(way.is_concession for way in ways):
-        yield Choice("", changes=tuple(limits.items()))
 
 
 def _choices_on_condition(advice: Advice, decision: kinds.Conditional) -> list[Choice]:
@@ -120,12 +93,21 @@ def _choices_on_condition(advice: Advice, decision: kinds.Conditional) -> list[C
         ),
         Choice(KEEP_DENIED if decision.current == KEEP_DENIED else ASSUME, changes=undone),
     ]
-    return [
+    choices = [
         replace(choice, is_current=True, changes=(), asks=())
         if choice.id == decision.current
         else replace(choice, states_facts=True)
         for choice in choices
     ]
+    if condition.proviso is not Proviso.CONTROLLER_AT_SITE:
+        return choices
+    # Nobody is asked to confirm a controller after saying that none runs, or asking for one.
+    is_missing = decision.current == DENY or all(
+        answer_at(advice, point).value == "add" for point in facts
+    )
+    added = tuple((point, ON_SERVER) for point in facts)
+    choices[0] = replace(choices[0], is_recommended=not is_missing)
+    return [*choices, Choice(ADD, is_acceptable=True, is_recommended=is_missing, changes=added)]
 
 
 def _opposite_facts(condition: Condition, facts: Mapping[Point, Value]) -> Iterator[Edit]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 
 from facts.design import Design
 from facts.sections.prices import Kind
@@ -14,7 +15,6 @@ from knowledge.briefing.failures.remaining_risks import RemainingRisk, is_surviv
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.outcomes.recoveries import Cell
 from knowledge.briefing.standing import Standing
-from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.planning.build import blueprint_of
@@ -24,8 +24,11 @@ from knowledge.search.changes import design_with_changes
 from knowledge.search.cures import cure_for_row
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
 from knowledge.search.proposals.variants import advice_on_stated_sites, recommended
-from knowledge.search.taking_cures import advice_after_cure
-from knowledge.search.trials import MISSED
+from knowledge.search.taking_cures import (
+    advice_after_cure,
+    advice_after_curing_changes,
+    rows_still_missed,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,9 +63,7 @@ def advice_after_choice(advice: Advice, choice: Choice, new_site: str = TRIAL_SI
     """Return the advice once a choice is taken. A site that a cure adds is called ``new_site``."""
 
     def take() -> Advice:
-        after = advice
-        for remedy in choice.remedies:
-            after = _with_remedy(after, remedy, new_site)
+        after = advice_after_remedies(advice, choice.remedies, new_site)
         if not choice.changes:
             return after
         changed = recommended(
@@ -76,7 +77,7 @@ def advice_after_choice(advice: Advice, choice: Choice, new_site: str = TRIAL_SI
 
     if choice.is_current or not (choice.changes or choice.remedies):
         return advice
-    cured = [(remedy.rows[0].key, new_site) for remedy in choice.remedies]
+    cured = [_remedy_key(remedy, new_site) for remedy in choice.remedies]
     return advice.once(f"choice {choice.changes} {choice.states_facts} {cured}", take)
 
 
@@ -94,12 +95,27 @@ def _reopened(advice: Advice, choice: Choice) -> Design:
     return replace(design, sites=tuple(sites), workloads=tuple(workloads))
 
 
-def _with_remedy(advice: Advice, remedy: Remedy, new_site: str) -> Advice:
-    """Cure the rows of a remedy that are still missed; an earlier cure may have changed them."""
-    missed = {row.key: row for row in assessment_of(advice).rows if row.status in MISSED}
-    rows = [missed[row.key] for row in remedy.rows if row.key in missed]
+def advice_after_remedies(
+    advice: Advice, remedies: Iterable[Remedy], new_site: str = TRIAL_SITE
+) -> Advice:
+    """Return the advice after the steps of a fix."""
+    for remedy in remedies:
+        take = partial(_with_remedy, advice, remedy, new_site)
+        advice = advice.once(f"remedy {_remedy_key(remedy, new_site)}", take) or advice
+    return advice
+
+
+def _remedy_key(remedy: Remedy, new_site: str) -> object:
+    return remedy.plain_changes or ([row.key for row in remedy.rows], new_site)
+
+
+def _with_remedy(advice: Advice, remedy: Remedy, new_site: str) -> Advice | None:
+    """Take one step. A cure that rebuilds is found again, as a new site may have another name."""
+    if remedy.plain_changes:
+        return advice_after_curing_changes(advice, remedy.plain_changes)
+    rows = rows_still_missed(advice, remedy.rows)
     cure = cure_for_row(advice, rows[0]) if rows else None
-    return advice_after_cure(advice, rows, cure, new_site) if cure else advice
+    return advice_after_cure(advice, rows, cure, new_site) if cure else None
 
 
 def effect_between(before: Advice, after: Advice) -> ChoiceEffect:

@@ -8,66 +8,94 @@ from itertools import chain, islice
 
 from facts.releases import WINDOWS_SERVER
 from knowledge.advice import Advice, DecisionTaken
-from knowledge.briefing.choices.declared_changes import LATEST, declared_changes, sites_of
+from knowledge.briefing.choices.declared_changes import declared_changes, sites_of
 from knowledge.briefing.choices.outcomes import advice_after_choice
 from knowledge.briefing.decision_kinds import Choice, Edit, Missed, Refused
 from knowledge.briefing.emphasis.options import objection_left_after_way_out
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
+from knowledge.estate.blueprint.model import Event
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles_to_design
 from knowledge.search.achievable_limits import with_achievable_limit
-from knowledge.search.changes import Point, answer_at
+from knowledge.search.changes import Point, answer_at, changes_at_site, places_in_design
 from knowledge.search.cures import allowed_candidate_changes, firm_warnings
-from knowledge.search.proposals.as_built import have_same_blueprint
-from knowledge.search.trials import MISSED, advice_after, is_small_design, worse_than
+from knowledge.search.trials import (
+    MAX_WHOLE_MACHINES,
+    MISSED,
+    advice_after,
+    is_small_design,
+    worse_than,
+)
 from knowledge.search.weakening import requirement_key, sites_narrowed_to_building_loss
 from knowledge.search.what_if.refusals import root_cause_obstacles, search_way_out
-from knowledge.tables.choices import ways_out_by_finding
+from knowledge.tables.choices import LATEST, ways_out_by_finding
 from knowledge.tables.product_lifecycle import is_product_release_ending
 from knowledge.tables.windows_releases import is_supported_and_not_near_end
 
-_MAX_WAYS, _MAX_STARTS, _MAX_STEPS = 2, 5, 3
-"""The most ways to offer, first changes to try, and trials that complete one of them."""
+_MAX_LIFTS, _MAX_STEPS = 2, 3
+"""The most further ways to make one option possible, and trials that complete a way."""
 _RELEASES = ("host_release", "guest_system", "product_release")
 _Edits = tuple[Edit, ...]
 
 
-def tried_ways_out(
-    advice: Advice, decision: Refused | Missed, cures: Iterable[Choice] = ()
+def untried_ways_out(
+    advice: Advice, decision: Refused | Missed, *, by_name: bool = False
 ) -> list[Choice]:
-    """Return the ways that settle a decision and make nothing worse, concessions last."""
+    """Return the first changes that may remove the obstacles or the findings of a decision.
+
+    They are searched for the subject that the design lists first, or for the first ``by_name``.
+    """
     obstacles = _obstacles_of(advice, decision, root_cause_obstacles(advice))
+    if not by_name:
+        places = places_in_design(advice.design)
+        obstacles.sort(key=lambda own: places.get((own.subject, own.name), 0))
     first_changes = chain(
         _candidates(advice, obstacles[0], obstacles) if obstacles else (),
         _declared_ways(advice, decision),
+        _second_standalone_hosts(advice, decision),
     )
-    starts = [
-        *cures,
-        *(Choice("", changes=edits) for edits in dict.fromkeys(first_changes) if edits),
-    ]
-    starts.sort(key=lambda start: start.is_concession)
-    found: list[Choice] = []
-    is_small = is_small_design(advice)
-    for start in starts[: _MAX_STARTS if is_small else _MAX_WAYS]:
-        if way := _completed(advice, decision, start):
-            found = [other for other in found if not _has_needless_changes(other, way)]
-            if not any(_adds_nothing(advice, way, other) for other in found):
-                found.append(way)
-        if len(found) == (_MAX_WAYS if is_small else 1):
-            break
-    return sorted(found, key=lambda way: way.is_concession)
+    return [Choice("", changes=edits) for edits in dict.fromkeys(first_changes) if edits]
 
 
-def _has_needless_changes(way: Choice, smaller: Choice) -> bool:
-    return way.remedies == smaller.remedies and set(way.changes) > set(smaller.changes)
+def is_tried_in_full(advice: Advice, decision: Refused | Missed) -> bool:
+    """Tell whether each trial gets a proposal of its own. A second host changes that proposal."""
+    machines = sum(len(own.machines) for own in blueprint_of(advice).workloads.values())
+    return is_small_design(advice) or (
+        machines <= MAX_WHOLE_MACHINES and bool(_single_hosts_to_leave(advice, decision))
+    )
 
 
-def _adds_nothing(advice: Advice, way: Choice, other: Choice) -> bool:
-    """Tell whether a way includes another one, or only words the same design differently."""
-    if _has_needless_changes(way, other):
-        return True
-    return have_same_blueprint(advice_after_choice(advice, way), advice_after_choice(advice, other))
+def _single_hosts_to_leave(advice: Advice, decision: Refused | Missed) -> list[str]:
+    """Return the sites of one host at which the systems of a decision have nowhere else to run."""
+    clusters = blueprint_of(advice).clusters
+    stuck = (
+        clusters[row.cluster]
+        for row in assessment_of(advice).rows
+        if row.status in MISSED and row.event in (Event.HOST, Event.MAINTENANCE)
+        if row.workload in decision.workloads
+    )
+    return sorted({cluster.site for cluster in stuck if cluster.hosts == 1})
+
+
+def _second_standalone_hosts(advice: Advice, decision: Refused | Missed) -> Iterator[_Edits]:
+    """Yield a second host without a cluster, unless the search for cures has had its turn."""
+    if not any(remedy.cure for remedy in decision.remedies):
+        yield tuple(
+            change
+            for site in _single_hosts_to_leave(advice, decision)
+            for change in changes_at_site(site, {"host_count": 2, "wishes.platform": "standalone"})
+        )
+
+
+def works_as_it_is(advice: Advice, decision: Refused | Missed, way: Choice) -> bool:
+    """Tell whether a way settles a decision, on supported releases and with no row worse."""
+    if _on_supported_releases(advice, decision, way.changes) != way.changes:
+        return False
+    trial = advice_after_choice(advice, way)
+    left = _obstacles_of(advice, decision, root_cause_obstacles(trial))
+    return not (left or _missed_or_worse_row(advice, decision, trial))
 
 
 def _is_about(decision: Refused | Missed, obstacle: Obstacle) -> bool:
@@ -92,14 +120,14 @@ def _obstacles_of(
     return [own for own in obstacles if _is_about(decision, own) or own not in known]
 
 
-def _completed(advice: Advice, decision: Refused | Missed, way: Choice) -> Choice | None:
+def completed_way(advice: Advice, decision: Refused | Missed, way: Choice) -> Choice | None:
     """Return a way with the further changes that it needs; None if it does not work."""
-    is_small = is_small_design(advice)
-    if way.remedies and not is_small:
+    in_full = is_tried_in_full(advice, decision)
+    if way.remedies and not in_full:
         return way  # the search for the cure has tried it on a part of the design
     for _ in range(_MAX_STEPS):
         way = replace(way, changes=_on_supported_releases(advice, decision, way.changes))
-        trial = advice_after_choice(advice, way) if is_small else advice_after(advice, way.changes)
+        trial = advice_after_choice(advice, way) if in_full else advice_after(advice, way.changes)
         further: Iterable[_Edits]
         if left := _obstacles_of(advice, decision, root_cause_obstacles(trial)):
             # Searching again for an obstacle that the way itself has raised would take too long.
@@ -193,7 +221,7 @@ def _changes_for_option(
     if obstacle.option == "guest-cluster":  # no search reverses a stated "no"
         yield answer("guest_storage.iscsi", "yes")
     yield instead
-    yield from islice(lifts, _MAX_WAYS)
+    yield from islice(lifts, _MAX_LIFTS)
     if obstacle.kind == "stated":
         yield answer("deployment", "standalone")
 

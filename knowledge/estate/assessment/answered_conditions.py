@@ -34,6 +34,8 @@ from knowledge.tables.warnings import Effect, Measures
 
 ASSUME, CONFIRM, DENY = "assume", "confirm", "deny"
 """The choices on a condition. One that is assumed stays a condition of the verdict."""
+ADD = "add"
+"""The choice of ordering what a condition takes for granted."""
 KEEP_DENIED = "keep-denied"
 """The choice of keeping a part in the design although its condition is denied."""
 _ON_COPIES = (Proviso.SECOND_ARRAY, Proviso.MIRROR, Proviso.VENDOR_COPY, Proviso.REPLICATION)

@@ -10,6 +10,7 @@ from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import Event
 
+NEARLY_FULL_PERCENT = 95
 RESOURCES = (Measure.MEMORY, Measure.PROCESSORS, Measure.DISK)
 
 

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from facts.question_bank import Value
 from knowledge.advice import Advice
 from knowledge.briefing.change_preview import group_protection_losses
+from knowledge.briefing.decision_kinds import Remedy
 from knowledge.estate.assessment.model import TIMES, Measure, Row
-from knowledge.estate.blueprint.model import Workload
+from knowledge.estate.blueprint.model import Cluster, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.search.candidate_methods import MethodUse
@@ -31,7 +33,7 @@ from knowledge.text.estate.one_cluster import (
     join_sites_prerequisites_sentence,
 )
 from knowledge.text.estate.protection import application_copy_label
-from knowledge.text.explanation import answer_text, noted_name, product_release_name
+from knowledge.text.explanation import answer_text, noted_name, option_label, product_release_name
 from knowledge.text.sentences import (
     capitalise_first_letter,
     comma_list,
@@ -54,23 +56,53 @@ def cure_or_hint_text(
     other rows the text is empty. ``naming`` formats the names of workloads. The side effects take
     a proposal of their own.
     """
-    texts = [_cure_text_without_daily_change_advice(advice, row, language, naming)]
-    if texts[0] and row.assumed_change_at and row.status.is_not_met_or_at_risk:
-        texts.insert(
-            0, phrase("assessment.cure.state-change", language, site=row.assumed_change_at)
-        )
     if cure := cure_for_row(advice, row):
-        if with_side_effects:
-            texts += side_effect_sentences(advice, row, cure, language, naming)
-        names = (noted_name(noted, language) for noted in cure.drawbacks)
-        if risks := join_phrases_for_table_cell(names, language):
-            texts.append(phrase("assessment.cure.drawbacks", language, what=risks))
+        return _full_cure_text(
+            advice, row, cure, language, naming, with_side_effects=with_side_effects
+        )
+    hint = _hint_text(advice, row, language)
+    return hint and join_sentences([*_daily_change_advice(row, language), hint], language)
+
+
+def fix_step_text(
+    advice: Advice, step: Remedy, language: str, naming: Naming, *, is_assessed: bool
+) -> str:
+    """Return one step of a fix. Unless its effect ``is_assessed``, add what the search saw."""
+    assert step.cure
+    row = next((row for row in step.rows if row.assumed_change_at), step.rows[0])
+    row = replace(row, workload="") if step.plain_changes else step.rows[0]
+    if row.assumed_change_at or not is_assessed:
+        return _full_cure_text(advice, row, step.cure, language, naming, with_side_effects=True)
+    text = cure_text_without_effects(advice, row, step.cure, language, naming)
+    losses = side_effect_sentences(advice, row, step.cure, language, naming)
+    return join_sentences([text, *losses], language)
+
+
+def _full_cure_text(
+    advice: Advice,
+    row: Row,
+    cure: Cure,
+    language: str,
+    naming: Naming | None,
+    *,
+    with_side_effects: bool,
+) -> str:
+    texts = [*_daily_change_advice(row, language)]
+    texts.append(_cure_text_with_result(advice, row, cure, language, naming))
+    if with_side_effects:
+        texts += side_effect_sentences(advice, row, cure, language, naming)
+    names = (noted_name(noted, language) for noted in cure.drawbacks)
+    if risks := join_phrases_for_table_cell(names, language):
+        texts.append(phrase("assessment.cure.drawbacks", language, what=risks))
     return join_sentences(texts, language)
 
 
-def _cure_text_without_daily_change_advice(
-    advice: Advice, row: Row, language: str, naming: Naming | None
-) -> str:
+def _daily_change_advice(row: Row, language: str) -> Iterator[str]:
+    if row.assumed_change_at and row.status.is_not_met_or_at_risk:
+        yield phrase("assessment.cure.state-change", language, site=row.assumed_change_at)
+
+
+def _hint_text(advice: Advice, row: Row, language: str) -> str:
     if not row.status.is_not_met_or_at_risk:
         if row.is_unknown_despite_all_answers:
             return phrase(f"assessment.hint.{row.reason}", language)
@@ -79,10 +111,13 @@ def _cure_text_without_daily_change_advice(
         )
     if refusal_postpones_cure_in_large_design(advice, row):
         return phrase("assessment.hint.refused", language)
-    cure = cure_for_row(advice, row)
-    if cure is None:
-        keys = (f"assessment.hint.{key}" for key in (row.reason, row.measure, row.event, "other"))
-        return first_existing_phrase(keys, language)
+    keys = (f"assessment.hint.{key}" for key in (row.reason, row.measure, row.event, "other"))
+    return first_existing_phrase(keys, language)
+
+
+def _cure_text_with_result(
+    advice: Advice, row: Row, cure: Cure, language: str, naming: Naming | None
+) -> str:
     limit = _relaxed_limit_text(cure.changes[-1], language) if cure.relaxes else ""
     if cure.relaxes and not cure.reaches:
         return phrase("assessment.cure.concede", language, changes=limit)
@@ -120,6 +155,18 @@ def cure_text_without_effects(
             )
         )
     return join_sentences(texts, language)
+
+
+def platform_sentences(clusters: Iterable[Cluster], language: str) -> Iterator[str]:
+    """Say of the hosts of some sites whether they form a cluster after a fix."""
+    for cluster in clusters:
+        key = "clustered" if cluster.clustered else "standalone"
+        storage = (
+            option_label("host_storage", cluster.storage.kind, language)
+            if cluster.clustered
+            else ""
+        )
+        yield phrase(f"assessment.cure.hosts.{key}", language, site=cluster.site, storage=storage)
 
 
 def narrowing_warnings(sites: Sequence[str], language: str) -> Iterator[str]:
@@ -228,6 +275,8 @@ def instructions_for_changed_answers(
             language,
             "rule_words.list.and",
         )
+        if naming and points[0].entity == "workload":
+            who = naming([point.label for point in points])
         text = named or answer_text(points[0].question_definition, value, language)
         # without the name, the machines that need the same change share one text
         is_own = [(point.entity, point.label) for point in points] == [("workload", workload)]

@@ -13,6 +13,8 @@ from knowledge.briefing import decision_kinds as kinds
 from knowledge.briefing.answers.agreement import Agreement, agreement_on
 from knowledge.briefing.answers.choosing import effect_of_choice
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
+from knowledge.briefing.choices.fixes import platforms_following_from
+from knowledge.briefing.choices.joined_cures import steps_with_their_start
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.grouping import group_by_key
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, common_lead_hours
@@ -29,10 +31,10 @@ from knowledge.text.estate.assessment import (
 from knowledge.text.estate.conditions import condition_placeholder_values
 from knowledge.text.estate.cures import (
     cure_or_hint_text,
-    cure_text_without_effects,
+    fix_step_text,
     instructions_for_changed_answers,
     narrowing_warnings,
-    side_effect_sentences,
+    platform_sentences,
 )
 from knowledge.text.estate.machine_sets import (
     display_name_for_subjects,
@@ -282,12 +284,17 @@ def choice_instruction(
     words = _DecisionWriter(advice, language)
     if decision.is_postponed and not choice.is_current:
         return words.decision_phrase("postponed")
+    is_fix = isinstance(decision, kinds.Refused | kinds.Missed)
+    platforms = platform_sentences(
+        platforms_following_from(advice, choice) if is_fix else (), language
+    )
     if choice.remedies:
-        return _cures_text(words, decision, choice, is_assessed=is_assessed)
+        cures = _cures_text(words, decision, choice, is_assessed=is_assessed)
+        return join_sentences([cures, *platforms], language)
     warnings = [*narrowing_warnings(choice.narrowed_sites, language)]
     if isinstance(decision, kinds.Refused) and choice.is_concession and not warnings:
         warnings.append(words.decision_phrase("concession"))
-    return join_sentences([*warnings, _choice_label(words, decision, choice)], language)
+    return join_sentences([*warnings, _choice_label(words, decision, choice), *platforms], language)
 
 
 def _choice_label(words: _DecisionWriter, decision: kinds.Decision, choice: kinds.Choice) -> str:
@@ -332,27 +339,24 @@ def _cures_text(
 ) -> str:
     """Return the cures of a choice. Unless its effect is assessed, they say what the search saw."""
     advice, language = words.advice, words.language
+    assert isinstance(decision, kinds.Refused | kinds.Missed)
+    concerned = {row.workload for remedy in decision.remedies for row in remedy.rows} - {""}
+    texts: list[str] = []
     cures: dict[str, list[Row]] = {}
-    for remedy in choice.remedies:
-        row = remedy.rows[0]
-        if is_assessed and remedy.cure and not row.assumed_change_at:
-            text = cure_text_without_effects(
-                advice, row, remedy.cure, language, words.name_subjects
-            )
-            losses = side_effect_sentences(advice, row, remedy.cure, language, words.name_subjects)
-            text = join_sentences([text, *losses], language)
+    for remedy, before in steps_with_their_start(advice, choice.remedies):
+        text = fix_step_text(before, remedy, language, words.name_subjects, is_assessed=is_assessed)
+        if remedy.plain_changes:  # these name their own subjects
+            texts.append(text)
         else:
-            text = cure_or_hint_text(advice, row, language, words.name_subjects)
-        cures.setdefault(text, []).extend(remedy.rows)
-    text = words.merge_texts_of_subjects(cures, words.name_subjects_of_rows)
-    if (
-        len(cures) == 1
-        and isinstance(decision, kinds.Missed)
-        and decision.cure_also_helps_unchanged_systems
-    ):
-        whom = words.name_subjects_of_rows(next(iter(cures.values())), start=True)
-        return words.decision_phrase("each", whom=whom, what=text)
-    return text
+            cures.setdefault(text, []).extend(remedy.rows)
+    if cures:
+        text = words.merge_texts_of_subjects(cures, words.name_subjects_of_rows)
+        rows, *others = cures.values()
+        if not others and concerned - {row.workload for row in rows}:
+            whom = words.name_subjects_of_rows(rows, start=True)
+            text = words.decision_phrase("each", whom=whom, what=text)
+        texts.append(text)
+    return join_sentences(texts, language)
 
 
 def _hints(words: _DecisionWriter, decision: kinds.Refused | kinds.Missed) -> Iterator[str]:

@@ -1,0 +1,85 @@
+"""The lower requirements that the design meets as it stands."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from math import inf
+
+from knowledge.advice import Advice
+from knowledge.briefing.decision_kinds import Choice, Edit, Missed, Refused
+from knowledge.estate.assessment.causes import LACK_OF_ROOM
+from knowledge.estate.assessment.checks.denials import is_status_set_by_denial
+from knowledge.estate.assessment.model import Measure, Row
+from knowledge.estate.blueprint.model import Event
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.workloads import question_id_for_limit
+from knowledge.search.candidate_changes import achievable_limit
+from knowledge.search.changes import Point, answer_at, places_in_design
+from knowledge.search.taking_cures import rows_still_missed
+from knowledge.search.trials import advice_after
+
+_NOT_RECOVERED = {"survive.site": "no", "second_copy.site": "none", "wishes.second_copy": "none"}
+
+
+def looser_limits(decision: Refused | Missed) -> Iterator[Choice]:
+    """Yield the concession of what is achieved, if it settles every row."""
+    limits: dict[Point, int] = {}
+    for row in (row for remedy in decision.remedies for row in remedy.rows):
+        limit = achievable_limit(row) or 0
+        # The time of a restore changes with its limit, which sets the order of the restores.
+        if (
+            limit <= (row.required or 0)
+            or row.event is Event.CORRUPTION
+            or is_status_set_by_denial(row)
+        ):
+            return
+        point = Point("workload", (row.workload,), question_id_for_limit(row.event, row.measure))
+        limits[point] = max(limit, limits.get(point, 0))
+    if limits:
+        yield Choice("", changes=tuple(limits.items()))
+
+
+def fewer_recovered_systems(advice: Advice, decision: Refused | Missed) -> Iterator[Choice]:
+    """Yield the concession of recovering only the systems for which the other site has room."""
+    rows = [row for remedy in decision.remedies for row in remedy.rows]
+    crowded = [
+        row
+        for row in rows
+        if row.event is Event.SITE and any(step.cause in LACK_OF_ROOM for step in row.chain)
+    ]
+
+    def makes_room(names: Iterable[str]) -> bool:
+        return not rows_still_missed(advice_after(advice, _left_out(advice, names)), rows)
+
+    ranked = _most_dispensable_first(advice, crowded)
+    most = min(len(ranked), len({row.workload for row in crowded}) - 1)
+    names = next((ranked[:n] for n in range(1, most + 1) if makes_room(ranked[:n])), [])
+    for name in reversed(names[:-1]):
+        if makes_room(fewer := [other for other in names if other != name]):
+            names = fewer
+    if names:
+        yield Choice("", changes=_left_out(advice, names))
+
+
+def _most_dispensable_first(advice: Advice, rows: list[Row]) -> list[str]:
+    """Return the systems that no other needs: those with the longest RTO, then the largest."""
+    blueprint, places = blueprint_of(advice), places_in_design(advice.design)
+    needs = (need for own in blueprint.dependencies.values() for need in own)
+    providers = {name for need in needs for name in need.providers}
+    limits = {row.workload: row.required for row in rows if row.measure is Measure.RTO}
+
+    def rank(name: str) -> tuple[float, ...]:
+        memory = sum(vm.size.memory or 0 for vm in blueprint.workloads[name].machines)
+        limit = limits.get(name)
+        return -(inf if limit is None else limit), -memory, places["workload", name]
+
+    return sorted({row.workload for row in rows} - providers, key=rank)
+
+
+def _left_out(advice: Advice, names: Iterable[str]) -> tuple[Edit, ...]:
+    edits = (
+        (Point("workload", (name,), question), value)
+        for name in names
+        for question, value in _NOT_RECOVERED.items()
+    )
+    return tuple(edit for edit in edits if answer_at(advice, edit[0]).value != edit[1])
