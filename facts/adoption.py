@@ -1,12 +1,13 @@
-"""Adopted answers: proposals that the user accepted.
+"""How long a proposal holds once it was adopted, signed or kept.
 
-They stay fixed when the design changes, but an answer that the user states replaces them.
+It stays fixed when the design changes, until the user answers that very thing.
 """
 
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
+from typing import TypeVar
 
 from facts.answers import BLANKS
 from facts.design import Design, Entity
@@ -14,7 +15,7 @@ from facts.question_bank import UNKNOWN, Value
 
 KEY = "adopted"
 _STORAGE = "shared_storage."
-_OF_STORAGE = (_STORAGE, "places.", "clusters.")
+_OF_STORAGE = (_STORAGE, "places.", "clusters.", "host_count", "s2d.", "adapters_speed")
 _ARCHITECTURE = (
     _STORAGE,
     "witness.two_places",
@@ -29,6 +30,10 @@ _ARCHITECTURE = (
     "survive.",
 )
 _PLATFORM_WISHES = ("wishes.platform", "wishes.host_storage")
+SAFEGUARDS = ("local_controller", "offsite.new_store")
+"""The proposals for a site that hold on any platform."""
+_REOPENED_BY = {"host_count": "spare_hosts", "offsite.new_store": "offsite.backup"}
+_Held = TypeVar("_Held", bound=Value | None)
 
 
 def may_be_adopted(question: str) -> bool:
@@ -46,28 +51,29 @@ def effective_adopted_answers_by_entity(design: Design) -> dict[str, dict[str, V
         f"{kind}:{entity.name}": answers
         for kind, entities in kinds.items()
         for entity in entities
-        if entity.adopted and (answers := adopted_answers_not_overridden(entity))
+        if entity.adopted and (answers := held_answers_not_overridden(entity, entity.adopted))
     }
 
 
-def adopted_answers_not_overridden(entity: Entity) -> dict[str, Value]:
-    """Return the entity's adopted answers that no stated answer replaces.
+def held_answers_not_overridden(entity: Entity, held: Mapping[str, _Held]) -> dict[str, _Held]:
+    """Return the held answers that no stated answer of the entity replaces.
 
-    A stated storage kind replaces all adopted storage details. A different stated deployment
-    replaces everything that was adopted.
+    A stated storage kind replaces all held storage details. A different stated deployment
+    replaces everything that was held.
     """
     stated = {
         key: value for key, value in entity.answers.items() if _is_neither_unknown_nor_blank(value)
     }
-    deployment = entity.adopted.get("deployment")
+    deployment = held.get("deployment")
     if deployment and stated.get("deployment", deployment) != deployment:
         return {}
     has_storage = any(key.startswith(_STORAGE) and stated[key] == "yes" for key in stated)
-    replaced = has_storage and any(key.startswith(_STORAGE) for key in entity.adopted)
+    replaced = has_storage and any(key.startswith(_STORAGE) for key in held)
     return {
         key: value
-        for key, value in entity.adopted.items()
+        for key, value in held.items()
         if key not in stated and not (replaced and key.startswith(_OF_STORAGE))
+        if not (key == "host_count" and "clusters.plan" in stated)
     }
 
 
@@ -75,18 +81,16 @@ def _is_neither_unknown_nor_blank(value: Value) -> bool:
     return value not in (UNKNOWN, *BLANKS)
 
 
-def adopted_answers_kept_after_edit(
-    entity: Entity, questions: Collection[str]
-) -> Mapping[str, Value]:
-    """Return the answers that stay adopted after the user answers these questions.
+def holds_after_edit(held: str, edited: Collection[str], *, is_workload: bool) -> bool:
+    """Tell whether a held answer stays when the user answers questions of the same entity.
 
-    A new preference drops them all, so that the choice is made again. For a site, only a preference
-    on the platform or its storage does that.
+    A new preference has the architecture chosen again. For a site, only a preference on the
+    platform or its storage does that.
     """
-    is_workload = "site" in entity.answers
-    if any(key.startswith("wishes." if is_workload else _PLATFORM_WISHES) for key in questions):
-        return {}
-    return {key: value for key, value in entity.adopted.items() if key not in questions}
+    if held in edited or _REOPENED_BY.get(held) in edited:
+        return False
+    wishes = "wishes." if is_workload else _PLATFORM_WISHES
+    return held in SAFEGUARDS or not any(key.startswith(wishes) for key in edited)
 
 
 def without_adopted_or_proposed_answers(design: Design) -> Design:

@@ -273,6 +273,7 @@ def _signature_as_fields(signature: Signature) -> dict[str, object]:
         "name": make_string_node(signature.name),
         "date": make_string_node(signature.date),
         "signer": signature.signer,
+        "released": signature.released,
         "assessed": signature.assessed
         and make_string_node(results_as_key_value_lines(signature.assessed), style="|"),
         "ordered": signature.ordered

@@ -32,10 +32,11 @@ def _run_check_verb(call: Invocation) -> Result:
 def _run_propose_verb(call: Invocation) -> Result:
     advice = advice_selected_by_options(call)
     from documents.summaries.proposals import proposals_markdown
-    from knowledge.search.proposals.variants import proposal_of
+    from knowledge.search.proposals.variants import default_number, proposal_of
 
     proposal = proposal_of(advice)
-    adopted = proposal.chosen if proposal.is_adopted or proposal.is_signed else 0
+    is_default = proposal.chosen == default_number(proposal.variants)
+    adopted = proposal.chosen if proposal.is_adopted or proposal.is_signed or not is_default else 0
     return Result(proposals_markdown(proposal.variants, call.language, adopted=adopted), advice)
 
 

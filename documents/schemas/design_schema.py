@@ -107,6 +107,7 @@ _BACKGROUND = {
     "maxLength": own_words.MAX_BACKGROUND_LENGTH,
 }
 _REMARK = {"type": ["string", "number"], "maxLength": own_words.MAX_REMARK_LENGTH}
+_CHOSEN = {"type": "array", "items": {"type": "object", "required": ["question"]}}
 _DECISIONS = {
     "description": "Choices and remarks, by the ids that `assess` lists as `customer_decisions`.",
     "type": "object",
@@ -121,10 +122,13 @@ _DECISIONS = {
             "sites": {"type": "array", "items": _NAME_REFERENCE},
             "workloads": {"type": "array", "items": _NAME_REFERENCE},
             "changes": {
-                "description": "The answers that the choice has set. They are a record only.",
+                "description": "What the choice has set. Choosing back restores `replaced`.",
                 "type": "array",
                 "items": {"type": "object", "required": ["question", "value"]},
             },
+            "side_changes": {"description": "All else that choosing back restores.", **_CHOSEN},
+            "held": {"description": "The proposals that the decision fixes.", **_CHOSEN},
+            "replaced_choice": _REMARK,
         },
         "additionalProperties": False,
     },

@@ -7,6 +7,14 @@ from dataclasses import dataclass
 from facts.files.strict_yaml import Node, StrictReader
 
 _NAME_COUNTS = {"site": 1, "workload": 1, "link": 2}
+PLANNED, PRESET, ADOPTED, PROPOSED, POSITION = KINDS = (
+    "planned",
+    "preset",
+    "adopted",
+    "proposed",
+    "position",
+)
+"""What a replaced value was, unless the user had stated it. A position adds or removes a site."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -18,6 +26,9 @@ class ChosenAnswer:
     question: str
     value: str
     """As a design file writes it. An unknown question or value only makes the record lapse."""
+    replaced: str = ""
+    """The value before the choice. Like ``value``, it is empty for an open question."""
+    kind: str = ""
 
 
 def chosen_answer_fields(answer: ChosenAnswer) -> dict[str, object]:
@@ -26,6 +37,8 @@ def chosen_answer_fields(answer: ChosenAnswer) -> dict[str, object]:
         answer.entity: answer.names[0] if len(answer.names) == 1 else [*answer.names],
         "question": answer.question,
         "value": answer.value,
+        "replaced": answer.replaced,
+        "kind": answer.kind,
     }
 
 
@@ -34,16 +47,25 @@ def read_names(reader: StrictReader, node: Node | None) -> tuple[str, ...]:
     return tuple(filter(None, map(reader.name, reader.read_sequence(node))))
 
 
-def read_chosen_answer(reader: StrictReader, node: Node) -> ChosenAnswer | None:
+def read_chosen_answer(
+    reader: StrictReader, node: Node, required: tuple[str, ...] = ("question",)
+) -> ChosenAnswer | None:
     """Return the answer that a node holds; if it is invalid, report that and return None."""
     fields = reader.read_mapping(node) or {}
     entity = next((key for key in fields if key in _NAME_COUNTS), "design")
-    reader.report_unknown_keys(fields, [entity, "question", "value"])
+    reader.report_unknown_keys(fields, [entity, "question", "value", "replaced", "kind"])
     names = read_names(reader, fields.get("link"))
     if entity in ("site", "workload"):
         names = (reader.name(fields[entity]) or "",)
-    if not fields.keys() >= {"question", "value"} or len(names) != _NAME_COUNTS.get(entity, 0):
-        reader.report_problem("missing", node, expected=f"{entity}, question, value", found="")
+    if not fields.keys() >= set(required) or len(names) != _NAME_COUNTS.get(entity, 0):
+        reader.report_problem("missing", node, expected=", ".join([entity, *required]), found="")
         return None
-    question, value = reader.name(fields["question"]), reader.text(fields["value"])
-    return ChosenAnswer(entity, names, question, value) if question and value else None
+    texts = {
+        key: reader.text(fields[key]) or ""
+        for key in ("value", "replaced", "kind")
+        if key in fields
+    }
+    if (kind := texts.get("kind")) and kind not in KINDS:
+        reader.report_problem("word", fields["kind"], expected=", ".join(KINDS), found=kind)
+    question = reader.name(fields["question"])
+    return ChosenAnswer(entity, names, question, **{"value": "", **texts}) if question else None

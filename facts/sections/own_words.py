@@ -1,7 +1,7 @@
 """The architect's own words: the project's background, and replies to customer decisions.
 
-No rule reads them. Only a reply that confirms or denies a condition changes a result. The ids of
-decisions are not validated, so a reply is kept when its decision no longer exists.
+No rule reads them. A reply changes a result only if it confirms or denies a condition, or holds a
+proposal. The ids of decisions are not validated, so a reply is kept when its decision has gone.
 """
 
 from __future__ import annotations
@@ -29,6 +29,7 @@ MAX_BACKGROUND_LENGTH = 4000
 MAX_REMARK_LENGTH = MAX_TEXT_LENGTH
 MAX_REPLIES = 5000
 _CHECKSUM_LENGTH = 8
+_ANSWER_LISTS = ("changes", "side_changes", "held")
 _LINE_BREAK = re.compile("\r\n|[\n\r\v\f\x85\u2028\u2029]")
 
 
@@ -41,6 +42,9 @@ class Reply:
 
     A choice that changed the design may have removed its own cause. Its record therefore has the
     decision's ``topic``, ``sites`` and ``workloads``, and the ``changes`` that it made.
+    ``side_changes`` are all else that choosing back restores, such as the answers that it removed.
+    ``held`` are the proposals that the decision fixes. Only records since 1.8 know what they have
+    replaced; they name the ``replaced_choice``.
     """
 
     answer: str = ""
@@ -51,6 +55,14 @@ class Reply:
     sites: tuple[str, ...] = ()
     workloads: tuple[str, ...] = ()
     changes: tuple[ChosenAnswer, ...] = ()
+    side_changes: tuple[ChosenAnswer, ...] = ()
+    held: tuple[ChosenAnswer, ...] = ()
+    replaced_choice: str = ""
+
+    @property
+    def has_changed_design(self) -> bool:
+        """Whether there is something to withdraw before another choice is taken."""
+        return bool(self.changes or self.side_changes)
 
     @property
     def is_blank(self) -> bool:
@@ -71,6 +83,15 @@ class OwnWords:
         if reply.is_blank:
             del replies[decision_id]
         return replace(self, replies=replies)
+
+    def holding_only(self, stays: Callable[[ChosenAnswer], bool]) -> OwnWords:
+        """Return the words with only those held proposals for which ``stays`` is true."""
+        changed = {
+            key: replace(reply, held=held)
+            for key, reply in self.replies.items()
+            if (held := tuple(filter(stays, reply.held))) != reply.held
+        }
+        return replace(self, replies={**self.replies, **changed}) if changed else self
 
 
 def id_from_topic_and_facts(topic: str, facts: Iterable[object]) -> str:
@@ -94,7 +115,7 @@ def reply_fields(reply: Reply) -> dict[str, object]:
         **{key: getattr(reply, key) for key in _READERS},
         "sites": [*reply.sites],
         "workloads": [*reply.workloads],
-        "changes": [*map(chosen_answer_fields, reply.changes)],
+        **{key: [*map(chosen_answer_fields, getattr(reply, key))] for key in _ANSWER_LISTS},
     }
 
 
@@ -129,15 +150,18 @@ _READERS: Mapping[str, Callable[[str], str]] = {
     "subject": normalize_remark_to_one_line,
     "choice": normalize_remark_to_one_line,
     "topic": normalize_remark_to_one_line,
+    "replaced_choice": normalize_remark_to_one_line,
 }
 
 
 def _read_reply(reader: StrictReader, node: Node) -> Reply:
     fields = reader.read_mapping(node) or {}
-    reader.report_unknown_keys(fields, [*_READERS, "sites", "workloads", "changes"])
-    changes = (
-        read_chosen_answer(reader, own) for own in reader.read_sequence(fields.get("changes"))
-    )
+    reader.report_unknown_keys(fields, [*_READERS, "sites", "workloads", *_ANSWER_LISTS])
+
+    def answers(key: str, *required: str) -> tuple[ChosenAnswer, ...]:
+        nodes = reader.read_sequence(fields.get(key))
+        return tuple(filter(None, (read_chosen_answer(reader, own, required) for own in nodes)))
+
     return Reply(
         **{
             key: reader.read_scalar_value(fields[key], read, key) or ""
@@ -146,7 +170,9 @@ def _read_reply(reader: StrictReader, node: Node) -> Reply:
         },
         sites=read_names(reader, fields.get("sites")),
         workloads=read_names(reader, fields.get("workloads")),
-        changes=tuple(filter(None, changes)),
+        changes=answers("changes", "question", "value"),
+        side_changes=answers("side_changes", "question"),
+        held=answers("held", "question"),
     )
 
 

@@ -3,12 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 
-from facts.answer_text import format_answer_for_file
-from facts.design import Design
+from facts.answer_text import format_answer_for_file, parse_answer_text
+from facts.design import Design, Entity, Link
+from facts.planned.values import planned_values_by_question
 from facts.question_bank import Value, by_id
-from facts.sections.chosen_answers import ChosenAnswer
+from facts.scalars import ScalarProblem
+from facts.sections.chosen_answers import ADOPTED, PLANNED, POSITION, PRESET, ChosenAnswer
 from facts.sections.own_words import Reply
+
+Owner = tuple[str, tuple[str, ...]]
+"""Kind and names of what has answers: the design (no name), a site or workload, a link (two)."""
+_NOTHING = Entity("")
 
 
 def design_agrees_with(design: Design, reply: Reply) -> bool:
@@ -18,33 +25,77 @@ def design_agrees_with(design: Design, reply: Reply) -> bool:
 
 def values_still_set(design: Design, reply: Reply) -> dict[ChosenAnswer, Value]:
     """Return the answers of a choice that the design still has, each with its value."""
-    answers = _answers_by_owner(design) if reply.changes else {}
+    owners = owners_by_address(design) if reply.changes else {}
     values = {}
     for chosen in reply.changes:
-        value = answers.get((chosen.entity, chosen.names), {}).get(chosen.question)
-        if value is not None and _as_text(chosen.entity, chosen.question, value) == chosen.value:
+        value = owners.get((chosen.entity, chosen.names), _NOTHING).answers.get(chosen.question)
+        if (
+            value is not None
+            and recorded_text(chosen.entity, chosen.question, value) == chosen.value
+        ):
             values[chosen] = value
     return values
 
 
-def _as_text(entity: str, question: str, value: Value) -> str:
-    return format_answer_for_file(by_id(entity)[question], value)
+def recorded_text(entity: str, question: str, value: Value | None) -> str:
+    """Return a value as a record holds it; empty for None."""
+    return "" if value is None else format_answer_for_file(by_id(entity)[question], value)
 
 
-def answers_set_since(before: Design, after: Design) -> Iterator[ChosenAnswer]:
-    """Yield the new and changed answers of the sites, links and workloads of both designs."""
-    earlier = _answers_by_owner(before)
-    for (entity, names), answers in _answers_by_owner(after).items():
-        was = earlier.get((entity, names), {} if entity == "link" else answers)
-        for question, value in sorted(answers.items()):
-            if value not in (was.get(question), ""):
-                yield ChosenAnswer(entity, names, question, _as_text(entity, question, value))
+def recorded_value(answer: ChosenAnswer, text: str) -> Value | None:
+    """Return the value that a record means by a text; None if that is empty or no longer valid."""
+    question = by_id(answer.entity).get(answer.question)
+    try:
+        return parse_answer_text(question, text) if question and text else None
+    except ScalarProblem:
+        return None
 
 
-def _answers_by_owner(design: Design) -> dict[tuple[str, tuple[str, ...]], Mapping[str, Value]]:
+def differing_answers(
+    owner: Owner, was: Mapping[str, Value | None], now: Mapping[str, Value | None], kind: str = ""
+) -> Iterator[ChosenAnswer]:
+    """Yield each answer of an owner that has changed, with the value that it replaced."""
+    for question in sorted({*was, *now}):
+        if was.get(question) != now.get(question):
+            old, new = (recorded_text(owner[0], question, own.get(question)) for own in (was, now))
+            yield ChosenAnswer(*owner, question, value=new, replaced=old, kind=kind)
+
+
+def with_recorded_changes(reply: Reply, before: Design, after: Design) -> Reply:
+    """Return a record with all that differs between two designs, apart from their proposals."""
+    changes, others = list[ChosenAnswer](), list[ChosenAnswer]()
+    earlier, later = owners_by_address(before), owners_by_address(after)
+    for owner in {**later, **earlier}:
+        was, now = earlier.get(owner, _NOTHING), later.get(owner, _NOTHING)
+        if owner[0] == "site" and was is _NOTHING:
+            others.append(
+                ChosenAnswer(*owner, "name", str(after.site_position(now.name) + 1), kind=POSITION)
+            )
+            continue
+        if owner[0] == "site" and now is _NOTHING:
+            position = str(before.site_position(was.name) + 1)
+            others.append(ChosenAnswer(*owner, "name", "", replaced=position, kind=POSITION))
+        gone = {key: value for key, value in was.today.items() if key not in now.answers}
+        others += differing_answers(owner, gone, {})
+        for answer in differing_answers(owner, was.answers, now.answers):
+            kind = _kind_of_answer(was, answer.question)
+            (changes if answer.value else others).append(replace(answer, kind=kind))
+        if isinstance(was, Entity) and isinstance(now, Entity):
+            others += differing_answers(owner, was.adopted, now.adopted, ADOPTED)
+    return replace(reply, changes=tuple(changes), side_changes=tuple(others))
+
+
+def _kind_of_answer(owner: Entity | Link, question: str) -> str:
+    if question in planned_values_by_question(owner):
+        return PLANNED
+    return PRESET if isinstance(owner, Entity) and owner.is_assumed(question) else ""
+
+
+def owners_by_address(design: Design) -> dict[Owner, Entity | Link]:
+    """Return everything that has answers. Those of the design itself are in a nameless entity."""
     return {
-        ("design", ()): design.answers,
-        **{("site", (site.name,)): site.answers for site in design.sites},
-        **{("link", tuple(sorted(link.between))): link.answers for link in design.links},
-        **{("workload", (workload.name,)): workload.answers for workload in design.workloads},
+        ("design", ()): Entity("", design.answers),
+        **{("site", (site.name,)): site for site in design.sites},
+        **{("link", tuple(sorted(link.between))): link for link in design.links},
+        **{("workload", (workload.name,)): workload for workload in design.workloads},
     }

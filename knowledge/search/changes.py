@@ -7,17 +7,16 @@ from dataclasses import dataclass, replace
 from itertools import combinations
 from typing import Any, TypeVar
 
-from facts.adoption import adopted_answers_kept_after_edit
+from facts.adoption import holds_after_edit
 from facts.answers import Answer, resolve
 from facts.design import Design, Entity, Link
 from facts.question_bank import Question, Value, by_id, questions
+from facts.versions.recorded_choices import Owner as Owner
 from knowledge.advice import Advice
 from knowledge.reasoning.resolved_answers import resolved_answers_of
 from knowledge.search.answer_values import values_worth_trying
 from knowledge.tables.typical_sizes import with_edited_questions_confirmed
 
-Owner = tuple[str, tuple[str, ...]]
-"""Kind and names of what has answers: the design (no name), a site or workload, a link (two)."""
 _VARIED_KINDS = ("word", "count", "duration")
 """Kinds of questions whose values rules can tell apart; sites and texts are not varied."""
 _Answerable = TypeVar("_Answerable", Design, Entity, Link)
@@ -68,7 +67,11 @@ def with_edited_answers(owner: _Answerable, answers: Mapping[str, Value | None])
     kept = {question: value for question, value in merged.items() if value is not None}
     fields: dict[str, Any] = {"answers": kept}
     if isinstance(owner, Entity) and owner.adopted:
-        fields["adopted"] = adopted_answers_kept_after_edit(owner, answers)
+        fields["adopted"] = {
+            key: value
+            for key, value in owner.adopted.items()
+            if holds_after_edit(key, answers, is_workload="site" in owner.answers)
+        }
     if isinstance(owner, Entity):
         confirmed = with_edited_questions_confirmed(owner, answers)
         fields.update(assumed=confirmed.assumed, typical_size=confirmed.typical_size)
@@ -108,6 +111,13 @@ def design_with_changes(design: Design, changes: Iterable[tuple[Point, Value | N
         links=tuple(links.values()),
         workloads=all_edited("workload", design.workloads),
         proposed=proposed,
+        own_words=design.own_words.holding_only(
+            lambda held: holds_after_edit(
+                held.question,
+                edits.get((held.entity, held.names), ()),
+                is_workload=held.entity == "workload",
+            )
+        ),
     )
 
 

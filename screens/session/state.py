@@ -10,6 +10,7 @@ import streamlit as st
 
 from facts import tiers
 from facts.design import Design
+from facts.versions.withdrawal import without_overtyped_choices
 from knowledge.advice import Advice
 from knowledge.incremental_cache import IncrementalCache
 from knowledge.reasoning.resolved_answers import Answers, resolve_all_answers, resolved_answers_of
@@ -49,12 +50,14 @@ def complete_design() -> Design:
 def commit_edited_design(changed: Design) -> None:
     """Replace the design by an edited one; this can be undone.
 
-    Unconfirmed tier presets are adjusted if the locations changed.
+    Unconfirmed tier presets are adjusted if the locations changed. A choice that is typed over
+    is withdrawn.
     """
     changed = adjust_tier_presets_to_changed_locations(
         design(), tiers.reconcile_tiers_after_edit(design(), changed)
     )
-    _replace_design_with_undo_step(_with_replies_following_new_names(changed))
+    changed = without_overtyped_choices(design(), _with_replies_following_new_names(changed))
+    _replace_design_with_undo_step(changed)
 
 
 def _with_replies_following_new_names(changed: Design) -> Design:

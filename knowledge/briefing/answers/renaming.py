@@ -43,6 +43,7 @@ def replies_with_new_names(replies: Mapping[str, Reply], names: Names) -> dict[s
             answer,
             names=tuple(sorted(names.later_name(kind, name) for name in answer.names)),
             value=names.later_name("site", answer.value) if is_site else answer.value,
+            replaced=names.later_name("site", answer.replaced) if is_site else answer.replaced,
         )
 
     return {
@@ -51,6 +52,8 @@ def replies_with_new_names(replies: Mapping[str, Reply], names: Names) -> dict[s
             sites=tuple(names.later_name("site", name) for name in reply.sites),
             workloads=tuple(names.later_name("workload", name) for name in reply.workloads),
             changes=tuple(map(renamed, reply.changes)),
+            side_changes=tuple(map(renamed, reply.side_changes)),
+            held=tuple(map(renamed, reply.held)),
         )
         for key, reply in replies.items()
     }

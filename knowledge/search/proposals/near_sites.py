@@ -27,7 +27,7 @@ from knowledge.search.proposals.regrouping import (
     designs_with_sites_joined,
     joinable_site_pairs,
 )
-from knowledge.search.proposals.signed_proposal import signed_proposal
+from knowledge.search.proposals.signed_proposal import binding_signed_design, signed_proposal
 from knowledge.search.trials import MISSED
 
 _JOINING = "near-sites-form-one-cluster"
@@ -81,10 +81,13 @@ def with_stretched_default(design: Design, shown: Sequence[Variant]) -> list[Var
 
 
 def with_sites_as_signed(design: Design, pool: AdvicePool) -> Design:
-    """Return the design with two sites joined, if it was signed so and is unchanged."""
-    for pair in pairs_open_to_joining(design) if design.signed else ():
+    """Return the design with two sites joined, if it was signed so."""
+    if (signed := binding_signed_design(design)) is None:
+        return design
+    annexes = {site.answers.get("places.second_name") for site in signed.sites}
+    for pair in pairs_open_to_joining(design):
         apart = pool.advise(with_common_proposals(design, pool.as_of))
         _, joined = next(designs_with_sites_joined(design, pair, apart))
-        if signed_proposal(joined) is not None:
+        if pair[1] in annexes or signed_proposal(joined) is not None:
             return joined
     return design

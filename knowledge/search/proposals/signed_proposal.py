@@ -1,20 +1,16 @@
-"""Finds the proposal that a signature holds, as long as the design is the one that was signed.
-
-Names, the title block and the architect's own words may differ, since no proposal depends on them.
-"""
+"""Reads what was proposed in the last signed version, under the names of the present design."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from facts import cluster_plan, dependencies, tiers
 from facts.adoption import effective_adopted_answers_by_entity
 from facts.answers import BLANKS
 from facts.design import WHOLE_DESIGN, Design, Entity
 from facts.question_bank import NO_LIMIT, UNKNOWN, Value
-from facts.sections.signatures import Signature
 from facts.versions.signed_versions import design_stored_in_signature
 from knowledge.search.proposals.answers.site_loss import propose_copies_for_site_loss
 from knowledge.search.proposals.open_points import Proposed
@@ -22,6 +18,7 @@ from knowledge.search.proposals.taking import taken
 
 _Answer = TypeVar("_Answer")
 _NAMING_A_SITE = ("site", "second_copy.site")
+_RECOGNISED_BY = ("role", "product", "memory", "tolerated.outage")
 _TITLE_BLOCK = ("project", "customer", "author", "reviewer", "version", "as_of")
 _PROPOSED_UP_TO_1_6 = frozenset(
     {
@@ -37,22 +34,45 @@ _PROPOSED_UP_TO_1_6 = frozenset(
 """The questions, or groups of them, that may be proposals in a signature that does not say."""
 
 
-def signed_proposal(design: Design) -> Proposed | None:
-    """Return the answers that were proposed in the last signed version.
+class SignedEntity(NamedTuple):
+    """A site, a workload or the nameless design, as it was signed and as it is now.
 
-    Return None if nothing is signed, or if the design has been edited since.
+    ``proposed`` are its signed proposals to the questions that the user has not answered since.
     """
+
+    kind: str
+    was: Entity
+    now: Entity
+    proposed: dict[str, Value]
+
+
+def binding_signed_design(design: Design) -> Design | None:
+    """Return the design that was signed last, unless another variant was taken since."""
     signature = design.signed[-1] if design.signed else None
     # The oldest signatures cover neither machines nor an order.
-    signed = design_stored_in_signature(signature) if signature and signature.assessed else None
-    if signature is None or signed is None or _entity_counts(signed) != _entity_counts(design):
+    if signature is None or signature.released or not signature.assessed:
         return None
+    return design_stored_in_signature(signature)
+
+
+def signed_proposal(design: Design) -> Proposed | None:
+    """Return the answers that were proposed in the last signed version, sizes included.
+
+    Return None if nothing is signed, or if the design has been edited since. Names, prices, the
+    title block and the architect's own words are no edits.
+    """
+    signed = binding_signed_design(design)
+    if signed is None or _entity_counts(signed) != _entity_counts(design):
+        return None
+    entities = [*signed_entities(design, signed)]
     signed = replace(
         signed,
-        sites=_in_present_order(signed.sites, design.sites),
-        workloads=_in_present_order(signed.workloads, design.workloads),
+        sites=tuple(own.was for own in entities if own.kind == "site"),
+        workloads=tuple(own.was for own in entities if own.kind == "workload"),
     )
-    proposed = _proposals_still_open(design, signed, signature)
+    if _entity_counts(signed) != _entity_counts(design):
+        return None
+    proposed = {f"{own.kind}:{own.now.name}": own.proposed for own in entities if own.proposed}
     keeps_adopted = all(
         answers.items() <= proposed.get(entity, {}).items()
         for entity, answers in effective_adopted_answers_by_entity(design).items()
@@ -81,38 +101,52 @@ def _entity_counts(design: Design) -> tuple[int, int]:
     return len(design.sites), len(design.workloads)
 
 
-def _in_present_order(signed: Sequence[Entity], present: Sequence[Entity]) -> tuple[Entity, ...]:
-    """Return the signed entity for each present one: by name, and the renamed ones in turn."""
+def _signed_and_present(
+    signed: Sequence[Entity], present: Sequence[Entity]
+) -> Iterator[tuple[Entity, Entity]]:
+    """Pair the entities by name, and the renamed ones in turn with those of the same kind."""
     by_name, names = {entity.name: entity for entity in signed}, {entity.name for entity in present}
-    renamed = (entity for entity in signed if entity.name not in names)
-    return tuple(by_name.get(entity.name) or next(renamed) for entity in present)
+    renamed: dict[object, list[Entity]] = {}
+    for entity in reversed(signed):
+        if entity.name not in names:
+            renamed.setdefault(tuple(map(entity.answers.get, _RECOGNISED_BY)), []).append(entity)
+    for entity in present:
+        if entity.name in by_name:
+            yield by_name[entity.name], entity
+        elif alike := renamed.get(tuple(map(entity.answers.get, _RECOGNISED_BY))):
+            yield alike.pop(), entity
 
 
-def _proposals_still_open(design: Design, signed: Design, signature: Signature) -> Proposed:
-    """Return the signed proposals to the questions that the user has not answered since."""
-    site_names = {was.name: now.name for was, now in zip(signed.sites, design.sites, strict=True)}
-    recorded = dict(signature.proposed)
+def signed_entities(design: Design, signed: Design) -> Iterator[SignedEntity]:
+    """Yield the design, and those of its sites and workloads that the signed version has."""
+    sites = [*_signed_and_present(signed.sites, design.sites)]
+    site_names = {was.name: now.name for was, now in sites}
+    recorded = dict(design.signed[-1].proposed)
     copies = {} if recorded else propose_copies_for_site_loss(design)
-    proposed: Proposed = {}
-    for question in recorded.get(
-        WHOLE_DESIGN, "" if recorded else "replication_encryption"
-    ).split():
-        if signed.answers.get(question) == "yes" and question not in design.answers:
-            proposed.setdefault(WHOLE_DESIGN, {})[question] = signed.answers[question]
-    for kind, earlier, later in (
-        ("site", signed.sites, design.sites),
-        ("workload", signed.workloads, design.workloads),
-    ):
-        for was, now in zip(earlier, later, strict=True):
-            entity = f"{kind}:{now.name}"
+    of_whole = recorded.get(WHOLE_DESIGN, "" if recorded else "replication_encryption").split()
+    proposed: dict[str, Value] = {
+        key: "yes"
+        for key in of_whole
+        if signed.answers.get(key) == "yes" and key not in design.answers
+    }
+    yield SignedEntity("design", Entity("", signed.answers), Entity("", design.answers), proposed)
+    workloads = [*_signed_and_present(signed.workloads, design.workloads)]
+    for kind, pairs in (("site", sites), ("workload", workloads)):
+        for was, now in pairs:
             questions = set(recorded.get(f"{kind}:{was.name}", "").split())
             if not recorded:
-                questions = {*_PROPOSED_UP_TO_1_6, *copies.get(entity, ()), *now.adopted}
-            for question, value in _with_sites_replaced(was.answers, site_names).items():
-                was_proposed = questions & {question, question.partition(".")[0]}
-                if was_proposed and _leaves_room_for(design, now, question, value):
-                    proposed.setdefault(entity, {})[question] = value
-    return proposed
+                questions = {
+                    *_PROPOSED_UP_TO_1_6,
+                    *copies.get(f"{kind}:{now.name}", ()),
+                    *now.adopted,
+                }
+            proposed = {
+                question: value
+                for question, value in _with_sites_replaced(was.answers, site_names).items()
+                if questions & {question, question.partition(".")[0]}
+                if _leaves_room_for(design, now, question, value)
+            }
+            yield SignedEntity(kind, was, now, proposed)
 
 
 def _leaves_room_for(design: Design, entity: Entity, question: str, proposal: Value) -> bool:
@@ -145,7 +179,6 @@ def _without_names(design: Design) -> list[object]:
     providers = dependencies.resolve_dependencies(design.workloads).providers
     contents: list[object] = [
         {key: value for key, value in design.answers.items() if key not in _TITLE_BLOCK},
-        design.prices,
         [cluster_plan.requested_group_and_cluster_number(design, name) for name in workloads],
         {
             frozenset(map(sites.get, link.between)): (link.answers, link.today)

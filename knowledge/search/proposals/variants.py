@@ -14,6 +14,15 @@ from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.as_built import built_platforms, have_same_blueprint
 from knowledge.search.proposals.candidates import OwnPatterns
+from knowledge.search.proposals.decided import (
+    Decided,
+    as_proposals,
+    decided_answers,
+    fixes_platform,
+    keeps_decided,
+    released_for_variant,
+    with_decided_stated,
+)
 from knowledge.search.proposals.near_sites import (
     pairs_open_to_joining,
     with_sites_as_signed,
@@ -22,7 +31,11 @@ from knowledge.search.proposals.near_sites import (
 from knowledge.search.proposals.open_points import Proposed, with_proposed_answers
 from knowledge.search.proposals.ranking import count_shortfalls
 from knowledge.search.proposals.regrouping import ONE_STRETCHED
-from knowledge.search.proposals.signed_proposal import design_before_signing, signed_proposal
+from knowledge.search.proposals.signed_proposal import (
+    binding_signed_design,
+    design_before_signing,
+    signed_proposal,
+)
 from knowledge.search.proposals.taking import adopted, proposed_architecture, taken
 from knowledge.search.proposals.variant_search import (
     MAX_SHOWN,
@@ -72,7 +85,7 @@ class Proposal:
     """A design, its variants with the recommended one first, and the number of the chosen one.
 
     The chosen variant is the signed one while the design is unchanged. Otherwise it is the one that
-    the design has adopted, else the first without a condition or a stretched cluster that alone
+    keeps what is decided, else the first without a condition or a stretched cluster that alone
     meets the limits. That variant's design has one site in place of two of ``given``.
     """
 
@@ -108,7 +121,7 @@ class Proposal:
         """
         if not 1 <= number <= len(self.variants):
             raise ValueError(f"there is no variant {number}; this design has {len(self.variants)}")
-        design = adopted(self.variants[number - 1].design)
+        design = adopted(released_for_variant(self.variants[number - 1].design, self.advice.as_of))
         return propose(design, self.advice.as_of, self.advice)
 
 
@@ -124,8 +137,11 @@ def propose(design: Design, as_of: str, before: Advice | None = None) -> Proposa
     shown, chosen = _variants_and_chosen_number(unsigned, ranking, pool)
     if (signed := signed_proposal(built)) is not None:
         shown, chosen = _with_signed_variant(shown, chosen, replace(built, proposed=signed), pool)
-        if built is not design:
-            shown[chosen - 1] = replace(shown[chosen - 1], condition=ONE_STRETCHED, is_default=True)
+    elif built is not design:
+        joined = _best_variant_keeping(built, decided_answers(built), pool).design
+        shown, chosen = _with_signed_variant(shown, chosen, joined, pool)
+    if built is not design:
+        shown[chosen - 1] = replace(shown[chosen - 1], condition=ONE_STRETCHED, is_default=True)
     return _cached_proposal(design, shown, chosen, pool)
 
 
@@ -161,16 +177,14 @@ def _variants_and_chosen_number(
         without_adopted_or_proposed_answers(design), ranking, pool
     )
     shown = list(variants_to_show(without_adopted_or_proposed_answers(design), ranking, pool))
-    fixed = effective_adopted_answers_by_entity(design)
-    if not fixed:
+    decided, adoption = decided_answers(design), effective_adopted_answers_by_entity(design)
+    if not (adoption or binding_signed_design(design)):
         shown = with_stretched_default(design, shown)
-    chosen = default_number(shown)
-    if fixed:
-        chosen = _variant_number_matching_adopted(shown, fixed)
-        if not chosen:
-            adopted_variant = _best_variant_keeping_adopted(design, fixed, pool)
-            chosen = _existing_or_next_variant_number(adopted_variant, shown)
-            shown[chosen - 1 : chosen] = [adopted_variant]
+    if not (chosen := _number_of_variant_keeping(shown, decided, adoption)):
+        shown = [replace(variant, is_default=False) for variant in shown]
+        kept = _best_variant_keeping(design, decided, pool)
+        chosen = _existing_or_next_variant_number(kept, shown)
+        shown[chosen - 1 : chosen] = [kept]
     return shown, chosen
 
 
@@ -210,19 +224,21 @@ def default_number(found: Sequence[Variant]) -> int:
     )
 
 
-def _variant_number_matching_adopted(found: Sequence[Variant], fixed: Proposed) -> int:
-    """Return the number of the first variant that has all adopted answers, or 0 if none has.
+def _number_of_variant_keeping(
+    found: Sequence[Variant], decided: Decided, adoption: Proposed
+) -> int:
+    """Return the number of the first variant that keeps what is decided, or 0 if none does.
 
-    A variant that proposes nothing else is preferred. Variants with a condition do not count.
+    One that proposes nothing beyond the adopted answers is preferred. Variants with a condition do
+    not count.
     """
-    agreeing = []
-    for number, variant in enumerate(found, 1):
-        architecture = proposed_architecture(variant.design)
-        if not variant.condition and all(
-            answers.items() <= architecture.get(entity, {}).items()
-            for entity, answers in fixed.items()
-        ):
-            agreeing.append((architecture != fixed, number))
+    agreeing = (
+        (bool(adoption) and proposed_architecture(variant.design) != adoption, number)
+        for number, variant in enumerate(found, 1)
+        if variant.is_default or (not variant.condition and keeps_decided(variant.design, decided))
+        # Another platform must not win merely because it happens to lack a declined part.
+        if number == default_number(found) or fixes_platform(decided, variant.design) or adoption
+    )
     return min(agreeing, default=(True, 0))[1]
 
 
@@ -236,10 +252,14 @@ def _existing_or_next_variant_number(variant: Variant, found: Sequence[Variant])
     return next(same, len(found) + 1)
 
 
-def _best_variant_keeping_adopted(design: Design, fixed: Proposed, pool: AdvicePool) -> Variant:
-    """Search for the best variant with the adopted answers, when no listed variant has them."""
-    best = search_and_rank_variants(taken(design), pool, for_best=True).variants[0]
-    complete = with_proposed_answers(replace(design, proposed=best.design.proposed), fixed)
+def _best_variant_keeping(design: Design, decided: Decided, pool: AdvicePool) -> Variant:
+    """Search for the best variant with the decided answers, when no listed variant has them."""
+    best = search_and_rank_variants(
+        with_decided_stated(design, decided), pool, for_best=True
+    ).variants[0]
+    complete = with_proposed_answers(
+        replace(design, proposed=best.design.proposed), as_proposals(decided)
+    )
     return Variant(best.pattern, pool.advise(complete))
 
 
@@ -286,7 +306,7 @@ def recommended(design: Design, as_of: str, before: Advice | None = None) -> Adv
     sites miss a requirement.
     """
     design, pool = replace(design, proposed={}), AdvicePool(as_of, _reusable_advices(before))
-    if signed_proposal(with_sites_as_signed(design, pool)) is not None:
+    if with_sites_as_signed(design, pool) is not design or signed_proposal(design) is not None:
         return propose(design, as_of, before).advice
     ranking = search_and_rank_variants(
         without_adopted_or_proposed_answers(design),
@@ -295,7 +315,8 @@ def recommended(design: Design, as_of: str, before: Advice | None = None) -> Adv
     )
     best, *others = ranking.variants
     may_join = pairs_open_to_joining(design) and any(count_shortfalls(best.advice))
-    if may_join or replace(best.design, proposed={}) != design:
+    is_as_decided = keeps_decided(best.design, decided_answers(design))
+    if may_join or not is_as_decided or replace(best.design, proposed={}) != design:
         return _proposal_from_ranking(design, ranking, pool).advice
     best.advice.once(_RANKING, lambda: _Ranked(best.pattern, others, ranking.own, ranking.is_whole))
     _cache_tried_advices(best.advice, pool)

@@ -1,0 +1,141 @@
+"""Takes back what a choice has changed. What the user has typed since then stays."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+
+from facts.design import Design, Entity, Link
+from facts.planned.values import (
+    Owner,
+    planned_values_by_question,
+    with_planned_values_added,
+    without_plan_for_question,
+)
+from facts.question_bank import UNKNOWN, Value, by_id
+from facts.sections.chosen_answers import ADOPTED, PLANNED, POSITION, PRESET, PROPOSED, ChosenAnswer
+from facts.sections.own_words import Reply
+from facts.versions.recorded_choices import (
+    owners_by_address,
+    recorded_text,
+    recorded_value,
+    values_still_set,
+)
+
+
+def without_choice(design: Design, reply_id: str) -> Design:
+    """Return the design without a record, and with the answers that its choice replaced."""
+    reply = design.own_words.replies[reply_id]
+    restored = _with_replaced_values(design, (*reply.changes, *reply.side_changes))
+    return replace(restored, own_words=design.own_words.with_reply(reply_id, Reply()))
+
+
+def without_overtyped_choices(before: Design, edited: Design) -> Design:
+    """Withdraw a choice at each site or workload where an edit has replaced one of its answers.
+
+    The record keeps the replaced answer, by which its decision is known to be open again.
+    """
+    for key, reply in before.own_words.replies.items():
+        if not reply.changes or edited.own_words.replies.get(key) != reply:  # as after a renaming
+            continue
+        overtyped = values_still_set(before, reply).keys() - values_still_set(edited, reply).keys()
+        owners = {(own.entity, own.names) for own in overtyped} & owners_by_address(edited).keys()
+        rest = [
+            own
+            for own in (*reply.changes, *reply.side_changes)
+            if (own.entity, own.names) in owners and own not in overtyped
+        ]
+        if rest:
+            record = replace(
+                reply,
+                changes=tuple(own for own in reply.changes if own not in rest),
+                side_changes=tuple(own for own in reply.side_changes if own not in rest),
+            )
+            words = edited.own_words.with_reply(key, record)
+            edited = replace(_with_replaced_values(edited, rest), own_words=words)
+    return edited
+
+
+def _with_replaced_values(design: Design, answers: Sequence[ChosenAnswer]) -> Design:
+    sites = _with_removed_sites(design.sites, answers)
+    names = {site.name for site in sites}
+    by_owner: dict[tuple[str, ...], list[ChosenAnswer]] = {}
+    for own in answers:
+        question = by_id(own.entity).get(own.question)
+        if question is None or own.kind in (POSITION, PROPOSED):
+            continue
+        if question.kind != "site" or own.replaced in ("", UNKNOWN, *question.words, *names):
+            by_owner.setdefault((own.entity, *own.names), []).append(own)
+    links = {tuple(sorted(link.between)): link for link in design.links}
+    for entity, *ends in by_owner:
+        if entity == "link" and names.issuperset(ends):
+            link = links[*ends] = _restored(design.link(*ends), by_owner[entity, *ends])
+            if not link.answers:
+                del links[*ends]
+    restored = replace(
+        design,
+        answers=_restored(Entity("", design.answers), by_owner.get(("design",), ())).answers,
+        sites=tuple(_restored(own, by_owner.get(("site", own.name), ())) for own in sites),
+        links=tuple(links.values()),
+        workloads=tuple(
+            _restored(own, by_owner.get(("workload", own.name), ())) for own in design.workloads
+        ),
+        proposed={},
+    )
+    return _without_added_sites(restored, answers)
+
+
+def _with_removed_sites(present: Sequence[Entity], answers: Iterable[ChosenAnswer]) -> list[Entity]:
+    sites = [*present]
+    for own in answers:
+        was_removed = (own.entity, own.kind) == ("site", POSITION) and own.replaced.isdecimal()
+        if was_removed and all(site.name not in own.names for site in sites):
+            sites.insert(min(int(own.replaced) - 1, len(sites)), Entity(own.names[0]))
+    return sites
+
+
+def _without_added_sites(design: Design, answers: Iterable[ChosenAnswer]) -> Design:
+    """Remove the sites that a choice has added, unless a workload has come to use them."""
+    unused = {name for own in answers if own.kind == POSITION and own.value for name in own.names}
+    for workload in design.workloads if unused else ():
+        unused.difference_update(workload.answers.values())
+    return replace(
+        design,
+        sites=tuple(site for site in design.sites if site.name not in unused),
+        links=tuple(link for link in design.links if unused.isdisjoint(link.between)),
+    )
+
+
+def _restored(owner: Owner, answers: Iterable[ChosenAnswer]) -> Owner:
+    for own in [own for own in answers if _is_as_chosen(owner, own)]:
+        key, value = own.question, recorded_value(own, own.replaced)
+        question = by_id(own.entity)[key]
+        if own.kind == ADOPTED and isinstance(owner, Entity):
+            owner = replace(owner, adopted=_with_value(owner.adopted, key, value))
+        elif own.kind == PLANNED and value is not None:
+            owner = with_planned_values_added(owner, {key: value})
+        elif key in planned_values_by_question(owner):
+            owner = without_plan_for_question(owner, key)
+        elif value is not None or not question.required:
+            owner = replace(owner, answers=_with_value(owner.answers, key, value))
+        elif question.may_be_unknown and question.kind != "site":  # a record of 1.7
+            owner = replace(owner, answers=_with_value(owner.answers, key, UNKNOWN))
+        if own.kind == PRESET and isinstance(owner, Entity):
+            owner = replace(owner, assumed=_with_value(owner.assumed, key, value))
+    return owner
+
+
+def _is_as_chosen(owner: Entity | Link, answer: ChosenAnswer) -> bool:
+    values = (
+        owner.adopted if answer.kind == ADOPTED and isinstance(owner, Entity) else owner.answers
+    )
+    return (
+        recorded_text(answer.entity, answer.question, values.get(answer.question)) == answer.value
+    )
+
+
+def _with_value(
+    values: Mapping[str, Value], question: str, value: Value | None
+) -> dict[str, Value]:
+    merged = {**values, question: value}
+    return {key: own for key, own in merged.items() if own is not None}

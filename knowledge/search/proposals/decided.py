@@ -1,0 +1,198 @@
+"""The proposals that are decided: signed, held by the record of a decision, or adopted.
+
+Their stored forms are read into one value, which ``variants.py`` applies. Sizes follow the load.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+
+from facts.adoption import SAFEGUARDS, held_answers_not_overridden, holds_after_edit, may_be_adopted
+from facts.design import Design, Entity
+from facts.question_bank import Value, by_id
+from facts.sections.chosen_answers import ChosenAnswer
+from facts.versions.recorded_choices import (
+    Owner,
+    design_agrees_with,
+    owners_by_address,
+    recorded_text,
+    recorded_value,
+)
+from knowledge.estate.blueprint.model import CONTROLLER
+from knowledge.search.proposals.open_points import (
+    STORAGE,
+    TWO_PLACES,
+    Proposed,
+    is_unanswered,
+    proposed_answers_for,
+)
+from knowledge.search.proposals.signed_proposal import (
+    SignedEntity,
+    binding_signed_design,
+    signed_entities,
+)
+from knowledge.search.proposals.taking import taken
+
+Decided = dict[Owner, dict[str, Value | None]]
+"""The decided proposals of each owner. None decides that nothing is proposed for a question."""
+DOING_WITHOUT = {
+    "local_controller": "listed",
+    "offsite.new_store": "none",
+    "existing.witness_device": "yes",
+    "replication_encryption": "no",
+    "deployment": "standalone",
+}
+"""For each part that a design may do without, the answer under which no search adds it."""
+_FURTHER_ARCHITECTURE = (*SAFEGUARDS, "replication_encryption", "wishes.second_copy", "s2d.media")
+_DEFINING = ("product", "instances", "deployment", "standing", "role", "host_release", TWO_PLACES)
+"""Editing one of these makes a site or workload another one than was signed."""
+
+
+def decided_answers(design: Design) -> Decided:
+    """Return what is decided and not answered otherwise since. The later decision wins."""
+    decided = dict(_signed_architecture(design))
+    for _, reply in sorted(design.own_words.replies.items()):
+        for own in reply.held if reply.held and design_agrees_with(design, reply) else ():
+            if own.question in by_id(own.entity):
+                decided.setdefault((own.entity, own.names), {})[own.question] = recorded_value(
+                    own, own.value
+                )
+    found = {}
+    for owner, entity in owners_by_address(design).items():
+        if isinstance(entity, Entity) and (owner in decided or entity.adopted):
+            answers = held_answers_not_overridden(entity, decided.get(owner, {}))
+            adopted = held_answers_not_overridden(entity, entity.adopted)
+            if not adopted.items() <= answers.items():
+                answers = {key: value for key, value in answers.items() if not may_be_adopted(key)}
+            found[owner] = {**answers, **adopted}
+    return {owner: answers for owner, answers in found.items() if answers}
+
+
+def architecture_in(proposed: Mapping[str, Value]) -> dict[str, Value | None]:
+    """Return the proposals that say what is built, as opposed to how large it is."""
+    return {
+        key: value
+        for key, value in proposed.items()
+        if may_be_adopted(key)
+        or key in _FURTHER_ARCHITECTURE
+        or (key, value) == ("adapters_speed", "from-25")
+    }
+
+
+def _signed_architecture(design: Design) -> Iterator[tuple[Owner, dict[str, Value | None]]]:
+    if (signed := binding_signed_design(design)) is None:
+        return
+    optional = [*_parts_open_to_decision(signed, is_before_1_7=not design.signed[-1].proposed)]
+    for own in signed_entities(design, signed):
+        was, now = own.was.answers, {**own.now.answers, **own.proposed}
+        edited = {key for key in (*was, *now) if was.get(key) != now.get(key)}
+        absent = (key for key in optional if key in by_id(own.kind) and is_unanswered(was, key))
+        is_same = edited.isdisjoint(_DEFINING) and _has_same_members_and_overrides(own)
+        answers = {
+            key: value
+            for key, value in (dict.fromkeys(absent) | architecture_in(own.proposed)).items()
+            if is_same or key in SAFEGUARDS
+            if holds_after_edit(key, edited, is_workload=own.kind == "workload")
+        }
+        yield (own.kind, (own.now.name,) if own.now.name else ()), answers
+
+
+def _has_same_members_and_overrides(own: SignedEntity) -> bool:
+    was, now = (
+        (
+            len(entity.machines),
+            [
+                (one.decision, one.option)
+                for one in entity.overrides
+                if own.kind == "workload" or one.decision in ("platform", "host_storage")
+            ],
+        )
+        for entity in (own.was, own.now)
+    )
+    return was == now
+
+
+def _parts_open_to_decision(signed: Design, *, is_before_1_7: bool) -> Iterator[str]:
+    """Yield the parts that a signed design had a use for, so that their absence was signed too."""
+    yield from ("deployment", "offsite.new_store")
+    if any(own.answers.get("product") == CONTROLLER for own in signed.workloads):
+        yield "local_controller"
+    if any(signed.workloads_copied_to(site.name) for site in signed.sites):
+        yield "replication_encryption"
+    if is_before_1_7:  # since then, a design has this device wherever it needs one
+        yield "existing.witness_device"
+
+
+def proposals_of(design: Design, owner: Owner) -> Mapping[str, Value]:
+    """Return what is proposed for the design itself, a site or a workload."""
+    return proposed_answers_for(design, owner[0], "".join(owner[1]))
+
+
+def keeps_decided(design: Design, decided: Decided) -> bool:
+    """Tell whether the proposals of a design are as decided."""
+    return all(
+        proposals_of(design, owner).get(key) == value
+        for owner, answers in decided.items()
+        for key, value in answers.items()
+    )
+
+
+def fixes_platform(decided: Decided, design: Design) -> bool:
+    """Tell whether all storage that a design proposes is decided."""
+    return all(
+        key in decided.get(("site", (site.name,)), ())
+        for site in design.sites
+        for key in proposed_answers_for(design, "site", site.name)
+        if key.startswith(STORAGE)
+    )
+
+
+def as_proposals(decided: Decided) -> Proposed:
+    """Return the decided values in the form of ``Design.proposed``."""
+    return {
+        f"{kind}:{''.join(names)}": {
+            key: value for key, value in answers.items() if value is not None
+        }
+        for (kind, names), answers in decided.items()
+    }
+
+
+def with_decided_stated(design: Design, decided: Decided) -> Design:
+    """Return the design in which a search can only complete what is decided."""
+    stated: Decided = {
+        owner: {
+            key: DOING_WITHOUT.get(key) if value is None else value
+            for key, value in answers.items()
+        }
+        for owner, answers in decided.items()
+    }
+    return taken(replace(design, proposed=as_proposals(stated)))
+
+
+def as_held_answers(decided: Decided) -> tuple[ChosenAnswer, ...]:
+    """Return decided proposals as a record holds them."""
+    return tuple(
+        ChosenAnswer(*owner, key, recorded_text(owner[0], key, value))
+        for owner, answers in decided.items()
+        for key, value in sorted(answers.items())
+    )
+
+
+def released_for_variant(variant: Design, as_of: str) -> Design:
+    """Return the design of a variant, in which nothing stays decided that it contradicts."""
+
+    def agrees(held: ChosenAnswer) -> bool:
+        proposed = proposals_of(variant, (held.entity, held.names))
+        return proposed.get(held.question) == recorded_value(held, held.value)
+
+    variant = replace(variant, own_words=variant.own_words.holding_only(agrees))
+    bound = with_signature_released(variant, "")
+    is_as_signed = keeps_decided(bound, decided_answers(replace(bound, proposed={})))
+    return bound if is_as_signed else with_signature_released(variant, as_of)
+
+
+def with_signature_released(design: Design, date: str) -> Design:
+    """Return the design with its last signature released on a date; with none, it binds again."""
+    last = (replace(signature, released=date) for signature in design.signed[-1:])
+    return replace(design, signed=(*design.signed[:-1], *last))
