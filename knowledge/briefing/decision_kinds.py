@@ -83,14 +83,16 @@ class Choice:
     states_facts: bool = False
     narrowed_sites: tuple[str, ...] = ()
     """The sites that survive only the loss of one building after its ``changes``."""
-    reopened_sites: tuple[str, ...] = ()
-    """The sites whose adopted architecture relied on a part that its ``changes`` remove."""
     reason: Recommendation | None = None
     """Why a choice of a trade is recommended."""
     needed_for: Row | None = None
     """The requirement that the option which we usually recommend would miss."""
     is_acceptable: bool = False
     """Whether we have no objection to the choice, even where we recommend another."""
+    withdraws: str = ""
+    """The id of the record whose choice is taken back first."""
+    raised: Decision | None = None
+    """The decision as the design raises it after that."""
 
     @property
     def changed_answers(self) -> dict[Point, Value | None]:
@@ -156,7 +158,7 @@ class Conditional(Decision):
 
 @dataclass(frozen=True)
 class Trade(Decision):
-    """A trade of cost against risk. With only one choice, it is the record of a past decision."""
+    """A trade of cost against risk. With one choice, it is any decision whose cause has gone."""
 
     choices: tuple[Choice, ...]
 

@@ -59,6 +59,7 @@ class TradeEntry:
     unless: Sequence[Recommendation] = ()
     acceptable: Sequence[str] = ()
     if_stated: AnswerTexts = field(default_factory=dict)
+    holds: Sequence[str] = ()
     settles: Sequence[str] = ()
     kept_by: str = ACCEPTED
 
@@ -115,6 +116,8 @@ def _parse_trade(recommend: Sequence[str], **fields: Any) -> TradeEntry:
     _require_known("choice", entry.acceptable, entry.choices)
     _require_known("record", (own.record for own in entry.recommendations), guidance())
     _require_known("answer", [entry.kept_by], ANSWERS)
+    ids = {own.id for own in all_questions()}
+    _require_known("question", entry.holds, ids | {own.partition(".")[0] for own in ids})
     for answers in (*entry.choices.values(), entry.if_stated):
         _validate_answers(answers)
     return entry

@@ -6,6 +6,7 @@
 # unless      other recommendations, by `Circumstance` (choices.py); the first that applies counts
 # acceptable  choices that are never against our advice, because they protect as well or better
 # if_stated   further answers of the second choice, each only where the user has stated another value
+# holds       the questions, or groups of them, whose proposals stay as they are once a choice is kept
 # settles     other risks that the same decision is about
 # kept_by     the answer of release 1.6 that meant the first choice (default: accepted)
 - topic: nothing-is-backed-up
@@ -25,21 +26,25 @@
   acceptable: [allow-restart]
   if_stated: {disaster.outage: 10 min}
 - topic: site-loss
+  holds: [offsite.new_store]
   choices: {keep-local: {offsite.backup: "no", offsite.new_store: null}, copy-backup: {offsite.new_store: second-site}}
   recommend: [copy-backup, restore-needs-an-off-site-backup]
   unless: {test-systems: [keep-local, test-systems-need-no-safeguards]}
   acceptable: [copy-backup]
   if_stated: {offsite.backup: "yes"}
 - topic: single-switch
+  holds: [switches]
   choices: {one-path: {switches: "1"}, two-paths: {}}
   recommend: [two-paths, networks-without-single-point-of-failure]
   unless: {tiny-site: [one-path, tiny-site-takes-an-ordinary-switch]}
   acceptable: [two-paths]
 - topic: single-isolation
+  holds: [local_controller]
   choices: {use-the-line: {}, local-controller: {local_controller: add}}
   recommend: [use-the-line, protection-follows-the-requirements]
   acceptable: [local-controller]
 - topic: single-domain-controller
+  holds: [deployment]
   choices: {one-controller: {instances: "1"}, two-controllers: {deployment: multi-master, instances: "2"}}
   recommend: [two-controllers, dc-several-controllers]
   unless:
@@ -49,17 +54,20 @@
   settles: [lone-controller-replicated]
   kept_by: declined
 - topic: all-controllers-inside
+  holds: [local_controller]
   choices: {inside: {local_controller: listed}, small-server: {local_controller: server}, owned: {local_controller: outside}, second-site: {}}
   recommend: [small-server, controller-outside-the-platform]
   unless: {test-systems: [inside, test-systems-need-no-safeguards]}
   acceptable: [small-server, owned, second-site]
   kept_by: declined
 - topic: exchange-without-dag
+  holds: [deployment]
   choices: {no-dag: {}, dag: {deployment: dag}}
   recommend: [no-dag, protection-follows-the-requirements]
   acceptable: [dag]
   if_stated: {instances: "2"}
 - topic: combined-clustering
+  holds: [deployment]
   choices:
     two-layers: {wishes.guest_layer: guest-cluster}
     hosts-only: {deployment: standalone, wishes.guest_layer: nothing, wishes.guest_storage: null, instances: null}
@@ -73,21 +81,25 @@
   recommend: [one-vendor, processors-of-one-maker]
   kept_by: declined
 - topic: recovery-site-of-one-host
+  holds: [host_count, shared_storage]
   choices: {one-host: {}, two-hosts: {wishes.platform: host-cluster, host_count: "2", spare_hosts: "1"}}
   recommend: [one-host, recovery-site-is-sized-for-its-role]
   unless: {large-recovery-site: [two-hosts, recovery-site-is-sized-for-its-role]}
   acceptable: [two-hosts]
 - topic: small-pool
+  holds: [host_count, shared_storage]
   choices: {one-spare: {}, two-spares: {spare_hosts: "2"}, two-hosts: {host_count: "2", shared_storage.s2d: "yes"}}
   recommend: [one-spare, s2d-starts-with-three-hosts]
   acceptable: [two-spares]
   if_stated: {host_count: "4"}
   kept_by: declined
 - topic: basic-group
+  holds: [deployment, instances, wishes.second_copy]
   choices: {standard: {}, enterprise: {sql_edition: enterprise}}
   recommend: [standard, protection-follows-the-requirements]
   acceptable: [enterprise]
 - topic: replication-in-the-clear
+  holds: [replication_encryption]
   choices: {unencrypted: {replication_encryption: "no"}, encrypt: {replication_encryption: "yes"}}
   recommend: [encrypt, certificates-recommended-for-replication]
   if_stated: {wishes.replica_authentication: certificate}

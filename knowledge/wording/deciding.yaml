@@ -59,6 +59,13 @@ stops-others: {en: "Losing {site} can also stop {whom} elsewhere.", ja: "{site}�
 stops-others.providers: {en: "Losing {site} can also stop {whom} elsewhere, through the dependency on {providers}.", ja: "{site}が被災すると、{providers}に依存する他サイトの{whom}も停止するおそれがある。"}
 effect.adds: {en: "This adds {what}.", ja: "{what}が増える。"}
 effect.saves: {en: "This saves {what}.", ja: "{what}が減る。"}
+effect.exchanges: {en: "Other models are ordered: {what}.", ja: "仕様が変わる調達品: {what}。"}
+effect.exchanged.server: {en: "servers with {cores} cores and {gb} GB", ja: "サーバー ({cores} コア、{gb} GB)"}
+effect.exchanged.drive: {en: "{count} drives of {gb} GB", ja: "ドライブ ({gb} GB × {count} 台)"}
+effect.exchanged.other: {en: "{name}", ja: "{name}"}
+effect.platform: {en: "{site} then uses {what}.", ja: "{site}は{what}の構成に変わる。"}
+cleared: {en: not specified, ja: 未指定}
+recorded: {en: "These answers are recorded. {answers}.", ja: "次の回答を記録する。{answers}。"}
 effect.other-order: {en: "Only details of the order list change.", ja: "調達品は、細部だけが変わる。"}
 effect.same-order: {en: "The order list stays the same.", ja: "調達品は変わらない。"}
 effect.recovery: {en: "{incident}: {way} ({whom}).", ja: "{incident}、{whom}は「{way}」となる。"}

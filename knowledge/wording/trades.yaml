@@ -1,5 +1,5 @@
 # The subject of each customer decision by its topic, and the name of each choice, as plain text.
-# `.note` describes the design as it stands. What another choice does is assessed, apart from its `.drawback`.
+# `.note` is the consequence of a choice in words, wherever its effect is not assessed. A `.drawback` is always told.
 refused: {en: What cannot be built as stated, ja: 指定どおりに構成できない箇所の見直し}
 refused.accept: {en: "Leave it as stated.", ja: "指定を変更しない。"}
 refused.accept.note: {en: "The design stays unmet.", ja: "判定は未達のままである。"}
@@ -18,15 +18,18 @@ confirmed: {en: "It is confirmed that {fact}.", ja: "{fact}ことは、確認済
 back-up: {en: "Back up the VMs from the hosts.", ja: "ホスト側から仮想マシンをバックアップする。"}
 
 nothing-is-backed-up: {en: Backup, ja: バックアップの要否}
+nothing-is-backed-up.back-up.note: {en: "It needs a backup product and a repository.", ja: "バックアップ製品と保存先が必要である。"}
 nothing-is-backed-up.no-backup: {en: "No backup.", ja: "バックアップを取得しない。"}
 nothing-is-backed-up.no-backup.note: {en: "Destroyed data is lost for good.", ja: "破損したデータは復元できない。"}
 checkpoints-are-no-backup: {en: Backup, ja: バックアップの方法}
+checkpoints-are-no-backup.back-up.note: {en: "It needs a backup product and a repository.", ja: "バックアップ製品と保存先が必要である。"}
 checkpoints-are-no-backup.checkpoints: {en: "Checkpoints only.", ja: "チェックポイントだけとする。"}
 checkpoints-are-no-backup.checkpoints.note: {en: "They are lost together with the disks.", ja: "ディスクを失うと、チェックポイントも失われる。"}
 limit-under-restart: {en: Tolerated outage, ja: RTO の見直し}
 limit-under-restart.keep-limit: {en: "Keep the limit.", ja: "目標値を維持する。"}
 limit-under-restart.keep-limit.note: {en: "A restart can just exceed it, so the design adds redundancy inside the guests.", ja: "再起動では目標値を超えるおそれがあるため、ゲスト OS 側で冗長化する。"}
 limit-under-restart.allow-restart: {en: "Allow 10 minutes.", ja: "10 分まで許容する。"}
+limit-under-restart.allow-restart.note: {en: "A restart then suffices, without redundancy inside the guests.", ja: "再起動で目標値を満たすため、ゲスト OS 側の冗長化は不要になる。"}
 site-loss: {en: Loss of the site, ja: サイトの被災への備え}
 site-loss.keep-local: {en: "No off-site backup.", ja: "遠隔地バックアップは保管しない。"}
 site-loss.keep-local.note: {en: "Unless one is arranged separately, all data of {whom} would be lost for good with the site.", ja: "別途用意しない限り、サイトが被災すると{whom}の全データを失い、復元できない。"}
@@ -42,50 +45,63 @@ single-switch: {en: Network paths, ja: ネットワーク経路の冗長化}
 single-switch.one-path: {en: "A single path.", ja: "経路は 1 つとする。"}
 single-switch.one-path.note: {en: "One failed switch can stop {whom}.", ja: "スイッチ 1 台の障害で、{whom}が停止するおそれがある。"}
 single-switch.two-paths: {en: "Two paths over two switches.", ja: "2 台のスイッチで経路を二重化する。"}
+single-switch.two-paths.note: {en: "The VMs stay connected when one switch fails.", ja: "スイッチ 1 台が故障しても、通信を継続できる。"}
 single-isolation: {en: Failure of the line, ja: 回線断への備え}
 single-isolation.use-the-line: {en: "Sign in over the line.", ja: "認証は回線経由とする。"}
 single-isolation.use-the-line.note: {en: "Its failure can stop {whom}.", ja: "回線断の間は、{whom}が停止するおそれがある。"}
 single-isolation.local-controller: {en: "A domain controller at the site.", ja: "サイト内にドメイン コントローラーを置く。"}
+single-isolation.local-controller.note: {en: "With one more VM, people can sign in while the WAN link is down.", ja: "仮想マシンを 1 台追加することで、回線断の間も認証できる。"}
 single-domain-controller: {en: Number of domain controllers, ja: ドメイン コントローラーの台数}
 single-domain-controller.one-controller: {en: "One domain controller.", ja: "1 台とする。"}
 single-domain-controller.one-controller.note: {en: "Its failure stops sign-in.", ja: "この 1 台が故障すると、認証が停止する。"}
 single-domain-controller.two-controllers: {en: "Two domain controllers.", ja: "2 台とする。"}
+single-domain-controller.two-controllers.note: {en: "Sign-in continues when one of them fails.", ja: "1 台が故障しても、認証を継続できる。"}
 all-controllers-inside: {en: A domain controller outside the cluster, ja: クラスター外のドメイン コントローラー}
 all-controllers-inside.inside: {en: "Do without.", ja: "クラスター外には置かない。"}
 all-controllers-inside.inside.note: {en: "Nobody can sign in while the cluster is down.", ja: "クラスターの停止中は認証できない。"}
 all-controllers-inside.small-server: {en: "One on a new small server.", ja: "小型サーバーを購入して 1 台置く。"}
+all-controllers-inside.small-server.note: {en: "It needs its own Windows Server licence.", ja: "専用の Windows Server ライセンスが必要である。"}
 all-controllers-inside.second-site: {en: "One more as a VM at the other site.", ja: "別のサイトに仮想マシンとして 1 台追加する。"}
+all-controllers-inside.second-site.note: {en: "It needs no server of its own.", ja: "専用のサーバーは不要である。"}
 all-controllers-inside.owned: {en: "Use one that already runs there.", ja: "サイト内で稼働中のものを使用する。"}
+all-controllers-inside.owned.note: {en: "No server is ordered for it.", ja: "サーバーの購入は不要である。"}
 exchange-without-dag: {en: Mail servers, ja: メール サーバーの冗長化}
 exchange-without-dag.no-dag: {en: "No database availability group.", ja: "データベース可用性グループは構成しない。"}
 exchange-without-dag.no-dag.note: {en: "Mail stops during updates and restarts.", ja: "更新や再起動の間、メールが停止する。"}
 exchange-without-dag.dag: {en: "A database availability group (DAG).", ja: "データベース可用性グループ (DAG) を構成する。"}
+exchange-without-dag.dag.note: {en: "With a second Exchange server and its licence, mail continues during updates.", ja: "2 台目の Exchange サーバーとライセンスが必要になるが、更新中もメールを使用できる。"}
 combined-clustering: {en: A cluster on a cluster, ja: クラスターの二層化}
 combined-clustering.two-layers: {en: "Keep two layers of clusters.", ja: "ゲスト クラスターとホスト クラスターを併用する。"}
 combined-clustering.two-layers.note: {en: "Failover is faster, and operation is more complex.", ja: "切り替えが速くなる一方、運用は複雑になる。"}
 combined-clustering.hosts-only: {en: "The host cluster alone.", ja: "ホスト クラスターだけとする。"}
+combined-clustering.hosts-only.note: {en: "After a host failure the VM restarts, which takes some minutes.", ja: "ホストの障害時は仮想マシンが再起動し、数分間停止する。"}
 processors-of-two-makers: {en: Processors of the hosts, ja: ホストのプロセッサ}
 processors-of-two-makers.two-vendors: {en: "Intel and AMD together.", ja: "Intel と AMD を混在させる。"}
 processors-of-two-makers.two-vendors.note: {en: "A VM has to be shut down to move between them.", ja: "両者の間で移動するには、仮想マシンの停止が必要である。"}
 processors-of-two-makers.one-vendor: {en: "One kind of processor.", ja: "プロセッサを統一する。"}
+processors-of-two-makers.one-vendor.note: {en: "Running VMs can then move between all hosts.", ja: "稼働中の仮想マシンを、どのホストにも移動できる。"}
 recovery-site-of-one-host: {en: Hosts at the recovery site, ja: 復旧先のホストの台数}
 recovery-site-of-one-host.one-host: {en: "One host.", ja: "1 台とする。"}
 recovery-site-of-one-host.one-host.note: {en: "A host failure after a disaster stops its VMs.", ja: "被災後にこのホストが故障すると、仮想マシンは停止する。"}
 recovery-site-of-one-host.two-hosts: {en: "A cluster of two.", ja: "2 台のクラスターとする。"}
+recovery-site-of-one-host.two-hosts.note: {en: "It needs a second host and shared storage, so that VMs can restart after a host failure there.", ja: "2 台目のホストと共有ストレージが必要になるが、ホストの障害時に仮想マシンを再起動できる。"}
 small-pool: {en: Spare hosts, ja: 予備のホストの台数}
 small-pool.one-spare: {en: "Three hosts.", ja: "ホストは 3 台とする。"}
 small-pool.one-spare.note: {en: "A host failure during maintenance stops the cluster.", ja: "保守中にもう 1 台が故障すると、クラスターは停止する。"}
 small-pool.two-spares: {en: "At least four hosts, two of them spare (N+2).", ja: "ホストを 4 台以上とし、2 台分を予備とする (N+2)。"}
+small-pool.two-spares.note: {en: "With at least one more host, the cluster survives a failure during maintenance.", ja: "ホストの追加が必要になるが、保守中にもう 1 台が故障しても稼働を継続できる。"}
 small-pool.two-hosts: {en: "Two hosts and a witness.", ja: "ホスト 2 台とクォーラム監視で構成する。"}
 small-pool.two-hosts.drawback: {en: "While one host is down, all VMs and their data depend on the other.", ja: "1 台の停止中は、すべての仮想マシンとデータが残る 1 台に依存する。"}
 basic-group: {en: Edition of SQL Server, ja: SQL Server のエディション}
 basic-group.standard: {en: "Standard.", ja: "Standard とする。"}
 basic-group.standard.note: {en: "It allows one database per availability group, so each database fails over by itself.", ja: "可用性グループには 1 つのデータベースしか入らないため、データベースごとに切り替わる。"}
 basic-group.enterprise: {en: "Enterprise, so that several databases can fail over together.", ja: "複数のデータベースをまとめて切り替えられるよう、Enterprise とする。"}
+basic-group.enterprise.note: {en: "Its licences cost considerably more.", ja: "ライセンス費用は大幅に増える。"}
 replication-in-the-clear: {en: Encryption of the replication, ja: 複製の通信の暗号化}
 replication-in-the-clear.unencrypted: {en: "Leave it unencrypted.", ja: "暗号化しない。"}
 replication-in-the-clear.unencrypted.note: {en: "Whoever can read the line can read the disks' changes.", ja: "回線を傍受されると、ディスクの更新内容を読み取られる。"}
 replication-in-the-clear.encrypt: {en: "Encrypt it with certificates.", ja: "証明書で暗号化する。"}
+replication-in-the-clear.encrypt.note: {en: "Each host needs a certificate.", ja: "ホストごとに証明書が必要である。"}
 
 # Why a choice is recommended, by topic or by the circumstance of an exception. The record's source follows the sentence.
 why.nothing-is-backed-up: {en: "A cluster or a replica cannot bring back deleted or encrypted data.", ja: "削除や暗号化の被害を受けたデータは、クラスターやレプリカでは復元できない。"}

@@ -48,6 +48,8 @@ class Offer:
     result: Callable[[], Design | Advice]
     form: Callable[[], Callable[[Design], Design | None]] | None = None
     then: Callable[[], None] | None = None
+    note: str = ""
+    """What the table does not show, such as the facts that are recorded; in Markdown."""
 
 
 @dataclass
@@ -98,6 +100,8 @@ def _show_dialog_content() -> None:
         st.markdown(
             f"**{pending.offer.what}** {in_small_letters(ui_text('screens.offer.unchanged-yet'))}"
         )
+        if pending.offer.note:
+            st.markdown(pending.offer.note)
         with st.spinner(ui_text("screens.offer.working")):
             preview = pending.preview or _build_and_store_preview(pending)
         if preview.losses:

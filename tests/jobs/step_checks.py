@@ -8,10 +8,13 @@ from documents.chapters.changes import is_approved
 from documents.writing.context import Context
 from facts.design_file import parse, write
 from knowledge.briefing.answers.choosing import design_with_choice, effect_of_choice
+from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import numbered_decisions, unmatched_replies
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.choices.locality import stated_design
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.risks import risks_of
+from knowledge.search.comparison.signing import signed
 from knowledge.search.proposals.variants import proposal_of, recommended
 from knowledge.text.briefing.change_preview import preview_lines_by_section_title
 from knowledge.text.briefing.risks import remaining_risk_titles
@@ -137,3 +140,24 @@ def assert_choice_acts(advice, numbered, choice):
         assert_same_result(effect.after, after, f"compared with its effect, {name}")
     made = {own.id for own in numbered_decisions(after) if own.is_made}
     assert numbered.id in made, f"{name} is not recorded"
+
+
+def answers_of(design):
+    owners = (*design.sites, *design.workloads, *design.links)
+    return design.answers, [(own.name, own.answers, own.today) for own in owners if own.answers]
+
+
+def assert_way_back(advice, numbered, choice, *, signs=False):
+    """Options and advice outlast a choice, and choosing back restores answers and result."""
+    design, name = design_with_choice(advice, numbered, choice), f"{numbered.id} {choice.id}"
+    if signs:
+        design = signed(fresh_advice(design, advice), "9.0", advice.as_of)
+    after = fresh_advice(parse(write(design)).design, advice)
+    made = next(own for own in numbered_decisions(after) if own.id == numbered.id)
+    was, now = options_of(advice, numbered), options_of(after, made)
+    assert {own.id for own in was} == {own.id for own in now}, f"{name} changes the options"
+    assert now[0].id != choice.id or choice.is_recommended, f"{name} becomes our advice"
+    first = next(own for own in now if own.id == numbered.decision.current)
+    back = design_with_choice(after, made, first)
+    assert answers_of(back) == answers_of(stated_design(advice)), f"{name} leaves answers behind"
+    assert_same_result(advice, fresh_advice(back, after), f"choosing back from {name}")

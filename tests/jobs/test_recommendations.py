@@ -31,7 +31,7 @@ SIZE = "processors: 2, memory: 8, disk_gb: 100"
 APP = f"product: other, {SIZE}"
 CONTROLLER = f"product: ad-domain-controller, {SIZE}"
 FCI = f"product: sql-server, deployment: fci, instances: 2, guest_storage: {{iscsi: yes}}, {SIZE}"
-ARRAY = "shared_storage: {iscsi: yes}"
+ARRAY = "shared_storage: {iscsi: yes}, wishes: {platform: host-cluster}"
 LAYERS, RECOVERY = "combined-clustering", "recovery-site-of-one-host"
 
 

@@ -5,19 +5,42 @@ from __future__ import annotations
 from dataclasses import replace
 
 from facts.design import Design
+from facts.question_bank import by_id
 from facts.sections.own_words import ACCEPTED, DECLINED, Reply, shorten_to_reply_subject
-from facts.versions.recorded_choices import answers_set_since
+from facts.versions.recorded_choices import (
+    Owner,
+    owners_by_address,
+    with_recorded_changes,
+)
 from knowledge.advice import Advice
+from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
+from knowledge.briefing.choices.declared_changes import is_stated
+from knowledge.briefing.choices.locality import (
+    PENDING,
+    advice_before_choice,
+    holding,
+    replaced_proposals,
+    stated_design,
+)
 from knowledge.briefing.choices.named_choices import choices_of, unlisted_choices
 from knowledge.briefing.choices.outcomes import ChoiceEffect, advice_after_choice, effect_between
-from knowledge.briefing.decision_kinds import Choice, Trade
+from knowledge.briefing.decision_kinds import ACCEPT, Choice, Decision, Trade
 from knowledge.briefing.decisions import decisions_besides_misses
 from knowledge.briefing.miss_decisions import decisions_on_refusals_and_misses
-from knowledge.estate.assessment.answered_conditions import DENY, KEEP_DENIED
+from knowledge.estate.assessment.answered_conditions import ASSUME, DENY, KEEP_DENIED
 from knowledge.search.candidate_methods import TRIAL_SITE
-from knowledge.search.proposals.variants import adopted, advice_on_stated_sites, recommended
+from knowledge.search.changes import Point
+from knowledge.search.proposals.decided import (
+    DOING_WITHOUT,
+    Decided,
+    architecture_in,
+    as_held_answers,
+    proposals_of,
+)
+from knowledge.search.proposals.variants import recommended
 from knowledge.search.trials import is_small_design
+from knowledge.tables.choices import trades_by_topic
 
 _MAX_WITH_EFFECTS = 6
 """Each effect takes a proposal of its own, so only the first open decisions show theirs."""
@@ -35,7 +58,7 @@ def find_choice(
         )
     if choice_id != numbered.decision.current:
         numbered = numbered.asked_for()
-    choices = {own.id: own for own in choices_of(advice, numbered.decision)}
+    choices = {own.id: own for own in options_of(advice, numbered)}
     if choice_id not in choices:
         for unlisted in unlisted_choices(advice, numbered.decision):
             if unlisted.id == choice_id:
@@ -66,36 +89,95 @@ def design_with_choice(
     new_site: str = TRIAL_SITE,
 ) -> Design:
     """Return the design after a choice, with its record. ``subject`` names it if it lapses."""
-    after = advice_after_choice(advice, choice, new_site)
-    design = replace(advice_on_stated_sites(after).design, proposed={})
-    if choice.id == DENY and not (choice.changes or choice.is_current):
-        # With a miss that no proposal can remove, the search would drop protection that is needed.
-        design = adopted(after.design)
-    reply = record_of_choice(numbered, choice, subject)
-    if not choice.is_current:
-        decision = numbered.decision
-        reply = replace(
-            reply,
-            topic=decision.topic,
-            sites=decision.sites,
-            workloads=decision.workloads,
-            changes=tuple(answers_set_since(advice.design, after.design)),
+    if choice.is_current:
+        words = advice.design.own_words.with_reply(
+            numbered.id, record_of_keeping(advice, numbered, choice, subject)
         )
-    return replace(design, own_words=advice.design.own_words.with_reply(numbered.id, reply))
+        return replace(stated_design(advice), own_words=words)
+    before = advice_before_choice(advice, choice.withdraws) if choice.withdraws else advice
+    after, decision = (
+        advice_after_choice(advice, choice, new_site),
+        choice.raised or numbered.decision,
+    )
+    design, reply_id = stated_design(after), numbered.id
+    if choice.id == DENY and not choice.changes:
+        # With a miss that no proposal can remove, the search would drop protection that is needed.
+        design = holding(
+            design,
+            {
+                own: architecture_in(proposals_of(after.design, own))
+                for own in owners_by_address(design)
+            },
+        )
+    if choice.withdraws and choice.id in (decision.current, ACCEPT, ASSUME):
+        reply = _record_of_kept_option(after, decision, _plain_record(numbered, choice, subject))
+        if choice.raised and not isinstance(decision, Trade):  # a renaming may have changed it
+            reply_id = decision.id
+    else:
+        reply = with_recorded_changes(
+            _about(decision, _plain_record(numbered, choice, subject)),
+            stated_design(before),
+            design,
+        )
+        proposals = replaced_proposals(before, after)
+        reply = replace(
+            reply, side_changes=(*reply.side_changes, *proposals), replaced_choice=decision.current
+        )
+    held = design.own_words.replies.get(PENDING, Reply()).held
+    reply = replace(reply, held=tuple(dict.fromkeys((*held, *reply.held))))
+    return replace(
+        design, own_words=design.own_words.with_reply(PENDING, Reply()).with_reply(reply_id, reply)
+    )
 
 
-def record_of_choice(numbered: NumberedDecision, choice: Choice, subject: str) -> Reply:
-    """Return the record of a choice without its changes. The remark stays."""
-    if choice.is_current and numbered.reply.choice == choice.id:
+def record_of_keeping(
+    advice: Advice, numbered: NumberedDecision, choice: Choice, subject: str
+) -> Reply:
+    """Return the record of keeping the design as it stands. The remark stays."""
+    if numbered.reply.choice == choice.id:
         return numbered.reply
     if choice.id == KEEP_DENIED:  # the denial goes on holding for its sites
-        return replace(numbered.reply, choice=choice.id, changes=())
+        return replace(numbered.reply, choice=choice.id, changes=(), side_changes=(), held=())
+    return _record_of_kept_option(
+        advice, numbered.decision, _plain_record(numbered, choice, subject)
+    )
+
+
+def _plain_record(numbered: NumberedDecision, choice: Choice, subject: str) -> Reply:
     return Reply(
         answer=ACCEPTED if choice.is_recommended else DECLINED,
         remark=numbered.reply.remark,
         subject=shorten_to_reply_subject(subject),
         choice=choice.id,
     )
+
+
+def _about(decision: Decision, reply: Reply) -> Reply:
+    return replace(reply, topic=decision.topic, sites=decision.sites, workloads=decision.workloads)
+
+
+def _record_of_kept_option(advice: Advice, decision: Decision, reply: Reply) -> Reply:
+    """Add the proposals that make up a kept option of a trade, so that no new default moves it."""
+    entry = trades_by_topic().get(decision.topic)
+    if entry is None or reply.choice not in entry.choices:
+        return reply
+    owners: list[Owner] = [("design", ())]
+    owners += (("site", (name,)) for name in decision.sites)
+    owners += (("workload", (name,)) for name in decision.workloads)
+    held: Decided = {}
+    for owner in owners:
+        absent = (
+            key
+            for key in entry.holds
+            if key in DOING_WITHOUT and key in by_id(owner[0])
+            if not is_stated(advice, Point(*owner, key))
+        )
+        held[owner] = dict.fromkeys(absent) | {
+            key: value
+            for key, value in proposals_of(advice.design, owner).items()
+            if key in entry.holds or key.partition(".")[0] in entry.holds
+        }
+    return replace(_about(decision, reply), held=as_held_answers(held))
 
 
 def choices_as_proposed(advice: Advice) -> list[tuple[NumberedDecision, Choice]]:

@@ -25,7 +25,7 @@ from knowledge.search.methods.designs import chosen_method, is_method_chosen_by_
 from knowledge.tables.choices import trades_by_topic
 
 _NO_REPLY = Reply()
-_CURED = ("refused", "missed")
+CURED_TOPICS = ("refused", "missed")
 _CONDITIONS = tuple(
     condition_topic(proviso) for proviso in Proviso if proviso is not Proviso.PLANNED
 )
@@ -97,7 +97,7 @@ def open_decisions(advice: Advice) -> list[NumberedDecision]:
 
 def has_reply_on_miss(advice: Advice) -> bool:
     """Tell whether any reply is about a miss or a refusal."""
-    return any(topic_of_id(key) in _CURED for key in advice.design.own_words.replies)
+    return any(topic_of_id(key) in CURED_TOPICS for key in advice.design.own_words.replies)
 
 
 def decisions_by_reply_id(advice: Advice, raised: Iterable[Decision]) -> dict[str, Decision]:
@@ -108,8 +108,12 @@ def decisions_by_reply_id(advice: Advice, raised: Iterable[Decision]) -> dict[st
         is_answered_whole = isinstance(part.whole, Trade) and part.whole.id in replies
         decision = part.whole if part.whole and is_answered_whole else part
         found[_reply_id(advice, decision)] = decision
+    asked_anew = {
+        site for own in found.values() if own.topic == Proviso.RESTORE_HOSTS for site in own.sites
+    }
     for key, reply in sorted(replies.items()):
-        if key not in found and _outlives_its_cause(advice, reply):
+        is_on_other_figure = reply.topic == Proviso.RESTORE_HOSTS and asked_anew & {*reply.sites}
+        if key not in found and not is_on_other_figure and _outlives_its_cause(advice, reply):
             found[key] = _recorded_decision(advice, reply)
     for decision in decisions_on_single_points(advice):
         if decision.id in replies:
@@ -121,7 +125,7 @@ def _number_decisions_with_replies(advice: Advice) -> Iterator[NumberedDecision]
     """Number the decisions by their topics, so that one keeps its place when it is made."""
     replies = advice.design.own_words.replies
     found = decisions_by_reply_id(advice, customer_decisions_for(advice))
-    topics = (*_CURED, "unanswered", *_CONDITIONS, *trades_by_topic())
+    topics = (*CURED_TOPICS, "unanswered", *_CONDITIONS, *trades_by_topic())
     places = {topic: place for place, topic in enumerate(topics)}
     ids = sorted(found, key=lambda key: places.get(found[key].topic, len(places)))
     for number, key in enumerate(ids, 1):
@@ -143,7 +147,7 @@ def decisions_on_single_points(advice: Advice) -> Iterator[Trade]:
 
 
 def _reply_id(advice: Advice, decision: Decision) -> str:
-    """Return the id of a decision. A trade that a choice has turned round keeps its earlier id."""
+    """Return the id of a decision. A trade that was decided keeps the id of its record."""
     if isinstance(decision, Conditional):
         return decision.reply_id or decision.id
     turned = (
@@ -165,9 +169,9 @@ def _outlives_its_cause(advice: Advice, reply: Reply) -> bool:
             else reply.choice == DENY and reply.topic in ON_PARTS
         )
     elif entry := trades_by_topic().get(reply.topic):
-        is_complete = reply.choice in entry.choices and bool(reply.changes)
+        is_complete = reply.choice in entry.choices and reply.has_changed_design
     else:
-        is_complete = reply.topic in _CURED and bool(reply.choice)
+        is_complete = reply.topic in CURED_TOPICS and bool(reply.choice)
     return is_complete and design_agrees_with(advice.design, reply)
 
 

@@ -81,17 +81,15 @@ def _choices_on_condition(advice: Advice, decision: kinds.Conditional) -> list[C
         asks += (point for point in points if answer_at(advice, point).status != NOT_ASKED)
     removal = answers_without_parts(blueprint_of(advice), condition)
     opposite = (*_opposite_facts(condition, facts), *removal)
-    undone = tuple((point, None) for point, _ in opposite if decision.current == DENY)
-    confirmed = () if asks else (*undone, *facts.items())
+    confirmed = () if asks else tuple(facts.items())
     choices = [
         Choice(CONFIRM, is_recommended=True, changes=confirmed, asks=tuple(asks)),
         Choice(
             DENY,
             is_acceptable=True,
             changes=opposite,
-            reopened_sites=condition.sites if removal else (),
         ),
-        Choice(KEEP_DENIED if decision.current == KEEP_DENIED else ASSUME, changes=undone),
+        Choice(KEEP_DENIED if decision.current == KEEP_DENIED else ASSUME),
     ]
     choices = [
         replace(choice, is_current=True, changes=(), asks=())

@@ -6,10 +6,16 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from facts.design import Design
 from facts.sections.prices import Kind
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.choices.locality import (
+    advice_before_choice,
+    advice_on_changed_design,
+    sites_with_other_platform,
+    stated_design,
+    with_other_platforms_kept,
+)
 from knowledge.briefing.decision_kinds import Choice, Remedy
 from knowledge.briefing.failures.remaining_risks import RemainingRisk, is_survived, remaining_risks
 from knowledge.briefing.grouping import group_by_key
@@ -17,13 +23,10 @@ from knowledge.briefing.outcomes.recoveries import Cell
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.ordering.item import Item
-from knowledge.estate.planning.build import blueprint_of
-from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import design_with_changes
 from knowledge.search.cures import cure_for_row
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
-from knowledge.search.proposals.variants import advice_on_stated_sites, recommended
 from knowledge.search.taking_cures import (
     advice_after_cure,
     advice_after_curing_changes,
@@ -57,6 +60,10 @@ class ChoiceEffect:
     recoveries: tuple[ChangedRecovery, ...]
     removed_risks: tuple[RemainingRisk, ...]
     new_risks: tuple[RemainingRisk, ...]
+    exchanged: tuple[Item, ...]
+    """The equipment that takes the place of another model."""
+    rebuilt_sites: tuple[str, ...]
+    """The sites that get another platform."""
 
 
 def advice_after_choice(advice: Advice, choice: Choice, new_site: str = TRIAL_SITE) -> Advice:
@@ -64,35 +71,25 @@ def advice_after_choice(advice: Advice, choice: Choice, new_site: str = TRIAL_SI
 
     def take() -> Advice:
         after = advice_after_remedies(advice, choice.remedies, new_site)
-        if not choice.changes:
-            return after
-        changed = recommended(
-            design_with_changes(_reopened(advice_on_stated_sites(after), choice), choice.changes),
-            after.as_of,
-            after,
-        )
-        return (
-            changed if choice.states_facts else advice_with_owned_changes_as_plans(after, changed)
-        )
+        if choice.changes:
+            changed = advice_on_changed_design(
+                after, design_with_changes(stated_design(after), choice.changes)
+            )
+            after = (
+                changed
+                if choice.states_facts
+                else advice_with_owned_changes_as_plans(after, changed)
+            )
+        return with_other_platforms_kept(advice, after)
 
+    if choice.withdraws:
+        return advice_after_choice(
+            advice_before_choice(advice, choice.withdraws), replace(choice, withdraws=""), new_site
+        )
     if choice.is_current or not (choice.changes or choice.remedies):
         return advice
     cured = [_remedy_key(remedy, new_site) for remedy in choice.remedies]
     return advice.once(f"choice {choice.changes} {choice.states_facts} {cured}", take)
-
-
-def _reopened(advice: Advice, choice: Choice) -> Design:
-    """Drop what was adopted for the sites and workloads that a choice changes, to choose anew."""
-    names = {point.label for point, _ in choice.changes if point.entity == "workload"}
-    design, directories = advice.design, blueprint_of(advice).directories
-    for point, _ in choice.changes:
-        if point.question == LOCAL_CONTROLLER:  # that controller is a member of the directory
-            names.update(directories.get(point.label, ()))
-    reopened = choice.reopened_sites
-    names.update(own.name for site in reopened for own in design.workloads_at(site))
-    sites = (replace(own, adopted={}) if own.name in reopened else own for own in design.sites)
-    workloads = (replace(own, adopted={}) if own.name in names else own for own in design.workloads)
-    return replace(design, sites=tuple(sites), workloads=tuple(workloads))
 
 
 def advice_after_remedies(
@@ -133,7 +130,23 @@ def effect_between(before: Advice, after: Advice) -> ChoiceEffect:
         if was.assessment.status is now.assessment.status
         else (),
         new_risks=_risks_beyond(after, before),
+        exchanged=tuple(_exchanged_items(new_order, old_order)),
+        rebuilt_sites=tuple(sites_with_other_platform(before, after)),
     )
+
+
+def _exchanged_items(order: Sequence[Item], earlier: Sequence[Item]) -> Iterator[Item]:
+    """Yield the servers, drives and switches that replace another model at their site."""
+
+    def model(item: Item) -> tuple[object, ...]:
+        return item.site, item.kind, item.of, item.cores, item.size_gb
+
+    old, new = ({*map(model, items)} for items in (earlier, order))
+    dropped = {(item.site, item.kind) for item in earlier if model(item) not in new}
+    for item in order:
+        is_equipment = item.kind in (Kind.SERVER, Kind.DRIVE, Kind.SWITCH)
+        if is_equipment and model(item) not in old and (item.site, item.kind) in dropped:
+            yield item
 
 
 def _items_beyond(order: Sequence[Item], other: Sequence[Item]) -> Iterator[Item]:

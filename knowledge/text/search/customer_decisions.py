@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple, TypeVar
 
 from facts.question_bank import by_id
@@ -12,10 +12,11 @@ from knowledge.advice import Advice
 from knowledge.briefing import decision_kinds as kinds
 from knowledge.briefing.answers.agreement import Agreement, agreement_on
 from knowledge.briefing.answers.choosing import effect_of_choice
+from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
 from knowledge.briefing.choices.fixes import platforms_following_from
 from knowledge.briefing.choices.joined_cures import steps_with_their_start
-from knowledge.briefing.choices.named_choices import choices_of
+from knowledge.briefing.choices.locality import advice_before_choice
 from knowledge.briefing.grouping import group_by_key
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, common_lead_hours
 from knowledge.estate.assessment.model import TIMES, Row
@@ -53,6 +54,7 @@ from knowledge.text.sentences import (
     capitalise_first_letter,
     comma_list,
     insert_before_final_full_stop,
+    join_phrases_for_table_cell,
     join_sentences,
     split_into_sentences,
 )
@@ -195,7 +197,7 @@ def decision_text(advice: Advice, numbered: NumberedDecision, language: str) -> 
     """Return one decision with its choices in words."""
     words, decision = _DecisionWriter(advice, language), numbered.decision
     choices = tuple(
-        _choice_text(words, numbered, choice) for choice in choices_of(advice, decision)
+        _choice_text(words, numbered, choice) for choice in options_of(advice, numbered)
     )
     first, caveats = choices[0], []
     if not (
@@ -245,17 +247,22 @@ def _choice_text(
     advice, language, decision = words.advice, words.language, numbered.decision
     effect = effect_of_choice(advice, numbered, choice)
     texts = list(effect_sentences(advice, effect, language)) if effect else []
-    label = choice_instruction(advice, decision, choice, language, is_assessed=effect is not None)
+    if choice.raised:  # it is described as the design raised it
+        advice, decision = advice_before_choice(advice, choice.withdraws), choice.raised
+        words = _DecisionWriter(advice, language)
+    label = choice_instruction(
+        advice, decision, replace(choice, withdraws=""), language, is_assessed=effect is not None
+    )
     if isinstance(decision, kinds.Conditional) and choice.id == CONFIRM:
         texts = [] if choice.is_current else [_how_to_confirm(words, decision)]
-    elif choice.is_current:
+    elif effect is None:
         key, whom = (
             f"trades.{decision.topic}.{choice.id}.note",
             words.name_subjects(decision.workloads),
         )
         keys = [key] if decision.workloads else [f"{key}.unnamed", key]
         texts.append(first_existing_phrase(keys, language, whom=whom))
-    texts.append(first_existing_phrase([f"trades.{decision.topic}.{choice.id}.drawback"], language))
+    texts.append(_drawback_text(decision, choice, language))
     if isinstance(decision, kinds.Refused) and choice.is_current:
         remedies = [remedy for own in (decision, *decision.settles) for remedy in own.remedies]
         if remedies:
@@ -269,6 +276,35 @@ def _choice_text(
         label=label,
         effect=join_sentences(dict.fromkeys(texts), language),
         reason=_reason_text(words, decision, choice),
+    )
+
+
+def _drawback_text(decision: kinds.Decision, choice: kinds.Choice, language: str) -> str:
+    return first_existing_phrase([f"trades.{decision.topic}.{choice.id}.drawback"], language)
+
+
+def choice_note(decision: kinds.Decision, choice: kinds.Choice, language: str) -> str:
+    """Return what a comparison of results does not show: a drawback, or each recorded fact."""
+    if not (choice.states_facts and choice.changes):
+        return _drawback_text(decision, choice, language)
+    answers = (
+        phrase(
+            "assessment.presumed",
+            language,
+            question=phrase(
+                "assessment.of",
+                language,
+                what=point.question_definition.label[language],
+                name=point.label,
+            ),
+            value=phrase("deciding.cleared", language)
+            if value is None
+            else answer_text(point.question_definition, value, language),
+        )
+        for point, value in choice.changes
+    )
+    return phrase(
+        "deciding.recorded", language, answers=join_phrases_for_table_cell(answers, language)
     )
 
 

@@ -14,7 +14,7 @@ from knowledge.briefing.answers.agreement import Agreement
 from knowledge.briefing.answers.choosing import (
     choices_as_proposed,
     design_with_choice,
-    record_of_choice,
+    record_of_keeping,
 )
 from knowledge.briefing.answers.replies import NumberedDecision, open_decisions
 from knowledge.briefing.decision_kinds import Choice
@@ -22,6 +22,7 @@ from knowledge.briefing.decisions import are_decisions_quick_to_find
 from knowledge.text.search.customer_decisions import (
     ChoiceText,
     DecisionText,
+    choice_note,
     customer_decision_texts,
     decision_subject,
     decision_text,
@@ -149,7 +150,11 @@ def _show_choice(advice: Advice, text: DecisionText, worded: ChoiceText) -> None
             subject=text.question,
             new_site=ui_text("methods.new-site"),
         )
-        offer = Offer(f"{escaped(text.question)} – {prose(worded.label)}", changed)
+        offer = Offer(
+            f"{escaped(text.question)} – {prose(worded.label)}",
+            changed,
+            note=prose(choice_note(numbered.decision, choice, current_language())),
+        )
         with button:
             show_offer_button(ui_text("screens.decide.choose"), key, offer)
 
@@ -172,5 +177,5 @@ def _keep(advice: Advice, kept: Iterable[tuple[NumberedDecision, Choice]]) -> No
     for shown, choice in kept:
         numbered = replace(shown, reply=words.replies.get(shown.id, shown.reply))
         subject = decision_subject(advice, numbered.decision, current_language())
-        words = words.with_reply(numbered.id, record_of_choice(numbered, choice, subject))
+        words = words.with_reply(numbered.id, record_of_keeping(advice, numbered, choice, subject))
     save_own_words(words)

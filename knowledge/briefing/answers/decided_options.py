@@ -1,0 +1,132 @@
+"""The options of a decision that was made: those of the design with its choice withdrawn."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from facts.versions.recorded_choices import values_still_set
+from knowledge.advice import Advice
+from knowledge.briefing.answers.replies import CURED_TOPICS, NumberedDecision
+from knowledge.briefing.choices.locality import advice_before_choice
+from knowledge.briefing.choices.named_choices import choices_of
+from knowledge.briefing.choices.trade_options import build_trade
+from knowledge.briefing.decision_kinds import ACCEPT, Choice, Decision, Trade
+from knowledge.briefing.decisions import customer_decisions_for, decisions_besides_misses
+from knowledge.estate.assessment.answered_conditions import ASSUME
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.changes import Point
+from knowledge.search.trials import is_small_design
+from knowledge.tables.choices import trades_by_topic
+
+
+def options_of(advice: Advice, numbered: NumberedDecision) -> tuple[Choice, ...]:
+    """Return the choices of an open or a made decision, the recommended one first."""
+    decision, reply = numbered.decision, numbered.reply
+    is_only_recorded = isinstance(decision, Trade) and not decision.alternatives and reply.topic
+    if not (numbered.is_made and (reply.has_changed_design or is_only_recorded)):
+        return choices_of(advice, decision)
+    options = _with_choice_withdrawn(advice, numbered)
+    return advice.once(
+        f"options of {numbered.id}",
+        lambda: tuple(sorted(options, key=lambda own: not own.is_recommended)),
+    )
+
+
+def _with_choice_withdrawn(advice: Advice, numbered: NumberedDecision) -> Iterator[Choice]:
+    decision = numbered.decision
+    own = decision.choices if isinstance(decision, Trade) else choices_of(advice, decision)
+    taken = next(choice for choice in own if choice.is_current)
+    is_fix = decision.topic in CURED_TOPICS
+    lost = _targets_of_unknown_earlier_value(advice, numbered)
+    # The fixes of a large design are searched only once the user has withdrawn this one.
+    is_searched = not is_fix or is_small_design(advice)
+    raised = _decision_before_choice(advice, numbered) if is_searched else None
+    options = choices_of(advice_before_choice(advice, numbered.id), raised) if raised else ()
+    twin = _twin_of(taken, options, is_fix=is_fix)
+    if options:
+        like = twin or Choice(taken.id)
+        taken = replace(
+            like, id=taken.id, is_current=True, changes=taken.changes, remedies=(), asks=()
+        )
+    yield replace(taken, is_acceptable=taken.is_acceptable or is_fix or not options)
+    for option in options or [Choice(ACCEPT if is_fix else ASSUME)]:
+        if option is not twin:
+            yield replace(
+                option,
+                id=twin.id if twin and option.id == taken.id else option.id,
+                is_current=False,
+                withdraws=numbered.id,
+                raised=raised,
+                asks=lost,
+            )
+
+
+def _twin_of(taken: Choice, options: Sequence[Choice], *, is_fix: bool) -> Choice | None:
+    """Return the option that was taken. Fixes are numbered by a rank that may have changed."""
+    same_changes = (
+        own
+        for own in options
+        if is_fix and own.changed_answers and own.changed_answers == taken.changed_answers
+    )
+    return next(same_changes, None) or next((own for own in options if own.id == taken.id), None)
+
+
+def _targets_of_unknown_earlier_value(
+    advice: Advice, numbered: NumberedDecision
+) -> tuple[Point, ...]:
+    """Return the recovery targets that a record of 1.7 has relaxed.
+
+    Clearing one would leave no target at all, which any design meets. So it is asked for again.
+    """
+    if numbered.reply.replaced_choice:
+        return ()
+    points = (
+        Point(own.entity, own.names, own.question)
+        for own in values_still_set(advice.design, numbered.reply)
+    )
+    return tuple(
+        point
+        for point in points
+        if (point.question_definition.kind, point.question_definition.states)
+        == ("duration", "requirement")
+    )
+
+
+def _decision_before_choice(advice: Advice, numbered: NumberedDecision) -> Decision | None:
+    before, made, reply = (
+        advice_before_choice(advice, numbered.id),
+        numbered.decision,
+        numbered.reply,
+    )
+    find = customer_decisions_for if made.topic in CURED_TOPICS else decisions_besides_misses
+    subjects = set(reply.sites or reply.workloads)
+    alike = (
+        own
+        for part in find(before)
+        for own in (part, part.whole)
+        if own and own.topic == made.topic
+        if own.id == numbered.id
+        or subjects.intersection(own.sites or own.workloads)
+        or not (subjects or own.sites or own.workloads)
+    )
+    raised = min(
+        alike,
+        key=lambda own: (own.id != numbered.id, set(own.sites or own.workloads) != subjects),
+        default=None,
+    )
+    if (entry := trades_by_topic().get(made.topic)) is None:
+        return raised and replace(raised, is_postponed=False)
+    first, restating = next(iter(entry.choices.items()))
+    # A record of 1.7 does not know what it replaced, so clearing it may leave its choice in place.
+    current = raised.current if raised else reply.replaced_choice
+    if current not in entry.choices:
+        current = made.current if restating else first
+    blueprint = blueprint_of(before)
+    return build_trade(
+        before,
+        made.topic,
+        sites=[name for name in reply.sites if name in blueprint.sites],
+        workloads=[name for name in reply.workloads if name in blueprint.workloads],
+        current=current,
+    )

@@ -1,0 +1,177 @@
+"""Proposes a design after a choice, changing no more of the architecture than the choice needs."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+
+from facts.adoption import without_adopted_or_proposed_answers
+from facts.design import Design, Entity
+from facts.sections.chosen_answers import PROPOSED, ChosenAnswer
+from facts.sections.own_words import Reply
+from facts.versions.recorded_choices import (
+    Owner,
+    differing_answers,
+    owners_by_address,
+    recorded_value,
+)
+from facts.versions.withdrawal import without_choice
+from knowledge.advice import Advice
+from knowledge.search.proposals.as_built import built_platforms
+from knowledge.search.proposals.decided import (
+    Decided,
+    architecture_in,
+    as_held_answers,
+    decided_answers,
+    proposals_of,
+    with_signature_released,
+)
+from knowledge.search.proposals.open_points import STORAGE
+from knowledge.search.proposals.ranking import count_shortfalls
+from knowledge.search.proposals.variants import advice_on_stated_sites, recommended
+
+PENDING = "pending"
+"""The id under which a trial holds its proposals, until its choice is taken and recorded."""
+
+
+def stated_design(advice: Advice) -> Design:
+    """Return the design of an advice as it is stored."""
+    return replace(advice_on_stated_sites(advice).design, proposed={})
+
+
+def holding(design: Design, more: Decided) -> Design:
+    """Return the design with more proposals decided, in place of earlier decisions on them."""
+    if not any(more.values()):
+        return design
+
+    def yielding(kind: str, entity: Entity) -> Entity:
+        new = more.get((kind, (entity.name,)), {})
+        return replace(
+            entity,
+            adopted={key: own for key, own in entity.adopted.items() if new.get(key, own) == own},
+        )
+
+    words = design.own_words.holding_only(
+        lambda own: own.question not in more.get((own.entity, own.names), ())
+    )
+    held = (*words.replies.get(PENDING, Reply()).held, *as_held_answers(more))
+    return replace(
+        design,
+        sites=tuple(yielding("site", site) for site in design.sites),
+        workloads=tuple(yielding("workload", workload) for workload in design.workloads),
+        own_words=words.with_reply(PENDING, Reply(choice=PENDING, held=held)),
+    )
+
+
+def advice_on_changed_design(before: Advice, changed: Design) -> Advice:
+    """Return the advice on a changed design, with the changed workloads proposed anew.
+
+    If what else is decided then causes a miss, their sites are proposed anew too, and then all.
+    """
+    if not (decided := decided_answers(changed)):
+        return recommended(changed, before.as_of, before)
+    owners = _changed_owners(stated_design(before), changed)
+    sites = _sites_of(changed, owners)
+    at_sites = {("workload", (own.name,)) for site in sites for own in changed.workloads_at(site)}
+    scopes = (
+        {own for own in owners if own[0] == "workload"},
+        {*owners, *at_sites, *(("site", (site,)) for site in sites)},
+        {*decided},
+    )
+    results: list[Advice] = []
+    for scope in dict.fromkeys(frozenset(own.intersection(decided)) for own in scopes):
+        results.append(_proposed_anew(before, changed, scope))
+        if count_shortfalls(results[-1]) <= count_shortfalls(before):
+            break
+    return min(results, key=count_shortfalls)
+
+
+def _proposed_anew(before: Advice, changed: Design, owners: Collection[Owner]) -> Advice:
+    if not owners:
+        return recommended(changed, before.as_of, before)
+    decided = decided_answers(changed)
+    free = with_signature_released(without_adopted_or_proposed_answers(changed), before.as_of)
+    free = replace(free, own_words=free.own_words.holding_only(lambda _: False))
+    trial = recommended(
+        holding(free, {own: decided[own] for own in decided if own not in owners}),
+        before.as_of,
+        before,
+    )
+    departures: Decided = {}
+    for owner in sorted(owners):
+        proposed = proposals_of(trial.design, owner)
+        if any(proposed.get(key) != value for key, value in decided[owner].items()):
+            departures[owner] = {
+                key: proposed.get(key) for key in decided[owner]
+            } | architecture_in(proposed)
+    return recommended(holding(changed, departures), before.as_of, trial)
+
+
+def _changed_owners(before: Design, after: Design) -> list[Owner]:
+    earlier = owners_by_address(before)
+    return [
+        owner
+        for owner, own in owners_by_address(after).items()
+        if owner not in earlier or earlier[owner].answers != own.answers
+    ]
+
+
+def _sites_of(design: Design, owners: Collection[Owner]) -> set[str]:
+    homes = (
+        str(design.workload(*names).answers["site"]) for kind, names in owners if kind == "workload"
+    )
+    return {*homes, *(names[0] for kind, names in owners if kind == "site")}
+
+
+def sites_with_other_platform(before: Advice, after: Advice) -> list[str]:
+    """Return the sites of both designs whose kind of hosts or storage differs."""
+    differing = {own.site for own in built_platforms(before) ^ built_platforms(after)}
+    remaining = {site.name for site in after.design.sites}
+    return [site.name for site in before.design.sites if site.name in differing & remaining]
+
+
+def with_other_platforms_kept(before: Advice, after: Advice) -> Advice:
+    """Give the sites that a change is not about their platform back, unless that misses more."""
+    changed = stated_design(after)
+    own = _sites_of(changed, _changed_owners(stated_design(before), changed))
+    if own.issuperset(sites_with_other_platform(before, after)):
+        return after
+    platforms: Decided = {}
+    for site in (site.name for site in changed.sites if site.name not in own):
+        was, now = (proposals_of(one.design, ("site", (site,))) for one in (before, after))
+        platforms["site", (site,)] = {
+            key: was.get(key) for key in (*was, *now) if key.startswith((STORAGE, "places."))
+        }
+    local = recommended(holding(changed, platforms), after.as_of, after)
+    return min(local, after, key=count_shortfalls)
+
+
+def replaced_proposals(before: Advice, after: Advice) -> Iterator[ChosenAnswer]:
+    """Yield each proposal on the architecture that a change has altered."""
+    for owner in owners_by_address(before.design):
+        was, now = (architecture_in(proposals_of(own.design, owner)) for own in (before, after))
+        yield from differing_answers(owner, was, now, PROPOSED)
+
+
+def advice_before_choice(advice: Advice, reply_id: str) -> Advice:
+    """Return the advice once a recorded choice is withdrawn.
+
+    Proposals that came with the choice go with it, even if they were signed or adopted since.
+    """
+
+    def withdraw() -> Advice:
+        design = without_choice(stated_design(advice), reply_id)
+        decided, restored = decided_answers(design), Decided()
+        for own in advice.design.own_words.replies[reply_id].side_changes:
+            held = decided.get((own.entity, own.names), {})
+            if (
+                own.kind == PROPOSED
+                and held
+                and held.get(own.question) == recorded_value(own, own.value)
+            ):
+                restored.setdefault((own.entity, own.names), {})[own.question] = recorded_value(
+                    own, own.replaced
+                )
+        return recommended(holding(design, restored), advice.as_of, advice)
+
+    return advice.once(f"before {reply_id}", withdraw)

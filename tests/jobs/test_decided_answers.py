@@ -1,0 +1,245 @@
+"""What was decided holds until the user changes that very thing, and can be chosen back."""
+
+import random
+from dataclasses import replace
+from decimal import Decimal
+
+import pytest
+
+from facts.design_file import parse, write
+from facts.versions.withdrawal import without_overtyped_choices
+from hyperv_ha_advisor import assess, choose, load
+from knowledge.briefing.answers.decided_options import options_of
+from knowledge.briefing.answers.replies import open_decisions
+from knowledge.search.changes import Point, changes_at_site, design_with_changes
+from knowledge.search.comparison.signing import signed
+from knowledge.search.proposals.as_built import built_platforms
+from knowledge.search.proposals.variants import adopted, proposal_of
+from knowledge.text.search.customer_decisions import choice_note
+from tests.jobs.starts import stored_design
+from tests.jobs.step_checks import assert_way_back
+from tests.support.choosing import (
+    RELEASED,
+    about,
+    listed,
+    ordered,
+    ordinary_design,
+    released,
+    taken,
+)
+
+pytestmark = pytest.mark.sweep
+RECOVERY = "recovery-site-of-one-host"
+
+
+def at_site(design, site, answers):
+    return design_with_changes(design, changes_at_site(site, answers))
+
+
+def at_workload(design, name, answers):
+    return design_with_changes(
+        design, [(Point("workload", (name,), key), own) for key, own in answers.items()]
+    )
+
+
+def undecided(design):
+    return replace(design, own_words=replace(design.own_words, replies={}))
+
+
+def signed_copy(design):
+    return parse(write(signed(assess(design).advice, "1.0", "2027-01-01"))).design
+
+
+def order(design):
+    return assess(design).assessment.order_items
+
+
+def storage(design):
+    return {own.site: own.storage for own in built_platforms(assess(design).advice)}
+
+
+def grown(design):
+    return at_site(design, design.sites[0].name, {"growth_percent": 150})
+
+
+@pytest.mark.parametrize("stem", ["signed-variant-then-priced", "signed-in-1.6-then-priced"])
+def test_neither_a_price_nor_an_edit_changes_the_signed_architecture(stem):
+    priced = released(stem)
+    plain = replace(priced, prices={})
+    assert order(priced) == order(plain)
+    assert storage(grown(priced)) == storage(plain)
+    assert {item.kind for item in order(grown(priced))} == {item.kind for item in order(plain)}
+    assert order(grown(priced)) != order(plain)
+
+
+def test_a_choice_leaves_the_signed_array_and_another_variant_releases_it():
+    design = released("signed-variant-then-priced")
+    main = design.sites[0].name
+    assert storage(taken(design, RECOVERY, "two-hosts"))[main] == "iscsi"
+    other = parse(write(proposal_of(assess(design).advice).choose(1).given)).design
+    assert storage(other)[main] == storage(grown(other))[main] == "s2d"
+
+
+def test_a_signed_system_misses_a_tighter_target_and_a_new_one_gets_its_proposal():
+    design = signed_copy(released("thirteen-vms"))
+    tight = at_workload(design, "Database", {"tolerated.outage": 60})
+    result = assess(tight)
+    assert result.status == "not-met"
+    fix = result.to_dict()["customer_decisions"][0]
+    assert assess(choose(tight, fix["id"], "cure")).status == "met"
+    added = replace(tight.workload("Database"), name="Orders")
+    assert assess(replace(design, workloads=(*design.workloads, added))).status == "met"
+
+
+def test_sites_that_were_signed_as_one_cluster_stay_joined_after_an_edit():
+    design = parse("""
+schema: 1
+as_of: 2027-01-01
+sites:
+- {name: East, host_release: 2025, witness: {azure: yes}}
+- {name: West, host_release: 2025, role: dr}
+links: [{between: [East, West], round_trip: up-to-5}]
+workloads:
+- {name: Apps, site: East, product: other, guest_system: linux, processors: 2, memory: 8,
+   disk_gb: 100, disaster: {outage: 10 min, loss: 0}}
+""").design
+    assert [*storage(design)] == ["East"]
+    relaxed = {"disaster.outage": 86400, "disaster.loss": 86400}
+    assert len(storage(at_workload(design, "Apps", relaxed))) == 2
+    assert storage(at_workload(signed_copy(design), "Apps", relaxed)) == storage(design)
+
+
+def test_a_kept_option_holds_when_our_default_changes():
+    design = released("thirteen-vms")
+    kept = taken(design, "small-pool", "one-spare")
+    fewer = [at_workload(own, "Applications", {"instances": 3}) for own in (design, kept)]
+    assert [ordered(own, "server", "Main") for own in fewer] == [2, 3]
+    assert about(fewer[1], "small-pool").is_made
+
+
+def test_a_record_of_1_7_is_chosen_back_by_clearing_its_answers():
+    for stem in ("unencrypted.changed", "unencrypted.changed.signed"):
+        design = released(stem)
+        for topic, choice in (
+            (RECOVERY, "one-host"),
+            ("site-loss", "copy-backup"),
+            ("replication-in-the-clear", "unencrypted"),
+        ):
+            design = taken(design, topic, choice)
+            assert about(design, topic).is_made
+        original = released("unencrypted")
+        assert (design.answers, design.sites) == (original.answers, original.sites)
+        assert ordered(design, "server", "Warehouse") == 1
+
+
+def test_a_target_that_1_7_relaxed_is_asked_for_and_never_cleared():
+    topic = "limit-under-restart"
+    design = taken(
+        at_workload(released("thirteen-vms"), "Database", {"tolerated.outage": 300}),
+        topic,
+        "allow-restart",
+    )
+    ((key, reply),) = design.own_words.replies.items()
+    changes = tuple(replace(own, replaced="") for own in reply.changes)
+    old = replace(reply, changes=changes, side_changes=(), replaced_choice="")
+    with pytest.raises(ValueError, match=r"tolerated\.outage"):
+        taken(replace(design, own_words=design.own_words.with_reply(key, old)), topic, "keep-limit")
+
+
+def test_typing_over_a_choice_withdraws_it_and_choosing_back_keeps_what_was_typed():
+    design = released("unencrypted")
+    chosen = taken(design, RECOVERY, "two-hosts")
+    typed = without_overtyped_choices(chosen, at_site(chosen, "Warehouse", {"host_count": 1}))
+    assert typed.sites == at_site(design, "Warehouse", {"host_count": 1}).sites
+    assert assess(typed).status == "met"
+    assert taken(grown(chosen), RECOVERY, "one-host").sites == grown(design).sites
+
+
+def test_a_choice_leaves_the_platforms_of_other_sites_alone():
+    design = stored_design("town-hall-and-depot")
+    assert (
+        storage(taken(design, RECOVERY, "two-hosts"))["Town hall"]
+        == storage(design)["Town hall"]
+        == "iscsi"
+    )
+
+
+def test_an_effect_names_the_switches_that_are_exchanged():
+    (decision,) = listed(released("thirteen-vms"), "small-pool")
+    assert "25 Gbps" in decision["choices"][1]["effect"]  # S2D gets them from four hosts
+
+
+def test_a_large_design_tells_each_consequence_in_words():
+    result = assess(load(RELEASED.parents[1] / "examples/sized-vmware-exit-2025.yaml")).to_dict()
+    trades = [own for own in result["customer_decisions"] if own["record"]]
+    assert trades
+    assert all(choice["effect"] for own in trades for choice in own["choices"])
+
+
+def test_a_denial_holds_for_its_figure_only():
+    design = released("denied-8h-then-72h")
+    assert assess(design).status == "met"
+    assert [own["choice"] for own in listed(design, "restore-hosts")] == [None]
+    confirmed = taken(design, "restore-hosts", "confirm")
+    assert (
+        assess(at_site(confirmed, design.sites[0].name, {"offsite.lead_hours": 8})).status
+        == "not-met"
+    )
+
+
+def test_a_denial_holds_for_its_site_only():
+    asked = listed(released("denial-spreads"), "unstated-controller-at-site")
+    assert {own["question"]: own["choice"] for own in asked} == {
+        "Domain controller: North": "deny",
+        "Domain controller: South": None,
+    }
+
+
+def test_a_reply_records_only_what_its_dialog_shows_and_an_old_id_answers_all_sites():
+    design = released("two-existing-sites")
+    numbered = about(design, "unstated-networks")
+    deny = next(own for own in options_of(assess(design).advice, numbered) if own.id == "deny")
+    recorded = choose(design, numbered.id, "deny").own_words.replies[numbered.id].changes
+    (site,) = {own.names[0] for own in recorded}
+    assert choice_note(numbered.decision, deny, "en").count(site) == len(recorded)
+    both = choose(design, "unstated-networks-290b1195", "confirm")
+    assert [own["choice"] for own in listed(both, "unstated-networks")] == ["confirm"]
+
+
+def test_a_withdrawn_denial_leaves_nothing_behind():
+    design, topic = undecided(released("denial-spreads")), "unstated-controller-at-site"
+    back = taken(taken(design, topic, "deny"), topic, "assume")
+    assert undecided(back) == design
+    assert not any(reply.held for reply in back.own_words.replies.values())
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        0,
+        1,
+        2,
+        "second-host",
+        "existing-cluster",
+        "two-layers",
+        *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(3, 16)),
+    ],
+)
+def test_every_choice_has_a_way_back_and_leaves_our_advice_as_it_was(source):
+    rng = random.Random(source)
+    design = ordinary_design(rng) if isinstance(source, int) else released(source)
+    design = rng.choice((design, signed_copy(design), adopted(assess(design).advice.design)))
+    advice = assess(design).advice
+    assert open_decisions(advice)
+    for numbered in open_decisions(advice):
+        for choice in options_of(advice, numbered):
+            if not (choice.is_current or choice.asks):
+                assert_way_back(advice, numbered, choice, signs=rng.random() < 0.5)
+
+
+@pytest.mark.parametrize("seed", range(20, 23))
+def test_prices_change_no_signed_hardware(seed):
+    rng = random.Random(seed)
+    design = signed_copy(ordinary_design(rng))
+    prices = {item.code: Decimal(rng.choice((1, 10**6))) for item in order(design)}
+    assert order(replace(design, prices=prices)) == order(design)
