@@ -1,7 +1,7 @@
 """Measures, and writes docs/figures.md: ``python -m benchmarks [PART ...]``.
 
 Without a name it measures all parts, which takes over an hour. The parts answer, size, browser,
-changes and lookup need Chromium, and users needs Caddy.
+changes, keep and lookup need Chromium, and users needs Caddy.
 """
 
 from __future__ import annotations
@@ -19,6 +19,7 @@ from benchmarks import (
     engine,
     inference,
     inquiry,
+    keeping,
     large_inputs,
     lookup,
     methods,
@@ -44,6 +45,7 @@ PARTS: Mapping[str, Callable[[], Iterable[Figure]]] = {
     "sizing": sizing.figures,
     "browser": browser.figures,
     "changes": changes.figures,
+    "keep": keeping.figures,
     "lookup": lookup.figures,
 }
 AIMS: Mapping[str, Callable[[release.Effort], Iterable[Figure]]] = {

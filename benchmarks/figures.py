@@ -41,7 +41,7 @@ SECTIONS = (
         "In the browser",
         "Medians in Chromium. A *bare* page is Streamlit alone, with as many widgets and a "
         "finished picture.",
-        ("answer", "size", "changes"),
+        ("answer", "size", "changes", "keep"),
     ),
     Section(
         "One server for a team",

@@ -15,6 +15,7 @@ from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.estate.blueprint.storage_traffic import storage_replica_path
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.lasting_results import lasting
 from knowledge.text.estate.places import cluster_display_name
 
 
@@ -46,7 +47,7 @@ class View:
 
 def cached_picture_of_advice(advice: Advice, language: str) -> Picture:
     """Return the picture of an advice. It is made only once for each language."""
-    return advice.once(f"picture {language}", lambda: Picture(briefing_of(advice), language))
+    return lasting(advice, f"picture {language}", lambda: Picture(briefing_of(advice), language))
 
 
 def page_file_stem(view: str, index: int) -> str:

@@ -45,11 +45,12 @@ from knowledge.estate.assessment.provisos import (
 from knowledge.estate.blueprint.machine_set import names_cover_workload
 from knowledge.estate.blueprint.model import Event, Workload
 from knowledge.estate.capacity.failures import Failure
+from knowledge.search.lasting_results import lasting
 
 
 def briefing_of(advice: Advice) -> Briefing:
     """Return the briefing that all outputs of an advice share."""
-    return advice.once("briefing", lambda: Briefing(assessment_of(advice)))
+    return lasting(advice, "briefing", lambda: Briefing(assessment_of(advice)))
 
 
 class Briefing:

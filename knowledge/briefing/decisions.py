@@ -33,6 +33,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.reasoning.explain.obstacles import obstacles_to_design
+from knowledge.search.lasting_results import lasting
 from knowledge.search.trials import is_small_design
 
 _DECISIONS = "decisions to take"
@@ -41,7 +42,12 @@ _MAX_QUICK_CURES = 2
 
 def customer_decisions_for(advice: Advice) -> tuple[Decision, ...]:
     """Return the decisions that the design raises, one for each cause, whatever was answered."""
-    return advice.once(_DECISIONS, lambda: _collect_customer_decisions(advice))
+    return lasting(advice, _DECISIONS, lambda: _collect_customer_decisions(advice))
+
+
+def known_customer_decisions(advice: Advice) -> tuple[Decision, ...]:
+    """Return the decisions if they have been worked out, and else none."""
+    return advice.worked_out(_DECISIONS) or ()
 
 
 def decisions_on_refused(advice: Advice, kind: str, names: Iterable[str]) -> list[kinds.Refused]:

@@ -37,6 +37,7 @@ from knowledge.search.change_builders import site_change
 from knowledge.search.changes import Change, Point, answer_at, design_with_changes, places_in_design
 from knowledge.search.cluster_sample import advice_on_cluster_sample
 from knowledge.search.effort import METHOD, effort_of_changing
+from knowledge.search.lasting_results import lasting
 from knowledge.search.proposals.variant_search import OneCluster, two_site_clusters_for_workload
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.trials import (
@@ -112,7 +113,7 @@ def cure_for_row(advice: Advice, row: Row) -> Cure | None:
     usual = usual_cure_for_row(advice, row)
     if row.event is not Event.MAINTENANCE or row.status not in MISSED:
         return usual
-    lighter = advice.once(f"second host {row.key}", partial(_cure_by_second_host, advice, row))
+    lighter = lasting(advice, f"second host {row.key}", partial(_cure_by_second_host, advice, row))
     return lighter if lighter and (usual is None or lighter.effort < usual.effort) else usual
 
 
@@ -131,7 +132,7 @@ def usual_cure_for_row(advice: Advice, row: Row) -> Cure | None:
     """Return the cure by which misses are grouped into decisions, and which so fixes their ids."""
     if row.status not in MISSED:
         return None
-    return advice.once(f"cure {row.key}", partial(_find_best_cure, advice, row))
+    return lasting(advice, f"cure {row.key}", partial(_find_best_cure, advice, row))
 
 
 def rival_cures(advice: Advice, rows: Sequence[Row]) -> Iterator[Cure]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from functools import partial
 
 from facts.design import Design
@@ -15,6 +16,7 @@ from knowledge.search.comparison.protection import Loss, lost_protection
 from knowledge.search.cures import Cure, cached_advice_after, cure_for_row
 from knowledge.search.fix_ranking import orders_less
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
+from knowledge.search.lasting_results import has_inherited_results, lasting
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.shared_causes import extend_cure_to_same_cause
 from knowledge.search.trials import MISSED, is_small_design
@@ -111,7 +113,7 @@ def protection_lost_by_cure(advice: Advice, row: Row, cure: Cure) -> tuple[Loss,
         return ()
     if not (is_small_design(advice) or cure.one_cluster):
         find = partial(_protection_lost_in_large_design, advice, cure.changes)
-        return advice.once(f"lost by {cure.changes}", find)
+        return lasting(advice, f"lost by {cure.changes}", find)
     if cure.method and not cure.changes:
         return lost_protection(advice, cure.method.advice)
     return lost_protection(advice, _apply_cure(advice, [row], cure, cure.changes, TRIAL_SITE))
@@ -129,6 +131,12 @@ def _apply_cure(
             design = adopted(design)
     else:
         return _advice_after_changes_adopting_if_unmet(advice, changes)
+    # The cure may have been found before the latest remarks and kept choices.
+    design = (
+        replace(design, own_words=advice.design.own_words)
+        if has_inherited_results(advice)
+        else design
+    )
     return _recommend_after_changes(design, changes, advice)
 
 

@@ -18,6 +18,7 @@ from facts.sections.own_words import (
     shorten_to_reply_subject,
 )
 from knowledge.advice import Advice
+from knowledge.briefing.answers.keeping import advice_with_own_words
 from knowledge.briefing.answers.replies import (
     MethodChoice,
     explicit_method_choices,
@@ -117,6 +118,8 @@ def _delete_replies(ids: Sequence[str]) -> None:
 
 def save_own_words(words: OwnWords) -> None:
     """Store words that change no result; this can be undone."""
+    if advice := advice_with_own_words(state.current_advice(), words):
+        state.expect(advice)
     state.commit_without_adjusting_presets(replace(state.design(), own_words=words))
     state.stop_comparing_with_previous_advice()  # the advice is the same
 

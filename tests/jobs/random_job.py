@@ -2,8 +2,8 @@
 
     python -m tests.jobs.random_job FIRST_SEED JOBS STEPS
 
-Most steps use any control that the page shows. Renaming, choosing, signing and reopening take
-several clicks in a row, so the job also goes for them on purpose.
+Most steps use any control that the page shows. Renaming, choosing, choosing back, signing, pricing
+and reopening take several clicks in a row, so the job also goes for them on purpose.
 """
 
 import gc
@@ -13,9 +13,14 @@ import random
 import sys
 import time
 import traceback
+from dataclasses import replace
+from decimal import Decimal
 
 from facts.cluster_plan import cluster_names_by_site
 from facts.design_file import parse, write
+from knowledge.briefing.answers.replies import numbered_decisions
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.search.proposals.variants import proposal_of
 from screens.session.design_edits import with_missing_required_answers_filled
 from screens.session.open_design import MENU
 from screens.session.open_tab import TAB_OF
@@ -90,7 +95,9 @@ class _Job:
             self.switch_language: 3,
             self.undo_and_redo: 2,
             self.take_a_choice: 4,
+            self.change_mind: 4,
             self.sign: 2,
+            self.enter_prices: 1,
             self.save_and_reopen: 1,
         }
         self.source.choices(list(weights), list(weights.values()))[0]()
@@ -261,18 +268,71 @@ class _Job:
             self.press(self.page.control("redo-button"))
             assert self.page.design == present, "redo did not bring the design back"
 
-    def take_a_choice(self):
+    def open_decisions(self):
         self.open("overview")
         button = self.page.control("open-decisions")
         if button is not None and self.page.control("close-decisions") is None:
             self.send(button, trigger_value=True, only_looks=True)
+
+    def take_a_choice(self):
+        self.open_decisions()
         choices = [one for one in self.page.controls() if key_of(one).startswith(_CHOOSING)]
         if choices:
             self.press(self.source.choice(choices))
             if self.page.dialog is None:
                 checks.assert_same_result(*self.advices, "keeping a choice")
 
+    def change_mind(self):
+        """Take another option of an open decision, perhaps save or sign, and choose back."""
+        self.open_decisions()
+        if self.page.control("close-decisions") is None:
+            return
+        design, advice = (
+            with_missing_required_answers_filled(self.page.design),
+            self.page.last_advice,
+        )
+        ways = [
+            (one, back)
+            for own in numbered_decisions(advice)
+            if own.reply.is_blank and (back := f"choose-{own.id}-{own.decision.current}")
+            for one in self.page.controls()
+            if key_of(one).startswith(f"choose-{own.id}-") and key_of(one) != back
+        ]
+        if not ways:
+            return
+        there, back = self.source.choice(ways)
+        self.press(there)
+        self.press(self.page.control("offer-apply"))
+        self.source.choice([self.save_and_reopen, self.sign_without_prices, self.switch_language])()
+        self.open_decisions()
+        assert self.page.control(back) is not None, f"there is no way back by {back}"
+        self.press(self.page.control(back))
+        self.press(self.page.control("offer-apply"))
+        assert checks.answers_of(self.page.design) == checks.answers_of(design), (
+            "choosing back left answers"
+        )
+        checks.assert_same_result(advice, self.page.last_advice, "choosing back")
+
+    def enter_prices(self):
+        self.open("hand-over")
+        if self.page.control("download-design") is None:
+            return
+        advice = self.page.last_advice
+        items = (item for item in assessment_of(advice).order_items if self.source.random() < 0.7)
+        prices = {item.code: Decimal(self.source.choice((1, 500, 10**6))) for item in items}
+        priced = replace(with_missing_required_answers_filled(self.page.design), prices=prices)
+        self.open_file(write(priced).encode())
+        assert self.page.design.prices == prices, "the prices were not taken"
+        if proposal_of(advice).is_signed:
+            now = checks.hardware_of(checks.fresh_advice(priced, advice))
+            assert now == checks.hardware_of(advice), "prices changed the signed hardware"
+
     def sign(self):
+        self.sign_without_prices()
+        if self.source.random() < 0.5:
+            self.enter_prices()
+
+    def sign_without_prices(self):
         self.open("hand-over")
         if (button := self.page.control("open-sign")) is not None:
             self.press(button)
@@ -280,6 +340,7 @@ class _Job:
             self.page.control("sign-now").click()
             self.step("sign", self.page.run)
             checks.assert_only_signed(self.before, self.page.design, self.advices)
+            checks.assert_signed_architecture_holds(self.page.design, self.page.last_advice)
 
     def save_and_reopen(self):
         self.open("hand-over")
@@ -288,10 +349,13 @@ class _Job:
         content, shown = self.download(button), self.page.last_advice
         saved = with_missing_required_answers_filled(self.page.design)
         checks.assert_same_result(shown, checks.fresh_advice(parse(content).design), "saving")
+        self.open_file(content)
+        assert self.page.design == saved, "the design that was saved and opened is another one"
+
+    def open_file(self, content):
         self.unfold(MENU)
         field = next(one for one in self.page.controls() if one.type == "file_uploader")
         self.upload(field, "saved.yaml", content)
-        assert self.page.design == saved, "the design that was saved and opened is another one"
 
 
 def main(first_seed, jobs, steps):

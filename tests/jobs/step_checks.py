@@ -15,6 +15,7 @@ from knowledge.briefing.choices.locality import stated_design
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.risks import risks_of
 from knowledge.search.comparison.signing import signed
+from knowledge.search.proposals.as_built import built_platforms
 from knowledge.search.proposals.variants import proposal_of, recommended
 from knowledge.text.briefing.change_preview import preview_lines_by_section_title
 from knowledge.text.briefing.risks import remaining_risk_titles
@@ -161,3 +162,21 @@ def assert_way_back(advice, numbered, choice, *, signs=False):
     back = design_with_choice(after, made, first)
     assert answers_of(back) == answers_of(stated_design(advice)), f"{name} leaves answers behind"
     assert_same_result(advice, fresh_advice(back, after), f"choosing back from {name}")
+
+
+def hardware_of(advice):
+    licences = ("windows-licence", "sql-licence")  # the quoted prices choose between their editions
+    return [item for item in assessment_of(advice).order_items if item.kind not in licences]
+
+
+def assert_signed_architecture_holds(design, known):
+    """Growth after signing changes sizes, but no platform and no deployment."""
+    sites = (replace(own, answers={**own.answers, "growth_percent": 37}) for own in design.sites)
+    was, now = (
+        (
+            built_platforms(advice),
+            [own.deployment for own in briefing_of(advice).blueprint.workloads.values()],
+        )
+        for advice in (known, fresh_advice(replace(design, sites=tuple(sites)), known))
+    )
+    assert was == now, f"an edit changed the signed architecture from {was} to {now}"

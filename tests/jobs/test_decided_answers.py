@@ -6,10 +6,13 @@ from decimal import Decimal
 
 import pytest
 
+from documents.report import report
 from facts.design_file import parse, write
 from facts.versions.withdrawal import without_overtyped_choices
 from hyperv_ha_advisor import assess, choose, load
+from knowledge.briefing.answers.choosing import design_with_choice
 from knowledge.briefing.answers.decided_options import options_of
+from knowledge.briefing.answers.keeping import advice_with_own_words
 from knowledge.briefing.answers.replies import open_decisions
 from knowledge.search.changes import Point, changes_at_site, design_with_changes
 from knowledge.search.comparison.signing import signed
@@ -17,7 +20,7 @@ from knowledge.search.proposals.as_built import built_platforms
 from knowledge.search.proposals.variants import adopted, proposal_of
 from knowledge.text.search.customer_decisions import choice_note
 from tests.jobs.starts import stored_design
-from tests.jobs.step_checks import assert_way_back
+from tests.jobs.step_checks import assert_way_back, hardware_of
 from tests.support.choosing import (
     RELEASED,
     about,
@@ -242,4 +245,26 @@ def test_prices_change_no_signed_hardware(seed):
     rng = random.Random(seed)
     design = signed_copy(ordinary_design(rng))
     prices = {item.code: Decimal(rng.choice((1, 10**6))) for item in order(design)}
-    assert order(replace(design, prices=prices)) == order(design)
+    assert hardware_of(assess(replace(design, prices=prices)).advice) == hardware_of(
+        assess(design).advice
+    )
+
+
+@pytest.mark.parametrize("stem", ["second-host", "thirteen-vms"])
+def test_keeping_repeats_no_search_and_loses_nothing(stem, monkeypatch):
+    advice = assess(released(stem)).advice
+    report(advice, "en")
+    first, *others = open_decisions(advice)
+    with monkeypatch.context() as patch:
+        patch.delattr("knowledge.search.proposals.variants.search_and_rank_variants")
+        for numbered in others:
+            current = next(own for own in options_of(advice, numbered) if own.is_current)
+            design = design_with_choice(advice, numbered, current)
+            advice = advice_with_own_words(advice, design.own_words)
+        fix = options_of(advice, open_decisions(advice)[0])[0]
+    assert report(advice, "en") == report(assess(design).advice, "en")
+    assert (
+        design_with_choice(advice, first, fix).own_words.replies.keys()
+        > design.own_words.replies.keys()
+    )
+    assert proposal_of(advice).choose(1).given.own_words == design.own_words

@@ -31,6 +31,7 @@ from knowledge.briefing.miss_decisions import decisions_on_refusals_and_misses
 from knowledge.estate.assessment.answered_conditions import ASSUME, DENY, KEEP_DENIED
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import Point
+from knowledge.search.lasting_results import has_inherited_results, lasting
 from knowledge.search.proposals.decided import (
     DOING_WITHOUT,
     Decided,
@@ -94,6 +95,8 @@ def design_with_choice(
             numbered.id, record_of_keeping(advice, numbered, choice, subject)
         )
         return replace(stated_design(advice), own_words=words)
+    if has_inherited_results(advice):
+        advice = replace(advice)  # a copy has no cached trials
     before = advice_before_choice(advice, choice.withdraws) if choice.withdraws else advice
     after, decision = (
         advice_after_choice(advice, choice, new_site),
@@ -211,4 +214,4 @@ def effect_of_choice(
             after = recommended(design_with_choice(advice, numbered, choice), advice.as_of, after)
         return effect_between(advice, after)
 
-    return advice.once(f"effect of {numbered.id} {choice.id}", work_out)
+    return lasting(advice, f"effect of {numbered.id} {choice.id}", work_out)

@@ -17,6 +17,7 @@ from facts.versions.recorded_choices import (
 )
 from facts.versions.withdrawal import without_choice
 from knowledge.advice import Advice
+from knowledge.search.lasting_results import lasting
 from knowledge.search.proposals.as_built import built_platforms
 from knowledge.search.proposals.decided import (
     Decided,
@@ -174,4 +175,4 @@ def advice_before_choice(advice: Advice, reply_id: str) -> Advice:
                 )
         return recommended(holding(design, restored), advice.as_of, advice)
 
-    return advice.once(f"before {reply_id}", withdraw)
+    return lasting(advice, f"before {reply_id}", withdraw)

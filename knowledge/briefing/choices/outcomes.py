@@ -27,6 +27,7 @@ from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import design_with_changes
 from knowledge.search.cures import cure_for_row
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
+from knowledge.search.lasting_results import lasting
 from knowledge.search.taking_cures import (
     advice_after_cure,
     advice_after_curing_changes,
@@ -89,7 +90,7 @@ def advice_after_choice(advice: Advice, choice: Choice, new_site: str = TRIAL_SI
     if choice.is_current or not (choice.changes or choice.remedies):
         return advice
     cured = [_remedy_key(remedy, new_site) for remedy in choice.remedies]
-    return advice.once(f"choice {choice.changes} {choice.states_facts} {cured}", take)
+    return lasting(advice, f"choice {choice.changes} {choice.states_facts} {cured}", take)
 
 
 def advice_after_remedies(
@@ -98,7 +99,7 @@ def advice_after_remedies(
     """Return the advice after the steps of a fix."""
     for remedy in remedies:
         take = partial(_with_remedy, advice, remedy, new_site)
-        advice = advice.once(f"remedy {_remedy_key(remedy, new_site)}", take) or advice
+        advice = lasting(advice, f"remedy {_remedy_key(remedy, new_site)}", take) or advice
     return advice
 
 

@@ -11,6 +11,7 @@ from facts.adoption import effective_adopted_answers_by_entity, without_adopted_
 from facts.design import Design
 from knowledge.advice import Advice
 from knowledge.reasoning.advisor import advise
+from knowledge.search.lasting_results import lasting
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.as_built import built_platforms, have_same_blueprint
 from knowledge.search.proposals.candidates import OwnPatterns
@@ -121,7 +122,8 @@ class Proposal:
         """
         if not 1 <= number <= len(self.variants):
             raise ValueError(f"there is no variant {number}; this design has {len(self.variants)}")
-        design = adopted(released_for_variant(self.variants[number - 1].design, self.advice.as_of))
+        variant = replace(self.variants[number - 1].design, own_words=self.given.own_words)
+        design = adopted(released_for_variant(variant, self.advice.as_of))
         return propose(design, self.advice.as_of, self.advice)
 
 
@@ -205,13 +207,13 @@ def _cached_proposal(
     rebuild = partial(
         Variant, variant.pattern, condition=variant.condition, is_default=variant.is_default
     )
-    variant.advice.once(_PROPOSAL, lambda: (chosen, rebuild, others))
+    lasting(variant.advice, _PROPOSAL, lambda: (chosen, rebuild, others))
     _cache_tried_advices(variant.advice, pool)
     return Proposal(design, tuple(shown), chosen)
 
 
 def _cache_tried_advices(advice: Advice, pool: AdvicePool) -> None:
-    kept: list[Advice] = advice.once(_TRIED, list)
+    kept: list[Advice] = lasting(advice, _TRIED, list)
     kept += [new for new in pool.used if not any(new is old for old in (advice, *kept))]
 
 
@@ -318,7 +320,9 @@ def recommended(design: Design, as_of: str, before: Advice | None = None) -> Adv
     is_as_decided = keeps_decided(best.design, decided_answers(design))
     if may_join or not is_as_decided or replace(best.design, proposed={}) != design:
         return _proposal_from_ranking(design, ranking, pool).advice
-    best.advice.once(_RANKING, lambda: _Ranked(best.pattern, others, ranking.own, ranking.is_whole))
+    lasting(
+        best.advice, _RANKING, lambda: _Ranked(best.pattern, others, ranking.own, ranking.is_whole)
+    )
     _cache_tried_advices(best.advice, pool)
     return best.advice
 
