@@ -38,7 +38,12 @@ from facts.scalars import (
 from facts.sections.left_out import parse_left_out_machines_csv
 from facts.sections.machines import MAX_MACHINES, MachineProblem, parse_machines_csv
 from facts.sections.overrides import read_overrides
-from facts.sections.own_words import BACKGROUND_KEY, DECISIONS_KEY, pop_background_and_replies
+from facts.sections.own_words import (
+    BACKGROUND_KEY,
+    DECISIONS_KEY,
+    RELEASED_KEY,
+    pop_background_and_replies,
+)
 from facts.sections.prices import read_prices
 from facts.sections.signatures import MAX_SIGNATURES, read_signatures
 from facts.visible_text import excerpt_for_message
@@ -55,7 +60,7 @@ LISTS = {
 """The lists of a design and how long they may be."""
 TYPICAL_KEY = "typical_size"
 OTHER_KEYS = {
-    "design": ("schema", "prices", "left_out", BACKGROUND_KEY, DECISIONS_KEY, *LISTS),
+    "design": ("schema", "prices", "left_out", BACKGROUND_KEY, DECISIONS_KEY, RELEASED_KEY, *LISTS),
     "link": ("between", PLANNED_KEY),
     "site": ("name", "overrides", adoption.KEY, PLANNED_KEY),
     "workload": (

@@ -26,7 +26,13 @@ from facts.problems import Problem
 from facts.question_bank import Value, questions
 from facts.sections.left_out import LeftOut, left_out_machines_as_csv
 from facts.sections.machines import machines_as_csv
-from facts.sections.own_words import BACKGROUND_KEY, DECISIONS_KEY, OwnWords, reply_fields
+from facts.sections.own_words import (
+    BACKGROUND_KEY,
+    DECISIONS_KEY,
+    RELEASED_KEY,
+    OwnWords,
+    reply_fields,
+)
 from facts.sections.signatures import MAX_SIGNATURES, Signature, results_as_key_value_lines
 from facts.tiers import ASSUMED_KEY, drop_answers_that_repeat_tier
 
@@ -223,6 +229,7 @@ def _background_and_replies_as_fields(words: OwnWords) -> dict[str, object]:
     return {
         BACKGROUND_KEY: words.background and make_string_node(words.background, style="|"),
         DECISIONS_KEY: {key: reply_fields(words.replies[key]) for key in sorted(words.replies)},
+        RELEASED_KEY: words.released,
     }
 
 
@@ -273,7 +280,6 @@ def _signature_as_fields(signature: Signature) -> dict[str, object]:
         "name": make_string_node(signature.name),
         "date": make_string_node(signature.date),
         "signer": signature.signer,
-        "released": signature.released,
         "assessed": signature.assessed
         and make_string_node(results_as_key_value_lines(signature.assessed), style="|"),
         "ordered": signature.ordered

@@ -157,6 +157,7 @@ def design_schema() -> dict[str, Any]:
                 "left_out": _LEFT_OUT,
                 own_words.BACKGROUND_KEY: _BACKGROUND,
                 own_words.DECISIONS_KEY: _DECISIONS,
+                own_words.RELEASED_KEY: {"type": "integer", "minimum": 1},
                 **_top_level_list_properties(),
             },
             "design",

@@ -13,16 +13,22 @@ from dataclasses import dataclass, field, replace
 from hashlib import sha256
 
 from facts.files.strict_yaml import Node, StrictReader
-from facts.scalars import MAX_TEXT_LENGTH, ScalarProblem, to_half_width_stripped, validated_text
+from facts.scalars import (
+    MAX_TEXT_LENGTH,
+    ScalarProblem,
+    to_half_width_stripped,
+    validated_text,
+)
 from facts.sections.chosen_answers import (
     ChosenAnswer,
     chosen_answer_fields,
     read_chosen_answer,
     read_names,
 )
+from facts.sections.signatures import MAX_SIGNATURES
 from facts.visible_text import spell_out_invisible_characters
 
-BACKGROUND_KEY, DECISIONS_KEY = "background", "decisions"
+BACKGROUND_KEY, DECISIONS_KEY, RELEASED_KEY = "background", "decisions", "released"
 ACCEPTED, DECLINED = "accepted", "declined"
 ANSWERS = (ACCEPTED, DECLINED)
 MAX_BACKGROUND_LENGTH = 4000
@@ -76,6 +82,8 @@ class OwnWords:
 
     background: str = ""
     replies: Mapping[str, Reply] = field(default_factory=dict)
+    released: int = 0
+    """The signed version, counted from 1, that no longer binds since another variant was taken."""
 
     def with_reply(self, decision_id: str, reply: Reply) -> OwnWords:
         """Return a copy with this reply to a decision; a blank reply removes the earlier one."""
@@ -193,4 +201,13 @@ def pop_background_and_replies(reader: StrictReader, top: dict[str, Node]) -> Ow
             reply = _read_reply(reader, entry)
             if not reply.is_blank:
                 replies[decision_id] = reply
-    return OwnWords(background=background, replies=replies)
+    released = 0
+    if (node := top.pop(RELEASED_KEY, None)) is not None:
+        released = reader.read_scalar_value(node, _parse_version_number, RELEASED_KEY) or 0
+    return OwnWords(background=background, replies=replies, released=released)
+
+
+def _parse_version_number(text: str) -> int:
+    if to_half_width_stripped(text) not in map(str, range(1, MAX_SIGNATURES + 1)):
+        raise ScalarProblem("word", f"1 … {MAX_SIGNATURES}")
+    return int(text)

@@ -39,8 +39,6 @@ class Signature:
     assessed: tuple[tuple[str, str], ...] = ()
     ordered: tuple[tuple[str, str], ...] = ()
     proposed: tuple[tuple[str, str], ...] = ()
-    released: str = ""
-    """The date on which another variant was taken, after which its architecture no longer holds."""
 
 
 KEYS = tuple(field.name for field in fields(Signature))
@@ -72,7 +70,6 @@ _READERS: Mapping[str, Callable[[str], Any]] = {
     "date": parse_date_to_iso,
     "advised": _parse_key_value_lines,
     "design": str,
-    "released": parse_date_to_iso,
     "signer": lambda text: validated_text(text, MAX_NAME_LENGTH),
     "assessed": _parse_key_value_lines,
     "ordered": _parse_key_value_lines,

@@ -14,6 +14,7 @@ from knowledge.briefing.answers.renaming import replies_under_later_ids
 from knowledge.briefing.answers.replies import open_decisions
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.change_preview import preview_change
+from knowledge.briefing.choices.declared_changes import is_stated
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.estate.assessment.answered_conditions import condition_topic
 from knowledge.estate.assessment.failures.ways import Incident
@@ -235,10 +236,9 @@ def test_choices_act_and_the_recommended_ones_come_to_an_end(source):
         assert len(choices) <= 3 + (numbered.decision.topic == "unstated-controller-at-site")
         if is_new and briefing_of(advice).overall_status == "met" and not choices[0].is_current:
             # We advise against nothing that we have proposed, only against a stated answer.
-            stated = [
-                design.site(own.label).answers.get(own.question) for own, _ in choices[0].changes
-            ]
-            assert any(stated)
+            # The exception is a copy of backups that are themselves outside the order.
+            stated = [is_stated(advice, point) for point, _ in choices[0].changes]
+            assert any(stated) or choices[0].id == "copy-backup"
         for choice in (own for own in choices if not own.is_current and not own.asks):
             assert_choice_acts(advice, numbered, choice)
     for _ in range(15):

@@ -65,6 +65,7 @@ values:
   depends_on: {en: a list of workload names, ja: ワークロード名のリスト}
   prices: {en: "`CODE: price` ([codes](order.md#prices))", ja: "`コード: 単価` ([コード](order.md#prices))"}
   background: {en: "text, at most 4,000 characters; each line is a paragraph", ja: "文字列 (4,000 文字以内。1 行が 1 段落)"}
+  released: {en: 1 to 100, ja: 1～100}
   decisions: {en: "`ID: {choice: id, remark: text}`; the advisor adds what the choice changed ([ids](rationale.md#your-own-words))", ja: "`ID: {choice: 選択肢の ID, remark: 文字列}`。選択による変更内容は自動で記録されます ([ID](rationale.md#your-own-words))"}
   between: {en: "`[site, site]`", ja: "`[サイト名, サイト名]`"}
   left_out: {en: "CSV text like `machines`, with `reason`, `site`, `workload`, `product` and `tier` ([reasons](inventories.md#vms-that-are-left-out))", ja: "`machines` と同じ CSV 形式に `reason`、`site`、`workload`、`product`、`tier` の列を加える ([理由の一覧 (英語)](inventories.md#vms-that-are-left-out))"}
@@ -111,6 +112,7 @@ meanings:
   iops_kind: {en: Kind of that measurement, ja: IOPS の種類}
   pair: {en: "A name shared by the VMs that look like a pair; see `shares_load`", ja: "ペアと見られる仮想マシンに共通の名前 (`shares_load` を参照)"}
   background: {en: Background of the project, ja: プロジェクトの背景}
+  released: {en: "The signed version whose architecture no longer holds, because another variant was taken", ja: 別の構成案を採用したため、構成の固定を解除した署名版の番号}
   decisions: {en: "Answers to the decisions, and reasons for methods", ja: 判断事項への回答と、方式の選定理由}
   left_out: {en: VMs for which nothing is sized, ja: 設計の対象外としたマシン}
   decision: {en: The decision, ja: 決定事項}

@@ -91,7 +91,7 @@ def _proposed_anew(before: Advice, changed: Design, owners: Collection[Owner]) -
     if not owners:
         return recommended(changed, before.as_of, before)
     decided = decided_answers(changed)
-    free = with_signature_released(without_adopted_or_proposed_answers(changed), before.as_of)
+    free = with_signature_released(without_adopted_or_proposed_answers(changed))
     free = replace(free, own_words=free.own_words.holding_only(lambda _: False))
     trial = recommended(
         holding(free, {own: decided[own] for own in decided if own not in owners}),

@@ -179,20 +179,18 @@ def as_held_answers(decided: Decided) -> tuple[ChosenAnswer, ...]:
     )
 
 
-def released_for_variant(variant: Design, as_of: str) -> Design:
+def released_for_variant(variant: Design) -> Design:
     """Return the design of a variant, in which nothing stays decided that it contradicts."""
 
     def agrees(held: ChosenAnswer) -> bool:
         proposed = proposals_of(variant, (held.entity, held.names))
         return proposed.get(held.question) == recorded_value(held, held.value)
 
-    variant = replace(variant, own_words=variant.own_words.holding_only(agrees))
-    bound = with_signature_released(variant, "")
+    bound = replace(variant, own_words=replace(variant.own_words.holding_only(agrees), released=0))
     is_as_signed = keeps_decided(bound, decided_answers(replace(bound, proposed={})))
-    return bound if is_as_signed else with_signature_released(variant, as_of)
+    return bound if is_as_signed else with_signature_released(bound)
 
 
-def with_signature_released(design: Design, date: str) -> Design:
-    """Return the design with its last signature released on a date; with none, it binds again."""
-    last = (replace(signature, released=date) for signature in design.signed[-1:])
-    return replace(design, signed=(*design.signed[:-1], *last))
+def with_signature_released(design: Design) -> Design:
+    """Return the design in which the last signed version no longer decides any proposal."""
+    return replace(design, own_words=replace(design.own_words, released=len(design.signed)))

@@ -50,7 +50,11 @@ def binding_signed_design(design: Design) -> Design | None:
     """Return the design that was signed last, unless another variant was taken since."""
     signature = design.signed[-1] if design.signed else None
     # The oldest signatures cover neither machines nor an order.
-    if signature is None or signature.released or not signature.assessed:
+    if (
+        signature is None
+        or design.own_words.released == len(design.signed)
+        or not signature.assessed
+    ):
         return None
     return design_stored_in_signature(signature)
 

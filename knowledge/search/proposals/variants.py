@@ -123,7 +123,7 @@ class Proposal:
         if not 1 <= number <= len(self.variants):
             raise ValueError(f"there is no variant {number}; this design has {len(self.variants)}")
         variant = replace(self.variants[number - 1].design, own_words=self.given.own_words)
-        design = adopted(released_for_variant(variant, self.advice.as_of))
+        design = adopted(released_for_variant(variant))
         return propose(design, self.advice.as_of, self.advice)
 
 
