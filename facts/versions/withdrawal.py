@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
+from typing import Any
 
 from facts.design import Design, Entity, Link
 from facts.planned.values import (
@@ -110,8 +111,9 @@ def _restored(owner: Owner, answers: Iterable[ChosenAnswer]) -> Owner:
     for own in [own for own in answers if _is_as_chosen(owner, own)]:
         key, value = own.question, recorded_value(own, own.replaced)
         question = by_id(own.entity)[key]
+        marks: dict[str, Any] = {}
         if own.kind == ADOPTED and isinstance(owner, Entity):
-            owner = replace(owner, adopted=_with_value(owner.adopted, key, value))
+            marks["adopted"] = _with_value(owner.adopted, key, value)
         elif own.kind == PLANNED and value is not None:
             owner = with_planned_values_added(owner, {key: value})
         elif key in planned_values_by_question(owner):
@@ -121,7 +123,8 @@ def _restored(owner: Owner, answers: Iterable[ChosenAnswer]) -> Owner:
         elif question.may_be_unknown and question.kind != "site":  # a record of 1.7
             owner = replace(owner, answers=_with_value(owner.answers, key, UNKNOWN))
         if own.kind == PRESET and isinstance(owner, Entity):
-            owner = replace(owner, assumed=_with_value(owner.assumed, key, value))
+            marks["assumed"] = _with_value(owner.assumed, key, value)
+        owner = replace(owner, **marks)
     return owner
 
 

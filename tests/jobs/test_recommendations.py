@@ -88,7 +88,12 @@ def test_the_recommendation_is_that_of_a_careful_architect(stem, topic, expected
             "single-domain-controller",
             "one-controller",
         ),
-        (f"{ARRAY}, switches: 1", APP, "single-switch", "two-paths"),
+        (
+            "host_count: 2, wishes: {platform: standalone}, switches: 1",
+            APP,
+            "single-switch",
+            "two-paths",
+        ),
         (f"{ARRAY}, standing: yes, host_count: 3", FCI, LAYERS, "two-layers"),
     ],
 )
