@@ -280,6 +280,10 @@ def _signature_as_fields(signature: Signature) -> dict[str, object]:
         "name": make_string_node(signature.name),
         "date": make_string_node(signature.date),
         "signer": signature.signer,
+        "decided": signature.decided
+        and make_string_node(results_as_key_value_lines(signature.decided), style="|"),
+        "concluded": signature.concluded
+        and make_string_node(results_as_key_value_lines(signature.concluded), style="|"),
         "assessed": signature.assessed
         and make_string_node(results_as_key_value_lines(signature.assessed), style="|"),
         "ordered": signature.ordered

@@ -29,8 +29,8 @@ DATE = Option("--date", metavar="DATE")
 
 
 def _run_sign_verb(call: Invocation) -> Result:
+    from knowledge.briefing.approval.approving import approved
     from knowledge.reasoning.advisor import advise
-    from knowledge.search.comparison.signing import signed
     from knowledge.text.releases import format_iso_date
     from knowledge.text.search.customer_decisions import open_decision_lines
 
@@ -54,7 +54,7 @@ def _run_sign_verb(call: Invocation) -> Result:
         call.print_to_stderr(heading, *map(spell_out_invisible_characters, lines))
     # --release and --variant go into the signed version; the answers in the file stay.
     design = replace(
-        design, signed=signed(advice, options.name, date, options.signer.strip()).signed
+        design, signed=approved(shown, options.name, date, options.signer.strip()).signed
     )
     target = options.output or source
     _write_design_with_new_signature(call, design, source, target)

@@ -10,6 +10,7 @@ from documents.writing.context import Context
 from documents.writing.markdown import escape, table
 from documents.writing.outline import Section
 from documents.writing.plain_text import strip_markdown_formatting
+from knowledge.briefing.approval.signed_decisions import SignedDecision, signed_decisions
 from knowledge.search.comparison.revisions import (
     EDIT,
     revision_since_signature,
@@ -111,6 +112,14 @@ def is_approved(context: Context) -> bool:
     """Return whether this document is the version that was signed last, unchanged."""
     _, state = _current_version_name_and_state(context)
     return state == "approved"
+
+
+def decisions_as_signed(context: Context) -> list[SignedDecision] | None:
+    """Return the signed decisions of an approved or reassessed version; None for a draft."""
+    _, state = _current_version_name_and_state(context)
+    if state == "pending" or (changes := _worded_changes_since_last_signature(context)) is None:
+        return None
+    return signed_decisions(context.advice, changes.revision.name_changes)
 
 
 def approval_signature_table(context: Context) -> Iterator[str]:

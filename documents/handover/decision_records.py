@@ -8,6 +8,7 @@ from dataclasses import replace
 from functools import partial
 
 from documents.chapters.appendices.sources import list_newly_cited_sources
+from documents.chapters.changes import decisions_as_signed
 from documents.chapters.decisions import (
     architects_reason_for_method_text,
     choice_markdown,
@@ -18,6 +19,7 @@ from documents.writing.markdown import bullets, escape, heading, join_blocks, pr
 from facts.sections.own_words import ACCEPTED, DECLINED
 from knowledge.advice import Advice, DecisionTaken, Option
 from knowledge.briefing.answers.replies import method_choices_with_architect_reason
+from knowledge.briefing.approval.signed_decisions import SignedDecision
 from knowledge.briefing.emphasis.options import is_applicable_or_requested
 from knowledge.decisions import DECISIONS
 from knowledge.estate.blueprint.model import Event
@@ -25,6 +27,7 @@ from knowledge.reasoning.decisive import strongest_cited_record
 from knowledge.reasoning.explain.obstacles import parent_option_may_be_chosen
 from knowledge.text.explanation import fact_text, noted_name, worst_first
 from knowledge.text.search.customer_decisions import DecisionText, customer_decision_texts
+from knowledge.text.search.signed_decisions import signed_outcome, signed_subject
 
 _NUMBERS = {topic: number for number, topic in enumerate(DECISIONS, 1)}
 """A topic's number is the same in every design, so that records keep their names."""
@@ -62,9 +65,32 @@ def _background_and_customer_reply_files(context: Context) -> Iterator[tuple[str
     if words.background:
         title = heading(1, context.text("own_words.background.title"))
         yield "background.md", join_blocks([title, *map(escape, words.background.split("\n"))])
+    signed = {
+        own.id: own
+        for own in decisions_as_signed(context) or ()
+        if own.is_made and not own.stands_as_signed
+    }
     for text in customer_decision_texts(context.advice, context.language):
-        context.citations = Citations(language=context.language)
-        yield f"customer/{text.numbered.id}.md", _customer_decision_markdown(context, text)
+        if text.numbered.id not in signed:
+            context.citations = Citations(language=context.language)
+            yield f"customer/{text.numbered.id}.md", _customer_decision_markdown(context, text)
+    for key, own in signed.items():
+        yield f"customer/{_UNSAFE.sub('-', key)}.md", _signed_decision_markdown(context, own)
+
+
+def _signed_decision_markdown(context: Context, signed: SignedDecision) -> str:
+    """Return the record of a signed decision whose options of that time are not known."""
+    reply, date = signed.reply, context.advice.design.signed[-1].date
+    remark = context.text("own_words.record.remark", remark=escape(reply.remark))
+    return join_blocks(
+        [
+            f"---\nstatus: {_STATUSES[reply.answer or ACCEPTED]}\ndate: {date}\n---",
+            heading(1, escape(signed_subject(context.advice, signed, context.language))),
+            heading(2, context.text("handover.record.outcome")),
+            f"**{escape(signed_outcome(signed, context.language))}**",
+            remark if reply.remark else "",
+        ]
+    )
 
 
 def _customer_decision_markdown(context: Context, text: DecisionText) -> str:

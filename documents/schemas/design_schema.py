@@ -49,7 +49,8 @@ _OVERRIDES = {
 _SIGNATURE = {
     "description": (
         "A signed version: its name and date, what was advised then (a line for each decision and "
-        "finding), and the text of the design file as it was."
+        "finding), the customer's decisions (decided), the status with its conditions and the "
+        "placement (concluded), and the text of the design file as it was."
     ),
     "type": "object",
     "properties": {

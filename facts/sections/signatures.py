@@ -6,6 +6,7 @@ a signed version stays readable when the rules change.
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, fields
 from typing import Any
@@ -27,6 +28,9 @@ class Signature:
     item. ``design`` is the text of the design file without its signatures, and ``proposed`` says
     which of its answers were the advisor's.
 
+    ``decided`` holds the customer's decisions, open and made. ``concluded`` holds the overall
+    status, its conditions, and where hosts and VMs are placed. Signatures up to 1.7 lack both.
+
     Older signatures lack ``proposed`` or ``ordered``. The oldest also lack ``assessed``, and their
     ``design`` lists no machines.
     """
@@ -39,6 +43,8 @@ class Signature:
     assessed: tuple[tuple[str, str], ...] = ()
     ordered: tuple[tuple[str, str], ...] = ()
     proposed: tuple[tuple[str, str], ...] = ()
+    decided: tuple[tuple[str, str], ...] = ()
+    concluded: tuple[tuple[str, str], ...] = ()
 
 
 KEYS = tuple(field.name for field in fields(Signature))
@@ -57,6 +63,19 @@ def results_as_key_value_lines(results: Iterable[tuple[str, str]]) -> str:
     return "".join(f"{key}{_SEPARATOR}{result}\n" for key, result in results)
 
 
+def key_from_words(*words: str) -> str:
+    """Return the key of a result that is about several names, quoted where they need it."""
+    return shlex.join(words)
+
+
+def words_of_key(key: str) -> list[str]:
+    """Return the words that ``key_from_words`` joined; none if the key is damaged."""
+    try:
+        return shlex.split(key)
+    except ValueError:
+        return []
+
+
 def _parse_key_value_lines(text: str) -> tuple[tuple[str, str], ...]:
     """Parse lines of ``key: result``; a key may contain a colon, a result may not."""
     lines = [line.rpartition(_SEPARATOR) for line in text.split("\n") if line]
@@ -72,6 +91,8 @@ _READERS: Mapping[str, Callable[[str], Any]] = {
     "design": str,
     "signer": lambda text: validated_text(text, MAX_NAME_LENGTH),
     "assessed": _parse_key_value_lines,
+    "decided": _parse_key_value_lines,
+    "concluded": _parse_key_value_lines,
     "ordered": _parse_key_value_lines,
     "proposed": _parse_key_value_lines,
 }

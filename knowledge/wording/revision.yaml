@@ -40,6 +40,7 @@ kind.demand: {en: VM sizes, ja: 割り当て}
 kind.choices: {en: Methods, ja: 方式}
 kind.verdicts: {en: Verdicts, ja: 判定}
 kind.risks: {en: "Risks", ja: "リスク"}
+kind.placement: {en: Placement, ja: 配置}
 kind.order: {en: To buy, ja: 調達品}
 more: {en: "{count} further changes", ja: "その他の変更 {count} 件"}
 not-recorded:

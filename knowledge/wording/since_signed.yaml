@@ -1,6 +1,9 @@
 # What is different since a version of the design was signed (knowledge/text/search/since_signed.py).
 title: {en: "Changes since “{name}” was signed ({date})", ja: "署名版「{name}」({date}) からの変更"}
 nothing: {en: Nothing has changed since then., ja: 署名後の変更はない。}
+nothing-in-older:
+  en: Nothing has changed since then, as far as the signature shows. It does not record conditions, open decisions, host names or the cluster of each VM.
+  ja: 署名に記録された範囲では、署名後の変更はない。判定の前提条件、未決事項、ホスト名、仮想マシンごとの配置先は記録されていない。
 then: {en: Signed, ja: 署名時}
 today: {en: Now, ja: 現在}
 answers: {en: Changes to the design, ja: 設計の変更によるもの}

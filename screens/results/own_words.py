@@ -25,7 +25,7 @@ from knowledge.briefing.answers.replies import (
     unmatched_replies,
 )
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.text.briefing.replies import method_choice_text, reply_text
+from knowledge.text.briefing.replies import method_choice_text, reply_subject, reply_text
 from screens.session import state
 from screens.streamlit_support.escape_markdown import escaped, in_small_letters
 from screens.streamlit_support.language import current_language, ui_text
@@ -95,9 +95,8 @@ def _show_method_reason_field(advice: Advice, method: MethodChoice) -> None:
 def _show_unmatched_replies(advice: Advice) -> None:
     alike: dict[Reply, list[str]] = {}
     for decision_id, reply in unmatched_replies(advice).items():
-        alike.setdefault(replace(reply, subject=reply.subject or decision_id), []).append(
-            decision_id
-        )
+        subject = reply_subject(decision_id, reply, current_language())
+        alike.setdefault(replace(reply, subject=subject), []).append(decision_id)
     if alike:
         st.markdown(f"**{ui_text('own_words.earlier')}**")
     for reply, ids in alike.items():

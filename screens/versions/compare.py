@@ -13,6 +13,7 @@ from documents.writing.markdown import bullets, table
 from facts.design_file import parse
 from facts.releases import HOST_RELEASES
 from knowledge.advice import Advice
+from knowledge.briefing.approval.conclusions import has_any_change
 from knowledge.search.comparison import signing
 from knowledge.search.comparison.advices import compare_advices
 from knowledge.search.comparison.next_release import (
@@ -71,7 +72,7 @@ def _show_changes_since_last_signature() -> None:
     heading = escaped(since_signed_heading(changes, current_language()))
     summary = prose(changes_since_signing_summary(changes, current_language()))
     title = f"**{heading}** {summary}"
-    if not changes:
+    if not has_any_change(changes):
         st.markdown(title)
         return
     opened = show_lazy_expander(title, DETAILS_KEY)

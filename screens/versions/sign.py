@@ -10,7 +10,7 @@ import streamlit as st
 from facts.design_file import within_limits
 from facts.scalars import MAX_NAME_LENGTH
 from facts.sections.signatures import MAX_SIGNATURES
-from knowledge.search.comparison.signing import signed
+from knowledge.briefing.approval.approving import approved
 from knowledge.text.search.customer_decisions import open_decision_lines
 from screens.session import state
 from screens.streamlit_support.escape_markdown import escaped
@@ -47,7 +47,8 @@ def _sign_design_or_return_error(name: str, signer: str) -> str:
         return ui_text("screens.versions.needs-name")
     if len(state.design().signed) >= MAX_SIGNATURES:
         return ui_text("cli.not-signed-count", most=MAX_SIGNATURES)
-    latest = signed(state.current_advice(), name, datetime.date.today().isoformat(), signer).signed
+    today = datetime.date.today().isoformat()
+    latest = approved(state.current_advice(), name, today, signer).signed
     design = replace(state.design(), signed=latest)
     if not within_limits(design):
         return ui_text("cli.not-signed")

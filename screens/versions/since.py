@@ -7,6 +7,7 @@ import datetime
 import streamlit as st
 
 from knowledge.advice import Advice
+from knowledge.briefing.approval.conclusions import has_any_change
 from knowledge.search.comparison import signing
 from knowledge.text.search.since_signed import changes_since_signing_summary, since_signed_heading
 from screens.session import open_tab, state
@@ -39,7 +40,7 @@ def changes_since_last_signature(advice: Advice) -> signing.ChangesSinceSigning 
 def reportable_changes_since_signature() -> signing.ChangesSinceSigning | None:
     """Return the changes since the last signature, or None if there is nothing to report."""
     changes = changes_since_last_signature(state.current_advice())
-    if changes is None or (not changes and changes.signature.assessed):
+    if changes is None or (not has_any_change(changes) and changes.signature.assessed):
         return None
     return changes
 

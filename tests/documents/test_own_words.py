@@ -22,6 +22,7 @@ from knowledge.briefing.answers.replies import (
     numbered_decisions,
     unmatched_replies,
 )
+from knowledge.briefing.approval.approving import approved
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.comparison.signing import changes_since_signing, signed
@@ -88,7 +89,7 @@ def test_page_one_has_the_background_first_and_the_decisions_last():
 
 @pytest.mark.sweep
 def test_an_approved_version_is_a_record_with_the_names_and_dates_that_are_known():
-    design = signed(recommended(answered(), AS_OF), "1.0", AS_OF, "C. Kato")
+    design = approved(recommended(answered(), AS_OF), "1.0", AS_OF, "C. Kato")
     text = report(recommended(design, "2026-12-31"), "en")
     assert "### Left open at approval" in text
     assert "Decisions before ordering" not in text

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
-from documents.chapters.changes import is_approved
+from documents.chapters.changes import decisions_as_signed
 from documents.chapters.decisions import (
     choice_markdown,
     decided_choice_and_advice,
@@ -20,12 +21,14 @@ from knowledge.briefing.answers.page_one_risks import (
     sites_that_stop_others,
 )
 from knowledge.briefing.answers.replies import unmatched_replies
+from knowledge.briefing.approval.signed_decisions import SignedDecision
+from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.decision_kinds import Trade
 from knowledge.briefing.emphasis.preparations import ending_guest_support
 from knowledge.briefing.failures.remaining_risks import RemainingRisk
 from knowledge.estate.assessment.risks import Risk
 from knowledge.text.briefing.preparations import preparation_text
-from knowledge.text.briefing.replies import reply_answer_label
+from knowledge.text.briefing.replies import reply_answer_label, reply_subject
 from knowledge.text.briefing.risks import (
     end_of_support_texts,
     remaining_risk_subjects,
@@ -33,8 +36,18 @@ from knowledge.text.briefing.risks import (
     shared_remedy_sentences,
 )
 from knowledge.text.search.customer_decisions import DecisionText, customer_decision_texts
+from knowledge.text.search.signed_decisions import signed_outcome, signed_subject
 
 _BLANK = "–"
+_MADE, _LEFT_OPEN = "own_words.made", "own_words.left-open"
+
+
+class _Row(NamedTuple):
+    """A decision in a table. One that is no longer raised has no number."""
+
+    number: int | None
+    cells: Sequence[str]
+    remark: str
 
 
 def main_risks_list(context: Context) -> Iterator[str]:
@@ -76,24 +89,67 @@ def _main_risk_text(context: Context, risk: RemainingRisk) -> str:
 
 
 def customer_decision_tables(context: Context) -> Iterator[str]:
-    """Yield the tables of the decisions made and of the open ones, if there are any."""
+    """Yield the tables of the decisions made and of the open ones; if signed, as they were then."""
     texts = customer_decision_texts(context.advice, context.language)
-    if made := [text for text in texts if text.numbered.is_made]:
-        cells = [
-            [escape(text.question), *decided_choice_and_advice(context, text)] for text in made
+    as_signed = decisions_as_signed(context)
+    signed = {own.id: own for own in as_signed or ()}
+    is_recorded = as_signed is not None and bool(context.advice.design.signed[-1].decided)
+    still_open = "approval.raised-since" if is_recorded else "front_page.decisions"
+    is_followed = all(
+        text.agreement.is_in_order if text.numbered.is_made else text.choices[0].choice.is_current
+        for text in texts
+    )
+
+    def title_of(text: DecisionText) -> str:
+        if own := signed.get(text.numbered.id):
+            return _MADE if own.is_made else _LEFT_OPEN
+        return _MADE if text.numbered.is_made else still_open
+
+    for title in (_MADE, _LEFT_OPEN, still_open):
+        rows = [
+            _Row(
+                text.numbered.number,
+                _made_decision_cells(context, text, signed.get(text.numbered.id))
+                if title == _MADE
+                else _open_decision_cells(context, text, marks_design=not is_followed),
+                text.numbered.reply.remark,
+            )
+            for text in texts
+            if title_of(text) == title
         ]
-        yield from _table(context, "own_words.made", ["decided", "our-advice"], made, cells)
-    if undecided := [text for text in texts if not text.numbered.is_made]:
-        title = "own_words.left-open" if is_approved(context) else "front_page.decisions"
-        is_followed = all(text.choices[0].choice.is_current for text in undecided) and all(
-            text.agreement.is_in_order for text in made
+        rows += (
+            _row_no_longer_raised(context, own)
+            for own in signed.values()
+            if own.today is None and title == (_MADE if own.is_made else _LEFT_OPEN)
         )
-        cells = [
-            _open_decision_cells(context, text, marks_design=not is_followed) for text in undecided
-        ]
-        yield from _table(context, title, ["advice", "alternative"], undecided, cells)
-        if is_followed:
-            yield context.text("deciding.followed")
+        if rows:
+            yield from _table(context, title, rows)
+    has_open = any(title_of(text) != _MADE for text in texts)
+    if has_open and is_followed:
+        yield context.text("deciding.followed")
+    is_older_signature = as_signed is not None and not is_recorded
+    if is_older_signature and (has_open or briefing_of(context.advice).conditions):
+        yield context.text("approval.not-recorded")
+
+
+def _made_decision_cells(
+    context: Context, text: DecisionText, signed: SignedDecision | None
+) -> list[str]:
+    if signed is None or signed.stands_as_signed:
+        return [escape(text.question), *decided_choice_and_advice(context, text)]
+    agreement = signed.agreement_with(own.choice for own in text.choices)
+    advice = context.text(f"deciding.advice.{agreement}", choice=escape(text.choices[0].label))
+    return [escape(text.question), escape(signed_outcome(signed, context.language)), advice]
+
+
+def _row_no_longer_raised(context: Context, signed: SignedDecision) -> _Row:
+    subject = escape(signed_subject(context.advice, signed, context.language))
+    outcome = (
+        escape(signed_outcome(signed, context.language))
+        if signed.is_made
+        else context.text("approval.no-longer-raised")
+    )
+    return _Row(None, [subject, outcome, _BLANK], signed.reply.remark)
 
 
 def _open_decision_cells(context: Context, text: DecisionText, *, marks_design: bool) -> list[str]:
@@ -111,32 +167,29 @@ def _open_decision_cells(context: Context, text: DecisionText, *, marks_design: 
     ]
 
 
-def _table(
-    context: Context,
-    title: str,
-    columns: Sequence[str],
-    texts: Sequence[DecisionText],
-    cells: Sequence[Sequence[str]],
-) -> Iterator[str]:
+def _table(context: Context, title: str, decisions: Sequence[_Row]) -> Iterator[str]:
     """Yield a table of decisions with their numbers, and with their remarks if there are any."""
+    columns = ("decided", "our-advice") if title == _MADE else ("advice", "alternative")
     head = [*context.column_headings("number", "question", *columns, area="front_page")]
-    rows = [[str(text.numbered.number), *own] for text, own in zip(texts, cells, strict=True)]
-    if any(text.numbered.reply.remark for text in texts):
+    rows = [[str(own.number or _BLANK), *own.cells] for own in decisions]
+    if any(own.remark for own in decisions):
         head.append(context.text("own_words.column.remark"))
-        for row, text in zip(rows, texts, strict=True):
-            row.append(escape(text.numbered.reply.remark) or _BLANK)
+        for row, own in zip(rows, decisions, strict=True):
+            row.append(escape(own.remark) or _BLANK)
     return titled_table(context, title, head, rows)
 
 
 def lapsed_answers_table(context: Context) -> Iterator[str]:
     """Yield, for an appendix, the stored answers that belong to no decision of this design."""
+    on_page_one = {own.id for own in decisions_as_signed(context) or ()}
     rows = [
         (
-            escape(reply.subject or decision_id),
+            escape(reply_subject(decision_id, reply, context.language)),
             reply_answer_label(reply, context.language) if reply.answer else _BLANK,
             escape(reply.remark) or _BLANK,
         )
         for decision_id, reply in unmatched_replies(context.advice).items()
+        if decision_id not in on_page_one
     ]
     if rows:
         head = context.column_headings("subject", "answer", "remark", area="own_words")

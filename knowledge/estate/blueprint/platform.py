@@ -62,6 +62,8 @@ class Link:
     unknown: tuple[AnswerKey, ...]
     trust: str = "same-domain"
     workgroup_hosts: bool = False
+    has_accepted_upgrade: bool = False
+    """Whether a signed order replaces the link. It is judged at ``mbps`` until that is planned."""
 
 
 @dataclass(frozen=True, slots=True)

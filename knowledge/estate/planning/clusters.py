@@ -12,6 +12,7 @@ from facts.hosts.memory import FOR_MACHINES, INSTALLED, stated_host_memory_gb
 from facts.question_bank import UNKNOWN, Value, by_id
 from facts.sizing_basis import chosen_sizing_basis
 from facts.tiers import SURVIVE_ISOLATION
+from facts.versions.accepted_upgrades import has_accepted_upgrade
 from knowledge.advice import Advice
 from knowledge.decisions import BY_ARRAYS, PORT_GROUPS, VIRTUAL_SANS
 from knowledge.estate.blueprint.cable_plan import Port, plan_host_ports
@@ -170,6 +171,7 @@ def build_link(advice: Advice, site: str, other: str) -> Link:
             advice.design.site(end).answers.get("host_trust") == "workgroup"
             for end in (site, other)
         ),
+        has_accepted_upgrade=has_accepted_upgrade(advice.design, site, other),
     )
 
 

@@ -8,7 +8,14 @@ from dataclasses import replace
 from knowledge.estate.assessment.model import Row, Status
 from knowledge.search.comparison.advices import Difference
 from knowledge.search.comparison.estate import OVERALL
-from knowledge.search.comparison.revisions import EDIT, NOBODY, ChangedResult, Revision, State
+from knowledge.search.comparison.revisions import (
+    EDIT,
+    KNOWLEDGE,
+    NOBODY,
+    ChangedResult,
+    Revision,
+    State,
+)
 
 
 def sort_by_worst_new_status(changes: Iterable[Difference[Row]]) -> list[Difference[Row]]:
@@ -26,6 +33,21 @@ def changed_statuses(revision: Revision) -> list[ChangedResult]:
         map(_keep_noteworthy_subjects, revision.changed_results(State.statuses_by_subject)),
         key=rank,
     )
+
+
+def rows_with_reassessed_status(revision: Revision) -> list[tuple[str, str, str]]:
+    """Return key, signed and present result of each row whose status newer knowledge changes.
+
+    ``changed_statuses`` has only the worst status in each failure, which can hide these.
+    """
+    if KNOWLEDGE not in revision.causes:
+        return []
+    was, now = (dict(state.results.assessed) for state in revision.states[:2])
+    return [
+        (key, was[key], result)
+        for key, result in now.items()
+        if key in was and was[key].partition(" ")[0] != result.partition(" ")[0]
+    ]
 
 
 def _keep_noteworthy_subjects(change: ChangedResult) -> ChangedResult:

@@ -13,7 +13,7 @@ from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Row, Status, Values
 from knowledge.estate.assessment.ordering.item import FLASH, Item
-from knowledge.estate.blueprint.model import Event, Machine
+from knowledge.estate.blueprint.model import Blueprint, Event, Machine
 from knowledge.estate.planning.build import blueprint_of
 
 Key = tuple[str, str, Hashable]
@@ -126,6 +126,15 @@ def _row_key_in_signature(row: Row) -> str:
 def row_subject_in_signature(row: Row) -> str:
     """Return the name that a signature uses for the workload, cluster and link of a row."""
     return ", ".join(filter(None, (row.workload, row.cluster, row.link)))
+
+
+def workload_and_cluster_by_subject(blueprint: Blueprint) -> dict[str, tuple[str, str]]:
+    """Return the subjects that a signed row can have, on whichever cluster its workload was."""
+    return {
+        f"{name}, {cluster.name}": (name, cluster.name)
+        for name, workload in blueprint.workloads.items()
+        for cluster in blueprint.clusters_at(workload.site)
+    }
 
 
 def order_list_for_signature(advice: Advice) -> Iterator[tuple[str, str]]:

@@ -21,7 +21,12 @@ from knowledge.estate.blueprint.model import Event, Machine
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
 from knowledge.search.changes import resolved_answers_of_owner
-from knowledge.search.comparison.estate import OVERALL, parse_signed_item, row_subject_in_signature
+from knowledge.search.comparison.estate import (
+    OVERALL,
+    parse_signed_item,
+    row_subject_in_signature,
+    workload_and_cluster_by_subject,
+)
 from knowledge.search.comparison.names import Names, Who
 from knowledge.search.comparison.signing import ChangesSinceSigning, results_as_signature
 from knowledge.terms import Verdict
@@ -78,7 +83,8 @@ class State:
         For normal operation the key is ``measure.NAME``.
         """
         assessment = assessment_of(self.advice)
-        owners: dict[str, Who] = {}
+        places = workload_and_cluster_by_subject(assessment.blueprint)
+        owners: dict[str, Who] = {key: ("workload", name) for key, (name, _) in places.items()}
         for row in assessment.rows:
             site = (
                 ("site", assessment.blueprint.clusters[row.cluster].site) if row.cluster else None

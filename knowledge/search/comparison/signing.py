@@ -12,6 +12,7 @@ from facts.design import Design, Entity
 from facts.design_file import write
 from facts.question_bank import Value
 from facts.sections.signatures import Signature
+from facts.versions.accepted_upgrades import with_accepted_upgrades
 from facts.versions.signed_versions import design_stored_in_signature
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.reasoning.advisor import advise
@@ -70,12 +71,12 @@ class ChangesSinceSigning:
 def signed(advice: Advice, name: str, date: str, signer: str = "") -> Design:
     """Return the design with a new signature over the advice as of that date.
 
-    Signing accepts the proposals: they are stored among the signed answers.
+    Signing accepts the proposals: they are stored among the signed answers. Users sign through
+    ``briefing.approval.approving``, which adds what only the briefing knows.
     """
     design = _design_for_signature(advice.design)
-    judged = advise(design, date, advice)
     signature = replace(
-        results_as_signature(judged),
+        results_as_signature(advice_for_signature(advice, date)),
         name=name,
         design=write(design),
         signer=signer,
@@ -83,6 +84,12 @@ def signed(advice: Advice, name: str, date: str, signer: str = "") -> Design:
     )
     stated = advice_on_stated_sites(advice).design
     return replace(stated, proposed={}, signed=(*stated.signed, signature))
+
+
+def advice_for_signature(advice: Advice, date: str) -> Advice:
+    """Return the advice whose results a signature of that date stores."""
+    design = with_accepted_upgrades(_design_for_signature(advice.design), advice.design.signed)
+    return advice.once(f"to sign on {date}", lambda: advise(design, date, advice))
 
 
 def results_as_signature(advice: Advice) -> Signature:
@@ -118,8 +125,8 @@ def changes_since_signing(
         design = design_stored_in_signature(signature)
         if design is None:
             return None
-        then = nearest = advise(design, signature.date)
-    present = _design_for_signature(advice.design)
+        then = nearest = advise(with_accepted_upgrades(design, (signature,)), signature.date)
+    present = with_accepted_upgrades(_design_for_signature(advice.design), advice.design.signed)
     if not signature.assessed:
         # Compare like with like: this signature has no machines.
         workloads = tuple(replace(workload, machines=()) for workload in present.workloads)

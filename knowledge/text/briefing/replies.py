@@ -5,15 +5,23 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from facts.sections.own_words import Reply
+from facts.sections.own_words import Reply, topic_of_id
 from facts.visible_text import excerpt_for_message
 from knowledge.advice import Advice
 from knowledge.briefing.answers.renaming import replies_under_later_ids
 from knowledge.briefing.answers.replies import MethodChoice
 from knowledge.estate.blueprint.model import Blueprint
-from knowledge.text.catalogue import phrase
+from knowledge.text.catalogue import first_existing_phrase, phrase
 from knowledge.text.estate.machine_sets import display_name_for_subjects
 from knowledge.text.estate.method_names import generic_method_label
+
+
+def reply_subject(reply_id: str, reply: Reply, language: str) -> str:
+    """Return what a reply is about: as it was worded then, or else by the topic in its id."""
+    topic = topic_of_id(reply_id)
+    keys = [f"approval.topic.{topic}", f"trades.{topic}", f"finding.{topic}.name"]
+    # An id of no known topic was typed by the user, who can find it only by that text.
+    return reply.subject or first_existing_phrase(keys, language) or reply_id
 
 
 def reply_answer_label(reply: Reply, language: str) -> str:
@@ -63,4 +71,6 @@ def changed_background_and_replies(
         ends = (replies.get(decision_id) for replies in versions)
         was, now = (reply_text(end, language) if end else "" for end in ends)
         if was != now:
-            yield ChangedWords(latest.subject or decision_id, *map(excerpt_for_message, (was, now)))
+            yield ChangedWords(
+                reply_subject(decision_id, latest, language), *map(excerpt_for_message, (was, now))
+            )

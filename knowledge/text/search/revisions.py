@@ -9,11 +9,19 @@ from functools import cached_property
 
 from facts import tiers
 from facts.sections.prices import Kind
+from knowledge.briefing.approval.conclusions import Aspect, conclusions_changed_in
 from knowledge.decisions import DECISIONS
 from knowledge.estate.blueprint.model import Event
-from knowledge.search.comparison.changed_checks import changed_statuses
+from knowledge.search.comparison.changed_checks import changed_statuses, rows_with_reassessed_status
 from knowledge.search.comparison.estate import OVERALL
-from knowledge.search.comparison.revisions import EDIT, NOBODY, ChangedResult, Match, State
+from knowledge.search.comparison.revisions import (
+    EDIT,
+    KNOWLEDGE,
+    NOBODY,
+    ChangedResult,
+    Match,
+    State,
+)
 from knowledge.text.briefing.replies import changed_background_and_replies
 from knowledge.text.catalogue import first_existing_phrase
 from knowledge.text.estate.assessment import event_wording_key
@@ -29,6 +37,8 @@ from knowledge.text.search.order_changes import (
 )
 from knowledge.text.search.revision_rows import FEW, Change, RevisionWording
 from knowledge.text.search.revision_scope import ScopeChanges
+from knowledge.text.search.signed_conclusions import changed_conclusion_cells
+from knowledge.text.search.signed_results import changed_result_rows
 from knowledge.text.sentences import capitalise_first_letter, comma_list, join_sentences
 from knowledge.text.values import is_finite_number
 
@@ -41,6 +51,7 @@ MAX_ROWS = {
     "choices": 5,
     "verdicts": 6,
     "risks": 3,
+    "placement": 5,
     "order": 10,
     "words": 5,
 }
@@ -78,6 +89,11 @@ class Changes(RevisionWording):
             changes["words"] = words
         if not any(changes.values()):
             changes["answers"] = list(self._answer_changes(proposals=True))
+        # After an edit, a reassessment of the signed design no longer describes this one.
+        if complete and not any(EDIT in row.causes for rows in changes.values() for row in rows):
+            changes["verdicts"] = changes["verdicts"] or list(self._reassessed_requirements())
+            for kind, row in self._reassessed_conclusions():
+                changes.setdefault(kind, []).append(row)
         return changes
 
     @cached_property
@@ -124,6 +140,7 @@ class Changes(RevisionWording):
         kinds = self.changes_by_kind
         made = [*kinds.get("scope", ()), *kinds["answers"], *kinds.get("words", ())]
         follows = [*kinds.get("verdicts", ())[:1], *kinds.get("order", ())]
+        follows += kinds.get("placement", ())
         follows = follows or [*kinds["choices"], *kinds["risks"]]
         shown = [*made[:2], *follows[:2]]
         texts = [
@@ -232,6 +249,24 @@ class Changes(RevisionWording):
                 keys = ("comparison.overall" if kind == OVERALL else f"assessment.{kind}.{name}",)
                 label = capitalise_first_letter(first_existing_phrase(keys, self.language) or name)
                 yield self._row_for_changed_result(change, label, subjects, "assessment.status")
+
+    def _reassessed_requirements(self) -> Iterator[Change]:
+        entries = rows_with_reassessed_status(self.revision)
+        for item, was, now in changed_result_rows(self.revision.before, entries, self.language):
+            yield self._reassessed_row(item, was, now)
+
+    def _reassessed_conclusions(self) -> Iterator[tuple[str, Change]]:
+        blueprint = self._blueprints_before_and_after[0]
+        for change in conclusions_changed_in(self.revision):
+            kind = "placement" if change.aspect in (Aspect.HOSTS, Aspect.VMS) else "verdicts"
+            cells = changed_conclusion_cells(change, blueprint, self.language)
+            yield kind, self._reassessed_row(*cells)
+
+    def _reassessed_row(self, item: str, was: str, now: str) -> Change:
+        item = capitalise_first_letter(item)
+        key = "arisen" if was == NOTHING else "ended" if now == NOTHING else "quoted"
+        brief = self._revision_phrase(f"brief.{key}", item=item, was=was, now=now)
+        return Change(item, was, now, causes=(KNOWLEDGE,), brief=brief)
 
     def _risk_changes(self) -> Iterator[Change]:
         for change in sorted(

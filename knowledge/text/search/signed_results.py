@@ -5,8 +5,9 @@ A signature may hold words that this release does not know; they are shown as th
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
+from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import Blueprint
@@ -30,9 +31,15 @@ from knowledge.text.sentences import comma_list
 
 def reassessed_rows(since: ChangesSinceSigning, language: str) -> Iterator[tuple[str, ...]]:
     """Yield each requirement that is assessed differently, with its signed and present result."""
-    advice = since.answers.before
+    return changed_result_rows(since.answers.before, since.reassessed, language)
+
+
+def changed_result_rows(
+    advice: Advice, entries: Iterable[tuple[str, str, str]], language: str
+) -> Iterator[tuple[str, ...]]:
+    """Yield the words for each key of a requirement with its signed and present result."""
     today, blueprint = rows_by_key_in_signature(advice), assessment_of(advice).blueprint
-    for key, *results in since.reassessed:
+    for key, *results in entries:
         was, now = (_result_text(key, result, language) for result in results)
         if was != now:  # times are shown rounded
             yield _requirement_name(key, today.get(key), blueprint, language), was, now

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from knowledge.briefing.approval.conclusions import changed_conclusions
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.guidance import guidance
@@ -24,6 +25,7 @@ from knowledge.text.releases import format_iso_date
 from knowledge.text.search.comparison import Table, choice_text_from_ids, difference_tables
 from knowledge.text.search.estate_changes import NOTHING
 from knowledge.text.search.revisions import Changes
+from knowledge.text.search.signed_conclusions import changed_conclusion_cells
 from knowledge.text.search.signed_results import reassessed_rows, reordered_rows
 from knowledge.text.sentences import first_sentence, join_sentences
 
@@ -83,7 +85,8 @@ def _revision_summary_or_no_change_text(since: ChangesSinceSigning, language: st
     changes = Changes(revision_since_signature(since), language)
     if changes.causes_with_changes:
         return changes.summary()
-    unchanged = "nothing" if since.signature.assessed else "nothing-recorded"
+    in_older = "nothing-in-older" if since.signature.assessed else "nothing-recorded"
+    unchanged = "nothing" if since.signature.concluded else in_older
     return phrase(
         f"since_signed.{'other' if any(change_tables_by_cause(since, language)) else unchanged}",
         language,
@@ -104,7 +107,12 @@ def change_tables_by_cause(
         differences = tuple(difference_tables(comparison, named, language))
         if differences:
             yield phrase(f"since_signed.{cause}", language), differences
+    then = since.answers.before
     rows = (
+        *(
+            changed_conclusion_cells(change, assessment_of(then).blueprint, language)
+            for change in changed_conclusions(since.signature, then)
+        ),
         *(_knowledge_change_row(change, language) for change in since.knowledge),
         *reassessed_rows(since, language),
         *reordered_rows(since, language),

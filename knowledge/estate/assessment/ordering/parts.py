@@ -139,7 +139,7 @@ def link_items(blueprint: Blueprint, site: str, links: Sequence[Replication]) ->
             other for other in links if {other.source, other.target} == {site, link.target}
         ]
         busier = link is max(both_directions, key=lambda other: other.line_needed)
-        if busier and link_must_be_ordered(blueprint, link):
+        if busier and (link_must_be_ordered(blueprint, link) or _awaits_upgrade(blueprint, link)):
             at_least = any(other.left_out for other in both_directions)
             mbps = link.line_needed + backup_mbps_between(blueprint, link.source, link.target)
             item = Item(site, Kind.LINE, max(1, mbps), "", at_least)
@@ -151,6 +151,12 @@ def link_items(blueprint: Blueprint, site: str, links: Sequence[Replication]) ->
         item = Item(site, Kind.LINE, max(1, link.line_needed), at_least=bool(link.left_out))
         above = link.line_needed - link.least_needed
         yield replace(item, details=(("to", link.target),), above_least=above)
+
+
+def _awaits_upgrade(blueprint: Blueprint, link: Replication) -> bool:
+    built = blueprint.links.get(frozenset((link.source, link.target)))
+    is_too_slow = link.line is not None and link.line < link.line_needed
+    return is_too_slow and built is not None and built.has_accepted_upgrade
 
 
 def _planned_link_upgrade_items(blueprint: Blueprint, site: str) -> Iterator[Item]:

@@ -1,0 +1,1 @@
+"""What a signature records of the briefing, and how it compares with that of today."""

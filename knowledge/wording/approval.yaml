@@ -1,0 +1,39 @@
+# The decisions and conclusions of a signed version, where today's advisor sees them differently.
+not-yet-built: {en: "Accepted, not yet in the design.", ja: "了承済みだが、設計には未反映である。"}
+declined-but-built: {en: "Declined, but still in the design.", ja: "この案は見送りとなったが、設計には残っている。"}
+still-a-condition: {en: "Accepted. It stays a condition until the design records it as a fact.", ja: "了承済み。確認結果を設計に反映するまでは、判定の前提条件として残る。"}
+# What an answer of release 1.6 accepted, where no choice of today says the same.
+accepted.site-loss: {en: "No recovery site.", ja: "復旧サイトは設けない。"}
+accepted.small-pool: {en: "Buy a fourth host.", ja: "4 台目のホストを追加する。"}
+accepted.all-controllers-inside: {en: "Keep one outside the cluster.", ja: "1 台はクラスターの外に置く。"}
+accepted.missed: &change {en: "Change the design.", ja: "設計を変更する。"}
+accepted.refused: *change
+choice.confirm: {en: "Confirmed.", ja: "確認済み。"}
+no-longer-raised: {en: "The present assessment does not raise this.", ja: "現在の判定では、検討事項に挙がらない。"}
+raised-since: {en: Raised since the approval, ja: 承認後に生じた検討事項}
+not-recorded:
+  en: The signature does not record conditions or open decisions. Those shown here come from the present assessment.
+  ja: 署名には、判定の前提条件と未決事項が記録されていない。本書に示すものは、現在の判定による。
+
+condition: {en: "Condition “{topic}”", ja: "前提条件「{topic}」"}
+condition.applies: {en: Applies, ja: 該当}
+condition.differs: {en: Applies to other systems or values, ja: 該当 (対象または値が異なる)}
+hosts: {en: Prefix of the host names, ja: ホスト名の接頭辞}
+vms: {en: Placement, ja: 配置先}
+
+# The subjects of stored replies that neither trades.yaml nor a finding names. Most were asked by release 1.6.
+topic.other: {en: Another matter, ja: その他の事項}
+topic.application-licences: {en: Further application licences, ja: アプリケーションの追加ライセンス}
+topic.doubtful-backup: {en: Off-site backup of the new hosts, ja: 遠隔地バックアップの新しい基盤への対応}
+topic.doubtful-parts: {en: Equipment and links assumed to be in place, ja: 既設と想定した機器や回線の有無}
+topic.first-copy: {en: Time for the initial replication, ja: 初期レプリケーションの日程}
+topic.method: {en: Reason for a protection method, ja: 保護方式の選定理由}
+topic.move: {en: Downtime for the migration, ja: 移行に伴う仮想マシンの停止}
+topic.owned-storage: {en: Free space on the existing storage, ja: 既設ストレージの空き容量}
+topic.planned: {en: Planned changes, ja: 予定している変更の実施}
+topic.provision: {en: Prerequisites that the customer provides, ja: 設計の前提として用意するもの}
+topic.staying: {en: VMs that are not migrated, ja: 移行しない仮想マシンの扱い}
+topic.stops-others: {en: Systems that stop when another site is lost, ja: 他サイトの被災に伴うシステムの停止}
+topic.support-ending: {en: End of support for a guest OS, ja: ゲスト OS のサポート終了への対応}
+topic.unanswered: {en: An unanswered question, ja: 未回答の事項}
+topic.unknown-release: {en: Product versions in use, ja: 使用中の製品バージョンの確認}

@@ -1,0 +1,240 @@
+"""An approved version prints the decisions as they were signed, and tells what is reassessed."""
+
+from dataclasses import replace
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+from cli.main import main
+from documents.chapters.changes import byline
+from documents.chapters.page_one.decision_tables import (
+    customer_decision_tables,
+    lapsed_answers_table,
+)
+from documents.handover.decision_records import decision_record_files
+from documents.summaries.comparison import changes_since_signing_markdown
+from documents.writing.context import Context
+from facts.design_file import load, parse, write
+from facts.sections.own_words import Reply
+from facts.sections.prices import Kind
+from hyperv_ha_advisor import choose
+from knowledge.briefing.answers.renaming import replies_under_later_ids
+from knowledge.briefing.answers.replies import numbered_decisions
+from knowledge.briefing.approval.approving import approved
+from knowledge.briefing.approval.conclusions import has_any_change
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Status
+from knowledge.search.comparison.signing import changes_since_signing
+from knowledge.search.proposals.variants import recommended
+from screens.session.design_edits import Place, with_answers_at_place, with_site_or_workload_renamed
+
+pytestmark = pytest.mark.sweep
+
+TESTS, DATE = Path(__file__).parents[1], "2026-12-31"
+OF_1_6 = ("branches", "campus", "clusters", "office", "slow-link", "two-sites")
+MADE, LEFT_OPEN = "Decisions made", "Left open at approval"
+NOT_YET, MISS = "Accepted, not yet in the design", "missed-d81c8525"
+
+
+def path_of(name):
+    return TESTS / "released_1_6" / f"{name}.signed.yaml"
+
+
+def reopened(design):
+    return recommended(parse(write(design)).design, DATE)
+
+
+@cache
+def of_1_6(name):
+    return reopened(load(path_of(name)).design)
+
+
+@cache
+def signed_again(name):
+    return approved(of_1_6(name), "2.0", DATE)
+
+
+def with_entries(design, field, entries):
+    """The design as an advisor with other results would have signed it; None drops an entry."""
+    signature = design.signed[-1]
+    merged = dict(getattr(signature, field)) | entries
+    kept = tuple(entry for entry in merged.items() if entry[1] is not None)
+    return reopened(replace(design, signed=(replace(signature, **{field: kept}),)))
+
+
+def decision_tables(advice):
+    text = "\n".join(customer_decision_tables(Context(advice, "en")))
+    return dict(part.split("\n", 1) for part in text.split("### ")[1:])
+
+
+def version(advice):
+    return byline(Context(advice, "en"))
+
+
+def compared(advice, language="en"):
+    return changes_since_signing_markdown(changes_since_signing(advice, DATE), language)
+
+
+def ordered_mbps(advice):
+    return [item.count for item in assessment_of(advice).order_items if item.kind is Kind.LINE]
+
+
+def renamed(design, kind, old, new):
+    later = with_site_or_workload_renamed(design, Place(kind, (old,)), new)
+    replies = replies_under_later_ids(reopened(design), reopened(later))
+    return reopened(replace(later, own_words=replace(later.own_words, replies=replies)))
+
+
+@pytest.mark.parametrize("name", OF_1_6)
+def test_every_answer_of_1_6_stays_decided_and_is_told_in_words(name):
+    advice = of_1_6(name)
+    tables = decision_tables(advice)
+    japanese = "".join(customer_decision_tables(Context(advice, "ja")))
+    assert LEFT_OPEN not in tables
+    for key, reply in advice.design.own_words.replies.items():
+        assert tables[MADE].count(reply.remark) == japanese.count(reply.remark) == 1
+        assert key[-8:] not in tables[MADE] + japanese
+    assert not list(lapsed_answers_table(Context(advice, "en")))
+    assert ("reassessed" if name == "clusters" else "1.0, approved") in version(advice)
+
+
+def test_what_was_accepted_and_never_built_is_marked_and_not_advised_against():
+    rows = decision_tables(of_1_6("two-sites"))[MADE].split("\n")
+    host, encryption = (row for row in rows if NOT_YET in row)
+    assert "fourth host" in host
+    assert "no objection" in host
+    assert "certificates" in encryption
+    assert "As recommended" in encryption
+
+
+def test_the_decision_records_agree_with_page_one():
+    advice = of_1_6("two-sites")
+    files = decision_record_files(advice, "en")
+    for key in advice.design.own_words.replies:
+        assert b"status: accepted" in files[f"customer/{key}.md"]
+
+
+def test_a_draft_asks_again_and_names_lapsed_answers_in_words():
+    design = load(path_of("two-sites")).design
+    draft = reopened(with_answers_at_place(design, Place("workload", ("Apps",)), {"memory": 9}))
+    assert NOT_YET not in "".join(decision_tables(draft).values())
+    assert "initial replication" in "".join(lapsed_answers_table(Context(draft, "en")))
+
+
+def test_nothing_is_claimed_about_conditions_that_were_not_recorded():
+    advice = of_1_6("campus")
+    assert "does not record conditions" in compared(advice)
+    assert "does not record conditions" in "".join(decision_tables(advice).values())
+
+
+@pytest.mark.parametrize(
+    "path", sorted(TESTS.glob("released_1_7/*.signed.yaml")), ids=lambda path: path.stem
+)
+def test_a_signature_of_1_7_has_nothing_left_open_and_is_written_as_it_was(path):
+    design = load(path).design
+    tables = decision_tables(reopened(design))
+    assert MADE in tables
+    assert LEFT_OPEN not in tables
+    assert write(design) == path.read_text(encoding="utf-8")
+
+
+def test_a_move_that_the_rows_of_an_old_signature_show_is_named():
+    assert "| Placement (AD) | Cluster 1 | Cluster 2 |" in compared(of_1_6("clusters"))
+
+
+def test_the_accepted_link_stays_ordered_but_is_not_credited():
+    design = load(path_of("slow-link")).design
+    for advice in (
+        of_1_6("slow-link"),
+        reopened(signed_again("slow-link")),
+        renamed(design, "site", "Main", "Leeds"),
+    ):
+        assert ordered_mbps(advice) == [80]
+        assert assessment_of(advice).status is Status.NOT_MET
+
+
+def test_the_accepted_link_is_ordered_once_and_only_while_it_is_wanted():
+    design = load(path_of("slow-link")).design
+    declined = replace(design, own_words=design.own_words.with_reply(MISS, Reply("declined")))
+    faster = with_answers_at_place(design, Place("link", ("DR", "Main")), {"replica_mbps": 500})
+    assert ordered_mbps(reopened(choose(design, MISS, "cure"))) == [80]
+    assert ordered_mbps(reopened(declined)) == ordered_mbps(reopened(faster)) == []
+
+
+@pytest.mark.parametrize("name", OF_1_6)
+def test_a_new_signature_is_approved_after_saving(name):
+    advice = reopened(signed_again(name))
+    assert "2.0, approved" in version(advice)
+    assert "Nothing has changed since then." in compared(advice)
+    assert set(decision_tables(advice)) <= {MADE, LEFT_OPEN}
+
+
+@pytest.mark.parametrize(("kind", "old"), [("site", "Leeds"), ("workload", "Apps")])
+def test_a_new_name_changes_neither_approval_nor_decisions(kind, old):
+    design = signed_again("two-sites")
+    after = renamed(design, kind, old, "Zoë's: 東 1")
+    was, now = (
+        {title: text.count("\n") for title, text in decision_tables(advice).items()}
+        for advice in (reopened(design), after)
+    )
+    assert "2.0, approved" in version(after)
+    assert now == was
+    assert "3.0, approved" in version(reopened(approved(after, "3.0", DATE)))
+
+
+def test_only_what_was_open_at_signing_is_left_open():
+    design = signed_again("two-sites")
+    spare = next(key for key, _ in design.signed[-1].decided if key.startswith("small-pool"))
+    entries = {
+        spare: None,
+        "single-switch-00000000 site:York": "open",
+        "basic-group-00000000 'workload:ERP DB'": "made standard",
+    }
+    tables = decision_tables(with_entries(design, "decided", entries))
+    assert "Spare hosts" in tables["Raised since the approval"]
+    assert "Spare hosts" not in tables[LEFT_OPEN]
+    assert "Network paths: York" in tables[LEFT_OPEN]
+    assert "Edition of SQL Server: ERP DB | Standard." in tables[MADE]
+
+
+@pytest.mark.parametrize(
+    ("name", "entries", "told"),
+    [
+        ("campus", {"status": "met"}, "| met | met with conditions |"),
+        ("campus", {"condition round-trip '本社'": None}, "buildings” (本社) | – | Applies |"),
+        ("campus", {"condition round-trip '本社'": "assumed-0"}, "other systems or values"),
+        ("office", {"condition witness HQ": "assumed-0"}, "witness” (HQ) | Applies | – |"),
+        ("branches", {"hosts Tokyo": "HV3"}, "(Tokyo) | HV3 | HV1 |"),
+        ("two-sites", {"vms Apps member York-1": "1 2"}, "(2 VMs of Apps) | York | Leeds |"),
+    ],
+)
+def test_another_status_condition_or_placement_is_a_reassessment(name, entries, told):
+    advice = with_entries(signed_again(name), "concluded", entries)
+    assert "reassessed" in version(advice)
+    assert has_any_change(changes_since_signing(advice, DATE))
+    assert told in compared(advice)
+    assert "再判定" in compared(advice, "ja")
+    assert LEFT_OPEN in decision_tables(advice)
+
+
+def test_a_changed_status_counts_beside_a_worse_one_in_the_same_failure():
+    entries = {"site-loss/rto//Apps, Main-1": "at-risk required=14400 achieved=900..20000"}
+    assert "reassessed" in version(with_entries(signed_again("slow-link"), "assessed", entries))
+
+
+@pytest.mark.parametrize("field", ["decided", "concluded"])
+def test_a_damaged_entry_is_passed_over(field):
+    advice = with_entries(signed_again("office"), field, {"vms 'Apps": "open", "hosts": "x"})
+    assert "2.0, approved" in version(advice)
+    assert decision_tables(advice) == decision_tables(reopened(signed_again("office")))
+
+
+def test_the_command_records_the_decisions_and_the_status(tmp_path):
+    target = tmp_path / "signed.yaml"
+    main(["sign", str(path_of("campus")), "--name", "2.0", "--date", DATE, "-o", str(target)])
+    signature = load(target).design.signed[-1]
+    assert ("status", "met-if") in signature.concluded
+    assert [key.split()[0] for key, _ in signature.decided[1:]] == [
+        own.id for own in numbered_decisions(of_1_6("campus"))
+    ]
