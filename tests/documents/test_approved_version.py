@@ -170,10 +170,16 @@ def test_a_new_signature_is_approved_after_saving(name):
     assert set(decision_tables(advice)) <= {MADE, LEFT_OPEN}
 
 
-@pytest.mark.parametrize(("kind", "old"), [("site", "Leeds"), ("workload", "Apps")])
-def test_a_new_name_changes_neither_approval_nor_decisions(kind, old):
+def test_a_renamed_site_is_an_edit_and_no_reassessment():
+    after = renamed(signed_again("two-sites"), "site", "Leeds", "Zoë's: 東 1")
+    assert "Draft after version 2.0" in version(after)
+    assert "newer" not in compared(after)
+    assert "3.0, approved" in version(reopened(approved(after, "3.0", DATE)))
+
+
+def test_a_renamed_workload_changes_neither_approval_nor_decisions():
     design = signed_again("two-sites")
-    after = renamed(design, kind, old, "Zoë's: 東 1")
+    after = renamed(design, "workload", "Apps", "Zoë's: 東 1")
     was, now = (
         {title: text.count("\n") for title, text in decision_tables(advice).items()}
         for advice in (reopened(design), after)
