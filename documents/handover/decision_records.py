@@ -25,9 +25,9 @@ from knowledge.decisions import DECISIONS
 from knowledge.estate.blueprint.model import Event
 from knowledge.reasoning.decisive import strongest_cited_record
 from knowledge.reasoning.explain.obstacles import parent_option_may_be_chosen
+from knowledge.text.briefing.signed_decisions import signed_outcome, signed_subject
 from knowledge.text.explanation import fact_text, noted_name, worst_first
 from knowledge.text.search.customer_decisions import DecisionText, customer_decision_texts
-from knowledge.text.search.signed_decisions import signed_outcome, signed_subject
 
 _NUMBERS = {topic: number for number, topic in enumerate(DECISIONS, 1)}
 """A topic's number is the same in every design, so that records keep their names."""
@@ -85,7 +85,7 @@ def _signed_decision_markdown(context: Context, signed: SignedDecision) -> str:
     return join_blocks(
         [
             f"---\nstatus: {_STATUSES[reply.answer or ACCEPTED]}\ndate: {date}\n---",
-            heading(1, escape(signed_subject(context.advice, signed, context.language))),
+            heading(1, escape(signed_subject(signed, context.language))),
             heading(2, context.text("handover.record.outcome")),
             f"**{escape(signed_outcome(signed, context.language))}**",
             remark if reply.remark else "",

@@ -35,8 +35,8 @@ from knowledge.text.briefing.risks import (
     remaining_risk_title,
     shared_remedy_sentences,
 )
+from knowledge.text.briefing.signed_decisions import signed_outcome, signed_subject
 from knowledge.text.search.customer_decisions import DecisionText, customer_decision_texts
-from knowledge.text.search.signed_decisions import signed_outcome, signed_subject
 
 _BLANK = "–"
 _MADE, _LEFT_OPEN = "own_words.made", "own_words.left-open"
@@ -143,7 +143,7 @@ def _made_decision_cells(
 
 
 def _row_no_longer_raised(context: Context, signed: SignedDecision) -> _Row:
-    subject = escape(signed_subject(context.advice, signed, context.language))
+    subject = escape(signed_subject(signed, context.language))
     outcome = (
         escape(signed_outcome(signed, context.language))
         if signed.is_made

@@ -118,7 +118,8 @@ def _answers_of_1_6(advice: Advice) -> Iterator[SignedDecision]:
     """Yield every answer as a decision made: in that release, an answer changed no design."""
     answered = [own for own in numbered_decisions(advice) if own.reply.answer]
     for own in answered:
-        yield SignedDecision(own.id, True, own.reply, _choice_meant_in_1_6(own), today=own)
+        subjects = own.decision.sites, own.decision.workloads
+        yield SignedDecision(own.id, True, own.reply, _choice_meant_in_1_6(own), *subjects, own)
     # It asked about each trade once, so a further answer on the same one had lapsed already.
     settled = {own.decision.topic for own in answered} & trades_by_topic().keys()
     for key, reply in unmatched_replies(advice).items():

@@ -3,20 +3,16 @@
 from __future__ import annotations
 
 from facts.sections.own_words import ACCEPTED, DECLINED, topic_of_id
-from knowledge.advice import Advice
 from knowledge.briefing.approval.signed_decisions import SignedDecision
 from knowledge.estate.assessment.answered_conditions import CONFIRM
 from knowledge.text.briefing.replies import reply_answer_label, reply_subject
 from knowledge.text.catalogue import first_existing_phrase, phrase
 from knowledge.text.reasons import abbreviated_name_list
-from knowledge.text.search.customer_decisions import decision_subject
 from knowledge.text.sentences import join_sentences
 
 
-def signed_subject(advice: Advice, signed: SignedDecision, language: str) -> str:
-    """Return what a signed decision was about."""
-    if signed.today:
-        return decision_subject(advice, signed.today.decision, language)
+def signed_subject(signed: SignedDecision, language: str) -> str:
+    """Return what a signed decision was about, from its record alone."""
     what, names = reply_subject(signed.id, signed.reply, language), signed.sites or signed.workloads
     if signed.reply.subject or not names:
         return what
