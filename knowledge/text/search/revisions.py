@@ -23,6 +23,7 @@ from knowledge.search.comparison.revisions import (
     State,
 )
 from knowledge.text.briefing.replies import changed_background_and_replies
+from knowledge.text.briefing.signed_conclusions import changed_conclusion_cells
 from knowledge.text.catalogue import first_existing_phrase
 from knowledge.text.estate.assessment import event_wording_key
 from knowledge.text.estate.machine_sets import join_names_with_and
@@ -37,7 +38,6 @@ from knowledge.text.search.order_changes import (
 )
 from knowledge.text.search.revision_rows import FEW, Change, RevisionWording
 from knowledge.text.search.revision_scope import ScopeChanges
-from knowledge.text.search.signed_conclusions import changed_conclusion_cells
 from knowledge.text.search.signed_results import changed_result_rows
 from knowledge.text.sentences import capitalise_first_letter, comma_list, join_sentences
 from knowledge.text.values import is_finite_number

@@ -12,6 +12,7 @@ from knowledge.guidance import guidance
 from knowledge.search.comparison.revisions import revision_since_signature
 from knowledge.search.comparison.signing import ChangesSinceSigning, KnowledgeChange
 from knowledge.terms import Severity
+from knowledge.text.briefing.signed_conclusions import changed_conclusion_cells
 from knowledge.text.catalogue import phrase, wording_catalogue
 from knowledge.text.estate.verdict import design_verdict_with_sources
 from knowledge.text.explanation import (
@@ -25,7 +26,6 @@ from knowledge.text.releases import format_iso_date
 from knowledge.text.search.comparison import Table, choice_text_from_ids, difference_tables
 from knowledge.text.search.estate_changes import NOTHING
 from knowledge.text.search.revisions import Changes
-from knowledge.text.search.signed_conclusions import changed_conclusion_cells
 from knowledge.text.search.signed_results import reassessed_rows, reordered_rows
 from knowledge.text.sentences import first_sentence, join_sentences
 

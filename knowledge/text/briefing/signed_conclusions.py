@@ -8,7 +8,8 @@ from knowledge.text.catalogue import first_existing_phrase, phrase
 from knowledge.text.estate.machine_sets import display_name_for_subjects, vm_count_text
 from knowledge.text.estate.places import cluster_display_name
 from knowledge.text.reasons import abbreviated_name_list
-from knowledge.text.search.estate_changes import NOTHING
+
+_ABSENT = "–"
 
 
 def changed_conclusion_cells(
@@ -16,7 +17,7 @@ def changed_conclusion_cells(
 ) -> tuple[str, str, str]:
     """Return what differs, how it was signed, and how it is today."""
     was, now = (
-        _value_text(change.aspect, end, blueprint, language) if end else NOTHING
+        _value_text(change.aspect, end, blueprint, language) if end else _ABSENT
         for end in (change.was, change.now)
     )
     if change.aspect is Aspect.CONDITION and change.was and change.now:
