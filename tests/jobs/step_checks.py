@@ -10,11 +10,11 @@ from facts.design_file import parse, write
 from knowledge.briefing.answers.choosing import design_with_choice, effect_of_choice
 from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import numbered_decisions, unmatched_replies
+from knowledge.briefing.approval.approving import approved
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.locality import stated_design
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.risks import risks_of
-from knowledge.search.comparison.signing import signed
 from knowledge.search.proposals.as_built import built_platforms
 from knowledge.search.proposals.variants import proposal_of, recommended
 from knowledge.text.briefing.change_preview import preview_lines_by_section_title
@@ -152,7 +152,7 @@ def assert_way_back(advice, numbered, choice, *, signs=False):
     """Options and advice outlast a choice, and choosing back restores answers and result."""
     design, name = design_with_choice(advice, numbered, choice), f"{numbered.id} {choice.id}"
     if signs:
-        design = signed(fresh_advice(design, advice), "9.0", advice.as_of)
+        design = approved(fresh_advice(design, advice), "9.0", advice.as_of)
     after = fresh_advice(parse(write(design)).design, advice)
     made = next(own for own in numbered_decisions(after) if own.id == numbered.id)
     was, now = options_of(advice, numbered), options_of(after, made)

@@ -14,8 +14,8 @@ from knowledge.briefing.answers.choosing import design_with_choice
 from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.keeping import advice_with_own_words
 from knowledge.briefing.answers.replies import open_decisions
+from knowledge.briefing.approval.approving import approved
 from knowledge.search.changes import Point, changes_at_site, design_with_changes
-from knowledge.search.comparison.signing import signed
 from knowledge.search.proposals.as_built import built_platforms
 from knowledge.search.proposals.variants import adopted, proposal_of
 from knowledge.text.search.customer_decisions import choice_note
@@ -50,7 +50,7 @@ def undecided(design):
 
 
 def signed_copy(design):
-    return parse(write(signed(assess(design).advice, "1.0", "2027-01-01"))).design
+    return parse(write(approved(assess(design).advice, "1.0", "2027-01-01"))).design
 
 
 def order(design):

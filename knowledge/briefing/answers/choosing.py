@@ -32,10 +32,10 @@ from knowledge.estate.assessment.answered_conditions import ASSUME, DENY, KEEP_D
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import Point
 from knowledge.search.lasting_results import has_inherited_results, lasting
-from knowledge.search.proposals.decided import (
+from knowledge.search.proposals.decided.architecture import architecture_in
+from knowledge.search.proposals.decided.holding import (
     DOING_WITHOUT,
     Decided,
-    architecture_in,
     as_held_answers,
     proposals_of,
 )

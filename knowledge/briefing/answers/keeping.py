@@ -13,7 +13,7 @@ from knowledge.briefing.decisions import known_customer_decisions
 from knowledge.estate.assessment.answered_conditions import asked_conditions
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.search.lasting_results import with_inherited_results
-from knowledge.search.proposals.decided import decided_answers, keeps_decided
+from knowledge.search.proposals.decided.holding import decided_answers, keeps_decided
 from knowledge.search.proposals.variants import advice_on_stated_sites
 from knowledge.search.trials import is_small_design
 

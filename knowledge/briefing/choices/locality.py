@@ -19,9 +19,9 @@ from facts.versions.withdrawal import without_choice
 from knowledge.advice import Advice
 from knowledge.search.lasting_results import lasting
 from knowledge.search.proposals.as_built import built_platforms
-from knowledge.search.proposals.decided import (
+from knowledge.search.proposals.decided.architecture import architecture_in
+from knowledge.search.proposals.decided.holding import (
     Decided,
-    architecture_in,
     as_held_answers,
     decided_answers,
     proposals_of,

@@ -15,7 +15,7 @@ from knowledge.search.lasting_results import lasting
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.as_built import built_platforms, have_same_blueprint
 from knowledge.search.proposals.candidates import OwnPatterns
-from knowledge.search.proposals.decided import (
+from knowledge.search.proposals.decided.holding import (
     Decided,
     as_proposals,
     decided_answers,

@@ -5,10 +5,10 @@ Their stored forms are read into one value, which ``variants.py`` applies. Sizes
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import replace
 
-from facts.adoption import SAFEGUARDS, held_answers_not_overridden, holds_after_edit, may_be_adopted
+from facts.adoption import held_answers_not_overridden, may_be_adopted
 from facts.design import Design, Entity
 from facts.question_bank import Value, by_id
 from facts.sections.chosen_answers import ChosenAnswer
@@ -19,18 +19,11 @@ from facts.versions.recorded_choices import (
     recorded_text,
     recorded_value,
 )
-from knowledge.estate.blueprint.model import CONTROLLER
+from knowledge.search.proposals.decided.architecture import signed_architecture
 from knowledge.search.proposals.open_points import (
     STORAGE,
-    TWO_PLACES,
     Proposed,
-    is_unanswered,
     proposed_answers_for,
-)
-from knowledge.search.proposals.signed_proposal import (
-    SignedEntity,
-    binding_signed_design,
-    signed_entities,
 )
 from knowledge.search.proposals.taking import taken
 
@@ -44,14 +37,11 @@ DOING_WITHOUT = {
     "deployment": "standalone",
 }
 """For each part that a design may do without, the answer under which no search adds it."""
-_FURTHER_ARCHITECTURE = (*SAFEGUARDS, "replication_encryption", "wishes.second_copy", "s2d.media")
-_DEFINING = ("product", "instances", "deployment", "standing", "role", "host_release", TWO_PLACES)
-"""Editing one of these makes a site or workload another one than was signed."""
 
 
 def decided_answers(design: Design) -> Decided:
     """Return what is decided and not answered otherwise since. The later decision wins."""
-    decided = dict(_signed_architecture(design))
+    decided = dict(signed_architecture(design))
     for _, reply in sorted(design.own_words.replies.items()):
         for own in reply.held if reply.held and design_agrees_with(design, reply) else ():
             if own.question in by_id(own.entity):
@@ -67,61 +57,6 @@ def decided_answers(design: Design) -> Decided:
                 answers = {key: value for key, value in answers.items() if not may_be_adopted(key)}
             found[owner] = {**answers, **adopted}
     return {owner: answers for owner, answers in found.items() if answers}
-
-
-def architecture_in(proposed: Mapping[str, Value]) -> dict[str, Value | None]:
-    """Return the proposals that say what is built, as opposed to how large it is."""
-    return {
-        key: value
-        for key, value in proposed.items()
-        if may_be_adopted(key)
-        or key in _FURTHER_ARCHITECTURE
-        or (key, value) == ("adapters_speed", "from-25")
-    }
-
-
-def _signed_architecture(design: Design) -> Iterator[tuple[Owner, dict[str, Value | None]]]:
-    if (signed := binding_signed_design(design)) is None:
-        return
-    optional = [*_parts_open_to_decision(signed, is_before_1_7=not design.signed[-1].proposed)]
-    for own in signed_entities(design, signed):
-        was, now = own.was.answers, {**own.now.answers, **own.proposed}
-        edited = {key for key in (*was, *now) if was.get(key) != now.get(key)}
-        absent = (key for key in optional if key in by_id(own.kind) and is_unanswered(was, key))
-        is_same = edited.isdisjoint(_DEFINING) and _has_same_members_and_overrides(own)
-        answers = {
-            key: value
-            for key, value in (dict.fromkeys(absent) | architecture_in(own.proposed)).items()
-            if is_same or key in SAFEGUARDS
-            if holds_after_edit(key, edited, is_workload=own.kind == "workload")
-        }
-        yield (own.kind, (own.now.name,) if own.now.name else ()), answers
-
-
-def _has_same_members_and_overrides(own: SignedEntity) -> bool:
-    was, now = (
-        (
-            len(entity.machines),
-            [
-                (one.decision, one.option)
-                for one in entity.overrides
-                if own.kind == "workload" or one.decision in ("platform", "host_storage")
-            ],
-        )
-        for entity in (own.was, own.now)
-    )
-    return was == now
-
-
-def _parts_open_to_decision(signed: Design, *, is_before_1_7: bool) -> Iterator[str]:
-    """Yield the parts that a signed design had a use for, so that their absence was signed too."""
-    yield from ("deployment", "offsite.new_store")
-    if any(own.answers.get("product") == CONTROLLER for own in signed.workloads):
-        yield "local_controller"
-    if any(signed.workloads_copied_to(site.name) for site in signed.sites):
-        yield "replication_encryption"
-    if is_before_1_7:  # since then, a design has this device wherever it needs one
-        yield "existing.witness_device"
 
 
 def proposals_of(design: Design, owner: Owner) -> Mapping[str, Value]:

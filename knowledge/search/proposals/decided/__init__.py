@@ -1,0 +1,1 @@
+"""The proposals that stay as they were decided."""

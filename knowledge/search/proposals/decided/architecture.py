@@ -1,0 +1,82 @@
+"""Which proposals make up an architecture, and what holds of a signed one after edits."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from facts.adoption import SAFEGUARDS, holds_after_edit, may_be_adopted
+from facts.design import Design
+from facts.question_bank import Value, by_id
+from facts.versions.recorded_choices import (
+    Owner,
+)
+from knowledge.estate.blueprint.model import CONTROLLER
+from knowledge.search.proposals.open_points import (
+    TWO_PLACES,
+    is_unanswered,
+)
+from knowledge.search.proposals.signed_proposal import (
+    SignedEntity,
+    binding_signed_design,
+    signed_entities,
+)
+
+_FURTHER_ARCHITECTURE = (*SAFEGUARDS, "replication_encryption", "wishes.second_copy", "s2d.media")
+_DEFINING = ("product", "instances", "deployment", "standing", "role", "host_release", TWO_PLACES)
+"""Editing one of these makes a site or workload another one than was signed."""
+
+
+def architecture_in(proposed: Mapping[str, Value]) -> dict[str, Value | None]:
+    """Return the proposals that say what is built, as opposed to how large it is."""
+    return {
+        key: value
+        for key, value in proposed.items()
+        if may_be_adopted(key)
+        or key in _FURTHER_ARCHITECTURE
+        or (key, value) == ("adapters_speed", "from-25")
+    }
+
+
+def signed_architecture(design: Design) -> Iterator[tuple[Owner, dict[str, Value | None]]]:
+    """Yield the signed proposals of each owner, with None for each part that it does without."""
+    if (signed := binding_signed_design(design)) is None:
+        return
+    optional = [*_parts_open_to_decision(signed, is_before_1_7=not design.signed[-1].proposed)]
+    for own in signed_entities(design, signed):
+        was, now = own.was.answers, {**own.now.answers, **own.proposed}
+        edited = {key for key in (*was, *now) if was.get(key) != now.get(key)}
+        absent = (key for key in optional if key in by_id(own.kind) and is_unanswered(was, key))
+        is_same = edited.isdisjoint(_DEFINING) and _has_same_members_and_overrides(own)
+        answers = {
+            key: value
+            for key, value in (dict.fromkeys(absent) | architecture_in(own.proposed)).items()
+            if is_same or key in SAFEGUARDS
+            if holds_after_edit(key, edited, is_workload=own.kind == "workload")
+        }
+        yield (own.kind, (own.now.name,) if own.now.name else ()), answers
+
+
+def _has_same_members_and_overrides(own: SignedEntity) -> bool:
+    was, now = (
+        (
+            len(entity.machines),
+            [
+                (one.decision, one.option)
+                for one in entity.overrides
+                if own.kind == "workload" or one.decision in ("platform", "host_storage")
+            ],
+        )
+        for entity in (own.was, own.now)
+    )
+    return was == now
+
+
+def _parts_open_to_decision(signed: Design, *, is_before_1_7: bool) -> Iterator[str]:
+    """Yield the parts that a signed design had a use for, so that their absence was signed too."""
+    yield from ("deployment", "offsite.new_store")
+    if any(own.answers.get("product") == CONTROLLER for own in signed.workloads):
+        yield "local_controller"
+    if any(signed.workloads_copied_to(site.name) for site in signed.sites):
+        yield "replication_encryption"
+    if is_before_1_7:  # since then, a design has this device wherever it needs one
+        yield "existing.witness_device"
