@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from facts.question_bank import Value
@@ -154,6 +155,11 @@ class Conditional(Decision):
     def current(self) -> str:
         """The id of the choice that is the design as it stands."""
         return self.choice
+
+    def is_part_of(self, conditions: Iterable[Condition]) -> bool:
+        """Tell whether this asks about one of the conditions, which may cover further sites."""
+        alike = (own for own in conditions if own.proviso is self.condition.proviso)
+        return any(site in own.sites for own in alike for site in self.sites)
 
 
 @dataclass(frozen=True)

@@ -7,6 +7,7 @@ from facts.design_file import parse
 from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.polite import to_polite_japanese
 from knowledge.text.sentences import first_sentence
+from tests.support.choosing import released
 from tests.support.rationale import rows
 from tests.support.screen_driver import design_of, markdown, opened, plain
 
@@ -43,5 +44,11 @@ def test_undo_takes_back_a_choice_with_its_record_and_keeping_all_accepts_no_mis
     assert design_of(at).sites[0].answers["host_processors"] == "same"
     assert "2 open" in at.button(key="open-decisions").label
     assert design_of(at.button(key="undo-button").click().run()) == design
+    assert "keep-all" not in [button.key for button in at.button]  # we advise against all three
+
+
+def test_keeping_all_keeps_only_what_follows_our_advice():
+    at = opened("en", released("unencrypted"), "overview", answers=False)
+    at.button(key="open-decisions").click().run()
     kept = design_of(at.button(key="keep-all").click().run()).own_words.replies
-    assert {reply.choice for reply in kept.values()} == {"keep-local", "two-vendors"}
+    assert {reply.choice for reply in kept.values()} == {"copy-backup", "one-host"}

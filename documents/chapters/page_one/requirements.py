@@ -122,7 +122,7 @@ def _notes_on_assumed_requirements_and_conditions(context: Context) -> Iterator[
         numbers = [
             own.number
             for own in numbered_decisions(context.advice)
-            if isinstance(own.decision, Conditional) and own.decision.condition in conditions
+            if isinstance(own.decision, Conditional) and own.decision.is_part_of(conditions)
         ]
         what = verdict_conditions_text(briefing.blueprint, conditions, language)
         yield context.text(

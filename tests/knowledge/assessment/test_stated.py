@@ -80,7 +80,8 @@ def test_a_described_estate_with_hyper_v_replica_is_plainly_met():
 def test_what_an_estate_in_operation_leaves_unsaid_is_a_condition():
     advice = advice_on("daily-job", {"interval: 24 h, ": ""})
     assert standing(advice) is Standing.MET_IF
-    assert conditions(advice) == {("witness", "A"), ("networks", "A", "B"), ("replication", "A")}
+    # Its hosts keep a majority without a witness.
+    assert conditions(advice) == {("networks", "A", "B"), ("replication", "A")}
 
 
 def test_owned_storage_is_judged_and_no_drives_are_ordered():
