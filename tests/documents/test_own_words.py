@@ -80,8 +80,9 @@ def test_page_one_has_the_background_first_and_the_decisions_last():
     places = [summary.index(part) for part in parts]
     assert places == sorted(places)
     made = [(row["Decided"], row["Remark"]) for row in rows(summary, "Subject", "Decided")]
+    risk = "all data of DB, ERP and Mail would be lost for good with the site."
     assert made == [
-        ("Leave an off-site backup out of this order.", "–"),
+        (f"No off-site backup. Unless one is arranged separately, {risk}", "–"),
         ("Three hosts.", "We patch on Sundays."),
     ]
     assert not any("Spare hosts" in row["Subject"] for row in decisions(summary))

@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 
 from facts.design import Design, Entity, Link, same_name
 from facts.design_file import IncrementalWriter, load, parse, with_signature, write
+from facts.hosts.memory import problem_if_vm_memory_exceeds_host
 from facts.question_bank import NO_LIMIT, UNKNOWN, Question, Value, questions
 from facts.sections.machines import HEADING, Machine
 from facts.sections.overrides import Override
@@ -100,6 +101,8 @@ def answers(draw: st.DrawFn, entity: str, sites: list[str]) -> dict[str, Value]:
     if given_answers.get("second_copy.site") == given_answers.get("site"):
         given_answers.pop("second_copy.site", None)
     given_answers.pop("depends_on", None)  # arbitrary text would name no workload
+    if problem_if_vm_memory_exceeds_host(Entity("", given_answers)):  # no valid design has that
+        del given_answers["host_memory"]
     return given_answers
 
 
