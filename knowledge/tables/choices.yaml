@@ -88,7 +88,7 @@
   acceptable: [two-hosts]
 - topic: small-pool
   holds: [host_count, shared_storage]
-  choices: {one-spare: {}, two-spares: {spare_hosts: "2"}, two-hosts: {host_count: "2", shared_storage.s2d: "yes"}}
+  choices: {one-spare: {host_count: "3"}, two-spares: {spare_hosts: "2"}, two-hosts: {host_count: "2", shared_storage.s2d: "yes"}}
   recommend: [one-spare, s2d-starts-with-three-hosts]
   acceptable: [two-spares]
   if_stated: {host_count: "4"}

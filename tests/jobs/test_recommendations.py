@@ -208,6 +208,8 @@ def test_two_hosts_are_an_option_only_where_they_carry_the_load():
     assert "saves 1 server" in two["effect"]
     assert "Risk removed" not in two["effect"]
     assert ordered(taken(given, "small-pool", "two-hosts"), "server", "Main") == 2
+    specified = changes_at_site("Main", {"host_count": 2, "shared_storage.s2d": "yes"})
+    assert advised(design_with_changes(given, specified), "small-pool") == "one-spare"
     # 104 GB of VMs do not fit on one such host.
     small = design_with_changes(given, changes_at_site("Main", {"host_memory": 96}))
     assert "two-hosts" not in str(listed(small, "small-pool")[0]["choices"])

@@ -108,7 +108,9 @@ def _changes_by_choice(advice: Advice, entry: TradeEntry, trade: Trade) -> dict[
     changes[second] += (edit for edit in if_stated if _raises_stated(advice, edit))
     if trade.topic == "single-switch":
         changes[second] += (edit for site in sites for edit in _second_paths(advice, site))
-    if trade.topic == SMALL_POOL and not all(_may_buy_fewer_hosts(advice, site) for site in sites):
+    if trade.topic == SMALL_POOL and not all(
+        buys_one_sized_cluster(advice, site) for site in sites
+    ):
         changes[TWO_HOSTS] = []
     lacks_server = trade.topic == ALL_INSIDE and trade.current != SMALL_SERVER
     if lacks_server and (other := _other_site_of_domain(advice, sites)):
@@ -117,7 +119,7 @@ def _changes_by_choice(advice: Advice, entry: TradeEntry, trade: Trade) -> dict[
     return changes
 
 
-def _may_buy_fewer_hosts(advice: Advice, site: str) -> bool:
+def buys_one_sized_cluster(advice: Advice, site: str) -> bool:
     """Tell whether a site buys the hosts of one cluster, for VMs whose sizes are known."""
     blueprint = blueprint_of(advice)
     return (

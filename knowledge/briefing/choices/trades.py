@@ -11,8 +11,11 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.declared_changes import is_stated, sites_of
 from knowledge.briefing.choices.trade_options import (
     ALL_INSIDE,
+    SMALL_POOL,
     SMALL_SERVER,
+    TWO_HOSTS,
     build_trade,
+    buys_one_sized_cluster,
     split_by_recommendation,
 )
 from knowledge.briefing.decision_kinds import Trade
@@ -27,6 +30,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.other_makers.backup_copy import has_backups
 from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER, ON_SERVER
 from knowledge.search.changes import Point
+from knowledge.search.proposals.candidates import is_recovery_site, is_small_site
 from knowledge.search.proposals.conditions import is_basic_group
 from knowledge.tables.choices import trades_by_topic
 
@@ -44,6 +48,7 @@ def trades_of(advice: Advice) -> Iterator[Trade]:
         *_trades_on_single_points(advice),
         *_trades_on_findings(advice),
         *_trade_on_small_servers(advice),
+        *_trade_on_pools_of_two(advice),
         *_trade_on_sql_edition(advice),
     ):
         if trade.topic == _TWO_LAYERS and hurried.issuperset(trade.workloads):
@@ -183,6 +188,25 @@ def _trade_on_small_servers(advice: Advice) -> Iterator[Trade]:
     if sites:
         facts = [(ALL_INSIDE, name) for site in sites for name in blueprint.directories[site]]
         yield build_trade(advice, ALL_INSIDE, facts=facts, sites=sites, current=SMALL_SERVER)
+
+
+def _trade_on_pools_of_two(advice: Advice) -> Iterator[Trade]:
+    """Yield the trade of the sites that specify two S2D hosts although they are not small."""
+    sites = [
+        cluster.site
+        for cluster in blueprint_of(advice).clusters.values()
+        if (cluster.storage.kind, cluster.hosts, cluster.stretched) == ("s2d", 2, False)
+        if is_stated(advice, Point("site", (cluster.site,), "host_count"))
+        if buys_one_sized_cluster(advice, cluster.site)
+        and blueprint_of(advice).workloads_by_site.get(cluster.site)
+        if not (
+            is_small_site(advice.design, site := advice.design.site(cluster.site))
+            or is_recovery_site(advice.design, site)
+        )
+    ]
+    if sites:
+        facts = [(SMALL_POOL, site) for site in sites]
+        yield build_trade(advice, SMALL_POOL, facts=facts, sites=sites, current=TWO_HOSTS)
 
 
 def _trade_on_sql_edition(advice: Advice) -> Iterator[Trade]:
