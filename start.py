@@ -6,14 +6,15 @@
     python start.py test -m "sweep and not slow"    the longer ones, which `check` runs too
     python start.py test --slow          the long proofs instead
     python start.py test -k storage      the same; arguments are handed on to pytest
-    python start.py check                linter, layers, types and tests, as before a commit
+    python start.py check                linter, layers, types, the short tests and the longer ones
     python start.py refresh              writes anew what is generated: pages, schemas, examples
 
 Everything is installed into the folder .venv beside this file (or the one that the environment
 variable ADVISOR_VENV names). No administrator rights are needed; deleting the folder undoes it.
 It is brought up to date when the requirements change, and made anew when it is damaged or made
 for another Python. pip's own settings (proxy, index, certificates) apply. Where pip has none and
-uv is on the PATH, uv installs, which is faster.
+uv is on the PATH, uv installs, which is faster. A Python that is newer than the tested ones gets
+the ranges of requirements.in instead of the pinned versions, and no hashes are checked.
 
 Without a network: on a machine that has one, with the same system and Python, collect the
 packages by
@@ -40,7 +41,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent
 OLDEST = (3, 11)
-NEWEST = (3, 14)
+NEWEST = (3, 15)  # that is tested, and that the pinned packages have wheels for
 APP_REQUIREMENTS = "requirements.txt"
 TEST_REQUIREMENTS = "requirements-dev.txt"  # takes in the app's
 TYPED = ["app.py", "page.py", "advise.py", "start.py", "hatch_build.py", "hyperv_ha_advisor"]
@@ -67,7 +68,7 @@ class Problem(Exception):
 
 def python_problem(version: "tuple[int, int]", implementation: str, platform: str) -> str:
     """Say why this Python cannot be used; empty if it can."""
-    if not OLDEST <= version <= NEWEST:
+    if version < OLDEST:
         found = f"{version[0]}.{version[1]}"
     elif implementation != "cpython":
         found = implementation
@@ -78,9 +79,14 @@ def python_problem(version: "tuple[int, int]", implementation: str, platform: st
     return (
         f"The advisor needs Python {OLDEST[0]}.{OLDEST[1]} to {NEWEST[0]}.{NEWEST[1]}, 64 bit "
         f"(on Windows the x64 edition, also on ARM). This Python is {found}. If another one is "
-        "installed, start with that: for example 'py -3.14 start.py' on Windows, "
-        "'python3.14 start.py' elsewhere."
+        "installed, start with that: for example 'py -3.15 start.py' on Windows, "
+        "'python3.15 start.py' elsewhere."
     )
+
+
+def is_untested_python() -> bool:
+    """Tell whether this Python is newer than those that the packages are pinned for."""
+    return sys.version_info[:2] > NEWEST
 
 
 def split_arguments(arguments: "list[str]") -> "tuple[str, list[str]]":
@@ -179,12 +185,15 @@ def package_source(root: Path, requirements: str, folder: Path) -> "list[str]":
     The hashes do not hold there: frozendict is published as source, and pip has built the wheel.
     """
     wheels = root / "wheels"
-    if not wheels.is_dir():
+    offline = ["--no-index", "--find-links", str(wheels)] if wheels.is_dir() else []
+    if is_untested_python():
+        return [*offline, "-r", str((root / requirements).with_suffix(".in"))]
+    if not offline:
         return ["--require-hashes", "-r", str(root / requirements)]
     for name in {requirements, APP_REQUIREMENTS}:
         text = (root / name).read_text(encoding="utf-8")
         (folder / name).write_text(without_hashes(text), encoding="utf-8")
-    return ["--no-index", "--find-links", str(wheels), "-r", str(folder / requirements)]
+    return [*offline, "-r", str(folder / requirements)]
 
 
 def option(arguments: "list[str]", name: str) -> str:
@@ -273,9 +282,10 @@ def pip_has_settings(python: Path, environ: "dict[str, str]") -> bool:
 
 def install(folder: Path, python: Path, requirements: str, environ: "dict[str, str]") -> None:
     """Let uv or pip install a list of requirements."""
-    print(f"Installing {requirements} into {folder}; this takes a minute or two.", flush=True)
     options = [] if sys.stdout.isatty() else ["--quiet"]
     options += package_source(ROOT, requirements, folder)
+    name = Path(options[-1]).name
+    print(f"Installing {name} into {folder}; this takes a minute or two.", flush=True)
     uv = shutil.which("uv")
     # uv reads none of pip's settings, so it would pass by a company's index or proxy.
     if uv and not pip_has_settings(python, environ):
@@ -287,7 +297,7 @@ def install(folder: Path, python: Path, requirements: str, environ: "dict[str, s
     # A small part of what is installed is ever imported, and Python compiles that by itself.
     if subprocess.call([*command, "--no-compile", *options], env=environ):
         raise Problem(
-            f"pip could not install {requirements}; the reason stands above. Behind a proxy, set "
+            f"pip could not install {name}; the reason stands above. Behind a proxy, set "
             "HTTPS_PROXY or configure pip. Without a network, see 'python start.py --help'."
         )
 
@@ -383,6 +393,13 @@ def main(arguments: "list[str]") -> int:
     if isinstance(sys.stdout, io.TextIOWrapper):
         # Redirected output on Windows uses a code page, which may lack letters of this path.
         sys.stdout.reconfigure(errors="backslashreplace")
+    if is_untested_python():
+        print(
+            f"start.py: The advisor is untested on Python {sys.version_info[0]}."
+            f"{sys.version_info[1]}. It tries the version ranges of requirements.in, so hashes "
+            f"are not checked. If that fails, use Python {NEWEST[0]}.{NEWEST[1]}.",
+            file=sys.stderr,
+        )
     requirements, rest = split_arguments(arguments)
     environ = child_environment(dict(os.environ))
     try:

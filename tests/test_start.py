@@ -2,7 +2,6 @@
 
 import hashlib
 import os
-import re
 import socket
 import sys
 from importlib.metadata import files
@@ -10,8 +9,10 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from packaging.requirements import Requirement
 
 import start
+from tools.lock_requirements import MINORS
 from tools.windows_wheels import windows_pins
 
 SIDE_BY_SIDE = ("-n", "auto", "--dist", "worksteal")
@@ -21,6 +22,16 @@ SIDE_BY_SIDE = ("-n", "auto", "--dist", "worksteal")
 def any_path_length(monkeypatch):
     """Temporary folders can be long on Windows, and nothing is installed into them."""
     monkeypatch.setattr(start, "path_limit", lambda: None)
+
+
+@pytest.fixture
+def tested_python(monkeypatch):
+    monkeypatch.setattr(start, "NEWEST", sys.version_info[:2])
+
+
+@pytest.fixture
+def untested_python(monkeypatch):
+    monkeypatch.setattr(start, "NEWEST", (3, sys.version_info[1] - 1))
 
 
 def requirements_folder(folder: Path) -> Path:
@@ -39,7 +50,7 @@ def digest(path: Path) -> str:
     return hashlib.sha256(path.read_bytes()).hexdigest()
 
 
-@pytest.mark.parametrize("minor", [11, 12, 13])
+@pytest.mark.parametrize("minor", [11, 12, 13, 14, 15, 16])
 @pytest.mark.parametrize("platform", ["win-amd64", "linux-x86_64", "macosx-11.0-arm64"])
 def test_supported_python(minor: int, platform: str) -> None:
     assert start.python_problem((3, minor), "cpython", platform) == ""
@@ -49,7 +60,7 @@ def test_supported_python(minor: int, platform: str) -> None:
     ("version", "implementation", "platform", "named"),
     [
         ((3, 10), "cpython", "linux-x86_64", "This Python is 3.10."),
-        ((3, 15), "cpython", "linux-x86_64", "This Python is 3.15."),
+        ((3, 16), "cpython", "win32", "built for win32"),
         ((3, 12), "pypy", "linux-x86_64", "This Python is pypy."),
         ((3, 12), "cpython", "win32", "built for win32"),
         ((3, 12), "cpython", "win-arm64", "built for win-arm64"),
@@ -59,7 +70,7 @@ def test_unsupported_python_is_told_what_is_needed(
     version: tuple[int, int], implementation: str, platform: str, named: str
 ) -> None:
     problem = start.python_problem(version, implementation, platform)
-    assert "3.11 to 3.14" in problem
+    assert "3.11 to 3.15" in problem
     assert named in problem
     assert problem.isascii()
 
@@ -112,15 +123,25 @@ def test_stamp_changes_with_requirements_and_python(tmp_path: Path) -> None:
     ]
 
 
-def test_tests_take_in_what_the_app_needs_and_pin_nothing_twice() -> None:
+def test_the_starter_and_the_package_name_the_same_pythons() -> None:
+    assert [(3, MINORS[0]), (3, MINORS[-1])] == [start.OLDEST, start.NEWEST]
+
+
+@pytest.mark.parametrize("minor", MINORS)
+def test_tests_take_in_what_the_app_needs_and_pin_nothing_twice(minor: int) -> None:
     app, tests = (
         (start.ROOT / name).read_text(encoding="utf-8")
         for name in (start.APP_REQUIREMENTS, start.TEST_REQUIREMENTS)
     )
     assert tests.startswith(f"-r {start.APP_REQUIREMENTS}\n")
-    pinned = re.findall(r"^([\w.-]+)==", app + tests, re.MULTILINE)
-    assert "streamlit" in pinned
-    assert "pytest" in pinned
+    lines = start.without_hashes(app + tests).splitlines()
+    pinned = [
+        pin.name
+        for pin in (Requirement(line) for line in lines if line[:1].isalnum())
+        if "python_full_version" not in str(pin.marker)
+        or pin.marker.evaluate({"python_full_version": f"3.{minor}.0"})
+    ]
+    assert {"streamlit", "pytest", "numpy", "pyyaml"} <= set(pinned)
     assert len(pinned) == len(set(pinned))
 
 
@@ -155,6 +176,7 @@ def test_probe_of_no_python_is_empty(tmp_path: Path) -> None:
     assert start.probe(broken, {}) == ""
 
 
+@pytest.mark.usefixtures("tested_python")
 def test_packages_come_from_the_network_and_are_checked(tmp_path: Path) -> None:
     folder = requirements_folder(tmp_path)
     assert start.package_source(folder, start.APP_REQUIREMENTS, tmp_path / "venv") == [
@@ -164,6 +186,7 @@ def test_packages_come_from_the_network_and_are_checked(tmp_path: Path) -> None:
     ]
 
 
+@pytest.mark.usefixtures("tested_python")
 def test_packages_come_from_the_folder_wheels_without_hashes(tmp_path: Path) -> None:
     folder = requirements_folder(tmp_path)
     venv = tmp_path / "venv"
@@ -182,6 +205,7 @@ def test_packages_come_from_the_folder_wheels_without_hashes(tmp_path: Path) -> 
     )
 
 
+@pytest.mark.usefixtures("tested_python")
 def test_packages_of_the_tests_come_from_there_with_those_of_the_app(tmp_path: Path) -> None:
     folder = requirements_folder(tmp_path)
     venv = tmp_path / "venv"
@@ -191,6 +215,28 @@ def test_packages_of_the_tests_come_from_there_with_those_of_the_app(tmp_path: P
     assert last == str(venv / start.TEST_REQUIREMENTS)
     assert Path(last).read_text(encoding="utf-8") == "-r requirements.txt\npytest==9.2.0\n"
     assert "--hash" not in (venv / start.APP_REQUIREMENTS).read_text(encoding="utf-8")
+
+
+@pytest.mark.usefixtures("untested_python")
+@pytest.mark.parametrize("name", ["requirements", "requirements-dev"])
+def test_a_newer_python_gets_the_ranges_and_no_pins(name: str, tmp_path: Path) -> None:
+    ranges = ["-r", str(tmp_path / f"{name}.in")]
+    assert start.package_source(tmp_path, f"{name}.txt", tmp_path) == ranges
+    (tmp_path / "wheels").mkdir()
+    offline = ["--no-index", "--find-links", str(tmp_path / "wheels")]
+    assert start.package_source(tmp_path, f"{name}.txt", tmp_path) == [*offline, *ranges]
+    lines = (start.ROOT / f"{name}.in").read_text(encoding="utf-8").splitlines()
+    assert {line for line in lines if line.startswith("-")} <= {"-r requirements.in"}
+
+
+@pytest.mark.usefixtures("untested_python")
+def test_a_newer_python_is_warned_and_goes_on(monkeypatch, capsys):
+    monkeypatch.setattr(start, "prepare", lambda *_: Path("python"))
+    monkeypatch.setattr(start, "run", lambda *_: 7)
+    assert start.main(["test"]) == 7
+    warning = capsys.readouterr().err
+    assert f"untested on Python 3.{sys.version_info[1]}." in warning
+    assert "hashes are not checked" in warning
 
 
 @pytest.mark.parametrize("name", [start.APP_REQUIREMENTS, start.TEST_REQUIREMENTS])
@@ -277,6 +323,7 @@ def test_status_of_the_child_is_passed_on() -> None:
     assert start.run([sys.executable, "-c", "pass"], environ) == 0
 
 
+@pytest.mark.usefixtures("tested_python")
 def test_problem_is_one_sentence_on_stderr(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -352,6 +399,7 @@ def test_a_failed_rebuild_puts_the_old_environment_back(offline, tmp_path, monke
         ("uv", False, "uv", ["uv", "python"]),
     ],
 )
+@pytest.mark.usefixtures("tested_python")
 def test_uv_installs_unless_pip_has_settings_or_uv_fails(
     uv, has_settings, failing, tried, tmp_path, monkeypatch
 ):

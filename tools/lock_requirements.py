@@ -19,12 +19,15 @@ from typing import Any
 from packaging.specifiers import SpecifierSet
 from packaging.utils import parse_wheel_filename
 
+from start import read_if_there, without_hashes
+
 ROOT = Path(__file__).resolve().parents[1]
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 SUPPORTED = SpecifierSet(PROJECT["requires-python"])
 MINORS = [minor for minor in range(100) if f"3.{minor}" in SUPPORTED]
 COMMAND = "python -m tools.lock_requirements"
 UNIVERSAL = ["--universal", "--python-version", f"3.{MINORS[0]}"]
+APP = "-r requirements.txt\n"
 OMITTED = "\n# The following packages were excluded from the output:"
 PROCESSORS = ("any", "x86_64", "amd64", "aarch64", "arm64", "universal2")
 PYTHONS = {"py3", *(f"cp3{minor}" for minor in MINORS)}
@@ -65,13 +68,15 @@ def pin(requirements: str, options: list[str]) -> None:
     compiling = ["uv", "pip", "compile", "--quiet", *UNIVERSAL]
     head = ["--generate-hashes", "--no-annotate", "--custom-compile-command", COMMAND]
     source = path.with_suffix(".in").name
-    made = [*compiling, "--fork-strategy", "fewest", *head, source, "-o", requirements, *options]
-    subprocess.run(made, cwd=ROOT, check=True)
+    resolving = [*compiling, "--fork-strategy", "fewest", *head, source, *options]
     with TemporaryDirectory() as folder:
-        files = Path(folder, "pylock.toml")
-        subprocess.run([*compiling, "--no-deps", requirements, "-o", files], cwd=ROOT, check=True)
+        pins, files = Path(folder, requirements), Path(folder, "pylock.toml")
+        # uv would keep the hashes of a pin as they are, and add none for a new Python.
+        pins.write_text(without_hashes(read_if_there(path)).removeprefix(APP), encoding="utf-8")
+        subprocess.run([*resolving, "-o", pins], cwd=ROOT, check=True)
+        subprocess.run([*compiling, "--no-deps", pins, "-o", files], cwd=ROOT, check=True)
         lock = tomllib.loads(files.read_text(encoding="utf-8"))
-    text = path.read_text(encoding="utf-8").partition(OMITTED)[0]
+        text = pins.read_text(encoding="utf-8").partition(OMITTED)[0]
     path.write_text(with_only(useful(lock), text), encoding="utf-8", newline="\n")
 
 
@@ -80,10 +85,11 @@ def main(arguments: list[str]) -> None:
     pin("requirements.txt", arguments)
     app = (ROOT / "requirements.txt").read_text(encoding="utf-8")
     names = re.findall(r"^([\w.-]+)==", app, re.MULTILINE)
-    pin("requirements-dev.txt", [*arguments, *(f"--no-emit-package={name}" for name in names)])
+    omitted = [f"--no-emit-package={name}" for name in names]
+    pin("requirements-dev.txt", [*arguments, "--constraints=requirements.txt", *omitted])
     path = ROOT / "requirements-dev.txt"
     text = path.read_text(encoding="utf-8")
-    path.write_text(f"-r requirements.txt\n{text}", encoding="utf-8", newline="\n")
+    path.write_text(APP + text, encoding="utf-8", newline="\n")
 
 
 if __name__ == "__main__":

@@ -8,8 +8,6 @@ from pathlib import Path
 
 import pytest
 
-from benchmarks.clips_rules import ClipsRules
-from benchmarks.engine import differing, facts_of
 from facts.question_bank import Value
 from knowledge.reasoning.engine.reasoner import SURE, Reasoner, ReasonerError
 from knowledge.reasoning.rule_base import reasoners_by_stage
@@ -39,6 +37,12 @@ from tests.support.random_rules import (
 from tools.verify_rules.rule_base_snapshot import RuleBase
 from tools.verify_rules.static_checks import unsound
 
+HAS_CLIPS = sys.version_info < (3, 15)
+if HAS_CLIPS:
+    from benchmarks.clips_rules import ClipsRules
+    from benchmarks.engine import differing, facts_of
+
+needs_clips = pytest.mark.skipif(not HAS_CLIPS, reason="clipspy has no wheel for this Python")
 pytestmark = pytest.mark.promise
 ROOT = Path(__file__).parents[2]
 
@@ -80,6 +84,7 @@ def test_plain_experta_fires_it() -> None:
 
 
 @pytest.mark.sweep
+@needs_clips
 def test_clips_concludes_the_same_from_the_rules_of_the_advisor() -> None:
     facts = facts_of(sorted((ROOT / "examples").glob("*.yaml")))
     found = {
@@ -103,6 +108,7 @@ def test_clips_concludes_the_same_from_the_rules_of_the_advisor() -> None:
 
 
 @pytest.mark.sweep
+@needs_clips
 def test_clips_and_direct_evaluation_conclude_the_same_from_random_rules() -> None:
     wrong = []
     for seed in range(24):

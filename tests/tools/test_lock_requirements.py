@@ -18,7 +18,8 @@ from tools.lock_requirements import usable, useful, with_only
         ("one-1.0-cp312-cp312-manylinux_2_17_s390x.whl", False),
         ("one-1.0-cp312-cp312-musllinux_1_2_x86_64.whl", False),
         ("one-1.0-cp310-cp310-win_amd64.whl", False),
-        ("one-1.0-cp315-cp315-win_amd64.whl", False),
+        ("one-1.0-cp315-cp315-win_amd64.whl", True),
+        ("one-1.0-cp316-cp316-win_amd64.whl", False),
     ],
 )
 def test_a_wheel_counts_where_the_advisor_runs(wheel: str, expected: bool) -> None:
